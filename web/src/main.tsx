@@ -10,7 +10,7 @@ import './panels/events.css';
 import './panels/menu.css';
 import './panels/transport.css';
 import './panels/notices.css';
-import { embedded } from './state/embedded';
+import { embedded } from './state/kept';
 import { fetched } from './state/parts';
 import { onceRunning, start } from './state/run';
 

@@ -3,18 +3,16 @@ import { redo, stepBack, undo } from '../state/moment';
 import { fetched } from '../state/parts';
 import { act, frame, restart, step, tellOfMoment, toggle, transport } from '../state/run';
 import { question, selected } from '../state/selection';
-import { singleKeys } from '../state/single-keys';
-import { neighbouringSpeed } from '../state/neighbouring-speed';
+import { neighbouringSpeed, singleKeys } from '../state/preferences';
 import { REPLICA } from '../engine/protocol';
 import { tool } from '../scene/tool';
-import { ask } from '../panels/asking';
+import { ask, isSeen, view } from '../panels/view';
 import { openDialog } from '../panels/dialogs';
 import { splitFoot, toggleFoot } from '../panels/feet';
 import type { KeyName } from '../panels/help';
 import { cutCount, read, replicaName } from '../panels/packed';
 import { copyLink } from '../panels/share/copy-link';
 import { jumpTo } from '../panels/timeline/landmark';
-import { isSeen, view } from '../panels/view';
 import { presenting } from '../state/presenting';
 import { toNextCaption } from '../state/tour';
 import { isolated, leads, linksOf, replicaIndex } from '../panels/standing';
@@ -162,7 +160,7 @@ function nextCaption(): void {
 }
 
 const askOfSelected = async (): Promise<void> =>
-  (await fetched(() => import('../panels/why/of-selected')))?.askOfSelected();
+  (await fetched(() => import('../panels/why/answer')))?.askOfSelected();
 
 function withMessage(what: 'deliver' | 'drop'): void {
   const message = chosenMessage();

@@ -1,8 +1,8 @@
 /** What the page takes up once the cluster runs. */
 import { keepOffline } from '../panels/offline';
 import { keepAddress } from '../panels/share/address';
-import { keepSpeed } from '../state/chosen-speed';
-import { embedded } from '../state/embedded';
+import { keepSpeed } from '../state/preferences';
+import { embedded } from '../state/kept';
 import { atHandBefore, learning } from '../state/learning';
 import { fetched } from '../state/parts';
 

@@ -2,7 +2,7 @@
 import { useComputed } from '@preact/signals';
 import { act } from '../state/run';
 import { tool } from '../scene/tool';
-import { ask } from '../panels/asking';
+import { ask } from '../panels/view';
 import { openDialog } from '../panels/dialogs';
 import { Icon } from '../panels/icons';
 import { cutCount } from '../panels/packed';

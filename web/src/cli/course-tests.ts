@@ -1,5 +1,4 @@
-import { bundled } from './bundled';
-import { textOfScenario } from './scenario';
+import { bundled, textOfScenario } from './scenario';
 import { Failure } from './status';
 
 /** A test file of the course. */

@@ -1,7 +1,12 @@
 import type { Asked } from '../engine/finder';
 import { Queue } from '../engine/queue';
-import type { History, Linearizability, LinearizabilityReport } from '../engine/history';
-import type { Counters, Violation } from '../engine/protocol';
+import type {
+  Counters,
+  History,
+  Linearizability,
+  LinearizabilityReport,
+  Violation,
+} from '../engine/protocol';
 import { flag, moment, oneFile, parsed, reading, seedOf, value, type Command } from './command';
 import { loadCore } from './core';
 import { unexplained } from './lin-text';

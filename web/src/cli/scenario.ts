@@ -3,14 +3,13 @@ import type { Stamped } from '../engine/protocol';
 import { Queue } from '../engine/queue';
 import { earlierTexts } from '../share/earlier';
 import { kindOf } from '../share/format';
-import { readRunFile, RUN_FILE } from '../share/run-file';
-import type { SharedMoment, SharedRun } from '../share/shared-run';
+import { readRunFile, RUN_FILE, type SharedMoment, type SharedRun } from '../share/shared-run';
 import { withGrader } from '../engine/test-file';
-import { bundled } from './bundled';
 import { microseconds, reading } from './command';
 import { readText } from './files';
 import { plain } from './output';
 import { Failure } from './status';
+import index from '../../../crate/scenarios/index.json';
 
 /** What a call names as a scenario. */
 export interface Scenario {
@@ -98,3 +97,20 @@ function isSame(instance: Instance, scenario: Scenario, moment: SharedMoment): b
   core.free();
   return isIt;
 }
+
+const files = import.meta.glob<string>(
+  [
+    '../../../crate/scenarios/**/*.json',
+    '!../../../crate/scenarios/index.json',
+    '!../../../crate/scenarios/gallery/*.json',
+  ],
+  { query: '?raw', import: 'default', eager: true },
+);
+
+/** The scenarios and course tests that come with the page, in the order of its menu. */
+export const bundled = index.map(({ id, title, group, file }) => ({
+  id,
+  title,
+  group,
+  text: files[`../../../crate/scenarios/${file}`] ?? '',
+}));

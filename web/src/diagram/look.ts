@@ -1,7 +1,7 @@
 /** What a person looks at in the diagram: a stretch of time, which follows the run until she moves it, and a message. */
 import { computed, effect, signal } from '@preact/signals';
 import { ARROW, type Stretch } from '../engine/diagram-protocol';
-import { carries } from '../engine/flights';
+import { carries } from '../engine/protocol';
 import { stretch, type Wanted } from '../state/diagram';
 import { frame, runsSeen, settings } from '../state/run';
 import { hovered } from '../state/selection';

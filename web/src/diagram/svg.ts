@@ -2,7 +2,7 @@
 import { readPalette, type Palette } from '../scene/palette';
 import { settings } from '../state/run';
 import { title } from '../panels/opened';
-import type { Document } from '../panels/svg-image';
+import type { Document } from '../panels/download';
 import { AXIS, drawAxis, drawRows } from './draw';
 import { drawing } from './look';
 import { escaped, SvgPen } from './pen';

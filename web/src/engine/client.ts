@@ -1,5 +1,12 @@
-import type { Frame, Numbered, Posted, Reply, Request, Stamped } from './protocol';
-import { restoredText } from './recovery';
+import {
+  restoredText,
+  type Frame,
+  type Numbered,
+  type Posted,
+  type Reply,
+  type Request,
+  type Stamped,
+} from './protocol';
 
 /** What a worker posts: that it has loaded, that it failed for good, or a numbered reply. */
 export type FromWorker = { ready: true } | { failed: string } | Numbered<Reply>;

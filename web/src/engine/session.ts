@@ -1,26 +1,24 @@
-import { isBadInput } from './core';
-import type { Core, Instance } from './core';
+import { isBadInput, type Core, type Instance } from './core';
 import type { InquiryAnswer } from './find-protocol';
-import type { Past } from './history';
-import type { Inquiries } from './inquiries';
-import { REPLICA } from './protocol';
-import type {
-  BranchView,
-  Frame,
-  Hold,
-  Landmark,
-  Numbered,
-  Posted,
-  Reply,
-  Request,
-  Settings,
-  Stamped,
-  Watch,
+import {
+  REPLICA,
+  restoredText,
+  type BranchView,
+  type Frame,
+  type Hold,
+  type Landmark,
+  type Numbered,
+  type Past,
+  type Posted,
+  type Reply,
+  type Request,
+  type Settings,
+  type Stamped,
+  type Watch,
 } from './protocol';
+import type { Inquiries } from './inquiries';
 import { Queue } from './queue';
-import { restoredText } from './recovery';
-import { BEGINNING, newBranch, Timeline } from './timeline';
-import type { Branch, Moment } from './timeline';
+import { BEGINNING, newBranch, Timeline, type Branch, type Moment } from './timeline';
 
 /** Real time, in ms, after which an advance replies with what it has. It paces the page and never changes the run. */
 const PATIENCE = 10;

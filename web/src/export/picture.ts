@@ -1,13 +1,11 @@
 /** Pictures as files: SVG as it is, PNG as the browser draws it. */
-import type { Palette } from '../scene/palette';
-import { palette } from '../scene/palette';
+import { palette, type Palette } from '../scene/palette';
 import { StageDrawing } from '../scene/stage_file';
 import type { Frame } from '../engine/protocol';
 import { frame, settings } from '../state/run';
-import { download, fileName } from '../panels/download';
+import { download, drawing, fileName } from '../panels/download';
 import { ms } from '../panels/format';
 import { title } from '../panels/opened';
-import { drawing } from '../panels/svg-image';
 
 /** The stage on the page, whose size and colours a picture of it has. */
 export function stageOnPage(): { size: { width: number; height: number }; palette: Palette } | null {

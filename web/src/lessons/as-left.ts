@@ -26,7 +26,7 @@ import {
   tagOf,
 } from './exercise-at-hand';
 import { isRunOf } from './following';
-import { loadLesson } from './lessons';
+import { loadLesson } from './lesson';
 import { doneIn } from './progress';
 
 /** What was done in an exercise beside its run. */

@@ -9,7 +9,7 @@ import { fetched } from '../state/parts';
 import { goToExercise, goToLesson } from './as-left';
 import { bundledExercises, type BundledExercise } from './bundled-exercises';
 import css from './course-list.css?inline';
-import { LESSONS } from './lessons';
+import { LESSONS } from './lesson';
 import { doneIn, isSolved } from './progress';
 
 adopt(css);

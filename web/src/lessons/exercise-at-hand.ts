@@ -15,13 +15,10 @@ import { openText } from '../panels/open-text';
 import { guard, keepSecret, type Guard } from '../state/limits';
 import { actions, changes, frame, play, playing, transport } from '../state/run';
 import { OPENING_SPEED } from '../state/transport';
-import { clearAway, exercise, lesson, type ExerciseAtHand } from './at-hand';
+import { clearAway, exercise, holdBack, lesson, tag, tellOfExercise, type ExerciseAtHand } from './at-hand';
 import { examine, inquire } from './examiner';
 import { follow, isRunOf, timed } from './following';
-import { holdBack } from './holding';
 import { solve } from './progress';
-import { tag } from './tag';
-import { tellOfExercise } from './telling';
 
 /** Of a long run: which of its actions are left in. */
 export const left = signal<boolean[]>([]);
@@ -431,4 +428,22 @@ async function refusalOf(at: ExerciseAtHand, action: Action): Promise<string | n
   const isLate = then / 1000 > (budget?.timeMs ?? Infinity);
   const instead = isLate ? ' Go back on the time line.' : ' Undo takes the last one back.';
   return `"${title}" does not allow this. Allowed: ${allowed.replaceAll('_', ' ')}.${overBudget ? instead : ''}`;
+}
+
+// How the parts of the goal stand: what holds as well where nothing is done is a condition, and no achievement yet.
+
+/**
+ * A part that she brought about is met; a condition holds or fails, and is met with all the others. Some are seen only when all is
+ * checked.
+ */
+export type PartStanding = 'met' | 'unmet' | 'holds' | 'fails' | undefined;
+
+export function partsOf({ goal }: ExerciseAtHand): PartStanding[] {
+  const parts = goal.map((_, nth) => ({ met: isMet(nth), idle: standing.value?.idle[nth] === true }));
+  const isDone = parts.some(({ met, idle }) => met && !idle) && parts.every(({ met }) => met !== false);
+  return parts.map(({ met, idle }) => {
+    if (met === undefined) return undefined;
+    if (idle && !isDone) return met ? 'holds' : 'fails';
+    return met ? 'met' : 'unmet';
+  });
 }

@@ -1,6 +1,6 @@
 /** The exercise at hand: what is to be done, which parts of it are met, and what there is to hand in. */
 import { useEffect, useRef } from 'preact/hooks';
-import { AskFirst } from '../panels/ask-first';
+import { AskFirst } from '../panels/fields';
 import { count, ms } from '../panels/format';
 import { Icon } from '../panels/icons';
 import { room, view } from '../panels/view';
@@ -20,11 +20,11 @@ import {
   keepExercise,
   leaveExercise,
   left,
+  partsOf,
   resumeStage,
   standing,
 } from './exercise-at-hand';
 import { Work } from './exercise-work';
-import { partsOf } from './goal-parts';
 import { HandIn, Signature } from './hand-in';
 import { Prose } from './prose';
 

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Judgement } from '../engine/exercise-protocol';
 import { download, fileName } from '../panels/download';
 import { dismissBad } from '../state/notices';
-import type { ExerciseAtHand } from './at-hand';
+import { LONGEST_TAG, tag, tellOfExercise, type ExerciseAtHand } from './at-hand';
 import {
   check,
   handInOf,
@@ -17,8 +17,6 @@ import {
   revealed,
   sign,
 } from './exercise-at-hand';
-import { LONGEST_TAG, tag } from './tag';
-import { tellOfExercise } from './telling';
 
 export function HandIn({ exercise }: { exercise: ExerciseAtHand }) {
   return (

@@ -9,7 +9,7 @@ import { goToExercise, goToLesson } from './as-left';
 import { CourseList, whose } from './course-list';
 import { examine } from './examiner';
 import css from './learn.css?inline';
-import { LESSONS } from './lessons';
+import { LESSONS } from './lesson';
 import { doneIn, isSolved } from './progress';
 
 adopt(css);

@@ -1,7 +1,7 @@
 /** The lesson at hand: one step at a time, with what is to be done in it and, once it is done, what happened and why. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { AskFirst } from '../panels/ask-first';
+import { AskFirst } from '../panels/fields';
 import { openDialog } from '../panels/dialogs';
 import { Icon } from '../panels/icons';
 import { openText } from '../panels/open-text';
@@ -9,8 +9,7 @@ import { playing } from '../state/run';
 import { comings, goToLesson } from './as-left';
 import { begin, leave, step as at } from './at-hand';
 import { doneHere, isOnStage, keepChecked, lackedBefore } from './checked';
-import type { Lesson, Step } from './lesson';
-import { LESSONS } from './lessons';
+import { LESSONS, type Lesson, type Step } from './lesson';
 import { doneIn, finish } from './progress';
 import { Prose } from './prose';
 

@@ -12,7 +12,7 @@ import { besideNow, putBack, type Beside } from './as-left';
 import { exercise, lesson, step } from './at-hand';
 import { examine } from './examiner';
 import { check, revealed, stage } from './exercise-at-hand';
-import { loadLesson } from './lessons';
+import { loadLesson } from './lesson';
 
 /** Of another shape is another version: one page may keep what the next one reads. */
 const VERSION = 2;

@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import type { AnswerView } from '../engine/protocol';
 import { adopt } from '../adopt';
 import css from './answers.css?inline';
-import { AskWhy } from './ask-why';
+import { AskWhy } from './inspector/parts';
 import { duration } from './format';
 import { Icon, type IconName } from './icons';
 import { changedFrame } from '../state/paced-frame';

@@ -4,11 +4,10 @@ import { tell } from '../state/notices';
 import { settings } from '../state/run';
 import { adopt } from '../adopt';
 import css from './chart-controls.css?inline';
-import { download, fileName } from './download';
+import { download, drawing, fileName, type Document } from './download';
 import { closeFoot } from './feet';
 import { Icon } from './icons';
 import { title } from './opened';
-import { drawing, type Document } from './svg-image';
 
 adopt(css);
 

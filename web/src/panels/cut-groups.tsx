@@ -1,6 +1,6 @@
 /** Cutting every link between two groups of replicas. */
 import { useSignal } from '@preact/signals';
-import { majority } from '../state/membership';
+import { majority } from '../state/roles';
 import { act } from '../state/run';
 import { crossing, type Direction } from './crossing';
 import { close, Dialog } from './dialog';

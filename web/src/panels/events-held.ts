@@ -3,7 +3,7 @@ import { computed, effect, signal } from '@preact/signals';
 import type { EventKind, EventView } from '../engine/protocol';
 import { changedFrame } from '../state/paced-frame';
 import { runsSeen } from '../state/run';
-import { eventFilter, type EventFilter } from '../state/watch';
+import { eventFilter, type EventFilter } from '../state/selection';
 
 /** So many of the newest are asked for, and so many more at each step back. */
 const WINDOW = 40;

@@ -1,4 +1,5 @@
 /** Form fields, made once: a label, a control, a unit, and what is allowed when it was not met. */
+import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import { adopt } from '../adopt';
@@ -105,5 +106,28 @@ export function Switch({ on, set, children }: SwitchProps) {
       <input type="checkbox" role="switch" checked={on} onChange={(e) => set(e.currentTarget.checked)} />
       <span>{children}</span>
     </label>
+  );
+}
+
+interface AskFirstProps {
+  /** Its class while it does not ask. */
+  look?: string;
+  question: string;
+  loses(): boolean;
+  press(): void;
+  children: ComponentChildren;
+}
+
+/** A button for what cannot be had back. Where something would be lost the first press only asks: it goes with the second. */
+export function AskFirst({ look = '', question, loses, press, children }: AskFirstProps) {
+  const asks = useSignal(false);
+  const pressed = (): void => {
+    asks.value = !asks.value && loses();
+    if (!asks.value) press();
+  };
+  return (
+    <button class={asks.value ? 'danger' : look} onClick={pressed} onBlur={() => (asks.value = false)}>
+      {asks.value ? question : children}
+    </button>
   );
 }

@@ -2,7 +2,7 @@
 import { textOf, tooLarge } from '../engine/decoded';
 import type { BadInput } from '../engine/protocol';
 import { kindOf } from '../share/format';
-import { readRunFile, RUN_FILE } from '../share/run-file';
+import { readRunFile, RUN_FILE } from '../share/shared-run';
 import { isTestFile } from '../engine/test-file';
 import { dismiss, dismissBad, notices, tell } from '../state/notices';
 import { keepTest, nameOfPasted } from '../state/own-tests';

@@ -1,9 +1,9 @@
 /** All that stands in the client form. */
 import { signal } from '@preact/signals';
 import type { ReadWay } from '../engine/protocol';
-import { client, op, to } from './asking';
+import { client, op, to } from './view';
 
-export { asked, client, op, to, type OpName } from './asking';
+export { asked, client, op, to, type OpName } from './view';
 
 export const key = signal('x');
 export const value = signal('1');

@@ -1,5 +1,5 @@
 /** The sheet of keys: the words for them. What is bound is handed in, so that it lists what works. */
-import { setSingleKeys, singleKeys } from '../state/single-keys';
+import { setSingleKeys, singleKeys } from '../state/preferences';
 import { Dialog } from './dialog';
 import { Switch } from './fields';
 

@@ -1,8 +1,7 @@
 /** Marks events, and rows of the logs, while what they are about is pointed at elsewhere. */
 import { effect } from '@preact/signals';
 import type { Stretch } from '../engine/diagram-protocol';
-import { flightOf } from '../engine/flights';
-import { CLIENT_BASE, FLIGHT, type EventView, type Frame } from '../engine/protocol';
+import { CLIENT_BASE, FLIGHT, flightOf, type EventView, type Frame } from '../engine/protocol';
 import { stretch } from '../state/diagram';
 import { frame } from '../state/run';
 import { hovered, type Hover } from '../state/selection';

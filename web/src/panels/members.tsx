@@ -1,7 +1,7 @@
 /** Changing who takes part: one configuration for another, by way of a joint one where that is needed (§6). */
 import { useSignal } from '@preact/signals';
 import { REPLICA } from '../engine/protocol';
-import { majority, memberOf, type Member } from '../state/membership';
+import { majority, memberOf, type Member } from '../state/roles';
 import { act, frame } from '../state/run';
 import { close, Dialog } from './dialog';
 import { EachReplica } from './each-replica';

@@ -1,5 +1,5 @@
 /** The dialog that is open. None is part of the first load. */
-import { CopyByHand } from './copy-by-hand';
+import { useEffect, useRef } from 'preact/hooks';
 import { CutGroups } from './cut-groups';
 import { openDialog } from './dialogs';
 import { HelpDialog, type KeyName } from './help';
@@ -7,6 +7,8 @@ import { onDemand } from './on-demand';
 import { Members } from './members';
 import { PasteDialog } from './paste';
 import { SettingsSheet } from './settings/sheet';
+import { byHand } from './clipboard';
+import { Dialog } from './dialog';
 
 const Grader = onDemand(() => import('./grader/grader').then((m) => m.Grader));
 
@@ -41,4 +43,20 @@ export function OpenDialog({ keys }: { keys: Record<KeyName, unknown> }) {
     case null:
       return null;
   }
+}
+
+/** A text that the browser did not let the page copy. */
+function CopyByHand() {
+  const area = useRef<HTMLTextAreaElement>(null);
+  const { what, text } = byHand.value;
+  // The dialog takes the focus when it opens, a moment after this.
+  useEffect(() => queueMicrotask(() => area.current?.select()), [text]);
+  return (
+    <Dialog title="Copy it yourself">
+      <label class="field">
+        <span class="label">This browser does not let the page copy. {what}:</span>
+        <textarea ref={area} class="mono" rows={6} readOnly value={text} />
+      </label>
+    </Dialog>
+  );
 }

@@ -1,6 +1,5 @@
 /** Reading the packed records of a frame by name. */
-import { flightOf } from '../engine/flights';
-import { CLIENT_BASE, FLIGHT, REPLICA, type EventView, type Frame } from '../engine/protocol';
+import { CLIENT_BASE, FLIGHT, flightOf, REPLICA, type EventView, type Frame } from '../engine/protocol';
 
 export function replicaName(i: number): string {
   return `S${i + 1}`;

@@ -10,7 +10,6 @@ import { openDialog } from './dialogs';
 import { title as current } from './opened';
 import css from './scenario-list.css?inline';
 import { openText } from './open-text';
-import { pickFile } from './pick-file';
 
 adopt(css);
 
@@ -123,3 +122,20 @@ export function arrows(e: KeyboardEvent): void {
   const at = buttons.findIndex((button) => button === document.activeElement);
   buttons[(at + step + buttons.length) % buttons.length]?.focus();
 }
+
+// Asks the browser for a file.
+
+/** It stays: one that nothing refers to may be cleared away while the person is still choosing. */
+const input = document.createElement('input');
+input.type = 'file';
+input.accept = '.json,application/json';
+input.multiple = true;
+input.onchange = async () => {
+  const chosen = [...(input.files ?? [])];
+  // So that the same file, changed meanwhile, can be chosen again.
+  input.value = '';
+  await (await fetched(() => import('./files')))?.openFiles(chosen);
+};
+
+/** Call it before anything is awaited: WebKit opens the choice of files only within the click or key press itself. */
+const pickFile = (): void => input.click();

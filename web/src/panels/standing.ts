@@ -1,6 +1,6 @@
 /** How a replica stands among the others: whether it leads, and what links it has. */
 import type { Frame } from '../engine/protocol';
-import { isLeader } from '../state/leader';
+import { isLeader } from '../state/roles';
 import { replicaCount, replicaNames } from './packed';
 
 /** The place of "S3" in the packed records, −1 if there is no such replica. */

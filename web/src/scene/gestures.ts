@@ -8,9 +8,7 @@
  * - press the empty stage to deselect
  */
 
-import type { Frame } from '../engine/protocol';
-import { flightOf } from '../engine/flights';
-import { FLIGHT } from '../engine/protocol';
+import { FLIGHT, flightOf, type Frame } from '../engine/protocol';
 import { act, pause, play, playing } from '../state/run';
 import { fetched } from '../state/parts';
 import { pointedMessage } from '../state/pointing';
@@ -19,9 +17,8 @@ import type { HeldCrown } from './crown';
 import { replicaName, zoomOf, type Layout, type Point } from './geometry';
 import { linkAt, messageAt, REACH, replicaAt } from './hit';
 import type { Links } from './links';
-import { openMenu } from './menu';
+import { openMenu, tool } from './tool';
 import { heldAt, type Held } from './held';
-import { tool } from './tool';
 import { linksCrossed } from './stroke';
 
 /** The parts of the stage that gestures work on. */

@@ -3,7 +3,7 @@
 import { signal, useComputed, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { REPLICA } from '../engine/protocol';
-import { isDeposed, isLeader } from '../state/leader';
+import { isDeposed, isLeader } from '../state/roles';
 import { frame } from '../state/run';
 import { fetched } from '../state/parts';
 import { hovered, selected } from '../state/selection';

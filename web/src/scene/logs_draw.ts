@@ -1,7 +1,7 @@
 /** Draws the visible part of the logs on a canvas, whenever something in it has changed. */
 
 import { REPLICA, type Frame } from '../engine/protocol';
-import { leaderRow } from '../state/leader';
+import { leaderRow } from '../state/roles';
 import type { Entries } from '../state/selection';
 import { replicaName } from './geometry';
 import { GAP, type Strip } from './logs_window';

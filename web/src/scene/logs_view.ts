@@ -6,8 +6,15 @@
 import { effect, signal } from '@preact/signals';
 import { REPLICA, type Frame } from '../engine/protocol';
 import { changedFrame } from '../state/paced-frame';
-import { hovered, samePick, selected, type Entries, type Hover, type Pick } from '../state/selection';
-import { logWindow } from '../state/watch';
+import {
+  hovered,
+  logWindow,
+  samePick,
+  selected,
+  type Entries,
+  type Hover,
+  type Pick,
+} from '../state/selection';
 import { clamp, replicaName, zoomOf } from './geometry';
 import { LogCanvas, ROW, type Cell } from './logs_draw';
 import {

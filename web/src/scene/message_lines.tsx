@@ -6,8 +6,7 @@
 
 import { computed, signal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { flightOf } from '../engine/flights';
-import { FLIGHT, type Frame } from '../engine/protocol';
+import { FLIGHT, flightOf, type Frame } from '../engine/protocol';
 import { act, frame } from '../state/run';
 import { pointedMessage } from '../state/pointing';
 import { hovered, samePick, selected } from '../state/selection';

@@ -6,8 +6,7 @@
  * costs one copy of a small image.
  */
 
-import { flightOf } from '../engine/flights';
-import { FLIGHT, isClients } from '../engine/protocol';
+import { FLIGHT, flightOf, isClients } from '../engine/protocol';
 import { Deaths, type Context } from './deaths';
 import { clamp, laneAt, laneBetween, linkCurve, type Layout, type Point } from './geometry';
 import type { Held } from './held';

@@ -6,8 +6,7 @@
  */
 
 import { MEMBERSHIP, REPLICA, ROLE, type Frame } from '../engine/protocol';
-import { isDeposed } from '../state/leader';
-import { memberOf, type Member } from '../state/membership';
+import { isDeposed, memberOf, type Member } from '../state/roles';
 import type { Hover, Pick } from '../state/selection';
 import {
   clientName,

@@ -6,7 +6,7 @@ import { REPLICA, ROLE, type Action, type Frame, type Question } from '../engine
 import { act, frame } from '../state/run';
 import { question } from '../state/selection';
 import { clamp, replicaName, zoomOf } from './geometry';
-import { target, type Target } from './menu';
+import { target, type Target } from './tool';
 import css from './open_menu.css?inline';
 
 adopt(css);

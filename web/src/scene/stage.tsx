@@ -4,12 +4,11 @@ import { signal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { fetched } from '../state/parts';
 import { Legend } from './legend';
-import { target } from './menu';
-import { MessageList } from './message_list';
+import { target, tool } from './tool';
 import type { OpenMenu } from './open_menu';
 import { StageView } from './stage_view';
-import { tool } from './tool';
 import './stage.css';
+import type * as Part from './message_lines';
 
 const GROUP = 'Replicas and clients. Arrow keys move between them, Enter opens what can be done.';
 
@@ -62,4 +61,29 @@ function StageMenu() {
   });
   const at = target.value;
   return at && menu.value ? <menu.value.OpenMenu key={JSON.stringify(at)} at={at} /> : null;
+}
+
+const part = signal<typeof Part | null>(null);
+
+async function begin({ currentTarget }: FocusEvent): Promise<void> {
+  part.value ??= await fetched(() => import('./message_lines'));
+  if (currentTarget === document.activeElement) part.value?.begin();
+}
+
+/** The messages in flight as a list, for keyboards and screen readers. It is visible only while it has the focus. */
+function MessageList() {
+  const loaded = part.value;
+  return (
+    <div
+      class="scene-messages"
+      role="listbox"
+      tabIndex={0}
+      aria-label="Messages in flight, earliest first. Enter opens, Delete drops, left and right delay and hasten."
+      onFocus={(event) => void begin(event)}
+      onBlur={() => loaded?.end()}
+      onKeyDown={(event) => loaded?.onKey(event)}
+    >
+      {loaded ? <loaded.Lines /> : null}
+    </div>
+  );
 }

@@ -5,8 +5,7 @@
  */
 
 import { effect } from '@preact/signals';
-import { carries } from '../engine/flights';
-import { FLIGHT, REPLICA, type Frame } from '../engine/protocol';
+import { carries, FLIGHT, REPLICA, type Frame } from '../engine/protocol';
 import { frame, onceRunning } from '../state/run';
 import { hovered, selected, type Hover } from '../state/selection';
 import { layOut, zoomOf, type Layout } from './geometry';

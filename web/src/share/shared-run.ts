@@ -5,7 +5,7 @@
  * that changes what happens in the run needs another version of links and files, so that no page goes past it.
  */
 import type { BadInput, Stamped } from '../engine/protocol';
-import { refusalOf, type OfFile } from './format';
+import { fileOf, readFile, refusalOf, type OfFile } from './format';
 import {
   inObject,
   inside,
@@ -192,3 +192,13 @@ function oneOf<Name extends string>(names: readonly Name[], value: unknown, plac
   if (value !== undefined) textAt(value, place, MOST.name);
   return names.find((name) => name === value);
 }
+
+// A run as a file, for what is too long for a link: the same JSON, beside the version of the format.
+
+export const RUN_FILE = { ending: '.raft.json', largest: MOST.bytes } as const;
+
+const FORMAT = { name: 'raft_playground_run', version: 1, holds: 'run', most: MOST.bytes };
+
+export const runFileOf = (run: SharedRun): string => fileOf(FORMAT, run);
+
+export const readRunFile = (text: string): SharedRun | BadInput => readFile(text, FORMAT, sharedRunOf);

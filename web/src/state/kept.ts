@@ -54,3 +54,9 @@ export function keptOnReload(name: string): string | null {
   if (isOpenedAnew()) keep(name, null, 'sessionStorage');
   return kept(name, 'sessionStorage');
 }
+
+/**
+ * Whether the page is embedded in another one (`?embed`). Then it shows only the panels that
+ * are named, and stores nothing.
+ */
+export const embedded = typeof location !== 'undefined' && new URLSearchParams(location.search).has('embed');

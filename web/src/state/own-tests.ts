@@ -5,8 +5,7 @@
  */
 import { signal } from '@preact/signals';
 import { isTestFile } from '../engine/test-file';
-import { embedded } from './embedded';
-import { keep, kept } from './kept';
+import { embedded, keep, kept } from './kept';
 
 export interface OwnTest {
   /** A new text gets a new id, even if the name is the same. */

@@ -1,7 +1,8 @@
 /** Keeps data about the recording as a whole up to date while someone looks at it. */
-import type { Frame } from '../engine/protocol';
+import { signal } from '@preact/signals';
+import type { Frame, Past } from '../engine/protocol';
 import { keepAsking } from './keep-asking';
-import { changes, frame } from './run';
+import { ask, changes, frame } from './run';
 
 interface Kept {
   /** While the run plays, fetches at most this often, in ms. */
@@ -26,5 +27,28 @@ export function keepUp({ pace, known, wanted, fetch }: Kept): () => void {
     // Data for another recording is wanted at once.
     urgent: (run) => run !== known().run,
     ask: fetch,
+  });
+}
+
+// What clients did in the run on screen, and its faults, kept up to date while someone looks at it.
+
+/** Covers the recording as far as it was run, so it may reach beyond the moment on screen. */
+export const past = signal<Past | null>(null);
+
+/** The recording that `past` belongs to. */
+let of = -1;
+
+export function keepPast(): () => void {
+  return keepUp({
+    pace: 700,
+    known: () => ({ run: of, upTo: past.peek()?.at ?? -1 }),
+    wanted: ({ now }) => now,
+    fetch: async (run) => {
+      const answer = await ask({ type: 'past' });
+      if (answer?.type !== 'past') return false;
+      of = run;
+      past.value = answer.past;
+      return true;
+    },
   });
 }

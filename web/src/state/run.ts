@@ -5,9 +5,8 @@ import { guard, secrets } from './limits';
 import { dismissBad, Passing, tell, tellWrong, type Remedy } from './notices';
 import { fetched } from './parts';
 import { FIRST_SCENARIO } from './scenarios';
-import { question, selected } from './selection';
+import { question, selected, watched } from './selection';
 import { Transport } from './transport';
-import { watched } from './watch';
 
 /** Whatever answers requests: the worker's client, or a session in a test. */
 export interface Engine {

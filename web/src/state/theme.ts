@@ -1,6 +1,5 @@
 import { signal } from '@preact/signals';
-import { embedded } from './embedded';
-import { keep, kept } from './kept';
+import { embedded, keep, kept } from './kept';
 
 export type Theme = 'light' | 'dark' | 'system';
 

@@ -5,12 +5,12 @@
  */
 import { textOf } from '../engine/decoded';
 import type { BadInput } from '../engine/protocol';
-import { examine } from '../lessons/examiner';
+import { examine, inquire } from '../lessons/examiner';
 import { MOST_OF_COURSE, type Course } from '../share/course';
 import { readCourseFile } from '../share/course-link';
 import { kindOf } from '../share/format';
 import { beginningOf, type Dropped } from './dropped';
-import { opened } from './opened';
+import type { Told } from '../engine/exercises';
 
 export interface GivenCourse extends Course {
   /** The name of its file. */
@@ -64,4 +64,15 @@ export async function courseIn({ file }: Dropped): Promise<Course | BadInput> {
   } catch (failure) {
     return { place: 'file', message: (failure as Error).message };
   }
+}
+
+/** An exercise of someone's own as the core reads it, or what is wrong with it; null where the core fails, which is told. */
+export async function opened(text: string): Promise<Told<'open'> | null> {
+  // The core would take anything else for the id of one that comes with the page.
+  if (!text.trimStart().startsWith('{')) {
+    return {
+      refused: { place: 'line 1, column 1', message: 'an exercise is a JSON object: it begins with "{"' },
+    };
+  }
+  return inquire({ ask: 'open', exercise: text });
 }

@@ -23,7 +23,7 @@ import {
   wrong,
   wrongSalt,
 } from './hand-ins';
-import { Pick } from './pick';
+import { Pick } from './parts';
 import { SaltField } from './salt-field';
 import { Table } from './table';
 

@@ -1,12 +1,11 @@
 /** What was handed in, and what came of judging it. */
 import { batch, computed, signal } from '@preact/signals';
 import { Exercises } from '../engine/exercises';
-import { asCsvFile, type Result } from '../engine/results';
+import { asCsvFile, placed, type Placed, type Result } from '../engine/results';
 import { examine } from '../lessons/examiner';
 import { download } from '../panels/download';
 import { nameOf, ownTexts } from '../share/course';
 import { isJudged, toldOfPassedOver } from '../share/handed-in';
-import { rowsOf, type Row } from './alike';
 import { beginningOf, isSame, MOST_FILES, type Dropped, type Found } from './dropped';
 import { givenIn, type GivenCourse } from './given';
 import { judgeAll } from './judges';
@@ -206,4 +205,28 @@ export function clear(): void {
 
 export function exportCsv(): void {
   download('hand-ins.csv', 'text/csv', asCsvFile(results.value));
+}
+
+// Hand-ins in which much the same was done, by letters.
+
+/** A result as a row of the table. */
+export interface Row extends Placed {
+  /** The letter of those who did much the same; empty if nobody else did. */
+  group: string;
+}
+
+export function rowsOf(results: readonly Result[]): Row[] {
+  const groups = new Map<number, string>();
+  return placed(results).map((result) => {
+    if (result.alike === 0) return { ...result, group: '' };
+    const group = groups.get(result.first) ?? letters(groups.size);
+    groups.set(result.first, group);
+    return { ...result, group };
+  });
+}
+
+/** A to Z, then AA, AB and so on. */
+export function letters(nth: number): string {
+  const last = String.fromCharCode(65 + (nth % 26));
+  return nth < 26 ? last : letters(Math.floor(nth / 26) - 1) + last;
 }

@@ -1,14 +1,13 @@
 /** Setting a course up: what is to be done, by when, and the salt. */
 import { useEffect, useId } from 'preact/hooks';
 import { bundledExercises, type Budget, type BundledExercise } from '../lessons/bundled-exercises';
-import { LESSONS } from '../lessons/lessons';
+import { LESSONS } from '../lessons/lesson';
 import { NumberField } from '../panels/fields';
 import { Icon } from '../panels/icons';
 import { MOST_OF_COURSE } from '../share/course';
 import { fetched } from '../state/parts';
 import { DropHere } from '../panels/drop-here';
-import { Came } from './came';
-import { Pick } from './pick';
+import { Came, Pick } from './parts';
 import { SaltField } from './salt-field';
 import { salt } from './salts';
 import { budgets, due, exercises, lessons, own, title } from './course-form';

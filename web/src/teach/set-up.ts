@@ -25,8 +25,7 @@ import {
   type CourseForm,
   type OwnExercise,
 } from './course-form';
-import { courseIn } from './given';
-import { opened } from './opened';
+import { courseIn, opened } from './given';
 import { isNone, keepSalt, salt, saltOf } from './salts';
 
 export interface Said {

@@ -1,8 +1,7 @@
 /** The hand-ins as a table that is sorted by any column. */
 import { computed, signal } from '@preact/signals';
 import { plural } from '../panels/format';
-import type { Row } from './alike';
-import { rows } from './hand-ins';
+import { rows, type Row } from './hand-ins';
 
 /** So many rows at first, and so many more each time they are asked for. */
 const SOME = 200;

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { History, LinearizabilityReport } from '../../src/engine/history';
+import type { History, LinearizabilityReport } from '../../src/engine/protocol';
 
 const cli = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 if (!existsSync(cli)) throw new Error('the command line is not built: run `cargo xtask build` first');

@@ -74,7 +74,7 @@ describe('an exercise', () => {
   });
 
   test('under another name it is another run, which begins', async () => {
-    const { tag } = await import('../../src/lessons/tag');
+    const { tag } = await import('../../src/lessons/at-hand');
     const bug = { exercise: 'find-the-bug' };
     tag.value = 'ada';
     await list.goToExercise(bug);

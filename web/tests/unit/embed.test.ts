@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parametersOf } from '../../src/embed/parameters';
-import { snippetOf } from '../../src/panels/share/embed-snippet';
+import { snippetOf } from '../../src/share/link';
 
 test('an embedded page has stage and transport unless its address names others', () => {
   expect(parametersOf('?embed')).toEqual({ panels: ['stage', 'transport'], theme: 'system', wrong: [] });

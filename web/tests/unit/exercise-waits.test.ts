@@ -53,7 +53,7 @@ test('its speed stays as it is, also once it is closed, until another run comes'
   await import('../../src/lessons/opening-speed');
   const { beginExercise, leaveExercise } = await import('../../src/lessons/exercise-at-hand');
   const { OPENING_SPEED, SETTLED_SPEED } = await import('../../src/state/transport');
-  const { leaderRow } = await import('../../src/state/leader');
+  const { leaderRow } = await import('../../src/state/roles');
   const elects = async (): Promise<void> => {
     await run.ask({ type: 'advance', to: (run.frame.value?.now ?? 0) + 3_500_000 });
     expect(leaderRow(run.frame.value!.replicas)).not.toBe(-1);

@@ -1,16 +1,22 @@
 import schema from '../../docs/scenario.schema.json';
-import { HEADER, TICKET, VERB } from '../../src/engine/core';
-import type { Core, Instance } from '../../src/engine/core';
-import type { Fault, History, HistoryOperation, LinearizabilityReport } from '../../src/engine/history';
-import { FLIGHT, KIND, MEMBERSHIP, REPLICA, ROLE } from '../../src/engine/protocol';
-import type {
-  Action,
-  BadInput,
-  Counters,
-  Explanation,
-  MessageView,
-  ReplicaView,
-  Settings,
+import { HEADER, TICKET, VERB, type Core, type Instance } from '../../src/engine/core';
+import {
+  FLIGHT,
+  KIND,
+  MEMBERSHIP,
+  REPLICA,
+  ROLE,
+  type Action,
+  type BadInput,
+  type Counters,
+  type Explanation,
+  type Fault,
+  type History,
+  type HistoryOperation,
+  type LinearizabilityReport,
+  type MessageView,
+  type ReplicaView,
+  type Settings,
 } from '../../src/engine/protocol';
 import { MARKED } from '../../src/engine/marks';
 import { OUTCOME } from '../../src/engine/deaths';

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
 import { askExercise } from '../../src/engine/exercising';
-import type { PartStanding } from '../../src/lessons/goal-parts';
+import type { PartStanding } from '../../src/lessons/exercise-at-hand';
 import { realPage, type RealPage } from './real-page';
 
 vi.mock('../../src/lessons/examiner', () => {
@@ -21,7 +21,7 @@ beforeEach(async () => {
 async function standAt(now_ms: number, actions: { at_ms: number; do: string }[]): Promise<PartStanding[]> {
   const { exercise } = await import('../../src/lessons/at-hand');
   const { standing } = await import('../../src/lessons/exercise-at-hand');
-  const { partsOf } = await import('../../src/lessons/goal-parts');
+  const { partsOf } = await import('../../src/lessons/exercise-at-hand');
   const at = exercise.value!;
   standing.value = askExercise({ ask: 'progress', ...at.of, actions, now_ms });
   return partsOf(at);
@@ -29,7 +29,7 @@ async function standAt(now_ms: number, actions: { at_ms: number; do: string }[])
 
 async function opens(id: string): Promise<void> {
   const { beginExercise } = await import('../../src/lessons/exercise-at-hand');
-  const { tag } = await import('../../src/lessons/tag');
+  const { tag } = await import('../../src/lessons/at-hand');
   tag.value = 'student-0';
   await beginExercise({ exercise: id });
   expect(page.run.actions.value).toEqual([]);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Judgement } from '../../src/engine/exercise-protocol';
 import type { Told } from '../../src/engine/exercises';
 import { asCsv, unjudged, type Result } from '../../src/engine/results';
-import { letters, rowsOf } from '../../src/teach/alike';
+import { letters, rowsOf } from '../../src/teach/hand-ins';
 import { sortedBy } from '../../src/teach/table';
 import { judgeAll, type HandIn, type SpawnJudge } from '../../src/teach/judges';
 

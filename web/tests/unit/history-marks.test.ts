@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { HistoryOperation, LinearizabilityReport } from '../../src/engine/history';
+import type { HistoryOperation, LinearizabilityReport } from '../../src/engine/protocol';
 import { bandsOf, cutText } from '../../src/panels/history/bands';
 import { barAt, drawnOf, marksIn, type Drawn, type Marks } from '../../src/panels/history/marks';
 import { outline } from '../../src/panels/history/picture';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { HistoryOperation, KeyReport } from '../../src/engine/history';
+import type { HistoryOperation, KeyReport } from '../../src/engine/protocol';
 import { documentOf } from '../../src/panels/history/file';
 import { operationText, sentence, verdictOf } from '../../src/panels/history/words';
 

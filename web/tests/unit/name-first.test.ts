@@ -13,7 +13,7 @@ test('her name is asked for first, and another one ends a run in which she has a
   const exercise = await import('../../src/lessons/exercise-at-hand');
   await exercise.beginExercise({ exercise: 'who-wins', key: '0'.repeat(64) });
   const { exercise: at } = await import('../../src/lessons/at-hand');
-  const { tag } = await import('../../src/lessons/tag');
+  const { tag } = await import('../../src/lessons/at-hand');
   const { answers, awaitsName, otherName, sign } = exercise;
   expect(awaitsName(at.value!)).toBe(true);
   await sign('ada');

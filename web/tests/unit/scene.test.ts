@@ -13,7 +13,7 @@ import {
 } from '../../src/scene/logs_window';
 import { hueOf } from '../../src/scene/palette';
 import { askedIn } from '../../src/scene/picture';
-import { isDeposed, leaderRow } from '../../src/state/leader';
+import { isDeposed, leaderRow } from '../../src/state/roles';
 import { frameOf } from './frames';
 
 // Here is no document to style.

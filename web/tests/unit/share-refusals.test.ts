@@ -3,8 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { BadInput } from '../../src/engine/protocol';
 import { fragmentOf, isLink, readLink } from '../../src/share/link';
 import { kindOf } from '../../src/share/format';
-import { readRunFile, runFileOf } from '../../src/share/run-file';
-import { MOST, type SharedRun } from '../../src/share/shared-run';
+import { MOST, readRunFile, runFileOf, type SharedRun } from '../../src/share/shared-run';
 import { randomBelow } from './random';
 import { realPage, type RealPage } from './real-page';
 

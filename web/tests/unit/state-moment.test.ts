@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Request } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import type * as moment from '../../src/state/moment';
-import type * as pasts from '../../src/state/past';
+import type * as pasts from '../../src/state/recording';
 import type * as run from '../../src/state/run';
 import { FakeInstance, scenarioText } from './fake_core';
 
@@ -20,7 +20,7 @@ async function startPage(slow = false): Promise<Page> {
   const page: Page = {
     run: await import('../../src/state/run'),
     moment: await import('../../src/state/moment'),
-    past: await import('../../src/state/past'),
+    past: await import('../../src/state/recording'),
     requests: [],
   };
   let looks = 0;

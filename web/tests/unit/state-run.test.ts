@@ -4,9 +4,8 @@ import { Session } from '../../src/engine/session';
 import type * as notices from '../../src/state/notices';
 import type * as run from '../../src/state/run';
 import type * as selection from '../../src/state/selection';
-import type * as watching from '../../src/state/watch';
-import { FakeInstance, scenarioText } from './fake_core';
-import type { Plan } from './fake_core';
+import type * as watching from '../../src/state/selection';
+import { FakeInstance, scenarioText, type Plan } from './fake_core';
 
 interface Page {
   run: typeof run;
@@ -27,7 +26,7 @@ async function startPage(plan: Plan): Promise<Page> {
     drawn,
     run: await import('../../src/state/run'),
     selection: await import('../../src/state/selection'),
-    watching: await import('../../src/state/watch'),
+    watching: await import('../../src/state/selection'),
     notices: await import('../../src/state/notices'),
     requests: [],
   };

@@ -1,8 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { REPLICA, ROLE } from '../../src/engine/protocol';
-import type { Frame } from '../../src/engine/protocol';
+import { REPLICA, ROLE, type Frame } from '../../src/engine/protocol';
 import { OPENING_SPEED, SETTLED_SPEED, speedName, SPEEDS, Transport } from '../../src/state/transport';
-import { neighbouringSpeed } from '../../src/state/neighbouring-speed';
+import { neighbouringSpeed } from '../../src/state/preferences';
 
 /** A page without a browser: its repaints come when told, and so do the engine's answers. */
 class FakePage {

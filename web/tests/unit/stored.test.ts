@@ -12,8 +12,7 @@ import { Queue } from '../../src/engine/queue';
 import type { Course } from '../../src/share/course';
 import { courseFileOf, courseFragment, readCourseFile, readCourseLink } from '../../src/share/course-link';
 import { fragmentOf, readLink } from '../../src/share/link';
-import { readRunFile, runFileOf } from '../../src/share/run-file';
-import type { SharedRun } from '../../src/share/shared-run';
+import { readRunFile, runFileOf, type SharedRun } from '../../src/share/shared-run';
 import { realCore } from './real-core';
 import { realPage, type RealPage } from './real-page';
 import { stubStorage } from './stored';
@@ -72,7 +71,7 @@ describe('a run', () => {
   });
 
   test('of a course test that is opened now has the grader of today, here as where its link is opened', async () => {
-    const { bundled } = await import('../../src/cli/bundled');
+    const { bundled } = await import('../../src/cli/scenario');
     await page.run.open(bundled.find(({ id }) => id === 'crash-3')!.text);
     await page.moment.goTo(20_000_000);
     const shared = (await page.onScreen.runOnScreen())!;
@@ -196,7 +195,7 @@ describe('what the browser keeps', () => {
     comesBack('student');
     const { course } = await import('../../src/panels/course');
     const { isSolved } = await import('../../src/lessons/progress');
-    const { tag } = await import('../../src/lessons/tag');
+    const { tag } = await import('../../src/lessons/at-hand');
     const { key, exercises } = course.value!;
     const solved = exercises.flatMap((one) =>
       'text' in one && isSolved({ exercise: one.text, kind: 'schedule', key: key! }) ? [one.text] : [],
@@ -241,7 +240,7 @@ describe('what the browser keeps', () => {
     const before = new Map(browser);
     const { isKeptByNewer, keep } = await import('../../src/state/kept');
     const { doneIn, finish } = await import('../../src/lessons/progress');
-    const { tag } = await import('../../src/lessons/tag');
+    const { tag } = await import('../../src/lessons/at-hand');
     expect([isKeptByNewer(), tag.value]).toEqual([true, '']);
     finish('01-one-server', 0);
     tag.value = 'ada';

@@ -2,9 +2,8 @@ import { expect, test } from 'vitest';
 import schema from '../../docs/exercise.schema.json';
 import { ACTION_NAMES } from '../../src/lessons/actions';
 import { joined } from '../../src/panels/expression/builder';
-import { castOf } from '../../src/teach/write/cast';
+import { castOf, laidOut, objectIn, pathTo, placeOf, valueAt, withValue } from '../../src/teach/write/json';
 import example from '../../src/teach/write/example.exercise.json?raw';
-import { laidOut, objectIn, pathTo, placeOf, valueAt, withValue } from '../../src/teach/write/json';
 import { USUAL_SETTINGS } from './fake_core';
 
 test('an exercise that is changed in one place is otherwise as it was', () => {

@@ -1,5 +1,5 @@
 /** Faults as stretches of time, with words for what was wrong. */
-import type { Fault } from '../../engine/history';
+import type { Fault } from '../../engine/protocol';
 
 export interface Band {
   kind: 'down' | 'cut';

@@ -3,7 +3,7 @@ import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { goTo } from '../../state/moment';
-import { past } from '../../state/past';
+import { past } from '../../state/recording';
 import { hovered } from '../../state/selection';
 import { ms } from '../format';
 import { slowFrame } from '../../state/paced-frame';

@@ -1,5 +1,5 @@
 /** The picture as a file of its own, in light colours whatever the page has. */
-import type { Document } from '../svg-image';
+import type { Document } from '../download';
 
 export interface Drawing {
   title: string;

@@ -1,12 +1,12 @@
 /** What clients asked and were answered, as an order in time: is it linearizable, and if not, why. */
 import { useEffect, useRef } from 'preact/hooks';
 import { goingTo, goTo } from '../../state/moment';
-import { keepPast, past } from '../../state/past';
+import { keepPast, past } from '../../state/recording';
 import { adopt } from '../../adopt';
 import { ChartControls } from '../chart-controls';
 import { count, ms } from '../format';
 import { Icon } from '../icons';
-import type { Document } from '../svg-image';
+import type { Document } from '../download';
 import { Chart, type ChartParts } from './chart';
 import { documentOf, lightValues } from './file';
 import css from './history.css?inline';

@@ -1,7 +1,7 @@
 /** What a person looks at in the history: a stretch of time, and an operation. */
 import { computed, effect, signal } from '@preact/signals';
 import { FLIGHT, isClients, CLIENT_BASE } from '../../engine/protocol';
-import { past } from '../../state/past';
+import { past } from '../../state/recording';
 import { frame, runsSeen } from '../../state/run';
 import { replicas } from '../../state/paced-frame';
 import { hovered, type Hover } from '../../state/selection';

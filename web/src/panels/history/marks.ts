@@ -1,5 +1,5 @@
 /** What is to be drawn of a history in a stretch of time. Pure: the same of the same, for page, file and test. */
-import type { HistoryOperation, LinearizabilityReport } from '../../engine/history';
+import type { HistoryOperation, LinearizabilityReport } from '../../engine/protocol';
 import type { Band } from './bands';
 import { BAR, LANE, firstAt, type Lane, type Rows } from './rows';
 import { timeAt, xOf, type Span } from './span';

@@ -1,5 +1,5 @@
 /** One row a client, in which operations that overlap stand below each other. */
-import type { HistoryOperation } from '../../engine/history';
+import type { HistoryOperation } from '../../engine/protocol';
 
 /** Operations of one client that do not overlap, in the order of time. */
 export interface Lane {

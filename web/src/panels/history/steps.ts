@@ -1,5 +1,5 @@
 /** Which operation an arrow key goes to. */
-import type { HistoryOperation } from '../../engine/history';
+import type { HistoryOperation } from '../../engine/protocol';
 import type { Rows } from './rows';
 
 export type Step = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown' | 'Home' | 'End';

@@ -1,5 +1,5 @@
 /** An operation, and a verdict, in words. */
-import type { HistoryOperation, KeyReport, LinearizabilityReport } from '../../engine/history';
+import type { HistoryOperation, KeyReport, LinearizabilityReport } from '../../engine/protocol';
 import { count, duration, ms, plural } from '../format';
 
 /** Longer keys and values, such as those of the course, are told by their beginnings. */

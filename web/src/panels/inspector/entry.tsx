@@ -2,13 +2,11 @@ import { useComputed } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { REPLICA, type EntryView } from '../../engine/protocol';
 import { entry } from '../../state/entry';
-import { AskWhy } from '../ask-why';
+import { AskWhy, Facts, Named } from './parts';
 import { count } from '../format';
 import { read, replicaCount } from '../packed';
 import { changedFrame } from '../../state/paced-frame';
-import { CardHead } from './card-head';
-import { Facts, Named } from './parts';
-import { TermBadge } from './term-badge';
+import { CardHead, TermBadge } from './card-parts';
 import { replicaIndex } from '../standing';
 
 export function EntryCard({ replica, index }: { replica: string; index: number }) {

@@ -1,7 +1,7 @@
 /** What a replica is to the cluster, and what it can become. The newest leader is asked, or while several lead the chosen one. */
 import { useSignal } from '@preact/signals';
 import { REPLICA } from '../../engine/protocol';
-import { memberOf, type Member } from '../../state/membership';
+import { memberOf, type Member } from '../../state/roles';
 import { act, frame } from '../../state/run';
 import { openDialog } from '../dialogs';
 import { Select } from '../select';

@@ -2,10 +2,9 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type MessageView } from '../../engine/protocol';
 import { act, frame } from '../../state/run';
-import { AskWhy } from '../ask-why';
+import { AskWhy, Facts, Named } from './parts';
 import { ms } from '../format';
-import { CardHead } from './card-head';
-import { Facts, Named } from './parts';
+import { CardHead } from './card-parts';
 import { DEATH, OUTCOME } from '../../engine/deaths';
 
 const ENDED: Record<number, string> = {

@@ -1,14 +1,12 @@
 /** The cluster as a whole, while nothing is chosen. */
 import { MEMBERSHIP, REPLICA, FLIGHT, type Frame } from '../../engine/protocol';
-import { isDeposed, isLeader } from '../../state/leader';
-import { majority } from '../../state/membership';
+import { isDeposed, isLeader, majority } from '../../state/roles';
 import { hidesRules, settings } from '../../state/run';
 import { count, plural } from '../format';
 import { cutCount, read, replicaCount, replicaNames } from '../packed';
 import { title } from '../opened';
 import { changedFrame } from '../../state/paced-frame';
-import { AskWhy } from '../ask-why';
-import { Facts, Named } from './parts';
+import { AskWhy, Facts, Named } from './parts';
 
 function highest(frame: Frame, of: number): number {
   let most = 0;

@@ -1,6 +1,7 @@
 /** What the inspector is made of, whether a card is open or not. */
 import type { ComponentChildren } from 'preact';
-import { selected, type Pick } from '../../state/selection';
+import { question, selected, type Pick } from '../../state/selection';
+import type { Question } from '../../engine/protocol';
 
 /** Names and values; a value that is not there is written as a dash. */
 export function Facts({ rows }: { rows: [string, ComponentChildren][] }) {
@@ -30,4 +31,13 @@ export function Go({ to, children }: { to: NonNullable<Pick>; children: Componen
 /** "S1", "C2": whichever it is. */
 export function Named({ name }: { name: string }) {
   return <Go to={name.startsWith('C') ? { kind: 'client', name } : { kind: 'replica', name }}>{name}</Go>;
+}
+
+/** Within a line, or with words of its own as a button. The answer stands in the inspector. */
+export function AskWhy({ about, button }: { about: Question; button?: string }) {
+  return (
+    <button class={button ? '' : 'go'} onClick={() => (question.value = about)}>
+      {button ?? 'Why?'}
+    </button>
+  );
 }

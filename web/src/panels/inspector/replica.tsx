@@ -1,17 +1,14 @@
 import { REPLICA, type ReplicaView } from '../../engine/protocol';
-import { isDeposed } from '../../state/leader';
-import { memberOf } from '../../state/membership';
+import { isDeposed, memberOf } from '../../state/roles';
 import { act, frame } from '../../state/run';
-import { AskWhy } from '../ask-why';
-import { ask } from '../asking';
+import { AskWhy, Facts, Named } from './parts';
+import { ask } from '../view';
 import { count, ms, plural } from '../format';
 import { Icon, type IconName } from '../icons';
 import { read } from '../packed';
 import { changedFrame } from '../../state/paced-frame';
-import { CardHead } from './card-head';
+import { CardHead, TermBadge } from './card-parts';
 import { Membership } from './membership';
-import { Facts, Named } from './parts';
-import { TermBadge } from './term-badge';
 import { isolated, leads, linksOf, replicaIndex } from '../standing';
 
 const ROLES: Record<ReplicaView['role'] | 'down', [string, IconName]> = {

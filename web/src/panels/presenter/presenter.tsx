@@ -6,14 +6,13 @@ import { act, playing, speed, step, tellOfMoment, toggle, transport } from '../.
 import { speedName } from '../../state/transport';
 import { toNextStep } from '../../state/tour';
 import { adopt } from '../../adopt';
-import { ask } from '../asking';
+import { ask, view } from '../view';
 import { openDialog } from '../dialogs';
 import { Icon } from '../icons';
 import { Clock } from '../transport';
-import { view } from '../view';
 import './beside';
 import css from './presenter.css?inline';
-import { neighbouringSpeed } from '../../state/neighbouring-speed';
+import { neighbouringSpeed } from '../../state/preferences';
 
 adopt(css);
 

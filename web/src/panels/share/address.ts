@@ -1,8 +1,7 @@
 /** The address bar: it holds the run on screen, and opens the run that someone puts into it. */
 import { effect } from '@preact/signals';
 import { fragmentOf, isLink, LONGEST_LINK, readLink } from '../../share/link';
-import { embedded } from '../../state/embedded';
-import { isOpenedAnew } from '../../state/kept';
+import { embedded, isOpenedAnew } from '../../state/kept';
 import { goingTo } from '../../state/moment';
 import { fetched } from '../../state/parts';
 import { changes, frame, playing, runsSeen } from '../../state/run';

@@ -1,13 +1,11 @@
 /** Hands the run on screen to the person: as a link, or as a file where it is too long for one. */
-import { fragmentOf, LONGEST_LINK } from '../../share/link';
-import { RUN_FILE, runFileOf } from '../../share/run-file';
-import type { SharedRun } from '../../share/shared-run';
+import { fragmentOf, LONGEST_LINK, snippetOf } from '../../share/link';
+import { RUN_FILE, runFileOf, type SharedRun } from '../../share/shared-run';
 import { tell } from '../../state/notices';
 import { pause } from '../../state/run';
 import { copied, copyByHand } from '../clipboard';
 import { download, fileName } from '../download';
 import { title } from '../opened';
-import { snippetOf } from './embed-snippet';
 import { runOnScreen, whyNot } from './on-screen';
 
 /** The run, unless it cannot be shared, which is told. It stands still then: what is shared is what is seen. */

@@ -10,13 +10,11 @@ import { closeFoot } from '../feet';
 import { ms, plural } from '../format';
 import { Icon } from '../icons';
 import { slowFrame } from '../../state/paced-frame';
-import { nameOf } from './branch-name';
+import { Marks, nameOf, useWidth } from './parts';
 import css from './branches.css?inline';
 import { Comparison } from './comparison';
-import { Marks } from './marks';
 import { clamped, Pointed, timeUnder } from './pointed';
 import { reach } from './scale';
-import { useWidth } from './width';
 
 adopt(css);
 

@@ -1,11 +1,10 @@
 /** Two branches at the same time, side by side, and where they part. */
-import type { BranchView, Glance } from '../../engine/protocol';
-import { REPLICA } from '../../engine/protocol';
+import { REPLICA, type BranchView, type Glance } from '../../engine/protocol';
 import { goTo } from '../../state/moment';
 import { ms } from '../format';
 import { replicaName } from '../packed';
 import { slowFrame } from '../../state/paced-frame';
-import { nameOf } from './branch-name';
+import { nameOf } from './parts';
 import { useGlance } from './preview';
 import { Ring } from './ring';
 import { firstDifference } from './scale';

@@ -1,5 +1,5 @@
 /** What the marks on the time line mean: a native popover above it. */
-import { Glyph } from './glyphs';
+import { Glyph } from './parts';
 import { explained } from './scale';
 
 /** As high as the line. */

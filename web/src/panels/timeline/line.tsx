@@ -12,13 +12,11 @@ import { ms } from '../format';
 import { slowFrame } from '../../state/paced-frame';
 import { splitFoot, toggleFoot } from '../feet';
 import { feet, room, isSeen } from '../view';
-import { Glyph } from './glyphs';
+import { Glyph, Marks, useWidth } from './parts';
 import { Key } from './key';
-import { Marks } from './marks';
 import { jumpTo, landmark, LANDMARKS } from './landmark';
 import { clamped, Pointed, timeUnder } from './pointed';
 import { reach } from './scale';
-import { useWidth } from './width';
 import css from './timeline.css?inline';
 
 adopt(css);

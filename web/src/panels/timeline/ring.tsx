@@ -1,7 +1,6 @@
 /** The replicas of a moment in a ring, small: who leads, in which term, who is down, what is cut. */
-import type { Glance } from '../../engine/protocol';
-import { REPLICA } from '../../engine/protocol';
-import { isDeposed, isLeader } from '../../state/leader';
+import { REPLICA, type Glance } from '../../engine/protocol';
+import { isDeposed, isLeader } from '../../state/roles';
 import { adopt } from '../../adopt';
 import { colours } from '../term-colours';
 import { replicaName } from '../packed';

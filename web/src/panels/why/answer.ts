@@ -4,6 +4,7 @@ import type { Explanation, Question } from '../../engine/protocol';
 import { keepAsking } from '../../state/keep-asking';
 import { goTo } from '../../state/moment';
 import { ask, frame, playing } from '../../state/run';
+import { question, selected, type Pick } from '../../state/selection';
 
 /** While the run plays, the question is asked once in so many ms. */
 const PACE = 400;
@@ -44,4 +45,24 @@ export function keepAnswered(question: Question): () => void {
       return true;
     },
   });
+}
+
+/** What there is to ask of what is chosen; of nothing, who leads. */
+export function questionOf(pick: Pick): Question {
+  switch (pick?.kind) {
+    case 'replica':
+      return { about: 'replica', replica: pick.name };
+    case 'client':
+      return { about: 'request', client: pick.name };
+    case 'entry':
+      return { about: 'entry', replica: pick.replica, index: pick.index };
+    case 'message':
+      return { about: 'message', message: pick.id };
+    case undefined:
+      return { about: 'leader' };
+  }
+}
+
+export function askOfSelected(): void {
+  question.value = questionOf(selected.peek());
 }

@@ -10,20 +10,21 @@ import { openDialog } from '../../panels/dialogs';
 import { download } from '../../panels/download';
 import { keep, kept } from '../../state/kept';
 import { settings } from '../../state/run';
-import { opened } from '../opened';
+import { opened } from '../given';
 import { copyCourse } from '../set-up';
-import { castOf, type Cast } from './cast';
-import example from './example.exercise.json?raw';
 import {
+  castOf,
   isObject,
   laidOut,
   objectIn,
   valueAt,
   withValue,
+  type Cast,
   type Json,
   type JsonObject,
   type Path,
 } from './json';
+import example from './example.exercise.json?raw';
 
 const KEPT = 'raft-playground.draft';
 
@@ -123,3 +124,6 @@ export function saveDraft({ id }: OpenExercise): void {
 /** A course of this one exercise. */
 export const copyDraft = ({ title }: OpenExercise) =>
   copyCourse(Promise.resolve({ title, lessons: [], exercises: [{ text: draft.peek() }] }));
+
+/** What is wrong in the text, and is to be shown there. */
+export const goingTo = signal<BadInput | null>(null);

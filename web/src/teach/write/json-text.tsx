@@ -2,8 +2,7 @@
 import { useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { codeEditor, type Editor } from './code-editor';
-import { draft, reading } from './draft';
-import { goingTo } from './going-to';
+import { draft, goingTo, reading } from './draft';
 
 export function JsonText() {
   const host = useRef<HTMLDivElement>(null);

@@ -11,8 +11,7 @@ import { count, plural } from '../../panels/format';
 import { Icon } from '../../panels/icons';
 import { onDemand } from '../../panels/on-demand';
 import { DropHere } from '../../panels/drop-here';
-import { Came } from '../came';
-import { Pick } from '../pick';
+import { Came, Pick } from '../parts';
 import { tell } from '../../state/notices';
 import { addOwn, type Said } from '../set-up';
 import {
@@ -20,6 +19,7 @@ import {
   draft,
   EXAMPLE,
   exercisesBefore,
+  goingTo,
   keepReading,
   reading,
   replace,
@@ -31,7 +31,6 @@ import {
 import { placed } from './draft-fields';
 import { Form } from './form';
 import { beginWithStage, keepSolved } from './from-stage';
-import { goingTo } from './going-to';
 import { Reference } from './reference';
 import css from './write.css?inline';
 

@@ -1,5 +1,7 @@
-/** Who leads. Several replicas may at once: those of earlier terms are deposed, but do not know it yet (§5.1). */
-import { REPLICA, ROLE } from '../engine/protocol';
+/** Reads from the packed replicas of a frame who leads and who votes. */
+import { MEMBERSHIP, REPLICA, ROLE } from '../engine/protocol';
+
+// Who leads. Several replicas may at once: those of earlier terms are deposed, but do not know it yet (§5.1).
 
 export const isLeader = (replicas: Float64Array, row: number): boolean =>
   replicas[row * REPLICA.STRIDE + REPLICA.UP] === 1 &&
@@ -27,3 +29,18 @@ export function leaderRow(replicas: Float64Array): number {
  */
 export const isDeposed = (replicas: Float64Array, row: number): boolean =>
   isLeader(replicas, row) && termOf(replicas, row) < termOf(replicas, leaderRow(replicas));
+
+// What a replica is in the configuration.
+
+/** `old` and `both` occur in a joint configuration: a voter of only the outgoing one, and a voter of both. */
+export type Member = 'voter' | 'learner' | 'outside' | 'old' | 'both';
+
+/** Reads `REPLICA.MEMBERSHIP`. */
+export function memberOf(packed: number): Member {
+  if (packed & MEMBERSHIP.OUTGOING) return packed & MEMBERSHIP.VOTER ? 'both' : 'old';
+  if (packed & MEMBERSHIP.VOTER) return 'voter';
+  return packed & MEMBERSHIP.LEARNER ? 'learner' : 'outside';
+}
+
+/** How many of `voters` are a majority (§5.2). */
+export const majority = (voters: number): number => Math.floor(voters / 2) + 1;
