@@ -4,8 +4,6 @@ import type { ComponentType } from 'preact';
 import { Header } from './app/header';
 import { CutHint, Toolbar } from './app/toolbar';
 import { openDialog } from './panels/dialogs';
-import { EventsPanel } from './panels/events';
-import { Inspector } from './panels/inspector/inspector';
 import { Notices } from './panels/notices';
 import { onDemand } from './panels/on-demand';
 import { Transport } from './panels/transport';
@@ -19,6 +17,11 @@ import { selected } from './state/selection';
 import { theme } from './state/theme';
 
 const ClientPanel = onDemand(() => import('./panels/client').then((m) => m.ClientPanel), onceRunning);
+const EventsPanel = onDemand(() => import('./panels/events').then((m) => m.EventsPanel), onceRunning);
+const Inspector = onDemand(
+  () => import('./panels/inspector/inspector').then((m) => m.Inspector),
+  onceRunning,
+);
 const Branches = onDemand(() => import('./panels/timeline/branches').then((m) => m.Branches));
 const History = onDemand(() => import('./panels/history/history').then((m) => m.History));
 const Diagram = onDemand(() => import('./diagram/diagram').then((m) => m.Diagram));
