@@ -389,3 +389,15 @@ fn our_replicas_pass_it_with_kills_partitions_and_lost_messages() {
     assert!(report.counts.ok_puts > 50 && report.counts.ok_gets > 50, "{:?}", report.counts);
     assert_eq!((report.counts.incorrect, hall.up.len()), (0, 3));
 }
+
+#[test]
+fn a_replica_that_a_person_crashes_and_restarts_does_not_count_as_died() {
+    let mut exam = exam();
+    let put = r#"{"do": "request", "client": "C1", "to": "S2", "op": "put", "key": "x", "value": "1"}"#;
+    assert_eq!(exam.act(r#"{"do": "crash", "replica": "S2"}"#, 0.0).kill, ["0001"]);
+    assert!(exam.act(put, 0.0).letters.is_empty());
+    exam.act(r#"{"do": "restart", "replica": "S2"}"#, 0.0);
+    assert_eq!(receivers(&exam.act(put, 0.0)), ["0001"]);
+    assert!(exam.act(r#"{"do": "compact", "replica": "S2"}"#, 0.0).incorrect.is_some());
+    assert_eq!((counts(&exam).died, counts(&exam).incorrect), (0, 0));
+}

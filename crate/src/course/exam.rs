@@ -1,7 +1,7 @@
 //! The course's grader by itself: a test of the course on programs of any hand, which speak over a transport of the
 //! host's.
 //!
-//! It is the grader of the simulation (`sim::grader`) with its clients and its network, and counts what programs say as
+//! It is the grader of the simulation (`crate::grader`) with its clients and its network, and counts what programs say as
 //! it counts what our replicas say. The host owns processes, sockets and clock. So it can tell a student what the course
 //! does not: the very datagram that counts as incorrect, the place in it, and what is allowed there.
 //!
@@ -12,10 +12,10 @@ use serde::Serialize;
 
 use crate::grader::{Books, Mishap, Participants, Said, Strikes, Taken, WireAddress, mid};
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::{BadInput, written};
+use crate::scenario::{BadInput, read_action, written};
 use crate::sim::{
-    Action, Address, Body, ClientId, Clients, Counter, Exchange, Generator, Network, Post, Record, Reply,
-    RequestId, Scenario, Script, Slot, Target,
+    Action, Address, Body, ClientId, Clients, Counter, CourseEvent, Exchange, Generator, Network, Post,
+    Record, Reply, RequestId, Scenario, Script, Slot, Target,
 };
 
 use super::grading::{Meter, Report, report};
@@ -265,24 +265,50 @@ impl Exam {
         self.turn(Orders::default())
     }
 
+    /// Does an action of a person, as JSON: a request, a crash, a restart, or an event of a test file. The host cuts
+    /// links and handles messages itself. If the action is wrong, `incorrect` says why, and nothing counts.
+    pub fn act(&mut self, action: &str, now: f64) -> Orders {
+        self.pass_time(now);
+        let mut orders = Orders::default();
+        let Participants { replicas, clients } = self.participants;
+        match read_action(action, replicas, clients) {
+            Ok(Action::Request { client, to, op, .. }) => {
+                self.at_counter(|clients, counter| clients.ask(client, to, op, None, counter));
+            }
+            Ok(Action::Crash(id) | Action::CrashTorn(id)) => self.end(id, &mut orders),
+            Ok(Action::Restart(id)) => {
+                self.running.insert(id);
+            }
+            Ok(Action::Course(event)) => self.strike(event, &mut orders),
+            Ok(other) => {
+                let message = format!("the grader cannot do {}", other.name());
+                orders.incorrect = Some(BadInput::new("action".into(), message));
+            }
+            Err(why) => orders.incorrect = Some(why),
+        }
+        self.complete(orders)
+    }
+
+    /// The addresses on one side of the test's partition; none if there is no partition.
+    pub fn partition(&self) -> impl Iterator<Item = String> {
+        self.post.grader.partition.unwrap_or_default().iter().map(|id| self.address(id))
+    }
+
     /// The grader's loop turns: it does what is due by now, and what clients have to say leaves.
     fn turn(&mut self, mut orders: Orders) -> Orders {
         self.post.grader.turned = self.now;
         while !self.is_over() && self.next() <= self.now {
-            if self.script.next_at() <= self.generator.deadline() {
-                self.strike(&mut orders);
-            } else {
+            if self.script.next_at() > self.generator.deadline() {
                 self.have_a_wish();
+            } else if let Some(&Action::Course(event)) = self.script.take_next().map(|timed| &timed.action) {
+                self.strike(event, &mut orders);
             }
         }
         self.complete(orders)
     }
 
     /// An event of the test file.
-    fn strike(&mut self, orders: &mut Orders) {
-        let Some(Action::Course(event)) = self.script.take_next().map(|timed| timed.action.clone()) else {
-            return;
-        };
+    fn strike(&mut self, event: CourseEvent, orders: &mut Orders) {
         let (living, all) = (self.living(), NodeSet::first(self.participants.replicas));
         let Some(blow) = self.post.grader.strike(event, living, all) else { return };
         if let Strikes::Down(id) = blow.strikes

@@ -16,7 +16,7 @@ use crate::sim::{
     Surroundings, Written,
 };
 
-use super::wire::{self, AddressBook, Asker, Durable, Incoming, Request};
+use super::wire::{self, AddressBook, Asker, Durable, Incoming, Request, Unanswered};
 
 /// The latest moment that a host may tell, in ms: any clock of JavaScript is far below, the date also.
 const LATEST_MS: f64 = 9_000_000_000_000.0;
@@ -38,6 +38,7 @@ pub struct Member {
     /// Who waits for an answer, in the order of asking.
     askers: Vec<(RequestId, Asker)>,
     last_request: RequestId,
+    unanswered: Unanswered,
     writes: Vec<Written>,
     records: Vec<Record>,
 }
@@ -101,6 +102,7 @@ impl Member {
             last_write,
             askers: Vec::new(),
             last_request: RequestId::default(),
+            unanswered: Unanswered::default(),
             writes: Vec::new(),
             records: Vec::new(),
         })
@@ -125,8 +127,12 @@ impl Member {
 
     fn take_in(&mut self, message: &str, now: f64) -> Result<(), BadInput> {
         let now = moment(now, self.now)?;
-        let json = Json::parse_any_length(message)?;
-        let incoming = wire::read(&json, &self.book)?;
+        let mut json = Json::parse_any_length(message)?;
+        // Read it first as it came: a message that is refused must change nothing.
+        let mut incoming = wire::read(&json, &self.book)?;
+        if self.unanswered.complete(&mut json, &self.book, now).is_some() {
+            incoming = wire::read(&json, &self.book)?;
+        }
         self.now = now;
         match incoming {
             Incoming::Hello => {}
@@ -259,6 +265,7 @@ impl Member {
         let leader = envelope.leader;
         match (envelope.body, envelope.to) {
             (Body::Raft(message), crate::sim::Address::Replica(to)) => {
+                self.unanswered.send(to, &message, self.now, self.blueprint.settings.election_timeout_most);
                 Some(wire::raft_message(&self.book, to, leader, &message))
             }
             (Body::Answer { id, reply, .. }, _) => {

@@ -26,15 +26,17 @@ impl Exam {
         Ok(Self(course::Exam::new(&test, whole(seed, "seed")?)))
     }
 
-    /// Answers a call of the host as JSON: `replicas` with their addresses, `report` with a `GradeReport`, all
+    /// Answers a call of the host as JSON: `replicas` and `partition` with addresses, `report` with a `GradeReport`, all
     /// others with `Orders`. `receive` takes a datagram, and the replica at whose socket it arrived if each has
-    /// its own; `ended` takes a replica.
+    /// its own; `ended` takes a replica, and `act` an action.
     #[allow(clippy::needless_pass_by_value, reason = "wasm-bindgen hands over what JavaScript gives")]
     pub fn call(&mut self, what: &str, datagram: &str, now: f64, replica: Option<String>) -> String {
         let exam = &mut self.0;
         let replica = replica.as_deref();
         match what {
             "replicas" => written(&exam.replicas().collect::<Vec<_>>()),
+            "partition" => written(&exam.partition().collect::<Vec<_>>()),
+            "act" => written(&exam.act(datagram, now)),
             "report" => written(&GradeReport::new(&exam.report())),
             "receive" => written(&match replica {
                 Some(replica) => exam.receive_at(replica, datagram, now),

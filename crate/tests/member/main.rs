@@ -3,6 +3,7 @@
 
 mod arbitrary_messages;
 mod durability;
+mod figure_2;
 mod host;
 mod protocol;
 mod refusals;

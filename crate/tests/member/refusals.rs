@@ -75,7 +75,6 @@ fn a_wrong_field_is_refused_by_its_place() {
             "message.type: \"AppendEntries\" is not allowed: get".into(),
         ),
         (with(append(), "type", json!("get")), "message.type: \"get\" is not allowed: hello, Req".into()),
-        (with(append(), "leaderId", json!("0001")), "message: unknown key \"leaderId\"; known here".into()),
         (with(append(), "term", json!("4")), "message.term: \"4\" is not allowed: a whole number".into()),
         (with(append(), "term", json!(-1)), "message.term: -1 is not allowed: a whole number".into()),
         (

@@ -1,6 +1,6 @@
 import { Exam as Core } from './pkg/raft_playground.js';
 import type { GradeReport } from './grading';
-import type { BadInput } from './protocol';
+import type { Action, BadInput } from './protocol';
 
 /** A datagram to a replica. */
 export interface Letter {
@@ -65,13 +65,28 @@ export class Exam {
     return this.#told('tick', '', now) as Orders;
   }
 
+  /** Does a request, a crash, a restart or an event of a test file by hand. If it is wrong, `incorrect` says why. */
+  act(action: Action, now: number): Orders {
+    return this.#told('act', JSON.stringify(action), now) as Orders;
+  }
+
+  /** The replicas on one side of the test's partition; none if there is no partition. */
+  partition(): string[] {
+    return this.#told('partition') as string[];
+  }
+
+  /** Frees its memory. Do not use it afterwards. */
+  free(): void {
+    this.#core.free();
+  }
+
   /** The course's verdict so far. Nobody sees into the programs, so it is unknown whether an invariant broke. */
   report(): GradeReport {
     return this.#told('report') as GradeReport;
   }
 
   #told(
-    what: 'replicas' | 'receive' | 'ended' | 'tick' | 'report',
+    what: 'replicas' | 'partition' | 'act' | 'receive' | 'ended' | 'tick' | 'report',
     datagram = '',
     now = 0,
     replica?: string,

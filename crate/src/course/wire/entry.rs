@@ -1,7 +1,8 @@
 //! Log entries, and the configurations that some of them carry.
 //!
 //! An entry is an object with its `term` and `op`: a command of the store by its name with its texts, `open_session`,
-//! `no_op`, or `configuration`. A command in a session also has `session`, `sequence` and `unanswered`.
+//! `no_op`, or `configuration`. A command in a session also has `session`, `sequence` and `unanswered`. An entry with a
+//! `key` and no `op` is a put.
 
 use crate::kv::{Command, Mark, Op, Sequence};
 use crate::raft::{Configuration, Entries, Entry, LogIndex, Payload, Term};
@@ -36,7 +37,6 @@ pub fn read_all<'a>(
         let mut object = item.object()?;
         let term = Term(object.need("term")?.whole(least.0.max(1), most.0)?);
         let payload = read_payload(&mut object, book)?;
-        object.finish()?;
         entries.push(Entry { term, payload });
         least = term;
     }
@@ -44,7 +44,9 @@ pub fn read_all<'a>(
 }
 
 fn read_payload(object: &mut Object<'_>, book: &AddressBook) -> Result<Payload, BadInput> {
-    let what = object.need("op")?;
+    let put = Json::Text("put".into());
+    let is_put = object.get("op").is_none() && object.get("key").is_some();
+    let what = if is_put { Item::root(&put, "op") } else { object.need("op")? };
     Ok(match what.word() {
         Some("no_op") => Payload::NO_OP,
         Some("configuration") => Payload::Internal(Some(read_configuration(object, book)?.into())),

@@ -4,6 +4,8 @@
 //! replicas' own; ours are the calls of the paper (Figures 2 and 13) and of the dissertation, with their names for the
 //! fields, and where they have none those of etcd's raft. Arguments that only repeat `src` are left out.
 //!
+//! Other programs can join a cluster of ours, so fields beyond Figure 2 have defaults, and unknown ones are ignored.
+//!
 //! Each type is written and read in one place: messages between replicas in `raft_message`, their entries in `entry`,
 //! what clients say and hear in `request`, and in `durable` what a replica must find again after a crash.
 
@@ -13,6 +15,7 @@ mod entry;
 mod fields;
 mod raft_message;
 mod request;
+mod unanswered;
 
 use crate::kv::Op;
 use crate::raft::{Message, NodeId};
@@ -23,6 +26,7 @@ pub use crate::grader::WireAddress;
 pub use address_book::AddressBook;
 pub use durable::{Durable, write as durable_write};
 pub use request::{Asker, Mid, Request};
+pub(super) use unanswered::Unanswered;
 
 use fields::Fields;
 
@@ -59,13 +63,11 @@ pub fn read(json: &Json, book: &AddressBook) -> Result<Incoming, BadInput> {
     let Some(from_replica) = sender else {
         return request::read(what, (from, leader), &mut object).map(Incoming::Request);
     };
-    let incoming = if what.word() == Some("hello") {
+    Ok(if what.word() == Some("hello") {
         Incoming::Hello
     } else {
         Incoming::Raft { from: from_replica, message: raft_message::read(what, &mut object, book)? }
-    };
-    object.finish()?;
-    Ok(incoming)
+    })
 }
 
 /// The first message of a replica, to all others.

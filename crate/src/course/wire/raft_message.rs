@@ -99,7 +99,7 @@ pub fn read(what: Item<'_>, object: &mut Object<'_>, book: &AddressBook) -> Resu
             term: term(object, "term")?,
             last_index: index(object, "lastLogIndex")?,
             last_term: term(object, "lastLogTerm")?,
-            transfer: object.need("campaignTransfer")?.flag()?,
+            transfer: object.read("campaignTransfer", Item::flag)?.unwrap_or(false),
         },
         Some("RequestVoteResponse") => {
             Message::Vote { term: term(object, "term")?, granted: object.need("voteGranted")?.flag()? }
@@ -118,7 +118,7 @@ pub fn read(what: Item<'_>, object: &mut Object<'_>, book: &AddressBook) -> Resu
         Some("AppendEntriesResponse") => Message::AppendAnswer {
             term: term(object, "term")?,
             outcome: read_appended(object)?,
-            round: Round(number(object, "round")?),
+            round: Round(optional(object, "round")?.unwrap_or(0)),
         },
         Some("TimeoutNow") => Message::TimeoutNow { term: term(object, "term")? },
         Some("InstallSnapshot") => Message::InstallSnapshot {
@@ -145,24 +145,28 @@ fn read_append(object: &mut Object<'_>, book: &AddressBook) -> Result<Message, B
     let previous_index = index(object, "prevLogIndex")?;
     let previous_term = Term(object.need("prevLogTerm")?.whole(0, term.0)?);
     let items = object.need("entries")?.items()?;
+    // In Figure 2 every AppendEntries is answered. Only our own notice of a commit is not, which has no `leaderId`.
+    let wants_answer = object.get("leaderId").is_some();
     Ok(Message::AppendEntries {
         term,
         previous_index,
         previous_term,
         entries: entry::read_all(items, (previous_term, term), book)?,
         commit: index(object, "leaderCommit")?,
-        round: object.get("round").map(|round| round.whole(0, GREATEST_INTEGER).map(Round)).transpose()?,
+        round: optional(object, "round")?.or(wants_answer.then_some(0)).map(Round),
     })
 }
 
 fn read_appended(object: &mut Object<'_>) -> Result<Appended, BadInput> {
     if object.need("success")?.flag()? {
-        return Ok(Appended::Matched(index(object, "matchIndex")?));
+        return Ok(Appended::Matched(LogIndex(optional(object, "matchIndex")?.unwrap_or(0))));
     }
+    // Without hints the leader backs up by one entry (§5.3).
+    let previous = optional(object, "prevLogIndex")?.unwrap_or(0);
     Ok(Appended::Conflict {
-        previous_index: index(object, "prevLogIndex")?,
-        hint_index: index(object, "rejectHint")?,
-        hint_term: term(object, "logTerm")?,
+        previous_index: LogIndex(previous),
+        hint_index: LogIndex(optional(object, "rejectHint")?.unwrap_or(previous.saturating_sub(1))),
+        hint_term: Term(optional(object, "logTerm")?.unwrap_or(number(object, "term")?)),
     })
 }
 
@@ -175,6 +179,10 @@ fn read_received(object: &mut Object<'_>) -> Result<Received, BadInput> {
 
 fn number(object: &mut Object<'_>, key: &'static str) -> Result<u64, BadInput> {
     object.need(key)?.whole(0, GREATEST_INTEGER)
+}
+
+fn optional(object: &mut Object<'_>, key: &'static str) -> Result<Option<u64>, BadInput> {
+    object.read(key, |item| item.whole(0, GREATEST_INTEGER))
 }
 
 fn term(object: &mut Object<'_>, key: &'static str) -> Result<Term, BadInput> {
