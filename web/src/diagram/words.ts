@@ -36,7 +36,7 @@ export function arrowTold(stretch: Stretch, at: number): Told {
   const term = arrows[at + ARROW.TERM]!;
   const index = arrows[at + ARROW.INDEX]!;
   // Its record is laid out as that of a message in flight.
-  const { short } = nameOf(arrows, at, NO_ONE);
+  const { short } = nameOf(arrows, at, NO_ONE, stretch.names);
   const name = short.replace(/ t\d+$/, '');
   const about = operationOf(stretch, at)?.text;
   const ends = `${addressName(arrows[at + ARROW.FROM]!)} → ${addressName(arrows[at + ARROW.TO]!)}`;

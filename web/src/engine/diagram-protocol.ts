@@ -22,6 +22,8 @@ export interface Stretch {
   done: boolean;
   /** Messages in flight at some time during the stretch, `ARROW.STRIDE` numbers each; empty if `cells` has them. */
   arrows: Float64Array;
+  /** In a playback: what the source calls each of them. */
+  names?: string[];
   /**
    * If there are too many arrows: the start of the first cell, the length of a cell, then
    * `SHADE.STRIDE` counts per row, cell by cell.

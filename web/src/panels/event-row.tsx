@@ -13,6 +13,7 @@ export const KIND_NAMES: Record<EventKind, string> = {
   setting: 'Settings',
   disk: 'Disk',
   violation: 'Violations',
+  output: 'Printed lines',
 };
 
 /** One small shape a kind, the same as on the stage where the stage has one. */
@@ -26,6 +27,7 @@ const SHAPES: Record<EventKind, string> = {
   fault: 'M2.6 1 6 4.4 9.4 1 11 2.6 7.6 6 11 9.4 9.4 11 6 7.6 2.6 11 1 9.4 4.4 6 1 2.6z',
   setting: 'M1 2.5h5v2H1zM8 1.5h3v4H8zM6 7.5h5v2H6zM1 6.5h3v4H1z',
   disk: 'M1 3.2C1 2 3.2 1 6 1s5 1 5 2.2v5.6C11 10 8.8 11 6 11S1 10 1 8.8z',
+  output: 'M1 2h10v2H1zM1 5h10v2H1zM1 8h6v2H1z',
   violation: 'M6 .6 11.8 11H.2zM5.3 4.4v3h1.4v-3zm0 4v1.3h1.4V8.4z',
 };
 

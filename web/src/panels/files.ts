@@ -1,11 +1,13 @@
 /** Scenarios, shared runs, courses and exercises as files of the person's machine. */
 import { textOf, tooLarge } from '../engine/decoded';
+import { isPlayback, LARGEST_PLAYBACK, readPlayback } from '../engine/playback/format';
 import type { BadInput } from '../engine/protocol';
 import { kindOf } from '../share/format';
 import { readRunFile, RUN_FILE } from '../share/shared-run';
 import { isTestFile } from '../engine/test-file';
-import { dismiss, dismissBad, notices, tell } from '../state/notices';
+import { dismiss, dismissBad, notices, tell, tellWrong } from '../state/notices';
 import { keepTest, nameOfPasted } from '../state/own-tests';
+import { fetched } from '../state/parts';
 import { openCourseFile, openExerciseFile } from './course';
 import { LARGEST, openText } from './open-text';
 import { openShared } from './share/opening';
@@ -35,7 +37,8 @@ export async function openFiles(files: readonly File[]): Promise<void> {
 async function openFile(file: File): Promise<boolean> {
   let text: string;
   try {
-    text = await textOf(file, RUN_FILE.largest);
+    const start = (await file.slice(0, 10_000).text()).replaceAll('\0', '');
+    text = await textOf(file, isPlayback(start) ? LARGEST_PLAYBACK : RUN_FILE.largest);
   } catch (failure) {
     tell(`${file.name}: ${(failure as Error).message}`, 'bad');
     return false;
@@ -52,6 +55,7 @@ export async function openPasted(text: string): Promise<void> {
 let handIn = 0;
 
 async function openByContent(text: string, file?: File): Promise<boolean> {
+  if (isPlayback(text)) return openPlayback(text, file);
   switch (kindOf(text)) {
     case 'run':
       return openShared(readRunFile(text), file?.name);
@@ -69,6 +73,13 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
     case 'other':
       return openScenario(text, file);
   }
+}
+
+async function openPlayback(text: string, file?: File): Promise<boolean> {
+  const read = readPlayback(text);
+  if ('events' in read) await (await fetched(() => import('../state/playback')))?.showPlayback(read);
+  else tellWrong(read, file?.name);
+  return 'events' in read;
 }
 
 async function openScenario(text: string, file?: File): Promise<boolean> {

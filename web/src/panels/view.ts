@@ -1,5 +1,6 @@
 /** Where there is no room for all panels at once, the one that shows. */
 import { signal } from '@preact/signals';
+import type { ComponentType } from 'preact';
 
 export type View = 'inspector' | 'events' | 'client' | 'logs';
 
@@ -23,6 +24,9 @@ export function showFoot(what: Foot): void {
 /** Whether it stands below the stage, on a phone: in the sheet that is open. */
 export const isSeen = (what: Foot): boolean =>
   room.value === 'phone' ? view.value === 'logs' && feet.value.at(-1) === what : feet.value.includes(what);
+
+/** The column beside the stage for a person's own program or logs. */
+export const workbench = signal<{ name: string; Panel: ComponentType } | null>(null);
 
 export type Room = 'wide' | 'medium' | 'phone';
 

@@ -14,7 +14,17 @@ export interface Named {
 }
 
 /** The name of the message whose record begins at `at`. `asked` has the operation that each client waits for. */
-export function nameOf(flights: Float64Array, at: number, asked: readonly string[]): Named {
+export function nameOf(
+  flights: Float64Array,
+  at: number,
+  asked: readonly string[],
+  names?: readonly string[],
+): Named {
+  const [usual, own] = [usualName(flights, at, asked), names?.[at / FLIGHT.STRIDE]];
+  return own === undefined ? usual : { ...usual, short: own.slice(0, 40), notable: true };
+}
+
+function usualName(flights: Float64Array, at: number, asked: readonly string[]): Named {
   const note = flights[at + FLIGHT.NOTE]!;
   const term = flights[at + FLIGHT.TERM]!;
   switch (flights[at + FLIGHT.KIND]) {
@@ -66,7 +76,7 @@ export function sentenceOf(frame: Frame, at: number): string {
   const from = addressName(flights[at + FLIGHT.FROM]!);
   const to = addressName(flights[at + FLIGHT.TO]!);
   const left = Math.max(0, flights[at + FLIGHT.ARRIVES]! - frame.now);
-  return `${nameOf(flights, at, askedIn(frame)).short.replace(/ t(\d+)$/, ' of term $1')}, ${from} to ${to}, due in ${milliseconds(left)}`;
+  return `${nameOf(flights, at, askedIn(frame), frame.names).short.replace(/ t(\d+)$/, ' of term $1')}, ${from} to ${to}, due in ${milliseconds(left)}`;
 }
 
 /** A range of indexes: "7", "7–8". */

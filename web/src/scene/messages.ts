@@ -275,7 +275,7 @@ export class MessageLayer {
       const place = placeOf(layout, flights, now, at);
       const reach = this.#reach(flights, at);
       signs.push({ x: place.x - reach, y: place.y - 7, width: 2 * reach, height: 14 });
-      const name = nameOf(flights, at, scene.asked);
+      const name = nameOf(flights, at, scene.asked, scene.names);
       if (!(name.notable || always) || id === scene.held?.id) continue;
       const known = id === scene.chosen && name.short === 'request' ? scene.chosenName : null;
       const text = known ?? name.short;

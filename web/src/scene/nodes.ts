@@ -134,6 +134,8 @@ class ReplicaNode {
 
   /** A small circle shows only "t12", but it still reads as "term 12". */
   #termText(term: number): (string | Node)[] {
+    // A playback may not tell role and term.
+    if (term < 0) return [];
     if (!this.#small) return [`term ${term}`];
     const unseen = svg('tspan', { 'font-size': 0.01 });
     unseen.textContent = 'erm ';
@@ -143,7 +145,7 @@ class ReplicaNode {
   #render({ up, role, term, downSince, member, heldUp, deposed, violated }: Look): void {
     // A replica that does not vote is always a follower, so the label says what sets it apart.
     const silent = (member === 'learner' || member === 'outside') && role === ROLE.FOLLOWER;
-    const word = silent ? member : (ROLE_WORDS[role] ?? 'follower');
+    const word = silent ? member : (ROLE_WORDS[role] ?? '');
     const set = member === 'old' || member === 'new' ? `${member} voter` : '';
     const state = !up ? 'down' : role === ROLE.PRE_CANDIDATE ? 'candidate' : word;
     const { dataset } = this.element;
@@ -164,8 +166,8 @@ class ReplicaNode {
     // The accessible name contains the visible text, in the same order.
     const down = this.#roomy ? `down ${since}, crashed` : `down, crashed ${since}`;
     const told = up
-      ? `${word}${heldUp || deposed ? ` ${note}` : set && ` ${set}`}, term ${term}, up`
-      : `${down}, term ${term}`;
+      ? `${word}${heldUp || deposed ? ` ${note}` : set && ` ${set}`}, term ${term < 0 ? 'unknown' : term}, up`
+      : `${down}, term ${term < 0 ? 'unknown' : term}`;
     this.element.setAttribute(
       'aria-label',
       `${this.#name}, ${told}${violated ? ', breaks an invariant' : ''}`,

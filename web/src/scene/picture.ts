@@ -16,6 +16,7 @@ export interface Picture {
   deaths: Float64Array;
   /** The operation that each client waits for: a message's record does not have its name. */
   asked: string[];
+  names?: Frame['names'];
   /** The messages to highlight: those that a person points at, those that belong to it, and the selected one. */
   marked: readonly number[];
   chosen: number | null;

@@ -144,6 +144,7 @@ export class StageView {
         flights: now.flights,
         deaths: joined(this.#deaths),
         asked: askedIn(now),
+        names: now.names,
         marked: [...messagesOf(hovered.peek(), now.flights), ...(chosen === null ? [] : [chosen])],
         chosen,
         chosenName: now.message?.id === chosen ? now.message.name : null,

@@ -1,6 +1,7 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import { Client } from '../engine/client';
 import type { Action, BadInput, Frame, Reply, Request, Settings, Stamped } from '../engine/protocol';
+import type { Player } from '../engine/playback/player';
 import { guard, secrets } from './limits';
 import { dismissBad, Passing, tell, tellWrong, type Remedy } from './notices';
 import { fetched } from './parts';
@@ -38,6 +39,20 @@ export const changes = signal(0);
 export const runsSeen = signal(0);
 
 let engine: Engine | null = null;
+
+/** The playback on the stage; null while our own replicas run. Opening a scenario ends it. */
+export const playback = signal<Player | null>(null);
+
+/** Whether the run on the stage offers this. Controls hide if it does not. */
+export const can = (ability: Action['do'] | 'act' | 'explain' | 'share' | 'export'): boolean =>
+  playback.value?.can(ability) ?? true;
+
+/** Puts a playback on the stage and plays it. */
+export async function playBack(player: Player): Promise<void> {
+  await turn;
+  const opened = await player.request({ type: 'restart' });
+  if (opened.type === 'opened') begin(opened, null, player);
+}
 
 /** Open requests and parts being loaded, and how many of the requests replace the run. */
 const asking = signal(0);
@@ -193,7 +208,11 @@ async function inTurn(body: Request): Promise<Reply | null> {
 async function answerTo(body: Request): Promise<Reply | null> {
   if (engine === null) return null;
   try {
-    return await engine.request(body);
+    if (['open', 'hold', 'seed'].includes(body.type)) return await engine.request(body);
+    const player = playback.peek();
+    const reply = await (player ?? engine).request(body);
+    // Two engines do not reply in order.
+    return player === playback.peek() ? reply : null;
   } catch (failure) {
     pause();
     tell(failure instanceof Error ? failure.message : String(failure), 'bad');
@@ -202,6 +221,8 @@ async function answerTo(body: Request): Promise<Reply | null> {
 }
 
 function show(answer: Reply, asked: Request): void {
+  // Its frame is one of our own run, which is not on the stage.
+  if (asked.type === 'hold' && playback.peek()) return;
   if (answer.type !== 'opened' && 'actions' in answer) actions.value = answer.actions;
   switch (answer.type) {
     case 'frame':
@@ -215,7 +236,8 @@ function show(answer: Reply, asked: Request): void {
       showFrame(answer.frame);
       break;
     case 'opened':
-      begin(answer, asked.type === 'open' ? asked.text : scenarioText.peek());
+      if (asked.type === 'open') begin(answer, asked.text, null);
+      else begin(answer, scenarioText.peek(), playback.peek());
       break;
     case 'restored':
       pause();
@@ -267,7 +289,7 @@ const LEAVES: readonly Request['type'][] = [
 ];
 
 /** Everything that is known about a run changes at once. */
-function begin(opened: Extract<Reply, { type: 'opened' }>, text: string | null): void {
+function begin(opened: Extract<Reply, { type: 'opened' }>, text: string | null, player: Player | null): void {
   transport.begin();
   dismissBad();
   ofRun.end();
@@ -277,6 +299,7 @@ function begin(opened: Extract<Reply, { type: 'opened' }>, text: string | null):
     selected.value = null;
     question.value = null;
     scenarioText.value = text;
+    playback.value = player;
     settings.value = opened.settings;
     actions.value = opened.actions;
     frame.value = opened.frame;

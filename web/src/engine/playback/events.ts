@@ -1,0 +1,104 @@
+/**
+ * A playback: what happened in a cluster, whoever ran it. A source reports what it knows and leaves out the rest.
+ *
+ * Times are whole microseconds from the start. Members and clients have the names that the source gives them.
+ */
+import type { EventKind, HistoryOperation, ReplicaView } from '../protocol';
+
+export interface Playback {
+  header: Header;
+  /** In the order of time. */
+  events: PlaybackEvent[];
+}
+
+export interface Header {
+  title: string;
+  about?: string;
+  members: string[];
+  clients?: string[];
+  seed?: number;
+  /** When it ends; at the last event by default. */
+  end?: number;
+  /** The wall-clock time of the start, in ms since 1970, if the source has one. */
+  epoch?: number;
+}
+
+/** As many as the stage can show. */
+export const MOST_MEMBERS = 21;
+export const MOST_CLIENTS = 26;
+
+export type Role = ReplicaView['role'];
+
+/** What is known about a member. A missing field is unknown; null means nobody. */
+export interface MemberState {
+  role?: Role;
+  term?: number;
+  votedFor?: string | null;
+  leader?: string | null;
+  commitIndex?: number;
+}
+
+export interface LogEntry {
+  term: number;
+  text: string;
+}
+
+/** A line of a program, or of a server's log. */
+export interface Place {
+  file: string;
+  line: number;
+}
+
+/** How one variable of a program changed. Values are texts, written as in the program's language. */
+export interface VariableChange {
+  name: string;
+  /** The value, or the type of a collection; null once the variable is gone. */
+  text: string | null;
+  /** Only for collections: how many items there are now. */
+  size?: number;
+  /** The items that changed, by index in a list, by key otherwise. Null removes a key. */
+  items?: [number | string, string | null][];
+  /** Whether `items` replaces all earlier ones. */
+  whole?: boolean;
+}
+
+export type Loss = 'lost' | 'cut' | 'down' | 'dropped';
+
+export type PlaybackEvent = { at: number } & (
+  | ({
+      /** The fields that changed. `text` replaces the usual sentence; an empty one keeps it out of the list. */
+      type: 'state';
+      member: string;
+      text?: string;
+      inferred?: boolean;
+      place?: Place;
+    } & MemberState)
+  /** The member's log from index `from` (1 is the first) is now these entries. */
+  | { type: 'log'; member: string; from: number; entries: LogEntry[] }
+  /** `name` is the message's type, `body` its JSON. `arrives` holds until a later event says otherwise. */
+  | { type: 'send'; id: number; from: string; to: string; name: string; arrives?: number; body?: string }
+  | { type: 'receive'; id: number }
+  | { type: 'lose'; id: number; why: Loss }
+  | { type: 'delay'; id: number; arrives: number }
+  | { type: 'crash' | 'restart'; member: string; text?: string; inferred?: boolean; place?: Place }
+  /** All links that are cut from now on, each in one direction. */
+  | { type: 'links'; cut: [string, string][]; text?: string; inferred?: boolean }
+  | {
+      type: 'request';
+      id: number;
+      client: string;
+      op: HistoryOperation['op'];
+      key: string;
+      value?: string;
+      expected?: string | null;
+    }
+  /** `value` is what a get read. */
+  | { type: 'answer'; id: number; outcome: HistoryOperation['outcome']; value?: string | null; from?: string }
+  /** A line in the list of events, such as one that a program printed. */
+  | { type: 'note'; text: string; member?: string; kind?: EventKind; inferred?: boolean; place?: Place }
+  | { type: 'variables'; member: string; changes: VariableChange[] }
+  /** Something that must never happen. The stage pauses at the first. */
+  | { type: 'violation'; name: string; text: string; members?: string[]; place?: Place }
+);
+
+export type EventOf<Type extends PlaybackEvent['type']> = PlaybackEvent & { type: Type };

@@ -1,0 +1,181 @@
+/**
+ * A playback as JSON Lines: the header with the format's version, then one event per line. Readers skip types and
+ * fields that they do not know, so the version only rises if an older page would show something wrong.
+ */
+import type { BadInput } from '../protocol';
+import { MOST_CLIENTS, MOST_MEMBERS, type Header, type Playback, type PlaybackEvent } from './events';
+
+const FORMAT = 'raft_playground_playback';
+const VERSION = 1;
+
+/** The most bytes of a file. */
+export const LARGEST_PLAYBACK = 200_000_000;
+
+export const isPlayback = (start: string): boolean => start.slice(0, 10_000).includes(`"${FORMAT}"`);
+
+export function* linesOf({ header, events }: Playback): Generator<string> {
+  yield `${JSON.stringify({ [FORMAT]: VERSION, ...header })}\n`;
+  for (const event of events) yield `${JSON.stringify(event)}\n`;
+}
+
+/** Reads a file. Events may come in any order, and the last line may be cut short, as when its writer was killed. */
+export function readPlayback(text: string): Playback | BadInput {
+  const lines = text.split(/\r\n?|\n/);
+  const first = lines.findIndex(isPlayback);
+  const start = parsed(lines[first] ?? '');
+  const wrongAt = (line: number, message: string): BadInput => ({ place: `line ${line + 1}`, message });
+  if (!isObject(start)) return wrongAt(Math.max(first, 0), `must be one JSON object with "${FORMAT}": 1`);
+  const { [FORMAT]: version, ...rest } = start;
+  if (version !== VERSION) {
+    return wrongAt(first, `has version ${JSON.stringify(version)} of the format; this page reads ${VERSION}`);
+  }
+  const header = { title: 'Playback', ...rest } as Header;
+  const wrong = mistakeInHeader(header);
+  if (wrong !== null) return wrongAt(first, wrong);
+  const mistakeIn = eventChecker(header);
+  const events: PlaybackEvent[] = [];
+  for (let line = first + 1; line < lines.length; line++) {
+    if (lines[line]!.trim() === '') continue;
+    const event = parsed(lines[line]!);
+    if (event === undefined && line === lines.length - 1) break;
+    const mistake = mistakeIn(event);
+    if (mistake !== null) return wrongAt(line, mistake);
+    events.push(event as PlaybackEvent);
+  }
+  return { header, events: events.sort((one, other) => one.at - other.at) };
+}
+
+function parsed(line: string): unknown {
+  try {
+    return JSON.parse(line.trim());
+  } catch {
+    return undefined;
+  }
+}
+
+/** What a field may hold, in words and as a test. */
+type Rule = readonly [allowed: string, fits: (value: unknown) => boolean];
+type Fields = Record<string, Rule>;
+
+export const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const TEXT: Rule = ['a string', (value) => typeof value === 'string'];
+const FLAG: Rule = ['true or false', (value) => typeof value === 'boolean'];
+const WHOLE: Rule = ['a whole number from 0', (value) => Number.isSafeInteger(value) && Number(value) >= 0];
+const NULL: Rule = ['null', (value) => value === null];
+
+const optional = ([allowed, fits]: Rule): Rule => [allowed, (value) => value === undefined || fits(value)];
+const either = (a: Rule, b: Rule): Rule => [`${a[0]} or ${b[0]}`, (value) => a[1](value) || b[1](value)];
+const oneOf = (...words: string[]): Rule => [
+  `one of ${JSON.stringify(words)}`,
+  (value) => words.includes(value as string),
+];
+const listOf = ([allowed, fits]: Rule): Rule => [
+  `a list, each item ${allowed}`,
+  (value) => Array.isArray(value) && value.every(fits),
+];
+const pairOf = (a: Rule, b: Rule): Rule => [
+  `[${a[0]}, ${b[0]}]`,
+  (value) => Array.isArray(value) && a[1](value[0]) && b[1](value[1]),
+];
+const objectOf = (fields: Fields): Rule => [
+  `an object with ${Object.keys(fields).join(', ')}`,
+  (value) => mistakeInFields(value, fields) === null,
+];
+const names = (most: number): Rule => [
+  `a list of up to ${most} different names`,
+  (value) =>
+    Array.isArray(value) &&
+    value.length <= most &&
+    value.every(TEXT[1]) &&
+    new Set(value).size === value.length,
+];
+
+function mistakeInFields(value: unknown, fields: Fields): string | null {
+  if (!isObject(value)) return 'must be one JSON object';
+  for (const name in fields) {
+    const [allowed, fits] = fields[name]!;
+    if (!fits(value[name])) return `"${name}" must be ${allowed}`;
+  }
+  return null;
+}
+
+export const mistakeInHeader = (header: unknown): string | null =>
+  mistakeInFields(header, {
+    title: TEXT,
+    about: optional(TEXT),
+    members: names(MOST_MEMBERS),
+    clients: optional(names(MOST_CLIENTS)),
+    seed: optional(WHOLE),
+    end: optional(WHOLE),
+    epoch: optional(WHOLE),
+  });
+
+/** Returns a function that says what is wrong with an event, or null. */
+export function eventChecker({ members, clients = [] }: Header): (event: unknown) => string | null {
+  const member = oneOf(...members);
+  const anyone = oneOf(...members, ...clients);
+  const place = optional(objectOf({ file: TEXT, line: WHOLE }));
+  const told = { text: optional(TEXT), inferred: optional(FLAG), place };
+  const textOrNull = either(TEXT, NULL);
+  const change = objectOf({
+    name: TEXT,
+    text: textOrNull,
+    size: optional(WHOLE),
+    items: optional(listOf(pairOf(either(WHOLE, TEXT), textOrNull))),
+    whole: optional(FLAG),
+  });
+  const types: Record<PlaybackEvent['type'], Fields> = {
+    state: {
+      member,
+      role: optional(oneOf('follower', 'pre-candidate', 'candidate', 'leader')),
+      term: optional(WHOLE),
+      votedFor: optional(either(member, NULL)),
+      leader: optional(either(member, NULL)),
+      commitIndex: optional(WHOLE),
+      ...told,
+    },
+    log: { member, from: WHOLE, entries: listOf(objectOf({ term: WHOLE, text: TEXT })) },
+    send: { id: WHOLE, from: anyone, to: anyone, name: TEXT, arrives: optional(WHOLE), body: optional(TEXT) },
+    receive: { id: WHOLE },
+    lose: { id: WHOLE, why: oneOf('lost', 'cut', 'down', 'dropped') },
+    delay: { id: WHOLE, arrives: WHOLE },
+    crash: { member, ...told },
+    restart: { member, ...told },
+    links: { cut: listOf(pairOf(member, member)), ...told },
+    request: {
+      id: WHOLE,
+      client: oneOf(...clients),
+      op: oneOf('get', 'put', 'delete', 'compare_and_set', 'append'),
+      key: TEXT,
+      value: optional(TEXT),
+      expected: optional(textOrNull),
+    },
+    answer: {
+      id: WHOLE,
+      outcome: oneOf('ok', 'fail', 'unknown'),
+      value: optional(textOrNull),
+      from: optional(member),
+    },
+    note: {
+      ...told,
+      text: TEXT,
+      member: optional(anyone),
+      kind: optional(
+        oneOf(
+          ...'election vote replication commit client network fault setting disk violation output'.split(' '),
+        ),
+      ),
+    },
+    variables: { member, changes: listOf(change) },
+    violation: { name: TEXT, text: TEXT, members: optional(listOf(member)), place },
+  };
+  const common = { at: WHOLE, type: TEXT };
+  return (event) => {
+    const mistake = mistakeInFields(event, common);
+    if (mistake !== null) return mistake;
+    const { type } = event as PlaybackEvent;
+    return Object.hasOwn(types, type) ? mistakeInFields(event, types[type]) : null;
+  };
+}

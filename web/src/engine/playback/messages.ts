@@ -1,0 +1,49 @@
+/** Chooses the sign of a message from its type and fields. The stage labels it with the type itself. */
+import { KIND } from '../protocol';
+import { isObject } from './format';
+
+export type Fields = Record<string, unknown>;
+
+export function fieldsOf(body: string | undefined): Fields {
+  try {
+    const value: unknown = JSON.parse(body ?? '{}');
+    return isObject(value) ? value : {};
+  } catch {
+    return {};
+  }
+}
+
+/** As in `FLIGHT`. */
+export interface Sign {
+  kind: number;
+  note: number;
+  term: number;
+}
+
+const RESPONSE = /res(p|ult|$)|reply|ack|answer|ok|success|accept|confirm|grant|fail|reject|den[yi]|refus/;
+const REFUSAL = /fail|reject|den[yi]|refus|nack/;
+const VERDICT = /grant|success|accept|^(vote|ok|ack|result|status|value|response)$/i;
+
+/** For a message between members. A type that says nothing gets the plain ring of a heartbeat. */
+export function signOf(type: string, fields: Fields): Sign {
+  const name = type.toLowerCase().replace(/[^a-z]|rpc/g, '');
+  const term = Number.isSafeInteger(fields['term']) ? (fields['term'] as number) : 0;
+  const verdict = Object.entries(fields).find(
+    ([key, value]) => typeof value === 'boolean' && VERDICT.test(key),
+  );
+  const responds = RESPONSE.test(name) || verdict !== undefined || name === 'vote';
+  const note = Number(verdict?.[1] ?? !REFUSAL.test(name));
+  const call = (request: number, response: number, carries = 0): Sign =>
+    responds ? { kind: response, note, term } : { kind: request, note: carries, term };
+  if (name.includes('prevote')) return call(KIND.PRE_VOTE, KIND.PRE_VOTE_ANSWER);
+  if (/vote|elect/.test(name)) return call(KIND.REQUEST_VOTE, KIND.VOTE);
+  if (name.includes('snapshot')) return call(KIND.INSTALL_SNAPSHOT, KIND.SNAPSHOT_ANSWER);
+  if (name === 'timeoutnow') return { kind: KIND.TIMEOUT_NOW, note: 0, term };
+  const entries = Array.isArray(fields['entries']) ? fields['entries'].length : 0;
+  return call(entries > 0 ? KIND.APPEND : KIND.HEARTBEAT, KIND.APPEND_ANSWER, entries);
+}
+
+/** Whether only a leader sends such a message. */
+export function isLeaders(type: string, { kind }: Sign): boolean {
+  return (kind === KIND.APPEND || kind === KIND.HEARTBEAT) && /append|heartbeat/i.test(type);
+}

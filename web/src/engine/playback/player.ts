@@ -1,0 +1,412 @@
+/**
+ * The page's second engine: it answers the same requests as a `Session`, from a playback. Events of the same time
+ * count as one moment.
+ *
+ * With a `Source`, the events come from programs that run only as far as the person has played, so an action reaches
+ * them at once. Programs cannot be copied: acting in the past starts a branch and runs them again up to there.
+ */
+import type { Inquiry, InquiryAnswer } from '../find-protocol';
+import type {
+  Action,
+  BadInput,
+  Frame,
+  HistoryOperation,
+  Landmark,
+  LinearizabilityReport,
+  Reply,
+  Request,
+  Settings,
+  Stamped,
+  Watch,
+} from '../protocol';
+import type { Header, Playback, PlaybackEvent } from './events';
+import { findIn, valueAt } from './find';
+import { countBy, lastBy, Tape } from './tape';
+import type { Meanings } from './variables';
+import { entryAt, frameAt, glanceAt, marksOf, operationsOf, stretchOf } from './views';
+
+/** How far a source has come, and what happened since it last said so. */
+export interface Progress {
+  now: number;
+  /** Nothing happens before this time. */
+  next: number;
+  over: boolean;
+  events: PlaybackEvent[];
+}
+
+export interface Source {
+  /** The actions that it can do. */
+  can: readonly Action['do'][];
+  /** Goes back to time 0. It is there at first. */
+  rewind(): Promise<void>;
+  /** Runs up to `to`, or to the next event. It may stop earlier, but always makes progress. */
+  run(to: number, untilEvent: boolean): Promise<Progress>;
+  act(action: Action): Promise<BadInput | null>;
+  /** Hears which share of a replay is done, and null at its end. */
+  replaying(share: number | null): void;
+}
+
+export interface Options {
+  /** Those of any run: panels expect them to be complete. */
+  settings: Settings;
+  check(operations: HistoryOperation[]): Promise<LinearizabilityReport>;
+  source?: Source;
+  actions?: Stamped[];
+  meanings?: Meanings;
+  /** Where to go when the page asks to advance from `now` to `to`, if not there. */
+  pace?(player: Player, to: number): { to: number; untilEvent: boolean };
+}
+
+interface Branch {
+  number: number;
+  parent: number | null;
+  from: number;
+  name?: string;
+  actions: Stamped[];
+  tape: Tape;
+  /** The tape is complete up to `end`, and nothing happens from there until `next`. */
+  end: number;
+  next: number;
+  over: boolean;
+  /** The branch that "undo" left for this one. */
+  undone?: Branch;
+}
+
+const MOST_FOUND = 1000;
+
+export class Player {
+  readonly header: Header;
+  now = 0;
+  readonly #options: Options;
+  readonly #settings: Settings;
+  #meanings: Meanings;
+  #branch: Branch;
+  readonly #branches = new Map<number, Branch>();
+  #branchesMade = 0;
+  /** The branch that the source is on, and how much of it has run. */
+  #live: { branch: Branch; now: number; actions: number; events: number; over: boolean };
+  #watch: Watch = {};
+  #last: Frame | undefined;
+  #searches = 0;
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor({ header, events }: Playback, options: Options) {
+    const { source, actions = [], meanings = {} } = options;
+    const { title, about = '', members, clients = [], seed = 0 } = header;
+    const end = source ? header.end : Math.max(header.end ?? 0, events.at(-1)?.at ?? 0);
+    this.header = header;
+    this.#options = options;
+    this.#meanings = meanings;
+    this.#settings = {
+      ...options.settings,
+      ...{ title, about, seed, replicas: members.length, clients: clients.length },
+      ...{ voters: null, rules: [], warnings: [], end_ms: end === undefined ? null : end / 1000 },
+    };
+    this.#branch = this.#addBranch(null, actions, events);
+    if (!source) Object.assign(this.#branch, { end, over: true });
+    this.#live = { branch: this.#branch, now: -1, actions: 0, events: 0, over: false };
+  }
+
+  get tape(): Tape {
+    return this.#branch.tape;
+  }
+
+  /** Whether it offers an action, or with "act" any. It offers nothing else that needs our own replicas. */
+  can(ability: string): boolean {
+    const { source } = this.#options;
+    return source !== undefined && (ability === 'act' || source.can.includes(ability as Action['do']));
+  }
+
+  /** Reads Raft's state off other variables. */
+  interpret(meanings: Meanings): void {
+    this.#meanings = meanings;
+    for (const branch of this.#branches.values())
+      branch.tape = new Tape(this.header, branch.tape.events, meanings);
+  }
+
+  /** Replies come in the order of the requests. */
+  request(body: Request): Promise<Reply> {
+    const reply = this.#turn.then(() => this.#answer(body));
+    this.#turn = reply.catch(() => undefined);
+    return reply;
+  }
+
+  async #answer(request: Request): Promise<Reply> {
+    const { tape, now } = this;
+    switch (request.type) {
+      case 'restart':
+        this.now = 0;
+        // The first one puts it on the stage, with the actions that it came with.
+        if (this.#last !== undefined && this.#branch.actions.length > 0) await this.#fork([]);
+        return { ...this.#moved(), type: 'opened', settings: this.#settings };
+      case 'watch':
+        this.#watch = request.watch;
+        return { type: 'frame', frame: this.#frame() };
+      case 'advance':
+        return { type: 'frame', frame: await this.#advance(Math.floor(request.to)) };
+      case 'step':
+        for (
+          let before = -1;
+          this.now > before && countBy(tape.events, this.now) === countBy(tape.events, now);
+        ) {
+          before = this.now;
+          await this.#goTo(Infinity, true);
+        }
+        return { type: 'frame', frame: this.#frame(now) };
+      case 'back':
+        this.now = lastBy(tape.events, (lastBy(tape.events, now)?.at ?? 0) - 1)?.at ?? 0;
+        return this.#moved();
+      case 'go':
+        this.#branch = this.#branches.get(request.branch ?? -1) ?? this.#branch;
+        await this.#goTo(Math.floor(request.to ?? this.tape.events[(request.processed ?? 0) - 1]?.at ?? 0));
+        return this.#moved();
+      case 'jump':
+        return this.#moved(await this.#jump(request.to, request.back === true));
+      case 'undo':
+        return this.#moved(await this.#undo());
+      case 'redo':
+        return this.#moved(this.#redo());
+      case 'act':
+        return this.#act(request.action);
+      case 'name':
+      case 'delete':
+      case 'timeline':
+        return this.#timeline(request);
+      case 'peek': {
+        const branch = this.#branches.get(request.branch ?? -1) ?? this.#branch;
+        return {
+          type: 'glance',
+          glance: glanceAt(branch.tape, Math.max(0, Math.min(request.to, branch.end))),
+        };
+      }
+      case 'entry':
+        return { type: 'entry', entry: entryAt(tape, now, request.replica, request.index) };
+      case 'past': {
+        const operations = operationsOf(tape);
+        const [entries, report] = [
+          new Float64Array(operations.length),
+          await this.#options.check(operations),
+        ];
+        return {
+          type: 'past',
+          past: { at: this.#branch.end, operations, entries, faults: [...tape.faults], report },
+        };
+      }
+      case 'ask':
+        return this.#inquire(request.inquiry);
+      case 'explain': {
+        const verdict = '“Why?” only works for our own replicas. The events show what happened here.';
+        return { type: 'explained', answer: { verdict, reasons: [] } };
+      }
+      default:
+        return ONLY_OURS;
+    }
+  }
+
+  #frame(since = this.now): Frame {
+    const { now } = this;
+    const { tape, end, number, over } = this.#branch;
+    const seen = frameAt(tape, now, since, this.#watch);
+    return (this.#last = { ...seen, end, branch: number, next: now, over: over && now >= end });
+  }
+
+  #moved(reached?: boolean): Reply & { type: 'frame'; actions: Stamped[] } {
+    const { actions } = this.#branch;
+    return { type: 'frame', frame: this.#frame(), actions, ...(reached !== undefined && { reached }) };
+  }
+
+  async #advance(wanted: number): Promise<Frame> {
+    const [since, before] = [this.now, this.#last];
+    const { to, untilEvent } = this.#options.pace?.(this, wanted) ?? { to: wanted, untilEvent: false };
+    await this.#goTo(Math.max(to, since), untilEvent);
+    const broken = this.tape.violations[0]?.at ?? -1;
+    if (broken > since) this.now = Math.min(this.now, broken);
+    const frame = this.#frame(since);
+    // Panels skip frames that share their records.
+    if (frame.counters.processed === before?.counters.processed) frame.replicas = before.replicas;
+    return frame;
+  }
+
+  /** Beyond the end of the tape it only goes as far as the source gets in one call. */
+  async #goTo(wanted: number, untilEvent = false): Promise<void> {
+    const branch = this.#branch;
+    const { events } = branch.tape;
+    const to = untilEvent ? Math.min(wanted, events[countBy(events, this.now)]?.at ?? Infinity) : wanted;
+    await this.#extend(to, untilEvent);
+    this.now = Math.max(0, Math.min(to, branch.end));
+  }
+
+  async #extend(to: number, untilEvent = false): Promise<void> {
+    const branch = this.#branch;
+    if (branch.over || to <= branch.end) return;
+    if (to < branch.next) branch.end = to;
+    else {
+      if (this.#live.branch !== branch) await this.#catchUp();
+      await this.#run(to, untilEvent);
+    }
+  }
+
+  /** Brings the source to the end of this branch. */
+  async #catchUp(): Promise<void> {
+    const [branch, source] = [this.#branch, this.#options.source!];
+    try {
+      if (this.#live.branch !== branch) {
+        source.replaying(0);
+        await source.rewind();
+        this.#live = { branch, now: -1, actions: 0, events: 0, over: false };
+      }
+      const live = this.#live;
+      while (live.now < branch.end && !live.over) {
+        await this.#run(branch.end);
+        if (live.now < branch.end) source.replaying(live.now / branch.end);
+      }
+    } finally {
+      source.replaying(null);
+    }
+  }
+
+  async #run(to: number, untilEvent = false): Promise<void> {
+    const [live, source] = [this.#live, this.#options.source!];
+    const { branch } = live;
+    const nextAction = (): number => branch.actions[live.actions]?.at ?? Infinity;
+    const { now, next, over, events } = await source.run(Math.min(to, nextAction()), untilEvent);
+    // A replay repeats the events that the tape has.
+    for (const event of events) if (++live.events > branch.tape.events.length) branch.tape.append(event);
+    Object.assign(live, { now, over });
+    if (now >= branch.end || over)
+      Object.assign(branch, { end: now, next: Math.min(next, nextAction()), over });
+    if (nextAction() <= now) {
+      // After an edit of the program an action may no longer apply. Then it does nothing.
+      await source.act(branch.actions[live.actions++]!.action);
+      await this.#run(now);
+    }
+  }
+
+  #addBranch(parent: number | null, actions: Stamped[], events: readonly PlaybackEvent[]): Branch {
+    const tape = new Tape(this.header, events, this.#meanings);
+    const { now } = this;
+    const branch = {
+      number: this.#branchesMade++,
+      parent,
+      from: now,
+      actions,
+      tape,
+      end: now,
+      next: now,
+      over: false,
+    };
+    this.#branches.set(branch.number, branch);
+    return branch;
+  }
+
+  /** Starts a branch that has these actions, and shares everything before now with this one. */
+  async #fork(actions: Stamped[]): Promise<void> {
+    const { events } = this.tape;
+    this.#branch = this.#addBranch(
+      this.#branch.number,
+      actions,
+      events.slice(0, countBy(events, this.now - 1)),
+    );
+    await this.#catchUp();
+  }
+
+  async #act(action: Action): Promise<Reply> {
+    if (!this.can(action.do)) return ONLY_OURS;
+    const [before, at] = [this.#branch, this.now];
+    const earlier = before.actions.slice(0, countBy(before.actions, at));
+    if (at < before.end || earlier.length < before.actions.length) await this.#fork(earlier);
+    else await this.#catchUp();
+    const why = await this.#options.source!.act(action);
+    if (why !== null) {
+      if (this.#branch !== before) this.#branches.delete(this.#branch.number);
+      this.#branch = before;
+      return { type: 'refused', why };
+    }
+    const actions = (this.#branch.actions = [...earlier, { at, action }]);
+    delete this.#branch.undone;
+    this.#live.actions += 1;
+    await this.#run(at);
+    return { type: 'acted', at, settings: this.#settings, actions, frame: this.#frame(at - 1) };
+  }
+
+  async #undo(): Promise<boolean> {
+    const left = this.#branch;
+    const last = countBy(left.actions, this.now) - 1;
+    if (last < 0) return false;
+    this.now = left.actions[last]!.at;
+    await this.#fork(left.actions.slice(0, last));
+    this.#branch.undone = left;
+    return true;
+  }
+
+  #redo(): boolean {
+    const { undone, from } = this.#branch;
+    if (undone === undefined || !this.#branches.has(undone.number)) return false;
+    [this.#branch, this.now] = [undone, from];
+    return true;
+  }
+
+  async #jump(to: Landmark, back: boolean): Promise<boolean> {
+    const { tape, actions } = this.#branch;
+    const marks = {
+      election: tape.elections,
+      commit: tape.commits,
+      violation: tape.violations,
+      action: actions,
+    }[to];
+    const nth = back ? countBy(marks, this.now - 1) - 1 : countBy(marks, this.now);
+    if (!back && to !== 'action' && nth === marks.length) await this.#goTo(Infinity);
+    const at = marks[nth]?.at ?? -1;
+    if (at >= 0) await this.#goTo(at);
+    return at >= 0;
+  }
+
+  #timeline(request: Request & { type: 'name' | 'delete' | 'timeline' }): Reply {
+    const meant = request.type === 'timeline' ? undefined : this.#branches.get(request.branch);
+    if (request.type === 'name' && meant) meant.name = request.name;
+    else if (meant && meant.parent !== null && meant !== this.#branch) {
+      this.#branches.delete(meant.number);
+      for (const child of this.#branches.values())
+        if (child.parent === meant.number) child.parent = meant.parent;
+    }
+    const branches = Array.from(
+      this.#branches.values(),
+      ({ number, parent, from, end, name, actions, tape }) => ({
+        ...{ number, parent, from, end, actions, marks: marksOf(tape) },
+        ...(name !== undefined && { name }),
+      }),
+    );
+    return { type: 'timeline', timeline: { current: this.#branch.number, branches } };
+  }
+
+  async #inquire(inquiry: Inquiry): Promise<Reply> {
+    const branch = this.#branch;
+    const reply = (answer: InquiryAnswer): Reply => ({ type: 'ask', answer });
+    switch (inquiry.ask) {
+      case 'stretch':
+        return reply(stretchOf(branch.tape, branch.end, inquiry));
+      case 'find': {
+        const { beyond = 0, predicate } = inquiry;
+        await this.#extend(beyond);
+        const all = findIn(branch.tape, predicate);
+        if (!Array.isArray(all)) return reply({ ask: 'wrong', why: all });
+        const done = branch.over || branch.end >= beyond || all.some(({ at }) => at > this.now);
+        const [found, full] = [all.slice(0, MOST_FOUND), all.length > MOST_FOUND];
+        return reply({ ask: 'find', search: --this.#searches, found, upTo: branch.end, done, full });
+      }
+      case 'values':
+        return reply({ ask: 'values', values: inquiry.of.map((one) => valueAt(branch.tape, this.now, one)) });
+      case 'complete':
+        return reply({ ask: 'complete', begun: 0, words: [] });
+      case 'tour':
+        return reply({ ask: 'tour', captions: [], actions: [], done: true });
+      default:
+        return ONLY_OURS;
+    }
+  }
+}
+
+const ONLY_OURS: Reply = {
+  type: 'refused',
+  why: { place: 'playback', message: 'only runs of our own replicas can do this' },
+};

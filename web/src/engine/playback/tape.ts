@@ -1,0 +1,345 @@
+/**
+ * The events of a playback, folded into lists in the order of time. Any moment is then a binary search away, so
+ * going back costs as little as going on.
+ */
+import { OUTCOME } from '../deaths';
+import { CLIENT_BASE, KIND, type EventKind, type EventView, type Fault, type Violation } from '../protocol';
+import type { EventOf, Header, LogEntry, MemberState, Place, PlaybackEvent } from './events';
+import { fieldsOf, signOf, type Sign } from './messages';
+import { Interpreter, type Meanings } from './variables';
+
+interface Timed {
+  at: number;
+}
+
+/** How many items have a time up to `now`. */
+export function countBy(items: readonly Timed[], now: number): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (items[middle]!.at <= now) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export const lastBy = <T extends Timed>(items: readonly T[], now: number): T | undefined =>
+  items[countBy(items, now) - 1];
+
+export interface Standing extends Timed, MemberState {
+  downSince?: number;
+  /** Later standings append to the same array, so only `length` of its entries count. */
+  log: LogEntry[];
+  length: number;
+}
+
+export interface Message extends Timed, Sign {
+  event: EventOf<'send'>;
+  from: number;
+  to: number;
+  arrives: number;
+  ends: number;
+  outcome: number;
+}
+
+export interface Operation extends Timed {
+  request: EventOf<'request'>;
+  answer?: EventOf<'answer'>;
+}
+
+interface Told {
+  at: number;
+  text?: string;
+  inferred?: boolean;
+  place?: Place;
+}
+
+const LOSSES = { lost: OUTCOME.LOST, cut: OUTCOME.CUT, down: OUTCOME.DOWN, dropped: OUTCOME.DROPPED };
+
+export class Tape {
+  readonly header: Header;
+  readonly events: PlaybackEvent[] = [];
+  /** For each member. */
+  readonly standings: Standing[][];
+  readonly variables: EventOf<'variables' | 'restart'>[][];
+  readonly interpreters: Interpreter[];
+  readonly messages: Message[] = [];
+  /** How long any message was in flight, which bounds the search for those of a moment. */
+  longestFlight = 0;
+  readonly operations: Operation[] = [];
+  readonly tallies = [{ at: -1, ok: 0, failed: 0, redirected: 0 }];
+  readonly links: (Timed & { cuts: number[] })[];
+  readonly faults: Fault[] = [];
+  /** The list of events as people read it, and those of them that are worth a caption. */
+  readonly lines: EventView[] = [];
+  readonly captions: EventView[] = [];
+  readonly elections: Timed[] = [];
+  readonly commits = [{ at: -1, index: 0 }];
+  readonly violations: Violation[] = [];
+  readonly #chosen: Meanings;
+  readonly #addresses = new Map<string, number>();
+  readonly #flying = new Map<number, Message>();
+  readonly #open = new Map<number, Operation>();
+
+  constructor(header: Header, events: readonly PlaybackEvent[] = [], chosen: Meanings = {}) {
+    const { members, clients = [] } = header;
+    this.header = header;
+    this.#chosen = chosen;
+    clients.forEach((name, nth) => this.#addresses.set(name, CLIENT_BASE + nth));
+    members.forEach((name, nth) => this.#addresses.set(name, nth));
+    this.standings = members.map(() => [{ at: -1, log: [], length: 0 }]);
+    this.variables = members.map(() => []);
+    this.interpreters = members.map((name) => new Interpreter(name, members, chosen));
+    this.links = [{ at: -1, cuts: members.map(() => 0) }];
+    for (const event of events) this.append(event);
+  }
+
+  /** The number of a member or client in packed records; −1 for nobody. */
+  addressOf(name: string | null | undefined): number {
+    return this.#addresses.get(name ?? '') ?? -1;
+  }
+
+  /** "S1" or "C1": selections and actions go by these, whatever the source calls its members. */
+  keyOf(name: string | undefined): string {
+    const address = this.addressOf(name);
+    return address < 0 ? '' : address < CLIENT_BASE ? `S${address + 1}` : `C${address - CLIENT_BASE + 1}`;
+  }
+
+  standingsAt(now: number): Standing[] {
+    return this.standings.map((standings) => lastBy(standings, now)!);
+  }
+
+  /** The messages that were sent by `to` and had not ended by `from`. */
+  messagesIn(from: number, to: number): Message[] {
+    const { messages } = this;
+    const first = countBy(messages, from - this.longestFlight - 1);
+    return messages.slice(first, countBy(messages, to)).filter(({ ends }) => ends > from);
+  }
+
+  append(event: PlaybackEvent): void {
+    this.events.push(event);
+    const { at } = event;
+    switch (event.type) {
+      case 'state': {
+        const { role, term, votedFor, leader, commitIndex } = event;
+        const known = Object.entries({ role, term, votedFor, leader, commitIndex });
+        this.#change(
+          event.member,
+          Object.fromEntries(known.filter(([, value]) => value !== undefined)),
+          event,
+        );
+        break;
+      }
+      case 'log':
+        this.#write(at, event.member, event);
+        break;
+      case 'variables': {
+        const row = this.addressOf(event.member);
+        this.variables[row]!.push(event);
+        const { state, log } = this.interpreters[row]!.take(event.changes);
+        if (log !== undefined) this.#write(at, event.member, log);
+        this.#change(event.member, state, { at });
+        break;
+      }
+      case 'crash':
+      case 'restart':
+        this.#power(event);
+        break;
+      case 'links':
+        this.#cut(event);
+        break;
+      case 'send':
+        this.#send(event);
+        break;
+      case 'receive':
+      case 'lose':
+      case 'delay':
+        this.#move(event);
+        break;
+      case 'request':
+        this.operations.push({ at, request: event });
+        this.#open.set(event.id, this.operations.at(-1)!);
+        this.#tell('client', event.client, `Client ${event.client} asks: ${requestText(event)}`, { at });
+        break;
+      case 'answer':
+        this.#answer(event);
+        break;
+      case 'note': {
+        const { member, kind = 'output', text } = event;
+        const said = kind === 'output' && member !== undefined ? `${member}: ${text}` : text;
+        this.#tell(kind, member, said, { ...event, text: said });
+        break;
+      }
+      case 'violation': {
+        const { members = [], text, place } = event;
+        const replicas = members.map((name) => this.keyOf(name));
+        this.violations.push({ invariant: event.name, at, text: text + placeText(place), replicas });
+        this.#tell('violation', members[0], text, event);
+      }
+    }
+  }
+
+  #tell(
+    kind: EventKind,
+    who: string | undefined,
+    usual: string,
+    { at, text = usual, inferred, place }: Told,
+  ): void {
+    if (text === '') return;
+    const said = `${text}${inferred === true ? ' (inferred)' : ''}${placeText(place)}`;
+    const line = { number: this.lines.length, at, kind, subject: this.keyOf(who), text: said };
+    this.lines.push(line);
+    if (!['output', 'commit', 'network'].includes(kind)) this.captions.push(line);
+  }
+
+  #change(member: string, state: MemberState, told: Told): void {
+    const { at } = told;
+    const standings = this.standings[this.addressOf(member)]!;
+    const before = standings.at(-1)!;
+    const now = { ...before, ...state, at };
+    const changed = (Object.keys(state) as (keyof MemberState)[]).filter((key) => now[key] !== before[key]);
+    if (changed.length > 0) standings.push(now);
+    const { role, term, votedFor, commitIndex = 0 } = now;
+    const inTerm = term === undefined ? '' : ` in term ${term}`;
+    const isNewTerm = changed.includes('term');
+    const takesRole = changed.includes('role') || isNewTerm;
+    const commits = commitIndex > this.commits.at(-1)!.index;
+    if (commits) this.commits.push({ at, index: commitIndex });
+    if (takesRole && role === 'leader') this.elections.push({ at });
+    if (takesRole && role !== undefined && role !== 'follower') {
+      this.#tell('election', member, `${member} becomes ${role}${inTerm}`, told);
+    } else if (votedFor && votedFor !== member && (isNewTerm || changed.includes('votedFor'))) {
+      this.#tell('vote', member, `${member} votes for ${votedFor}${inTerm}`, told);
+    } else if (changed.includes('role') && before.role !== undefined) {
+      this.#tell('election', member, `${member} becomes follower${inTerm}`, told);
+    } else if (commits) this.#tell('commit', member, `${member} commits up to entry ${commitIndex}`, told);
+    else this.#tell('election', member, '', told);
+  }
+
+  #write(at: number, member: string, { from, entries }: { from: number; entries: LogEntry[] }): void {
+    const standings = this.standings[this.addressOf(member)]!;
+    const before = standings.at(-1)!;
+    // The stage cannot show a log with a gap.
+    if (from < 1 || from > before.length + 1) return;
+    const log = from > before.log.length ? before.log : before.log.slice(0, from - 1);
+    for (const entry of entries) log.push(entry);
+    standings.push({ ...before, at, log, length: log.length });
+  }
+
+  #power(event: EventOf<'crash' | 'restart'>): void {
+    const { at, type, member } = event;
+    const row = this.addressOf(member);
+    const standing: Standing = { ...this.standings[row]!.at(-1)!, at, downSince: at };
+    if (type === 'restart') {
+      delete standing.downSince;
+      delete standing.role;
+      delete standing.leader;
+      this.variables[row]!.push({ at, type, member });
+      this.interpreters[row] = new Interpreter(member, this.header.members, this.#chosen);
+    }
+    this.standings[row]!.push(standing);
+    this.faults.push({ what: type, at, replica: this.keyOf(member) });
+    this.#tell('fault', member, `${member} ${type === 'crash' ? 'crashes' : 'restarts'}`, event);
+  }
+
+  #cut(event: EventOf<'links'>): void {
+    const { at, cut } = event;
+    const cuts = this.header.members.map(() => 0);
+    for (const [from, to] of cut) cuts[this.addressOf(from)]! |= 1 << this.addressOf(to);
+    this.links.push({ at, cuts });
+    this.faults.push({ what: 'links', at, cuts });
+    const sides = new Map<number, string[]>();
+    this.header.members.forEach((name, row) =>
+      sides.set(cuts[row]!, [...(sides.get(cuts[row]!) ?? []), name]),
+    );
+    const [one = [], other = []] = [...sides.values()].sort((a, b) => a.length - b.length);
+    const text =
+      cut.length === 0
+        ? 'All links are healed'
+        : sides.size === 2 && cut.length === 2 * one.length * other.length
+          ? `The network splits: ${one.join(', ')} cannot reach ${other.join(', ')}`
+          : `Links are cut: ${cut.map((link) => link.join(' → ')).join(', ')}`;
+    this.#tell('fault', undefined, text, event);
+  }
+
+  #send(event: EventOf<'send'>): void {
+    const { at, name } = event;
+    const [from, to] = [this.addressOf(event.from), this.addressOf(event.to)];
+    const arrives = Math.max(at, event.arrives ?? at);
+    const { kind, note, term } =
+      from >= CLIENT_BASE
+        ? { kind: KIND.CLIENT_REQUEST, note: 0, term: 0 }
+        : to >= CLIENT_BASE
+          ? { kind: KIND.CLIENT_ANSWER, note: Number(name === 'ok'), term: 0 }
+          : signOf(name, fieldsOf(event.body));
+    const message = {
+      at,
+      event,
+      from,
+      to,
+      arrives,
+      ends: arrives,
+      outcome: OUTCOME.DELIVERED,
+      kind,
+      note,
+      term,
+    };
+    this.messages.push(message);
+    this.#flying.set(event.id, message);
+    this.longestFlight = Math.max(this.longestFlight, arrives - at);
+    if (name === 'redirect') this.#count(at, 'redirected');
+  }
+
+  #move(event: EventOf<'receive' | 'lose' | 'delay'>): void {
+    const message = this.#flying.get(event.id);
+    if (message === undefined) return;
+    message.ends = event.type === 'delay' ? event.arrives : event.at;
+    message.arrives = event.type === 'lose' ? Math.max(message.arrives, event.at) : message.ends;
+    this.longestFlight = Math.max(this.longestFlight, message.ends - message.at);
+    if (event.type !== 'delay') this.#flying.delete(event.id);
+    if (event.type !== 'lose') return;
+    message.outcome = LOSSES[event.why];
+    const { name, from, to } = message.event;
+    if (event.why === 'lost' || event.why === 'dropped') {
+      this.#tell('network', from, `${name} from ${from} to ${to} is ${event.why}`, { at: event.at });
+    }
+  }
+
+  #answer(event: EventOf<'answer'>): void {
+    const { at, id, outcome, value } = event;
+    const operation = this.#open.get(id);
+    if (operation === undefined) return;
+    this.#open.delete(id);
+    if (outcome !== 'unknown') {
+      operation.answer = event;
+      this.#count(at, outcome === 'ok' ? 'ok' : 'failed');
+    }
+    const { request } = operation;
+    const heard =
+      outcome === 'unknown'
+        ? 'nothing'
+        : value === undefined
+          ? outcome
+          : JSON.stringify(value && brief(value));
+    this.#tell(
+      'client',
+      request.client,
+      `Client ${request.client} hears ${heard} for ${requestText(request)}`,
+      { at },
+    );
+  }
+
+  #count(at: number, what: 'ok' | 'failed' | 'redirected'): void {
+    const before = this.tallies.at(-1)!;
+    this.tallies.push({ ...before, at, [what]: before[what] + 1 });
+  }
+}
+
+/** The course's keys and values have 32 characters, of which a few tell them apart. */
+export const brief = (text: string): string => (text.length > 24 ? `${text.slice(0, 8)}…` : text);
+
+export const requestText = ({ op, key, value }: EventOf<'request'>): string =>
+  `${op.replaceAll('_', ' ')} ${brief(key)}${value === undefined ? '' : ` = ${brief(value)}`}`;
+
+export const placeText = (place: Place | undefined): string =>
+  place ? ` (${place.file}:${place.line})` : '';

@@ -1,0 +1,268 @@
+/** What the page's panels ask of a run, answered from a tape. A number that the source does not tell is −1. */
+import { OUTCOME } from '../deaths';
+import { CELLS, SHADE, STATE, type Stretch, type StretchInquiry } from '../diagram-protocol';
+import {
+  CLIENT_BASE,
+  MEMBERSHIP,
+  REPLICA,
+  type AnswerView,
+  type EntryView,
+  type EventView,
+  type Frame,
+  type Glance,
+  type HistoryOperation,
+  type MessageView,
+  type Watch,
+} from '../protocol';
+import { MARKED } from '../marks';
+import type { Role, VariableChange } from './events';
+import { fieldsOf } from './messages';
+import { countBy, lastBy, requestText, type Message, type Standing, type Tape } from './tape';
+import { apply, type Variables } from './variables';
+
+/** In the order of `ROLE` and `STATE`. */
+const ROLES: readonly (Role | undefined)[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
+
+const MOST = { events: 500, entries: 4096, answers: 20, deaths: 200 };
+
+const NOTHING = new Float64Array(0);
+
+export const rowOf = (key: string): number => Number(key.slice(1)) - 1;
+
+export function glanceAt(tape: Tape, now: number): Glance {
+  const replicas = new Float64Array(tape.standings.length * REPLICA.STRIDE);
+  tape.standingsAt(now).forEach(({ role, term, votedFor, leader, commitIndex, length, downSince }, row) => {
+    const record = replicas.subarray(row * REPLICA.STRIDE);
+    record[REPLICA.UP] = Number(downSince === undefined);
+    record[REPLICA.ROLE] = ROLES.indexOf(role);
+    record[REPLICA.TERM] = term ?? -1;
+    record[REPLICA.VOTED_FOR] = tape.addressOf(votedFor);
+    record[REPLICA.LEADER] = tape.addressOf(leader);
+    record[REPLICA.COMMIT] = Math.min(commitIndex ?? 0, length);
+    record[REPLICA.FIRST] = 1;
+    record[REPLICA.LAST] = record[REPLICA.DURABLE] = length;
+    record[REPLICA.DOWN_SINCE] = downSince ?? -1;
+    record[REPLICA.MEMBERSHIP] = MEMBERSHIP.VOTER;
+  });
+  return { now, hash: '', replicas, cuts: Uint32Array.from(lastBy(tape.links, now)!.cuts) };
+}
+
+/** A message as `FLIGHT` and `ARROW` lay it out. */
+const recordOf = (
+  { event, from, to, kind, note, term, at, ends, arrives }: Message,
+  second: number,
+): number[] => [...[event.id, second, from, to, kind, note, term], ...[at, ends, arrives, 0]];
+
+/** The frame at `now`, with the messages that died after `since`. */
+export function frameAt(
+  tape: Tape,
+  now: number,
+  since: number,
+  watch: Watch,
+): Omit<Frame, 'end' | 'branch' | 'next' | 'over'> {
+  const flying = tape.messagesIn(now, now);
+  const died = tape
+    .messagesIn(since, now)
+    .filter(({ ends, outcome }) => ends <= now && outcome !== OUTCOME.DELIVERED);
+  const { ok, failed, redirected } = lastBy(tape.tallies, now)!;
+  const [violation] = tape.violations;
+  return {
+    ...glanceAt(tape, now),
+    clients: tape.header.clients?.length ?? 0,
+    flights: Float64Array.from(flying.flatMap(recordOf)),
+    names: flying.map(({ event }) => event.name),
+    deaths: Float64Array.from(
+      died.slice(-MOST.deaths).flatMap((one) => [...recordOf(one, 0), one.ends, one.outcome]),
+    ),
+    progress: NOTHING,
+    events: countBy(tape.lines, now),
+    counters: {
+      processed: countBy(tape.events, now),
+      messages: countBy(tape.messages, now),
+      requests: countBy(tape.operations, now),
+      committed: lastBy(tape.commits, now)!.index,
+      ...{ ok, failed, redirected },
+    },
+    violation: violation !== undefined && violation.at <= now ? violation : null,
+    answers: answersAt(tape, now),
+    caption: lastBy(tape.captions, now) ?? null,
+    ...(watch.message !== undefined && {
+      message: messageView(
+        tape,
+        flying.find(({ event }) => event.id === watch.message),
+      ),
+    }),
+    ...(watch.logs && { logs: logsOf(tape.standingsAt(now), watch.logs) }),
+    ...(watch.events && { eventList: linesAt(tape, now, watch.events) }),
+  };
+}
+
+function answersAt(tape: Tape, now: number): AnswerView[] {
+  const count = countBy(tape.operations, now);
+  const first = Math.max(0, count - MOST.answers);
+  return tape.operations.slice(first, count).map(({ request, answer }, nth) => {
+    const heard = answer !== undefined && answer.at <= now ? answer : undefined;
+    return {
+      number: first + nth,
+      client: tape.keyOf(request.client),
+      op: requestText(request),
+      outcome: heard === undefined ? '' : heard.outcome === 'ok' ? 'ok' : 'fail',
+      value: heard?.value ?? null,
+      from: tape.keyOf(heard?.from) || null,
+      asked: request.at,
+      answered: heard?.at ?? null,
+    };
+  });
+}
+
+function messageView(tape: Tape, message: Message | undefined): MessageView | null {
+  if (message === undefined) return null;
+  const { id, from, to, name, at, body } = message.event;
+  const fields = Object.entries(fieldsOf(body)).map(([key, value]): [string, string] => [
+    key,
+    JSON.stringify(value),
+  ]);
+  return { id, from: tape.keyOf(from), to: tape.keyOf(to), name, sent: at, due: message.ends, fields };
+}
+
+function logsOf(standings: Standing[], wanted: NonNullable<Watch['logs']>): NonNullable<Frame['logs']> {
+  const count = Math.min(wanted.count, MOST.entries);
+  const first = wanted.newest
+    ? Math.max(1, ...standings.map(({ length }) => length - count + 1))
+    : wanted.first;
+  const terms = new Float64Array(standings.length * count);
+  standings.forEach(({ log, length }, row) => {
+    const entries = log.slice(first - 1, Math.min(length, first - 1 + count));
+    terms.set(
+      entries.map(({ term }) => term),
+      row * count,
+    );
+  });
+  return { first, count, terms };
+}
+
+function linesAt({ lines }: Tape, now: number, filter: NonNullable<Watch['events']>): EventView[] {
+  const { count, before = Infinity, replica, kinds } = filter;
+  const found: EventView[] = [];
+  for (
+    let at = Math.min(before, countBy(lines, now)) - 1;
+    at >= 0 && found.length < Math.min(count, MOST.events);
+    at--
+  ) {
+    const line = lines[at]!;
+    if ((replica ?? line.subject) === line.subject && (kinds?.includes(line.kind) ?? true)) found.push(line);
+  }
+  return found.reverse();
+}
+
+export function entryAt(tape: Tape, now: number, replica: string, index: number): EntryView | null {
+  const entries = tape
+    .standingsAt(now)
+    .map(({ log, length }) => (index <= length ? log[index - 1] : undefined));
+  const entry = entries[rowOf(replica)];
+  if (entry === undefined) return null;
+  return {
+    index,
+    ...entry,
+    on: entries.flatMap((other, row) => (other?.term === entry.term ? `S${row + 1}` : [])),
+  };
+}
+
+/** A member's variables, and the last step that changed any. */
+export function variablesAt(tape: Tape, row: number, now: number) {
+  const steps = tape.variables[row] ?? [];
+  const variables: Variables = new Map();
+  let last = { at: -1, changes: [] as VariableChange[] };
+  for (const step of steps.slice(0, countBy(steps, now))) {
+    if (step.type === 'restart') variables.clear();
+    else {
+      for (const change of step.changes) apply(variables, change);
+      last = step.at === last.at ? { at: step.at, changes: [...last.changes, ...step.changes] } : step;
+    }
+  }
+  return { variables, last };
+}
+
+export function operationsOf(tape: Tape): HistoryOperation[] {
+  return tape.operations.map(({ request: { client, op, key, value, expected, at }, answer }) => ({
+    client: tape.keyOf(client),
+    op,
+    key,
+    ...(value !== undefined && { value }),
+    ...(expected !== undefined && { expected }),
+    invoked: at,
+    returned: answer?.at ?? null,
+    outcome: answer?.outcome ?? 'unknown',
+    ...(op === 'get' && answer?.outcome === 'ok' && { result: answer.value ?? null }),
+  }));
+}
+
+/** As `MARK` lays them out. */
+export function marksOf({ elections, faults, violations }: Tape): Float64Array {
+  const marks = [
+    ...elections.map(({ at }) => ({ at, what: MARKED.ELECTION })),
+    ...violations.map(({ at }) => ({ at, what: MARKED.VIOLATION })),
+    ...faults.map((fault) => {
+      const { at } = fault;
+      if (fault.what === 'links') return { at, what: fault.cuts.some(Boolean) ? MARKED.CUT : MARKED.HEAL };
+      return { at, what: fault.what === 'crash' ? MARKED.CRASH : MARKED.RESTART };
+    }),
+  ];
+  return Float64Array.from(
+    marks.sort((one, other) => one.at - other.at).flatMap(({ at, what }) => [what, at, at]),
+  );
+}
+
+export function stretchOf(tape: Tape, upTo: number, inquiry: StretchInquiry): Stretch {
+  const { from, to, mostArrows } = inquiry;
+  const messages = tape.messagesIn(from - 1, to);
+  const arrows = messages.length > mostArrows ? [] : messages;
+  const bands = tape.links.flatMap(({ at, cuts }, nth) => {
+    const until = tape.links[nth + 1]?.at ?? upTo;
+    return cuts.some(Boolean) && at <= to && until >= from ? [at, until, ...cuts] : [];
+  });
+  return {
+    ...{ ask: 'stretch', from, to, upTo, done: true },
+    arrows: Float64Array.from(arrows.flatMap((one) => recordOf(one, one.ends > upTo ? -1 : one.outcome))),
+    names: arrows.map(({ event }) => event.name),
+    cells: arrows === messages ? NOTHING : cellsOf(tape, messages, inquiry),
+    spans: Float64Array.from(
+      tape.standings.flatMap((own, row) => spansOf(own, row, from, Math.min(to, upTo), upTo)),
+    ),
+    waits: NOTHING,
+    bands: Float64Array.from(bands),
+    operations: { places: NOTHING, texts: [] },
+  };
+}
+
+function cellsOf({ header }: Tape, messages: Message[], { from, to, parts }: StretchInquiry): Float64Array {
+  const members = header.members.length;
+  const rows = members + (header.clients?.length ?? 0);
+  const width = Math.ceil((to - from + 1) / parts);
+  const cells = new Float64Array(CELLS.COUNTS + parts * rows * SHADE.STRIDE);
+  cells.set([from, width]);
+  const count = (at: number, address: number, what: number): void => {
+    const row = address < CLIENT_BASE ? address : members + address - CLIENT_BASE;
+    const cell = Math.floor(Math.max(0, at - from) / width);
+    cells[CELLS.COUNTS + (cell * rows + row) * SHADE.STRIDE + what]! += 1;
+  };
+  for (const message of messages) {
+    count(message.at, message.from, message.kind);
+    if (message.outcome !== OUTCOME.DELIVERED) count(message.at, message.to, SHADE.LOST);
+  }
+  return cells;
+}
+
+/** As `SPAN` lays them out. There is none while the role is unknown. */
+function spansOf(standings: Standing[], row: number, from: number, to: number, upTo: number): number[] {
+  const starts: { at: number; state: number; term: number }[] = [];
+  for (const { at, role, term = 0, downSince } of standings) {
+    const state = downSince === undefined ? ROLES.indexOf(role) : STATE.DOWN;
+    const last = starts.at(-1);
+    if (last?.state !== state || last.term !== term) starts.push({ at, state, term });
+  }
+  return starts.flatMap(({ at, state, term }, nth) => {
+    const until = starts[nth + 1]?.at ?? upTo;
+    return state >= 0 && at <= to && until >= from ? [row, at, until, state, term] : [];
+  });
+}

@@ -1,0 +1,144 @@
+/** The details of a playback: only what its source has told. */
+import { useSignal } from '@preact/signals';
+import { adopt } from '../../adopt';
+import type { VariableChange } from '../../engine/playback/events';
+import type { Player } from '../../engine/playback/player';
+import type { Variable } from '../../engine/playback/variables';
+import { rowOf, variablesAt } from '../../engine/playback/views';
+import { changedFrame } from '../../state/paced-frame';
+import { act, can } from '../../state/run';
+import { selected } from '../../state/selection';
+import { count, ms, plural } from '../format';
+import { Card } from './card';
+import { CardHead } from './card-parts';
+import { Facts, Go } from './parts';
+import css from './playback.css?inline';
+
+adopt(css);
+
+export function PlaybackDetails({ player }: { player: Player }) {
+  const [pick, now] = [selected.value, changedFrame.value?.now ?? 0];
+  if (pick === null) return <Cluster player={player} now={now} />;
+  return pick.kind === 'replica' ? <Member player={player} now={now} replica={pick.name} /> : <Card />;
+}
+
+interface Moment {
+  player: Player;
+  now: number;
+}
+
+function Cluster({ player: { header, tape }, now }: Moment) {
+  const rows = tape.standingsAt(now).map(({ role = 'up', term, downSince }, row): [string, preact.VNode] => [
+    header.members[row]!,
+    <Go to={{ kind: 'replica', name: `S${row + 1}` }}>
+      {downSince === undefined ? role : 'down'}
+      {term === undefined ? '' : `, term ${term}`}
+    </Go>,
+  ]);
+  return (
+    <>
+      <header class="card-head">
+        <div>
+          <p class="eyebrow">Cluster</p>
+        </div>
+        <h2>{header.title}</h2>
+      </header>
+      {header.about ? <p class="about">{header.about}</p> : null}
+      <Facts rows={rows} />
+    </>
+  );
+}
+
+function Member({ player: { header, tape }, now, replica }: Moment & { replica: string }) {
+  const row = rowOf(replica);
+  const { role, term, votedFor, leader, commitIndex, downSince } = tape.standingsAt(now)[row] ?? {};
+  const { variables, last } = variablesAt(tape, row, now);
+  const isUp = downSince === undefined;
+  const facts = Object.entries({ role: isUp ? role : 'down', term, votedFor, leader, commitIndex });
+  return (
+    <>
+      <CardHead what="Replica">{header.members[row]}</CardHead>
+      {can('crash') ? (
+        <div class="actions">
+          <button onClick={() => void act({ do: isUp ? 'crash' : 'restart', replica })}>
+            {isUp ? 'Crash' : 'Restart'}
+          </button>
+          <button
+            disabled={!isUp}
+            title="The disk was slow: the copy loses what it has written but not synced"
+            onClick={() => void act({ do: 'crash', replica, torn: true })}
+          >
+            Crash, slow disk
+          </button>
+        </div>
+      ) : null}
+      <Facts rows={facts.filter(([, value]) => value !== undefined)} />
+      {variables.size > 0 ? (
+        <>
+          <h3>Variables, last changed at {ms(last.at)} ms</h3>
+          <dl class="variables">
+            {Array.from(variables.values(), (variable) => (
+              <Row
+                key={variable.name}
+                variable={variable}
+                changes={last.changes.filter(({ name }) => name === variable.name)}
+              />
+            ))}
+          </dl>
+        </>
+      ) : null}
+    </>
+  );
+}
+
+/** How many more items of a collection each press shows, the newest first. */
+const PAGE = 20;
+
+function Row({
+  variable: { name, text, items },
+  changes,
+}: {
+  variable: Variable;
+  changes: VariableChange[];
+}) {
+  const shown = useSignal(0);
+  const changed = new Set(changes.flatMap((change) => change.items ?? []).map(([key]) => key));
+  const value = (
+    <Marked when={changes.length > 0} text={items ? `${text}, ${plural(items.size, 'item')}` : text} />
+  );
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>
+        {items?.size ? (
+          <button
+            class="go"
+            aria-expanded={shown.value > 0}
+            onClick={() => (shown.value = shown.value > 0 ? 0 : PAGE)}
+          >
+            {value}
+          </button>
+        ) : (
+          value
+        )}
+      </dd>
+      {items && shown.value > 0 ? (
+        <dd class="items">
+          {items.size > shown.value ? (
+            <button class="go" onClick={() => (shown.value *= 4)}>
+              {count(items.size - shown.value)} earlier…
+            </button>
+          ) : null}
+          {[...items].slice(-shown.value).map(([key, item]) => (
+            <p key={key}>
+              <b>{key}</b> <Marked when={changed.has(key)} text={item} />
+            </p>
+          ))}
+        </dd>
+      ) : null}
+    </div>
+  );
+}
+
+export const Marked = ({ when, text }: { when: boolean; text: string }) =>
+  when ? <mark class="changed">{text}</mark> : <>{text}</>;

@@ -1,0 +1,49 @@
+/** Puts playbacks on the stage. */
+import { signal } from '@preact/signals';
+import type { HistoryOperation, LinearizabilityReport } from '../engine/protocol';
+import type { Playback } from '../engine/playback/events';
+import { Player, type Options } from '../engine/playback/player';
+import { onceRunning, playBack, playing, settings, speed } from './run';
+
+/** Whether slow motion lingers on messages that are too fast to see, as those on the grader's loopback are. */
+export const lingers = signal(true);
+
+/** Such a message stays on the stage for as long as a flight of this length would, in µs. */
+const VISIBLE = 8000;
+
+export async function showPlayback(playback: Playback, options: Partial<Options> = {}): Promise<Player> {
+  const player = new Player(playback, {
+    settings: (await onceRunning(() => Promise.resolve(settings.peek())))!,
+    check,
+    pace,
+    ...options,
+  });
+  await playBack(player);
+  return player;
+}
+
+function pace({ tape, now }: Player, to: number): { to: number; untilEvent: boolean } {
+  const [first] = tape.messages;
+  const hop = first === undefined ? 0 : first.arrives - first.at;
+  const isTooFast = hop > 0 && hop < VISIBLE / 4;
+  if (!isTooFast || !lingers.peek() || !playing.peek() || speed.peek() >= 1) return { to, untilEvent: false };
+  const flies = tape.messagesIn(now, now).some(({ at }) => now - at < hop);
+  return { to: flies ? now + Math.ceil(((to - now) * hop) / VISIBLE) : to, untilEvent: true };
+}
+
+let checker: Worker | undefined;
+
+function check(operations: HistoryOperation[]): Promise<LinearizabilityReport> {
+  const worker = (checker ??= new Worker(new URL('../engine/playback/check-worker.ts', import.meta.url), {
+    type: 'module',
+  }));
+  const { port1, port2 } = new MessageChannel();
+  worker.postMessage(operations, [port2]);
+  return new Promise((resolve) => {
+    port1.onmessage = ({ data }: MessageEvent<LinearizabilityReport>) => resolve(data);
+    worker.onerror = () => {
+      checker = undefined;
+      resolve({ verdict: 'unknown', keys: [] });
+    };
+  });
+}
