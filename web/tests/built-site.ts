@@ -12,11 +12,11 @@ const uncompressed: Plugin = {
 };
 
 /** Serves `web/dist` below a sub-path, since the page must run from any. */
-export async function builtSite(): Promise<{ address: string; close: () => Promise<void> }> {
+export async function builtSite(headers: Record<string, string> = {}): Promise<{ address: string; close: () => Promise<void> }> {
   const server = await preview({
     base: '/any/sub-path/',
     plugins: [uncompressed],
-    preview: { port: 4173, strictPort: false, open: false },
+    preview: { port: 4173, strictPort: false, open: false, headers },
     logLevel: 'warn',
   });
   return { address: server.resolvedUrls!.local[0]!, close: () => server.close() };

@@ -9,6 +9,7 @@ const SIZES = { desktop: [1440, 900], tablet: [1024, 768], phone: [390, 844] } a
 /** What axe-core objects to, each with the first elements concerned. */
 async function objections(page: Page, only?: string): Promise<string[]> {
   const found = await page.evaluate(async (rule) => {
+    if (getComputedStyle(document.documentElement).opacity === '0') throw new Error('axe needs `painted`');
     const checker = (globalThis as unknown as { axe: typeof axe }).axe;
     // What is on its way in or out has colours that nobody reads.
     await Promise.all(document.getAnimations().map((animation) => animation.finished.catch(() => null)));

@@ -1,12 +1,7 @@
-import {
-  type Browser,
-  type BrowserContext,
-  type BrowserContextOptions,
-  type Page,
-  chromium,
-} from 'playwright-core';
+import { type Browser, type Page, chromium } from 'playwright-core';
 import { test as base, expect, inject } from 'vitest';
 import { Person } from './person';
+import { type TabOptions, Tabs } from './tabs';
 
 /** Chromium's own traffic (updates, sync) would be noise; as root it has no sandbox. */
 const FLAGS = [
@@ -19,22 +14,16 @@ const FLAGS = [
   '--disable-sync',
 ];
 
-export interface Opening extends BrowserContextOptions {
+export interface Opening extends TabOptions {
   /** Where the page is, unless where all tests have it. */
   site?: string;
   /** What follows the page's address, such as '#…' or '?…'. */
   at?: string;
-  /** What is to be done before the page loads. */
-  before?: (page: Page) => Promise<unknown>;
 }
 
 interface Fixtures {
   browser: Browser;
-  /**
-   * Where the first page of each test opens, unless it asks for something that only a context of its own has. The browser
-   * has read and compiled the site's files there once. What a test stored in it is gone before the next one.
-   */
-  usual: BrowserContext;
+  tabs: Tabs;
   /**
    * What went wrong on the pages of this test: uncaught errors, errors in the console (where
    * Chromium also reports what the content security policy refused), failed requests, and requests
@@ -42,7 +31,7 @@ interface Fixtures {
    * them asserts them and empties the list.
    */
   problems: string[];
-  /** Opens the page, at 1440×900 unless told otherwise, in a context of its own. */
+  /** Opens the page, at 1440×900 unless told otherwise, in a tab with storage of its own. */
   open: (opening?: Opening) => Promise<Page>;
   /** The same, with a person in front of it. */
   visit: (opening?: Opening) => Promise<Person>;
@@ -61,11 +50,9 @@ export const test = base.extend<Fixtures>({
     },
     { scope: 'worker' },
   ],
-  usual: [
-    async ({ browser }, use) => {
-      // It is closed with the browser.
-      await use(await browser.newContext(USUAL));
-    },
+  tabs: [
+    // They are closed with the browser.
+    ({ browser }, use) => use(new Tabs(browser, inject('pageAddress'))),
     { scope: 'worker' },
   ],
   // eslint-disable-next-line no-empty-pattern
@@ -74,25 +61,18 @@ export const test = base.extend<Fixtures>({
     await use(problems);
     expect(problems, 'problems on the page').toEqual([]);
   },
-  open: async ({ browser, usual, problems }, use) => {
-    const opened: { close(): Promise<void> }[] = [];
-    await use(async ({ site = inject('pageAddress'), at = '', before, ...options } = {}) => {
-      // A second page of the same test is another person's.
-      const own = opened.length > 0 || Object.keys(options).some((option) => !CHANGEABLE.has(option));
-      const context = own ? await browser.newContext({ ...USUAL, ...options }) : usual;
-      const page = await context.newPage();
-      opened.push(own ? context : page);
-      if (!own) await asNew(page, site, options);
+  open: async ({ tabs, problems, task }, use) => {
+    const opened: Page[] = [];
+    await use(async ({ site = inject('pageAddress'), at = '', ...options } = {}) => {
+      const page = await tabs.take(site, options);
+      opened.push(page);
       listen(page, site, problems);
-      await page.addInitScript(inHaste);
-      await before?.(page);
       await page.goto(site + at);
       return page;
     });
-    // A closed page aborts what it was loading; that is no problem of the page.
-    const count = problems.length;
-    await Promise.all(opened.map((one) => one.close()));
-    problems.length = count;
+    // A page that is left aborts what it was loading; that is no problem of the page.
+    for (const page of opened) for (const event of HEARD) page.removeAllListeners(event);
+    await tabs.release(task.result?.state === 'fail');
   },
   visit: async ({ open }, use) => {
     await use(async (opening) => {
@@ -104,39 +84,7 @@ export const test = base.extend<Fixtures>({
   },
 });
 
-const USUAL: BrowserContextOptions = {
-  viewport: { width: 1440, height: 900 },
-  // It would fetch all files of the page in each test: those about it allow it.
-  serviceWorkers: 'block',
-};
-
-/** What a page of the usual context can be told. */
-const CHANGEABLE = new Set(['viewport', 'colorScheme', 'reducedMotion']);
-
-/** Takes back what the test before left in the usual context, and gives the page what this one asks for. */
-async function asNew(page: Page, site: string, options: BrowserContextOptions): Promise<void> {
-  const { viewport = USUAL.viewport, colorScheme = null, reducedMotion = null } = options;
-  await page.context().clearPermissions();
-  const devtools = await page.context().newCDPSession(page);
-  const stored = {
-    origin: new URL(site).origin,
-    storageTypes: 'cookies,local_storage,indexeddb,cache_storage',
-  };
-  await devtools.send('Storage.clearDataForOrigin', stored);
-  await devtools.detach();
-  await page.setViewportSize(viewport!);
-  await page.emulateMedia({ colorScheme, reducedMotion });
-}
-
-/**
- * Every second picture is enough to see by: drawing is what takes a machine without a graphics card its time. Each stands for
- * as much time as one can, so that nobody waits for a run to play.
- */
-function inHaste(): void {
-  const next = requestAnimationFrame;
-  let now = 0;
-  globalThis.requestAnimationFrame = (draw) => next(() => next(() => draw((now += 100))));
-}
+const HEARD = ['pageerror', 'console', 'requestfailed', 'response', 'request'];
 
 function listen(page: Page, site: string, problems: string[]) {
   page.on('pageerror', (error) => problems.push(`uncaught: ${error.stack ?? error.message}`));

@@ -32,7 +32,7 @@ test('at 1440×900 the whole page is in sight', async ({ visit }) => {
 
 test('21 replicas have room at every size', async ({ visit }) => {
   for (const [width, height] of Object.values(SIZES)) {
-    const she = await visit({ viewport: { width, height } });
+    const she = await visit({ viewport: { width, height }, painted: true });
     await she.opens({ title: 'A crowd', replicas: 21, clients: 3, seed: 1 });
     await expect.poll(() => she.replicas()).toHaveLength(21);
     const outside = await she.stage.evaluate((stage) => {

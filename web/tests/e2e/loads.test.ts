@@ -17,7 +17,7 @@ test('the built page runs from below any path', async ({ open }) => {
 });
 
 test('five replicas elect a leader, without a click', async ({ visit }) => {
-  const she = await visit();
+  const she = await visit({ painted: true });
   const leader = await she.seesLeader();
   await expect.poll(() => she.clock()).toBeLessThan(TWO_TIMEOUTS);
   await expect.poll(() => she.replicas()).toHaveLength(5);
@@ -29,7 +29,7 @@ test('five replicas elect a leader, without a click', async ({ visit }) => {
 });
 
 test('the run moves by itself, with its time and its messages in sight', async ({ visit }) => {
-  const she = await visit();
+  const she = await visit({ painted: true });
   await she.seesLeader();
   const before = await she.clock();
   await she.untilClock(before + 5);

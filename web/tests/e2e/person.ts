@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { SPEEDS, speedName } from '../../src/state/transport';
 
 export interface Leader {
   name: string;
@@ -14,6 +15,10 @@ export interface SeenMessage {
   sent: number;
   due: number;
 }
+
+type Panel = 'inspector' | 'client' | 'events' | 'logs' | 'settings' | 'history' | 'find' | 'diagram' | 'grader';
+
+const KEYS: Partial<Record<Panel, string>> = { history: 'y', find: 'f', diagram: '0', grader: 'v' };
 
 /** A person in front of the page: she finds things by what they are called, and waits until she sees them. */
 export class Person {
@@ -149,13 +154,25 @@ export class Person {
 
   /** What hands need comes when the cluster runs: a person is not as quick as a test. */
   async canBegin(): Promise<void> {
-    await this.page.locator('.drop-over').waitFor({ state: 'attached' });
-    await this.page.locator('.time-line').waitFor();
+    await this.page.waitForFunction(
+      () => ['.drop-over', '.time-line'].every((part) => document.querySelector(part) !== null),
+      null,
+      { polling: 10 },
+    );
   }
 
   async loadsAgain(): Promise<void> {
     await this.page.reload();
     await this.canBegin();
+  }
+
+  /** Opens a panel, unless it is open, and returns it. */
+  async shows(panel: Panel): Promise<Locator> {
+    if (await this[panel].isVisible()) return this[panel];
+    if (panel === 'settings') await this.page.getByRole('button', { name: 'Settings' }).click();
+    else if (panel in KEYS) await this.page.keyboard.press(KEYS[panel]!);
+    await this[panel].waitFor();
+    return this[panel];
   }
 
   async pause(): Promise<void> {
@@ -174,16 +191,13 @@ export class Person {
   /** A speed as the slider reads it out: "1/20", "100". */
   async setSpeed(wanted: string): Promise<void> {
     const slider = this.transport.getByRole('slider', { name: 'Speed' });
-    const last = Number(await slider.getAttribute('max'));
-    for (let at = 0; at <= last; at++) {
-      await slider.fill(String(at));
-      if ((await slider.getAttribute('aria-valuetext')) === `${wanted}× real time`) return;
-    }
-    throw new Error(`the slider has no speed ${wanted}`);
+    await slider.fill(String(SPEEDS.map(speedName).indexOf(wanted)));
+    await expect.poll(() => slider.getAttribute('aria-valuetext')).toBe(`${wanted}× real time`);
   }
 
   /** Types a request into the form and sends it. */
   async asks(op: string, fields: Record<string, string>): Promise<void> {
+    await this.shows('client');
     await this.client.getByRole('radio', { name: op, exact: true }).check();
     for (const [label, text] of Object.entries(fields)) {
       await this.client.getByLabel(label, { exact: true }).fill(text);
@@ -227,12 +241,12 @@ export class Person {
 
   /** Waits until the run is paused and everything that was asked for is on screen. */
   async standsStill(): Promise<void> {
-    await this.page.waitForFunction(async () => {
-      const bar = document.querySelector<HTMLElement>('.transport')!;
-      const still = (): boolean => bar.dataset['still'] === 'true';
+    await this.page.evaluate(async () => {
       // A panel that sees the last frame may ask for more, to be drawn in the pictures that follow.
-      for (let i = 0; i < 3 && still(); i++) await new Promise((resolve) => requestAnimationFrame(resolve));
-      return still();
+      for (let still = 0; still < 3; ) {
+        await new Promise((resolve) => requestAnimationFrame(resolve));
+        still = document.querySelector('.transport[data-still="true"]') ? still + 1 : 0;
+      }
     });
   }
 

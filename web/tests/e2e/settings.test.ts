@@ -4,7 +4,7 @@ import { ORDERLY } from './clusters';
 
 test('a cluster of seven replicas starts over and elects its leader', async ({ visit }) => {
   const she = await visit();
-  await she.page.getByRole('button', { name: 'Settings' }).click();
+  await she.shows('settings');
   await she.settings.getByLabel('Replicas').fill('7');
   await she.settings.getByRole('button', { name: 'Start over' }).click();
   await expect.poll(() => she.replicas()).toHaveLength(7);
@@ -18,7 +18,7 @@ test('the title of the settings and the way out of them stay in sight', async ({
     { width: 390, height: 844 },
   ]) {
     const she = await visit({ viewport });
-    await she.page.getByRole('button', { name: 'Settings' }).click();
+    await she.shows('settings');
     // The fields come once the core has told which there are.
     await she.settings.getByLabel('In one InstallSnapshot, at most').waitFor();
     await she.settings.evaluate((sheet) => sheet.scrollTo(0, sheet.scrollHeight));
@@ -33,7 +33,7 @@ test('the title of the settings and the way out of them stay in sight', async ({
 
 test('a number out of range is refused beside its field', async ({ visit }) => {
   const she = await visit();
-  await she.page.getByRole('button', { name: 'Settings' }).click();
+  await she.shows('settings');
   await she.settings.getByLabel('Replicas').fill('22');
   await she.settings.getByRole('button', { name: 'Start over' }).click();
   await she.settings.getByText(/from 1 to 21/).waitFor();
@@ -44,7 +44,7 @@ test('a heartbeat that is too slow is told beside its field, and another cluster
   visit,
 }) => {
   const she = await visit();
-  await she.page.getByRole('button', { name: 'Settings' }).click();
+  await she.shows('settings');
   await she.inspector.getByText(/^Five replicas/).waitFor();
   await she.settings.getByLabel('Heartbeat interval').fill('400');
   await she.settings.getByLabel('Heartbeat interval').press('Enter');
@@ -60,7 +60,7 @@ test('a heartbeat that is too slow is told beside its field, and another cluster
 test('another latency holds for the next message', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(60, ORDERLY);
-  await she.page.getByRole('button', { name: 'Settings' }).click();
+  await she.shows('settings');
   await she.settings.getByLabel('Latency of a hop, to').fill('44');
   await she.settings.getByLabel('Latency of a hop, to').press('Enter');
   await she.settings.getByLabel('Latency of a hop, from').fill('44');
@@ -74,7 +74,7 @@ test('another latency holds for the next message', async ({ visit }) => {
 test('the disk of one replica gets another speed, and that of all others again', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(60, { ...ORDERLY, disk: { sync_ms: 3 } });
-  await she.page.getByRole('button', { name: 'Settings' }).click();
+  await she.shows('settings');
   await she.settings.getByLabel('Another speed for the disk of').selectOption('S2');
   const own = she.settings.getByLabel('On S2 after');
   await own.fill('40');
@@ -90,14 +90,14 @@ test('the disk of one replica gets another speed, and that of all others again',
   await she.page.getByText('A write is durable after: 3 → 7 ms', { exact: true }).first().waitFor();
   await she.settings.getByRole('button', { name: 'Close' }).click();
   for (let times = 0; times < 2; times++) await she.page.keyboard.press('Control+z');
-  await she.page.getByRole('button', { name: 'Settings' }).click();
+  await she.shows('settings');
   await expect.poll(() => own.inputValue()).toBe('40');
 });
 
 test('each setting that is changed is told among the events by its name', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(5, { ...ORDERLY, network: { latency_ms: [10, 20] }, actions: [] });
-  await she.page.getByRole('button', { name: 'Settings' }).click();
+  await she.shows('settings');
   const newest = she.page.locator('.event .text').last();
   const told = async (name: string) => {
     await expect.poll(() => newest.textContent()).toMatch(new RegExp(`^${name}: .+ → `));
@@ -129,7 +129,7 @@ test('a new seed is another run', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(400, { ...ORDERLY, actions: [] });
   const hash = await she.hash();
-  await she.page.getByRole('button', { name: 'Settings' }).click();
+  await she.shows('settings');
   const seed = she.settings.getByLabel('Seed', { exact: true });
   await expect.poll(() => seed.inputValue()).toBe('7');
   await she.settings.getByRole('button', { name: 'New seed' }).click();
@@ -141,7 +141,7 @@ test('a new seed is another run', async ({ visit }) => {
 test('a network that loses everything elects nobody', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(5, { ...ORDERLY, actions: [] });
-  await she.page.getByRole('button', { name: 'Settings' }).click();
+  await she.shows('settings');
   await she.settings.getByLabel('Loss').fill('1');
   await she.settings.getByText('100%').waitFor();
   await she.setSpeed('10');

@@ -9,7 +9,8 @@ declare module 'vitest' {
 
 /** The built page is there for all tests. */
 export default async function site(project: TestProject) {
-  const { address, close } = await builtSite();
+  // A tab that is reused then fetches and compiles each file only once.
+  const { address, close } = await builtSite({ 'Cache-Control': 'max-age=3600' });
   project.provide('pageAddress', address);
   return close;
 }
