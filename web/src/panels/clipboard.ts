@@ -16,11 +16,13 @@ export async function copied(text: Promise<string | null>): Promise<boolean> {
     if (made === null) throw new Error('there is nothing to copy');
     return new Blob([made], { type: 'text/plain' });
   });
+  // A browser that refuses to copy never awaits the item, and would report its rejection as uncaught.
+  item.catch(() => undefined);
   try {
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': item })]);
     return true;
   } catch {
-    item.catch(() => undefined);
+    // Try the plain text below.
   }
   const made = await text;
   if (made === null) return false;
