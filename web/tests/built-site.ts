@@ -12,7 +12,9 @@ const uncompressed: Plugin = {
 };
 
 /** Serves `web/dist` below a sub-path, since the page must run from any. */
-export async function builtSite(headers: Record<string, string> = {}): Promise<{ address: string; close: () => Promise<void> }> {
+export async function builtSite(
+  headers: Record<string, string> = {},
+): Promise<{ address: string; close: () => Promise<void> }> {
   const server = await preview({
     base: '/any/sub-path/',
     plugins: [uncompressed],

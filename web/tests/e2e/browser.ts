@@ -19,6 +19,8 @@ export interface Opening extends TabOptions {
   site?: string;
   /** What follows the page's address, such as '#…' or '?…'. */
   at?: string;
+  /** Leaves the test's earlier pages first, which would otherwise play on: for loops over sizes. */
+  alone?: boolean;
 }
 
 interface Fixtures {
@@ -63,16 +65,20 @@ export const test = base.extend<Fixtures>({
   },
   open: async ({ tabs, problems, task }, use) => {
     const opened: Page[] = [];
-    await use(async ({ site = inject('pageAddress'), at = '', ...options } = {}) => {
+    const leave = (): Promise<void> => {
+      // A page that is left aborts what it was loading; that is no problem of the page.
+      for (const page of opened.splice(0)) for (const event of HEARD) page.removeAllListeners(event);
+      return tabs.release(task.result?.state === 'fail');
+    };
+    await use(async ({ site = inject('pageAddress'), at = '', alone = false, ...options } = {}) => {
+      if (alone) await leave();
       const page = await tabs.take(site, options);
       opened.push(page);
       listen(page, site, problems);
       await page.goto(site + at);
       return page;
     });
-    // A page that is left aborts what it was loading; that is no problem of the page.
-    for (const page of opened) for (const event of HEARD) page.removeAllListeners(event);
-    await tabs.release(task.result?.state === 'fail');
+    await leave();
   },
   visit: async ({ open }, use) => {
     await use(async (opening) => {

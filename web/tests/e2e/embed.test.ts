@@ -20,7 +20,7 @@ interface Fixtures {
 }
 
 const test = base.extend<Fixtures>({
-  embeds: async ({ browser, problems }, use) => {
+  embeds: async ({ tabs, problems }, use) => {
     const site = inject('pageAddress');
     const server = createServer((request, response) => {
       const given = new URL(request.url!, 'http://elsewhere').searchParams;
@@ -31,9 +31,8 @@ const test = base.extend<Fixtures>({
     });
     await new Promise<void>((ready) => server.listen(0, ready));
     const { port } = server.address() as AddressInfo;
-    const context = await browser.newContext();
     await use(async (at, { width = 640, height = 400, host = '127.0.0.1' } = {}) => {
-      const page = await context.newPage();
+      const page = await tabs.take(`http://${host}:${port}/`, { serviceWorkers: 'allow' });
       page.on('pageerror', (error) => problems.push(`uncaught: ${error.message}`));
       const query = new URLSearchParams({ at, width: String(width), height: String(height) });
       await page.goto(`http://${host}:${port}/?${query.toString()}`);
@@ -41,7 +40,7 @@ const test = base.extend<Fixtures>({
       await frame.locator('.embed').waitFor();
       return { page, frame };
     });
-    await context.close();
+    await tabs.release(false);
     server.close();
   },
 });

@@ -233,7 +233,7 @@ test('a test whose file has a key that the grader ignores is marked, in the tabl
     [1024, 'heading'],
     [390, 'heading'],
   ] as const) {
-    const she = await visit({ viewport: { width, height: 844 } });
+    const she = await visit({ viewport: { width, height: 844 }, alone: true });
     await she.seesLeader();
     await she.page.keyboard.press('v');
     await addsFile(she, 'mine.json', JSON.stringify(misplaced));

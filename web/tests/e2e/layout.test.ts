@@ -32,7 +32,7 @@ test('at 1440×900 the whole page is in sight', async ({ visit }) => {
 
 test('21 replicas have room at every size', async ({ visit }) => {
   for (const [width, height] of Object.values(SIZES)) {
-    const she = await visit({ viewport: { width, height }, painted: true });
+    const she = await visit({ viewport: { width, height }, alone: true, painted: width === 390 });
     await she.opens({ title: 'A crowd', replicas: 21, clients: 3, seed: 1 });
     await expect.poll(() => she.replicas()).toHaveLength(21);
     const outside = await she.stage.evaluate((stage) => {
@@ -176,7 +176,7 @@ test('on a phone the whole ring is in sight above the diagram, and no tab claims
   visit,
 }) => {
   for (const height of [844, 664]) {
-    const she = await visit({ viewport: { width: 390, height } });
+    const she = await visit({ viewport: { width: 390, height }, alone: true });
     await she.page.keyboard.press('0');
     await she.diagram.waitFor();
     await expect.poll(() => overlaps(she.page, '.bottom-sheet', '.replica .body')).toEqual([]);

@@ -26,7 +26,7 @@ test('what goes wrong in a dialog is told in it, covers none of it, and can be d
     [1024, 768],
     [390, 844],
   ] as const) {
-    const she = await visit({ viewport: { width, height }, at: '#teach' });
+    const she = await visit({ viewport: { width, height }, at: '#teach', alone: true });
     const dialog = she.page.getByRole('dialog', { name: 'For teachers' });
     await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
     const picture = {

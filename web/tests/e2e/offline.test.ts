@@ -58,7 +58,7 @@ test('the page can be installed: its manifest has a name, an address and icons t
 });
 
 test('its files work from any static host, also one that knows nothing of wasm', async ({ visit, host }) => {
-  const she = await visit({ site: host.address, serviceWorkers: 'allow', painted: true });
+  const she = await visit({ site: host.address, serviceWorkers: 'allow' });
   await she.seesLeader();
   await kept(she);
   await she.chooses('Joint consensus');
@@ -69,7 +69,7 @@ test('its files work from any static host, also one that knows nothing of wasm',
 });
 
 test('a newer version is told, and comes when she asks for it', async ({ visit, host }) => {
-  const she = await visit({ site: host.address, serviceWorkers: 'allow', painted: true });
+  const she = await visit({ site: host.address, serviceWorkers: 'allow' });
   await she.seesLeader();
   await kept(she);
   const versions = () => she.page.evaluate(async () => (await caches.keys()).length);

@@ -16,7 +16,8 @@ export interface SeenMessage {
   due: number;
 }
 
-type Panel = 'inspector' | 'client' | 'events' | 'logs' | 'settings' | 'history' | 'find' | 'diagram' | 'grader';
+type Panel =
+  'inspector' | 'client' | 'events' | 'logs' | 'settings' | 'history' | 'find' | 'diagram' | 'grader';
 
 const KEYS: Partial<Record<Panel, string>> = { history: 'y', find: 'f', diagram: '0', grader: 'v' };
 
@@ -241,13 +242,14 @@ export class Person {
 
   /** Waits until the run is paused and everything that was asked for is on screen. */
   async standsStill(): Promise<void> {
-    await this.page.evaluate(async () => {
-      // A panel that sees the last frame may ask for more, to be drawn in the pictures that follow.
-      for (let still = 0; still < 3; ) {
-        await new Promise((resolve) => requestAnimationFrame(resolve));
-        still = document.querySelector('.transport[data-still="true"]') ? still + 1 : 0;
-      }
-    });
+    const isStill = () =>
+      this.page.evaluate(async () => {
+        const still = (): boolean => document.querySelector('.transport[data-still="true"]') !== null;
+        // A panel that sees the last frame may ask for more, to be drawn in the pictures that follow.
+        for (let i = 0; i < 3 && (i === 0 || still()); i++) await new Promise(requestAnimationFrame);
+        return still();
+      });
+    await expect.poll(isStill, { message: 'the run stands still', interval: 0 }).toBe(true);
   }
 
   /** Drops a file on the stage. */

@@ -17,7 +17,7 @@ test('the title of the settings and the way out of them stay in sight', async ({
     { width: 1440, height: 900 },
     { width: 390, height: 844 },
   ]) {
-    const she = await visit({ viewport });
+    const she = await visit({ viewport, alone: true });
     await she.shows('settings');
     // The fields come once the core has told which there are.
     await she.settings.getByLabel('In one InstallSnapshot, at most').waitFor();
