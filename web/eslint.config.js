@@ -100,14 +100,15 @@ export default tseslint.config(
   },
   {
     // The engine runs in a worker, in Node and in tests: it has no document.
-    files: ['src/engine/**'],
+    files: ['src/engine/**', 'src/sources/**'],
     rules: {
       'no-restricted-globals': ['error', 'document', 'window', 'localStorage', 'HTMLElement'],
     },
   },
   below('cli', 'state', 'scene', 'panels'),
+  below('sources', 'cli', 'share', 'state', 'scene', 'panels'),
   below('library', 'cli', 'share', 'state', 'scene', 'panels'),
-  below('engine', 'share', 'state', 'scene', 'panels'),
+  below('engine', 'sources', 'share', 'state', 'scene', 'panels'),
   below('share', 'state', 'scene', 'panels'),
   below('state', 'share', 'scene', 'panels'),
   below('scene', 'share', 'panels'),

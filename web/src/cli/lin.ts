@@ -5,10 +5,11 @@ import type {
   LinearizabilityReport,
 } from '../engine/pkg/raft_playground.js';
 import { check_linearizable } from '../engine/pkg/raft_playground.js';
+import { withoutAnnotations } from '../sources/histories/history';
+import { readJepsen } from '../sources/histories/jepsen';
 import { flag, oneFile, parsed, reading, value, whole, type Command } from './command';
 import { loadCore } from './core';
 import { readText } from './files';
-import { readJepsen } from './jepsen';
 import { advice } from './lin-advice';
 import { readInitial } from './lin-initial';
 import { inWords } from './lin-text';
@@ -71,7 +72,7 @@ function checked(
 ): [LinearizabilityReport, HistoryOperation[]] {
   if (isOurs(file, text)) {
     // The core says what is wrong with a text, and where.
-    const report = reading(file, () => check_linearizable(text, options));
+    const report = reading(file, () => check_linearizable(withoutAnnotations(text), options));
     return [report, (JSON.parse(text) as History).operations];
   }
   const history = readJepsen(file, text);

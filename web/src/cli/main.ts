@@ -1,5 +1,6 @@
 import { isMainThread, workerData } from 'node:worker_threads';
-import { why } from './files';
+import { Unreadable } from '../sources/input';
+import { why as reasonOf } from './files';
 import { grade } from './grade';
 import { gradeJobs } from './grade-worker';
 import { gradescope } from './gradescope';
@@ -12,16 +13,17 @@ import { trace } from './trace';
 import { helpOf, usage, type Command } from './command';
 import { verify } from './verify';
 import { verifyJobs } from './verify-worker';
+import { why } from './why';
 
 // The command line: `node cli.mjs COMMAND …`, with the page's queue and the page's core.
 
-const commands: Record<string, Command> = { run, grade, lin, trace, verify, merge, gradescope };
+const commands: Record<string, Command> = { run, grade, lin, why, trace, verify, merge, gradescope };
 
 if (isMainThread) {
   // Whoever reads no further, as `head` does, ends the program without a word.
   process.stdout.on('error', (failure: NodeJS.ErrnoException) => {
     if (failure.code === 'EPIPE') process.exit(CUT_SHORT);
-    process.stderr.write(`cannot write to standard output: ${why(failure)}\n`);
+    process.stderr.write(`cannot write to standard output: ${reasonOf(failure)}\n`);
     process.exit(WRONG);
   });
   process.exitCode = await main(process.argv.slice(2));
@@ -51,7 +53,9 @@ async function main([name, ...args]: string[]): Promise<number> {
     return await command.run(args);
   } catch (failure) {
     // Whatever else is thrown is our mistake, and must not pass for something that was found.
-    process.stderr.write(`${failure instanceof Failure ? failure.message : told(failure)}\n`);
+    process.stderr.write(
+      `${failure instanceof Failure || failure instanceof Unreadable ? failure.message : told(failure)}\n`,
+    );
     return WRONG;
   }
 }

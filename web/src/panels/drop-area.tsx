@@ -1,8 +1,9 @@
-/** Scenarios that are dropped or pasted anywhere on the page. */
+/** Files and texts that are dropped or pasted anywhere on the page. */
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { fetched } from '../state/parts';
 import { adopt } from '../adopt';
+import { filesOfDrop } from './dropped';
 import css from './drop-area.css?inline';
 
 adopt(css);
@@ -10,9 +11,12 @@ adopt(css);
 const dragged = signal(false);
 
 const files = () => fetched(() => import('./files'));
-const openFiles = async (all: FileList) => {
-  // The list is empty as soon as the event is over.
-  const dropped = [...all];
+const openFiles = async (transfer: DataTransfer) => {
+  const found = await filesOfDrop(transfer, (name) => !name.startsWith('.'));
+  // A file in a folder is named by its path.
+  const dropped = found.files.flatMap(({ name, file }) =>
+    file && !name.includes('/.') ? new File([file], name) : [],
+  );
   await (await files())?.openFiles(dropped);
 };
 const openPasted = async (text: string) => (await files())?.openPasted(text);
@@ -51,7 +55,7 @@ export function DropArea() {
       dragged.value = false;
       if (!e.dataTransfer || e.defaultPrevented || takesText(e.target)) return;
       e.preventDefault();
-      if (e.dataTransfer.files.length > 0) void openFiles(e.dataTransfer.files);
+      if (e.dataTransfer.files.length > 0) void openFiles(e.dataTransfer);
       else void openPasted(e.dataTransfer.getData('text/plain'));
     });
     listen('paste', (e) => {
@@ -60,7 +64,7 @@ export function DropArea() {
       const hasFiles = copied !== undefined && copied.length > 0;
       if (e.defaultPrevented || takesText(e.target) || (!hasFiles && !text.trim())) return;
       e.preventDefault();
-      if (hasFiles) void openFiles(copied);
+      if (hasFiles) void openFiles(e.clipboardData!);
       else void openPasted(text);
     });
     return () => off.abort();
@@ -68,8 +72,8 @@ export function DropArea() {
   return (
     <div class="drop-over" hidden={!dragged.value} aria-hidden="true">
       <p>
-        Drop the scenario here
-        <small>A JSON file of up to 1 MB</small>
+        Drop a scenario, a program, server logs or a history
+        <small>Files are read in this tab. Nothing leaves the page.</small>
       </p>
     </div>
   );

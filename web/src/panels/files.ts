@@ -20,6 +20,8 @@ const MOST_TOLD = 5;
  * that opens takes such notices away.
  */
 export async function openFiles(files: readonly File[]): Promise<void> {
+  if (files.length === 0) tell('There is no file in it.', 'bad');
+  if (await tookFromElsewhere(files)) return;
   const wrong: string[] = [];
   let opened: string | null = null;
   for (const file of files) {
@@ -48,7 +50,36 @@ async function openFile(file: File): Promise<boolean> {
 
 /** Opens what was pasted, or dropped as a text: any of what a file may hold. */
 export async function openPasted(text: string): Promise<void> {
-  await openByContent(text);
+  if (!(await tookFromElsewhere([new File([text], 'pasted')]))) await openByContent(text);
+}
+
+/** Tells logs, histories and playbacks from the page's own files, even from broken ones, which have better messages. */
+export function isFromElsewhere(text: string): boolean {
+  // Without its zeros, UTF-16 reads well enough for this.
+  const start = text.slice(0, START).replace(/[\0\ufffd]/g, '');
+  if (
+    /"(?:ts|@timestamp|__REALTIME_TIMESTAMP|stream|operations|annotations|raft_playground_playback)"\s*:/.test(
+      start,
+    )
+  )
+    return true;
+  return !/^\s*\{\s*"/.test(start) && /\d\d:\d\d:\d\d|:invoke\b| became \w+ at term /.test(start);
+}
+
+const START = 65_536;
+
+/** Opens all files together if any is a log, a history or a playback. */
+async function tookFromElsewhere(files: readonly File[]): Promise<boolean> {
+  for (const file of files) {
+    const start = await file
+      .slice(0, START)
+      .text()
+      .catch(() => '');
+    if (!/\.(?:log|edn|t?gz|xz|zst|bz2|tar|journal)$/.test(file.name) && !isFromElsewhere(start)) continue;
+    await (await fetched(() => import('./sources/open')))?.openElsewhere(files);
+    return true;
+  }
+  return false;
 }
 
 /** The notice about a hand-in. */

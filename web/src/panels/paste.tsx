@@ -3,12 +3,16 @@ import { useState } from 'preact/hooks';
 import type { BadInput } from '../engine/protocol';
 import { dismissBad } from '../state/notices';
 import { close, Dialog } from './dialog';
-import { openOwn } from './files';
+import { isFromElsewhere, openOwn, openPasted } from './files';
 
 export function PasteDialog() {
   const [text, setText] = useState('');
   const [why, setWhy] = useState<BadInput | null>(null);
   const take = async (): Promise<void> => {
+    if (isFromElsewhere(text)) {
+      close();
+      return openPasted(text);
+    }
     const refused = await openOwn(text);
     setWhy(refused);
     if (!refused) close();
@@ -25,7 +29,7 @@ export function PasteDialog() {
         }}
       >
         <label class="field">
-          <span class="label">A scenario or a course test file, as JSON</span>
+          <span class="label">A scenario or a course test file, as JSON; or server logs, or a history</span>
           <textarea
             class="mono"
             rows={12}

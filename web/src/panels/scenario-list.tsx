@@ -128,7 +128,6 @@ export function arrows(e: KeyboardEvent): void {
 /** It stays: one that nothing refers to may be cleared away while the person is still choosing. */
 const input = document.createElement('input');
 input.type = 'file';
-input.accept = '.json,application/json';
 input.multiple = true;
 input.onchange = async () => {
   const chosen = [...(input.files ?? [])];

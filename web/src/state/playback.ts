@@ -12,6 +12,7 @@ export const lingers = signal(true);
 const VISIBLE = 8000;
 
 export async function showPlayback(playback: Playback, options: Partial<Options> = {}): Promise<Player> {
+  const check = (operations: HistoryOperation[]) => checked(operations, playback.header);
   const player = new Player(playback, {
     settings: (await onceRunning(() => Promise.resolve(settings.peek())))!,
     check,
@@ -33,12 +34,15 @@ function pace({ tape, now }: Player, to: number): { to: number; untilEvent: bool
 
 let checker: Worker | undefined;
 
-function check(operations: HistoryOperation[]): Promise<LinearizabilityReport> {
+function checked(
+  operations: HistoryOperation[],
+  { initial }: Playback['header'],
+): Promise<LinearizabilityReport> {
   const worker = (checker ??= new Worker(new URL('../engine/playback/check-worker.ts', import.meta.url), {
     type: 'module',
   }));
   const { port1, port2 } = new MessageChannel();
-  worker.postMessage(operations, [port2]);
+  worker.postMessage([operations, initial === undefined ? {} : { initial }], [port2]);
   return new Promise((resolve) => {
     port1.onmessage = ({ data }: MessageEvent<LinearizabilityReport>) => resolve(data);
     worker.onerror = () => {

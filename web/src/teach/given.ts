@@ -9,7 +9,7 @@ import { examine, inquire } from '../lessons/examiner';
 import { MOST_OF_COURSE, type Course } from '../share/course';
 import { readCourseFile } from '../share/course-link';
 import { kindOf } from '../share/format';
-import { beginningOf, type Dropped } from './dropped';
+import { beginningOf, type Dropped } from '../panels/dropped';
 import type { Told } from '../engine/exercises';
 
 export interface GivenCourse extends Course {

@@ -3,7 +3,7 @@ import { byVerdict } from '../engine/results';
 import { Icon } from '../panels/icons';
 import { count, plural } from '../panels/format';
 import { DropHere } from '../panels/drop-here';
-import { filesOfDrop, filesOfInput } from './dropped';
+import { filesOfDrop, filesOfInput } from '../panels/dropped';
 import {
   cancel,
   clear,

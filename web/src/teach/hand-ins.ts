@@ -6,7 +6,7 @@ import { examine } from '../lessons/examiner';
 import { download } from '../panels/download';
 import { nameOf, ownTexts } from '../share/course';
 import { isJudged, toldOfPassedOver } from '../share/handed-in';
-import { beginningOf, isSame, MOST_FILES, type Dropped, type Found } from './dropped';
+import { beginningOf, isSame, MOST_FILES, type Dropped, type Found } from '../panels/dropped';
 import { givenIn, type GivenCourse } from './given';
 import { judgeAll } from './judges';
 import { isNone, salt as saltSetUp, saltOf } from './salts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Edn } from '../../src/cli/edn';
-import { Failure } from '../../src/cli/status';
+import { Edn } from '../../src/sources/histories/edn';
+import { Unreadable } from '../../src/sources/input';
 import { randomBelow, seeds } from './random';
 
 function values(text: string): unknown[] {
@@ -73,7 +73,7 @@ test('any text is read or refused', () => {
     try {
       values(text);
     } catch (thrown) {
-      expect(thrown, `seed ${seed}: ${text}`).toBeInstanceOf(Failure);
+      expect(thrown, `seed ${seed}: ${text}`).toBeInstanceOf(Unreadable);
     }
   }
 });

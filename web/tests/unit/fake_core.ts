@@ -368,7 +368,7 @@ export class FakeCore implements Core {
     return new Float64Array(0);
   }
 
-  faults(): Fault[] {
+  faults(): Exclude<Fault, { what: 'band' }>[] {
     return this.#state.crashed.map((replica) => ({ at: 0, what: 'crash', replica }));
   }
   marks(now: number): Float64Array {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readJepsen } from '../../src/cli/jepsen';
+import { readJepsen } from '../../src/sources/histories/jepsen';
 
 const read = (text: string) => readJepsen('history.edn', text).operations;
 

@@ -5,7 +5,7 @@ import type { ExerciseQuestion, TimedAction } from '../../src/engine/exercise-pr
 import type { Told } from '../../src/engine/exercises';
 import { askExercise } from '../../src/engine/exercising';
 import { courseFileOf } from '../../src/share/course-link';
-import { filesOfDrop, filesOfInput, type Dropped } from '../../src/teach/dropped';
+import { filesOfDrop, filesOfInput, type Dropped } from '../../src/panels/dropped';
 import * as courseForm from '../../src/teach/course-form';
 import * as handIns from '../../src/teach/hand-ins';
 import * as salts from '../../src/teach/salts';

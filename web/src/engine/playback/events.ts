@@ -3,6 +3,7 @@
  *
  * Times are whole microseconds from the start. Members and clients have the names that the source gives them.
  */
+import type { InitialValues } from '../pkg/raft_playground';
 import type { EventKind, HistoryOperation, ReplicaView } from '../protocol';
 
 export interface Playback {
@@ -21,7 +22,30 @@ export interface Header {
   end?: number;
   /** The wall-clock time of the start, in ms since 1970, if the source has one. */
   epoch?: number;
+  /** The zone in which the wall clock is shown, in minutes east of UTC. */
+  zone?: number;
+  /** Stretches that are left out, in the order of time: after `at`, the wall clock jumps ahead by `length`. */
+  skips?: [at: number, length: number][];
+  /** What keys hold before the first request: one value for all, or one for each. */
+  initial?: InitialValues;
 }
+
+/** "14:03:07.250": the wall clock at a time of the playback, if it has one. */
+export function wallClock({ epoch, zone = 0, skips = [] }: Header, now: number): string | undefined {
+  if (epoch === undefined) return undefined;
+  const passed = skips.reduce((sum, [at, length]) => (at < now ? sum + length : sum), now);
+  return new Date((epoch + passed / 1000 + zone * 60_000) % 86_400_000 || 0).toISOString().slice(11, 23);
+}
+
+/** The time of the playback for one of the wall clock, in ms since 1970. */
+export function timeOfWall({ epoch = 0, skips = [] }: Header, wall: number): number {
+  const passed = Math.max(0, Math.round((wall - epoch) * 1000));
+  return skips.reduce((now, [at, length]) => (at < now ? Math.max(at, now - length) : now), passed);
+}
+
+/** A history has no members and so no stage, and may have any number of clients. */
+export const clientsOnStage = ({ members, clients = [] }: Header): number =>
+  members.length > 0 ? clients.length : 0;
 
 /** As many as the stage can show. */
 export const MOST_MEMBERS = 21;
@@ -96,6 +120,8 @@ export type PlaybackEvent = { at: number } & (
   | { type: 'answer'; id: number; outcome: HistoryOperation['outcome']; value?: string | null; from?: string }
   /** A line in the list of events, such as one that a program printed. */
   | { type: 'note'; text: string; member?: string; kind?: EventKind; inferred?: boolean; place?: Place }
+  /** A fault of any kind, shown as a band across the history. Without `until` it lasts to the end. */
+  | { type: 'band'; text: string; until?: number }
   | { type: 'variables'; member: string; changes: VariableChange[] }
   /** Something that must never happen. The stage pauses at the first. */
   | { type: 'violation'; name: string; text: string; members?: string[]; place?: Place }

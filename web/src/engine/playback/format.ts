@@ -110,6 +110,14 @@ export const mistakeInHeader = (header: unknown): string | null =>
     seed: optional(WHOLE),
     end: optional(WHOLE),
     epoch: optional(WHOLE),
+    zone: optional(['a whole number of minutes', Number.isSafeInteger]),
+    skips: optional(listOf(pairOf(WHOLE, WHOLE))),
+    initial: optional(
+      either(TEXT, [
+        'an object of strings',
+        (value) => isObject(value) && Object.values(value).every(TEXT[1]),
+      ]),
+    ),
   });
 
 /** Returns a function that says what is wrong with an event, or null. */
@@ -168,6 +176,7 @@ export function eventChecker({ members, clients = [] }: Header): (event: unknown
         ),
       ),
     },
+    band: { text: TEXT, until: optional(WHOLE) },
     variables: { member, changes: listOf(change) },
     violation: { name: TEXT, text: TEXT, members: optional(listOf(member)), place },
   };

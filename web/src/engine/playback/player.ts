@@ -19,7 +19,7 @@ import type {
   Stamped,
   Watch,
 } from '../protocol';
-import type { Header, Playback, PlaybackEvent } from './events';
+import { clientsOnStage, wallClock, type Header, type Playback, type PlaybackEvent } from './events';
 import { findIn, valueAt } from './find';
 import { countBy, lastBy, Tape } from './tape';
 import type { Meanings } from './variables';
@@ -92,14 +92,14 @@ export class Player {
 
   constructor({ header, events }: Playback, options: Options) {
     const { source, actions = [], meanings = {} } = options;
-    const { title, about = '', members, clients = [], seed = 0 } = header;
+    const { title, about = '', members, seed = 0 } = header;
     const end = source ? header.end : Math.max(header.end ?? 0, events.at(-1)?.at ?? 0);
     this.header = header;
     this.#options = options;
     this.#meanings = meanings;
     this.#settings = {
       ...options.settings,
-      ...{ title, about, seed, replicas: members.length, clients: clients.length },
+      ...{ title, about, seed, replicas: members.length, clients: clientsOnStage(header) },
       ...{ voters: null, rules: [], warnings: [], end_ms: end === undefined ? null : end / 1000 },
     };
     this.#branch = this.#addBranch(null, actions, events);
@@ -115,6 +115,28 @@ export class Player {
   can(ability: string): boolean {
     const { source } = this.#options;
     return source !== undefined && (ability === 'act' || source.can.includes(ability as Action['do']));
+  }
+
+  /** The source's own name for "S1" or "C1". */
+  nameOf(key: string): string | undefined {
+    return (key.startsWith('S') ? this.header.members : this.header.clients)?.[Number(key.slice(1)) - 1];
+  }
+
+  /** A name of at most `most` characters. Hosts and addresses tend to differ at their end, ids at their start. */
+  shortNameOf(key: string, most: number): string | undefined {
+    const name = this.nameOf(key);
+    if (name === undefined || name.length <= most) return name;
+    const { members } = this.header;
+    const cuts = [
+      (one: string) => `${one.slice(0, most - 1)}…`,
+      (one: string) => `…${one.replace(/\.[a-z].*|:\d+$/, '').slice(1 - most)}`,
+      (one: string) => `…${one.slice(1 - most)}`,
+    ];
+    return (cuts.find((cut) => new Set(members.map(cut)).size === members.length) ?? cuts[2]!)(name);
+  }
+
+  wallClock(at: number): string | undefined {
+    return wallClock(this.header, at);
   }
 
   /** Reads Raft's state off other variables. */

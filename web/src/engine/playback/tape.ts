@@ -148,6 +148,10 @@ export class Tape {
       case 'links':
         this.#cut(event);
         break;
+      case 'band':
+        this.faults.push({ what: 'band', at, until: event.until ?? Infinity, text: event.text });
+        this.#tell('fault', undefined, event.text, event);
+        break;
       case 'send':
         this.#send(event);
         break;

@@ -15,7 +15,7 @@ import {
   type Watch,
 } from '../protocol';
 import { MARKED } from '../marks';
-import type { Role, VariableChange } from './events';
+import { clientsOnStage, type Role, type VariableChange } from './events';
 import { fieldsOf } from './messages';
 import { countBy, lastBy, requestText, type Message, type Standing, type Tape } from './tape';
 import { apply, type Variables } from './variables';
@@ -68,7 +68,7 @@ export function frameAt(
   const [violation] = tape.violations;
   return {
     ...glanceAt(tape, now),
-    clients: tape.header.clients?.length ?? 0,
+    clients: clientsOnStage(tape.header),
     flights: Float64Array.from(flying.flatMap(recordOf)),
     names: flying.map(({ event }) => event.name),
     deaths: Float64Array.from(
@@ -204,6 +204,7 @@ export function marksOf({ elections, faults, violations }: Tape): Float64Array {
     ...violations.map(({ at }) => ({ at, what: MARKED.VIOLATION })),
     ...faults.map((fault) => {
       const { at } = fault;
+      if (fault.what === 'band') return { at, what: MARKED.CUT };
       if (fault.what === 'links') return { at, what: fault.cuts.some(Boolean) ? MARKED.CUT : MARKED.HEAL };
       return { at, what: fault.what === 'crash' ? MARKED.CRASH : MARKED.RESTART };
     }),

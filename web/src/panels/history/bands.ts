@@ -16,7 +16,9 @@ export function bandsOf(faults: readonly Fault[]): Band[] {
   let cut: Band | null = null;
   for (const fault of faults) {
     const { at } = fault;
-    if (fault.what === 'crash') {
+    if (fault.what === 'band') {
+      bands.push({ kind: 'cut', from: at, to: Math.max(fault.until, at + 1), text: fault.text });
+    } else if (fault.what === 'crash') {
       const band: Band = { kind: 'down', from: at, to: Infinity, text: `${fault.replica} down` };
       down.set(fault.replica, band);
       bands.push(band);

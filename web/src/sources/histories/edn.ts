@@ -1,4 +1,4 @@
-import { Failure } from './status';
+import { Unreadable } from '../input';
 
 // EDN as Clojure prints it, read value by value: a history may be too long to hold all of its maps at once.
 
@@ -81,10 +81,10 @@ export class Edn {
   }
 
   /** A complaint about what stands at a place of the text. */
-  wrong(at: number, message: string): Failure {
+  wrong(at: number, message: string): Unreadable {
     const before = this.#text.slice(0, at);
     const line = before.split('\n').length;
-    return new Failure(`line ${line}, column ${at - before.lastIndexOf('\n')}: ${message}`);
+    return new Unreadable(`line ${line}, column ${at - before.lastIndexOf('\n')}: ${message}`);
   }
 
   #skipBlanks(): void {

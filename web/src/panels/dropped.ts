@@ -19,7 +19,7 @@ export interface Dropped {
 }
 
 export interface Found {
-  /** Files as they are, and of folders those that end in .json, in the order of their names. */
+  /** Files as they are, and of folders those that are wanted (by default .json), in the order of their names. */
   files: Dropped[];
   /** How many others lie in the folders. */
   passedOver: number;
@@ -28,21 +28,21 @@ export interface Found {
 }
 
 /** The files of folders are still on their way. */
-type Finding = Omit<Found, 'files'> & { files: Promise<Dropped>[] };
+type Finding = Omit<Found, 'files'> & { files: Promise<Dropped>[]; wants(name: string): boolean };
 
-export async function filesOfDrop(transfer: DataTransfer): Promise<Found> {
+export async function filesOfDrop(transfer: DataTransfer, wants = isLookedAt): Promise<Found> {
   // The list is empty as soon as the event is over: it is read before anything is waited for.
   const items = [...transfer.items].map((item) => ({
     entry: item.webkitGetAsEntry(),
     file: item.getAsFile(),
   }));
-  const found: Finding = { files: [], passedOver: 0, unread: [] };
+  const found: Finding = { files: [], passedOver: 0, unread: [], wants };
   for (const { entry, file } of items) {
     if (entry?.isDirectory) await takeFolder(entry as FileSystemDirectoryEntry, DEEPEST, found);
     else if (file && found.files.length < ENOUGH)
       found.files.push(Promise.resolve({ name: file.name, file }));
   }
-  return { ...found, files: await Promise.all(found.files) };
+  return { passedOver: found.passedOver, unread: found.unread, files: await Promise.all(found.files) };
 }
 
 /** A folder that is picked comes as all the files in it. */
@@ -61,7 +61,7 @@ async function takeFolder(folder: FileSystemDirectoryEntry, deepest: number, fou
   for (const entry of inOrder(entries)) {
     if (found.files.length >= ENOUGH) return;
     if (entry.isDirectory) await takeFolder(entry as FileSystemDirectoryEntry, deepest - 1, found);
-    else if (isLookedAt(entry.name)) found.files.push(fileOf(entry as FileSystemFileEntry));
+    else if (found.wants(entry.name)) found.files.push(fileOf(entry as FileSystemFileEntry));
     else if (!isOfSystem(entry.name)) found.passedOver += 1;
   }
 }

@@ -1,6 +1,7 @@
-import type { History, HistoryOperation } from '../engine/pkg/raft_playground.js';
+import type { History, HistoryOperation } from '../../engine/pkg/raft_playground.js';
+import { stampOf } from '../logs/lines';
 import { Edn } from './edn';
-import { Failure } from './status';
+import { Unreadable } from '../input';
 
 // Histories as Jepsen writes them, in the order of time: each entry is an invocation, or its completion by the same
 // process. `history.edn` has a map for each. `history.txt` and Jepsen's log have a line for each, with process, type,
@@ -28,9 +29,11 @@ const tellsNothing = (f: string, value: unknown): boolean => value === null && (
 
 const types = ['invoke', 'ok', 'fail', 'info'] as const;
 
-interface Entry {
+export interface Entry {
   /** When it was: the place of its map, or the number of its line. */
   at: number;
+  /** In µs, if the file says. */
+  time: number | undefined;
   /** Where it begins in the text. */
   offset: number;
   process: string;
@@ -46,24 +49,25 @@ type Pair = [invocation: Entry, completion?: Entry];
 
 /**
  * A history of Jepsen. Times are the places of its maps, counted from 0, or the numbers of its lines. What failed is left
- * out, since Jepsen says of it that it did not happen; what nemeses do is too.
+ * out, since Jepsen says of it that it did not happen; what nemeses do is too. `onEntry` sees every entry.
  */
-export function readJepsen(file: string, text: string): History {
+export function readJepsen(file: string, text: string, onEntry?: (entry: Entry) => void): History {
   try {
-    const pairs = pairsOf(text);
+    const pairs = pairsOf(text, onEntry);
     const isKeyed = pairs.every(([invocation]) => hasTuple(invocation));
     return { operations: pairs.map((pair) => operation(pair, isKeyed, text)) };
   } catch (thrown) {
-    if (thrown instanceof Failure) throw new Failure(`${file}: ${thrown.message}`);
+    if (thrown instanceof Unreadable) throw new Unreadable(`${file}: ${thrown.message}`);
     throw thrown;
   }
 }
 
 /** The operations that did not fail, in the order in which they ended. */
-function pairsOf(text: string): Pair[] {
+function pairsOf(text: string, onEntry?: (entry: Entry) => void): Pair[] {
   const open = new Map<string, Entry>();
   const pairs: Pair[] = [];
   for (const entry of entries(text)) {
+    onEntry?.(entry);
     const invocation = open.get(entry.process);
     if (entry.type === 'invoke') {
       if (invocation) throw wrong(text, entry, `process ${entry.process} has not completed its last one`);
@@ -92,7 +96,7 @@ function entries(text: string): Iterable<Entry> {
     if (BEGINS_MAPS.test(line)) return maps(text, offset);
     if (entryOf(line)) return lines(text);
   }
-  throw new Failure(
+  throw new Unreadable(
     'this is no history: JSON, maps as {:process 0, :type :invoke, :f :read, :value nil}, or lines as 0 :invoke :read nil are allowed',
   );
 }
@@ -115,8 +119,13 @@ function* maps(text: string, begin: number): Generator<Entry> {
     const known = types.find((name) => name === type);
     if (!known) throw edn.wrong(offset, `:type is ${shown(type)}: :invoke, :ok, :fail and :info are allowed`);
     const [key, value] = [map.get('key'), map.get('value') ?? null] as unknown[];
+    const nanoseconds: unknown = map.get('time');
     yield {
       at,
+      time:
+        typeof nanoseconds === 'number' || typeof nanoseconds === 'bigint'
+          ? Number(nanoseconds) / 1000
+          : undefined,
       offset,
       process: String(process),
       type: known,
@@ -158,8 +167,9 @@ function* lines(text: string): Generator<Entry> {
     if (found) {
       const { process, type, f, rest, isBare } = found;
       isLog ||= !isBare;
-      const value = type === 'invoke' || type === 'ok' ? first(rest, text, offset) : null;
-      last = { at: number, offset, process, type, f, key: undefined, value };
+      const value = type === 'invoke' || type === 'ok' ? first(rest, text, offset) : rest.trim();
+      const stamp = isBare ? undefined : stampOf('', line.slice(0, 60));
+      last = { at: number, time: stamp && stamp.at * 1000, offset, process, type, f, key: undefined, value };
       yield last;
     } else if (last && !isLog && line.trim() !== '') {
       const isOfError = (last.type === 'fail' || last.type === 'info') && !/^\s*\d+[\t ,;]/.test(line);
@@ -227,7 +237,7 @@ function answer(completion: Entry, isKeyed: boolean, text: string): unknown {
 function written(
   op: HistoryOperation['op'],
   value: unknown,
-  complain: (message: string) => Failure,
+  complain: (message: string) => Unreadable,
 ): Pick<HistoryOperation, 'value' | 'expected'> {
   const needed = (one: unknown): string => {
     const found = textOf(one);
@@ -260,5 +270,5 @@ function distinct(_: string, value: unknown): unknown {
   return value instanceof Set ? { set: [...value].map(shown).sort() } : value;
 }
 
-const wrong = (text: string, { offset }: Entry, message: string): Failure =>
+const wrong = (text: string, { offset }: Entry, message: string): Unreadable =>
   new Edn(text).wrong(offset, message);

@@ -1,0 +1,72 @@
+import { createReadStream } from 'node:fs';
+import { readdir, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Unreadable, type Input } from '../sources/input';
+import { linesOfLoss, overview } from '../sources/logs/words';
+import { readLogs } from '../sources/sources';
+import { flag, parsed, type Command } from './command';
+import { why as reasonOf } from './files';
+import { plain, print, Progress } from './output';
+import { Failure, FOUND, OK } from './status';
+
+/** Says why a real cluster lost its leader. */
+export const why: Command = {
+  usage: `\
+why LOG ... [--json]
+    Reads the server logs of etcd, Consul, Nomad or Vault, and says why each leader was lost: with the
+    lines that show it, how long nobody led, and what helps. LOG is a file, a .gz, a folder, or - for
+    standard input. Give the logs of all members if you have them.
+    --json prints one JSON object.
+    Exit status: 1 if the logs show a lost leader, else 0.
+`,
+  async run(args) {
+    const { values, positionals } = parsed(args, { json: flag });
+    if (positionals.length === 0) throw new Failure('why wants logs: files, folders, or -');
+    const names = (await Promise.all(positionals.map(filesIn))).flat();
+    const progress = new Progress();
+    const inputs = names.map((name) => ({
+      name: name === '-' ? 'stdin' : plain(name),
+      bytes: bytesOf(name, progress),
+    }));
+    const { report, notes } = await readLogs(inputs).finally(() => progress.clear());
+    if (values.json) await print(`${JSON.stringify({ ...report, notes })}\n`);
+    else {
+      const losses = report.losses.flatMap((loss) => ['', ...linesOfLoss(loss, report.clock)]);
+      await print(`${[report.summary, ...losses, '', overview(report), ...notes].map(plain).join('\n')}\n`);
+    }
+    return report.losses.length > 0 ? FOUND : OK;
+  },
+};
+
+async function filesIn(name: string): Promise<string[]> {
+  try {
+    if (name === '-' || !(await stat(name)).isDirectory()) return [name];
+    const entries = (await readdir(name, { withFileTypes: true })).filter(
+      (entry) => !entry.name.startsWith('.'),
+    );
+    const found = entries.map(async (entry) => {
+      const path = join(name, entry.name);
+      if (entry.isDirectory()) return filesIn(path);
+      // Kubernetes keeps links to its logs. Links to folders may form a circle, and a pipe may never end.
+      return (await stat(path).catch(() => null))?.isFile() ? [path] : [];
+    });
+    return (await Promise.all(found)).flat().sort();
+  } catch (failure) {
+    throw failure instanceof Failure ? failure : new Failure(`cannot read ${name}: ${reasonOf(failure)}`);
+  }
+}
+
+async function* bytesOf(name: string, progress: Progress): Input['bytes'] {
+  let read = 0;
+  try {
+    for await (const piece of (name === '-'
+      ? process.stdin
+      : createReadStream(name)) as AsyncIterable<Buffer>) {
+      read += piece.length;
+      progress.show(`${plain(name)}: ${Math.round(read / 1e6)} MB`);
+      yield piece;
+    }
+  } catch (failure) {
+    throw new Unreadable(reasonOf(failure));
+  }
+}

@@ -1,0 +1,131 @@
+/** Opens server logs, histories and playbacks on the page. */
+import { signal } from '@preact/signals';
+import { timeOfWall, type Playback } from '../../engine/playback/events';
+import type { Player } from '../../engine/playback/player';
+import type { Rebuilt } from '../../sources/logs/rebuild';
+import type { Loss, Report } from '../../sources/logs/why';
+import type { Opened } from '../../sources/sources';
+import type { Job, News, Outcome } from '../../sources/worker';
+import { goTo } from '../../state/moment';
+import { tell } from '../../state/notices';
+import { showPlayback } from '../../state/playback';
+import { playback, transport } from '../../state/run';
+import { onDemand } from '../on-demand';
+import { openText } from '../open-text';
+import { room, showFoot, workbench } from '../view';
+
+const BENCH = { name: 'Your logs', Panel: onDemand(() => import('./answer').then((m) => m.Answer)) };
+
+/** The logs that were opened last, with their files: another member's log can be added to them. */
+export const logs = signal<(Opened & { report: Report; files: readonly File[] }) | null>(null);
+export const chosen = signal<Loss | undefined>(undefined);
+export const rebuilt = signal<Rebuilt | null>(null);
+
+/** The job in progress. */
+export const working = signal<{ share?: number; cancel(): void } | null>(null);
+
+let player: Player | undefined;
+
+/** Resolves to null if it is cancelled, or replaced by another job. */
+function work(job: Job): Promise<Outcome | null> {
+  working.peek()?.cancel();
+  const worker = new Worker(new URL('../../sources/worker.ts', import.meta.url), { type: 'module' });
+  return new Promise((resolve) => {
+    const end = (outcome: Outcome | null): void => {
+      worker.terminate();
+      working.value = null;
+      if (outcome && 'refused' in outcome) tell(outcome.refused, 'bad');
+      resolve(outcome);
+    };
+    const cancel = () => end(null);
+    working.value = 'files' in job ? { share: 0, cancel } : { cancel };
+    worker.onmessage = ({ data }: MessageEvent<News>) => {
+      if ('share' in data) working.value = { ...data, cancel };
+      else end(data);
+    };
+    worker.onerror = () => end({ refused: 'A part of the page could not be loaded. Try again.' });
+    worker.postMessage(job);
+  });
+}
+
+export function openLogsPanel(): void {
+  workbench.value = BENCH;
+}
+
+/** Fewer bytes than this are read before a progress bar could be seen. */
+const QUICK = 200_000;
+
+export async function openElsewhere(files: readonly File[]): Promise<void> {
+  const before = workbench.peek();
+  if (files.reduce((sum, { size }) => sum + size, 0) > QUICK) openLogsPanel();
+  const outcome = await work({ files });
+  if (!outcome || !('opened' in outcome)) {
+    if (!working.peek() && workbench.peek() === BENCH) workbench.value = before;
+    return;
+  }
+  const { report, notes, playback: read } = outcome.opened;
+  if (!report) {
+    workbench.value = before === BENCH || read.header.members.length === 0 ? null : before;
+    await showOther(read);
+    if (notes.length > 0) tell(notes.join(' '));
+    return;
+  }
+  logs.value = { ...outcome.opened, report, files };
+  rebuilt.value = null;
+  player = undefined;
+  openLogsPanel();
+  await choose(worstOf(report.losses));
+}
+
+async function showOther(read: Playback): Promise<void> {
+  await showPlayback(read);
+  if (read.header.members.length > 0) return;
+  showFoot('history');
+  await goTo(read.events.at(-1)?.at ?? 0);
+}
+
+/** The loss that nobody asked for and that kept the cluster waiting longest. */
+function worstOf(losses: readonly Loss[]): Loss | undefined {
+  const unplanned = losses.filter(({ cause }) => !['shutdown', 'transfer', 'removed'].includes(cause));
+  const cost = ({ leaderless, successor }: Loss) =>
+    leaderless ?? (successor === undefined ? Number.MAX_VALUE : 0);
+  return (unplanned.length > 0 ? unplanned : losses).toSorted((one, other) => cost(other) - cost(one))[0];
+}
+
+export async function choose(loss: Loss | undefined): Promise<void> {
+  chosen.value = loss;
+  await showAt(loss?.at ?? Infinity);
+}
+
+/** Shows the logs at a time of the wall clock, even if another run has taken the stage since. */
+export async function showAt(wall: number): Promise<void> {
+  const read = logs.peek()!.playback;
+  if (playback.peek() !== player) {
+    player = await showPlayback(read);
+    // Real timeouts last seconds, and logs tell of no entries that the usual panel could show.
+    transport.choose(1);
+    if (room.peek() !== 'phone') showFoot('diagram');
+  }
+  await goTo(Math.min(timeOfWall(read.header, wall), read.header.end!));
+}
+
+export async function watch({ at, fault }: Loss): Promise<void> {
+  await showAt(Math.min(at, fault?.from ?? at) - 1000);
+  transport.play();
+}
+
+/** Losses in one scenario. */
+const MOST_REBUILT = 10;
+
+export async function rebuildScenario(): Promise<void> {
+  const { report } = logs.peek()!;
+  const first = Math.max(
+    0,
+    Math.min(report.losses.indexOf(chosen.peek()!), report.losses.length - MOST_REBUILT),
+  );
+  const outcome = await work({
+    report: { ...report, losses: report.losses.slice(first, first + MOST_REBUILT) },
+  });
+  if (outcome && 'rebuilt' in outcome && !(await openText(outcome.rebuilt.text)))
+    rebuilt.value = outcome.rebuilt;
+}

@@ -1,0 +1,86 @@
+/** Files as people have them, read piece by piece: a log may be larger than the memory of a tab. */
+import { Gunzip } from 'fflate';
+import { encodingOf } from '../engine/decoded';
+
+/** What is wrong with a file, in words for the person who has it. */
+export class Unreadable extends Error {}
+
+/** A file, pasted text or standard input. */
+export interface Input {
+  /** With the folders in which it lies. */
+  name: string;
+  bytes: AsyncIterable<Uint8Array>;
+}
+
+/** gzip can shrink a log a thousandfold, so it is unpacked in small steps. */
+const PACKED_STEP = 16_384;
+
+const ARCHIVES: [name: string, offset: number, magic: string][] = [
+  ['a zip archive: unpack it first', 0, 'PK\x03\x04'],
+  ['a tar archive: unpack it first', 257, 'ustar'],
+  ['packed with xz: unpack it first', 0, '\xfd7zXZ'],
+  ['packed with zstd: unpack it first', 0, '\x28\xb5\x2f\xfd'],
+  ['packed with bzip2: unpack it first', 4, '1AY&SY'],
+  ['a binary journal: print it with journalctl --file', 0, 'LPKSHHRH'],
+];
+
+const hasMagic = (bytes: Uint8Array, offset: number, magic: string): boolean =>
+  String.fromCharCode(...bytes.subarray(offset, offset + magic.length)) === magic;
+
+/** The text of a file in pieces. Broken characters become U+FFFD: a log may be cut anywhere. */
+export async function* textOf({ name, bytes }: Input, notes: string[]): AsyncGenerator<string, void> {
+  let decoder: TextDecoder | undefined;
+  for await (const piece of unpacked(bytes, () =>
+    notes.push(`${name} is damaged or cut short: only its beginning was read.`),
+  )) {
+    if (piece.length === 0) continue;
+    if (!decoder) {
+      const archive = ARCHIVES.find(([, offset, magic]) => hasMagic(piece, offset, magic));
+      if (archive) throw new Unreadable(`this is ${archive[0]}`);
+      decoder = new TextDecoder(encodingOf(piece));
+    }
+    yield decoder.decode(piece, { stream: true });
+  }
+}
+
+/** Browsers' own DecompressionStream refuses joined .gz files, and may drop what precedes a damaged end. */
+async function* unpacked(bytes: Input['bytes'], onDamage: () => void): AsyncGenerator<Uint8Array> {
+  const ready: Uint8Array[] = [];
+  const gunzip = new Gunzip((piece) => ready.push(piece));
+  const push = (piece: Uint8Array, isLast = false): boolean => {
+    try {
+      gunzip.push(piece, isLast);
+      return true;
+    } catch {
+      onDamage();
+      return false;
+    }
+  };
+  let isPacked: boolean | undefined;
+  for await (const piece of bytes) {
+    isPacked ??= hasMagic(piece, 0, '\x1f\x8b');
+    if (!isPacked) yield piece;
+    for (let at = 0; isPacked && at < piece.length; at += PACKED_STEP) {
+      if (!push(piece.subarray(at, at + PACKED_STEP))) return;
+      yield* ready.splice(0);
+    }
+  }
+  if (isPacked) push(new Uint8Array(), true);
+  yield* ready;
+}
+
+const BLOB_STEP = 1 << 18;
+
+/** `onRead` gets the size of each piece, for a progress bar. */
+export async function* bytesOfBlob(blob: Blob, onRead?: (bytes: number) => void): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < blob.size; at += BLOB_STEP) {
+    const piece = await blob
+      .slice(at, at + BLOB_STEP)
+      .arrayBuffer()
+      .catch(() => {
+        throw new Unreadable('it cannot be read. If it is still being written, open a copy');
+      });
+    onRead?.(piece.byteLength);
+    yield new Uint8Array(piece);
+  }
+}

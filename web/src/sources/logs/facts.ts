@@ -1,0 +1,165 @@
+/** What lines of server logs say, in the same terms for every program. */
+
+export type Kind =
+  // The writer's new role, in `term`.
+  | 'follower'
+  | 'pre-candidate'
+  | 'candidate'
+  | 'leader'
+  /** It learns that `peer` leads. */
+  | 'follows'
+  /** It no longer takes `peer` for the leader. */
+  | 'lost'
+  /** It asks `peer` for a vote, grants or refuses `peer` one, or receives the vote of `peer`. */
+  | 'asks'
+  | 'grants'
+  | 'refuses'
+  | 'counts'
+  /** A message of type `detail` from `peer` has the later `term`. */
+  | 'later-term'
+  | 'no-quorum'
+  /** It hands the leadership to `peer`, or is handed it by `peer`. */
+  | 'hands-over'
+  | 'takes-over'
+  /** `peer`, or else the writer, leaves the cluster. */
+  | 'removed'
+  | 'starts'
+  | 'stops'
+  /** The service manager or the kernel reports that the process died. */
+  | 'dies'
+  | 'disk-error'
+  // Something took `ms`, up to the time of the line.
+  | 'slow-sync'
+  | 'slow-write'
+  | 'slow-read'
+  | 'late-heartbeat'
+  | 'no-contact'
+  /** The connection to `peer` was closed or refused, fails otherwise, or works again. */
+  | 'peer-closed'
+  | 'peer-silent'
+  | 'peer-back'
+  /** `peer`, or else the writer, is called `detail`. */
+  | 'name'
+  /** `detail` lists members as `{Suffrage:Voter ID:… Address:…}`. */
+  | 'members'
+  // Settings, in `ms`.
+  | 'heartbeat'
+  | 'timeout'
+  /** The last line of a log, whatever it says. */
+  | 'ends';
+
+/** What one line says. Members are ids or addresses here; `members.ts` replaces them with names. */
+export interface Said {
+  kind: Kind;
+  self?: string | undefined;
+  peer?: string | undefined;
+  /** Another word for `peer`. */
+  alias?: string | undefined;
+  term?: number | undefined;
+  ms?: number | undefined;
+  detail?: string | undefined;
+}
+
+export interface Stamp {
+  /** Milliseconds since 1970. A time without a zone is read as UTC. */
+  at: number;
+  /** Minutes east of UTC, if the line says. */
+  zone: number | undefined;
+  hasYear: boolean;
+  /** It has whole seconds only. */
+  isCoarse: boolean;
+}
+
+export interface Fact extends Said, Stamp {
+  /** The writer; empty until known. */
+  self: string;
+  file: string;
+  line: number;
+  text: string;
+}
+
+/** The log messages of one program. */
+export interface Dialect {
+  name: string;
+  /** Its defaults, in ms. */
+  heartbeat: number;
+  timeout: number;
+  /**
+   * Readers by a few words of their message, in lower case. The first such words in a line decide, so that a key which
+   * a warning quotes cannot pass for a message. A reader gets the line, and the parts before and after these words.
+   */
+  messages: Record<string, (line: string, before: string, after: string) => Said | Said[] | undefined>;
+}
+
+/** A reader of the first of these fields, written as `"name":"value"` or `name=value`. */
+export function field(...names: string[]): (line: string) => string | undefined {
+  const pattern = new RegExp(`[ "](?:${names.join('|')})(?:": ?|=)(?:"((?:[^"\\\\]|\\\\.)*)"|([^\\s,}]*))`);
+  return (line) => {
+    const found = pattern.exec(line);
+    return found?.[1] || found?.[2] || undefined;
+  };
+}
+
+const UNITS: Record<string, number> = {
+  h: 3_600_000,
+  m: 60_000,
+  s: 1000,
+  ms: 1,
+  µs: 1e-3,
+  us: 1e-3,
+  ns: 1e-6,
+};
+
+/** The first duration in a text, as Go prints it (`1m2.5s`), in ms. */
+export function duration(text = ''): number | undefined {
+  const found = /\b(?:(\d+)h)?(?:(\d+)m)?(\d+(?:\.\d+)?)([mµun]?s)\b/.exec(text);
+  if (!found) return undefined;
+  const [, hours = 0, minutes = 0, rest, unit] = found;
+  return Number(hours) * UNITS.h! + Number(minutes) * UNITS.m! + Number(rest) * UNITS[unit!]!;
+}
+
+export const numberOf = (text?: string): number | undefined =>
+  /^\d{1,15}$/.test(text ?? '') ? Number(text) : undefined;
+
+/** A closed or refused connection shows that the machine answers and the process is gone; a timeout shows neither. */
+export const failureIn = (error: string): Kind =>
+  /connection refused|actively refused|\bEOF\b|reset by peer|broken pipe/.test(error)
+    ? 'peer-closed'
+    : 'peer-silent';
+
+/** The index of the first item at or after a time, in a list sorted by time. */
+export function indexAt(items: readonly { at: number }[], at: number): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (items[middle]!.at < at) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export function grouped<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
+  const groups = new Map<K, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}
+
+/** The logs of a cluster, on one clock. */
+export interface Cluster {
+  program: string;
+  /** Sorted by time. */
+  facts: Fact[];
+  /** All that are named, and those of them whose log is here. */
+  members: string[];
+  logged: string[];
+  heartbeat: number;
+  /** The shortest election timeout. */
+  timeout: number;
+  /** How times are shown. */
+  clock: Pick<Stamp, 'zone' | 'hasYear'>;
+}

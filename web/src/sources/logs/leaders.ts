@@ -1,0 +1,137 @@
+/** Who led when, from logs that may begin and end anywhere and may lack members. */
+import type { Cluster, Fact, Kind } from './facts';
+
+/** One member's time as the leader. */
+export interface Leadership {
+  leader: string;
+  term: number | undefined;
+  /** Its election, or the first member's learning of it. Undefined if the logs only mention its end. */
+  began: Fact | undefined;
+  /** The first line that tells of it. */
+  at: number;
+  /** The first line of the leader's own that shows that it no longer leads. */
+  ended: Fact | undefined;
+  /** The line with which each other member gave it up. */
+  doubts: Map<string, Fact>;
+}
+
+const ENDINGS = new Set<Kind>([
+  'follower',
+  'pre-candidate',
+  'candidate',
+  'no-quorum',
+  'starts',
+  'stops',
+  'dies',
+]);
+
+/** Lines that only a leader writes, just before it steps down. */
+const isOfLeader = ({ kind, detail = '' }: Fact): boolean =>
+  kind === 'no-quorum' ||
+  (kind === 'disk-error' && detail === 'commit') ||
+  (kind === 'later-term' && /^(?:App|Heartbeat)Resp$/.test(detail));
+
+/** For this long after an election, a line about the leader before is late news. */
+const LATE = 30_000;
+
+/** Old versions of etcd take whoever answers with a later term for its leader, and log that. */
+export function withoutFalseLeaders(facts: readonly Fact[]): Fact[] {
+  const answers = new Map<string, Fact>();
+  const believed = new Map<string, string | undefined>();
+  return facts.filter((fact) => {
+    const { kind, self, peer, term, at } = fact;
+    if (kind === 'later-term' && term !== undefined && fact.detail!.endsWith('Resp')) answers.set(self, fact);
+    if (kind === 'lost') return believed.get(self) !== peer || !believed.delete(self);
+    if (kind !== 'follows') return true;
+    const answer = answers.get(self);
+    const isFalse =
+      answer !== undefined &&
+      answer.peer === peer &&
+      answer.term === term &&
+      at - answer.at < 5 &&
+      !fact.text.includes('{"');
+    if (isFalse) believed.set(self, peer);
+    return !isFalse;
+  });
+}
+
+export function leadershipsIn({ facts, logged }: Cluster): Leadership[] {
+  const all: Leadership[] = [];
+  // Each by member.
+  const latest = new Map<string, Leadership>();
+  const terms = new Map<string, number | undefined>();
+  const endings = new Map<string, Fact>();
+
+  function add(leader: string, { at }: Fact, began?: Fact, term?: number, isEarlier = false): Leadership {
+    const one: Leadership = { leader, term, began, at, ended: undefined, doubts: new Map() };
+    all.splice(all.length - Number(isEarlier), 0, one);
+    latest.set(leader, one);
+    return one;
+  }
+
+  function elected(leader: string, fact: Fact, term: number | undefined): void {
+    const [known, current] = [latest.get(leader), all.at(-1)];
+    const isSame = term === undefined ? known === current && known?.doubts.size === 0 : known?.term === term;
+    if (known && isSame && fact.kind === 'follows') known.doubts.delete(fact.self);
+    else if (known && isSame && known.began?.kind === 'follows')
+      Object.assign(known, { began: fact, ended: undefined });
+    else if (
+      known &&
+      known === current &&
+      !known.began &&
+      term !== undefined &&
+      known.doubts.get(fact.self)?.term === term &&
+      terms.get(fact.self) === undefined
+    ) {
+      // A pre-vote failed, and the member has found the same leader again.
+      known.doubts.delete(fact.self);
+      known.term = term;
+    } else
+      add(
+        leader,
+        fact,
+        fact,
+        term,
+        (term ?? Infinity) < (current?.term ?? 0) && fact.at - current!.at < LATE,
+      );
+  }
+
+  /** The leadership of which a line tells the end. */
+  function mentioned(leader: string, fact: Fact): Leadership {
+    const [known, current] = [latest.get(leader), all.at(-1)];
+    const isOngoing =
+      current !== undefined &&
+      (logged.includes(current.leader)
+        ? !current.ended
+        : current.doubts.size === 0 && fact.at - current.at < LATE);
+    if (!known) return add(leader, fact, undefined, undefined, isOngoing);
+    if (logged.includes(leader)) return known;
+    return !known.doubts.has(fact.self) && (known === current || isOngoing || fact.at - current!.at < LATE)
+      ? known
+      : add(leader, fact);
+  }
+
+  for (const fact of facts) {
+    const { kind, self, peer, term } = fact;
+    if (kind === 'candidate' || kind === 'later-term') terms.set(self, term);
+    if (kind === 'leader') elected(self, fact, term ?? terms.get(self));
+    // Consul's gossip repeats old announcements, so a leader's own log counts for more.
+    if (kind === 'follows' && peer !== undefined && (term !== undefined || !logged.includes(peer)))
+      elected(peer, fact, term);
+    if (isOfLeader(fact)) mentioned(self, fact);
+    if (kind === 'lost' && peer !== undefined) {
+      const one = mentioned(peer, fact);
+      if (peer !== self) one.doubts.set(self, fact);
+      const ending = endings.get(peer);
+      if (!one.began && ending && ending.kind !== 'starts' && fact.at - ending.at < LATE)
+        one.ended ??= ending;
+      if (peer === self) one.ended ??= fact;
+    }
+    if (ENDINGS.has(kind) || (kind === 'removed' && (peer ?? self) === self)) {
+      if (fact.at - (endings.get(self)?.at ?? -Infinity) > LATE) endings.set(self, fact);
+      const own = latest.get(self);
+      if (own) own.ended ??= fact;
+    }
+  }
+  return all;
+}

@@ -1,0 +1,112 @@
+/** What surrounds a message: its time, and whatever journalctl, kubectl or Docker have put around it. */
+import type { Stamp } from './facts';
+
+/** Stands in for the year that syslog leaves out. A leap year, so that every day exists. */
+const NO_YEAR = 2000;
+
+const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
+const DATED = /(2\d{3})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d+))?(Z| UTC| ?[+-]\d\d:?\d\d)?/g;
+const SYSLOG = new RegExp(`\\b(${MONTHS.join('|')}) +(\\d\\d?) (\\d\\d):(\\d\\d):(\\d\\d)(\\.\\d+)?`);
+const TIME_FIELD = /"(?:ts|@timestamp|time)": ?"?([^",}]+)/;
+
+/** The time of a line. `before` is the part before its message, since a message may quote other times. */
+export function stampOf(line: string, before: string): Stamp | undefined {
+  const own = TIME_FIELD.exec(line)?.[1];
+  if (own !== undefined && /^\d{10}\.\d+$/.test(own))
+    return { at: Number(own) * 1000, zone: 0, hasYear: true, isCoarse: false };
+  return (own === undefined ? undefined : dated(own)) ?? dated(before) ?? syslog(before);
+}
+
+/** The first time with a fraction of a second, or else the first. */
+function dated(text: string): Stamp | undefined {
+  let first: Stamp | undefined;
+  DATED.lastIndex = 0;
+  for (let found; (found = DATED.exec(text));) {
+    const [, year, month, day, hour, minute, second, fraction, offset] = found;
+    const zone = offset === undefined ? undefined : minutesOf(offset);
+    const whole = Date.UTC(
+      Number(year),
+      Number(month) - 1,
+      Number(day),
+      Number(hour),
+      Number(minute) - (zone ?? 0),
+      Number(second),
+    );
+    const stamp = {
+      at: whole + Number(`0.${fraction ?? 0}`) * 1000,
+      zone,
+      hasYear: true,
+      isCoarse: fraction === undefined,
+    };
+    if (!stamp.isCoarse) return stamp;
+    first ??= stamp;
+  }
+  return first;
+}
+
+function minutesOf(offset: string): number {
+  const found = /([+-])(\d\d):?(\d\d)/.exec(offset);
+  return found ? (found[1] === '-' ? -1 : 1) * (Number(found[2]) * 60 + Number(found[3])) : 0;
+}
+
+function syslog(text: string): Stamp | undefined {
+  const found = SYSLOG.exec(text);
+  if (!found) return undefined;
+  const [, month, day, hour, minute, second, fraction] = found;
+  const whole = Date.UTC(
+    NO_YEAR,
+    MONTHS.indexOf(month!),
+    Number(day),
+    Number(hour),
+    Number(minute),
+    Number(second),
+  );
+  return {
+    at: whole + Number(fraction ?? 0) * 1000,
+    zone: undefined,
+    hasYear: false,
+    isCoarse: fraction === undefined,
+  };
+}
+
+const LABELS = [
+  // kubectl logs --prefix
+  /^\[pod\/([^/\]]+)/,
+  // journalctl and syslog: time, host, program[pid]:
+  /^.{0,24}\d\d:\d\d:\d\d\S* (?:[A-Z]{3,5} )?([\w.-]{2,}) [\w./@-]+(?:\[\d+\])?: /,
+  // docker compose and goreman
+  /^(?:\d\d:\d\d:\d\d +)?([\w.-]+) +\| /,
+  // grep over several files, stern, log collectors
+  /^\[?([a-zA-Z.][\w./-]*)\]?(?::\d+:|: ?| +(?:[a-z][\w-]* )?)(?:\{"|(?:raft)?\d{4}[-/]\d\d)/,
+];
+
+/** The host, pod or file that a line comes from, where one text has the lines of several. */
+export function labelOf(before: string): string {
+  if (before.startsWith('{')) return '';
+  for (const pattern of LABELS) {
+    const label = pattern.exec(before)?.[1];
+    if (label !== undefined && !/^(?:info|warn|warning|error|debug|stdout|stderr)$/i.test(label))
+      return label;
+  }
+  return '';
+}
+
+// eslint-disable-next-line no-control-regex
+const COLOUR = /\x1b\[[\d;]*m/g;
+
+/** A line without colours and quotation marks, and out of the JSON of Docker or `journalctl -o json`. */
+export function unwrapped(raw: string): string {
+  const line = (raw.includes('\x1b') ? raw.replace(COLOUR, '') : raw).replace(/^[\s>]+/, '').trimEnd();
+  if (!line.startsWith('{"log":') && !line.includes('"__REALTIME_TIMESTAMP"')) return line;
+  try {
+    const { log, time, MESSAGE, _HOSTNAME, __REALTIME_TIMESTAMP } = JSON.parse(line) as Record<
+      string,
+      string | undefined
+    >;
+    if (log !== undefined) return `${time ?? ''} ${log.trimEnd()}`;
+    return `${new Date(Number(__REALTIME_TIMESTAMP) / 1000).toISOString()} ${_HOSTNAME ?? ''} journal: ${MESSAGE ?? ''}`;
+  } catch {
+    // Cut short: the message may still be readable.
+    return line;
+  }
+}

@@ -1,0 +1,159 @@
+/** Finds out who wrote each line, and gives members the names by which their operators know them. */
+import { Unreadable } from '../input';
+import { grouped, type Fact } from './facts';
+import type { Stream } from './scan';
+
+/** Sets `self` and `peer` of all facts to names, and returns those whose writer is known. */
+export function identify(streams: readonly Stream[], notes: string[]): Fact[] {
+  const all = streams.flatMap(({ facts }) => facts);
+  const aliases = aliasesIn(all);
+  for (const fact of all) {
+    const word = fact.peer ?? fact.alias;
+    if (word !== undefined) fact.peer = aliases.get(word) ?? fact.peer;
+  }
+  for (const { facts, file } of streams) {
+    spreadWriters(facts);
+    if (
+      facts.every(({ self }) => self === '') &&
+      facts.some(({ kind }) => kind === 'follower') &&
+      facts.some(({ at }, i) => at < (facts[i - 1]?.at ?? 0) - 2000)
+    ) {
+      throw new Unreadable(
+        `${file} seems to join several logs whose lines do not name their writer: open each as a file of its own`,
+      );
+    }
+  }
+  const titles = titlesOf(streams);
+  adoptAnonymous(streams, titles, new Set([...aliases.values(), ...all.flatMap(({ peer }) => peer ?? [])]));
+  const facts = all.filter(({ self }) => self !== '');
+  const orphans = new Set(
+    all.filter(({ self, kind }) => self === '' && kind !== 'ends').map(({ file }) => file),
+  );
+  for (const file of orphans) {
+    notes.push(
+      `Some lines of ${file} do not say which member wrote them, and were left out. Give each member’s log as a file of its own, from its start if you can.`,
+    );
+  }
+  const names = namesOf(facts, aliases, titles);
+  for (const fact of facts) {
+    fact.self = names.get(fact.self) ?? fact.self;
+    if (fact.peer !== undefined) fact.peer = names.get(fact.peer) ?? fact.peer;
+  }
+  return facts;
+}
+
+/** Addresses by server id and by name. */
+function aliasesIn(facts: readonly Fact[]): Map<string, string> {
+  const aliases = new Map<string, string>();
+  for (const { kind, peer, alias, detail } of facts) {
+    if (peer !== undefined && alias !== undefined) aliases.set(alias, peer);
+    if (detail === undefined) continue;
+    if (kind === 'name' && peer !== undefined) aliases.set(detail, peer);
+    if (kind === 'members')
+      for (const [, id, address] of detail.matchAll(/ID:(\S+) Address:([^\s}]+)/g))
+        aliases.set(id!, address!);
+  }
+  return aliases;
+}
+
+/** Only some messages name their writer. The others belong to the same, unless the text mixes several members. */
+function spreadWriters(facts: readonly Fact[]): void {
+  const signed = facts.filter(({ self }) => self !== '');
+  const turns = signed.filter((fact, i) => fact.self !== signed[i - 1]?.self);
+  if (turns.length > new Set(turns.map(({ self }) => self)).size) {
+    // Interleaved. These two are always followed at once by the writer's new role.
+    for (const [i, fact] of facts.entries()) {
+      const role = fact.kind === 'lost' ? 'candidate' : fact.kind === 'no-quorum' ? 'follower' : null;
+      if (fact.self === '' && facts[i + 1]?.kind === role) fact.self = facts[i + 1]!.self;
+    }
+    return;
+  }
+  let previous = -1;
+  const sign = (from: number, to: number, self: string) =>
+    facts.slice(from, to).forEach((fact) => (fact.self = self));
+  for (const [i, { self }] of facts.entries()) {
+    if (self === '') continue;
+    const earlier = facts[previous]?.self ?? self;
+    if (earlier === self) sign(previous + 1, i, self);
+    else {
+      // One log follows the other: the next begins where the time jumps back.
+      const jump = facts
+        .slice(previous + 1, i + 1)
+        .findIndex(({ at }, k) => at < facts[previous + k]!.at - 1000);
+      if (jump >= 0) {
+        sign(previous + 1, previous + 1 + jump, earlier);
+        sign(previous + 1 + jump, i, self);
+      }
+    }
+    previous = i;
+  }
+  sign(previous + 1, facts.length, facts[previous]?.self ?? '');
+}
+
+/** What a stream is called: its host or pod, or the part of its path that differs from the other paths. */
+function titlesOf(streams: readonly Stream[]): Map<Stream, string> {
+  const partsOf = (path: string) =>
+    path.replace(/(?:\.(?:log|txt|out|jsonl?)(?:[.-][\d-]+)?)?(?:\.gz)?$/, '').split(/[/\\]/);
+  const paths = streams.map(({ file }) => partsOf(file));
+  const isTelling = (part: string) => !/^\d*$/.test(part) && !paths.every((path) => path.includes(part));
+  return new Map(
+    streams.map((stream, i) => [
+      stream,
+      partsOf(stream.label).at(-1) || (paths[i]!.findLast(isTelling) ?? ''),
+    ]),
+  );
+}
+
+/** Finds the writer of a stream in which no line names it: a rotated file, or JSON from HashiCorp's raft. */
+function adoptAnonymous(streams: readonly Stream[], titles: Map<Stream, string>, named: Set<string>): void {
+  const writerOf = (stream: Stream) => stream.facts.find(({ self }) => self !== '')?.self;
+  const signed = new Set(streams.flatMap(({ facts }) => facts.map(({ self }) => self)));
+  for (const [title, group] of grouped(streams, (stream) => titles.get(stream)!)) {
+    const facts = group.filter((stream) => writerOf(stream) === undefined).flatMap((stream) => stream.facts);
+    // No member reports on its connection to itself.
+    const others = new Set(
+      facts
+        .filter(
+          ({ kind, detail }) => /^(?:peer-|no-contact|refuses|lost|name)/.test(kind) && detail === undefined,
+        )
+        .map(({ peer }) => peer),
+    );
+    const left = [...named].filter((member) => !signed.has(member) && !others.has(member));
+    const isMember =
+      signed.size === 1 || facts.some(({ kind }) => kind === 'follower' || kind === 'candidate');
+    const self =
+      group.map(writerOf).find((one) => one !== undefined) ??
+      (left.length === 1 && others.size > 0 ? left[0] : undefined) ??
+      facts.find(({ kind, detail }) => kind === 'name' && detail?.split('.')[0] === title)?.peer ??
+      (isMember ? title || 'this member' : '');
+    for (const fact of facts) fact.self = self;
+  }
+}
+
+/** The best name that no other member has: its own, its server id, its host or file. */
+function namesOf(
+  facts: readonly Fact[],
+  aliases: Map<string, string>,
+  titles: Map<Stream, string>,
+): Map<string, string> {
+  const ids = new Set(facts.flatMap(({ self, peer }) => [self, peer ?? self]));
+  const offers: (readonly [id: string, name: string])[][] = [
+    facts.filter(({ kind }) => kind === 'name').map(({ self, peer, detail }) => [peer ?? self, detail ?? '']),
+    [...aliases].filter(([alias]) => !/^[0-9a-f-]{36}$/.test(alias)).map(([alias, id]) => [id, alias]),
+    [...titles].flatMap(([stream, title]) =>
+      [...new Set(stream.facts.map(({ self }) => self))].map((id) => [id, title] as const),
+    ),
+    [...ids].map((id) => [id, /^([a-z][\w-]*)[\w.-]*:\d+$/i.exec(id.slice(0, 200))?.[1] ?? '']),
+  ];
+  const names = new Map<string, string>();
+  const taken = new Set(['', ...ids]);
+  for (const offered of offers) {
+    for (const [name, pairs] of grouped(offered, ([, one]) => one)) {
+      const [id] = pairs[0]!;
+      if (taken.has(name) || names.has(id) || pairs.some(([other]) => other !== id)) continue;
+      names.set(id, name);
+      taken.add(name);
+    }
+  }
+  return names;
+}

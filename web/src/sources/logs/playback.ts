@@ -1,0 +1,217 @@
+/** Server logs as a playback: roles, terms, votes and warnings, with the quiet stretches between elections left out. */
+import {
+  MOST_MEMBERS,
+  type Header,
+  type MemberState,
+  type Playback,
+  type PlaybackEvent,
+} from '../../engine/playback/events';
+import type { EventKind } from '../../engine/protocol';
+import { indexAt, type Cluster, type Fact, type Kind } from './facts';
+import type { Loss } from './why';
+import { span } from './words';
+
+/** The stage shows this many of the newest lines. The answer rests on all. */
+const MOST_SHOWN = 100_000;
+
+/** Where nothing but warnings happens for longer than `QUIET` ms, all is skipped but `MARGIN` at each end. */
+const QUIET = 20_000;
+const MARGIN = 5000;
+
+/** Wall-clock times as times of a playback. */
+export class Axis {
+  readonly epoch: number;
+  readonly skips: NonNullable<Header['skips']> = [];
+  /** In ms: where each skip begins and ends on the wall clock, and all that is skipped up to its end. */
+  readonly #gaps: { at: number; to: number; total: number }[] = [];
+
+  /** `moments` are those that must be shown. */
+  constructor(moments: readonly number[]) {
+    const sorted = moments.map(Math.floor).sort((a, b) => a - b);
+    this.epoch = sorted[0]!;
+    let total = 0;
+    for (const [i, moment] of sorted.entries()) {
+      const previous = sorted[i - 1] ?? moment;
+      if (moment - previous <= QUIET) continue;
+      const [at, to] = [previous + MARGIN, moment - MARGIN];
+      this.skips.push([(at - this.epoch - total) * 1000, (to - at) * 1000]);
+      total += to - at;
+      this.#gaps.push({ at, to, total });
+    }
+  }
+
+  /** In µs. A time that is skipped becomes that of its skip. */
+  of(wall: number): number {
+    const gap = this.#gaps[indexAt(this.#gaps, wall) - 1];
+    return Math.max(0, Math.round(((gap ? Math.max(wall, gap.to) - gap.total : wall) - this.epoch) * 1000));
+  }
+
+  isSkipped(wall: number): boolean {
+    return wall < (this.#gaps[indexAt(this.#gaps, wall) - 1]?.to ?? -Infinity);
+  }
+}
+
+const NOTES: Partial<Record<Kind, [EventKind, (peer: string, long: string) => string]>> = {
+  asks: ['vote', (peer) => `asks ${peer} for its vote`],
+  refuses: ['vote', (peer) => `refuses its vote to ${peer}`],
+  counts: ['vote', (peer) => `receives the vote of ${peer}`],
+  'later-term': ['election', (peer) => `learns of a later term from ${peer}`],
+  'no-quorum': ['election', () => 'steps down: no majority answers it'],
+  'hands-over': ['election', (peer) => `hands the leadership over to ${peer}`],
+  'takes-over': ['election', (peer) => `is asked by ${peer} to take over`],
+  'disk-error': ['fault', () => 'cannot write to its disk'],
+  'slow-sync': ['fault', (_, long) => `has waited ${long} for its disk`],
+  'slow-write': ['disk', (_, long) => `took ${long} to apply a request`],
+  'slow-read': ['client', (_, long) => `took ${long} to answer a read`],
+  'late-heartbeat': ['fault', (_, long) => `sends a heartbeat ${long} late`],
+  'no-contact': ['network', (peer, long) => `has not heard from ${peer} for ${long}`],
+  'peer-closed': ['network', (peer) => `finds its connection to ${peer} closed`],
+  'peer-silent': ['network', (peer) => `cannot reach ${peer}`],
+  'peer-back': ['network', (peer) => `is connected to ${peer}`],
+};
+
+function stateIn({ kind, self, peer, term }: Fact): (MemberState & { text?: string }) | undefined {
+  const inTerm = term === undefined ? {} : { term };
+  switch (kind) {
+    case 'follower':
+      return { role: kind, leader: null, votedFor: null, ...inTerm };
+    case 'pre-candidate':
+    case 'candidate':
+      return { role: kind, leader: null, ...inTerm };
+    case 'leader':
+      return { role: kind, leader: self, ...inTerm };
+    case 'grants':
+      return { votedFor: peer ?? null, ...inTerm };
+    case 'follows':
+      return peer === undefined || peer === self
+        ? undefined
+        : { leader: peer, text: `${self} follows ${peer}`, ...inTerm };
+    case 'lost':
+      return peer === self
+        ? undefined
+        : {
+            leader: null,
+            text: `${self} ${peer === undefined ? 'hears from no leader' : `gives up on the leader ${peer}`}`,
+          };
+    default:
+      return undefined;
+  }
+}
+
+export const momentsOf = ({ at, fault }: Loss): number[] => [at, (fault?.from ?? at) - 1000, fault?.to ?? at];
+
+export function playbackOfLogs(cluster: Cluster, all: readonly Loss[], notes: string[]): Playback {
+  const present = new Set([...new Set([...cluster.logged, ...cluster.members])].slice(0, MOST_MEMBERS));
+  const members = cluster.members.filter((member) => present.has(member));
+  const facts = cluster.facts.slice(-MOST_SHOWN);
+  if (members.length < cluster.members.length) notes.push(`The stage shows ${MOST_MEMBERS} of the members.`);
+  if (facts.length < cluster.facts.length)
+    notes.push('The stage shows the last 100,000 events; the answers rest on all.');
+  const losses = all.filter(({ at }) => at >= facts[0]!.at);
+  const marked = facts.filter(({ kind }, i) => !NOTES[kind] || i === 0 || i === facts.length - 1);
+  const axis = new Axis(
+    [...marked, ...losses.flatMap(({ evidence }) => evidence)]
+      .map(({ at }) => at)
+      .concat(losses.flatMap(momentsOf)),
+  );
+  const events = axis.skips.map(([at, long]): PlaybackEvent => ({
+    at,
+    type: 'note',
+    kind: 'setting',
+    text: `${span(long / 1000)} without an election are skipped`,
+  }));
+  for (const fact of facts) {
+    const { kind, self: member, peer, file, line } = fact;
+    if (!present.has(member) || !present.has(peer ?? member) || axis.isSkipped(fact.at)) continue;
+    const common = { at: axis.of(fact.at), member, place: { file, line } };
+    const [state, note] = [stateIn(fact), NOTES[kind]];
+    if (state) events.push({ type: 'state', ...common, ...state });
+    else if (kind === 'starts') events.push({ type: 'restart', ...common, text: `${member} starts` });
+    else if (kind === 'stops' || kind === 'dies')
+      events.push({
+        type: 'crash',
+        ...common,
+        text: `${member} ${kind === 'stops' ? 'shuts down' : 'exits'}`,
+      });
+    else if (note && peer !== member)
+      events.push({
+        type: 'note',
+        ...common,
+        kind: note[0],
+        text: `${member} ${note[1](peer ?? 'another member', fact.ms === undefined ? 'long' : span(fact.ms))}`,
+      });
+  }
+  const guessed = [...inferred(cluster, losses, members, axis)].filter(
+    (event) => !('member' in event) || present.has(event.member),
+  );
+  const { zone = 0 } = cluster.clock;
+  const header = {
+    title: `Logs of ${cluster.program}`,
+    members,
+    epoch: axis.epoch,
+    zone,
+    skips: axis.skips,
+    end: axis.of(facts.at(-1)!.at + 1000),
+  };
+  return { header, events: [...guessed, ...events].sort((one, other) => one.at - other.at) };
+}
+
+/** What no line of the member itself says: that it led before its log begins, that it died, that it was cut off. */
+function* inferred(
+  cluster: Cluster,
+  losses: readonly Loss[],
+  members: string[],
+  axis: Axis,
+): Generator<PlaybackEvent> {
+  const down = new Set<string>();
+  for (const [i, { leader, successor, cause, fault, at, elected }] of losses.entries()) {
+    const role = (member: string, wall: number, is: 'leader' | 'follower'): PlaybackEvent => ({
+      at: axis.of(wall),
+      type: 'state',
+      member,
+      role: is,
+      inferred: true,
+    });
+    if (i === 0 && leader !== undefined) {
+      const first = cluster.facts.find(
+        ({ kind, self, peer }) => (kind === 'leader' ? self : kind === 'follows' && peer) === leader,
+      );
+      if (!first || first.at >= at) yield role(leader, axis.epoch, 'leader');
+      else if (!cluster.logged.includes(leader)) yield role(leader, first.at, 'leader');
+    }
+    if (leader !== undefined && elected !== undefined && !cluster.logged.includes(leader))
+      yield role(leader, elected, 'follower');
+    if (successor !== undefined && elected !== undefined && !cluster.logged.includes(successor)) {
+      if (down.delete(successor))
+        yield { at: axis.of(elected), type: 'restart', member: successor, inferred: true };
+      yield role(successor, elected, 'leader');
+    }
+    if (!fault) continue;
+    const from = axis.of(fault.from);
+    if (cause === 'crash' || cause === 'no-majority') {
+      for (const member of fault.members) {
+        down.add(member);
+        yield { at: from, type: 'crash', member, inferred: true };
+      }
+    } else if (cause === 'cut-off' && members.includes(leader!)) {
+      const cut = members
+        .filter((other) => other !== leader)
+        .flatMap((other): [string, string][] => [
+          [leader!, other],
+          [other, leader!],
+        ]);
+      yield { at: from, type: 'links', cut, text: `${leader!} is cut off`, inferred: true };
+      if (fault.to !== undefined) yield { at: axis.of(fault.to), type: 'links', cut: [], inferred: true };
+    } else if (cause === 'slow-disk' || cause === 'stalled') {
+      for (const member of fault.members)
+        yield {
+          at: from,
+          type: 'note',
+          kind: 'fault',
+          member,
+          text: `${member} ${cause === 'stalled' ? 'falls silent' : 'waits for its disk'}`,
+          inferred: true,
+        };
+    }
+  }
+}

@@ -1,0 +1,176 @@
+/** Opens what happened elsewhere: finds out what each file is, and makes one playback of them. */
+import { isBadInput } from '../engine/core';
+import { tooLarge } from '../engine/decoded';
+import type { History } from '../engine/protocol';
+import type { EventOf, Playback } from '../engine/playback/events';
+import { isPlayback, LARGEST_PLAYBACK, readPlayback } from '../engine/playback/format';
+import {
+  bandsOfAnnotations,
+  playbackOfHistory,
+  timedJepsen,
+  withoutAnnotations,
+  type Annotated,
+} from './histories/history';
+import { textOf, Unreadable, type Input } from './input';
+import { playbackOfLogs } from './logs/playback';
+import { Scan, TooMany } from './logs/scan';
+import { clusterOf, reportOn, type Report } from './logs/why';
+import { counted } from './logs/words';
+
+export interface Opened {
+  playback: Playback;
+  /** Only for server logs. */
+  report?: Report;
+  /** What was left out, assumed or corrected. */
+  notes: string[];
+}
+
+/** Throws the core's complaint if a text is no history in `lin`'s JSON. */
+export type Validate = (text: string) => Promise<void>;
+
+type Content = { playback: Playback } | { history: Annotated } | { bands: EventOf<'band'>[] };
+
+/** A kind of file that is read as a whole. Whatever is none of these is scanned as a server log. */
+interface Source {
+  recognises(start: string): boolean;
+  /** The most characters. */
+  largest: number;
+  read(name: string, text: string, validate: Validate): Content | Promise<Content>;
+}
+
+const LARGEST_HISTORY = 100_000_000;
+
+const SOURCES: readonly Source[] = [
+  {
+    recognises: isPlayback,
+    largest: LARGEST_PLAYBACK,
+    read(_, text) {
+      const playback = readPlayback(text);
+      if ('place' in playback) throw new Unreadable(`${playback.place}: ${playback.message}`);
+      return { playback };
+    },
+  },
+  {
+    recognises: (start) => /^\s*\{\s*"(?:operations|initial|annotations)"/.test(start),
+    largest: LARGEST_HISTORY,
+    async read(_, text, validate) {
+      await validate(withoutAnnotations(text));
+      const { annotations = [], ...history } = JSON.parse(text) as History & { annotations?: unknown };
+      return { history: { ...history, bands: bandsOfAnnotations(annotations), isTimed: true } };
+    },
+  },
+  {
+    recognises: (start) => /^\s*\[\s*\{[^}]*"description"/i.test(start),
+    largest: LARGEST_HISTORY,
+    read: (_, text) => ({ bands: bandsOfAnnotations(JSON.parse(text)) }),
+  },
+  {
+    recognises: (start) => /[\s,;]:invoke\b| jepsen\.(?:core|cli)\b/.test(start),
+    largest: LARGEST_HISTORY,
+    read: (name, text) => ({ history: timedJepsen(name, text) }),
+  },
+];
+
+/** Characters by which a file is recognised. */
+const START = 65_536;
+const MOST_NAMED = 5;
+
+/** Calls `read` for each file. Returns what was wrong with some, since one stray file must not spoil a folder. */
+async function readEach(inputs: readonly Input[], read: (input: Input) => Promise<void>): Promise<string[]> {
+  const wrong: string[] = [];
+  for (const input of inputs) {
+    try {
+      await read(input);
+    } catch (thrown) {
+      if (isBadInput(thrown)) wrong.push(`${input.name}: ${thrown.place}: ${thrown.message}`);
+      else if (thrown instanceof TooMany || !(thrown instanceof Unreadable || thrown instanceof SyntaxError))
+        throw thrown;
+      else
+        wrong.push(
+          thrown.message.startsWith(`${input.name}: `) ? thrown.message : `${input.name}: ${thrown.message}`,
+        );
+    }
+  }
+  return wrong.length > MOST_NAMED
+    ? [...wrong.slice(0, MOST_NAMED), counted(wrong.length - MOST_NAMED, 'more file')]
+    : wrong;
+}
+
+async function scanLog(scan: Scan, name: string, text: AsyncIterable<string>): Promise<void> {
+  const { untimed } = scan;
+  if (await scan.read(name, text)) return;
+  throw new Unreadable(
+    scan.untimed > untimed
+      ? 'its lines have no date and time that can be read. Print them with journalctl -o short-iso-precise, or kubectl logs --timestamps'
+      : 'no line tells of Raft in etcd, Consul, Nomad or Vault. Servers log their elections at level info',
+  );
+}
+
+const leftOut = (wrong: string[]) => wrong.map((reason) => `Left out: ${reason}.`);
+
+function diagnosed(scan: Scan, wrong: string[], notes: string[]) {
+  if (scan.streams.length === 0)
+    throw new Unreadable([...wrong, ...notes].join('; ') || 'there is no log or history in it');
+  const cluster = clusterOf(scan, notes);
+  if (scan.untimed > 0) notes.push(`Left out: ${counted(scan.untimed, 'line')} without a date and time.`);
+  if (scan.repeats > 0)
+    notes.push(`Left out: ${counted(scan.repeats, 'line')} in the middle of long runs of the same message.`);
+  return { cluster, report: reportOn(cluster, scan.lines), notes: [...notes, ...leftOut(wrong)] };
+}
+
+/** Reads all files as server logs. */
+export async function readLogs(inputs: readonly Input[]): Promise<{ report: Report; notes: string[] }> {
+  const scan = new Scan();
+  const notes: string[] = [];
+  return diagnosed(
+    scan,
+    await readEach(inputs, (input) => scanLog(scan, input.name, textOf(input, notes))),
+    notes,
+  );
+}
+
+/** Reads the start of a text ahead. */
+async function peeked(
+  text: AsyncGenerator<string, void>,
+): Promise<[start: string, all: AsyncIterable<string>]> {
+  let start = '';
+  for (let next; start.length < START && !(next = await text.next()).done;) start += next.value;
+  async function* all() {
+    yield start;
+    yield* text;
+  }
+  return [start.slice(0, START), all()];
+}
+
+export async function openSources(inputs: readonly Input[], validate: Validate): Promise<Opened> {
+  const scan = new Scan();
+  const notes: string[] = [];
+  const contents: (Content & { name: string })[] = [];
+  const wrong = await readEach(inputs, async (input) => {
+    const [start, pieces] = await peeked(textOf(input, notes));
+    const source = SOURCES.find(({ recognises }) => recognises(start));
+    if (!source) return scanLog(scan, input.name, pieces);
+    let text = '';
+    for await (const piece of pieces)
+      if ((text += piece).length > source.largest) throw new Unreadable(tooLarge(source.largest));
+    contents.push({ name: input.name, ...(await source.read(input.name, text, validate)) });
+  });
+  const bands = contents.flatMap((content) => ('bands' in content ? content.bands : []));
+  const [first, ...others] = contents.filter((content) => 'history' in content || 'playback' in content);
+  if (!first) {
+    if (bands.length > 0) wrong.push('annotations need their history: open both together');
+    const { cluster, ...rest } = diagnosed(scan, wrong, notes);
+    return { ...rest, playback: playbackOfLogs(cluster, rest.report.losses, rest.notes) };
+  }
+  notes.push(
+    ...leftOut([...others.slice(0, MOST_NAMED).map(({ name }) => `${name}: open it on its own`), ...wrong]),
+  );
+  if (scan.streams.length > 0)
+    notes.push('There are server logs too: open them on their own to see why a leader was lost.');
+  if ('playback' in first) return { playback: first.playback, notes };
+  if (!first.history.isTimed) notes.push('This history has no times: its entries are shown 1 ms apart.');
+  return {
+    playback: playbackOfHistory(first.name, { ...first.history, bands: [...first.history.bands, ...bands] }),
+    notes,
+  };
+}

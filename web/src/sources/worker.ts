@@ -1,0 +1,42 @@
+/** Does one job off the page's thread. The page then ends the worker, which frees all that it has read. */
+import { isBadInput } from '../engine/core';
+import { check_linearizable } from '../engine/pkg/raft_playground.js';
+import { loadWasm } from '../engine/wasm';
+import { bytesOfBlob, Unreadable } from './input';
+import { rebuild, type Rebuilt } from './logs/rebuild';
+import type { Report } from './logs/why';
+import { openSources, type Opened } from './sources';
+
+export type Job = { files: readonly File[] } | { report: Report };
+export type Outcome = { opened: Opened } | { rebuilt: Rebuilt } | { refused: string };
+export type News = Outcome | { share: number };
+
+const post = (news: News): void => globalThis.postMessage(news);
+
+async function outcomeOf(job: Job): Promise<Outcome> {
+  if ('report' in job) return { rebuilt: rebuild(job.report, (await loadWasm())()) };
+  const total = job.files.reduce((sum, { size }) => sum + size, 0);
+  let [read, told] = [0, 0];
+  const onRead = (bytes: number): void => {
+    read += bytes;
+    if (read - told >= total / 50) post({ share: (told = read) / total });
+  };
+  const inputs = job.files.map((file) => ({ name: file.name, bytes: bytesOfBlob(file, onRead) }));
+  const opened = await openSources(inputs, async (history) => {
+    await loadWasm();
+    check_linearizable(history, { budget: 1 });
+  });
+  return { opened };
+}
+
+globalThis.onmessage = async ({ data }: MessageEvent<Job>): Promise<void> => {
+  try {
+    post(await outcomeOf(data));
+  } catch (thrown) {
+    if (isBadInput(thrown)) post({ refused: `${thrown.place}: ${thrown.message}` });
+    else
+      post({
+        refused: thrown instanceof Unreadable ? thrown.message : `This could not be read (${String(thrown)})`,
+      });
+  }
+};
