@@ -1,5 +1,6 @@
 import { defineConfig, type Plugin } from 'vite';
 import { contentSecurityPolicy } from './content-security-policy.ts';
+import { guestFiles } from './guest-files.ts';
 import { iconInPage } from './icon-in-page.ts';
 import { serviceWorker } from './offline/plugin.ts';
 import { BUILD_TARGET } from './oldest-browsers.ts';
@@ -40,7 +41,7 @@ export default defineConfig({
   base: './',
   // There are no routes: what does not exist is a 404 here too, as on a static host.
   appType: 'mpa',
-  plugins: [contentSecurityPolicy(), iconInPage(), bareImports(), serviceWorker()],
+  plugins: [contentSecurityPolicy(), iconInPage(), bareImports(), guestFiles(), serviceWorker()],
   // Children as arguments are shorter than as a property, and Preact needs no second way to make elements.
   oxc: {
     jsx: { runtime: 'classic', pragma: 'createElement', pragmaFrag: 'Fragment' },

@@ -1,8 +1,12 @@
 import { isUtf8 } from 'node:buffer';
 import { createSocket, type Socket } from 'node:dgram';
+import { basename } from 'node:path';
 import { Exam, type Orders } from '../engine/exam';
 import type { GradeReport } from '../engine/grading';
 import type { BadInput } from '../engine/protocol';
+import type { Playback } from '../engine/playback/events';
+import { fieldsOf } from '../engine/playback/messages';
+import { LOOPBACK, Witness } from '../guests/witness';
 import { reading } from './command';
 import { Copies } from './copies';
 import type { CourseTest } from './course-tests';
@@ -18,10 +22,14 @@ export interface Examined {
   report: GradeReport;
   /** What was incorrect or odd, and which programs have ended. */
   remarks: string[];
+  /** Without events unless they were asked for. */
+  playback: Playback;
 }
 
 /** Who hears how far it is, and what the programs print. */
 export interface Audience {
+  /** Whether it wants the events of a playback. */
+  records: boolean;
   passed(ms: number): void;
   hears(line: string): void;
 }
@@ -41,6 +49,8 @@ export async function examine(
   const complaints = new Complaints();
   const began = performance.now();
   const now = (): number => performance.now() - began;
+  const witness = new Witness(exam, audience.records);
+  const micros = (): number => Math.round(now() * 1000);
   let timer: NodeJS.Timeout | undefined;
   let copies: Copies | undefined;
   let ends: string[];
@@ -50,13 +60,16 @@ export async function examine(
     await new Promise<void>((over, fail) => {
       /** Where each program hears. */
       const ports = new Map<string, number>();
-      const obey = ({ letters, kill, deadline }: Orders): void => {
+      const obey = (orders: Orders, heard?: Heard): void => {
+        const { letters, kill, deadline } = orders;
         if (isOver) return;
         for (const id of kill) copies?.kill(id);
         for (const { to, text } of letters) {
           const there = ports.get(to);
           if (there !== undefined) sockets.get(to)?.send(text, there, '127.0.0.1');
         }
+        // Only after the letters have left: writing must not add to the latency.
+        if (audience.records) record(witness, micros(), orders, heard);
         clearTimeout(timer);
         audience.passed(now());
         if (deadline === null) over();
@@ -74,13 +87,14 @@ export async function examine(
           if (orders.hello !== undefined) ports.set(id, port);
           if (orders.incorrect !== undefined) complaints.add('incorrect', orders.incorrect, said);
           if (orders.odd !== undefined) complaints.add('odd', orders.odd, said);
-          obey(orders);
+          obey(orders, { from: id, text: said });
         });
       }
       copies = new Copies({
         now,
         printed(id, line) {
           audience.hears(`[${(now() / 1000).toFixed(4)}  Replica ${id}]: ${plain(line)}`);
+          witness.note({ at: micros(), type: 'note', kind: 'output', member: id, text: line });
           // The course's grader waits for this, too, and looks up.
           obey(exam.tick(now()));
         },
@@ -99,7 +113,41 @@ export async function examine(
     for (const socket of sockets.values()) socket.close();
     ends = (await copies?.end()) ?? [];
   }
-  return { report: exam.report(), remarks: [...complaints.told(), ...ends] };
+  const header = {
+    title: basename(args.at(-1) ?? program),
+    members: [...exam.replicas],
+    clients: witness.clients,
+    seed,
+  };
+  return {
+    report: exam.report(),
+    remarks: [...complaints.told(), ...ends],
+    playback: { header, events: witness.events },
+  };
+}
+
+interface Heard {
+  from: string;
+  text: string;
+}
+
+/** The grader sees a datagram only once, so the playback gives each the same flight. */
+function record(witness: Witness, at: number, orders: Orders, heard?: Heard): void {
+  const { letters, kill } = orders;
+  if (heard !== undefined) {
+    const { from, text } = heard;
+    const fields = fieldsOf(text);
+    witness.infer(at, from, fields);
+    for (const datagram of witness.sent(at, at + LOOPBACK, from, text, fields)) {
+      const why = witness.lossOf(datagram, orders);
+      if (why !== undefined) witness.note({ at: at + LOOPBACK / 2, type: 'lose', id: datagram.id, why });
+      else witness.note({ at: at + LOOPBACK, type: 'receive', id: datagram.id });
+    }
+    witness.judged(at, from, fields, orders);
+  }
+  for (const member of kill) witness.note({ at, type: 'crash', member });
+  witness.links(at);
+  for (const { to, text } of letters) if (text !== heard?.text) witness.asked(at, at + LOOPBACK, to, text);
 }
 
 async function bound(): Promise<Socket> {

@@ -1,14 +1,17 @@
 import { flag, parsed, value, whole, type Command } from './command';
 import { loadCore } from './core';
 import { testsNamed, type CourseTest } from './course-tests';
-import { readText } from './files';
+import { checkWritable, readText, writeText } from './files';
+import { linesOf } from '../engine/playback/format';
+import type { Program } from '../guests/guest';
+import { readProgram } from './grade-virtual';
 import { ownSeed } from '../engine/test-file';
 import { examine, type Audience, type Examined } from './grade-programs';
 import type { Done, Job } from './grade-worker';
 import { count, emptyTally, sound, type Tally } from './grade-tally';
 import { inMarkdown, inWords } from './grade-text';
 import { print, Progress } from './output';
-import { inWorkers } from './pool';
+import { inWorkers, type Task } from './pool';
 import { Failure, FOUND, OK } from './status';
 
 const MOST_SEEDS = 100_000;
@@ -17,7 +20,7 @@ const MOST_SEEDS = 100_000;
 export const grade: Command = {
   usage: `\
 grade [TEST ...] [--seeds N] [--first SEED] [--profile course|default|SCENARIO] [--json | --markdown]
-        [-- PROGRAM [ARG ...]]
+        [--virtual] [--record FILE] [-- PROGRAM [ARG ...]]
     Runs the course's tests that are named, or test files (- for standard input), or all 17 of the course,
     each with N seeds from SEED on (one, and the seed of the file or 1, unless told otherwise), in parallel, and
     prints on how many seeds each passes, the tier of each figure, and what the course's grader does not see. The replicas have the settings
@@ -27,11 +30,22 @@ grade [TEST ...] [--seeds N] [--first SEED] [--profile course|default|SCENARIO] 
     PORT ID OTHER_ID ... behind its own arguments, and speaks UDP. That takes real time, 37 s a test of the
     course. The report names each kind of incorrect or odd datagram, its place, and what is allowed there. What the copies
     print goes to standard error, with the time and the replica.
+    --virtual runs a Python or JavaScript file in virtual time instead, as the page does: seconds a test, and
+    the same seed gives the same run. Python needs Node 24 or later. Unlike the page, this is no sandbox.
+    --record writes the run of one test and seed to FILE, which opens on the page's stage.
     --json prints the report of each run as one JSON object a line, --markdown a table.
     Exit status: 0 if all runs passed and nothing else was wrong with them, 1 if not.
 `,
   async run(args) {
-    const options = { seeds: value, first: value, profile: value, json: flag, markdown: flag };
+    const options = {
+      seeds: value,
+      first: value,
+      profile: value,
+      json: flag,
+      markdown: flag,
+      virtual: flag,
+      record: value,
+    };
     const end = args.includes('--') ? args.indexOf('--') : args.length;
     const program = end < args.length ? args.slice(end + 1) : null;
     const { values, positionals } = parsed(args.slice(0, end), options);
@@ -48,7 +62,25 @@ grade [TEST ...] [--seeds N] [--first SEED] [--profile course|default|SCENARIO] 
     const tests = await testsNamed(positionals);
     const json = values.json === true;
     if (json && values.markdown === true) throw new Failure('--json and --markdown exclude each other');
-    const { tallies, allSound } = await graded(tests, { seeds, first, profile, program, json });
+    const { record } = values;
+    if (program === null && (values.virtual === true || record !== undefined)) {
+      throw new Failure('--virtual and --record need a program after --');
+    }
+    if (record !== undefined) {
+      if (tests.length * seeds > 1)
+        throw new Failure('--record takes one test and one seed: grade simple-1 --record FILE -- PROGRAM');
+      await checkWritable(record);
+    }
+    const virtual = program && values.virtual === true ? await readProgram(program) : null;
+    const { tallies, allSound } = await graded(tests, {
+      seeds,
+      first,
+      profile,
+      program,
+      json,
+      virtual,
+      record,
+    });
     if (values.markdown === true) await print(inMarkdown(tallies, tests));
     else if (!json) await print(tallies.map(inWords).join('\n'));
     return allSound ? OK : FOUND;
@@ -62,22 +94,28 @@ interface Grading {
   profile: string;
   /** The call of a program, if that is graded, and not our replicas. */
   program: readonly string[] | null;
+  /** Its files, if it runs in virtual time. */
+  virtual: Program | null;
+  /** The file for its playback. */
+  record: string | undefined;
   /** Whether each report is printed as it comes. */
   json: boolean;
 }
 
 async function graded(
   tests: readonly CourseTest[],
-  { seeds, json, program, ...which }: Grading,
+  { seeds, json, program, virtual, record, ...which }: Grading,
 ): Promise<{ tallies: Tally[]; allSound: boolean }> {
   const tallies = tests.map(({ name }) => emptyTally(name, program === null));
   const progress = new Progress();
   let allSound = true;
   const runs = jobs(tests, { seeds, ...which });
+  const records = record !== undefined;
+  const task: Task = virtual ? { does: 'virtual', program: virtual, records } : { does: 'grade' };
   const all =
-    program === null
-      ? inWorkers<Job, Done & Partial<Examined>>({ does: 'grade' }, runs)
-      : inPrograms(program, runs, progress);
+    program && !virtual
+      ? inPrograms(program, runs, progress, records)
+      : inWorkers<Job, Done & Partial<Examined>>(task, runs);
   for await (const done of all) {
     const place = Math.floor(done.place / seeds);
     const { name } = tests[place]!;
@@ -85,7 +123,11 @@ async function graded(
       progress.clear();
       throw new Failure(`${name}: ${done.refused}`);
     }
-    const { report, remarks = [] } = done;
+    const { report, remarks = [], playback } = done;
+    if (records && playback) {
+      playback.header.title += ` · ${name}`;
+      await writeText(record, [...linesOf(playback)].join(''));
+    }
     count(tallies[place]!, report);
     tallies[place]!.remarks.push(...remarks);
     allSound &&= sound(report);
@@ -111,11 +153,13 @@ async function* inPrograms(
   program: readonly string[],
   runs: ReturnType<typeof jobs>,
   progress: Progress,
+  records: boolean,
 ): AsyncGenerator<{ place: number } & Examined> {
   await loadCore();
   let place = 0;
   for (const { name, text, seed } of runs) {
     const audience: Audience = {
+      records,
       passed: (ms) => progress.show(`${name}, seed ${seed}: ${Math.floor(ms / 1000)} s`),
       hears(line) {
         progress.clear();

@@ -2,6 +2,7 @@ import { isMainThread, workerData } from 'node:worker_threads';
 import { Unreadable } from '../sources/input';
 import { why as reasonOf } from './files';
 import { grade } from './grade';
+import { virtualJobs } from './grade-virtual';
 import { gradeJobs } from './grade-worker';
 import { gradescope } from './gradescope';
 import { lin } from './lin';
@@ -29,7 +30,11 @@ if (isMainThread) {
   process.exitCode = await main(process.argv.slice(2));
 } else {
   const task = workerData as Task;
-  await (task.does === 'grade' ? gradeJobs() : verifyJobs(task));
+  await (task.does === 'grade'
+    ? gradeJobs()
+    : task.does === 'virtual'
+      ? virtualJobs(task)
+      : verifyJobs(task));
 }
 
 async function main([name, ...args]: string[]): Promise<number> {

@@ -21,7 +21,7 @@ export interface Sign {
 }
 
 const RESPONSE = /res(p|ult|$)|reply|ack|answer|ok|success|accept|confirm|grant|fail|reject|den[yi]|refus/;
-const REFUSAL = /fail|reject|den[yi]|refus|nack/;
+const REFUSAL = /fail|reject|den[yi]|refus|nack|^no/;
 const VERDICT = /grant|success|accept|^(vote|ok|ack|result|status|value|response)$/i;
 
 /** For a message between members. A type that says nothing gets the plain ring of a heartbeat. */
@@ -31,7 +31,8 @@ export function signOf(type: string, fields: Fields): Sign {
   const verdict = Object.entries(fields).find(
     ([key, value]) => typeof value === 'boolean' && VERDICT.test(key),
   );
-  const responds = RESPONSE.test(name) || verdict !== undefined || name === 'vote';
+  const responds =
+    RESPONSE.test(name) || verdict !== undefined || /^(yes|no|give|cast|send)?voted?$/.test(name);
   const note = Number(verdict?.[1] ?? !REFUSAL.test(name));
   const call = (request: number, response: number, carries = 0): Sign =>
     responds ? { kind: response, note, term } : { kind: request, note: carries, term };

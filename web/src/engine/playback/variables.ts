@@ -33,12 +33,12 @@ export type Meanings = Partial<Record<Meaning, string>>;
 
 /** The names that students use, in lower case and without underscores. */
 const NAMES: Record<Meaning, RegExp> = {
-  role: /(role|state|status|mode|type|^isleader)$/,
+  role: /(role|state|status|mode|type|^(is)?leader)$/,
   term: /^(cur|curr|current|my|election)?term(num|number|id)?$/,
   votedFor: /^(voted?(for|to)(id)?|myvote|vote)$/,
   leader: /^(cur|curr|current|known)?leader(id)?$/,
   log: /^(raft|my|transaction|command|entry)?(logs?|(log)?entries)$/,
-  commitIndex: /^(last)?commit(t?ed)?(index|idx|length|len)?$/,
+  commitIndex: /^(last)?comm(it|itt?ed)?(index|ind|idx|length|len)?$/,
 };
 
 function roleIn(text: string): Role | undefined {
@@ -59,7 +59,7 @@ function fits(meaning: Meaning, { name, text, items }: Variable): boolean {
   const word = name.replace(/.*\.|_/g, '').toLowerCase();
   if (!NAMES[meaning].test(word) || (meaning === 'log') !== (items !== undefined)) return false;
   const isFlag = /^(true|false)$/i.test(text);
-  if (meaning === 'role') return isFlag ? word === 'isleader' : roleIn(text) !== undefined;
+  if (meaning === 'role') return isFlag ? word.endsWith('leader') : roleIn(text) !== undefined;
   return meaning === 'term' || meaning === 'commitIndex' ? numberIn(text) !== undefined : !isFlag;
 }
 
@@ -114,9 +114,11 @@ export class Interpreter {
       this.#members.find((id) => id === text.slice(1, -1)) ?? null;
     const [term, commit] = [read('term', numberIn), read('commitIndex', numberIn)];
     const [votedFor, leader] = [read('votedFor', memberIn), read('leader', memberIn)];
-    // Some programs have no role, and only note who leads.
+    // Some programs have a flag for each role, and some only note who leads.
+    const stands = ['candidate', 'is_candidate'].some((name) => this.#variables.get(name)?.text === 'True');
     const role =
-      read('role', roleIn) ?? (leader === this.#member ? 'leader' : leader ? 'follower' : undefined);
+      (stands ? 'candidate' : read('role', roleIn)) ??
+      (leader === this.#member ? 'leader' : leader ? 'follower' : undefined);
     if (commit !== undefined) this.#commitOffset ??= Number(commit < 0);
     return {
       ...(role !== undefined && { role }),

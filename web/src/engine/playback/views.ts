@@ -168,8 +168,13 @@ export function entryAt(tape: Tape, now: number, replica: string, index: number)
   };
 }
 
-/** A member's variables, and the last step that changed any. */
-export function variablesAt(tape: Tape, row: number, now: number) {
+/** A member's variables, and the last step that changed any of those that count. */
+export function variablesAt(
+  tape: Tape,
+  row: number,
+  now: number,
+  counts: (change: VariableChange) => boolean = () => true,
+) {
   const steps = tape.variables[row] ?? [];
   const variables: Variables = new Map();
   let last = { at: -1, changes: [] as VariableChange[] };
@@ -177,7 +182,9 @@ export function variablesAt(tape: Tape, row: number, now: number) {
     if (step.type === 'restart') variables.clear();
     else {
       for (const change of step.changes) apply(variables, change);
-      last = step.at === last.at ? { at: step.at, changes: [...last.changes, ...step.changes] } : step;
+      const changes = step.changes.filter(counts);
+      if (changes.length > 0)
+        last = { at: step.at, changes: step.at === last.at ? [...last.changes, ...changes] : changes };
     }
   }
   return { variables, last };

@@ -1,0 +1,36 @@
+import { createHash } from 'node:crypto';
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Plugin } from 'vite';
+import { PYTHON_FILES, PYTHON_FOLDER } from './src/guests/python-files.ts';
+
+/**
+ * Writes the files that students' programs need: the sandbox, and Pyodide. Pyodide stays out of the bundle, or the
+ * service worker would fetch its 13 MB for every visitor.
+ */
+export function guestFiles(): Plugin {
+  return {
+    name: 'guest-files',
+    apply: 'build',
+    generateBundle() {
+      this.emitFile({ type: 'asset', fileName: 'sandbox.html', source: sandboxPage() });
+    },
+    writeBundle({ dir = 'dist' }) {
+      for (const name of PYTHON_FILES) {
+        cpSync(new URL(`node_modules/pyodide/${name}`, import.meta.url), join(dir, PYTHON_FOLDER, name));
+      }
+    },
+  };
+}
+
+/** The policy names no address at all, so nothing in the sandbox reaches the network. */
+function sandboxPage(): string {
+  // Browsers hash a script after they have turned its line ends into LF.
+  const script = readFileSync(new URL('src/guests/sandbox-frame.js', import.meta.url), 'utf8').replaceAll(
+    '\r',
+    '',
+  );
+  const hash = createHash('sha256').update(script).digest('base64');
+  const policy = `default-src 'none'; script-src 'sha256-${hash}' blob: 'unsafe-eval'; worker-src blob:; base-uri 'none'; form-action 'none'`;
+  return `<!doctype html><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>Sandbox</title><body><script>${script}</script>`;
+}

@@ -1,0 +1,47 @@
+"""The files of one replica: its working directory, which outlasts a crash."""
+
+import os
+import shutil
+from pathlib import Path
+
+
+def replace_folder(folder: str, files: dict[str, bytes]) -> None:
+    shutil.rmtree(folder, ignore_errors=True)
+    os.makedirs(folder, exist_ok=True)
+    for name, content in files.items():
+        path = Path(folder, name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(content)
+
+
+class Disk:
+    def __init__(self, folder: str, files: dict[str, bytes]) -> None:
+        self.folder = folder
+        self._files = files
+        # By inode, so that a file stays synced when it is renamed.
+        self._synced: dict[int, bytes] = {}
+
+    def mount(self) -> None:
+        """Writes the files anew: buffers of the last life that are flushed late must not reach them."""
+        os.chdir("/")
+        replace_folder(self.folder, self._files)
+        self._synced = {}
+
+    def sync(self, descriptor: int) -> None:
+        inode = os.fstat(descriptor).st_ino
+        paths = {path.stat().st_ino: path for path in self._paths()}
+        self._synced = {known: content for known, content in self._synced.items() if known in paths}
+        if inode in paths:
+            self._synced[inode] = paths[inode].read_bytes()
+
+    def crash(self, slow: bool) -> None:
+        """Keeps what was flushed, as after `kill -9`. A slow disk keeps only what was synced, as after a power cut."""
+        before, self._files = self._files, {}
+        for path in self._paths():
+            name = str(path.relative_to(self.folder))
+            content = self._synced.get(path.stat().st_ino, before.get(name)) if slow else path.read_bytes()
+            if content is not None:
+                self._files[name] = content
+
+    def _paths(self) -> list[Path]:
+        return [Path(folder, name) for folder, _, names in os.walk(self.folder) for name in names]

@@ -1,0 +1,72 @@
+"""Gives each copy its own modules: those of the program, and those of the standard library that hold state."""
+
+import sys
+from collections.abc import Sequence
+from importlib.machinery import ModuleSpec, PathFinder
+from types import CodeType, ModuleType
+from typing import Any
+
+PROGRAM = "/program/"
+
+STATEFUL = frozenset("__main__ concurrent logging queue random sched selectors socketserver threading".split())
+
+# The modules that some copy has for itself, with their compiled code.
+_private: dict[str, tuple[ModuleSpec, CodeType | None]] = {}
+
+
+def swap(modules: dict[str, ModuleType]) -> dict[str, ModuleType]:
+    """Installs the modules of one copy, and returns those of the one before."""
+    table = sys.modules
+    before = {name: table.pop(name) for name in ("__main__", *_private) if name in table}
+    table.update(modules)
+    return before
+
+
+def forget_program() -> None:
+    for name, (spec, _) in list(_private.items()):
+        if _is_of_program(spec):
+            del _private[name]
+            sys.modules.pop(name, None)
+    for path in [path for path in sys.path_importer_cache if not path.startswith("/lib")]:
+        del sys.path_importer_cache[path]
+
+
+def _is_of_program(spec: ModuleSpec) -> bool:
+    return (spec.origin or "").startswith(PROGRAM)
+
+
+class Importer:
+    """Compiles a private module once, and runs it for each copy that imports it."""
+
+    def find_spec(self, name: str, path: Sequence[str] | None, target: object = None) -> ModuleSpec | None:
+        if name not in _private:
+            found = PathFinder.find_spec(name, path)
+            if found is None:
+                return None
+            if found.origin is None:
+                # A folder without __init__.py.
+                found.submodule_search_locations = list(found.submodule_search_locations or ())
+                found.origin = found.submodule_search_locations[0]
+            if not _is_of_program(found) and name.partition(".")[0] not in STATEFUL:
+                return found
+            loader: Any = found.loader
+            _private[name] = (found, loader and loader.get_code(name))
+        found, _ = _private[name]
+        spec = ModuleSpec(name, self, origin=found.origin)  # pyright: ignore[reportArgumentType]
+        spec.has_location = True
+        spec.submodule_search_locations = found.submodule_search_locations
+        return spec
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, module: ModuleType) -> None:
+        if code := _private[module.__name__][1]:
+            exec(code, vars(module))
+
+
+def install() -> None:
+    for name in [name for name in sys.modules if name.partition(".")[0] in STATEFUL]:
+        del sys.modules[name]
+    sys.meta_path.insert(sys.meta_path.index(PathFinder), Importer())
+    sys.dont_write_bytecode = True

@@ -1,0 +1,125 @@
+"""Loads a program, and starts and kills its copies for python.ts."""
+
+import json
+import linecache
+import os
+import signal
+import sys
+from traceback import walk_tb
+from types import FrameType, ModuleType, SimpleNamespace
+from typing import Any
+
+from . import modules, system, threads
+from .disk import Disk, replace_folder
+from .modules import PROGRAM
+from .scheduler import Copy, Host, Killed, Running, place, place_of
+
+# The signal with which the host stops a copy. Programs have no use for it.
+STOP = int(signal.SIGVTALRM)
+
+_LIBRARY = [path for path in sys.path if path]
+_ENVIRONMENT = dict(os.environ)
+
+
+class Program:
+    """The copies of one run."""
+
+    def __init__(self, files: str, main: str) -> None:
+        contents = {name: text.encode(errors="replace") for name, text in json.loads(files).items()}
+        os.chdir("/")
+        replace_folder(PROGRAM, contents)
+        replace_folder("/tmp", {})
+        modules.forget_program()
+        threads.stop_preempting()
+        linecache.clearcache()
+        os.environ.clear()
+        os.environ.update(_ENVIRONMENT)
+        self._path = PROGRAM + main
+        sys.path[:] = [os.path.dirname(self._path), PROGRAM, *_LIBRARY]
+        self._source = contents.pop(main)
+        self._code: Any = None
+        self._data = {name: content for name, content in contents.items() if not name.endswith(".py")}
+        self._disks: dict[str, Disk] = {}
+        self._copies: dict[str, Copy] = {}
+
+    def start(self, host: Host, ids: str, seed: int, now: int, records: bool) -> str:
+        """Prepares a copy with its main thread, and returns its working directory."""
+        own, *others = ids.split()
+        disk = self._disks.setdefault(own, Disk(f"/disks/{own}", self._data))
+        disk.mount()
+        copy = Copy(host, [self._path, str(system.PORT), own, *others], seed, now, disk, records)
+        main = copy.modules["__main__"] = ModuleType("__main__")
+        main.__file__ = self._path
+        copy.spawn(lambda: self._main(main), daemon=False)
+        self._copies[own] = copy
+        return disk.folder
+
+    def _main(self, module: ModuleType) -> None:
+        self._code = self._code or compile(self._source, self._path, "exec")
+        exec(self._code, vars(module))
+
+    def run(self, own: str, number: int) -> None:
+        """Runs a thread from its start to its end. It is suspended whenever it waits."""
+        copy = self._copies[own]
+        copy.enter()
+        thread = copy.thread = next(thread for thread in copy.threads if thread.number == number)
+        try:
+            failure = None
+            try:
+                thread.work()
+            except BaseException as raised:
+                failure = raised
+            if copy.dead:
+                return
+            thread.done = True
+            copy.threads.remove(thread)
+            if all(other.daemon for other in copy.threads):
+                copy.end("exit", *_describe(failure))
+            if failure is not None:
+                _report(failure)
+            copy.host.switch(0, copy.next_thread().number)
+        except Killed:
+            pass
+
+    def kill(self, own: str, slow_disk: bool) -> None:
+        """Each thread unwinds when the host resumes it."""
+        copy = self._copies.pop(own)
+        copy.disk.crash(slow_disk)
+        copy.dead = True
+
+
+def _describe(failure: BaseException | None) -> tuple[str, object]:
+    if failure is None:
+        return "comes to the end of its program", None
+    if isinstance(failure, SyntaxError) and (failure.filename or "").startswith(PROGRAM):
+        return f"raises {type(failure).__name__}: {failure.msg}", place(failure.filename or "", failure.lineno)
+    lines = [(frame.f_code.co_filename, line) for frame, line in walk_tb(failure.__traceback__)]
+    where = next((place(path, line) for path, line in reversed(lines) if path.startswith(PROGRAM)), None)
+    if isinstance(failure, SystemExit):
+        return f"exits with status {failure.code or 0}", where
+    text = f"raises {type(failure).__name__}: {failure}".removesuffix(": ")[: system.LONGEST_LINE]
+    if isinstance(failure, ModuleNotFoundError):
+        text += " (it needs all of its own files, and only the standard library is installed)"
+    return text, where
+
+
+def _report(failure: BaseException) -> None:
+    if not isinstance(failure, (SystemExit, Killed)):
+        Running.copy.output.append(("error", *_describe(failure)))
+
+
+def _stop(_: int, frame: FrameType | None) -> None:
+    Running.copy.end("stuck", "never gives control back", place_of(frame))
+
+
+system.install()
+modules.install()
+threads.__dict__.update(
+    _ExceptHookArgs=lambda args: SimpleNamespace(
+        exc_type=args[0], exc_value=args[1], exc_traceback=args[2], thread=args[3]
+    ),
+    _excepthook=lambda args: _report(args.exc_value),
+)
+# Without `_queue`, `queue` builds on our locks.
+vars(sys)["modules"].update(_thread=threads, _queue=None)
+signal.signal(STOP, _stop)

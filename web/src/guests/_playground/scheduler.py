@@ -1,0 +1,224 @@
+"""Copies of a program and their threads. One thread runs at a time, until it waits. Times are in microseconds."""
+
+import json
+import sys
+from collections import deque
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from math import inf
+from random import Random
+from types import FrameType, ModuleType
+from typing import Any, NoReturn, Protocol
+
+from pyodide.ffi import run_sync  # pyright: ignore[reportMissingImports]
+
+from .disk import Disk
+from .modules import PROGRAM, swap
+from .variables import Watcher
+
+# A busy loop would take minutes if each turn were run. So after a few polls in vain, the next ones wait about this
+# long, or until anything happens to the copy.
+IDLE = (0, 0, 0, 2_500, 18_000)
+# A thread that never polls is preempted after this much work, and sooner each time that it happens in a row.
+LONGEST_SLICE = 64_000
+SHORTEST_SLICE = 64
+# About as many small datagrams as a socket's buffer holds on Linux.
+INBOX = 256
+
+
+class Host(Protocol):
+    """`Bridge` in python.ts."""
+
+    def pause(self, thread: int, wake: float, output: str) -> object: ...
+    def switch(self, thread: int, to: int) -> object: ...
+
+
+class Killed(BaseException):
+    """Unwinds the threads of a copy that has crashed."""
+
+
+def never() -> bool:
+    return False
+
+
+class Thread:
+    def __init__(self, number: int, work: Callable[[], object], daemon: bool) -> None:
+        self.number = number
+        self.work = work
+        self.daemon = daemon
+        self.done = False
+        # It goes on at `earliest` if it is ready, and at `deadline` in any case.
+        self.ready: Callable[[], object] = never
+        self.earliest: float = 0
+        self.deadline: float = 0
+        self.polls = 0
+        self.seen_activity = 0
+        self.has_read_clock = False
+        self.slice = self.work_left = LONGEST_SLICE
+
+    def due(self) -> float:
+        return self.earliest if self.ready() else self.deadline
+
+
+class Copy:
+    thread: Thread
+
+    def __init__(self, host: Host, argv: list[str], seed: int, now: int, disk: Disk, records: bool) -> None:
+        self.host = host
+        self.disk = disk
+        # Reading the clock takes time, so the copy's own clock can be ahead of the host's.
+        self.clock = now
+        self.entropy = Random(seed)
+        self.inbox: deque[bytes] = deque()
+        self.output: list[tuple[object, ...]] = []
+        self.unfinished_line = ""
+        self.threads: list[Thread] = []
+        self.threads_started = 0
+        # Counts datagrams that arrived, were read or were sent.
+        self.activity = 0
+        self.watched_activity = 0
+        self.watcher = Watcher() if records else None
+        self.modules: dict[str, ModuleType] = {}
+        self.process: tuple[Any, ...] = (argv, sys.__stdout__, sys.__stderr__)
+        self.dead = False
+
+    def enter(self) -> None:
+        """Gives this copy the parts of the interpreter that a process has for itself."""
+        before = getattr(Running, "copy", None)
+        if before is self:
+            return
+        modules = swap(self.modules)
+        if before is not None:
+            before.modules, before.process = modules, (sys.argv, sys.stdout, sys.stderr)
+        sys.argv, sys.stdout, sys.stderr = self.process
+        Running.copy = self
+
+    def spawn(self, work: Callable[[], object], daemon: bool) -> Thread:
+        self.threads_started += 1
+        self.threads.append(Thread(self.threads_started, work, daemon))
+        return self.threads[-1]
+
+    def wait(self, ready: Callable[[], object], seconds: float | None) -> None:
+        """Waits until `ready()`, or for that long."""
+        thread = self.thread
+        thread.slice = LONGEST_SLICE
+        timeout = inf if seconds is None else seconds * 1e6
+        # A loop that never reads the clock may count its turns instead, so its waits must keep their length.
+        if timeout < (5_000 if thread.has_read_clock else 1_000):
+            self._poll(ready, timeout)
+        else:
+            thread.polls = 0
+            # Real timers are a little late, which breaks ties between copies.
+            self._block(ready, 0, self.clock + timeout + 100 * self.entropy.random())
+
+    def _poll(self, ready: Callable[[], object], timeout: float, least_polls: int = 0) -> None:
+        thread, activity = self.thread, self.activity
+        polls = max(thread.polls if thread.seen_activity == activity else 0, least_polls)
+        thread.polls, thread.seen_activity = min(polls + 1, len(IDLE) - 1), activity
+        if IDLE[polls] == 0 and timeout < 50:
+            self.clock += 1 + int(timeout)
+            return
+        deadline = self.clock + max(timeout, IDLE[polls] * (0.75 + self.entropy.random() / 2))
+        earliest = self.clock + timeout if ready is never else 0
+        self._block(lambda: self.activity != activity or ready(), earliest, deadline)
+
+    def spend(self, work: int) -> None:
+        """Lets time pass for a thread that works without ever waiting."""
+        thread = self.thread
+        thread.work_left -= work
+        if thread.work_left < 0:
+            thread.slice = max(thread.slice // 2, SHORTEST_SLICE)
+            self._poll(never, 50, IDLE.count(0))
+
+    def _block(self, ready: Callable[[], object], earliest: float, deadline: float) -> None:
+        if self.dead:
+            raise Killed
+        me = self.thread
+        me.ready, me.earliest, me.deadline = ready, earliest, deadline
+        me.work_left, me.has_read_clock = me.slice, False
+        following = self.next_thread()
+        if following is not me:
+            run_sync(self.host.switch(me.number, following.number))
+            self._resumed()
+            self.thread = me
+
+    def next_thread(self) -> Thread:
+        """Gives control to the host until some thread can go on. Threads take turns."""
+        threads = self.threads
+        while True:
+            wake = inf
+            for thread in threads:
+                due = thread.due()
+                if due <= self.clock:
+                    threads.remove(thread)
+                    threads.append(thread)
+                    return thread
+                wake = min(wake, due)
+            self._pause(wake)
+
+    def _pause(self, wake: float) -> None:
+        if self.watcher is not None and self.activity != self.watched_activity:
+            self.watched_activity = self.activity
+            # A value that cannot be described must not raise in the program.
+            with suppress(Exception):
+                if changes := self.watcher.changes(program_frames(sys._getframe())):
+                    self.output.append(("variables", changes))
+        output = json.dumps(self.output) if self.output else ""
+        self.output.clear()
+        now = run_sync(self.host.pause(self.thread.number, wake, output))
+        self._resumed()
+        if isinstance(now, str):
+            now, _, datagram = now.partition(" ")
+            self.activity += 1
+            if len(self.inbox) < INBOX:
+                self.inbox.append(datagram.encode(errors="replace"))
+        self.clock = max(self.clock, int(now))
+
+    def _resumed(self) -> None:
+        self.enter()
+        if self.dead:
+            # A killed process runs neither `except` nor `finally`, so every further line must raise again.
+            for frame in program_frames(sys._getframe()):
+                sys.monitoring.set_local_events(KILLER, frame.f_code, sys.monitoring.events.LINE)
+            raise Killed
+
+    def end(self, *why: object) -> NoReturn:
+        """Tells the host that the process is over, and waits to be killed."""
+        if self.dead:
+            raise Killed
+        self.output.append(why)
+        while True:
+            self._pause(inf)
+
+
+class Running:
+    """The copy that has the interpreter."""
+
+    copy: Copy
+
+
+def program_frames(frame: FrameType | None) -> Iterator[FrameType]:
+    """The frames of the program's own code, innermost first."""
+    while frame is not None:
+        if frame.f_code.co_filename.startswith(PROGRAM):
+            yield frame
+        frame = frame.f_back
+
+
+def place_of(frame: FrameType | None) -> dict[str, object] | None:
+    own = next(program_frames(frame), None)
+    return own and place(own.f_code.co_filename, own.f_lineno)
+
+
+def place(path: str, line: int | None) -> dict[str, object]:
+    return {"file": path.removeprefix(PROGRAM), "line": line or 1}
+
+
+def _stop_if_dead(*_: object) -> None:
+    if Running.copy.dead:
+        raise Killed
+
+
+KILLER = 3
+sys.monitoring.use_tool_id(KILLER, "kill")
+sys.monitoring.register_callback(KILLER, sys.monitoring.events.LINE, _stop_if_dead)

@@ -1,0 +1,64 @@
+/** What the host needs from a program in any language. Times are whole microseconds of virtual time. */
+import type { Place, VariableChange } from '../engine/playback/events';
+
+export type Language = 'python' | 'javascript';
+
+export interface Program {
+  /** The file that the course would start. Its name decides the language. */
+  main: string;
+  /** The text of each file, by its path. */
+  files: Record<string, string>;
+}
+
+export const languageOf = ({ main }: Pick<Program, 'main'>): Language =>
+  /\.[cm]?js$/i.test(main) ? 'javascript' : 'python';
+
+/** A program that is loaded for one run. */
+export interface Guest {
+  /** Starts a copy, or restarts it with the files that it kept. It first works in `step`. */
+  start(launch: Launch): Copy;
+}
+
+export interface Launch {
+  id: string;
+  peers: string[];
+  /** Another one for each copy and each of its lives. */
+  seed: number;
+  now: number;
+  /** Whether to report variables and the text of printed lines. This must not change the run. */
+  records: boolean;
+}
+
+export interface Copy {
+  /** Lets the copy work until it waits again, because a datagram has arrived or its time has come. */
+  step(now: number, datagram: string | null): Step | Promise<Step>;
+  /** With a slow disk it also loses what it has written but not synced. */
+  kill(slowDisk: boolean): void | Promise<void>;
+}
+
+export interface Step {
+  /** When it wants to go on; Infinity if it only waits for datagrams. */
+  wake: number;
+  output: readonly Output[];
+}
+
+export type Output =
+  | [type: 'send', datagram: string]
+  | [type: 'variables', changes: VariableChange[]]
+  | [type: 'print', line: string, place: Place | null]
+  /** The copy survives an `error`, but not the others. The text goes on from its name: "raises KeyError". */
+  | [type: 'error' | 'exit' | 'stuck', text: string, place: Place | null];
+
+/** Numbers from 0 up to 1, the same for the same seed (splitmix32). */
+export function seeded(seed: number): () => number {
+  let state = Math.imul(seed, 0x2545f491) ^ Math.floor(seed / 2 ** 32);
+  return () => {
+    state = (state + 0x9e3779b9) | 0;
+    let mixed = Math.imul(state ^ (state >>> 16), 0x21f0aaad);
+    mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97);
+    return ((mixed ^ (mixed >>> 15)) >>> 0) / 2 ** 32;
+  };
+}
+
+/** Python waits in the middle of a call, which takes JavaScript Promise Integration. */
+export const canSuspend = (): boolean => 'Suspending' in WebAssembly;

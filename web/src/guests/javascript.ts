@@ -1,0 +1,178 @@
+/** JavaScript programs as guests: a class `Replica` that extends `Server`. `web/docs/programs.md` documents it. */
+import { parse } from 'acorn';
+import { full } from 'acorn-walk';
+import type { Place } from '../engine/playback/events';
+import { seeded, type Copy, type Guest, type Launch, type Output, type Program } from './guest';
+import { textOf, Watcher } from './variables';
+
+/** A copy counts as stuck after this many turns of loops, or this much output, in one step. */
+const MOST_TURNS = 20_000_000;
+const MOST_OUTPUT = 10_000;
+const LONGEST_LINE = 500;
+/** Keeps a timer of 0 ms from stopping the time, in µs. */
+const SHORTEST_TIMER = 1000;
+
+/** The name of the program in stack traces. */
+const SOURCE = 'guest-program';
+
+interface Replica {
+  receive?(message: unknown): void;
+  tick?(): void;
+}
+
+type Factory = (scope: object) => new () => Replica;
+
+/** What a copy has saved, and the part of it that has reached a slow disk. */
+interface Disk {
+  written?: string | undefined;
+  synced?: string | undefined;
+}
+
+export function javascriptGuest({ files, main }: Program): Guest {
+  const disks = new Map<string, Disk>();
+  let factory: Factory | undefined;
+  const compiled = (): Factory => (factory ??= compile(files[main] ?? ''));
+  return {
+    start(launch) {
+      const disk = disks.get(launch.id) ?? {};
+      disks.set(launch.id, disk);
+      return copyOf(compiled, main, launch, disk);
+    },
+  };
+}
+
+/** Makes every loop count its turns, since nothing else can interrupt JavaScript. All lines keep their numbers. */
+function compile(source: string): Factory {
+  const edits: [at: number, removed: number, added: string][] = [];
+  full(parse(source, { ecmaVersion: 'latest', sourceType: 'module', locations: true }), (node) => {
+    switch (node.type) {
+      case 'WhileStatement':
+      case 'DoWhileStatement':
+      case 'ForStatement':
+      case 'ForInStatement':
+      case 'ForOfStatement':
+        edits.push([node.body.start, 0, `{$turn(${node.loc!.start.line});`], [node.body.end, 0, '}']);
+        break;
+      case 'ExportDefaultDeclaration':
+      case 'ExportNamedDeclaration':
+        edits.push([node.start, (node.declaration?.start ?? node.end) - node.start, '']);
+        break;
+      case 'ImportDeclaration':
+      case 'ImportExpression':
+        throw Object.assign(new SyntaxError('a program is one file, without imports'), {
+          loc: node.loc!.start,
+        });
+      default:
+    }
+  });
+  let text = source.replace(/^#!/, '//');
+  for (const [at, removed, added] of edits.sort(([one], [other]) => other - one)) {
+    text = text.slice(0, at) + added + text.slice(at + removed);
+  }
+  const scope = '{ Server, $turn, console, Math, Date, performance, setTimeout, setInterval, require }';
+  // Unlike `new Function`, this adds no lines in front.
+  return (0, eval)(
+    `'use strict';(${scope}) => {{${text}\n;return Replica}}\n//# sourceURL=${SOURCE}`,
+  ) as Factory;
+}
+
+function copyOf(compiled: () => Factory, file: string, launch: Launch, disk: Disk): Copy {
+  const { id, peers, records } = launch;
+  const random = seeded(launch.seed);
+  const watcher = new Watcher();
+  let { now } = launch;
+  let wake = Infinity;
+  let turns = 0;
+  let output: Output[] = [];
+  let replica: Replica | undefined;
+  const ms = (): number => now / 1000;
+
+  const placeOf = (thrown: unknown): Place | null => {
+    const { loc, stack } = Object(thrown) as { loc?: { line: number }; stack?: unknown };
+    const line = loc?.line ?? Number(new RegExp(`${SOURCE}:(\\d+)`).exec(String(stack))?.[1]);
+    return line > 0 ? { file, line } : null;
+  };
+
+  class Server {
+    id = id;
+    peers = [...peers];
+    leader: string | null = null;
+    now = ms;
+    random = random;
+
+    send(message: object): void {
+      output.push(['send', JSON.stringify({ src: id, leader: this.leader ?? 'FFFF', ...message })]);
+    }
+
+    setTimer(after: number | null): void {
+      wake = after === null ? Infinity : now + Math.max(Math.ceil(after * 1000) || 0, SHORTEST_TIMER);
+    }
+
+    save(value: unknown): void {
+      disk.written = JSON.stringify(value);
+    }
+
+    sync(): void {
+      disk.synced = disk.written;
+    }
+
+    load(): unknown {
+      return JSON.parse(disk.written ?? 'null');
+    }
+  }
+
+  const log = (...values: unknown[]): void => {
+    const line = records ? values.map((value) => (typeof value === 'string' ? value : textOf(value))) : [];
+    output.push(['print', line.join(' ').slice(0, LONGEST_LINE), records ? placeOf(new Error()) : null]);
+  };
+  const unavailable = (advice: string) => (): never => {
+    throw new Error(advice);
+  };
+  const realTimer = unavailable('real timers do not run in virtual time: use this.setTimer(ms) and tick()');
+  const scope = {
+    Server,
+    $turn(line: number): void {
+      if (++turns < MOST_TURNS && output.length < MOST_OUTPUT) return;
+      // The host stops here, even if the program catches the error.
+      if (turns < Infinity) output = [['stuck', 'never gives control back', { file, line }]];
+      turns = Infinity;
+      throw new Error('stopped');
+    },
+    console: { log, info: log, warn: log, error: log, debug: log },
+    Math: Object.create(Math, { random: { value: random } }) as Math,
+    Date: class extends Date {
+      static override now = (): number => Math.floor(ms());
+      constructor(...moment: [] | [number]) {
+        super(...(moment.length === 0 ? ([ms()] as [number]) : moment));
+      }
+    },
+    performance: { now: ms },
+    setTimeout: realTimer,
+    setInterval: realTimer,
+    require: unavailable('Node modules are not available: write a class Replica that extends Server'),
+  };
+
+  return {
+    step(time, datagram) {
+      [now, turns, output] = [time, 0, []];
+      try {
+        if (replica === undefined) {
+          new Server().send({ dst: 'FFFF', type: 'hello' });
+          replica = new (compiled()(scope))();
+        } else if (datagram !== null) replica.receive?.(JSON.parse(datagram));
+        else {
+          wake = Infinity;
+          replica.tick?.();
+        }
+        if (records && (datagram !== null || output.length > 0)) output.push(...watcher.changes(replica));
+      } catch (thrown) {
+        const text = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : textOf(thrown);
+        output.push(['exit', `throws ${text.replace(/ \(\d+:\d+\)$/, '')}`, placeOf(thrown)]);
+      }
+      return { wake, output };
+    },
+    kill(slowDisk) {
+      disk.written = disk.synced = slowDisk ? disk.synced : disk.written;
+    },
+  };
+}

@@ -1,0 +1,45 @@
+/** Our replica as a guest, so that a student's program can join a cluster of ours. */
+import { Replica } from '../engine/pkg/raft_playground.js';
+import type { Output as Told } from '../library/replica';
+import type { Entry, Write } from '../library/wire';
+import type { Guest, Output } from './guest';
+import { Watcher } from './variables';
+
+/** Only the two calls of Figure 2, and no gets in the log. The timeouts are in the range that students choose. */
+const RAFT = { election_timeout_ms: [500, 1000], heartbeat_ms: 150, reads: 'read_index' };
+
+export function ourGuest(): Guest {
+  const disks = new Map<string, { durable: Write[]; log: Entry[] }>();
+  return {
+    start({ id, peers, seed, now, records }) {
+      const { durable, log } = disks.get(id) ?? { durable: [], log: [] };
+      disks.set(id, { durable, log });
+      const replica = new Replica(JSON.stringify({ id, peers, raft: RAFT, durable }), seed, now / 1000);
+      const watcher = new Watcher();
+      let greeted = false;
+      return {
+        step(time, datagram) {
+          const call = !greeted ? 'hello' : datagram === null ? 'tick' : 'receive';
+          greeted = true;
+          const told = JSON.parse(replica.call(call, datagram ?? '', time / 1000)) as Told;
+          for (const write of told.writes) {
+            durable.push(write);
+            if (write.from !== undefined) log.splice(write.from - 1, Infinity, ...(write.entries ?? []));
+          }
+          const output = told.messages.map((message): Output => ['send', JSON.stringify(message)]);
+          if (told.refused !== undefined) {
+            const { place, message } = told.refused;
+            output.push(['error', `is one of ours and cannot read a message (${place}: ${message})`, null]);
+          }
+          if (records) {
+            output.push(
+              ...watcher.changes({ ...(JSON.parse(replica.call('status', '', 0)) as object), log }),
+            );
+          }
+          return { wake: Math.round((told.deadline ?? Infinity) * 1000), output };
+        },
+        kill: () => replica.free(),
+      };
+    },
+  };
+}

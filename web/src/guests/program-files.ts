@@ -1,0 +1,46 @@
+/** Makes a program of the files that a student has: in a folder, beside her tests, her README and the grader. */
+import type { BadInput } from '../engine/protocol';
+import type { Program } from './guest';
+
+export const MOST_FILES = 200;
+/** Of all files together. */
+export const MOST_CHARACTERS = 1_000_000;
+
+/** Folders of tools, which can hold thousands of files. */
+export const isSkipped = (path: string): boolean =>
+  /(^|\/)(\.[^/]*|__pycache__|__MACOSX|node_modules|v?env|site-packages)(\/|$)/.test(path);
+
+/** The course has students name their program `3700kvstore`, so a file without an extension counts by its content. */
+export function isSource(path: string, start: string): boolean {
+  if (/\.(py|[cm]?js)(\.txt)?$/i.test(path)) return true;
+  return !/\.[^/]*$/.test(path) && /^#!.*python|^(import \w|from [\w.]+ import )/m.test(start);
+}
+
+export function programOf(all: Record<string, string>, main?: string): Program | BadInput {
+  const paths = Object.keys(all).sort();
+  const wrong = (message: string): BadInput => ({ place: 'program', message });
+  if (paths.length > MOST_FILES) return wrong(`has more than ${MOST_FILES} files, the most that are read`);
+  if (Object.values(all).join('').length > MOST_CHARACTERS)
+    return wrong('is larger than 1 MB, the most that is read');
+  if (paths.some((path) => /(^|\/)\.{0,2}(\/|$)|\0/.test(path)))
+    return wrong('has a file with an invalid path');
+  const first = main ?? paths.toSorted((one, other) => rank(other, all[other]!) - rank(one, all[one]!))[0];
+  if (first === undefined || !paths.includes(first))
+    return wrong('has no Python or JavaScript file to start');
+  return {
+    main: first,
+    files: Object.fromEntries(paths.map((path) => [path, all[path]!.replace(/\r\n?/g, '\n')])),
+  };
+}
+
+/** How much a file looks like the one that the course starts. Its grader is called `run`. */
+function rank(path: string, text: string): number {
+  const signs: [number, boolean][] = [
+    [8, /kvstore$/i.test(path)],
+    [4, /__main__|sys\.argv|parse_args|extends Server/.test(text)],
+    [2, /kvstore|replica|main/i.test(path)],
+    [1, !path.includes('/')],
+    [-16, /(^|\/)test|\bsubprocess\b/.test(path) || /subprocess\.(Popen|check_output|run)/.test(text)],
+  ];
+  return signs.reduce((sum, [weight, holds]) => sum + (holds ? weight : 0), 0);
+}

@@ -1,0 +1,120 @@
+/**
+ * Python programs as guests. One Pyodide interpreter runs all copies, each thread on a stack of its own that is
+ * suspended while it waits. `_playground` is the Python side.
+ */
+import type { loadPyodide, PyodideAPI, PyodideConfig } from 'pyodide';
+import type { Copy, Guest, Launch, Output, Program, Step } from './guest';
+
+const RUNTIME = import.meta.glob<string>('./_playground/*.py', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+/**
+ * A copy counts as stuck after this many looks at the interrupt buffer in one step. Python looks about once in 50
+ * calls or turns of a loop, so the verdict does not depend on the speed of the machine.
+ */
+const MOST_LOOKS = 600_000;
+
+/** `Program` in program.py. */
+interface Loaded {
+  start(bridge: Bridge, ids: string, seed: number, now: number, records: boolean): string;
+  run: { callPromising(id: string, thread: number): Promise<void> };
+  kill(id: string, slowDisk: boolean): void;
+  destroy(): void;
+}
+
+/** What a thread calls to wait. */
+interface Bridge {
+  /** Ends the step. Resolves with the time, followed by a space and the datagram if one has arrived. */
+  pause(thread: number, wake: number, output: string): Promise<number | string>;
+  /** Lets another thread of the copy go on. A thread that has ended passes 0 for itself. */
+  switch(thread: number, to: number): Promise<unknown> | undefined;
+}
+
+export class Python {
+  readonly #pyodide: PyodideAPI;
+  readonly #module: { STOP: number; Program(files: string, main: string): Loaded };
+  #loaded: Loaded | undefined;
+  #looks = 0;
+
+  static async load(load: typeof loadPyodide, config: PyodideConfig): Promise<Python> {
+    const ignore = (): void => undefined;
+    const env = { PYTHONHASHSEED: '0' };
+    return new Python(await load({ ...config, env, jsglobals: {}, stdin: () => null, stdout: ignore }));
+  }
+
+  private constructor(pyodide: PyodideAPI) {
+    this.#pyodide = pyodide;
+    pyodide.FS.mkdirTree('/lib/_playground');
+    for (const [path, text] of Object.entries(RUNTIME)) pyodide.FS.writeFile(`/lib/${path}`, text);
+    pyodide.runPython('import sys; sys.path.append("/lib")');
+    this.#module = pyodide.pyimport('_playground.program') as never;
+    const { STOP } = this.#module;
+    const get = (): number => (++this.#looks === MOST_LOOKS ? STOP : 0);
+    pyodide.setInterruptBuffer(Object.defineProperty({}, 0, { get, set: () => undefined }) as Int32Array);
+  }
+
+  /** All copies of the guest before must have been killed. */
+  guest({ files, main }: Program): Guest {
+    this.#loaded?.destroy();
+    const loaded = (this.#loaded = this.#module.Program(JSON.stringify(files), main));
+    return { start: (launch) => this.#copy(loaded, launch) };
+  }
+
+  #copy(loaded: Loaded, { id, peers, seed, now, records }: Launch): Copy {
+    const waiting = new Map<number, (value: number | string) => void>();
+    const running = new Map<number, Promise<unknown>>();
+    let paused = 1;
+    let step: { resolve(step: Step): void; reject(failure: unknown): void };
+
+    const wait = (thread: number) => new Promise<number | string>((go) => waiting.set(thread, go));
+    const resume = (thread: number, value: number | string): void => {
+      const go = waiting.get(thread);
+      waiting.delete(thread);
+      if (go !== undefined) go(value);
+      else {
+        const ended = loaded.run.callPromising(id, thread).then(
+          () => running.delete(thread),
+          (failure: unknown) => step.reject(failure),
+        );
+        running.set(thread, ended);
+      }
+    };
+    const bridge: Bridge = {
+      pause(thread, wake, output) {
+        paused = thread;
+        const resumed = wait(thread);
+        step.resolve({
+          wake: Math.ceil(wake),
+          output: output === '' ? [] : (JSON.parse(output) as Output[]),
+        });
+        return resumed;
+      },
+      switch(thread, to) {
+        // The caller is still running.
+        queueMicrotask(() => resume(to, 0));
+        return thread === 0 ? undefined : wait(thread);
+      },
+    };
+    const folder = loaded.start(bridge, [id, ...peers].join(' '), seed, now, records);
+    return {
+      step: (time, datagram) =>
+        new Promise((resolve, reject) => {
+          step = { resolve, reject };
+          this.#looks = 0;
+          this.#pyodide.FS.chdir(folder);
+          resume(paused, datagram === null ? time : `${time} ${datagram}`);
+        }),
+      kill: async (slowDisk) => {
+        loaded.kill(id, slowDisk);
+        for (const thread of [...waiting.keys()]) {
+          this.#looks = 0;
+          resume(thread, 0);
+          await running.get(thread);
+        }
+      },
+    };
+  }
+}

@@ -1,0 +1,41 @@
+/** Runs programs inside the sandbox. It cannot fetch anything, so the page hands it every file. */
+import type * as Pyodide from 'pyodide';
+import { loadWasm } from '../engine/wasm';
+import { Python } from './python';
+import type { PythonFiles } from './python-files';
+import { Service, type Runner } from './service';
+
+export type Call = { python: PythonFiles } | { method: keyof Runner; args: unknown[] };
+
+globalThis.onmessage = async ({ data, ports }: MessageEvent<{ first: ArrayBuffer; rest: ArrayBuffer }>) => {
+  const port = ports[0]!;
+  let files: PythonFiles;
+  await loadWasm({ first: data.first, rest: () => data.rest });
+  const service = new Service(() => loadPython(files));
+  port.onmessage = async ({ data: call }: MessageEvent<Call>) => {
+    try {
+      if ('python' in call) files = call.python;
+      else
+        port.postMessage({
+          result: (await Reflect.apply(service[call.method], service, call.args)) as unknown,
+        });
+    } catch (failure) {
+      port.postMessage({ failed: String(failure) });
+    }
+  };
+};
+
+async function loadPython(files: PythonFiles): Promise<Python> {
+  const module = (name: keyof PythonFiles): Promise<unknown> =>
+    import(/* @vite-ignore */ URL.createObjectURL(new Blob([files[name]], { type: 'text/javascript' })));
+  const fetch = (address: URL | string): Promise<Response> => {
+    const name = String(address).replace(/.*\//, '') as keyof PythonFiles;
+    if (!Object.hasOwn(files, name)) return Promise.reject(new TypeError('the sandbox has no network'));
+    return Promise.resolve(new Response(files[name], { headers: { 'content-type': 'application/wasm' } }));
+  };
+  // Pyodide refuses a worker in which `importScripts` works.
+  Object.assign(globalThis, { fetch, importScripts: undefined });
+  const { loadPyodide } = (await module('pyodide.mjs')) as typeof Pyodide;
+  const { default: createPyodideModule } = (await module('pyodide.asm.mjs')) as { default: never };
+  return Python.load(loadPyodide, { indexURL: 'https://sandbox.invalid/', createPyodideModule });
+}

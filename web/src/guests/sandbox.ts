@@ -1,0 +1,125 @@
+/** The page's end of a sandbox. `sandbox-frame.js` says what keeps a program from network and storage. */
+import { firstOfCore, restOfCore } from '../engine/core-address';
+import { eventChecker, mistakeInHeader } from '../engine/playback/format';
+import { canSuspend, languageOf } from './guest';
+import { PYTHON_FILES, PYTHON_FOLDER, type PythonFiles } from './python-files';
+import type { Call } from './sandbox-worker';
+import script from './sandbox-worker?worker&url';
+import type { Runner } from './service';
+
+/**
+ * How long a call may take, in real ms. The guests stop endless loops themselves; this is for a single operation that
+ * never returns, such as `10 ** 10 ** 10`.
+ */
+const PATIENCE = { start: 120_000, other: 30_000 };
+
+const NEEDS_SUSPENDING =
+  'This browser cannot run Python programs, because it cannot suspend WebAssembly. Chrome and Edge 137, Firefox 153 and later versions can. JavaScript programs run here.';
+
+export class Sandbox implements Runner {
+  readonly #frame = document.createElement('iframe');
+  readonly #port: MessagePort;
+  #hasPython = false;
+  #turn: Promise<unknown>;
+  #fail: ((why: Error) => void) | undefined;
+  #closed: Error | undefined;
+  #mistakeIn: (event: unknown) => string | null = () => null;
+
+  constructor() {
+    const { port1, port2 } = new MessageChannel();
+    this.#port = port1;
+    const frame = Object.assign(this.#frame, { src: 'sandbox.html', hidden: true, title: 'Sandbox' });
+    const loaded = new Promise((resolve) => (frame.onload = resolve));
+    document.body.append(frame);
+    const files = Promise.all([script, firstOfCore(), restOfCore()].map((address) => bytesOf(address)));
+    this.#turn = Promise.all([files, loaded]).then(
+      ([[script, first, rest]]) => frame.contentWindow?.postMessage({ script, first, rest }, '/', [port2]),
+      (failure: unknown) => this.close((failure as Error).message),
+    );
+  }
+
+  /** Once it is closed, every call fails. */
+  get isOpen(): boolean {
+    return this.#closed === undefined;
+  }
+
+  close(why = 'The program was stopped.'): void {
+    this.#closed ??= new Error(why);
+    this.#frame.remove();
+    this.#fail?.(this.#closed);
+  }
+
+  start: Runner['start'] = async (setup, records) => {
+    if (languageOf(setup.program) === 'python' && !this.#hasPython) {
+      if (!canSuspend()) throw new Error(NEEDS_SUSPENDING);
+      const python = await pythonFiles();
+      this.#port.postMessage({ python } satisfies Call, Object.values(python));
+      this.#hasPython = true;
+    }
+    const started = await this.#call('start', setup, records);
+    if ('members' in started) {
+      const header = { ...started, title: '' };
+      this.#distrust(mistakeInHeader(header));
+      this.#mistakeIn = eventChecker(header);
+    }
+    return started;
+  };
+
+  run: Runner['run'] = async (to, untilEvent) => {
+    const progress = await this.#call('run', to, untilEvent);
+    for (const event of progress.events) this.#distrust(this.#mistakeIn(event));
+    return progress;
+  };
+
+  act: Runner['act'] = (action) => this.#call('act', action);
+
+  verdict: Runner['verdict'] = () => this.#call('verdict');
+
+  /** A program shares the worker with the host, so it could forge what comes out of it. */
+  #distrust(mistake: string | null): void {
+    if (mistake !== null) throw new Error(`The sandbox sent something wrong: ${mistake}.`);
+  }
+
+  #call<Method extends keyof Runner>(method: Method, ...args: Parameters<Runner[Method]>) {
+    type Result = Awaited<ReturnType<Runner[Method]>>;
+    const patience = method === 'start' ? PATIENCE.start : PATIENCE.other;
+    const reply = this.#turn.then(() => {
+      if (this.#closed !== undefined) throw this.#closed;
+      const stuck = `The program was stopped: one operation took more than ${patience / 1000} seconds.`;
+      const watchdog = setTimeout(() => this.close(stuck), patience);
+      return new Promise<Result>((resolve, reject) => {
+        this.#fail = reject;
+        this.#port.onmessage = ({ data }: MessageEvent<{ result: Result } | { failed: string }>) =>
+          'failed' in data
+            ? this.close(`The program’s interpreter failed: ${data.failed}`)
+            : resolve(data.result);
+        this.#port.postMessage({ method, args } satisfies Call);
+      }).finally(() => clearTimeout(watchdog));
+    });
+    this.#turn = reply.catch(() => undefined);
+    return reply;
+  }
+}
+
+async function pythonFiles(): Promise<PythonFiles> {
+  const cache = await pythonCache().catch(() => undefined);
+  const files = PYTHON_FILES.map(async (name) => [name, await bytesOf(PYTHON_FOLDER + name, cache)] as const);
+  return Object.fromEntries(await Promise.all(files)) as PythonFiles;
+}
+
+/** Keeps Pyodide for offline use. Fails without a secure address, and in some private windows. */
+async function pythonCache(): Promise<Cache> {
+  const cache = await caches.open(`raft-playground-python ${new URL('.', document.baseURI).href}`);
+  for (const request of await cache.keys())
+    if (!request.url.includes(PYTHON_FOLDER)) await cache.delete(request);
+  return cache;
+}
+
+async function bytesOf(address: URL | string, cache?: Cache): Promise<ArrayBuffer> {
+  const stored = await cache?.match(address);
+  const response = stored ?? (await fetch(address).catch(() => undefined));
+  if (!response?.ok)
+    throw new Error('The files that run programs could not be loaded. The first Run needs the network.');
+  if (stored === undefined) void cache?.put(address, response.clone()).catch(() => undefined);
+  return response.arrayBuffer();
+}
