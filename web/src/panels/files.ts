@@ -1,11 +1,11 @@
 /** Scenarios, shared runs, courses and exercises as files of the person's machine. */
 import { textOf, tooLarge } from '../engine/decoded';
-import { isPlayback, LARGEST_PLAYBACK, readPlayback } from '../engine/playback/format';
 import type { BadInput } from '../engine/protocol';
+import { isSkipped, isSource } from '../guests/program-files';
 import { kindOf } from '../share/format';
 import { readRunFile, RUN_FILE } from '../share/shared-run';
 import { isTestFile } from '../engine/test-file';
-import { dismiss, dismissBad, notices, tell, tellWrong } from '../state/notices';
+import { dismiss, dismissBad, notices, tell } from '../state/notices';
 import { keepTest, nameOfPasted } from '../state/own-tests';
 import { fetched } from '../state/parts';
 import { openCourseFile, openExerciseFile } from './course';
@@ -21,7 +21,7 @@ const MOST_TOLD = 5;
  */
 export async function openFiles(files: readonly File[]): Promise<void> {
   if (files.length === 0) tell('There is no file in it.', 'bad');
-  if (await tookFromElsewhere(files)) return;
+  if ((await tookProgram(files)) || (await tookFromElsewhere(files))) return;
   const wrong: string[] = [];
   let opened: string | null = null;
   for (const file of files) {
@@ -39,8 +39,7 @@ export async function openFiles(files: readonly File[]): Promise<void> {
 async function openFile(file: File): Promise<boolean> {
   let text: string;
   try {
-    const start = (await file.slice(0, 10_000).text()).replaceAll('\0', '');
-    text = await textOf(file, isPlayback(start) ? LARGEST_PLAYBACK : RUN_FILE.largest);
+    text = await textOf(file, RUN_FILE.largest);
   } catch (failure) {
     tell(`${file.name}: ${(failure as Error).message}`, 'bad');
     return false;
@@ -50,6 +49,7 @@ async function openFile(file: File): Promise<boolean> {
 
 /** Opens what was pasted, or dropped as a text: any of what a file may hold. */
 export async function openPasted(text: string): Promise<void> {
+  if (/^\s*(#|import |from |""")/.test(text) && (await tookProgram([new File([text], 'pasted')]))) return;
   if (!(await tookFromElsewhere([new File([text], 'pasted')]))) await openByContent(text);
 }
 
@@ -82,14 +82,37 @@ async function tookFromElsewhere(files: readonly File[]): Promise<boolean> {
   return false;
 }
 
+const programs = () => fetched(() => import('../program/open'));
+
+/** Opens the source files among these as one program, unless they are only scripts that lie beside logs. */
+async function tookProgram(files: readonly File[]): Promise<boolean> {
+  const sources: File[] = [];
+  let isReplica = false;
+  for (const file of files.filter(({ name }) => !isSkipped(name))) {
+    const start = (
+      await file
+        .slice(0, START)
+        .text()
+        .catch(() => '')
+    ).replace(/[\0\ufffd]/g, '');
+    if (!isSource(file.name, start)) continue;
+    sources.push(file);
+    isReplica ||= /SOCK_DGRAM|extends Server/.test(start);
+  }
+  if (sources.length === 0 || !(isReplica || sources.length === files.length)) return false;
+  await (await programs())?.openSources(sources);
+  return true;
+}
+
 /** The notice about a hand-in. */
 let handIn = 0;
 
 async function openByContent(text: string, file?: File): Promise<boolean> {
-  if (isPlayback(text)) return openPlayback(text, file);
   switch (kindOf(text)) {
     case 'run':
       return openShared(readRunFile(text), file?.name);
+    case 'program':
+      return (await programs())?.openProgramFile(text, file?.name) ?? false;
     case 'course':
       return openCourseFile(text, file?.name);
     case 'exercise':
@@ -104,13 +127,6 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
     case 'other':
       return openScenario(text, file);
   }
-}
-
-async function openPlayback(text: string, file?: File): Promise<boolean> {
-  const read = readPlayback(text);
-  if ('events' in read) await (await fetched(() => import('../state/playback')))?.showPlayback(read);
-  else tellWrong(read, file?.name);
-  return 'events' in read;
 }
 
 async function openScenario(text: string, file?: File): Promise<boolean> {

@@ -137,4 +137,4 @@ input.onchange = async () => {
 };
 
 /** Call it before anything is awaited: WebKit opens the choice of files only within the click or key press itself. */
-const pickFile = (): void => input.click();
+export const pickFile = (): void => input.click();

@@ -56,7 +56,7 @@ export function readFile<T extends OfFile>(
 }
 
 /** What a text is meant to be. */
-export type Kind = 'run' | 'course' | 'hand-in' | 'exercise' | 'other';
+export type Kind = 'run' | 'program' | 'course' | 'hand-in' | 'exercise' | 'other';
 
 /** By its keys, in whatever order they stand; by the first ones where it is damaged, or only its beginning is at hand. */
 export function kindOf(text: string): Kind {
@@ -71,6 +71,7 @@ export function kindOf(text: string): Kind {
   // A hand-in stays one, whatever a student adds to it.
   if ('hand_in' in value) return 'hand-in';
   if ('raft_playground_run' in value) return 'run';
+  if ('raft_playground_program' in value) return 'program';
   if ('raft_playground_course' in value) return 'course';
   const { id, title, kind, scenario } = value as Record<string, unknown>;
   const names = [id, title, kind].every((name) => typeof name === 'string');

@@ -129,7 +129,7 @@ function scenarioOf(value: unknown, place: string): SharedRun['scenario'] {
   };
 }
 
-function actionsOf(value: unknown, place: string): Stamped[] {
+export function actionsOf(value: unknown, place: string): Stamped[] {
   if (!Array.isArray(value)) throw new Misfit(place, 'is missing, or no list');
   if (value.length > MOST.actions) throw new Misfit(place, `has more than ${MOST.actions} actions`);
   let before = 0;

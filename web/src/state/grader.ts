@@ -72,6 +72,10 @@ let cancelling = new AbortController();
 /** Starts the workers, which stay, and loads the list of tests. */
 export async function prepare(bundled: () => Promise<readonly Bundled[]>): Promise<void> {
   graders ??= startGraders();
+  await loadTests(bundled);
+}
+
+export async function loadTests(bundled: () => Promise<readonly Bundled[]>): Promise<void> {
   if (bundledTests.peek().length > 0) return;
   const course = (await bundled()).filter(({ group }) => group === 'Course tests');
   bundledTests.value = await Promise.all(

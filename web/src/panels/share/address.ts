@@ -54,6 +54,8 @@ async function openAddress(isNew = true): Promise<void> {
   written = location.hash;
   if (written === TEACH) openDialog.value = 'teach';
   else if (isCourse(written)) await (await fetched(() => import('../course')))?.openCourseLink(written);
+  else if (isProgram(written))
+    await (await fetched(() => import('../../program/open')))?.openProgramLink(written);
   else {
     opens = true;
     await openShared(await readLink(written), undefined, isNew).finally(() => (opens = false));
@@ -63,13 +65,17 @@ async function openAddress(isNew = true): Promise<void> {
 /** Where the page for teachers is. */
 const TEACH = '#teach';
 
+const isProgram = (fragment: string): boolean => fragment.startsWith('#program.');
+
 const isCourse = (fragment: string): boolean => fragment.startsWith('#course.');
 
 /** Whether someone put something there that was not opened yet. */
 function isPutThere(): boolean {
   const { hash } = location;
   // Within a page of someone else there is nothing but runs, and nothing is kept.
-  return hash !== written && (isLink(hash) || (!embedded && (isCourse(hash) || hash === TEACH)));
+  return (
+    hash !== written && (isLink(hash) || (!embedded && (isCourse(hash) || isProgram(hash) || hash === TEACH)))
+  );
 }
 
 /** The run as a fragment; null where that is too long, or not to be shared. */

@@ -1,0 +1,44 @@
+/** Beside each replica on the stage: the variables that its last step changed. */
+import { variablesAt } from '../engine/playback/views';
+import { stageLayout } from '../scene/stage_view';
+import { changedFrame } from '../state/paced-frame';
+import { onStage } from './running';
+import { briefly } from './variables';
+
+const MOST = 3;
+/** A list needs this much room, in CSS pixels. */
+const NARROWEST = 110;
+
+/** Deadlines change in nearly every step, and would crowd out the rest. */
+const isTime = (text: string): boolean => /^\d{10}|^\d{4}-\d\d/.test(text);
+
+export function BesideReplicas() {
+  const [tape, layout, now] = [onStage.value?.player.tape, stageLayout.value, changedFrame.value?.now];
+  if (!tape || !layout?.labelled || now === undefined) return null;
+  const middle = layout.replicas[0]!.x;
+  return (
+    <div class="beside" aria-hidden="true">
+      {layout.replicas.map(({ x, y }, row) => {
+        const { variables, last } = variablesAt(tape, row, now, ({ text }) => !isTime(text ?? ''));
+        const changed = [...variables.values()].filter(({ name }) =>
+          last.changes.some((one) => one.name === name),
+        );
+        const isLeft = x < middle - 1;
+        const edge = (isLeft ? layout.width - x : x) + layout.timerRadius + 8;
+        const room = layout.width - edge - (isLeft ? (layout.clients[0]?.x ?? 0) + 32 : 8);
+        return room < NARROWEST ? null : (
+          <div
+            key={row}
+            style={{ top: `${y + 10}px`, maxWidth: `${room}px`, [isLeft ? 'right' : 'left']: `${edge}px` }}
+          >
+            {changed.slice(0, MOST).map((variable) => (
+              <p key={variable.name}>
+                {variable.name.replace(/.*\./, '')} <b>{briefly(variable)}</b>
+              </p>
+            ))}
+          </div>
+        );
+      })}
+    </div>
+  );
+}

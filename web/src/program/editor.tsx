@@ -1,0 +1,92 @@
+/** The program's code, with the error of its run at its line. */
+import { indentWithTab } from '@codemirror/commands';
+import { javascript } from '@codemirror/lang-javascript';
+import { python } from '@codemirror/lang-python';
+import { indentUnit } from '@codemirror/language';
+import { setDiagnostics } from '@codemirror/lint';
+import { EditorState, type Extension } from '@codemirror/state';
+import { EditorView, keymap } from '@codemirror/view';
+import { effect } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import { languageOf } from '../guests/guest';
+import { editing, editorRoot } from '../panels/editor';
+import { openFiles } from '../panels/files';
+import { change, draft, shown } from './draft';
+import { fault, onStage, run } from './running';
+
+export const languageSupport = (file: string): Extension =>
+  languageOf({ main: file }) === 'python' ? [python(), indentUnit.of('    ')] : javascript();
+
+export function Editor() {
+  const host = useRef<HTMLDivElement>(null);
+  useEffect(() => mount(host.current!), []);
+  return <div class="code" ref={host} />;
+}
+
+function mount(host: HTMLElement): () => void {
+  const root = editorRoot(host);
+  const view = new EditorView({ root, parent: root });
+  /** Each file keeps its cursor and what can be undone. */
+  const states = new Map<string, EditorState>();
+  let open = '';
+  const lineAt = (line: number) => view.state.doc.line(Math.max(1, Math.min(line, view.state.doc.lines)));
+  const ends = [
+    effect(() => {
+      const { file } = shown.value;
+      const text = draft.value?.files[file] ?? '';
+      if (file === open && text === view.state.doc.toString()) return;
+      states.set(open, view.state);
+      open = file;
+      const known = states.get(file);
+      view.setState(known?.doc.toString() === text ? known : stateOf(file, text));
+    }),
+    effect(() => {
+      const [{ file, line }, found] = [shown.value, fault.value];
+      // The view must have the file first, and be visible.
+      requestAnimationFrame(() => {
+        const isAsRun = onStage.peek()?.program.files[file] === view.state.doc.toString();
+        const wrong = isAsRun && found?.place?.file === file ? [lineAt(found.place.line)] : [];
+        const marks = wrong.map(({ to, text }) => ({ from: to - text.trimStart().length, to }));
+        view.dispatch(
+          setDiagnostics(
+            view.state,
+            marks.map((mark) => ({ ...mark, severity: 'error', message: found!.text })),
+          ),
+        );
+        if (line !== undefined && found !== null) {
+          view.dispatch({ effects: EditorView.scrollIntoView(lineAt(line).from, { y: 'center' }) });
+        }
+      });
+    }),
+  ];
+  return () => {
+    for (const end of ends) end();
+    view.destroy();
+  };
+}
+
+function stateOf(file: string, doc: string): EditorState {
+  const runs = (): boolean => {
+    void run();
+    return true;
+  };
+  return EditorState.create({
+    doc,
+    extensions: [
+      keymap.of([{ key: 'Mod-Enter', run: runs }, indentWithTab]),
+      editing(`${file}. Escape and then Tab leaves the editor.`),
+      languageSupport(file),
+      // A dropped file is opened, not inserted.
+      EditorView.domEventHandlers({
+        drop({ dataTransfer }) {
+          const files = [...(dataTransfer?.files ?? [])];
+          if (files.length > 0) void openFiles(files);
+          return files.length > 0;
+        },
+      }),
+      EditorView.updateListener.of(({ docChanged, state }) => {
+        if (docChanged) change({ files: { ...draft.peek()!.files, [file]: state.doc.toString() } });
+      }),
+    ],
+  });
+}

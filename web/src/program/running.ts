@@ -1,0 +1,158 @@
+/** Runs the draft on the stage. */
+import { computed, signal } from '@preact/signals';
+import type { Player, Source } from '../engine/playback/player';
+import type { Tape } from '../engine/playback/tape';
+import type { Meanings } from '../engine/playback/variables';
+import type { Setup } from '../guests/host';
+import { Sandbox } from '../guests/sandbox';
+import type { Fault, Verdict } from '../guests/witness';
+import type { SharedProgram } from '../share/shared-program';
+import { goTo } from '../state/moment';
+import { showPlayback } from '../state/playback';
+import { actions, ask, changes, pause, playback } from '../state/run';
+import { watched } from '../state/selection';
+import { change, draft, isSameCode, showLine } from './draft';
+
+/** Ten minutes with a request every other second, on a network that is slow enough to watch. */
+const FREE_PLAY = {
+  test: '{"lifetime": 600, "replicas": 5, "requests": 300, "mix": 0.2, "start_wait": 2, "max_packets": 900000}',
+  hop: 8000,
+};
+
+const ACTIONS: Source['can'] = [
+  ...(['request', 'crash', 'restart', 'isolate', 'partition', 'cut', 'heal'] as const),
+  ...(['deliver', 'delay', 'drop', 'duplicate'] as const),
+];
+
+/** A failed seed opens this long before its fault, in µs: a few hops of the grader's network. */
+const BEFORE = 500;
+
+export const setupOf = ({ main, files, test, seed, amongOurs }: SharedProgram): Setup => ({
+  program: { main, files },
+  seed,
+  amongOurs,
+  ...(test ? { test: test.text } : FREE_PLAY),
+});
+
+const last = signal<{ program: SharedProgram; player: Player } | null>(null);
+
+/** The version that is on the stage, if one is. */
+export const onStage = computed(() => (last.value?.player === playback.value ? last.value : null));
+
+/** The version that ran before the last edit, with its run. */
+export const previous = signal<{ program: SharedProgram; tape: Tape } | null>(null);
+
+export const starting = signal(false);
+/** The share of a replay that is done. */
+export const replaying = signal<number | null>(null);
+/** Why the program cannot run. */
+export const trouble = signal<string | null>(null);
+export const fault = signal<Fault | null>(null);
+export const verdict = signal<Verdict | null>(null);
+
+let sandbox: Sandbox | undefined;
+let runs = 0;
+
+export const isSameRun = (one: SharedProgram, other: SharedProgram): boolean =>
+  one.test?.text === other.test?.text && one.seed === other.seed && one.amongOurs === other.amongOurs;
+
+/** The draft, with the moment on the stage and what was done to get there. */
+export function draftOnStage(): SharedProgram {
+  const [program, stage] = [draft.peek()!, onStage.peek()];
+  if (stage?.program.main !== program.main || !isSameRun(stage.program, program)) return program;
+  return { ...program, now: stage.player.now, actions: [...actions.peek()] };
+}
+
+/** Forgets the last run and its sandbox, so that one program cannot tamper with the next. */
+export function forgetRun(): void {
+  if (onStage.peek()) pause();
+  runs += 1;
+  sandbox?.close();
+  last.value = fault.value = verdict.value = trouble.value = null;
+}
+
+/** After an edit this returns to the same moment. Without one it starts over. */
+export function run(): Promise<void> {
+  const [program, stage] = [draftOnStage(), onStage.peek()];
+  const startsOver = stage !== null && isSameCode(stage.program, program);
+  // A program that failed right at its start has no moment worth returning to.
+  const hasBegun = stage === null || stage.player.tape.messages.length > 0;
+  return start(startsOver || !hasBegun ? { ...program, now: 0, actions: [] } : program, null);
+}
+
+export function openSeed(
+  test: NonNullable<SharedProgram['test']>,
+  seed: number,
+  found: Fault | null,
+): Promise<void> {
+  change({ test, seed });
+  return start({ ...draft.peek()!, actions: [], now: Math.max(0, (found?.at ?? 0) - BEFORE) }, found);
+}
+
+async function start(program: SharedProgram, known: Fault | null): Promise<void> {
+  if (starting.peek()) return;
+  pause();
+  starting.value = true;
+  fault.value = known;
+  trouble.value = verdict.value = null;
+  const before = last.peek();
+  if (!sandbox?.isOpen) sandbox = new Sandbox();
+  const source = sourceOf(sandbox, program, ++runs);
+  try {
+    const started = await sandbox.start(setupOf(program), true);
+    if ('place' in started) throw new Error(`The test cannot be read. ${started.place}: ${started.message}`);
+    const { main, test, seed, meanings } = program;
+    const { members, clients } = started;
+    const header = { title: `${main} · ${test?.name ?? 'free play'}`, members, clients, seed };
+    const player = await showPlayback({ header, events: [] }, { source, meanings, actions: program.actions });
+    last.value = { program, player };
+    if (before && !isSameCode(before.program, program))
+      previous.value = { program: before.program, tape: before.player.tape };
+    change({ now: 0, actions: [] });
+  } catch (failure) {
+    trouble.value = (failure as Error).message;
+    return;
+  } finally {
+    starting.value = false;
+  }
+  if (program.now > 0) await goTo(program.now);
+}
+
+function sourceOf(runner: Sandbox, program: SharedProgram, run: number): Source {
+  let now = 0;
+  // The old run stays on the stage until the new one is ready, but the sandbox has moved on.
+  const isOld = (): boolean => run !== runs;
+  return {
+    can: ACTIONS,
+    async rewind() {
+      if (isOld()) return;
+      fault.value = verdict.value = null;
+      await runner.start(setupOf(program), true);
+    },
+    async run(to, untilEvent) {
+      if (isOld()) return { now, next: Infinity, over: true, events: [] };
+      const progress = await runner.run(to, untilEvent);
+      ({ now } = progress);
+      const found = progress.events.find((event) => event.type === 'violation');
+      if (found && fault.peek() === null && !isOld()) {
+        fault.value = found;
+        if (found.place) showLine(found.place);
+      }
+      if (progress.over && program.test && !isOld()) {
+        verdict.value = await runner.verdict();
+        fault.value ??= verdict.value.fault;
+      }
+      return progress;
+    },
+    act: async (action) => (isOld() ? { place: 'program', message: 'press Run first' } : runner.act(action)),
+    replaying: (share) => (replaying.value = share),
+  };
+}
+
+export function pointAt(chosen: Meanings): void {
+  const meanings = { ...draft.peek()!.meanings, ...chosen };
+  change({ meanings });
+  onStage.peek()?.player.interpret(meanings);
+  changes.value += 1;
+  void ask({ type: 'watch', watch: watched.peek() });
+}

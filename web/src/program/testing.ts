@@ -1,0 +1,113 @@
+/** Runs the course's tests on the draft, in one sandbox for each core. The browser keeps the results. */
+import { computed, signal } from '@preact/signals';
+import { ownSeed } from '../engine/test-file';
+import { Sandbox } from '../guests/sandbox';
+import type { Fault, Verdict } from '../guests/witness';
+import type { SharedProgram } from '../share/shared-program';
+import type { CourseTest } from '../state/grader';
+import { keep, kept } from '../state/kept';
+import { pauseFor } from '../state/run';
+import { NOTHING, withReport, type Tally } from '../state/tally';
+import { draft } from './draft';
+import { setupOf, trouble } from './running';
+
+export interface Result {
+  tally: Tally;
+  /** The faults of the tally's findings, by seed. */
+  faults: Record<number, Fault | null>;
+}
+
+interface Results {
+  version: 1;
+  /** What was tested. */
+  code: string;
+  byTest: [name: string, result: Result][];
+}
+
+const KEPT = 'raft-playground.program-results';
+
+/** Each sandbox holds an interpreter of some 100 MB. */
+const MOST_SANDBOXES = 16;
+
+const codeOf = ({ main, files, amongOurs }: SharedProgram): string =>
+  JSON.stringify([main, files, amongOurs]);
+
+const all = signal(stored());
+
+export const results = computed(() => new Map(all.value?.byTest));
+export const areOutdated = computed(
+  () => all.value !== null && all.value.code !== (draft.value && codeOf(draft.value)),
+);
+export const progress = signal<{ done: number; all: number } | null>(null);
+
+function stored(): Results | null {
+  try {
+    const read = JSON.parse(kept(KEPT) ?? '') as Partial<Results>;
+    const isWhole =
+      read.version === 1 && read.byTest?.every(([, { tally }]) => Array.isArray(tally.findings));
+    return isWhole ? (read as Results) : null;
+  } catch {
+    return null;
+  }
+}
+
+let sandboxes: Sandbox[] = [];
+
+/** Results so far stay. */
+export function cancel(): void {
+  for (const sandbox of sandboxes) sandbox.close();
+  sandboxes = [];
+  progress.value = null;
+}
+
+export async function runTests(tests: readonly CourseTest[], seeds: number): Promise<void> {
+  cancel();
+  const program = draft.peek()!;
+  const byTest = new Map(areOutdated.peek() ? [] : results.peek());
+  for (const { name } of tests) byTest.delete(name);
+  // Seed by seed, so that every test soon has a result.
+  const jobs = Array.from({ length: seeds }, (_, nth) =>
+    tests.map((test) => ({ test, seed: ownSeed(test.text) + nth })),
+  ).flat();
+  const count = { done: 0, all: jobs.length };
+  const show = (): void => {
+    all.value = { version: 1, code: codeOf(program), byTest: [...byTest] };
+    keep(KEPT, JSON.stringify(all.peek()));
+    progress.value = { ...count };
+  };
+  const length = Math.min(navigator.hardwareConcurrency, MOST_SANDBOXES, jobs.length);
+  const mine = (sandboxes = Array.from({ length }, () => new Sandbox()));
+  const work = async (sandbox: Sandbox): Promise<void> => {
+    for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) {
+      const verdict = await judged(sandbox, { ...program, ...job });
+      byTest.set(job.test.name, withVerdict(byTest.get(job.test.name), verdict));
+      count.done += 1;
+      show();
+    }
+  };
+  const resume = pauseFor();
+  trouble.value = null;
+  show();
+  await Promise.all(mine.map(work)).catch((failure: unknown) => {
+    if (sandboxes === mine) trouble.value = (failure as Error).message;
+  });
+  if (sandboxes === mine) cancel();
+  resume();
+}
+
+async function judged(sandbox: Sandbox, program: SharedProgram): Promise<Verdict> {
+  const started = await sandbox.start(setupOf(program), false);
+  if ('place' in started)
+    throw new Error(`${program.test?.name ?? ''}: ${started.place}: ${started.message}`);
+  while (!(await sandbox.run(Infinity, false)).over);
+  return sandbox.verdict();
+}
+
+function withVerdict(before: Result | undefined, { report, fault }: Verdict): Result {
+  const tally = withReport(before?.tally ?? NOTHING, report);
+  const faults = { ...before?.faults, [report.seed]: fault };
+  return {
+    tally,
+    faults: Object.fromEntries(tally.findings.map(({ seed }) => [seed, faults[seed] ?? null])),
+  };
+}

@@ -1,0 +1,82 @@
+/** The variables of all copies side by side, and which of them the stage shows. */
+import { MEANINGS, type Variable } from '../engine/playback/variables';
+import { variablesAt } from '../engine/playback/views';
+import { plural } from '../panels/format';
+import { Marked } from '../panels/inspector/playback';
+import { Select } from '../panels/select';
+import { view } from '../panels/view';
+import { changedFrame } from '../state/paced-frame';
+import { selected } from '../state/selection';
+import { onStage, pointAt } from './running';
+
+/** A value for a narrow place: `Role.LEADER` without its class, a time without its fraction's tail. */
+export const briefly = ({ text, items }: Variable): string =>
+  items
+    ? plural(items.size, 'item')
+    : text.replace(/^[A-Z]\w*\.(?=\w+$)/, '').replace(/^\d{7}(\d{3}\.\d{1,3})\d*$/, '…$1');
+
+export function Variables() {
+  const [tape, now] = [onStage.value?.player.tape, changedFrame.value?.now ?? 0];
+  if (tape === undefined)
+    return <p class="bench-hint">Press Run to see the variables of each copy, step by step.</p>;
+  const copies = tape.header.members.map((id, row) => ({ id, ...variablesAt(tape, row, now) }));
+  const names = [...new Set(copies.flatMap(({ variables }) => [...variables.keys()]))];
+  const inspect = (row: number): void => {
+    selected.value = { kind: 'replica', name: `S${row + 1}` };
+    view.value = 'inspector';
+  };
+  return (
+    <div class="bench-page">
+      <details>
+        <summary>Wrong role, term or log on the stage? Choose the variables</summary>
+        <div class="meanings">
+          {MEANINGS.map((meaning) => (
+            <Select
+              key={meaning}
+              label={meaning}
+              value={tape.interpreters[0]?.meanings[meaning] ?? ''}
+              options={[['', 'none'], ...names.map((name): [string, string] => [name, name])]}
+              set={(name) => pointAt({ [meaning]: name })}
+            />
+          ))}
+        </div>
+      </details>
+      <table class="copies">
+        <caption>
+          Marked values changed in the copy’s last step. Click a copy to see its lists in full.
+        </caption>
+        <thead>
+          <tr>
+            <th scope="col">variable</th>
+            {copies.map(({ id }, row) => (
+              <th key={id} scope="col">
+                <button class="go" onClick={() => inspect(row)}>
+                  {id}
+                </button>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {names.map((name) => (
+            <tr key={name}>
+              <th scope="row" title={name}>
+                {name}
+              </th>
+              {copies.map(({ id, variables, last }) => {
+                const variable = variables.get(name);
+                return (
+                  <td key={id} title={variable?.text}>
+                    {variable && (
+                      <Marked when={last.changes.some((one) => one.name === name)} text={briefly(variable)} />
+                    )}
+                  </td>
+                );
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,301 @@
+/** The column beside the stage in which a person writes, runs and tests her own program. */
+import { useEffect } from 'preact/hooks';
+import { adopt } from '../adopt';
+import { languageOf, type Language } from '../guests/guest';
+import { copied, copyByHand } from '../panels/clipboard';
+import { download, fileName } from '../panels/download';
+import { ms } from '../panels/format';
+import { Icon } from '../panels/icons';
+import { onDemand } from '../panels/on-demand';
+import { pickFile } from '../panels/scenario-list';
+import { Select } from '../panels/select';
+import { workbench } from '../panels/view';
+import { LONGEST_LINK } from '../share/link';
+import { programFile, programFragment, type SharedProgram } from '../share/shared-program';
+import { loadTests, tests } from '../state/grader';
+import { goingTo, goTo } from '../state/moment';
+import { tell } from '../state/notices';
+import { fetched } from '../state/parts';
+import { lingers } from '../state/playback';
+import { frame } from '../state/run';
+import { bundledScenarios } from '../state/scenarios';
+import { change, draft, earlier, isKept, isSameCode, replace, showLine, shown, tab, type Tab } from './draft';
+import {
+  draftOnStage,
+  fault,
+  isSameRun,
+  onStage,
+  replaying,
+  run,
+  starting,
+  trouble,
+  verdict,
+} from './running';
+import { starter, STARTERS, type Starter } from './starters';
+import { Tests, Whole } from './tests';
+import { Variables } from './variables';
+import css from './workbench.css?inline';
+
+adopt(css);
+
+const Editor = onDemand(() => import('./editor').then((m) => m.Editor));
+const Compare = onDemand(() => import('./compare').then((m) => m.Compare));
+
+const PAGES = { Code: () => null, Variables, Tests, Compare, Files };
+
+export function Workbench() {
+  useEffect(() => void fetched(() => loadTests(bundledScenarios)), []);
+  const program = draft.value;
+  const Page = PAGES[program ? tab.value : 'Files'];
+  return (
+    <div class="bench">
+      <div class="bench-head">
+        {program ? (
+          <nav aria-label="Views of your program">
+            {(Object.keys(PAGES) as Tab[]).map((name) => (
+              <button
+                key={name}
+                class="quiet"
+                aria-current={tab.value === name}
+                onClick={() => (tab.value = name)}
+              >
+                {name}
+              </button>
+            ))}
+          </nav>
+        ) : (
+          <h2>Run your own Raft</h2>
+        )}
+        <button class="quiet square" aria-label="Close your program" onClick={() => (workbench.value = null)}>
+          <Icon name="close" />
+        </button>
+      </div>
+      {program ? <Code program={program} /> : null}
+      <Page />
+      {program ? (
+        <div class="bench-foot">
+          <div class="bench-status" role="status">
+            <Status program={program} />
+          </div>
+          <RunRow program={program} />
+        </div>
+      ) : null}
+    </div>
+  );
+}
+
+interface Props {
+  program: SharedProgram;
+}
+
+/** It is only hidden behind other tabs, so that it keeps what can be undone. */
+function Code({ program: { files, main } }: Props) {
+  const names = Object.keys(files);
+  const { file } = shown.value;
+  return (
+    <div class="bench-code" hidden={tab.value !== 'Code'}>
+      {names.length > 1 ? (
+        <div class="bench-row">
+          <Select
+            bare
+            label="File"
+            value={file}
+            options={names.map((name) => [name, name])}
+            set={(file) => (shown.value = { file })}
+          />
+          <button disabled={file === main} onClick={() => change({ main: file })}>
+            {file === main ? 'Run starts this file' : 'Start this file'}
+          </button>
+        </div>
+      ) : null}
+      <Editor />
+    </div>
+  );
+}
+
+function RunRow({ program: { test, seed, amongOurs } }: Props) {
+  const all = new Map(
+    [...tests.value, ...(test ? [test] : [])].map(({ name, text }) => [name, { name, text }]),
+  );
+  const choose = (parts: Partial<SharedProgram>): void => change({ ...parts, actions: [], now: 0 });
+  return (
+    <>
+      <div class="bench-row">
+        <button
+          class="primary"
+          title="Run (Ctrl+Enter in the editor)"
+          aria-busy={starting.value}
+          onClick={() => void run()}
+        >
+          <Icon name="play" />
+          Run
+        </button>
+        <Select
+          bare
+          label="What to run"
+          value={test?.name ?? ''}
+          options={[
+            ['', 'Free play'],
+            ...Array.from(all.keys(), (name): [string, string] => [name, `Test ${name}`]),
+          ]}
+          set={(name) => choose({ test: all.get(name) ?? null })}
+        />
+        <Whole
+          label="Seed"
+          value={seed}
+          least={0}
+          most={Number.MAX_SAFE_INTEGER}
+          set={(seed) => choose({ seed })}
+        />
+        <button onClick={() => void share()}>Copy link</button>
+      </div>
+      <div class="bench-row options">
+        <label title="Your program runs as 0000. It has to speak the messages of Figure 2, as the starters do.">
+          <input type="checkbox" checked={amongOurs} onChange={() => choose({ amongOurs: !amongOurs })} />
+          One copy among our replicas
+        </label>
+        {test ? (
+          <label title="A message of a course test travels for only 0.1 ms">
+            <input
+              type="checkbox"
+              checked={lingers.value}
+              onChange={() => (lingers.value = !lingers.value)}
+            />
+            Slow down for messages
+          </label>
+        ) : null}
+      </div>
+    </>
+  );
+}
+
+function Status({ program }: Props) {
+  const [stage, found, aim] = [onStage.value, fault.value, goingTo.value];
+  if (starting.value)
+    return <Busy text={languageOf(program) === 'python' ? 'Starting Python' : 'Starting'} />;
+  if (trouble.value !== null) return <p class="fails">{trouble}</p>;
+  if (!isKept.value) return <p class="fails">This browser does not keep your code. Save it under Files.</p>;
+  if (stage === null)
+    return <p>Run starts copies of {program.main} as your course does, in a sandbox without network.</p>;
+  if (replaying.value !== null) return <Busy text="Running again up to here" share={replaying.value} />;
+  if (aim !== null && aim > frame.value!.end)
+    return <Busy text={`Running to ${ms(aim)} ms`} share={frame.value!.end / aim} />;
+  if (!isSameRun(stage.program, program)) return <p>Press Run to start with these settings.</p>;
+  if (!isSameCode(stage.program, program))
+    return <p>You changed the code. Run returns to this moment with the new version.</p>;
+  if (found !== null) {
+    const { at, text, place } = found;
+    return (
+      <p class="fails">
+        {text}{' '}
+        <button class="go" onClick={() => void goTo(at)}>
+          Go to {ms(at)} ms
+        </button>{' '}
+        {place && (
+          <button class="go" onClick={() => showLine(place)}>
+            {place.file}, line {place.line}
+          </button>
+        )}
+      </p>
+    );
+  }
+  if (verdict.value?.report.passed)
+    return (
+      <p class="passes">
+        {program.test?.name} passed with seed {program.seed}.
+      </p>
+    );
+  return <p>Your program is on the stage. Put a key, crash a copy or cut links: it feels that at once.</p>;
+}
+
+const Busy = ({ text, share }: { text: string; share?: number }) => (
+  <label class="bench-row">
+    {text} <progress {...(share !== undefined && { value: share })} />
+  </label>
+);
+
+const LANGUAGES: [Language, string][] = [
+  ['python', 'Python'],
+  ['javascript', 'JavaScript'],
+];
+
+function Files() {
+  const program = draft.value;
+  const { file } = shown.value;
+  return (
+    <div class="bench-page">
+      <div class="bench-drop">
+        <b>Drop your program on this page</b>
+        <p>
+          The Python that you hand in, unchanged: one file, several, or a folder. It starts as{' '}
+          <code>PROGRAM PORT ID OTHER_ID…</code> and never leaves your browser.
+        </p>
+        <button class={program ? '' : 'primary'} onClick={pickFile}>
+          Choose files…
+        </button>
+      </div>
+      <h3>Or begin with a starter</h3>
+      {(Object.keys(STARTERS) as Starter[]).map((which) => (
+        <div class="bench-row listed" key={which}>
+          <span>{STARTERS[which].title}</span>
+          {LANGUAGES.map(([language, name]) => (
+            <button
+              key={name}
+              aria-label={`${STARTERS[which].title} in ${name}`}
+              onClick={() => replace(starter(language, which))}
+            >
+              {name}
+            </button>
+          ))}
+        </div>
+      ))}
+      {program ? (
+        <>
+          <h3>Save</h3>
+          <div class="bench-row options">
+            <button
+              onClick={() =>
+                download(file.replace(/.*\//, ''), 'application/octet-stream', program.files[file] ?? '')
+              }
+            >
+              Save {file}
+            </button>
+            <button onClick={save}>Save with test and seed</button>
+          </div>
+        </>
+      ) : null}
+      {earlier.value.length > 0 ? <h3>Programs that you had open before</h3> : null}
+      {earlier.value.map((one, nth) => (
+        <div class="bench-row listed" key={nth}>
+          <span>
+            {one.main}, {one.files[one.main]?.split('\n').length} lines
+          </span>
+          <button onClick={() => replace(one)}>Open again</button>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function save(): void {
+  const program = draftOnStage();
+  download(
+    `${fileName(program.main.replace(/\.\w+$/, ''), 'replica')}.program.json`,
+    'application/json',
+    programFile(program),
+  );
+}
+
+async function share(): Promise<void> {
+  const link = programFragment(draftOnStage()).then((fragment) =>
+    fragment.length <= LONGEST_LINK ? location.href.split('#')[0]! + fragment : null,
+  );
+  const [isCopied, text] = await Promise.all([copied(link), link]);
+  if (isCopied) tell('The link is copied. It holds your code, the test, the seed and this moment.', 'good');
+  else if (text !== null) copyByHand('The link to your program', text);
+  else
+    tell('This program is too long for a link. A file holds the same.', 'info', {
+      text: 'Save the file',
+      press: save,
+    });
+}

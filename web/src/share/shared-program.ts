@@ -1,0 +1,62 @@
+/** A program with its test and seed: in a link (`#program.1.…`), in a `.program.json`, and in the browser's storage. */
+import type { BadInput, Stamped } from '../engine/protocol';
+import type { Program } from '../guests/guest';
+import { MOST_CHARACTERS, programOf } from '../guests/program-files';
+import type { Meanings } from '../engine/playback/variables';
+import { fileOf, readFile, type FileFormat, type OfFile } from './format';
+import { jsonIn } from './fragment';
+import { packed } from './packing';
+import { actionsOf, MOST } from './shared-run';
+import { inObject, inside, Misfit, othersIn, readJson, textAt, wholeAt } from './untrusted';
+
+export interface SharedProgram extends OfFile, Program {
+  /** Null for free play. */
+  test: { name: string; text: string } | null;
+  seed: number;
+  amongOurs: boolean;
+  /** The variables that a person has pointed at. */
+  meanings: Meanings;
+  actions: Stamped[];
+  /** The moment at which it opens, in µs. */
+  now: number;
+}
+
+const FILE: FileFormat = { name: 'raft_playground_program', version: 1, holds: 'program', most: 4_000_000 };
+const LINK = { ...FILE, link: /^#program\.(\d{1,4})\.(.*)$/s, holds: 'program: it begins with "#program."' };
+
+const PARTS = ['main', 'files', 'test', 'seed', 'amongOurs', 'meanings', 'actions', 'now'];
+
+export const programFile = (program: SharedProgram): string => fileOf(FILE, program);
+
+export const readProgramFile = (text: string): SharedProgram | BadInput => readFile(text, FILE, read);
+
+export const programFragment = async (program: SharedProgram): Promise<string> =>
+  `#program.${LINK.version}.${await packed(JSON.stringify(program))}`;
+
+export async function readProgramLink(fragment: string): Promise<SharedProgram | BadInput> {
+  const json = await jsonIn(fragment, LINK);
+  return typeof json === 'string' ? readJson(json, 'link', LINK.most, read) : json;
+}
+
+function read(value: unknown, place: string): SharedProgram {
+  const all = inObject(value, place, PARTS);
+  const texts = (key: string): Record<string, string> =>
+    Object.fromEntries(
+      Object.entries(inside(all[key], `${place}.${key}`)).map(([name, text]) => [
+        name,
+        textAt(text, `${place}.${key}.${name.slice(0, 40)}`, MOST_CHARACTERS),
+      ]),
+    );
+  const program = programOf(texts('files'), textAt(all['main'], `${place}.main`, MOST.name));
+  if ('place' in program) throw new Misfit(place, program.message);
+  return {
+    ...othersIn(all, place, PARTS),
+    ...program,
+    test: all['test'] === null ? null : { name: '', text: '', ...texts('test') },
+    seed: wholeAt(all['seed'], `${place}.seed`, Number.MAX_SAFE_INTEGER),
+    amongOurs: all['amongOurs'] === true,
+    meanings: texts('meanings'),
+    actions: actionsOf(all['actions'], `${place}.actions`),
+    now: wholeAt(all['now'], `${place}.now`, MOST.now),
+  };
+}

@@ -1,0 +1,64 @@
+import { fileURLToPath } from 'node:url';
+import { loadPyodide } from 'pyodide';
+import { expect } from 'vitest';
+import { eventChecker } from '../../src/engine/playback/format';
+import { Player, type Source } from '../../src/engine/playback/player';
+import type { Settings, Stamped } from '../../src/engine/protocol';
+import type { Program } from '../../src/guests/guest';
+import type { Setup } from '../../src/guests/host';
+import { Python } from '../../src/guests/python';
+import { Service } from '../../src/guests/service';
+import { realCore } from '../unit/real-core';
+
+const path = (name: string): string => fileURLToPath(new URL(`../../${name}`, import.meta.url));
+
+await realCore();
+
+export const service = new Service(() =>
+  Python.load(loadPyodide, { indexURL: path('node_modules/pyodide') }),
+);
+
+export const testFile = (keys: object = {}): string =>
+  JSON.stringify({ lifetime: 5, replicas: 3, requests: 0, start_wait: 2, end_wait: 1, ...keys });
+
+/** A program behind a player, as on the page. */
+export async function staged(
+  program: Program,
+  more: Partial<Setup> = {},
+  actions: Stamped[] = [],
+): Promise<Player> {
+  const setup = { program, test: testFile(), seed: 1, ...more };
+  const started = await service.start(setup, true);
+  if ('place' in started) throw new Error(started.message);
+  const source: Source = {
+    can: ['request', 'crash', 'restart', 'isolate', 'heal', 'drop', 'delay'],
+    rewind: async () => void (await service.start(setup, true)),
+    run: (to, untilEvent) => service.run(to, untilEvent),
+    act: (action) => service.act(action),
+    replaying: () => undefined,
+  };
+  const check = () => Promise.reject(new Error('nobody asks for the history'));
+  return new Player(
+    { header: { title: '', ...started }, events: [] },
+    { settings: {} as Settings, check, source, actions },
+  );
+}
+
+export async function goTo(player: Player, seconds: number): Promise<Player> {
+  for (let before = -1; player.now !== before;) {
+    before = player.now;
+    await player.request({ type: 'go', to: seconds * 1e6 });
+  }
+  expect(player.tape.events.map(eventChecker(player.header)).filter(Boolean)).toEqual([]);
+  return player;
+}
+
+/** What a copy has printed. */
+export const printed = ({ tape }: Player, id = '0000'): string[] =>
+  tape.events.flatMap((event) => (event.type === 'note' && event.member === id ? event.text : []));
+
+export async function judged(program: Program, test: string, more: Partial<Setup> = {}) {
+  await service.start({ program, test, seed: 1, ...more }, false);
+  while (!(await service.run(Infinity, false)).over);
+  return service.verdict();
+}
