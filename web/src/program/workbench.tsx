@@ -154,16 +154,10 @@ function RunRow({ program: { test, seed, amongOurs } }: Props) {
           <input type="checkbox" checked={amongOurs} onChange={() => choose({ amongOurs: !amongOurs })} />
           One copy among our replicas
         </label>
-        {test ? (
-          <label title="A message of a course test travels for only 0.1 ms">
-            <input
-              type="checkbox"
-              checked={lingers.value}
-              onChange={() => (lingers.value = !lingers.value)}
-            />
-            Slow down for messages
-          </label>
-        ) : null}
+        <label title="In slow motion, hurry through quiet stretches and linger on each message">
+          <input type="checkbox" checked={lingers.value} onChange={() => (lingers.value = !lingers.value)} />
+          Follow the messages
+        </label>
       </div>
     </>
   );
@@ -193,7 +187,7 @@ function Status({ program }: Props) {
         </button>{' '}
         {place && (
           <button class="go" onClick={() => showLine(place)}>
-            {place.file}, line {place.line}
+            Show line {place.line}
           </button>
         )}
       </p>

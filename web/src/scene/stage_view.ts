@@ -4,7 +4,7 @@
  * links are loaded once the cluster runs.
  */
 
-import { effect } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
 import { carries, FLIGHT, REPLICA, type Frame } from '../engine/protocol';
 import { frame, onceRunning } from '../state/run';
 import { hovered, selected, type Hover } from '../state/selection';
@@ -25,6 +25,9 @@ export interface Parts {
   nodes: SVGGElement;
   stroke: SVGPolylineElement;
 }
+
+/** Where replicas and clients are, for the buttons that stand beside them. */
+export const stageLayout = signal<Layout | null>(null);
 
 export class StageView {
   readonly #root: HTMLElement;
@@ -120,6 +123,7 @@ export class StageView {
     this.#painter.tell({ layout: this.#layout });
     this.#links.place(this.#layout);
     this.#nodes.place(this.#layout);
+    stageLayout.value = this.#layout;
   }
 
   #ask(): void {

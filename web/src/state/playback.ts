@@ -5,11 +5,13 @@ import type { Playback } from '../engine/playback/events';
 import { Player, type Options } from '../engine/playback/player';
 import { onceRunning, playBack, playing, settings, speed } from './run';
 
-/** Whether slow motion lingers on messages that are too fast to see, as those on the grader's loopback are. */
+/** Whether slow motion lingers on a program's messages and hurries between them: its waits are 1,000 hops long. */
 export const lingers = signal(true);
 
-/** Such a message stays on the stage for as long as a flight of this length would, in µs. */
-const VISIBLE = 8000;
+/** A message stays on the stage for as long as a flight of this length would, in µs. */
+const VISIBLE = 12_000;
+/** How much faster the time between messages passes. */
+const HURRY = 8;
 
 export async function showPlayback(playback: Playback, options: Partial<Options> = {}): Promise<Player> {
   const check = (operations: HistoryOperation[]) => checked(operations, playback.header);
@@ -23,13 +25,15 @@ export async function showPlayback(playback: Playback, options: Partial<Options>
   return player;
 }
 
-function pace({ tape, now }: Player, to: number): { to: number; untilEvent: boolean } {
+function pace(player: Player, to: number): { to: number; untilEvent: boolean } {
+  const { tape, now } = player;
   const [first] = tape.messages;
   const hop = first === undefined ? 0 : first.arrives - first.at;
-  const isTooFast = hop > 0 && hop < VISIBLE / 4;
-  if (!isTooFast || !lingers.peek() || !playing.peek() || speed.peek() >= 1) return { to, untilEvent: false };
+  const isProgram = player.can('act') || (hop > 0 && hop < VISIBLE / 20);
+  if (!isProgram || !lingers.peek() || !playing.peek() || speed.peek() >= 1) return { to, untilEvent: false };
   const flies = tape.messagesIn(now, now).some(({ at }) => now - at < hop);
-  return { to: flies ? now + Math.ceil(((to - now) * hop) / VISIBLE) : to, untilEvent: true };
+  const factor = flies ? Math.min(1, hop / VISIBLE) : Math.min(HURRY, 1 / speed.peek());
+  return { to: now + Math.ceil((to - now) * factor), untilEvent: true };
 }
 
 let checker: Worker | undefined;

@@ -207,6 +207,6 @@ def install() -> None:
         _exit=lambda code: Running.copy.end("exit", f"exits with status {code}", place_of(sys._getframe())),
     )
     os.__dict__.update(fdatasync=os.fsync)
-    # Its callbacks would keep the modules of every copy alive.
-    os.__dict__.pop("register_at_fork", None)
+    # Callbacks for forks would keep the modules of every copy alive.
+    del os.fork, os.register_at_fork
     sys.__dict__.update(__stdout__=Output(), __stderr__=Output())
