@@ -6,7 +6,7 @@ use std::sync::Mutex;
 
 use crate::first_load::{self, budget, imports, optimise};
 use crate::process::run;
-use crate::{Outcome, project, setup};
+use crate::{Outcome, project, setup, stamp};
 
 /// An ES module for the web, with a function that replaces an instance that failed.
 const GENERATE: [&str; 3] = ["--target", "web", "--experimental-reset-state-function"];
@@ -21,18 +21,13 @@ pub fn site() -> Outcome {
     budget::check(&project::dist())
 }
 
-/// Held while the site is written.
-static SITE: Mutex<()> = Mutex::new(());
-
-/// Waits until the site is complete if it is being written.
-pub fn wait() {
-    drop(setup::alone(&SITE));
-}
-
 /// Writes the site to web/dist without checking its size.
 pub fn page() -> Outcome {
-    let _alone = setup::alone(&SITE);
     engine()?;
+    stamp::unless_unchanged("site", &[project::web().join("tests")], Some(&project::dist()), bundle)
+}
+
+fn bundle() -> Outcome {
     run("vite", &["build", "--logLevel", "warn"], &project::web())?;
     // The command line and the library load the same files of the core as the page.
     run("vite", &["build", "--config", "cli.vite.config.ts", "--logLevel", "warn"], &project::web())?;
@@ -45,8 +40,8 @@ pub fn engine() -> Outcome {
     static DOOR: Mutex<()> = Mutex::new(());
     let _alone = setup::alone(&DOOR);
     setup::wasm_target()?;
-    setup::npm_packages()?;
     setup::wasm_bindgen()?;
+    setup::npm_packages()?;
     let linked = compile()?;
     let package = project::web().join("src/engine/pkg");
     // Splitting and optimising take longer than compiling, so they are skipped while nothing has changed.

@@ -3,7 +3,7 @@
 use std::thread;
 
 use crate::process::{command, finish, run};
-use crate::{Outcome, build, project, setup};
+use crate::{Outcome, build, project, setup, stamp};
 
 /// The name of a check, and what runs it.
 type Check = (&'static str, fn() -> Outcome);
@@ -18,9 +18,9 @@ const OF_THE_CORE: [Check; 4] = [
 /// The core's package comes first, since TypeScript reads its types.
 const OF_THE_PAGE: [Check; 4] = [
     ("the core's package", build::engine),
-    ("tsc", || run("tsc", &["--noEmit"], &project::web())),
-    ("eslint", || run("eslint", &["--max-warnings", "0", "."], &project::web())),
-    ("prettier", || run("prettier", &["--check", "--log-level", "warn", "."], &project::web())),
+    ("tsc", || with_types("tsc", &["--noEmit"])),
+    ("eslint", || with_types("eslint", &["--max-warnings", "0", "."])),
+    ("prettier", || run("prettier", &["--check", "--cache", "--log-level", "warn", "."], &project::web())),
 ];
 
 /// Checks the core and the page at the same time, since most checks keep only one processor busy.
@@ -52,6 +52,11 @@ fn every(checks: &[Check]) -> Outcome {
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
+/// Runs a linter that reads types. A change to one file can break another, so a cache for each file would miss errors.
+fn with_types(linter: &str, arguments: &[&str]) -> Outcome {
+    stamp::unless_unchanged(linter, &[], None, || run(linter, arguments, &project::web()))
+}
+
 /// The benches and the fuzz targets are workspaces of their own, which are rarely built. With each new dependency
 /// of the core their lock files must change too, or their next build with `--locked` fails.
 fn lock_files() -> Outcome {
@@ -69,10 +74,9 @@ fn clippy() -> Outcome {
         let strict = ["--", "--deny", "warnings"];
         run("cargo", &[&["clippy", "--quiet"], what, &strict].concat(), &project::root())
     };
-    let wasm = ["--target", "wasm32-unknown-unknown"];
     lint(&["--workspace", "--all-targets"])?;
-    lint(&[&["--package", "raft-playground", "--lib"], &wasm[..]].concat())?;
-    lint(&[&["--package", "wasm-tests", "--all-targets"], &wasm[..]].concat())
+    // This covers the core, too: clippy checks every dependency that belongs to the workspace.
+    lint(&["--package", "wasm-tests", "--all-targets", "--target", "wasm32-unknown-unknown"])
 }
 
 /// Finds broken links in the documentation.

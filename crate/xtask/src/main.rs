@@ -14,6 +14,7 @@ mod project;
 mod search;
 mod serve;
 mod setup;
+mod stamp;
 mod test;
 
 use std::process::ExitCode;

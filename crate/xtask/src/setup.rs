@@ -16,6 +16,8 @@ use crate::{Outcome, project};
 
 const WASM_TARGET: &str = "wasm32-unknown-unknown";
 const WASM_PACK: &str = "0.15.1";
+/// The version that conda-forge has built. It runs our tests just as well.
+const WASM_PACK_BUILT: &str = "0.14.0";
 const CARGO_FUZZ: &str = "0.13.1";
 const CARGO_MUTANTS: &str = "27.1.0";
 const HEADLESS: &str = "chromium-headless-shell";
@@ -38,8 +40,38 @@ pub fn wasm_target() -> Outcome {
         .map_err(|error| format!("{error}\nThe Rust target {WASM_TARGET} is missing."))
 }
 
+/// Compiling wasm-pack takes 100 processor seconds, so a machine with micromamba gets conda-forge's build.
 pub fn wasm_pack() -> Outcome {
+    static DOOR: Mutex<()> = Mutex::new(());
+    let _alone = alone(&DOOR);
+    let installed =
+        || [WASM_PACK, WASM_PACK_BUILT].iter().any(|version| has_version(&["wasm-pack"], version));
+    if installed() || (from_conda_forge("wasm-pack", WASM_PACK_BUILT).is_ok() && installed()) {
+        return Ok(());
+    }
     cargo_tool("wasm-pack", &["wasm-pack"], WASM_PACK, &[])
+}
+
+fn from_conda_forge(package: &str, version: &str) -> Outcome {
+    finish(
+        command("micromamba", &project::root())
+            .args([
+                "create",
+                "--yes",
+                "--quiet",
+                "--override-channels",
+                "--channel",
+                "conda-forge",
+                "--prefix",
+            ])
+            .arg(project::tools().join("conda"))
+            .arg(format!("{package}={version}")),
+    )
+}
+
+fn has_version(call: &[&str], version: &str) -> bool {
+    let found = output(call[0], &[&call[1..], &["--version"]].concat());
+    found.is_some_and(|line| line.split_whitespace().last() == Some(version))
 }
 
 /// The driver of the fuzz targets.
@@ -77,8 +109,7 @@ fn locked_version(lock: &str, package: &str) -> Option<String> {
 fn cargo_tool(package: &str, call: &[&str], version: &str, options: &[&str]) -> Outcome {
     static DOOR: Mutex<()> = Mutex::new(());
     let _alone = alone(&DOOR);
-    let found = output(call[0], &[&call[1..], &["--version"]].concat());
-    if found.is_some_and(|line| line.split_whitespace().last() == Some(version)) {
+    if has_version(call, version) {
         return Ok(());
     }
     println!("installing {package} {version} into the project's own tools (minutes, once)");

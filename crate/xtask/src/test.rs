@@ -1,5 +1,5 @@
-//! `cargo xtask test`: all suites, in two lanes side by side. While one lane waits, for a compiler on a single core or for a
-//! page to draw, the other uses the processor.
+//! `cargo xtask test`: all suites, in three lanes side by side. While one lane waits, for a compiler on a single core or for a
+//! page to draw, the others use the processor.
 
 use std::thread;
 use std::time::Instant;
@@ -13,19 +13,13 @@ type Suite = (&'static str, fn() -> Outcome);
 /// Suites that run one after the other.
 type Lane = Vec<Suite>;
 
-/// The longest suite starts as soon as the page is built. The others take about as long together. Those that need the
-/// built page or core come last, when the other lane has built them.
-fn lanes() -> [Lane; 2] {
+/// The first lane has the suites that need the built site. The second has those that cargo would run in turn anyway. The
+/// third downloads while the others compile.
+fn lanes() -> [Lane; 3] {
     [
-        vec![(BUILD, build::site), ("e2e", end_to_end)],
-        vec![
-            ("lint of the core", lint::core),
-            ("native", native),
-            ("lint of the page", lint::page),
-            ("wasm", wasm),
-            ("web", web),
-            ("browsers", browsers),
-        ],
+        vec![(BUILD, build::site), ("web", web), ("browsers", browsers), ("e2e", end_to_end)],
+        vec![("native", native), ("lint of the core", lint::core), ("wasm", wasm)],
+        vec![("set-up", set_up), ("lint of the page", lint::page)],
     ]
 }
 
@@ -40,22 +34,22 @@ struct Ended {
 
 /// Runs the named suites, or all of them. A failure does not stop the others, and a summary says how long each took.
 pub fn named_suites(names: &[&str]) -> Outcome {
-    let [page, others] = select(names)?;
-    let ended = thread::scope(|scope| {
-        let page = scope.spawn(|| run_lane(page));
-        let mut ended = run_lane(others);
-        ended.extend(page.join().unwrap_or_else(|_| vec![Ended { title: BUILD, seconds: 0, passed: false }]));
-        ended
+    let lanes = select(names)?;
+    let start = Instant::now();
+    let ended: Vec<Ended> = thread::scope(|scope| {
+        let running = lanes.map(|lane| scope.spawn(|| run_lane(lane)));
+        running.into_iter().flat_map(|lane| lane.join().expect("suites return their errors")).collect()
     });
     println!("── summary");
     for Ended { title, seconds, passed } in &ended {
         println!("{title:<18} {seconds:>4} s  {}", if *passed { "ok" } else { "FAILED" });
     }
+    println!("{:<18} {:>4} s", "all, side by side", start.elapsed().as_secs());
     let failed: Vec<_> = ended.iter().filter(|suite| !suite.passed).map(|suite| suite.title).collect();
     if failed.is_empty() { Ok(()) } else { Err(format!("failed: {}", failed.join(", "))) }
 }
 
-fn select(names: &[&str]) -> Outcome<[Lane; 2]> {
+fn select(names: &[&str]) -> Outcome<[Lane; 3]> {
     let name = |(title, _): &Suite| title.split(' ').next().unwrap_or_default();
     let lanes = lanes();
     if let Some(unknown) =
@@ -83,12 +77,20 @@ fn run_lane(lane: Lane) -> Vec<Ended> {
             Err(reason) => println!("── {title}: FAILED ({seconds} s): {reason}"),
         }
         ended.push(Ended { title, seconds, passed: outcome.is_ok() });
-        if title == BUILD && outcome.is_err() {
-            // There is no page to test.
+        if title == BUILD && outcome.is_err() && build::page().is_err() {
+            // There is no page to test. One that is only too large is still tested.
             break;
         }
     }
     ended
+}
+
+/// Installs early what the suites would install when they start.
+fn set_up() -> Outcome {
+    setup::npm_packages()?;
+    setup::chromium()?;
+    setup::other_browsers()?;
+    setup::wasm_pack()
 }
 
 fn native() -> Outcome {
@@ -130,6 +132,5 @@ fn end_to_end() -> Outcome {
 fn browsers() -> Outcome {
     setup::npm_packages()?;
     setup::other_browsers()?;
-    build::wait();
     run("vitest", &["run", "--config", "vitest.browsers.config.ts"], &project::web())
 }
