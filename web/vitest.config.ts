@@ -1,13 +1,33 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
+
+const files = readdirSync(new URL('tests/unit', import.meta.url), { recursive: true, encoding: 'utf8' })
+  .filter((name) => /\.test\.tsx?$/.test(name))
+  .map((name) => `tests/unit/${name}`);
+
+/** A mocked module stays mocked for the rest of its process. */
+const mocks = (file: string): boolean =>
+  /vi\.(mock|doMock)\(/.test(readFileSync(new URL(file, import.meta.url), 'utf8'));
 
 export default defineConfig({
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {
-    include: ['tests/**/*.test.{ts,tsx}'],
-    exclude: ['tests/e2e/**', 'tests/browsers/**'],
     environment: 'node',
     restoreMocks: true,
     // A slow machine is no reason to fail; what hangs still ends.
     testTimeout: 120_000,
+    // Starting a process takes longer than most files do, so those that can share one do.
+    projects: [
+      { extends: true, test: { name: 'isolated', include: files.filter(mocks) } },
+      {
+        extends: true,
+        test: {
+          name: 'shared',
+          include: files.filter((file) => !mocks(file)),
+          isolate: false,
+          setupFiles: ['tests/unit/between-files.ts'],
+        },
+      },
+    ],
   },
 });
