@@ -23,6 +23,8 @@ pub fn site() -> Outcome {
 
 /// Writes the site to web/dist without checking its size.
 pub fn page() -> Outcome {
+    static DOOR: Mutex<()> = Mutex::new(());
+    let _alone = setup::alone(&DOOR);
     engine()?;
     stamp::unless_unchanged("site", &[project::web().join("tests")], Some(&project::dist()), bundle)
 }

@@ -16,11 +16,18 @@ const OF_THE_CORE: [Check; 4] = [
 ];
 
 /// The core's package comes first, since TypeScript reads its types.
-const OF_THE_PAGE: [Check; 4] = [
+const OF_THE_PAGE: [Check; 6] = [
     ("the core's package", build::engine),
     ("tsc", || with_types("tsc", &["--noEmit"])),
     ("eslint", || with_types("eslint", &["--max-warnings", "0", "."])),
     ("prettier", || run("prettier", &["--check", "--cache", "--log-level", "warn", "."], &project::web())),
+    ("ruff", || run("node", &["lint-python.mjs"], &project::web())),
+    ("pyright", || {
+        with_types(
+            "pyright",
+            &["--pythonversion", "3.14", "src/guests/_playground", "src/program/starter.py"],
+        )
+    }),
 ];
 
 /// Checks the core and the page at the same time, since most checks keep only one processor busy.

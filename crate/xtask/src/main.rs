@@ -24,7 +24,7 @@ cargo xtask <command>
 
   serve [--no-build]   build the page and serve it on http://localhost:8080
   build                write the static site to web/dist and check its size
-  test [SUITE ...]     run all suites, or those named: lint native wasm web build e2e browsers
+  test [SUITE ...]     run all suites, or those named: lint native wasm web programs build e2e browsers
   lint                 check formatting, clippy, rustdoc, types and eslint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
                        run all benches, or those named: work length page grade linearizability.

@@ -8,7 +8,7 @@
 //! Suites run side by side, and two may want the same: the second waits until the first has it installed.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use crate::process::{command, finish, output, run};
@@ -20,6 +20,7 @@ const WASM_PACK: &str = "0.15.1";
 const WASM_PACK_BUILT: &str = "0.14.0";
 const CARGO_FUZZ: &str = "0.13.1";
 const CARGO_MUTANTS: &str = "27.1.0";
+const NODE_FOR_PYTHON: &str = "24.21.0";
 const HEADLESS: &str = "chromium-headless-shell";
 
 /// Whoever holds it sets up, or builds, what it is for.
@@ -150,11 +151,30 @@ pub fn npm_packages() -> Outcome {
     fs::write(&stamp, lock).map_err(|error| format!("cannot write {}: {error}", stamp.display()))
 }
 
-fn node() -> Outcome {
+/// A Node that can run students' Python programs: the machine's if it is 24 or later, otherwise one from npm.
+pub fn node_for_python() -> Outcome<PathBuf> {
+    static DOOR: Mutex<()> = Mutex::new(());
+    let _alone = alone(&DOOR);
+    if node_version() >= (24, 0) {
+        return Ok("node".into());
+    }
+    let folder = project::tools().join(format!("node-{NODE_FOR_PYTHON}"));
+    let node = folder.join("node_modules/node/bin/node");
+    if output(&node.to_string_lossy(), &["--version"]).is_none() {
+        let install = ["install", "--no-audit", "--no-fund", &format!("node@{NODE_FOR_PYTHON}"), "--prefix"];
+        finish(command("npm", &project::root()).args(install).arg(folder))?;
+    }
+    Ok(node)
+}
+
+fn node_version() -> (u32, u32) {
     let version = output("node", &["--version"]).unwrap_or_default();
     let mut numbers = version.trim_start_matches('v').split('.').map(|number| number.parse().unwrap_or(0));
-    let found: (u32, u32) = (numbers.next().unwrap_or(0), numbers.next().unwrap_or(0));
-    if found >= (20, 19) {
+    (numbers.next().unwrap_or(0), numbers.next().unwrap_or(0))
+}
+
+fn node() -> Outcome {
+    if node_version() >= (20, 19) {
         Ok(())
     } else {
         Err("Node 20.19 or newer is needed: https://nodejs.org".to_owned())

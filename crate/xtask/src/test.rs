@@ -13,13 +13,13 @@ type Suite = (&'static str, fn() -> Outcome);
 /// Suites that run one after the other.
 type Lane = Vec<Suite>;
 
-/// The first lane has the suites that need the built site. The second has those that cargo would run in turn anyway. The
+/// The first lane has the suites that open the built site. The second has those that cargo would run in turn anyway. The
 /// third downloads while the others compile.
 fn lanes() -> [Lane; 3] {
     [
-        vec![(BUILD, build::site), ("web", web), ("browsers", browsers), ("e2e", end_to_end)],
+        vec![(BUILD, build::site), ("browsers", browsers), ("e2e", end_to_end)],
         vec![("native", native), ("lint of the core", lint::core), ("wasm", wasm)],
-        vec![("set-up", set_up), ("lint of the page", lint::page)],
+        vec![("set-up", set_up), ("lint of the page", lint::page), ("web", web), ("programs", programs)],
     ]
 }
 
@@ -90,6 +90,7 @@ fn set_up() -> Outcome {
     setup::npm_packages()?;
     setup::chromium()?;
     setup::other_browsers()?;
+    setup::node_for_python()?;
     setup::wasm_pack()
 }
 
@@ -115,6 +116,13 @@ fn wasm() -> Outcome {
 fn web() -> Outcome {
     build::engine()?;
     run("vitest", &["run"], &project::web())
+}
+
+/// Students' programs, in virtual time.
+fn programs() -> Outcome {
+    build::page()?;
+    let vitest = ["node_modules/vitest/vitest.mjs", "run", "--config", "vitest.programs.config.ts"];
+    run(&setup::node_for_python()?.to_string_lossy(), &vitest, &project::web())
 }
 
 /// The site in web/dist, in a real browser.
