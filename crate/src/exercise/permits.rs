@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::Serialize;
 
-use crate::raft::{Change, Micros, NodeId, NodeSet};
+use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::actions::{ACTIONS, By, Declared};
 use crate::sim::{Action, Target, Timed};
 
@@ -182,35 +182,10 @@ pub(super) fn word(action: &Action) -> &'static str {
 
 /// The replicas that an action is done to.
 pub(super) fn concerned(action: &Action) -> Vec<NodeId> {
-    match action {
-        Action::Crash(id)
-        | Action::CrashTorn(id)
-        | Action::Restart(id)
-        | Action::TimeOut(id)
-        | Action::Isolate(id)
-        | Action::Compact(id)
-        | Action::Transfer(id)
-        | Action::Change(Change::AddVoter(id) | Change::AddLearner(id) | Change::Remove(id))
-        | Action::Request { to: Target::Replica(id), .. } => vec![*id],
-        Action::Cut(links) | Action::Heal(links) => {
-            links.iter().flat_map(|&(one, other)| [one, other]).collect()
-        }
-        Action::Partition(groups) => groups.iter().flatten().copied().collect(),
-        Action::Change(Change::Replace { old, new }) => vec![*old, *new],
-        Action::Change(Change::Configure { voters, learners }) => voters.with(*learners).iter().collect(),
-        Action::Ask { whom, order } => {
-            let mut concerned = concerned(&order.of_whoever_leads());
-            concerned.push(*whom);
-            concerned
-        }
-        Action::HealAll
-        | Action::Request { to: Target::Leader, .. }
-        | Action::Message(..)
-        | Action::Tune(_)
-        | Action::Course(_)
-        | Action::AlignTimers
-        | Action::SpreadTimers => Vec::new(),
-    }
+    let (_, values) = action.arguments();
+    let mut named = Vec::new();
+    values.each().iter().for_each(|value| value.replicas(&mut named));
+    named
 }
 
 /// The latest moment at which something is done.

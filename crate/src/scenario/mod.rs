@@ -4,11 +4,12 @@
 //! [`Scenario::write`] writes one with all actions, so that a run can be kept and shared. The reader is written by
 //! hand, not derived: that gives better error messages and less WebAssembly.
 
+pub(crate) mod arguments;
 mod bad_input;
 mod captions;
 mod json;
 mod read;
-mod read_action;
+pub(crate) mod read_action;
 mod read_limits;
 mod read_object;
 #[cfg(test)]

@@ -1,16 +1,19 @@
-//! An action from JSON: one of a scenario's, or one that a person has just taken.
+//! Reads an action from JSON. Most readers are generated from `sim/action.rs`; here are those that it names with
+//! `read_by`.
 
 use crate::kv::Op;
-use crate::raft::{Change, NodeId, NodeSet};
-use crate::sim::action::{Action, CourseEvent, Handling, Link, MessageId, Order, Target};
+use crate::raft::{NodeId, NodeSet};
+use crate::sim::ClientId;
+use crate::sim::action::{Action, CourseEvent, MessageId, Target};
 use crate::sim::actions::ACTIONS;
 use crate::sim::settings::{COUNT, Kind, ROWS, Row, Tuning, can_change};
 
+use super::arguments::{Asked, Keys};
 use super::bad_input::BadInput;
 use super::json::Json;
 use super::read::of_section;
-use super::read_limits::{self as limits, Cast, GREATEST_INTEGER, LATEST};
-use super::read_object::{Item, Object, Unit};
+use super::read_limits::{self as limits, Cast};
+use super::read_object::{Item, Object};
 
 /// Reads an action that happens now, in a cluster of so many replicas and clients.
 ///
@@ -24,36 +27,11 @@ pub fn read_action(text: &str, replicas: u8, clients: u8) -> Result<Action, BadI
     Ok(action)
 }
 
-type DoneTo = fn(NodeId) -> Action;
-
-/// What is done to one replica and says no more than its name.
-const TO_A_REPLICA: [(&str, DoneTo); 4] = [
-    ("restart", Action::Restart),
-    ("time_out", Action::TimeOut),
-    ("isolate", Action::Isolate),
-    ("compact", Action::Compact),
-];
-
-/// Reads the keys of an action, but for its time.
+/// Reads the keys of an action, except for its time.
 pub(super) fn action(object: &mut Object<'_>, cast: Cast) -> Result<Action, BadInput> {
     let what = object.need("do")?;
-    let word = what.word().unwrap_or_default();
-    if let Some((_, done_to)) = TO_A_REPLICA.iter().find(|known| known.0 == word) {
-        return Ok(done_to(cast.replica(object.need("replica")?)?));
-    }
-    Ok(match word {
-        "crash" => {
-            let replica = cast.replica(object.need("replica")?)?;
-            let torn = object.read("torn", Item::flag)?.unwrap_or_default();
-            if torn { Action::CrashTorn(replica) } else { Action::Crash(replica) }
-        }
-        "heal" => match object.get("links") {
-            Some(item) => Action::Heal(links(item, cast)?),
-            None => Action::HealAll,
-        },
-        "request" => request(object, cast)?,
-        _ => return rarer_action(what, object, cast),
-    })
+    let keys = &mut Keys { object, cast };
+    Action::read::<true>(what.word().unwrap_or_default(), keys)?.map_or_else(|| rarer_action(what, keys), Ok)
 }
 
 /// All actions, as a complaint lists them.
@@ -63,150 +41,60 @@ fn names() -> String {
     format!("{} or {last}", others.join(", "))
 }
 
-/// An action of which the page's first use has none: apart from the others, it is not loaded with the page.
+/// A function of its own, so that it stays out of the first load.
 #[inline(never)]
-fn rarer_action(what: Item<'_>, object: &mut Object<'_>, cast: Cast) -> Result<Action, BadInput> {
-    Ok(match what.word().unwrap_or_default() {
-        "partition" => Action::Partition(groups(object.need("groups")?, cast)?),
-        "cut" => Action::Cut(links(object.need("links")?, cast)?),
-        "deliver" => message(object, Handling::Deliver)?,
-        "delay" => {
-            let furthest = LATEST.0.cast_signed();
-            let by = object.need("by_ms")?.micros(Unit::MS, -furthest, furthest)?;
-            message(object, Handling::Delay(by))?
-        }
-        "drop" => message(object, Handling::Drop)?,
-        "duplicate" => message(object, Handling::Duplicate)?,
-        "tune" => Action::Tune(tuning(object, cast)?),
-        "transfer" => asked(Order::HandOver(cast.replica(object.need("replica")?)?), object, cast)?,
-        "remove" => {
-            asked(Order::Change(Change::Remove(cast.replica(object.need("replica")?)?)), object, cast)?
-        }
-        "add" => asked(Order::Change(addition(object, cast)?), object, cast)?,
-        "replace" => asked(Order::Change(replacement(object, cast)?), object, cast)?,
-        "configure" => asked(Order::Change(configuration(object, cast)?), object, cast)?,
-        "align_timers" => Action::AlignTimers,
-        "spread_timers" => Action::SpreadTimers,
-        word => match course_event(word) {
-            Some(event) => Action::Course(event),
-            None => return Err(what.refused(&names())),
-        },
-    })
+fn rarer_action(what: Item<'_>, keys: &mut Keys<'_, '_>) -> Result<Action, BadInput> {
+    Action::read::<false>(what.word().unwrap_or_default(), keys)?.ok_or_else(|| what.refused(&names()))
 }
 
-/// What a leader is asked for: whoever leads, or the replica that is named.
-fn asked(order: Order, object: &mut Object<'_>, cast: Cast) -> Result<Action, BadInput> {
-    let whom = object.get("ask").map(|whom| cast.replica(whom)).transpose()?;
-    Ok(whom.map_or_else(|| order.of_whoever_leads(), |whom| Action::Ask { whom, order }))
-}
-
-fn addition(object: &mut Object<'_>, cast: Cast) -> Result<Change, BadInput> {
-    let replica = cast.replica(object.need("replica")?)?;
-    let Some(item) = object.get("as") else { return Ok(Change::AddVoter(replica)) };
-    match item.word() {
-        Some("voter") => Ok(Change::AddVoter(replica)),
-        Some("learner") => Ok(Change::AddLearner(replica)),
-        _ => Err(item.refused("voter or learner")),
+pub(crate) fn replace(keys: &mut Keys<'_, '_>) -> Result<(NodeId, NodeId, Option<NodeId>), BadInput> {
+    let (old, new) = (keys.need("replica")?, keys.need("by")?);
+    if old == new {
+        return Err(keys.object.need("by")?.refused("another replica"));
     }
+    Ok((old, new, keys.optional("ask")?))
 }
 
-fn replacement(object: &mut Object<'_>, cast: Cast) -> Result<Change, BadInput> {
-    let old = cast.replica(object.need("replica")?)?;
-    let by = object.need("by")?;
-    let new = cast.replica(by)?;
-    if old == new { Err(by.refused("another replica")) } else { Ok(Change::Replace { old, new }) }
-}
-
-fn configuration(object: &mut Object<'_>, cast: Cast) -> Result<Change, BadInput> {
-    let item = object.need("voters")?;
-    let voters = cast.set(item)?;
+pub(crate) fn configure(keys: &mut Keys<'_, '_>) -> Result<(NodeSet, NodeSet, Option<NodeId>), BadInput> {
+    let voters: NodeSet = keys.need("voters")?;
     if voters.is_empty() {
-        return Err(item.refused("at least one replica"));
+        return Err(keys.object.need("voters")?.refused("at least one replica"));
     }
-    let learners = match object.get("learners") {
-        Some(item) => {
-            let learners = cast.set(item)?;
-            if !learners.within(voters).is_empty() {
-                return Err(item.refused("replicas that are not among the voters"));
-            }
-            learners
-        }
-        None => NodeSet::default(),
-    };
-    Ok(Change::Configure { voters, learners })
+    let learners: NodeSet = keys.optional("learners")?;
+    if !learners.within(voters).is_empty() {
+        return Err(keys.object.need("learners")?.refused("replicas that are not among the voters"));
+    }
+    Ok((voters, learners, keys.optional("ask")?))
 }
 
-/// The events of the course's test files by their names there.
-const COURSE_EVENTS: [(&str, CourseEvent); 5] = [
-    ("kill_leader", CourseEvent::KillLeader),
-    ("kill_non_leader", CourseEvent::KillNonLeader),
-    ("part_easy", CourseEvent::PartEasy),
-    ("part_hard", CourseEvent::PartHard),
-    ("part_end", CourseEvent::PartEnd),
-];
+/// Errors name `by_ms` first, although files have it last.
+pub(crate) fn delay(keys: &mut Keys<'_, '_>) -> Result<(MessageId, i64), BadInput> {
+    let by = keys.need("by_ms")?;
+    Ok((keys.need("message")?, by))
+}
 
 /// An event of the course's test files by its name there.
 #[must_use]
 pub fn course_event(name: &str) -> Option<CourseEvent> {
-    COURSE_EVENTS.iter().find(|known| known.0 == name).map(|known| known.1)
+    use CourseEvent::{KillLeader, KillNonLeader, PartEasy, PartEnd, PartHard};
+    [KillLeader, KillNonLeader, PartEasy, PartHard, PartEnd]
+        .into_iter()
+        .find(|&event| course_event_name(event) == name)
 }
 
 /// The name that the course's test files give an event.
 #[must_use]
 pub fn course_event_name(event: CourseEvent) -> &'static str {
-    COURSE_EVENTS.iter().find(|known| known.1 == event).map_or("", |known| known.0)
+    Action::Course(event).name()
 }
 
-fn groups(item: Item<'_>, cast: Cast) -> Result<Vec<Vec<NodeId>>, BadInput> {
-    let mut placed = 0_u32;
-    let mut groups = Vec::new();
-    for list in item.items()? {
-        let mut group = Vec::new();
-        for member in list.items()? {
-            let id = cast.replica(member)?;
-            if placed >> id.0 & 1 == 1 {
-                return Err(member.complaint(format!("{id} is named twice: once is allowed")));
-            }
-            placed |= 1 << id.0;
-            group.push(id);
-        }
-        if group.is_empty() {
-            return Err(list.refused("at least one replica"));
-        }
-        groups.push(group);
-    }
-    if groups.len() < 2 {
-        return Err(item.refused("at least two groups"));
-    }
-    Ok(groups)
-}
-
-fn links(item: Item<'_>, cast: Cast) -> Result<Vec<Link>, BadInput> {
-    let mut links = Vec::new();
-    for link in item.items()? {
-        let [from, to] = link.exactly("two replicas, from and to")?;
-        let ends = (cast.replica(from)?, cast.replica(to)?);
-        if ends.0 == ends.1 {
-            return Err(link.refused("two different replicas"));
-        }
-        links.push(ends);
-    }
-    Ok(links)
-}
-
-fn request(object: &mut Object<'_>, cast: Cast) -> Result<Action, BadInput> {
-    let client = cast.client(object.need("client")?)?;
-    let to = object.need("to")?;
-    let to = match to.word() {
-        Some("leader") => Target::Leader,
-        _ => Target::Replica(
-            cast.replica(to).map_err(|bad| to.complaint(format!("{}, or \"leader\"", bad.message)))?,
-        ),
-    };
+pub(crate) fn request(keys: &mut Keys<'_, '_>) -> Result<(ClientId, Target, Asked), BadInput> {
+    let (client, to) = (keys.need("client")?, keys.need("to")?);
+    let object = &mut *keys.object;
     let what = object.need("op")?;
     let op = op(what, object)?.ok_or_else(|| what.refused("get, put, delete or compare_and_set"))?;
     let way = if let Op::Get { .. } = op { object.read("read", limits::reads)? } else { None };
-    Ok(Action::Request { client, to, op, way })
+    Ok((client, to, Asked(op, way)))
 }
 
 /// The operation of this name, if there is one, with its texts.
@@ -226,12 +114,7 @@ pub fn op(what: Item<'_>, object: &mut Object<'_>) -> Result<Option<Op>, BadInpu
     }))
 }
 
-fn message(object: &mut Object<'_>, handling: Handling) -> Result<Action, BadInput> {
-    let id = object.need("message")?.whole(0, GREATEST_INTEGER)?;
-    Ok(Action::Message(MessageId(id), handling))
-}
-
-fn tuning(object: &mut Object<'_>, cast: Cast) -> Result<Tuning, BadInput> {
+pub(crate) fn tune(Keys { object, cast }: &mut Keys<'_, '_>) -> Result<(Tuning,), BadInput> {
     let (mut values, mut sync_of) = ([None; COUNT], Vec::new());
     for section in ["raft", "network", "asking", "disk", "workload"] {
         let Some(mut inner) = object.object(section)? else { continue };
@@ -241,12 +124,12 @@ fn tuning(object: &mut Object<'_>, cast: Cast) -> Result<Tuning, BadInput> {
         for nth in settings {
             let Row { key, kind, .. } = ROWS[nth];
             if let Kind::Disks = kind {
-                sync_of = limits::sync_of(&mut inner, cast, limits::sync_or_as_all)?;
+                sync_of = limits::sync_of(&mut inner, *cast, limits::sync_or_as_all)?;
             } else if let Some(item) = can_change(nth).then(|| inner.get(key)).flatten() {
                 values[nth] = Some(kind.read(item)?);
             }
         }
         inner.finish()?;
     }
-    Ok(Tuning { sync_of, ..values.into() })
+    Ok((Tuning { sync_of, ..values.into() },))
 }

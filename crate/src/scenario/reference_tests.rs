@@ -6,10 +6,10 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use crate::sim::actions::{ACTIONS, Argument, By, Declared, HELP as ABOUT_ACTIONS, Key};
+use crate::sim::actions::{ACTIONS, Argument, By, CHOICES, Choice, Declared, HELP as ABOUT_ACTIONS, Key};
 use crate::sim::settings::{HELP, Kind, ROWS, Value as Setting, can_change};
 
-use super::{Json, Scenario, plain, read_action, written};
+use super::{Json, Scenario, plain, read_action, write_action, written};
 
 const REFERENCE: &str = include_str!("../../../web/docs/scenarios.md");
 
@@ -393,6 +393,46 @@ fn the_schema_of_exercises_names_the_actions_that_they_can_allow() {
     hold("exercise.schema.json", &format!("{before}{begins}{list}\n            ]{after}"));
 }
 
+#[test]
+fn the_page_lists_the_actions_as_they_are_declared() {
+    let offered = ACTIONS.iter().zip(CHOICES).filter_map(|(action, choice)| Some((action.name, (*choice)?)));
+    let mut offered: Vec<_> = offered.collect();
+    offered.sort_by_key(|(_, choice)| choice.place);
+    let rows = offered.iter().map(|(name, Choice { label, per_replica, .. })| {
+        format!("  {name}: {{ label: {}, perReplica: {per_replica} }},\n", written(label))
+    });
+    let text = format!(
+        "// Generated from crate/src/sim/action.rs by `RECORD=1 cargo test --lib reference`.
+import type {{ ActionName }} from '../engine/pkg/raft_playground';
+
+export type {{ ActionName }};
+
+/** The actions that exercises can allow, in the order of the editor. */
+// prettier-ignore
+export const ACTIONS = {{\n{}}};
+
+export const ACTION_NAMES = Object.keys(ACTIONS) as ActionName[];
+",
+        rows.collect::<String>()
+    );
+    hold("../src/lessons/actions.ts", &text);
+}
+
+/// The reader takes a key's type from the variant, and the schema from its `Argument`. This holds the two together.
+#[test]
+fn every_action_is_read_and_written_with_the_arguments_that_it_declares() {
+    for Declared { name, keys, .. } in ACTIONS {
+        let mut action = json!({ "do": name });
+        for (nth, key) in keys.iter().enumerate() {
+            if let Some(value) = example(key.holds, nth) {
+                action[key.name] = value;
+            }
+        }
+        let read = read_action(&action.to_string(), 9, 1).unwrap_or_else(|bad| panic!("{action}: {bad}"));
+        assert_eq!(serde_json::from_str::<Value>(&write_action(&read)).expect("it is JSON"), action);
+    }
+}
+
 /// The row of the reference that begins with this name.
 fn row(name: &str) -> String {
     let (reference, beginning) = (reference(), format!("| `{name}` "));
@@ -431,20 +471,24 @@ fn every_setting_stands_in_the_reference() {
     }
 }
 
-/// A value that the reader takes for a key of an action.
-fn example(key: &str) -> Value {
-    match key {
-        "replica" => json!("S1"),
-        "by" => json!("S2"),
-        "groups" => json!([["S1"], ["S2"]]),
-        "links" => json!([["S1", "S2"]]),
-        "voters" => json!(["S1"]),
-        "client" => json!("C1"),
-        "to" => json!("leader"),
-        "message" | "by_ms" => json!(1),
-        "key" | "value" | "expect" => json!("x"),
-        _ => panic!("the reader needs {key:?}: what is allowed there?"),
-    }
+/// A value for the `nth` key of an action; none if it depends on more than the argument.
+fn example(holds: Argument, nth: usize) -> Option<Value> {
+    let replica = format!("S{}", nth + 1);
+    Some(match holds {
+        Argument::Replica => json!(replica),
+        Argument::Replicas => json!([replica]),
+        Argument::Groups => json!([["S1"], ["S2"]]),
+        Argument::Links => json!([["S1", "S2"]]),
+        Argument::Client => json!("C1"),
+        Argument::Target => json!("leader"),
+        Argument::Op => json!("compare_and_set"),
+        Argument::Text => json!("x"),
+        Argument::Message => json!(1),
+        Argument::Delay => json!(-1.5),
+        Argument::Flag => json!(true),
+        Argument::Member => json!("learner"),
+        Argument::Way | Argument::Settings => return None,
+    })
 }
 
 /// What the reader says of an action that has all that it must have, and an unknown key.
@@ -454,7 +498,9 @@ fn complaint_about(mut action: Value) -> String {
         let said = read_action(&action.to_string(), 3, 1).expect_err("it has an unknown key").to_string();
         let Some((_, missing)) = said.split_once("the key \"") else { return said };
         let (key, _) = missing.split_once('"').expect("the key is quoted");
-        action[key] = example(key);
+        let keys = ACTIONS.iter().find(|known| action["do"] == known.name).expect("it is declared").keys;
+        let nth = keys.iter().position(|known| known.name == key).expect("the key is declared");
+        action[key] = example(keys[nth].holds, nth).expect("a needed key has an example");
     }
 }
 

@@ -2,10 +2,9 @@
 
 use std::fmt::{Display, Write};
 
-use crate::kv::Op;
-use crate::raft::{Change, Micros, NodeId, NodeSet};
-use crate::sim::action::{Action, Handling, Link, Target};
-use crate::sim::settings::{Kind, ROWS, Tuning, Values};
+use crate::raft::{Micros, NodeId, NodeSet};
+use crate::sim::action::Action;
+use crate::sim::settings::{Kind, ROWS, Values};
 
 use super::read::of_section;
 use super::read_object::{plain, written};
@@ -108,101 +107,14 @@ pub fn write_action(what: &Action) -> String {
 
 fn action(record: &mut Record, action: &Action) {
     record.text("do", action.name());
-    keys(record, action);
-}
-
-fn keys(record: &mut Record, action: &Action) {
-    match action {
-        Action::Crash(id)
-        | Action::Restart(id)
-        | Action::TimeOut(id)
-        | Action::Isolate(id)
-        | Action::Compact(id)
-        | Action::Transfer(id) => record.text("replica", &id.to_string()),
-        Action::CrashTorn(id) => {
-            record.text("replica", &id.to_string());
-            record.field("torn", &true);
-        }
-        Action::Partition(groups) => {
-            let groups: Vec<_> = groups.iter().map(|group| list(&names(group))).collect();
-            record.field("groups", &list(&groups));
-        }
-        Action::Cut(ends) | Action::Heal(ends) => record.field("links", &links(ends)),
-        Action::HealAll | Action::AlignTimers | Action::SpreadTimers | Action::Course(_) => {}
-        Action::Request { client, to, op, way } => {
-            record.text("client", &client.to_string());
-            match to {
-                Target::Leader => record.text("to", "leader"),
-                Target::Replica(id) => record.text("to", &id.to_string()),
-            }
-            write_op(record, op);
-            if let Some(way) = way {
-                record.text("read", way.name());
-            }
-        }
-        Action::Message(id, handling) => {
-            record.field("message", &id.0);
-            if let Handling::Delay(by) = *handling {
-                let sign = if by < 0 { "-" } else { "" };
-                record.field("by_ms", &format!("{sign}{}", millis(Micros(by.unsigned_abs()))));
-            }
-        }
-        Action::Tune(tuning) => write_tuning(record, tuning),
-        Action::Change(what) => change(record, *what),
-        Action::Ask { whom, order } => {
-            keys(record, &order.of_whoever_leads());
-            record.text("ask", &whom.to_string());
-        }
-    }
-}
-
-fn change(record: &mut Record, change: Change) {
-    match change {
-        Change::AddVoter(id) | Change::Remove(id) => record.text("replica", &id.to_string()),
-        Change::AddLearner(id) => {
-            record.text("replica", &id.to_string());
-            record.text("as", "learner");
-        }
-        Change::Replace { old, new } => {
-            record.text("replica", &old.to_string());
-            record.text("by", &new.to_string());
-        }
-        Change::Configure { voters, learners } => {
-            record.field("voters", &set(voters));
-            record.field("learners", &set(learners));
-        }
-    }
-}
-
-fn write_op(record: &mut Record, op: &Op) {
-    let (name, expect, value) = match op {
-        Op::Get { .. } => ("get", None, None),
-        Op::Put { value, .. } => ("put", None, Some(value)),
-        Op::Delete { .. } => ("delete", None, None),
-        Op::CompareAndSet { expect, value, .. } => ("compare_and_set", Some(expect), Some(value)),
-        // No one asks for this but a client of itself, so no script has it.
-        Op::OpenSession { .. } => ("open_session", None, None),
-    };
-    record.text("op", name);
-    for (name, text) in [("key", op.key()), ("expect", expect), ("value", value)] {
-        if let Some(text) = text {
-            record.text(name, text);
-        }
-    }
-}
-
-fn write_tuning(record: &mut Record, tuning: &Tuning) {
-    let settings = tuning.values();
-    for name in ["raft", "network", "disk", "asking", "workload"] {
-        let section = section(name, &settings, &tuning.sync_of);
-        if !section.0.is_empty() {
-            record.field(name, &section.close());
-        }
+    let (keys, values) = action.arguments();
+    for (key, value) in keys.iter().zip(values.each()) {
+        value.write(key, record);
     }
 }
 
 /// The settings that stand in an object of a scenario.
-fn section(name: &str, settings: &Values, disks: &[(NodeId, Option<Micros>)]) -> Record {
+pub(super) fn section(name: &str, settings: &Values, disks: &[(NodeId, Option<Micros>)]) -> Record {
     let mut record = Record::default();
     for nth in of_section(name) {
         if let Kind::Disks = ROWS[nth].kind {
@@ -216,7 +128,7 @@ fn section(name: &str, settings: &Values, disks: &[(NodeId, Option<Micros>)]) ->
 
 /// An object on one line.
 #[derive(Default)]
-struct Record(String);
+pub(crate) struct Record(String);
 
 impl Record {
     fn of(key: &str, json: &dyn Display) -> String {
@@ -227,13 +139,13 @@ impl Record {
 
     // Called for each key that is written: inlined it would weigh 3 kB in what the page loads.
     #[inline(never)]
-    fn field(&mut self, key: &str, json: &dyn Display) {
+    pub(super) fn field(&mut self, key: &str, json: &dyn Display) {
         let comma = if self.0.is_empty() { "" } else { ", " };
         // Writing to a string does not fail.
         let _ = write!(self.0, "{comma}\"{key}\": {json}");
     }
 
-    fn text(&mut self, key: &str, text: &str) {
+    pub(super) fn text(&mut self, key: &str, text: &str) {
         self.field(key, &written(text));
     }
 
@@ -248,26 +160,25 @@ impl Record {
         }
     }
 
-    fn close(self) -> String {
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(super) fn close(self) -> String {
         format!("{{ {} }}", self.0)
     }
 }
 
-fn list(items: &[String]) -> String {
+pub(super) fn list(items: &[String]) -> String {
     format!("[{}]", items.join(", "))
 }
 
-fn names(ids: &[NodeId]) -> Vec<String> {
+pub(super) fn names(ids: &[NodeId]) -> Vec<String> {
     ids.iter().map(|id| written(&id.to_string())).collect()
 }
 
-fn set(set: NodeSet) -> String {
+pub(super) fn set(set: NodeSet) -> String {
     list(&names(&set.iter().collect::<Vec<_>>()))
-}
-
-fn links(links: &[Link]) -> String {
-    let pairs: Vec<_> = links.iter().map(|&(from, to)| list(&names(&[from, to]))).collect();
-    list(&pairs)
 }
 
 /// Milliseconds with as many decimals as they need.

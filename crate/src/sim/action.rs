@@ -2,11 +2,39 @@
 //!
 //! Everything that happens to a run beyond its scenario and seed is an [`Action`] with a time: scenario, seed
 //! and actions are the whole of a run.
+//!
+//! **To add an action**, add its variant to [`Action`], and a declaration to the end of this file:
+//!
+//! ```text
+//! /// its description in scenarios.md
+//! name_in_files { key: Argument; optional_key: Argument }
+//!     for Anyone(22, "Its label in the editor of exercises");
+//!     (one, None) = Variant(one) => effect;
+//!     (one, Some(other)) = OtherVariant(one, other) => effect;
+//! ```
+//!
+//! - [`Argument`] lists what a key can hold. If keys depend on each other, `read_by` after the braces names a
+//!   function in `scenario/read_action.rs` that reads them together.
+//! - `for` says who may do it: `Anyone` whose exercise allows it, or only the course's `Grader`. `PerReplica` is like
+//!   `Anyone`, and the editor offers to limit it to some replicas. The number is its position in the editor.
+//! - Each further line pairs the values of the keys with a variant. The reader goes from left to right, the writer
+//!   from right to left, and the compiler checks that both sides cover every case. The effect gets the variant's
+//!   fields by reference.
+//!
+//! Then `RECORD=1 cargo test --lib reference` writes the reference, the schemas and the page's list.
 
 use crate::kv::Op;
-use crate::raft::{Change, NodeId, ReadWay};
+use crate::raft::Change::{AddLearner, AddVoter, Configure, Remove, Replace};
+use crate::raft::{Change, NodeId, NodeSet, ReadWay};
+use crate::scenario::arguments::Member::{Learner, Voter};
+use crate::scenario::arguments::{Asked, Keys, Values};
+use crate::scenario::{BadInput, read_action as readers};
 
+use super::actions::{Argument, By, Choice, Declared, Key, declare, is_common};
 use super::address::ClientId;
+use super::cluster::Cluster;
+use super::perform::Errand;
+use super::replica::Replica;
 use super::settings::Tuning;
 
 /// The number of a message, in the order in which the messages of a run are sent.
@@ -46,38 +74,38 @@ pub enum Action {
     HealAll,
     /// A client asks something of the cluster.
     Request {
-        /// Who asks.
+        /// The sender.
         client: ClientId,
-        /// Whom.
+        /// The receiver.
         to: Target,
-        /// What.
+        /// The operation.
         op: Op,
-        /// How a get is to be answered; as the setting says, if it is none.
+        /// How a get is answered; `None` follows the setting.
         way: Option<ReadWay>,
     },
     /// Something is done to one message in flight.
     Message(MessageId, Handling),
-    /// Settings that may change during a run, change.
+    /// Settings change during the run.
     Tune(Tuning),
     /// An event of the course's test files.
     Course(CourseEvent),
     /// The present leader hands over to this replica.
     Transfer(NodeId),
-    /// A replica crashes in the middle of the write under way to its disk, of which a part may be left.
+    /// A replica crashes in the middle of a disk write, part of which may remain.
     CrashTorn(NodeId),
     /// A replica makes a snapshot of its store, which takes the place of the entries it has applied (§7).
     Compact(NodeId),
-    /// Whoever leads is asked to change who takes part; of two leaders, that of the later term.
+    /// The leader with the latest term is asked to change the configuration.
     Change(Change),
-    /// All election timers run out together, a least election timeout from now: a split vote (§5.2).
+    /// All election timers run out together, after the shortest election timeout: a split vote (§5.2).
     AlignTimers,
     /// Election timers run out one after the other, in the order of the replicas, evenly over the election timeouts.
     SpreadTimers,
-    /// This replica is asked for what a leader does, whether it leads or not.
+    /// This replica gets an order meant for a leader, whether it leads or not.
     Ask {
-        /// Whom.
+        /// The replica.
         whom: NodeId,
-        /// For what.
+        /// The order.
         order: Order,
     },
 }
@@ -92,7 +120,7 @@ pub enum Order {
 }
 
 impl Order {
-    /// The action that asks whoever leads for the same.
+    /// The action that gives this order to the current leader.
     #[must_use]
     pub const fn of_whoever_leads(self) -> Action {
         match self {
@@ -102,7 +130,7 @@ impl Order {
     }
 }
 
-/// What a person does to a message that she has taken hold of.
+/// What a user does to a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Handling {
     /// It arrives now.
@@ -129,4 +157,155 @@ pub enum CourseEvent {
     PartHard,
     /// The partition ends.
     PartEnd,
+}
+
+declare! {
+    |cluster, action|
+
+    /// the replica stops and loses everything that is not durable; with `"torn": true` in the middle of a write, part
+    /// of which may remain
+    crash { replica: Replica; torn: Flag }
+        for PerReplica(1, "Crash a replica");
+        (id, false) = Crash(id) => cluster.at(*id, Replica::crash);
+        (id, true) = CrashTorn(id) => cluster.at(*id, Replica::crash_torn);
+
+    /// a crashed replica restarts with what is durable
+    restart { replica: Replica }
+        for PerReplica(2, "Restart a replica");
+        (id,) = Restart(id) => cluster.at(*id, Replica::restart);
+
+    /// the replica's election timer fires
+    time_out { replica: Replica }
+        for PerReplica(3, "Let an election timer run out");
+        (id,) = TimeOut(id) => cluster.at(*id, Replica::time_out);
+
+    /// all election timers fire together, after the shortest election timeout, which splits the vote (§5.2)
+    align_timers {}
+        for Anyone(4, "Let all timers run out together");
+        () = AlignTimers => cluster.set_timers(true);
+
+    /// election timers fire one after the other, S1 first, spread evenly between the shortest and the longest timeout
+    spread_timers {}
+        for Anyone(5, "Let all timers run out in turn");
+        () = SpreadTimers => cluster.set_timers(false);
+
+    /// every link to and from the replica is cut
+    isolate { replica: Replica }
+        for PerReplica(8, "Isolate a replica");
+        (id,) = Isolate(id) => cluster.isolate(NodeSet::only(*id));
+
+    /// links between the groups are cut, and links within them healed: `[["S1", "S2"], ["S3", "S4", "S5"]]`
+    partition { groups: Groups }
+        for Anyone(9, "Cut the network into groups");
+        (groups,) = Partition(groups) => cluster.partition(groups);
+
+    /// links are cut, each in one direction: `[["S1", "S2"]]`
+    cut { links: Links }
+        for PerReplica(10, "Cut single links");
+        (links,) = Cut(links) => cluster.set_cuts(links, true);
+
+    /// the links are healed; without `links`, all of them
+    heal { ; links: Links }
+        for PerReplica(11, "Heal cuts");
+        (Some(links),) = Heal(links) => cluster.set_cuts(links, false);
+        (None,) = HealAll => cluster.heal_all();
+
+    /// a client sends a request to a replica, or to the one that it believes to be the `"leader"`. `op` is "get",
+    /// "put" with `value`, "delete", or "compare_and_set" with `expect` and `value`. `read` overrides `raft.reads`
+    /// for a get
+    request { client: Client, to: Target, op: Op, key: Text; value: Text, expect: Text, read: Way } read_by request
+        for PerReplica(12, "Ask as a client");
+        (client, to, Asked(op, way)) = Request { client, to, op, way }
+            => cluster.ask(*client, *to, op.clone(), *way);
+
+    /// a message in flight arrives now. `message` is its number: `id` in `trace --json`
+    deliver { message: Message }
+        for Anyone(13, "Deliver a message now");
+        (id,) = Message(id, Handling::Deliver) => return Errand::of(action);
+
+    /// a message arrives later, or earlier if `by_ms` is negative
+    delay { message: Message, by_ms: Delay } read_by delay
+        for Anyone(14, "Delay a message");
+        (id, by) = Message(id, Handling::Delay(by)) => return Errand::of(action);
+
+    /// a message is lost
+    drop { message: Message }
+        for Anyone(15, "Drop a message");
+        (id,) = Message(id, Handling::Drop) => return Errand::of(action);
+
+    /// a copy of a message is sent
+    duplicate { message: Message }
+        for Anyone(16, "Duplicate a message");
+        (id,) = Message(id, Handling::Duplicate) => return Errand::of(action);
+
+    /// the replica replaces its applied entries with a snapshot (§7)
+    compact { replica: Replica }
+        for PerReplica(7, "Compact a log");
+        (id,) = Compact(id) => cluster.at(*id, Replica::compact);
+
+    /// the leader hands over to the replica (dissertation §3.10)
+    transfer { replica: Replica; ask: Replica }
+        for PerReplica(6, "Hand the leadership over");
+        (id, None) = Transfer(id) => cluster.order(action);
+        (id, Some(whom)) = Ask { whom, order: Order::HandOver(id) } => cluster.order(action);
+
+    /// the replica joins as a learner, and votes as soon as it has caught up; with `"as": "learner"` it stays a
+    /// learner, and a voter becomes one
+    add { replica: Replica; as: Member, ask: Replica }
+        for Anyone(17, "Add a replica");
+        (id, Voter, None) = Change(AddVoter(id)) => cluster.order(action);
+        (id, Voter, Some(whom)) = Ask { whom, order: Order::Change(AddVoter(id)) } => cluster.order(action);
+        (id, Learner, None) = Change(AddLearner(id)) => cluster.order(action);
+        (id, Learner, Some(whom)) = Ask { whom, order: Order::Change(AddLearner(id)) } => cluster.order(action);
+
+    /// the replica leaves the configuration
+    remove { replica: Replica; ask: Replica }
+        for Anyone(18, "Remove a replica");
+        (id, None) = Change(Remove(id)) => cluster.order(action);
+        (id, Some(whom)) = Ask { whom, order: Order::Change(Remove(id)) } => cluster.order(action);
+
+    /// the replica `by` joins as a learner, and takes the place of the voter `replica` as soon as it has caught up
+    replace { replica: Replica, by: Replica; ask: Replica } read_by replace
+        for Anyone(19, "Replace a replica");
+        (old, new, None) = Change(Replace { old, new }) => cluster.order(action);
+        (old, new, Some(whom)) = Ask { whom, order: Order::Change(Replace { old, new }) }
+            => cluster.order(action);
+
+    /// exactly these replicas take part: `"voters": ["S3", "S4", "S5"], "learners": ["S2"]`
+    configure { voters: Replicas; learners: Replicas, ask: Replica } read_by configure
+        for Anyone(20, "Choose a whole configuration");
+        (voters, learners, None) = Change(Configure { voters, learners }) => cluster.order(action);
+        (voters, learners, Some(whom)) = Ask { whom, order: Order::Change(Configure { voters, learners }) }
+            => cluster.order(action);
+
+    /// these settings change, and the others stay: `"network": { "loss": 0.2 }`. `raft.resend_adapts`,
+    /// `asking.sessions_kept` and `workload.course` cannot change
+    tune { ; raft: Settings, network: Settings, disk: Settings, asking: Settings, workload: Settings } read_by tune
+        for Anyone(21, "Change settings");
+        (tuning,) = Tune(tuning) => cluster.tune(tuning);
+
+    /// the replica that the course's grader believes to be the leader crashes
+    kill_leader {}
+        for Grader;
+        () = Course(CourseEvent::KillLeader) => cluster.course_event(CourseEvent::KillLeader);
+
+    /// another replica crashes
+    kill_non_leader {}
+        for Grader;
+        () = Course(CourseEvent::KillNonLeader) => cluster.course_event(CourseEvent::KillNonLeader);
+
+    /// a majority with that leader is cut off from the rest
+    part_easy {}
+        for Grader;
+        () = Course(CourseEvent::PartEasy) => cluster.course_event(CourseEvent::PartEasy);
+
+    /// a random majority is cut off from the rest
+    part_hard {}
+        for Grader;
+        () = Course(CourseEvent::PartHard) => cluster.course_event(CourseEvent::PartHard);
+
+    /// the partition ends
+    part_end {}
+        for Grader;
+        () = Course(CourseEvent::PartEnd) => cluster.course_event(CourseEvent::PartEnd);
 }

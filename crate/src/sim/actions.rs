@@ -1,20 +1,7 @@
-//! Every action as it appears in files, declared once: its name, its other keys, and who may use it.
-//!
-//! The TypeScript type, both JSON Schemas, the table in `web/docs/scenarios.md` and what exercises can allow are derived from
-//! the rows below. **To add an action**, add its variant to [`Action`], and a row:
-//!
-//! ```text
-//! /// description in scenarios.md
-//! name_in_files Anyone { key: Argument, another: Argument; optional_key: Argument }
-//! ```
-//!
-//! The compiler then asks for its name, its effect (`perform.rs`) and its keys (`scenario/write.rs`), and a test for its
-//! reader (`scenario/read_action.rs`). Finally, `RECORD=1 cargo test --lib reference` writes the table and the schemas.
+//! Turns the declarations in `action.rs` into code: the reader, the writer and the effect of each action, its
+//! TypeScript type, and the tables behind the reference, the schemas and the editor of exercises.
 
-use crate::raft::Change;
-
-use super::action::{Action, Handling, Order};
-use crate::scenario::course_event_name;
+pub use super::action::{ACTIONS, CHOICES, HELP, TYPES};
 
 /// An action in files.
 #[derive(Clone, Copy, Debug)]
@@ -34,6 +21,17 @@ pub enum By {
     Anyone,
     /// Only a test of the course. No exercise can allow it.
     Grader,
+}
+
+/// How the editor of exercises offers an action.
+#[derive(Clone, Copy, Debug)]
+pub struct Choice {
+    /// Its position in the list.
+    pub place: u8,
+    /// The label of its checkbox.
+    pub label: &'static str,
+    /// Whether the editor offers to limit it to some replicas.
+    pub per_replica: bool,
 }
 
 /// A key of an action.
@@ -89,6 +87,15 @@ impl Declared {
     }
 }
 
+/// Whether a first visit may do this action. The readers of all others stay out of the first load.
+#[inline(always)]
+pub(super) const fn is_common(name: &str) -> bool {
+    matches!(
+        name.as_bytes(),
+        b"crash" | b"restart" | b"time_out" | b"isolate" | b"compact" | b"heal" | b"request"
+    )
+}
+
 macro_rules! declare {
     (@type Replica $key:ident) => { "string" };
     (@type Replicas $key:ident) => { "string[]" };
@@ -105,17 +112,76 @@ macro_rules! declare {
     (@type Member $key:ident) => { "'voter' | 'learner'" };
     (@type Settings $key:ident) => { concat!("NonNullable<Tuning['", stringify!($key), "']>") };
 
-    (@allowed Anyone $name:ident) => { concat!("\n  | '", stringify!($name), "'") };
     (@allowed Grader $name:ident) => { "" };
+    (@allowed $by:ident $name:ident) => { concat!("\n  | '", stringify!($name), "'") };
 
-    ($(
+    (@by Grader) => { By::Grader };
+    (@by $by:ident) => { By::Anyone };
+
+    (@choice Grader) => { None };
+    (@choice Anyone $place:tt $label:tt) => { Some(Choice { place: $place, label: $label, per_replica: false }) };
+    (@choice PerReplica $place:tt $label:tt) => { Some(Choice { place: $place, label: $label, per_replica: true }) };
+
+    (@read $keys:ident $needed:tt $optional:tt $reader:ident) => { readers::$reader($keys)? };
+    (@read $keys:ident [$($key:ident)*] [$($more:ident)*]) => {
+        ($($keys.need(stringify!($key))?,)* $($keys.optional(stringify!($more))?,)*)
+    };
+
+    (|$cluster:ident, $action:ident| $(
         $(#[doc = $help:literal])+
-        $name:ident $by:ident { $($key:ident: $holds:ident),* $(; $($more:ident: $of:ident),+)? }
+        $name:ident { $($key:ident: $holds:ident),* $(; $($more:ident: $of:ident),+)? } $(read_by $reader:ident)?
+        for $by:ident $(($place:literal, $label:literal))?;
+        $(($($values:tt)*) = $variant:ident $(($($tuple:tt)*))? $({ $($named:tt)* })? => $effect:expr;)+
     )+) => {
+        #[allow(unused_variables, reason = "each pattern serves all four functions, and not all need its fields")]
+        impl Action {
+            /// Its name in files.
+            #[must_use]
+            pub fn name(&self) -> &'static str {
+                match self {
+                    $($(Self::$variant $(($($tuple)*))? $({ $($named)* })? => stringify!($name),)+)+
+                }
+            }
+
+            /// Reads the action of this name, if there is one among the common actions, or among the others.
+            #[inline(always)]
+            pub(crate) fn read<const COMMON: bool>(name: &str, keys: &mut Keys<'_, '_>) -> Result<Option<Self>, BadInput> {
+                $(if const { is_common(stringify!($name)) == COMMON } && name == stringify!($name) {
+                    return Ok(Some(match declare!(@read keys [$($key)*] [$($($more)+)?] $($reader)?) {
+                        $(($($values)*) => Self::$variant $(($($tuple)*))? $({ $($named)* })?,)+
+                    }));
+                })+
+                Ok(None)
+            }
+
+            /// The names of its keys, and their values.
+            pub(crate) fn arguments(&self) -> (&'static [&'static str], Box<dyn Values>) {
+                let action = self.clone();
+                $(let action = 'other: {
+                    let values = match action {
+                        $(Self::$variant $(($($tuple)*))? $({ $($named)* })? => ($($values)*),)+
+                        other => break 'other other,
+                    };
+                    return (&[$(stringify!($key),)* $($(stringify!($more),)+)?], Box::new(values));
+                };)+
+                unreachable!("`name` compiles only if every variant is declared")
+            }
+
+            /// Has its effect on a cluster.
+            #[inline(always)]
+            pub(super) fn perform(&self, $cluster: &mut Cluster) -> Option<Errand> {
+                let $action = self;
+                match self {
+                    $($(Self::$variant $(($($tuple)*))? $({ $($named)* })? => $effect,)+)+
+                }
+                None
+            }
+        }
+
         /// Every action, in the order of the reference.
         pub const ACTIONS: &[Declared] = &[$(Declared {
             name: stringify!($name),
-            by: By::$by,
+            by: declare!(@by $by),
             keys: &[
                 $(Key { name: stringify!($key), holds: Argument::$holds, needed: true },)*
                 $($(Key { name: stringify!($more), holds: Argument::$of, needed: false },)+)?
@@ -124,6 +190,9 @@ macro_rules! declare {
 
         /// What the reference says of each.
         pub const HELP: &[&str] = &[$(concat!($($help),+)),+];
+
+        /// How the editor offers each; `None` if no exercise can allow it.
+        pub const CHOICES: &[Option<Choice>] = &[$(declare!(@choice $by $($place $label)?)),+];
 
         /// The actions as a type of TypeScript, and the names of those that exercises can allow.
         pub const TYPES: &str = concat!(
@@ -141,95 +210,4 @@ macro_rules! declare {
     };
 }
 
-declare! {
-    /// the replica stops and loses everything that is not durable; with `"torn": true` in the middle of a write, part
-    /// of which may remain
-    crash Anyone { replica: Replica; torn: Flag }
-    /// a crashed replica restarts with what is durable
-    restart Anyone { replica: Replica }
-    /// the replica's election timer fires
-    time_out Anyone { replica: Replica }
-    /// all election timers fire together, after the shortest election timeout, which splits the vote (§5.2)
-    align_timers Anyone {}
-    /// election timers fire one after the other, S1 first, spread evenly between the shortest and the longest timeout
-    spread_timers Anyone {}
-    /// every link to and from the replica is cut
-    isolate Anyone { replica: Replica }
-    /// links between the groups are cut, and links within them healed: `[["S1", "S2"], ["S3", "S4", "S5"]]`
-    partition Anyone { groups: Groups }
-    /// links are cut, each in one direction: `[["S1", "S2"]]`
-    cut Anyone { links: Links }
-    /// the links are healed; without `links`, all of them
-    heal Anyone { ; links: Links }
-    /// a client sends a request to a replica, or to the one that it believes to be the `"leader"`. `op` is "get",
-    /// "put" with `value`, "delete", or "compare_and_set" with `expect` and `value`. `read` overrides `raft.reads`
-    /// for a get
-    request Anyone { client: Client, to: Target, op: Op, key: Text; value: Text, expect: Text, read: Way }
-    /// a message in flight arrives now. `message` is its number: `id` in `trace --json`
-    deliver Anyone { message: Message }
-    /// a message arrives later, or earlier if `by_ms` is negative
-    delay Anyone { message: Message, by_ms: Delay }
-    /// a message is lost
-    drop Anyone { message: Message }
-    /// a copy of a message is sent
-    duplicate Anyone { message: Message }
-    /// the replica replaces its applied entries with a snapshot (§7)
-    compact Anyone { replica: Replica }
-    /// the leader hands over to the replica (dissertation §3.10)
-    transfer Anyone { replica: Replica; ask: Replica }
-    /// the replica joins as a learner, and votes as soon as it has caught up; with `"as": "learner"` it stays a
-    /// learner, and a voter becomes one
-    add Anyone { replica: Replica; as: Member, ask: Replica }
-    /// the replica leaves the configuration
-    remove Anyone { replica: Replica; ask: Replica }
-    /// the replica `by` joins as a learner, and takes the place of the voter `replica` as soon as it has caught up
-    replace Anyone { replica: Replica, by: Replica; ask: Replica }
-    /// exactly these replicas take part: `"voters": ["S3", "S4", "S5"], "learners": ["S2"]`
-    configure Anyone { voters: Replicas; learners: Replicas, ask: Replica }
-    /// these settings change, and the others stay: `"network": { "loss": 0.2 }`. `raft.resend_adapts`,
-    /// `asking.sessions_kept` and `workload.course` cannot change
-    tune Anyone { ; raft: Settings, network: Settings, disk: Settings, asking: Settings, workload: Settings }
-    /// the replica that the course's grader believes to be the leader crashes
-    kill_leader Grader {}
-    /// another replica crashes
-    kill_non_leader Grader {}
-    /// a majority with that leader is cut off from the rest
-    part_easy Grader {}
-    /// a random majority is cut off from the rest
-    part_hard Grader {}
-    /// the partition ends
-    part_end Grader {}
-}
-
-impl Action {
-    /// Its name in files.
-    #[must_use]
-    pub fn name(&self) -> &'static str {
-        match self {
-            Self::Crash(_) | Self::CrashTorn(_) => "crash",
-            Self::Restart(_) => "restart",
-            Self::TimeOut(_) => "time_out",
-            Self::Isolate(_) => "isolate",
-            Self::Partition(_) => "partition",
-            Self::Cut(_) => "cut",
-            Self::Heal(_) | Self::HealAll => "heal",
-            Self::Request { .. } => "request",
-            Self::Message(_, Handling::Deliver) => "deliver",
-            Self::Message(_, Handling::Delay(_)) => "delay",
-            Self::Message(_, Handling::Drop) => "drop",
-            Self::Message(_, Handling::Duplicate) => "duplicate",
-            Self::Tune(_) => "tune",
-            Self::Compact(_) => "compact",
-            Self::Transfer(_) | Self::Ask { order: Order::HandOver(_), .. } => "transfer",
-            Self::Change(change) | Self::Ask { order: Order::Change(change), .. } => match change {
-                Change::AddVoter(_) | Change::AddLearner(_) => "add",
-                Change::Remove(_) => "remove",
-                Change::Replace { .. } => "replace",
-                Change::Configure { .. } => "configure",
-            },
-            Self::AlignTimers => "align_timers",
-            Self::SpreadTimers => "spread_timers",
-            Self::Course(event) => course_event_name(*event),
-        }
-    }
-}
+pub(super) use declare;

@@ -1,4 +1,4 @@
-//! Carries out actions on the cluster.
+//! The longer effects of actions. `action.rs` declares which action has which.
 
 use crate::raft::{Micros, NodeId, NodeSet};
 
@@ -21,49 +21,40 @@ pub struct Errand {
     pub handling: Handling,
 }
 
+impl Errand {
+    /// The errand of an action on a message.
+    pub(super) const fn of(action: &Action) -> Option<Self> {
+        if let Action::Message(message, handling) = *action { Some(Self { message, handling }) } else { None }
+    }
+}
+
 impl Cluster {
     /// Carries out an action. If it concerns a message in flight, returns what the driver has to do.
     pub fn act(&mut self, action: &Action, now: Micros) -> Option<Errand> {
         self.begin(now);
         self.post.hash.mix(now.0);
-        match action {
-            &Action::Crash(id) => self.at(id, Replica::crash),
-            &Action::Restart(id) => self.at(id, Replica::restart),
-            &Action::TimeOut(id) => self.at(id, Replica::time_out),
-            &Action::Isolate(id) => self.isolate(NodeSet::only(id)),
-            Action::Partition(groups) => self.partition(groups),
-            Action::Cut(links) => self.set_cuts(links, true),
-            Action::Heal(links) => self.set_cuts(links, false),
-            Action::HealAll => self.heal_all(),
-            Action::Request { client, to, op, way } => self.ask(*client, *to, op.clone(), *way),
-            &Action::Message(message, handling) => return Some(Errand { message, handling }),
-            Action::Tune(tuning) => self.tune(tuning),
-            &Action::Course(event) => self.course_event(event),
-            &Action::Transfer(to) => self.give(Order::HandOver(to)),
-            &Action::CrashTorn(id) => self.at(id, Replica::crash_torn),
-            &Action::Compact(id) => self.at(id, Replica::compact),
-            &Action::Change(change) => {
-                // Configurations are in entries, which the hash does not cover otherwise.
-                self.post.hash.mix_bytes(write_action(action).as_bytes());
-                self.give(Order::Change(change));
-            }
-            &Action::Ask { whom, order } => self.ask_for(whom, order),
-            Action::AlignTimers => self.set_timers(true),
-            Action::SpreadTimers => self.set_timers(false),
-        }
-        None
+        action.perform(self)
     }
 
-    /// Gives an order to a certain replica.
+    /// Passes on an action that only a leader can carry out.
     #[cold]
-    fn ask_for(&mut self, whom: NodeId, order: Order) {
-        self.post.hash.mix_bytes(write_action(&Action::Ask { whom, order }).as_bytes());
-        self.pass_on(Ask { whom, order, named: true });
+    #[inline(never)]
+    pub(super) fn order(&mut self, action: &Action) {
+        if let &Action::Transfer(to) = action {
+            return self.give(Order::HandOver(to));
+        }
+        // Configurations are in entries, which the hash does not cover otherwise.
+        self.post.hash.mix_bytes(write_action(action).as_bytes());
+        match *action {
+            Action::Change(change) => self.give(Order::Change(change)),
+            Action::Ask { whom, order } => self.pass_on(Ask { whom, order, named: true }),
+            _ => unreachable!("only orders are declared with this effect"),
+        }
     }
 
     /// Sets all running election timers: to expire together, or one after the other.
     #[inline(never)]
-    fn set_timers(&mut self, aligned: bool) {
+    pub(super) fn set_timers(&mut self, aligned: bool) {
         let settings = &self.blueprint.settings;
         let (least, most) = (settings.election_timeout_least.0, settings.election_timeout_most.0);
         let waiting: Vec<NodeId> =
@@ -80,7 +71,7 @@ impl Cluster {
     }
 
     #[inline(never)]
-    fn set_cuts(&mut self, links: &[Link], cut: bool) {
+    pub(super) fn set_cuts(&mut self, links: &[Link], cut: bool) {
         let mut changed = Vec::new();
         for &link in links {
             if self.post.network.is_cut(link) != cut {
@@ -111,14 +102,14 @@ impl Cluster {
     }
 
     #[inline(never)]
-    fn heal_all(&mut self) {
+    pub(super) fn heal_all(&mut self) {
         self.post.network.heal_all();
         self.tell(None, What::HealedAll);
     }
 
     /// Cuts all links between a set of replicas and the rest. Links within either side stay as they are.
     #[inline(never)]
-    fn isolate(&mut self, set: NodeSet) {
+    pub(super) fn isolate(&mut self, set: NodeSet) {
         let all = self.blueprint.roster.replicas;
         self.post.network.cut_off(set, all);
         let rest = all.without(set);
@@ -130,7 +121,7 @@ impl Cluster {
     }
 
     #[inline(never)]
-    fn partition(&mut self, groups: &[Vec<NodeId>]) {
+    pub(super) fn partition(&mut self, groups: &[Vec<NodeId>]) {
         let group = |id: NodeId| groups.iter().position(|group| group.contains(&id));
         for (from, to) in self.links() {
             if let (Some(one), Some(other)) = (group(from), group(to)) {
@@ -150,7 +141,7 @@ impl Cluster {
     }
 
     #[inline(never)]
-    fn course_event(&mut self, event: CourseEvent) {
+    pub(super) fn course_event(&mut self, event: CourseEvent) {
         let living: NodeSet =
             self.replicas.iter().filter(|replica| replica.node().is_some()).map(Replica::id).collect();
         let all = self.blueprint.roster.replicas;

@@ -1,30 +1,32 @@
+// Generated from crate/src/sim/action.rs by `RECORD=1 cargo test --lib reference`.
 import type { ActionName } from '../engine/pkg/raft_playground';
 
-/** What may be done to a run, as exercises name it, in the order of the editor, and how a person would say it. */
-export const ACTIONS = {
-  crash: 'Crash a replica',
-  restart: 'Restart a replica',
-  time_out: 'Let an election timer run out',
-  align_timers: 'Let all timers run out together',
-  spread_timers: 'Let all timers run out in turn',
-  transfer: 'Hand the leadership over',
-  compact: 'Compact a log',
-  isolate: 'Isolate a replica',
-  partition: 'Cut the network into groups',
-  cut: 'Cut single links',
-  heal: 'Heal cuts',
-  request: 'Ask as a client',
-  deliver: 'Deliver a message now',
-  delay: 'Delay a message',
-  drop: 'Drop a message',
-  duplicate: 'Duplicate a message',
-  add: 'Add a replica',
-  remove: 'Remove a replica',
-  replace: 'Replace a replica',
-  configure: 'Choose a whole configuration',
-  tune: 'Change settings',
-} satisfies Record<ActionName, string>;
-
 export type { ActionName };
+
+/** The actions that exercises can allow, in the order of the editor. */
+// prettier-ignore
+export const ACTIONS = {
+  crash: { label: "Crash a replica", perReplica: true },
+  restart: { label: "Restart a replica", perReplica: true },
+  time_out: { label: "Let an election timer run out", perReplica: true },
+  align_timers: { label: "Let all timers run out together", perReplica: false },
+  spread_timers: { label: "Let all timers run out in turn", perReplica: false },
+  transfer: { label: "Hand the leadership over", perReplica: true },
+  compact: { label: "Compact a log", perReplica: true },
+  isolate: { label: "Isolate a replica", perReplica: true },
+  partition: { label: "Cut the network into groups", perReplica: false },
+  cut: { label: "Cut single links", perReplica: true },
+  heal: { label: "Heal cuts", perReplica: true },
+  request: { label: "Ask as a client", perReplica: true },
+  deliver: { label: "Deliver a message now", perReplica: false },
+  delay: { label: "Delay a message", perReplica: false },
+  drop: { label: "Drop a message", perReplica: false },
+  duplicate: { label: "Duplicate a message", perReplica: false },
+  add: { label: "Add a replica", perReplica: false },
+  remove: { label: "Remove a replica", perReplica: false },
+  replace: { label: "Replace a replica", perReplica: false },
+  configure: { label: "Choose a whole configuration", perReplica: false },
+  tune: { label: "Change settings", perReplica: false },
+};
 
 export const ACTION_NAMES = Object.keys(ACTIONS) as ActionName[];

@@ -6,19 +6,6 @@ import { Group, NumberAt } from './draft-fields';
 import { solved } from './from-stage';
 import { isObject, type Json, type Path } from './json';
 
-/** Those that are done to a replica, and so may be allowed for some only. */
-const TO_REPLICAS: ReadonlySet<ActionName> = new Set<ActionName>([
-  'crash',
-  'restart',
-  'time_out',
-  'transfer',
-  'compact',
-  'isolate',
-  'cut',
-  'heal',
-  'request',
-]);
-
 const permits = (): Json[] => {
   const allowed = at(['allowed']);
   return Array.isArray(allowed) ? allowed : [];
@@ -55,7 +42,7 @@ function Permitted({ name }: { name: ActionName }) {
     <li>
       <label class="choice">
         <input type="checkbox" checked={places.length > 0} onChange={toggle} />
-        {ACTIONS[name]}
+        {ACTIONS[name].label}
       </label>
       {places.map((nth) => (
         <Bounds key={nth} name={name} path={['allowed', nth]} />
@@ -75,7 +62,7 @@ function Bounds({ name, path }: { name: ActionName; path: Path }) {
   return (
     <div class="bounds">
       <NumberAt path={[...path, 'most']} label="At most" unit="times" hint="any" />
-      {TO_REPLICAS.has(name) ? (
+      {ACTIONS[name].perReplica ? (
         <fieldset>
           <legend>Only of</legend>
           {replicaNames(cast.value.replicas).map((replica) => (
