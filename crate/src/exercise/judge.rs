@@ -17,6 +17,7 @@ use super::salt::{CourseKey, Salt};
 /// What a hand-in is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub enum Verdict {
     /// All parts of the goal are met.
     Solved,
@@ -46,6 +47,7 @@ pub enum Verdict {
 
 /// What came of judging a hand-in.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct Judgement {
     /// What it is.
     pub verdict: Verdict,
@@ -54,6 +56,7 @@ pub struct Judgement {
     /// The exercise, as the hand-in names it.
     pub exercise: String,
     /// The kind of the exercise, if it is known.
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "Summary['kind'] | ''"))]
     pub kind: &'static str,
     /// The student, as the hand-in names her.
     pub tag: String,
@@ -72,6 +75,7 @@ pub struct Judgement {
 
 /// A part of a goal, and whether it is met.
 #[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct PartJudged {
     /// The part in a sentence.
     pub says: String,

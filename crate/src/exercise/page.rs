@@ -71,11 +71,14 @@ fn text(object: &mut Object<'_>, key: &'static str) -> Result<String, BadInput> 
 
 /// An exercise in short.
 #[derive(Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 struct Summary<'a> {
     id: &'a str,
     title: &'a str,
     section: &'a str,
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "'schedule' | 'predict' | 'tune' | 'bug' | 'shrink'"))]
     kind: &'static str,
+    /// Two files with the same version judge alike.
     version: &'a str,
 }
 
@@ -262,14 +265,18 @@ impl Kept {
 /// What a page needs to open an exercise.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 struct Opened<'a> {
     #[serde(flatten)]
     summary: Summary<'a>,
     engine: String,
+    /// Markdown.
     text: &'a str,
     hints: &'a [String],
     seed: u64,
+    /// As text. For a broken Raft it says which rule is off: do not show that.
     scenario: String,
+    /// The parts of the goal in words, in the order of [`Progress::met`].
     goal: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     allowed: Option<Vec<Allowed>>,
@@ -284,6 +291,7 @@ struct Opened<'a> {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 struct Allowed {
     #[serde(rename = "do")]
     action: &'static str,
@@ -302,6 +310,7 @@ impl Allowed {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 struct BudgetView {
     actions: usize,
     time_ms: f64,
@@ -309,6 +318,7 @@ struct BudgetView {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 struct PredictView<'a> {
     shown_until_ms: f64,
     questions: Vec<QuestionView<'a>>,
@@ -316,6 +326,7 @@ struct PredictView<'a> {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 struct QuestionView<'a> {
     id: &'a str,
     says: &'a str,
@@ -338,9 +349,11 @@ impl<'a> PredictView<'a> {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 struct TuneView {
     election_timeout_ms: [f64; 2],
     heartbeat_ms: [f64; 2],
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "('pre_vote' | 'check_quorum' | 'thrifty')[]"))]
     switches: Vec<&'static str>,
     seeds: usize,
 }
@@ -359,6 +372,7 @@ impl TuneView {
 
 /// Where an attempt stands.
 #[derive(Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 struct Progress {
     /// Which parts of the goal hold at the moment.
     met: Vec<bool>,
@@ -367,6 +381,7 @@ struct Progress {
     /// How many actions were used.
     used: usize,
     /// Why they are not allowed, if they are not.
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "string | null"))]
     refused: Option<String>,
     /// Whether it could be run so far.
     complete: bool,

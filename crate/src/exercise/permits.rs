@@ -34,6 +34,7 @@ pub struct Permit {
 /// Why actions are refused. A page asks about the one that is about to be done, and needs not be told which it is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct Refusal {
     /// Which of them is refused, and how.
     #[serde(skip)]

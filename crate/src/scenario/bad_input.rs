@@ -11,6 +11,7 @@ pub struct BadInput(Box<Complaint>);
 
 /// Where an input was refused, and what is allowed there.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct Complaint {
     /// "scenario.network.loss", or "line 3, column 7" if the text is not JSON.
     pub place: String,

@@ -16,6 +16,7 @@ use crate::sim::envelope::Outcome;
 /// The topic of a record, by which the page filters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub enum Topic {
     /// Roles, terms and membership.
     Election,

@@ -18,9 +18,6 @@ pub struct EventView {
     number: usize,
     at: f64,
     subject: String,
-    #[tsify(
-        type = "'election' | 'vote' | 'replication' | 'commit' | 'client' | 'network' | 'fault' | 'setting' | 'disk' | 'violation'"
-    )]
     kind: Topic,
     text: String,
     #[tsify(optional)]

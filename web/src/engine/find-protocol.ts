@@ -1,5 +1,5 @@
 import type { Stretch, StretchInquiry } from './diagram-protocol';
-import type { SettingView } from './pkg/raft_playground';
+import type { SettingView, SuggestionsView } from './pkg/raft_playground';
 import type { BadInput } from './protocol';
 
 /** Rare questions about a run. The worker loads the part that answers them with the first one. */
@@ -37,11 +37,7 @@ export type Finding =
   /** How a text may go on. */
   | { ask: 'complete'; text: string };
 
-/** A caption of the scenario. Without a time it waits for an event. */
-export interface CaptionView {
-  text: string;
-  at?: number;
-}
+export type { CaptionView, SuggestionView as Suggestion } from './pkg/raft_playground';
 
 /**
  * A caption and when it comes; null while that is unknown. If it comes with an event, `processed` is the number of
@@ -61,12 +57,6 @@ export interface Found {
   at: number;
   processed: number;
   told: string;
-}
-
-export interface Suggestion {
-  word: string;
-  /** What it means, in a few words. */
-  about: string;
 }
 
 export type InquiryAnswer =
@@ -97,8 +87,7 @@ export type InquiryAnswer =
   | { ask: 'tour'; captions: CaptionMoment[]; actions: number[]; done: boolean }
   /** What is wrong with the predicate, and at which column. */
   | { ask: 'wrong'; why: BadInput }
-  /** `begun`: how many characters at the end of the text a word replaces. */
-  | { ask: 'complete'; begun: number; words: Suggestion[] };
+  | ({ ask: 'complete' } & SuggestionsView);
 
 /** A value as one would type it, or what is wrong with the expression. */
 export type Valued = { value: string } | { wrong: string };
