@@ -1,8 +1,32 @@
 //! Raft Playground: a whole Raft cluster in virtual time, for a web page, for tests and for Node.
 //!
+//! A put survives the crash of the leader:
+//!
+//! ```
+//! use raft_playground::sim::{Action, ClientId, Reply, Run, Scenario, Target, Timed};
+//! use raft_playground::{kv::Op, raft::Micros};
+//!
+//! let second = |n: u64| Micros(n * 1_000_000);
+//! let ask = |op| Action::Request { client: ClientId(0), to: Target::Leader, op, way: None };
+//! let mut run = Run::new(&Scenario::default(), ()); // five replicas
+//!
+//! run.enqueue(Timed { at: second(1), action: ask(Op::Put { key: "x".into(), value: "1".into() }) });
+//! run.run_until(second(2));
+//! let leader = run.cluster().newest_leader().unwrap().id();
+//! run.enqueue(Timed { at: second(2), action: Action::Crash(leader) });
+//! run.enqueue(Timed { at: second(3), action: ask(Op::Get { key: "x".into() }) });
+//! run.run_until(second(10));
+//!
+//! let (_, from, reply) = run.cluster().clients().history().get(1).unwrap().answer.clone().unwrap();
+//! assert_ne!(from, leader);
+//! assert_eq!(reply, Reply::Ok(Some("1".into())));
+//! ```
+//!
+//! # Modules
+//!
 //! From the bottom up:
 //!
-//! - [`raft`]: the algorithm. A [`raft::Node`] takes what happens and says what is to be done.
+//! - [`raft`]: the algorithm. A [`raft::Node`] takes inputs and emits effects.
 //! - [`kv`]: the replicated key-value store that the log drives.
 //! - [`sim`]: one cluster in virtual time: replicas with disks, network and clients.
 //! - [`scenario`]: scenario files: what a run begins with, and what is done to it.
