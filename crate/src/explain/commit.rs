@@ -1,4 +1,4 @@
-//! Whether an entry is committed. Whoever watched the run knows which entry was committed first at each index.
+//! Whether an entry is committed. The ledger of the checks knows which entry was committed first at each index.
 
 use crate::raft::{Event, Term};
 
