@@ -1,4 +1,4 @@
-//! The project's own commands: `cargo xtask serve | test | lint | bench | search | fuzz | mutants | build`.
+//! The project's own commands: `cargo xtask serve | test | lint | bench | search | fuzz | mutants | build | package`.
 //!
 //! Each command has a file of its own. It installs what it needs and does not find ([`setup`]), so a fresh clone
 //! needs only Rust and Node. [`first_load`] explains how the build keeps the page quick to load.
@@ -9,6 +9,7 @@ mod first_load;
 mod fuzz;
 mod lint;
 mod mutants;
+mod package;
 mod process;
 mod project;
 mod search;
@@ -24,7 +25,8 @@ cargo xtask <command>
 
   serve [--no-build]   build the page and serve it on http://localhost:8080
   build                write the static site to web/dist and check its size
-  test [SUITE ...]     run all suites, or those named: lint native wasm web programs build e2e browsers
+  package              build, then write the site as a zip and as an npm package to target/package
+  test [SUITE ...]     run all suites, or those named: lint native wasm web programs build e2e browsers install
   lint                 check formatting, clippy, rustdoc, types and eslint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
                        run all benches, or those named: work length page grade linearizability.
@@ -50,6 +52,7 @@ fn main() -> ExitCode {
         ["serve"] => build::site().and_then(|()| serve::site()),
         ["serve", "--no-build"] => serve::site(),
         ["build"] => build::site(),
+        ["package"] => build::site().and_then(|()| package::write()),
         ["lint"] => lint::everything(),
         ["test", suites @ ..] => test::named_suites(suites),
         ["bench", names @ ..] => bench::named_benches(names),

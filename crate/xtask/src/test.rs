@@ -5,7 +5,7 @@ use std::thread;
 use std::time::Instant;
 
 use crate::process::{command, finish, run};
-use crate::{Outcome, build, lint, project, setup};
+use crate::{Outcome, build, lint, package, project, setup};
 
 /// A title, and what to run. The first word of the title names the suite.
 type Suite = (&'static str, fn() -> Outcome);
@@ -18,7 +18,12 @@ type Lane = Vec<Suite>;
 fn lanes() -> [Lane; 3] {
     [
         vec![(BUILD, build::site), ("browsers", browsers), ("e2e", end_to_end)],
-        vec![("native", native), ("lint of the core", lint::core), ("wasm", wasm)],
+        vec![
+            ("native", native),
+            ("lint of the core", lint::core),
+            ("wasm", wasm),
+            ("install", package::test),
+        ],
         vec![("set-up", set_up), ("lint of the page", lint::page), ("web", web), ("programs", programs)],
     ]
 }

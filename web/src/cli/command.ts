@@ -71,6 +71,9 @@ export function reading<T>(file: string, work: () => T): T {
   }
 }
 
+/** The program as the user called it: through the npm package, or directly. */
+const PROGRAM = /raft-playground(\.mjs)?$/.test(process.argv[1] ?? '') ? 'raft-playground' : 'node cli.mjs';
+
 /** What `help` prints. */
 export function usage(commands: Record<string, Command>): string {
   const calls = Object.values(commands).map((command) => indented(command.usage));
@@ -78,7 +81,7 @@ export function usage(commands: Record<string, Command>): string {
 Raft Playground on the command line: the page's simulation without the page.
 
 ${calls.join('\n')}
-  node cli.mjs help [COMMAND]
+  ${PROGRAM} help [COMMAND]
 
 Exit status 2: the call or a file is wrong.
 `;
@@ -88,4 +91,4 @@ Exit status 2: the call or a file is wrong.
 export const helpOf = (command: Command): string => indented(command.usage);
 
 const indented = (text: string): string =>
-  text.replace(/^(?=.)/gm, '  ').replace(/^ {2}(?=\S)/, '  node cli.mjs ');
+  text.replace(/^(?=.)/gm, '  ').replace(/^ {2}(?=\S)/, `  ${PROGRAM} `);

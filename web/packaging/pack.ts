@@ -1,0 +1,80 @@
+/** Writes everything in `dist` as a zip and as an npm package. `cargo xtask package` runs this in `web`, with a folder for them. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { zipSync } from 'fflate';
+import { engines, license, version } from '../package.json';
+import { thirdPartyLicences } from './licences';
+
+const HOSTING = `\
+To publish Raft Playground, copy this folder to any path of any static web host.
+To use it here, run "python3 -m http.server --bind 127.0.0.1" in this folder and open http://localhost:8000/.
+Opening index.html as a file does not work: browsers load the page's scripts only from a server.
+`;
+
+const MANIFEST = {
+  name: 'raft-playground',
+  version,
+  description: 'A whole Raft cluster in a web page, with a command line and a module',
+  license,
+  type: 'module',
+  engines,
+  bin: { 'raft-playground': 'bin/raft-playground.mjs' },
+  types: './site/raft-playground.d.mts',
+  exports: {
+    '.': { types: './site/raft-playground.d.mts', default: './site/raft-playground.mjs' },
+    './package.json': './package.json',
+  },
+};
+
+const README = `\
+# Raft Playground
+
+${MANIFEST.description}.
+
+- \`raft-playground\` serves [the page](docs/page.md) on localhost and opens it.
+- \`raft-playground help\` lists [the commands](docs/command-line.md). Where the manual says \`node web/dist/cli.mjs\`, type \`raft-playground\`.
+- \`import { Replica, checkLinearizable } from 'raft-playground'\` is [the module](docs/library.md). Install the package without \`-g\` for this.
+
+Licensed under ${license}. [THIRD-PARTY-LICENSES.txt](THIRD-PARTY-LICENSES.txt) lists what it contains of others.
+`;
+
+const LICENCES = {
+  LICENSE: readFileSync('../LICENSE', 'utf8'),
+  'THIRD-PARTY-LICENSES.txt': thirdPartyLicences(),
+};
+
+function writeZip(folder: string): string {
+  const names = readdirSync('dist', { recursive: true, encoding: 'utf8' }).sort();
+  const files: Record<string, Uint8Array> = {};
+  for (const name of names.filter((name) => statSync(join('dist', name)).isFile()))
+    files[`raft-playground/${name.replaceAll(sep, '/')}`] = readFileSync(join('dist', name));
+  for (const [name, text] of Object.entries({ ...LICENCES, 'README.txt': HOSTING }))
+    files[`raft-playground/${name}`] = Buffer.from(text);
+  const zip = join(folder, `raft-playground-site-${version}.zip`);
+  writeFileSync(zip, zipSync(files));
+  return zip;
+}
+
+function writeNpmPackage(folder: string): string {
+  const beside = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+  const stage = beside('npm');
+  rmSync(stage, { recursive: true, force: true });
+  cpSync('dist', join(stage, 'site'), { recursive: true });
+  cpSync('docs', join(stage, 'docs'), { recursive: true });
+  cpSync(beside('bin.mjs'), join(stage, MANIFEST.bin['raft-playground']));
+  const texts = {
+    ...LICENCES,
+    'README.md': README,
+    'package.json': `${JSON.stringify(MANIFEST, null, 2)}\n`,
+  };
+  for (const [name, text] of Object.entries(texts)) writeFileSync(join(stage, name), text);
+  const pack = ['pack', '--loglevel=error', '--pack-destination', folder];
+  return join(folder, execFileSync('npm', pack, { cwd: stage, encoding: 'utf8' }).trim());
+}
+
+const folder = process.argv[2]!;
+mkdirSync(folder, { recursive: true });
+for (const file of [writeZip(folder), writeNpmPackage(folder)])
+  process.stdout.write(`${file} (${(statSync(file).size / 1e6).toFixed(1)} MB)\n`);

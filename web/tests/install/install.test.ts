@@ -1,0 +1,213 @@
+/** Installs the project in each way into an empty folder outside the checkout, and uses it. Run by `cargo xtask test install`. */
+import { execFile, spawn } from 'node:child_process';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import { unzipSync } from 'fflate';
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { dependencies, version } from '../../package.json';
+
+const ROOT = resolve('..');
+const DIST = resolve('dist');
+const TARGET = process.env['CARGO_TARGET_DIR'] ?? join(ROOT, 'target');
+const TARBALL = join(TARGET, `package/raft-playground-${version}.tgz`);
+const SITE = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter((name) =>
+  statSync(join(DIST, name)).isFile(),
+);
+
+/** Browsers refuse these files under any other type. */
+const TYPES: Partial<Record<string, string>> = {
+  html: 'text/html',
+  js: 'text/javascript',
+  mjs: 'text/javascript',
+  css: 'text/css',
+  svg: 'image/svg+xml',
+  wasm: 'application/wasm',
+};
+
+let folder = '';
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'raft install '));
+  return () => rmSync(folder, { recursive: true });
+});
+
+async function run(
+  program: string,
+  args: string[],
+  env: NodeJS.ProcessEnv = {},
+  cwd = folder,
+): Promise<string> {
+  return (await promisify(execFile)(program, args, { cwd, env: { ...process.env, ...env } })).stdout;
+}
+
+const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+
+/** Starts a server on a free port, and returns the address that it prints. */
+async function start(program: string, env: NodeJS.ProcessEnv): Promise<string> {
+  const server = spawn(program, ['--port', '0'], { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] });
+  onTestFinished(() => void server.kill());
+  for await (const line of createInterface(server.stdout)) return /http:\S+/.exec(line)![0];
+  throw new Error('the server ended without an address');
+}
+
+/** The site that the other suites use in browsers is served byte for byte, and nothing else is. */
+async function expectSite(program: string, address: string): Promise<void> {
+  for (const name of SITE) {
+    const answer = await fetch(address + (name === 'index.html' ? '?embed' : name));
+    expect(Buffer.from(await answer.arrayBuffer()).equals(readFileSync(join(DIST, name))), name).toBe(true);
+    const type = TYPES[name.split('.').at(-1)!];
+    if (type) expect(answer.headers.get('content-type'), name).toContain(type);
+  }
+  for (const name of ['missing.js', '..%2fREADME.md', '%'])
+    expect((await fetch(address + name)).status, name).toBe(404);
+  await expect(run(program, ['--port', new URL(address).port])).rejects.toThrow('Choose another with --port');
+  await expect(run(program, ['--port', 'eighty'])).rejects.toThrow('from 0 to 65535');
+}
+
+function expectLicences(within: string): void {
+  const licences = read(`${within}/THIRD-PARTY-LICENSES.txt`);
+  for (const name of [...Object.keys(dependencies), 'fflate', 'serde_json', 'wasm-bindgen'])
+    expect(licences).toMatch(new RegExp(`^${name} [\\d.]+: [A-Z(]`, 'm'));
+  expect(licences.includes('Permission is hereby granted')).toBe(true);
+  expect(read(`${within}/LICENSE`)).toContain('Raft Playground is licensed');
+}
+
+test('the zip has the whole site, and says in three lines how to host it', async () => {
+  const zip = readFileSync(join(TARGET, `package/raft-playground-site-${version}.zip`));
+  for (const [name, bytes] of Object.entries(unzipSync(zip))) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), bytes);
+  }
+  for (const name of SITE)
+    expect(
+      readFileSync(join(folder, 'raft-playground', name)).equals(readFileSync(join(DIST, name))),
+      name,
+    ).toBe(true);
+  expect(read('raft-playground/README.txt')).toMatch(/^.+\n.+python3 -m http.server.+\n.+\n$/);
+  expectLicences('raft-playground');
+  expect(await run('node', ['raft-playground/cli.mjs', 'grade', 'simple-1'])).toMatch(/pass/i);
+});
+
+describe('the npm package', () => {
+  // Offline and with an empty cache, any dependency would fail the install.
+  const install = (...how: string[]) =>
+    run('npm', [
+      'install',
+      '--offline',
+      '--no-audit',
+      '--cache',
+      'cache',
+      '--prefix',
+      folder,
+      ...how,
+      TARBALL,
+    ]);
+
+  test('serves the page, opens it, and is the command line', async () => {
+    await install('--global');
+    expectLicences('lib/node_modules/raft-playground');
+    const program = join(folder, 'bin/raft-playground');
+    await run('mkfifo', ['opened']);
+    writeFileSync(join(folder, 'browser'), '#!/bin/sh\necho "$1" > opened\n', { mode: 0o755 });
+    const address = await start(program, { ...process.env, BROWSER: join(folder, 'browser') });
+    expect(await run('cat', ['opened'])).toBe(`${address}\n`);
+    await expectSite(program, address);
+    expect(await run(program, ['grade', 'simple-1', '--seeds', '2'])).toMatch(/pass/i);
+    expect(await run(program, ['help'])).toMatch(/raft-playground \[serve\].*raft-playground grade/s);
+    await expect(run(program, ['run', 'missing.json'])).rejects.toMatchObject({ code: 2 });
+  });
+
+  test('is a module with types', async () => {
+    await install();
+    writeFileSync(
+      join(folder, 'main.mts'),
+      `import { Replica, checkLinearizable } from 'raft-playground';
+       const replica = new Replica({ id: '0000', peers: [] }, 0);
+       replica.tick(10_000);
+       // @ts-expect-error Without types this would be allowed.
+       replica.unknown;
+       console.log(replica.status().role, checkLinearizable({ operations: [] }).verdict);`,
+    );
+    await run(resolve('node_modules/.bin/tsc'), [
+      '--strict',
+      '--skipDefaultLibCheck',
+      '--module',
+      'nodenext',
+      'main.mts',
+    ]);
+    expect(await run('node', ['main.mjs'])).toBe('leader linearizable\n');
+  });
+});
+
+describe('from a git URL', () => {
+  const repository = join(TARGET, 'install/raft-playground.git');
+  const url = pathToFileURL(repository).href;
+
+  // A commit of the working tree. The same files give the same commit, so that Cargo reuses its last build.
+  beforeAll(async () => {
+    mkdirSync(repository, { recursive: true });
+    const date = '2025-01-01T00:00:00Z';
+    const env = {
+      GIT_DIR: repository,
+      GIT_WORK_TREE: ROOT,
+      GIT_INDEX_FILE: undefined,
+      GIT_AUTHOR_DATE: date,
+      GIT_COMMITTER_DATE: date,
+    };
+    const git = async (...args: string[]) =>
+      (
+        await run('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], env, ROOT)
+      ).trim();
+    await git('init');
+    await git('add', '--all');
+    await git('update-ref', 'HEAD', await git('commit-tree', '-m', 'test', await git('write-tree')));
+  });
+
+  const install = (env: NodeJS.ProcessEnv) =>
+    run('cargo', ['install', '--debug', '--root', folder, '--git', url, 'raft-playground-cli'], {
+      CARGO_TARGET_DIR: join(TARGET, 'install'),
+      ...env,
+    });
+
+  test('cargo install builds one program that serves the page by itself', async () => {
+    const site = join(folder, 'site');
+    await expect(install({ RAFT_PLAYGROUND_SITE: site })).rejects.toThrow('a folder with index.html');
+    cpSync(DIST, site, { recursive: true });
+    await install({ RAFT_PLAYGROUND_SITE: site });
+    rmSync(site, { recursive: true });
+    expect(readdirSync(join(folder, 'bin'))).toEqual(['raft-playground']);
+    const program = join(folder, 'bin/raft-playground');
+    await expectSite(program, await start(program, {}));
+  });
+
+  test('cargo add makes the first example of the documentation run', async () => {
+    const example = readFileSync(join(ROOT, 'crate/src/lib.rs'), 'utf8')
+      .split('//! ```\n')[1]!
+      .replace(/^\/\/! ?/gm, '');
+    expect(example.trim().split('\n').length).toBeLessThan(20);
+    await run('cargo', ['init', '--name', 'first-example', '--vcs', 'none']);
+    // With the project's versions and profile, its compiled dependencies are reused.
+    cpSync(join(ROOT, 'Cargo.lock'), join(folder, 'Cargo.lock'));
+    await run('cargo', ['add', '--git', url, 'raft-playground']);
+    writeFileSync(join(folder, 'src/main.rs'), `fn main() {\n${example}\nprint!("{reply:?}"); }`);
+    const profile = {
+      CARGO_TARGET_DIR: TARGET,
+      CARGO_PROFILE_DEV_DEBUG: 'false',
+      CARGO_PROFILE_DEV_LTO: 'off',
+    };
+    expect(await run('cargo', ['run'], profile)).toBe('Ok(Some("1"))');
+  });
+});
