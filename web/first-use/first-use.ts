@@ -20,15 +20,10 @@ asks();
 breaks();
 printCounters((initSync as () => object)());
 
-/** A person opens the page: the first scenario, logs and events in sight. */
+/** A person opens the page: the first scenario, with the logs in sight. */
 function opens(): void {
   answered({ type: 'open', text: FIRST_SCENARIO });
-  answered({ type: 'watch', watch: sees() });
-}
-
-function sees(replica?: string): Extract<Request, { type: 'watch' }>['watch'] {
-  const everything = { logs: { first: 1, count: 40 }, events: { count: 60 } };
-  return replica === undefined ? everything : { ...everything, replica };
+  answered({ type: 'watch', watch: { logs: { first: 1, count: 40 } } });
 }
 
 /** She lets it run for so many milliseconds of virtual time. */
@@ -41,14 +36,15 @@ function plays(ms: number): void {
   answered({ type: 'timeline' });
 }
 
-/** She asks as a client, and looks into a replica. */
+/** She asks as a client. */
 function asks(): void {
-  answered({ type: 'watch', watch: sees('S1') });
   acts({ do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' });
   plays(300);
   acts({ do: 'request', client: 'C1', to: 'leader', op: 'get', key: 'x' });
   plays(300);
   answered({ type: 'step' });
+  // The cells of the logs show what they hold.
+  for (const index of [1, 2, 3]) answered({ type: 'entry', replica: 'S1', index });
 }
 
 /** She crashes and cuts. */

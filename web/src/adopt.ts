@@ -1,4 +1,6 @@
 import later from './later.css?inline';
+import controls from './panels/controls.css?inline';
+import panels from './panels/panels.css?inline';
 
 /** Styles of a part that is fetched on demand come with its script, as text. */
 export function adopt(css: string): void {
@@ -8,4 +10,4 @@ export function adopt(css: string): void {
 }
 
 // Before those of any part, which may say otherwise.
-adopt(later);
+adopt(controls + panels + later);

@@ -1,18 +1,14 @@
 import { render } from 'preact';
 import { App } from './app';
 import { keepKeys } from './app/early-keys';
+import { openPage } from './app/opening';
 import './tokens.css';
 import './app.css';
-import './panels/controls.css';
-import './panels/panels.css';
-import './panels/inspector/inspector.css';
-import './panels/events.css';
-import './panels/menu.css';
-import './panels/transport.css';
 import './panels/notices.css';
 import { embedded } from './state/kept';
 import { fetched } from './state/parts';
-import { onceRunning, start } from './state/run';
+
+openPage();
 
 const root = document.getElementById('app');
 if (root) {
@@ -22,5 +18,3 @@ if (root) {
     render(<App />, root);
   }
 }
-void start();
-void onceRunning(() => import('./app/settled')).then((part) => part?.settled());

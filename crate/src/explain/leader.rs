@@ -161,20 +161,33 @@ fn other_leaders(case: Case<'_>, leader: &Node) -> Vec<Reason> {
         .collect()
 }
 
-fn verdict_for_none(case: Case<'_>) -> String {
+/// Why no election can succeed, if that is so.
+pub(super) fn nobody_can_lead(case: Case<'_>) -> Option<String> {
     let up: NodeSet = case.nodes().map(Node::id).collect();
     let configuration = case.cluster.newest_configuration();
     let need = needed(configuration, case.rules());
     if up.is_empty() {
-        return "Nobody leads: every replica is down.".into();
+        return Some("Nobody leads: every replica is down.".into());
     }
     if !configuration.decided_by(up, case.nobody(), case.rules()) {
-        return format!("Nobody can lead: {} voters are up, and it takes {need}.", tally(configuration, up));
+        return Some(format!(
+            "Nobody can lead: {} voters are up, and it takes {need}.",
+            tally(configuration, up)
+        ));
     }
     if !case.nodes().any(|node| node.stands() && case.suffice(node, case.reached_from(node.id()))) {
         let is_heard = |node: &Node| node.stands() && case.suffice(node, case.reach(node.id()).heard_by);
         let hears = if case.nodes().any(is_heard) { " and hears" } else { "" };
-        return format!("Nobody can lead: no replica reaches{hears} as many voters as it takes, {need}.");
+        return Some(format!(
+            "Nobody can lead: no replica reaches{hears} as many voters as it takes, {need}."
+        ));
+    }
+    None
+}
+
+fn verdict_for_none(case: Case<'_>) -> String {
+    if let Some(verdict) = nobody_can_lead(case) {
+        return verdict;
     }
     let standing: Vec<&Node> = candidacy::standing(case).collect();
     if let Some(split) = candidacy::split(case, &standing) {

@@ -5,7 +5,7 @@ use crate::sim::{Replica, What};
 
 use super::case::{Case, configuration_of, names};
 use super::entry::of_earlier_term_only;
-use super::leader::without_quorum;
+use super::leader::{nobody_can_lead, without_quorum};
 use super::{Answer, Reason, candidacy};
 
 pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
@@ -19,7 +19,7 @@ pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
         return held_up(case, replica);
     }
     let disk = disk(replica);
-    match node.role() {
+    let mut answer = match node.role() {
         Role::Leader => leads(case, replica, node),
         Role::Candidate => Answer::of(format!("{id} waits for votes in term {}.", node.term()))
             .because(candidacy::reasons(case, node)),
@@ -28,8 +28,13 @@ pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
                 .because(candidacy::reasons(case, node))
         }
         Role::Follower => follows(case, node),
+    };
+    if case.cluster.newest_leader().is_none()
+        && let Some(hopeless) = nobody_can_lead(case)
+    {
+        answer.verdict = format!("{} {hopeless}", answer.verdict);
     }
-    .because(disk)
+    answer.because(disk)
 }
 
 /// One that does nothing else while it writes.

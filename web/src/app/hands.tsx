@@ -5,11 +5,10 @@ import { Announcer } from '../panels/announcer';
 import { openDialog } from '../panels/dialogs';
 import { DropArea } from '../panels/drop-area';
 import { onDemand } from '../panels/on-demand';
-import { room, view } from '../panels/view';
+import { keepPanels } from '../panels/view';
 import { isKeptByNewer, keep, keptOnReload } from '../state/kept';
 import { tell } from '../state/notices';
 import { learning } from '../state/learning';
-import { question, selected, type Pick } from '../state/selection';
 import { markLinked } from '../panels/linked';
 import { keptKeys } from './early-keys';
 import { onFocus, onKey } from './keys';
@@ -33,11 +32,7 @@ export function Hands() {
       removeEventListener('focusin', onFocus);
     };
   }, []);
-  useSignalEffect(showAnswer);
-  useSignalEffect(() => {
-    // So does whoever is chosen, where the form for requests has the only place.
-    if (selected.value !== null && room.peek() === 'medium' && view.peek() === 'client') view.value = null;
-  });
+  useEffect(keepPanels, []);
   useEffect(markLinked, []);
   useEffect(() => {
     if (isKeptByNewer()) tell(KEPT_BY_NEWER);
@@ -59,19 +54,4 @@ export function Hands() {
       {openDialog.value === 'teach' ? <Teach /> : null}
     </>
   );
-}
-
-/** Who was chosen when an answer took the place of the list of events. */
-let asked: { pick: Pick } | null = null;
-
-/** The answer stands in the inspector. Whoever asked in the list of events, and chose nothing since, is led back there. */
-function showAnswer(): void {
-  if (question.value !== null) {
-    if (room.peek() === 'wide') return;
-    if (view.peek() === 'events') asked = { pick: selected.peek() };
-    view.value = 'inspector';
-  } else if (asked) {
-    if (asked.pick === selected.peek() && view.peek() === 'inspector') view.value = 'events';
-    asked = null;
-  }
 }

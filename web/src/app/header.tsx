@@ -1,60 +1,90 @@
-import { openDialog } from '../panels/dialogs';
-import { Icon, Mark } from '../panels/icons';
-import { ScenarioMenu } from '../panels/scenario-menu';
-import { showFoot } from '../panels/view';
+/** The few words in the header, and the menus that hold everything else. */
+import { openDialog, type DialogName } from '../panels/dialogs';
+import { splitFoot, toggleFoot } from '../panels/feet';
+import { Icon } from '../panels/icons';
+import { Menu, type Item } from '../panels/menu';
+import { title } from '../panels/opened';
+import { feet, isSeen, room, shown, timeTools, togglePanel, type Foot, type View } from '../panels/view';
+import { redo, undo } from '../state/moment';
+import { fetched } from '../state/parts';
+import { can, restart } from '../state/run';
 import { theme, type Theme } from '../state/theme';
+import { playStory } from './opening';
 
 const NEXT: Record<Theme, Theme> = { system: 'light', light: 'dark', dark: 'system' };
 
-const showFind = () => showFoot('find');
+const opens = (name: DialogName) => () => (openDialog.value = openDialog.value === name ? null : name);
+export const write = async () => (await fetched(() => import('../program/open')))?.openProgram();
+const readLogs = async () => (await fetched(() => import('../panels/sources/open')))?.openLogsPanel();
+const present = async () => (await fetched(() => import('../panels/presenter/presenter')))?.togglePresenter();
 
-export function Header() {
+const panel = (text: string, which: View): Item => ({
+  text,
+  on: shown.value.includes(which),
+  run: () => togglePanel(which),
+});
+const foot = (text: string, which: Foot, shortcut: string): Item => ({
+  text,
+  shortcut,
+  on: isSeen(which),
+  run: () => toggleFoot(which),
+});
+
+export function Navigation() {
+  const phone = room.value === 'phone';
+  const words: (Item | false)[] = [
+    { text: 'Learn', run: opens('lessons') },
+    { text: 'Write', run: write },
+    { text: 'Present', run: present },
+    can('share') && { text: 'Share', run: opens('share') },
+  ];
+  const views = [
+    // A phone has tabs for these.
+    phone ? [] : [panel('Details', 'inspector'), panel('Events', 'events'), panel('Client', 'client')],
+    [
+      foot('Diagram', 'diagram', '0'),
+      foot('History', 'history', 'Y'),
+      can('act') && foot('Branches', 'branches', 'B'),
+      foot('Find', 'find', 'F'),
+      !phone && { text: 'Two side by side', shortcut: ';', on: feet.value.length > 1, run: splitFoot },
+    ],
+    [{ text: 'Time tools', on: timeTools.value, run: () => (timeTools.value = !timeTools.value) }],
+  ];
+  const more = [
+    [
+      can('act') && { text: 'Undo', shortcut: 'U', run: undo },
+      can('act') && { text: 'Redo', shortcut: 'K', run: redo },
+      { text: 'Start the run over', shortcut: 'R', run: restart },
+    ],
+    [
+      can('tune') && { text: 'Settings', shortcut: 'S', run: opens('settings') },
+      { text: 'Course tests on our Raft', shortcut: 'V', run: opens('grader') },
+      { text: 'Why did we lose the leader?', run: readLogs },
+      { text: 'For teachers', run: opens('teach') },
+    ],
+    [
+      { text: 'Play the introduction', run: playStory },
+      { text: `Theme: ${theme.value}`, run: () => (theme.value = NEXT[theme.value]) },
+      !phone && { text: 'Keyboard shortcuts', shortcut: '?', run: opens('help') },
+    ],
+  ];
   return (
-    <header class="top" data-region tabIndex={-1}>
-      <Mark />
-      <h1>Raft Playground</h1>
-      <ScenarioMenu />
-      <span class="gap" />
-      <button class="quiet square" aria-label="Find" title="Find (F)" onClick={showFind}>
-        <Icon name="find" />
+    <>
+      <button class="quiet menu-button" title="Open a scenario or a file (O)" onClick={opens('gallery')}>
+        <span class="unseen">Scenario: </span>
+        <span class="title">{title}</span>
+        <Icon name="down" size={12} />
       </button>
-      <button class="quiet" title="Lessons (J)" onClick={() => (openDialog.value = 'lessons')}>
-        <Icon name="lessons" />
-        <span>Lessons</span>
-      </button>
-      <button class="quiet" title="Course tests (V)" onClick={() => (openDialog.value = 'grader')}>
-        <Icon name="tests" />
-        <span>Course tests</span>
-      </button>
-      <button class="quiet" title="Share or save the run" onClick={() => (openDialog.value = 'share')}>
-        <Icon name="share" />
-        <span>Share</span>
-      </button>
-      <button
-        class="quiet"
-        aria-expanded={openDialog.value === 'settings'}
-        title="Settings (S)"
-        onClick={() => (openDialog.value = openDialog.value === 'settings' ? null : 'settings')}
-      >
-        <Icon name="settings" />
-        <span>Settings</span>
-      </button>
-      <button
-        class="quiet square"
-        aria-label={`Theme: ${theme.value}`}
-        title={`Theme: ${theme.value}`}
-        onClick={() => (theme.value = NEXT[theme.value])}
-      >
-        <Icon name={theme.value} />
-      </button>
-      <button
-        class="quiet square"
-        aria-label="Keys"
-        title="Keys (?)"
-        onClick={() => (openDialog.value = 'help')}
-      >
-        <b aria-hidden="true">?</b>
-      </button>
-    </header>
+      {(phone ? words.slice(0, 1) : words).map(
+        (word) =>
+          word && (
+            <button key={word.text} class="quiet" onClick={() => word.run()}>
+              {word.text}
+            </button>
+          ),
+      )}
+      {phone ? null : <Menu name="View" groups={views} />}
+      <Menu name="More" groups={phone ? [words.slice(1), ...views, ...more] : more} />
+    </>
   );
 }

@@ -1,21 +1,22 @@
 /** Everything that a key does. The words for it are on the sheet of keys, which is fetched when it is opened. */
 import { redo, stepBack, undo } from '../state/moment';
 import { fetched } from '../state/parts';
-import { act, frame, restart, step, tellOfMoment, toggle, transport } from '../state/run';
+import { act, can, frame, restart, step, tellOfMoment, toggle, transport } from '../state/run';
 import { question, selected } from '../state/selection';
 import { neighbouringSpeed, singleKeys } from '../state/preferences';
-import { REPLICA } from '../engine/protocol';
 import { tool } from '../scene/tool';
-import { ask, isSeen, view } from '../panels/view';
-import { openDialog } from '../panels/dialogs';
+import { ask, closePanel, isSeen, view } from '../panels/view';
+import { openDialog, type DialogName } from '../panels/dialogs';
 import { splitFoot, toggleFoot } from '../panels/feet';
 import type { KeyName } from '../panels/help';
-import { cutCount, read, replicaName } from '../panels/packed';
+import { cutCount, replicaName } from '../panels/packed';
 import { copyLink } from '../panels/share/copy-link';
 import { jumpTo } from '../panels/timeline/landmark';
 import { presenting } from '../state/presenting';
 import { toNextCaption } from '../state/tour';
-import { isolated, leads, linksOf, replicaIndex } from '../panels/standing';
+import { replicaIndex } from '../panels/standing';
+import { replicaOffers, take, type ReplicaOffer } from '../state/offers';
+import { inStory } from './opening';
 
 const presenter = () => fetched(() => import('../panels/presenter/presenter'));
 
@@ -38,32 +39,14 @@ function chosenMessage(): number | null {
   return pick?.kind === 'message' ? pick.id : null;
 }
 
-function withReplica(then: (name: string) => void): () => void {
+function withReplica(which: ReplicaOffer): () => void {
   return () => {
-    const name = chosenReplica();
-    if (name) then(name);
+    const [name, now] = [chosenReplica(), frame.peek()];
+    if (!name || !now) return;
+    const offer = replicaOffers(now, name)[which];
+    if (offer.not) tellOfMoment(offer.not);
+    else take(offer);
   };
-}
-
-function crashOrRestart(name: string): void {
-  const now = frame.peek();
-  if (!now) return;
-  const up = read(now, replicaIndex(now, name), REPLICA.UP) === 1;
-  void act({ do: up ? 'crash' : 'restart', replica: name });
-}
-
-function timeOut(name: string): void {
-  const now = frame.peek();
-  if (!now) return;
-  if (leads(now, replicaIndex(now, name))) tellOfMoment(`${name} leads: it has no election timer.`);
-  else void act({ do: 'time_out', replica: name });
-}
-
-function isolateOrRejoin(name: string): void {
-  const now = frame.peek();
-  if (!now) return;
-  if (isolated(now, replicaIndex(now, name))) void act({ do: 'heal', links: linksOf(now, name) });
-  else void act({ do: 'isolate', replica: name });
 }
 
 /** Where nothing is cut it would be one more action that does nothing. */
@@ -77,12 +60,18 @@ function choose(key: string): void {
   if (replicaIndex(frame.peek(), name) >= 0) selected.value = { kind: 'replica', name };
 }
 
+/** Opens a dialog if the run supports it, or closes it again. */
+function opens(name: DialogName, isSupported: boolean): void {
+  if (isSupported) openDialog.value = openDialog.value === name ? null : name;
+}
+
 function leave(): void {
   if (openDialog.value) openDialog.value = null;
+  else if (inStory.value) inStory.value = false;
   else if (tool.value === 'cut') tool.value = 'select';
   else if (question.value) question.value = null;
   else if (selected.value) selected.value = null;
-  else if (view.value) view.value = null;
+  else if (view.value) closePanel(view.value);
   else if (presenting.value) void presenter().then((part) => part?.leavePresenter());
 }
 
@@ -109,32 +98,32 @@ export const BINDINGS: Record<KeyName, Binding> = {
   restart: { on: ['r'], run: () => void restart() },
   nextCaption: { on: ['n'], run: nextCaption },
   choose: { on: Array.from('123456789'), run: choose },
-  crash: { on: ['c'], run: withReplica(crashOrRestart) },
-  timeOut: { on: ['t'], run: withReplica(timeOut) },
-  isolate: { on: ['i'], run: withReplica(isolateOrRejoin) },
+  crash: { on: ['c'], run: withReplica('power') },
+  timeOut: { on: ['t'], run: withReplica('timeOut') },
+  isolate: { on: ['i'], run: withReplica('network') },
   alignTimers: { on: ['a'], run: () => void act({ do: 'align_timers' }) },
   spreadTimers: { on: ['e'], run: () => void act({ do: 'spread_timers' }) },
   deliver: { on: ['Enter'], run: () => withMessage('deliver') },
   drop: { on: ['d', 'Delete'], run: () => withMessage('drop') },
   cut: { on: ['x'], run: () => (tool.value = tool.value === 'cut' ? 'select' : 'cut') },
-  groups: { on: ['g'], run: () => (openDialog.value = 'groups') },
-  members: { on: ['m'], run: () => (openDialog.value = 'members') },
+  groups: { on: ['g'], run: () => opens('groups', can('heal')) },
+  members: { on: ['m'], run: () => opens('members', can('configure')) },
   heal: { on: ['h'], run: healAll },
   put: { on: ['p'], run: () => ask({ op: 'put' }) },
   history: { on: ['y'], run: () => toggleFoot('history') },
   branches: { on: ['b'], run: () => toggleFoot('branches') },
   diagram: { on: ['0'], run: () => toggleFoot('diagram') },
   split: { on: [';'], run: splitFoot },
-  why: { on: ['w'], run: () => void askOfSelected() },
+  why: { on: ['w'], run: () => void (can('explain') && askOfSelected()) },
   find: { on: ['f'], run: find },
   lessons: { on: ['j'], run: () => (openDialog.value = 'lessons') },
   grader: { on: ['v'], run: () => (openDialog.value = 'grader') },
-  open: { on: ['o'], run: () => document.getElementById('scenarios')?.showPopover() },
-  gallery: { on: ['q'], run: () => (openDialog.value = 'gallery') },
+
+  gallery: { on: ['o', 'q'], run: () => (openDialog.value = 'gallery') },
   presenter: { on: ['z'], run: () => void presenter().then((part) => part?.togglePresenter()) },
   settings: {
     on: ['s'],
-    run: () => (openDialog.value = openDialog.value === 'settings' ? null : 'settings'),
+    run: () => opens('settings', can('tune')),
   },
   link: { on: ['l'], run: () => void copyLink() },
   help: { on: ['?'], run: () => (openDialog.value = 'help') },
@@ -169,9 +158,9 @@ function withMessage(what: 'deliver' | 'drop'): void {
 
 /** What a person types into or chooses from by letters. */
 const FIELDS =
-  'input:not([type="range"], [type="checkbox"], [type="radio"]), textarea, select, [contenteditable]';
-/** A slider has a use for the arrows only: whoever has set the speed can go on with Space. */
-const SLIDERS = '[type="range"]';
+  'input:not([type="range"], [type="checkbox"], [type="radio"]), textarea, select:not(.transport > *), [contenteditable]';
+/** These need only the arrows, so Space still plays after the speed was set. */
+const SLIDERS = '[type="range"], select';
 const CONTROLS = 'button, a, [type="checkbox"], [type="radio"], [role="button"]';
 
 /** Keys that a control under the focus has a use of its own for. Lists and logs take theirs before they come here. */

@@ -1,57 +1,59 @@
-/** What can be done to the whole network, above the stage. */
+/** The upper corners of the stage: requests and the network on the left, the state of the cluster on the right. */
 import { useComputed } from '@preact/signals';
-import { act } from '../state/run';
-import { tool } from '../scene/tool';
-import { ask } from '../panels/view';
 import { openDialog } from '../panels/dialogs';
 import { Icon } from '../panels/icons';
+import { Menu } from '../panels/menu';
 import { cutCount } from '../panels/packed';
+import { ask } from '../panels/view';
+import { tool } from '../scene/tool';
 import { changedFrame } from '../state/paced-frame';
+import { lostQuorum, standingOf } from '../panels/standing';
+import { act, can } from '../state/run';
+import { question } from '../state/selection';
 
 export function Toolbar() {
-  const cutting = tool.value === 'cut';
   const whole = useComputed(() => !changedFrame.value || cutCount(changedFrame.value) === 0).value;
+  const network = [
+    [
+      can('cut') && { text: 'Cut links', shortcut: 'X', run: () => (tool.value = 'cut') },
+      { text: 'Cut groups…', shortcut: 'G', run: () => (openDialog.value = 'groups') },
+      { text: 'Heal all', shortcut: 'H', disabled: whole, run: () => act({ do: 'heal' }) },
+    ],
+    [
+      can('configure') && {
+        text: 'Change members…',
+        shortcut: 'M',
+        run: () => (openDialog.value = 'members'),
+      },
+    ],
+  ];
   return (
-    <div class="toolbar" role="toolbar" aria-label="Network">
-      <button
-        aria-pressed={cutting}
-        title="Cut links: draw a line across them (X)"
-        onClick={() => (tool.value = cutting ? 'select' : 'cut')}
-      >
-        <Icon name="scissors" />
-        <span>Cut links</span>
-      </button>
-      <button title="Cut every link between two groups (G)" onClick={() => (openDialog.value = 'groups')}>
-        <Icon name="groups" />
-        <span>Cut groups…</span>
-      </button>
-      {/* Not disabled: who has pressed it by keyboard stays where she is. */}
-      <button
-        aria-disabled={whole}
-        title="Heal every link (H)"
-        onClick={() => {
-          if (!whole) void act({ do: 'heal' });
-        }}
-      >
-        <Icon name="heal" />
-        <span>Heal all</span>
-      </button>
-      <button title="Put a key (P)" onClick={() => ask({ op: 'put' })}>
-        <Icon name="key" />
-        <span>Put a key…</span>
-      </button>
-    </div>
+    <>
+      {can('request') && (
+        <button title="Store or read a value (P)" onClick={() => ask({ op: 'put' })}>
+          <Icon name="key" />
+          Put a key…
+        </button>
+      )}
+      {can('heal') && (
+        <Menu name="Network" look="" groups={network}>
+          <Icon name="network" />
+        </Menu>
+      )}
+      {can('explain') && <Standing />}
+    </>
   );
 }
 
-export function CutHint() {
-  return tool.value === 'cut' ? (
-    <p class="hint" role="status">
-      Draw a line across the links to cut. The button{' '}
-      <span>
-        or <kbd>Esc</kbd>
-      </span>{' '}
-      ends it.
-    </p>
-  ) : null;
+function Standing() {
+  const text = useComputed(() => changedFrame.value && standingOf(changedFrame.value.replicas));
+  const lost = useComputed(() => changedFrame.value && lostQuorum(changedFrame.value.replicas) !== null);
+  return (
+    <button
+      class={`quiet standing ${lost.value ? 'lost' : ''}`}
+      onClick={() => (question.value = { about: 'leader' })}
+    >
+      {text} <b>Why?</b>
+    </button>
+  );
 }

@@ -46,12 +46,11 @@ function told(): string {
   if (goingTo.value !== null) return `Going to ${ms(goingTo.value)} ms.`;
   const now = stretch.value;
   if (!now) return 'The run is being read.';
-  if (!now.done) return `The run is being read: ${ms(now.upTo)} of ${ms(frame.peek()?.end ?? 0)} ms.`;
-  if (now.cells.length > 0)
-    return 'Too many messages to tell apart: how many each one sent. Zoom in to see them.';
+  if (!now.done) return `Reading the run: ${ms(now.upTo)} of ${ms(frame.peek()?.end ?? 0)} ms.`;
+  if (now.cells.length > 0) return 'Too many messages to draw, so bars count them. Zoom in to see them.';
   const at = cursor.value === null ? -1 : flightOf(now.arrows, cursor.value);
   if (at >= 0) return `${sentence(arrowTold(now, at))}.`;
-  return 'Click on an arrow to go to when it was sent, on its head to its end, on a bar to its beginning.';
+  return 'Click on an arrow or a bar to go to its start, or on an arrowhead to go to its end.';
 }
 
 /** A mark by its class, its shape and what it means. */

@@ -11,19 +11,18 @@ import { onDemand } from '../panels/on-demand';
 import { title } from '../panels/opened';
 import { fragmentOfRun } from '../panels/share/address';
 import { Transport } from '../panels/transport';
-import { ViolationBanner } from '../panels/violation-banner';
-import { Caption } from '../scene/caption';
+import { ViolationBanner } from '../app/commentary';
 import { Logs } from '../scene/logs';
-import { Stage } from '../scene/stage';
+import { StageArea } from '../app/stage-area';
 import { question } from '../state/selection';
-import { theme } from '../state/theme';
+import { applyTheme, theme } from '../state/theme';
 import css from './embed.css?inline';
 import { parametersOf, type Panel, type Parameters } from './parameters';
 
 adopt(css);
 
 const Diagram = onDemand(() => import('../diagram/diagram').then((m) => m.Diagram));
-const Tour = onDemand(() => import('../panels/tour/tour').then((m) => m.Tour));
+
 const History = onDemand(() => import('../panels/history/history').then((m) => m.History));
 
 /** Beside the stage where there is room, else below it. */
@@ -37,11 +36,7 @@ export function show(root: HTMLElement): void {
 }
 
 function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {
-  useSignalEffect(() => {
-    const { dataset } = document.documentElement;
-    if (theme.value === 'system') delete dataset.theme;
-    else dataset.theme = theme.value;
-  });
+  useSignalEffect(applyTheme);
   // Whoever asks why wants the answer, wherever there was none of the panels for it.
   const answers = question.value !== null;
   const has = (panel: Panel) => panels.includes(panel) || (panel === 'inspector' && answers);
@@ -53,10 +48,14 @@ function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {
           {why}
         </p>
       ))}
-      <ViolationBanner />
+      {has('stage') ? null : <ViolationBanner />}
       <div class="embed-body" data-side={side.length > 0}>
         <div class="embed-main">
-          {has('stage') ? <StagePart /> : null}
+          {has('stage') ? (
+            <StageArea>
+              <WholePage />
+            </StageArea>
+          ) : null}
           {has('logs') ? (
             <section class="logs-panel" aria-label="Logs">
               <Logs />
@@ -75,24 +74,9 @@ function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {
       </div>
       {has('transport') ? <Transport /> : null}
       {has('stage') ? null : <WholePage />}
-      <Notices />
+      {has('stage') ? null : <Notices />}
       <Announcer />
     </>
-  );
-}
-
-function StagePart() {
-  return (
-    <main class="stage" id="stage" aria-label="Stage">
-      <div class="stage-box">
-        <Stage />
-        <WholePage />
-      </div>
-      <div class="caption-box">
-        <Caption />
-      </div>
-      <Tour />
-    </main>
   );
 }
 

@@ -3,7 +3,7 @@ import { batch, effect, signal } from '@preact/signals';
 import type { ForWhom } from '../engine/exercise-protocol';
 import { openDialog } from '../panels/dialogs';
 import { openText } from '../panels/open-text';
-import { view } from '../panels/view';
+import { view, workbench } from '../panels/view';
 import { fetched } from '../state/parts';
 import { actions, frame, type At } from '../state/run';
 import { begin, clearAway, exercise, lesson, step, type ExerciseAtHand } from './at-hand';
@@ -67,6 +67,7 @@ function comeToIt(): void {
   batch(() => {
     openDialog.value = null;
     view.value = null;
+    workbench.value = null;
     comings.value += 1;
   });
 }

@@ -4,7 +4,7 @@ import type { ForWhom, OpenExercise } from '../engine/exercise-protocol';
 import { clearForm } from '../panels/form';
 import { openText } from '../panels/open-text';
 import { openDialog } from '../panels/dialogs';
-import { view } from '../panels/view';
+import { view, workbench } from '../panels/view';
 import { fetched } from '../state/parts';
 import { ask, frame, pause, playing, settings, tellOfRun, transport } from '../state/run';
 import { loadLesson, type Lesson } from './lesson';
@@ -28,6 +28,7 @@ export const exercise = signal<ExerciseAtHand | null>(null);
 /** Puts the page as a text expects it: at the usual speeds, with nothing chosen for another run, and no sheet over it. */
 export function clearAway(): void {
   view.value = null;
+  workbench.value = null;
   transport.leaveToRule();
   clearForm();
 }

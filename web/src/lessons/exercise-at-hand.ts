@@ -248,7 +248,7 @@ export async function judge({ of, kind }: ExerciseAtHand, handIn: string): Promi
 /** The text of the file that is handed in; null if there is none, which is told. */
 export async function handInOf(at: ExerciseAtHand): Promise<string | null> {
   if (actsOnRun(at) && !isOnStage.peek()) {
-    tellOfExercise(`Another run is on the stage. Open that of “${at.title}” first.`, 'bad');
+    tellOfExercise(`Another run is on the stage. Return to the run of “${at.title}” first.`, 'bad');
     return null;
   }
   return examine({ ask: 'hand_in', ...at.of, ...(isPersonal(at) ? {} : { tag: tag.peek() }), ...done(at) });
@@ -421,7 +421,7 @@ async function refusalOf(at: ExerciseAtHand, action: Action): Promise<string | n
     ...at.of,
     actions: timed([...before, { at: then, action }], then),
   });
-  if (told === null) return 'It is not known whether this is allowed. Try again.';
+  if (told === null) return 'The page could not check whether this is allowed. Try again.';
   // What is wrong with the action itself the engine says.
   if ('refused' in told || told.answer === null) return null;
   const { allowed, overBudget } = told.answer;

@@ -9,7 +9,6 @@ import { playing } from '../state/run';
 import { comings } from './as-left';
 import type { ExerciseAtHand } from './at-hand';
 import {
-  actsOnRun,
   awaitsName,
   beginExercise,
   hasBegun,
@@ -43,12 +42,7 @@ export function ExerciseCard({ exercise }: { exercise: ExerciseAtHand }) {
     if (panel) head.current?.parentElement?.scrollTo(0, 0);
   }, [panel]);
   return (
-    <section
-      class={`guide ${actsOnRun(exercise) ? '' : 'alone'}`}
-      aria-label="Exercise"
-      data-region
-      tabIndex={-1}
-    >
+    <section class="guide" data-kind={exercise.kind} aria-label="Exercise" data-region tabIndex={-1}>
       <header class="guide-head">
         <p class="eyebrow">{['Exercise', exercise.section].filter(Boolean).join(' · ')}</p>
         {exercise.back ? (
@@ -84,7 +78,7 @@ export function ExerciseCard({ exercise }: { exercise: ExerciseAtHand }) {
             <span>
               Another run is on the stage.{' '}
               <button class="go" onClick={() => void resumeStage()}>
-                Open that of the exercise
+                Return to the exercise’s run
               </button>
             </span>
           </p>
@@ -112,7 +106,7 @@ const STANDINGS = {
   met: <span class="unseen">: met</span>,
   unmet: <span class="unseen">: not met yet</span>,
   holds: <span class="condition">Must still hold at the end.</span>,
-  fails: <span class="condition">No longer holds: undo what broke it.</span>,
+  fails: <span class="condition">Does not hold now. It must hold at the end.</span>,
 };
 
 function Goal({ exercise }: { exercise: ExerciseAtHand }) {
@@ -165,7 +159,7 @@ function Used({ exercise }: { exercise: ExerciseAtHand }) {
       <p class="budget">
         {count(standing.value?.used ?? 0)} of {count(budget.actions)} actions, {ms(now)} of{' '}
         {count(budget.timeMs)} ms
-        {playing.value ? '' : now > 0 ? '; time stands still' : '; press Play to begin'}
+        {playing.value ? '' : now > 0 ? '; the run is paused' : '; press Play to begin'}
       </p>
       {now >= budget.timeMs * 1000 ? (
         <p class="refused" role="alert">

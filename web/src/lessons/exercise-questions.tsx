@@ -35,7 +35,7 @@ export function Questions({ exercise }: { exercise: ExerciseAtHand }) {
           <span class="quiet-text">
             {open > 0
               ? 'Answer every question first: until then the run stops here.'
-              : 'Your answers then stay, to be handed in. Opened again, it is another run.'}
+              : 'This locks your answers for the hand-in. Starting over gives you another run.'}
           </span>
         </div>
       )}
@@ -93,7 +93,7 @@ function Outcome({ nth, atMs }: { nth: number; atMs: number }) {
   if (!part || !revealed.value || !there.value) return null;
   return (
     <p class={`guide-task ${part.met ? 'done' : 'missed'}`} role="status">
-      {part.met ? 'Right.' : `Not so. ${part.measured ?? ''}`}
+      {part.met ? 'Right.' : `No. ${part.measured ?? ''}`}
     </p>
   );
 }

@@ -5,6 +5,7 @@ import { Select } from '../panels/select';
 import type { ExerciseAtHand } from './at-hand';
 import { Questions } from './exercise-questions';
 import { chosen, forget, left, namedRule, playStage, scriptOf, toggleLeft } from './exercise-at-hand';
+import { ruleSentence } from '../state/rules';
 
 export function Work({ exercise }: { exercise: ExerciseAtHand }) {
   switch (exercise.kind) {
@@ -41,7 +42,7 @@ function Rule({ rules }: { rules: string[] }) {
     <Select
       label="The missing rule"
       value={namedRule.value}
-      options={[none, ...rules.map((rule): [string, string] => [rule, rule])]}
+      options={[none, ...rules.map((rule): [string, string] => [rule, ruleSentence({ rule })])]}
       set={(rule) => (namedRule.value = rule)}
     />
   );

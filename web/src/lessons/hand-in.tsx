@@ -76,7 +76,7 @@ function OtherName() {
   if (name === null) return null;
   return (
     <div class="other-name" role="alert">
-      <p>Another name has another run. What you did in this one is lost with it.</p>
+      <p>Another name gets another run. You will lose your work in this one.</p>
       <button onClick={() => void sign(tag.peek())}>{`Stay “${tag.value}”`}</button>
       <button class="danger" onClick={() => void sign(name, true)}>
         Begin another run

@@ -26,8 +26,7 @@ export function LearnDialog() {
     <Dialog title="Lessons and exercises">
       <CourseList />
       <p class="quiet-text">
-        Raft from its beginning, on clusters that run. What you have done is kept in this browser and nowhere
-        else.
+        Learn Raft from scratch on running clusters. Your progress is stored in this browser and nowhere else.
       </p>
       <div class="learn">
         <section>

@@ -106,7 +106,7 @@ function Task({ lesson, step: { task }, place, done }: TaskProps) {
         <span>
           Another run is on the stage.{' '}
           <button class="go" onClick={() => void openText(lesson.scenario)}>
-            Open that of the lesson
+            Return to the lesson’s run
           </button>
         </span>
       </p>
@@ -131,7 +131,7 @@ function Standing({ lesson, place, done }: Omit<TaskProps, 'step'>) {
     <p class="guide-task" role="status">
       <span>
         {done ? 'Done before, but not yet in this run' : 'Not done yet'}
-        {playing.value ? '' : '; time stands still'}
+        {playing.value ? '' : '; the run is paused'}
         {lacked !== undefined && <Lacked title={lesson.steps[lacked]!.title} place={lacked} />}
       </span>
     </p>
@@ -168,7 +168,7 @@ function Prediction({ options, right, done, told }: PredictionProps) {
           <button
             key={option}
             disabled={done && nth !== right && nth !== chosen}
-            class={done && nth === right ? 'right' : done && nth === chosen ? 'missed' : ''}
+            class={done && nth === right ? 'correct' : done && nth === chosen ? 'missed' : ''}
             aria-pressed={nth === chosen}
             onClick={() => {
               if (done) return;
@@ -182,7 +182,9 @@ function Prediction({ options, right, done, told }: PredictionProps) {
       </div>
       {done ? (
         <p class={`guide-task ${chosen === null || chosen === right ? 'done' : 'missed'}`} role="status">
-          {chosen === right ? 'Right' : `${chosen === null ? '' : 'Not so: '}“${options[right]!}” is right`}
+          {chosen === right
+            ? 'Right'
+            : `${chosen === null ? 'The' : 'No, the'} answer is “${options[right]!}”`}
         </p>
       ) : null}
     </>

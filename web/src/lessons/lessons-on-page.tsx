@@ -2,8 +2,8 @@
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { openDialog } from '../panels/dialogs';
-import { beside, reads, toggleGuide } from '../panels/presenter/beside';
-import { view } from '../panels/view';
+import { isGuideBeside, reads, toggleGuide } from '../panels/presenter/beside';
+import { isGuided, view } from '../panels/view';
 import { presenting } from '../state/presenting';
 import { exercise, lesson } from './at-hand';
 import { ExerciseCard } from './exercise-card';
@@ -13,6 +13,7 @@ import { LessonCard } from './lesson-card';
 import './opening-speed';
 import { hearOtherTabs } from './progress';
 import { keepForReload } from './taking-up';
+import { effect } from '@preact/signals';
 
 adopt(css);
 
@@ -30,7 +31,7 @@ function WayBack() {
     );
   }
   return (
-    <button class="guide-beside" aria-expanded={beside.value === 'guide'} onClick={toggleGuide}>
+    <button class="guide-beside" aria-expanded={isGuideBeside.value} onClick={toggleGuide}>
       {lesson.value ? 'Lesson' : 'Exercise'}
     </button>
   );
@@ -38,6 +39,7 @@ function WayBack() {
 
 export function LessonsOnPage() {
   useEffect(keepForReload, []);
+  useEffect(() => effect(() => void (isGuided.value = lesson.value !== null || exercise.value !== null)), []);
   useEffect(hearOtherTabs, []);
   return (
     <>

@@ -90,7 +90,7 @@ async function takeUpRun(run: KeptRun): Promise<void> {
   if (stageNow() !== text) return;
   if (JSON.stringify(runOf(text)?.at) === JSON.stringify(run.at)) return;
   if ((await openText(text, null, run.at)) !== null || (await standsAt(run.moment))) return;
-  tell('Your run has gone another way than before: the page is another version now.');
+  tell('Your run differs from before, because the page was updated.');
 }
 
 async function takeUpLesson({ lesson: id, step: at }: KeptLesson): Promise<boolean> {

@@ -36,7 +36,7 @@ export function ChartControls({ of, opens, zoom, fit, picture, children }: Chart
     try {
       download(name, 'image/png', await drawing(drawn));
     } catch {
-      tell('This browser cannot draw the picture as a PNG. The SVG file has the same.', 'bad');
+      tell('This browser cannot draw the picture as a PNG. Save it as SVG instead.', 'bad');
     }
   };
   const step = 1.5;

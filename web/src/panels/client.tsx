@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Action, Op, ReadWay } from '../engine/protocol';
-import { act, frame, settings } from '../state/run';
+import { act, can, frame, settings } from '../state/run';
 import { adopt } from '../adopt';
 import { LatestAnswers } from './answers';
 import * as form from './form';
@@ -36,7 +36,7 @@ export function ClientPanel() {
   return (
     <section class="panel client" aria-label="Client" data-region tabIndex={-1}>
       <h2 class="eyebrow">Client</h2>
-      <RequestForm />
+      {can('request') && <RequestForm />}
       <Workload />
       <div class="answers-head">
         <h2 class="eyebrow">Answers</h2>
@@ -164,7 +164,7 @@ const USUAL_RATE = 20;
 function Workload() {
   const usual = useSignal(USUAL_RATE);
   const workload = settings.value?.workload;
-  if (!workload) return null;
+  if (!workload || !can('tune')) return null;
   const on = workload.rate > 0;
   return (
     <div class="workload">

@@ -31,7 +31,7 @@ export function Dialog({ title, sheet, children }: DialogProps) {
     else dialog.showModal();
     isModal.value = !sheet;
     // Not its first button: what a reader hears first is the title.
-    dialog.focus();
+    (dialog.querySelector<HTMLElement>('[autofocus]') ?? dialog).focus();
     return () => {
       isModal.value = false;
       // What was opened from it may have taken the focus by now.

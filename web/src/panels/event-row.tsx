@@ -1,6 +1,7 @@
 import { Component } from 'preact';
 import type { EventKind, EventView } from '../engine/protocol';
 import { ms } from './format';
+import { ruleSentence } from '../state/rules';
 
 export const KIND_NAMES: Record<EventKind, string> = {
   election: 'Elections',
@@ -49,7 +50,7 @@ export class EventRow extends Component<EventRowProps> {
   }
 
   override render({ event, active, point, choose }: EventRowProps) {
-    const { number, at, kind, text, rule, section, reason, subject, message } = event;
+    const { number, at, kind, text, rule, reason, subject, message } = event;
     return (
       <li
         id={`event-${number}`}
@@ -69,9 +70,9 @@ export class EventRow extends Component<EventRowProps> {
         <span class="text">
           {text}{' '}
           {rule ? (
-            <code class="rule" title={reason}>
-              {section ? `${rule} ${section}` : rule}
-            </code>
+            <span class="rule" title={reason}>
+              {ruleSentence(event)}
+            </span>
           ) : null}
         </span>
       </li>

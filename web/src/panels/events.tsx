@@ -13,6 +13,10 @@ import { EventRow, KIND_NAMES } from './event-row';
 import { Select } from './select';
 import { inFlight, replicaNames, sentWith } from './packed';
 import { follow, following, held, keepInStep, kind, readBack, who } from './events-held';
+import { adopt } from '../adopt';
+import css from './events.css?inline';
+
+adopt(css);
 
 export function EventsPanel() {
   useEffect(keepInStep, []);
@@ -159,7 +163,7 @@ function List() {
       </ul>
       {events.length === 0 ? (
         <p class="empty">
-          {who.value || kind.value ? 'No event passes the filter yet.' : 'Nothing has happened yet.'}
+          {who.value || kind.value ? 'No event matches the filter yet.' : 'Nothing has happened yet.'}
         </p>
       ) : null}
       {following.value ? null : (

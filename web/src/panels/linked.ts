@@ -40,7 +40,7 @@ export function selectorsOf(pick: Hover, now: Frame | null, seen: Stretch | null
       // Whom a row is of stands alone in its name, or before what that replica is.
       return [
         `.event[data-who="${pick.name}"]`,
-        `.logs-names button:is([aria-label="${pick.name}"], [aria-label^="${pick.name},"])`,
+        `.logs-names span:is([aria-label="${pick.name}"], [aria-label^="${pick.name},"])`,
       ];
     case 'client':
       return [`.event[data-who="${pick.name}"]`];

@@ -2,36 +2,27 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { dismiss, notices, type Notice } from '../state/notices';
 import { isModal } from './dialogs';
-import { Icon } from './icons';
-
-const ICON = { info: 'follower', good: 'ok', bad: 'warn' } as const;
 
 /** After so long, in real ms, a notice goes by itself, unless someone points at it or it offers something to do. */
 const STAYS = { good: 6_000, info: 15_000, bad: 30_000 } as const;
 
-/** How high the notices are, for what makes room for them and for nothing else: on the page itself all would be styled anew. */
-const said = new CSSStyleSheet();
-
-document.adoptedStyleSheets.push(said);
-
-/** They stand on the page, or in the modal dialog that is open: it leaves nothing else to be read or pressed. */
+/** They stand below the stage, or in the modal dialog that is open: it leaves nothing else to be read or pressed. */
 export function Notices({ inDialog = false }) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const sizes = new ResizeObserver(([seen]) =>
-      said.replaceSync(
-        `.left,.right,.bottom-sheet,.guide,.sheet,.dialog{--said:${seen!.borderBoxSize[0]!.blockSize}px}`,
-      ),
+    // A dialog makes room for its notices.
+    const dialog = box.current?.closest('dialog');
+    if (!dialog) return;
+    const sizes = new ResizeObserver(() =>
+      dialog.style.setProperty('--said', `${box.current?.offsetHeight ?? 0}px`),
     );
     sizes.observe(box.current!);
-    return () => {
-      sizes.disconnect();
-      said.replaceSync('');
-    };
+    return () => sizes.disconnect();
   }, []);
   return (
     <div ref={box} class="notices" role="status" aria-live="polite">
-      {isModal.value === inDialog && notices.value.map((notice) => <Toast key={notice.id} notice={notice} />)}
+      {isModal.value === inDialog &&
+        notices.value.toReversed().map((notice) => <Toast key={notice.id} notice={notice} />)}
     </div>
   );
 }
@@ -51,7 +42,6 @@ function Toast({ notice: { id, text, tone, remedy } }: { notice: Notice }) {
       onFocusIn={() => hold(true)}
       onFocusOut={() => hold(false)}
     >
-      <Icon name={ICON[tone]} />
       <p>
         {text}
         {remedy && (
@@ -66,7 +56,7 @@ function Toast({ notice: { id, text, tone, remedy } }: { notice: Notice }) {
         )}
       </p>
       <button class="quiet square" aria-label="Dismiss" onClick={() => dismiss(id)}>
-        <Icon name="close" size={14} />
+        <span aria-hidden="true">✕</span>
       </button>
     </div>
   );

@@ -1,21 +1,15 @@
-/** What is in the menu of scenarios: a list for each group, and the ways to open a file. */
+/** The scenarios that have no picture in the gallery, and the ways to open a file. */
 import { computed, signal } from '@preact/signals';
-import { useLayoutEffect } from 'preact/hooks';
 import type { Bundled } from '../state/scenario_list';
 import { ownTests } from '../state/own-tests';
 import { fetched } from '../state/parts';
 import { bundledScenarios } from '../state/scenarios';
-import { adopt } from '../adopt';
 import { openDialog } from './dialogs';
 import { title as current } from './opened';
-import css from './scenario-list.css?inline';
+
 import { openText } from './open-text';
 
-adopt(css);
-
 const GROUPS: Bundled['group'][] = ['Scenarios', 'Broken rules', 'Course tests'];
-/** Where there is room the long lists stand in two columns, the short names on a phone too. */
-const COLUMNS = { Scenarios: '', 'Broken rules': 'many', 'Course tests': 'many short' };
 
 const bundled = signal<readonly Bundled[]>([]);
 void fetched(bundledScenarios).then((all) => (bundled.value = all ?? []));
@@ -32,95 +26,62 @@ const scenarios = computed(() => {
   return [...new Map(named).values()];
 });
 
-const menu = (): HTMLElement | null => document.getElementById('scenarios');
+/** The scenarios without a picture whose name or group has all of the words. */
+export function listed(typed: string): Bundled[] {
+  const words = typed.toLowerCase().split(/\s+/);
+  return scenarios.value.filter(
+    ({ chapter, title, group }) =>
+      !chapter && words.every((word) => `${title} ${group}`.toLowerCase().includes(word)),
+  );
+}
 
-const choose = (then: () => void) => () => {
-  menu()?.hidePopover();
-  then();
-};
-
-export function ScenarioList() {
-  // Where the keys begin when the menu opens.
-  const all = scenarios.value;
-  const start = (all.find(({ title }) => title === current.value) ?? all[0])?.title;
-  // The list may come when the menu is open already.
-  useLayoutEffect(() => {
-    const box = menu();
-    if (box?.matches(':popover-open')) box.querySelector<HTMLElement>('[autofocus]')?.focus();
-  }, [all]);
+export function ScenarioList({ of }: { of: Bundled[] }) {
   return (
     <>
-      <button
-        class="menu-gallery"
-        title="The gallery (Q)"
-        onClick={choose(() => (openDialog.value = 'gallery'))}
-      >
-        <b>Gallery</b>
-        <span>From the first election to Figure 8, with captions that walk you through</span>
-      </button>
-      <div class="menu-groups">
-        {GROUPS.map((group) => (
-          <Group key={group} name={group} current={current.value} start={start} />
-        ))}
-      </div>
-      <div class="menu-end">
-        <button class="quiet" onClick={choose(pickFile)}>
-          Open file…
-        </button>
-        <button class="quiet" onClick={choose(() => (openDialog.value = 'paste'))}>
-          Paste…
-        </button>
-        <span class="quiet-text">or drop a file on the page</span>
-      </div>
+      {GROUPS.filter((name) => of.some(({ group }) => group === name)).map((name) => (
+        <section key={name}>
+          <h3>{name === 'Scenarios' ? 'More scenarios' : name}</h3>
+          <div class="gallery-names">
+            {of
+              .filter(({ group }) => group === name)
+              .map(({ id, title, load }) => (
+                <button
+                  key={id}
+                  title={title}
+                  aria-current={title === current.value}
+                  onClick={() => void openFetched(load, title)}
+                >
+                  {title}
+                </button>
+              ))}
+          </div>
+        </section>
+      ))}
     </>
   );
 }
 
-interface GroupProps {
-  name: Bundled['group'];
-  current: string;
-  start: string | undefined;
-}
-
-function Group({ name, current, start }: GroupProps) {
+export function OwnFile() {
   return (
-    <div class={`menu-group ${COLUMNS[name]}`}>
-      <h2 class="eyebrow">{name}</h2>
-      <ul>
-        {scenarios.value
-          .filter(({ group }) => group === name)
-          .map(({ id, title, load }) => (
-            <li key={id}>
-              <button
-                class="quiet"
-                title={title}
-                aria-current={title === current}
-                autofocus={title === start}
-                onClick={choose(() => void openFetched(load, title))}
-              >
-                {title}
-              </button>
-            </li>
-          ))}
-      </ul>
-    </div>
+    <>
+      <button
+        title="You can also drop a file anywhere on the page"
+        onClick={() => {
+          openDialog.value = null;
+          pickFile();
+        }}
+      >
+        Open file…
+      </button>
+      <button onClick={() => (openDialog.value = 'paste')}>Paste…</button>
+    </>
   );
 }
 
 async function openFetched(load: () => Promise<string>, title: string): Promise<void> {
   const text = await fetched(load);
+  openDialog.value = null;
   if (text !== null) await openText(text, title);
-}
-
-/** The arrow keys go through the buttons of a menu. */
-export function arrows(e: KeyboardEvent): void {
-  const step = { ArrowDown: 1, ArrowUp: -1 }[e.key];
-  const box = e.currentTarget;
-  if (!step || !(box instanceof HTMLElement)) return;
-  e.preventDefault();
-  const buttons = [...box.querySelectorAll('button')];
-  const at = buttons.findIndex((button) => button === document.activeElement);
-  buttons[(at + step + buttons.length) % buttons.length]?.focus();
 }
 
 // Asks the browser for a file.

@@ -1,7 +1,7 @@
-/** How a replica stands among the others: whether it leads, and what links it has. */
-import type { Frame } from '../engine/protocol';
-import { isLeader } from '../state/roles';
-import { replicaCount, replicaNames } from './packed';
+/** How the cluster stands: who leads, and whether a majority is up. */
+import { MEMBERSHIP, REPLICA, type Frame } from '../engine/protocol';
+import { isLeader, leaderRow, majority } from '../state/roles';
+import { replicaCount } from './packed';
 
 /** The place of "S3" in the packed records, −1 if there is no such replica. */
 export function replicaIndex(frame: Frame | null, name: string): number {
@@ -12,23 +12,36 @@ export function replicaIndex(frame: Frame | null, name: string): number {
 /** Whether a replica is up and leads. */
 export const leads = ({ replicas }: Frame, replica: number): boolean => isLeader(replicas, replica);
 
-/** Whether nothing at all passes from or to this replica. */
-export function isolated(frame: Frame, replica: number): boolean {
-  const all = replicaCount(frame);
-  const others = (((1 << all) - 1) & ~(1 << replica)) >>> 0;
-  if (all < 2 || ((frame.cuts[replica] ?? 0) & others) >>> 0 !== others) return false;
-  for (let i = 0; i < all; i++) {
-    if (i !== replica && !((frame.cuts[i] ?? 0) & (1 << replica))) return false;
-  }
-  return true;
+/** How many voters there are, how many are up, and how many it takes to decide. */
+export interface Quorum {
+  voters: number;
+  up: number;
+  needed: number;
 }
 
-/** Every directed link of one replica, both ways. */
-export function linksOf(frame: Frame, name: string): [string, string][] {
-  return replicaNames(replicaCount(frame))
-    .filter((other) => other !== name)
-    .flatMap((other): [string, string][] => [
-      [name, other],
-      [other, name],
-    ]);
+/** The voters of which too few are up, if any. A joint configuration needs a majority of both sets (§6). */
+export function lostQuorum(replicas: Float64Array): Quorum | null {
+  for (const set of [MEMBERSHIP.VOTER, MEMBERSHIP.OUTGOING]) {
+    let [voters, up] = [0, 0];
+    for (let at = 0; at < replicas.length; at += REPLICA.STRIDE) {
+      if (!(replicas[at + REPLICA.MEMBERSHIP]! & set)) continue;
+      voters += 1;
+      up += replicas[at + REPLICA.UP]!;
+    }
+    if (voters > 0 && up < majority(voters)) return { voters, up, needed: majority(voters) };
+  }
+  return null;
+}
+
+const are = (count: number): string => (count === 1 ? 'is' : 'are');
+
+/** The state of the cluster in one sentence. */
+export function standingOf(replicas: Float64Array): string {
+  const lost = lostQuorum(replicas);
+  if (lost)
+    return `${lost.up} of ${lost.voters} ${are(lost.up)} up; ${lost.needed} ${are(lost.needed)} needed.`;
+  const leader = leaderRow(replicas);
+  return leader < 0
+    ? 'Nobody leads.'
+    : `S${leader + 1} leads term ${replicas[leader * REPLICA.STRIDE + REPLICA.TERM]!}.`;
 }

@@ -1,31 +1,50 @@
 /** The bar along the bottom: play, pause, step, the clock, the speed, what has happened so far. */
 import { useComputed, type ReadonlySignal } from '@preact/signals';
-import { frame, onceRunning, playing, restart, speed, step, still, toggle, transport } from '../state/run';
+import { frame, playing, restart, speed, step, still, toggle, transport } from '../state/run';
 import { tell } from '../state/notices';
-import { fetched } from '../state/parts';
 import { SPEEDS, speedName } from '../state/transport';
 import { count, ms } from './format';
 import { Icon } from './icons';
-import { onDemand } from './on-demand';
 import { changedFrame, slowFrame } from '../state/paced-frame';
-import { Slider } from './slider';
+import { embedded } from '../state/kept';
+import { stepBack } from '../state/moment';
+import { Select } from './select';
+import { TimeLine, TimeTools } from './timeline/line';
+import { timeTools } from './view';
+import { adopt } from '../adopt';
+import css from './transport.css?inline';
 
-const TimeLine = onDemand(() => import('./timeline/line').then((m) => m.TimeLine), onceRunning);
-
-const stepBack = async () => (await fetched(() => import('../state/moment')))?.stepBack();
+adopt(css);
 
 export function Transport() {
   return (
     <footer class="transport" aria-label="Transport" data-region data-still={still.value} tabIndex={-1}>
-      <div class="time">
-        <TimeLine />
-      </div>
       <Buttons />
+      <TimeLine />
       <Clock />
       <Speed />
-      <Counters />
-      <Hash />
+      {timeTools.value ? (
+        <div class="time-tools">
+          <StartOver />
+          <TimeTools />
+          <Counters />
+          <Hash />
+        </div>
+      ) : null}
     </footer>
+  );
+}
+
+function StartOver() {
+  return (
+    <button
+      class="quiet square"
+      aria-label="Start the run over"
+      title="Start the run over, with the same seed (R)"
+      onClick={() => void restart()}
+    >
+      <Icon name="restart" />
+    </button>
   );
 }
 
@@ -33,29 +52,26 @@ function Buttons() {
   const on = playing.value;
   return (
     <div class="buttons">
-      <button
-        class="square"
-        aria-label="Start the run over"
-        title="Start the run over, with the same seed (R)"
-        onClick={() => void restart()}
-      >
-        <Icon name="restart" />
-      </button>
+      {embedded ? <StartOver /> : null}
       <button class="primary play" title={on ? 'Pause (Space)' : 'Play (Space)'} onClick={toggle}>
         <Icon name={on ? 'pause' : 'play'} />
         {on ? 'Pause' : 'Play'}
       </button>
       <button
-        class="square back"
+        class="quiet square back"
         aria-label="Step back"
         title="Take one event back (,)"
         onClick={() => void stepBack()}
       >
         <Icon name="step" />
       </button>
-      <button class="step" title="Process one event (.)" onClick={() => void step()}>
+      <button
+        class="quiet square"
+        aria-label="Step"
+        title="Process one event (.)"
+        onClick={() => void step()}
+      >
         <Icon name="step" />
-        Step
       </button>
     </div>
   );
@@ -76,36 +92,16 @@ export function Clock() {
   );
 }
 
-/** The slider's steps are those of `SPEEDS`, about equal on a log scale. */
 function Speed() {
   const value = transport.hurry.value ?? speed.value;
-  const last = SPEEDS.length - 1;
-  let at = SPEEDS.findIndex((s) => s >= value * 0.9999);
-  if (at < 0) at = last;
-  const name = `${speedName(value)}×`;
   return (
-    <div class="speed">
-      <dl class="counters" aria-hidden="true">
-        <div>
-          <dt>Speed</dt>
-          <dd>{name}</dd>
-        </div>
-      </dl>
-      <Slider
-        label="Speed"
-        min={0}
-        max={last}
-        step={1}
-        value={at}
-        text={`${name} real time`}
-        set={(i) => transport.choose(SPEEDS[i] ?? 1)}
-      />
-      <span class="ends" aria-hidden="true">
-        <span>1/1000</span>
-        <span style={{ left: `${((SPEEDS.indexOf(1) / last) * 100).toFixed(1)}%` }}>1×</span>
-        <span>100×</span>
-      </span>
-    </div>
+    <Select
+      bare
+      label="Speed"
+      value={String(SPEEDS.find((step) => step >= value * 0.9999) ?? value)}
+      options={SPEEDS.map((step) => [String(step), `${speedName(step)}× speed`])}
+      set={(chosen) => transport.choose(Number(chosen))}
+    />
   );
 }
 

@@ -1,23 +1,50 @@
-/** Where there is no room for all panels at once, the one that shows. */
-import { signal } from '@preact/signals';
+/** Which panels are open. The browser remembers them from visit to visit. */
+import { computed, effect, signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
+import { embedded, keep, kept, KEPT_PANELS } from '../state/kept';
+import { presenting } from '../state/presenting';
+import { question, selected } from '../state/selection';
 
 export type View = 'inspector' | 'events' | 'client' | 'logs';
 
-/** null: no sheet is open (phones), the first tab shows (tablets). */
+const remembered = embedded ? '' : kept(KEPT_PANELS);
+const wasOpen = <Name extends string>(...names: Name[]): Name[] =>
+  (remembered ?? '').split(' ').filter((name): name is Name => names.includes(name as Name));
+
+/** The panels that a wide page shows side by side. */
+export const opened = signal<readonly View[]>(wasOpen('inspector', 'events', 'client'));
+
+/** The panel that was asked for last: the only one that a smaller page shows. Setting it opens the panel. */
 export const view = signal<View | null>(null);
+
+view.subscribe((last) => {
+  if (last && last !== 'logs' && !opened.peek().includes(last)) opened.value = [...opened.peek(), last];
+});
+
+/** Whether a lesson or an exercise stands beside the stage. */
+export const isGuided = signal(false);
+
+/** Whether the time line has its second row: undo, jumps and counters. */
+export const timeTools = signal(wasOpen('time').length > 0);
 
 export type Foot = 'logs' | 'history' | 'branches' | 'find' | 'diagram';
 
-/** What stands below the stage: one, or two side by side. A phone has the last of them in its sheet Logs. */
-export const feet = signal<readonly Foot[]>(['logs']);
+const [firstFoot = 'logs', secondFoot] = new Set(wasOpen<Foot>('logs', 'history', 'branches', 'diagram'));
+
+/** The panels below the stage: one, or two side by side. A phone shows the last one in its sheet. */
+export const feet = signal<readonly Foot[]>(secondFoot ? [firstFoot, secondFoot] : [firstFoot]);
+
+export const keepPanels = (): (() => void) =>
+  effect(() =>
+    keep(KEPT_PANELS, [...opened.value, ...feet.value, ...(timeTools.value ? ['time'] : [])].join(' ')),
+  );
 
 /** Of two that are there the first stays; a phone has room for one. */
 export function showFoot(what: Foot): void {
   const [first, second] = feet.value;
   if (room.value === 'phone') {
     feet.value = [what];
-    view.value = 'logs';
+    showPanel('logs');
   } else if (!feet.value.includes(what)) feet.value = first && second ? [first, what] : [what];
 }
 
@@ -26,7 +53,7 @@ export const isSeen = (what: Foot): boolean =>
   room.value === 'phone' ? view.value === 'logs' && feet.value.at(-1) === what : feet.value.includes(what);
 
 /** The column beside the stage for a person's own program or logs. */
-export const workbench = signal<{ name: string; Panel: ComponentType } | null>(null);
+export const workbench = signal<{ name: string; Panel: ComponentType; Overlay?: ComponentType } | null>(null);
 
 export type Room = 'wide' | 'medium' | 'phone';
 
@@ -46,6 +73,38 @@ for (const query of [phone, wide]) {
   });
 }
 
+// On a phone a sheet takes half of the stage, so it waits to be asked for.
+if (room.value === 'medium') view.value = opened.value.at(-1) ?? null;
+
+const isSideBySide = (): boolean => room.value === 'wide' && !presenting.value;
+
+/** The panels on screen. An answer or a log entry brings the details along for as long as it is there. */
+export const shown = computed((): readonly View[] => {
+  const needsDetails = question.value !== null || selected.value?.kind === 'entry';
+  if (isSideBySide()) return needsDetails ? [...opened.value, 'inspector'] : opened.value;
+  if (needsDetails) return ['inspector'];
+  return view.value === null || (view.value === 'logs' && room.value !== 'phone') ? [] : [view.value];
+});
+
+function releaseDetails(): void {
+  question.value = null;
+  if (selected.value?.kind === 'entry') selected.value = null;
+}
+
+export function showPanel(panel: View): void {
+  if (!isSideBySide()) releaseDetails();
+  view.value = panel;
+}
+
+export function closePanel(panel: View): void {
+  if (panel === 'inspector') releaseDetails();
+  if (view.value === panel) view.value = null;
+  opened.value = opened.value.filter((other) => room.value === 'wide' && other !== panel);
+}
+
+export const togglePanel = (panel: View): void =>
+  (shown.value.includes(panel) ? closePanel : showPanel)(panel);
+
 // What the toolbar, the inspector and a key fill in of the client form, which is fetched once the cluster runs.
 
 export type OpName = 'put' | 'get' | 'delete' | 'compare_and_set';
@@ -61,6 +120,6 @@ export function ask(what: { client?: string; to?: string; op?: OpName }): void {
   if (what.client) client.value = what.client;
   if (what.to) to.value = what.to;
   if (what.op) op.value = what.op;
-  view.value = 'client';
+  showPanel('client');
   asked.value++;
 }

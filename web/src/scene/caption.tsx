@@ -2,7 +2,11 @@
 
 import { useComputed } from '@preact/signals';
 import { frame, speed } from '../state/run';
-import './caption.css';
+import { ruleSentence } from '../state/rules';
+import { adopt } from '../adopt';
+import css from './caption.css?inline';
+
+adopt(css);
 
 /** How long a caption stays, in µs of real time, unless another one replaces it. */
 const LINGERS = 20e6;
@@ -30,7 +34,7 @@ export function Caption() {
       <b>{what}</b> {why}{' '}
       {event.rule ? (
         <span class="scene-rule" title={event.reason}>
-          {event.rule} {event.section}
+          {ruleSentence(event)}
         </span>
       ) : null}
     </p>

@@ -65,7 +65,7 @@ const SMALLEST_CIRCLE = 11;
 /** Smaller circles have room for a name only. */
 export const TINY = 16;
 /** The greatest ratio between the width and the height of the ring, either way. */
-const OVAL = 1.38;
+const OVAL = { wide: 1.75, tall: 1.38 };
 /** A circle has its label above or below if the x part of its direction from the centre is less than this. */
 const POLE = 0.26;
 /** The height of a label above or below a circle, including the leader's crown. */
@@ -88,14 +88,9 @@ const ONE_WORD = 74;
 const LEAST_SHARE = 0.75;
 /** Text over links is still readable. So covering them counts no more than sticking out by this many pixels. */
 const OVER_LINKS = 14;
-/**
- * The height of the toolbar with the free space above and below it, and where its last button begins, from the right.
- */
+/** The size of each upper corner that the toolbar takes (`.toolbar` in menu.css). */
 const TOOLS_HEIGHT = 56;
-const LAST_TOOL = 132;
-/** Where its other buttons end. On a stage narrower than this they have no icons (`.toolbar` in app.css). */
-const ALL_SIGNS = 700;
-const toolsEnd = (width: number): number => (width < ALL_SIGNS ? 280 : 342);
+const toolsWidth = (width: number): number => (width < 800 ? 206 : 310);
 /** Between the edge of a circle and the arc of its timer. */
 const TIMER_GAP = 6;
 /** Between that arc and the start of lines and messages. */
@@ -144,7 +139,11 @@ function arranged(width: number, height: number, replicas: number, clients: numb
       room = { ...room, top: room.top + 12 };
       ring = ringOf(room, replicas, narrow);
     }
-    return { ...ring, clients: spots };
+    // On a wide stage the clients move up to the ring, so that both are seen at a glance.
+    const free =
+      Math.min(width / 2, ...ring.replicas.map(({ x }) => x)) - ring.timerRadius - ROOMY_LABEL - taken;
+    const shift = above ? 0 : Math.max(0, free - 40);
+    return { ...ring, clients: spots.map((spot) => ({ ...spot, x: spot.x + shift })) };
   };
   const beside = around(false);
   if (!narrow) return beside;
@@ -161,7 +160,7 @@ function isCovered({ replicas, roomy }: ReturnType<typeof ringOf>, width: number
   const word = (roomy ? ROOMY_LABEL : NARROW_LABEL) - 12;
   return replicas.some(({ label: { x, y, anchor } }) => {
     const left = anchor === 'start' ? x : anchor === 'end' ? x - word : x - word / 2;
-    return y < TOOLS_HEIGHT && (left < toolsEnd(width) || left + word > width - LAST_TOOL);
+    return y < TOOLS_HEIGHT && (left < toolsWidth(width) || left + word > width - toolsWidth(width));
   });
 }
 
@@ -249,7 +248,11 @@ function ringWith(room: Room, count: number, beside: number) {
   // Neighbours on the ring are one chord apart. A circle may take two thirds of that.
   const guess = Math.min(width * 0.32, height * 0.36);
   const chord = count > 1 ? 2 * guess * Math.sin(Math.PI / count) : Infinity;
-  let radius = clamp(Math.min(chord * 0.33, guess * 0.24), SMALLEST_CIRCLE, BIGGEST_CIRCLE);
+  let radius = clamp(
+    Math.min(chord * 0.33, guess * (beside > NARROW_LABEL ? 0.28 : 0.24)),
+    SMALLEST_CIRCLE,
+    BIGGEST_CIRCLE,
+  );
   let timerRadius = timerAround(radius);
 
   const level = count <= 7;
@@ -260,8 +263,8 @@ function ringWith(room: Room, count: number, beside: number) {
   };
   const rx0 = count > 1 ? inner.width / (left + right) : 0;
   const ry0 = count > 1 ? inner.height / (up + down) : 0;
-  const rx = Math.max(20, Math.min(rx0, Math.max(ry0, guess) * OVAL));
-  const ry = Math.max(20, Math.min(ry0, rx * OVAL));
+  const rx = Math.max(20, Math.min(rx0, Math.max(ry0, guess) * (count <= 7 ? OVAL.wide : OVAL.tall)));
+  const ry = Math.max(20, Math.min(ry0, rx * OVAL.tall));
   const centre = {
     x: (room.left + room.right) / 2 + (rx * (left - right)) / 2,
     y: (room.top + POLE_LABEL + room.bottom - below) / 2 + (count > 2 ? (ry * (up - down)) / 2 : 0),

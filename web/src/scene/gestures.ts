@@ -209,6 +209,8 @@ export class Gestures {
     const { id, held, resume } = grip;
     this.#hands.hold(null);
     if (!held) {
+      // Otherwise it would arrive before anyone can press a button beside it.
+      pause();
       selected.value = { kind: 'message', id };
       return;
     }

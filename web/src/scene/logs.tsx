@@ -10,7 +10,10 @@ import { hovered, selected } from '../state/selection';
 import { replicaName } from './geometry';
 import type { LogTip } from './log_tip';
 import { following, LogsView, pointed } from './logs_view';
-import './logs.css';
+import { adopt } from '../adopt';
+import css from './logs.css?inline';
+
+adopt(css);
 
 const LABEL = 'Log entries. Arrow keys move from cell to cell, Home and End go to the ends, Enter chooses.';
 
@@ -88,11 +91,11 @@ function Names() {
       {Array.from(states.value).map((state, row) => {
         const name = replicaName(row);
         return (
-          <button
+          <span
             key={name}
-            type="button"
+            role="img"
             data-state={state}
-            aria-pressed={pick?.kind === 'replica' && pick.name === name}
+            data-selected={pick?.kind === 'replica' && pick.name === name}
             aria-label={name + (STATES[state] ?? '')}
             onClick={() => (selected.value = { kind: 'replica', name })}
             onPointerEnter={() => (hovered.value = { kind: 'replica', name })}
@@ -104,7 +107,7 @@ function Names() {
                 <path d="M-12 0 L-14 -11.5 L-6 -5.5 L0 -14 L6 -5.5 L14 -11.5 L12 0 Z" />
               </svg>
             ) : null}
-          </button>
+          </span>
         );
       })}
     </>

@@ -4,6 +4,7 @@ import { REPLICA, type Frame } from '../engine/protocol';
 import { leaderRow } from '../state/roles';
 import type { Entries } from '../state/selection';
 import { replicaName } from './geometry';
+import type { EntryTexts } from './logs_texts';
 import { GAP, type Strip } from './logs_window';
 import { hueOf, type Palette } from './palette';
 
@@ -20,6 +21,9 @@ export interface LogPicture {
   frame: Frame;
   palette: Palette;
   strip: Strip;
+  texts: EntryTexts;
+  /** The size of the cells' font, in px. */
+  font: number;
   /** The pixel of the whole log at the left edge of the canvas, and of all rows at its top edge. */
   left: number;
   top: number;
@@ -64,8 +68,8 @@ export class LogCanvas {
     const context = this.#context;
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
     context.clearRect(0, 0, this.#width, this.#height);
-    context.font = `11px ${picture.palette.mono}`;
-    context.textAlign = 'center';
+    context.font = `${picture.font}px ${picture.palette.mono}`;
+    context.textAlign = 'left';
     context.textBaseline = 'middle';
     const rows = picture.frame.replicas.length / REPLICA.STRIDE;
     const first = Math.max(0, Math.floor(picture.top / ROW));
@@ -76,8 +80,16 @@ export class LogCanvas {
 }
 
 /** Every number that the picture depends on. */
-function sourceOf({ frame, strip, left, top, selected, pointed }: LogPicture): number[] {
-  const source = [strip.pitch, strip.viewport, left, top, selected?.row ?? -1, selected?.index ?? -1];
+function sourceOf({ frame, strip, left, top, selected, pointed, texts }: LogPicture): number[] {
+  const source = [
+    texts.version,
+    strip.pitch,
+    strip.viewport,
+    left,
+    top,
+    selected?.row ?? -1,
+    selected?.index ?? -1,
+  ];
   if (pointed) source.push(pointed.first, pointed.last, ...pointed.logs.map((name) => Number(name.slice(1))));
   const { replicas, logs, progress } = frame;
   for (let at = 0; at < replicas.length; at += REPLICA.STRIDE) {
@@ -115,8 +127,9 @@ function drawRow(context: Context, picture: LogPicture, row: number, y: number, 
     const term = logs.terms[row * logs.count + i]!;
     const box = { x: xOf(index), y: y + CELL.top, width };
     if (term === 0) drawHole(context, palette, box, index < compacted);
-    else if (index <= commit) drawCommitted(context, palette, box, term, index);
-    else drawUncommitted(context, palette, box, term, index, index <= durable);
+    else if (index <= commit) drawCommitted(context, palette, box, term);
+    else drawUncommitted(context, palette, box, term, index <= durable);
+    if (term > 0) writeIn(context, box, `${term}·${index}`, picture.texts.of(row, term, index) ?? '');
   }
   const name = replicaName(row);
   const ring = (index: number, colour: string, line: number, last = index) =>
@@ -156,27 +169,25 @@ function outline(context: Context, { x, y, width }: Box, inset: number): void {
   context.roundRect(x + inset, y + inset, width - 2 * inset, CELL.height - 2 * inset, CELL.corner - inset);
 }
 
-function writeIn(context: Context, { x, y, width }: Box, term: number, index: number): void {
-  context.fillText(`${term}·${index}`, x + width / 2, y + CELL.height / 2 + 0.5);
+/** Writes in the ink that drawing the cell has set: its place a little lighter than what it holds. */
+function writeIn(context: Context, { x, y, width }: Box, place: string, holds: string): void {
+  const [middle, alpha] = [y + CELL.height / 2 + 0.5, context.globalAlpha];
+  const indent = 6 + context.measureText(`${place} `).width;
+  context.fillText(holds, x + indent, middle, width - indent - 2);
+  context.globalAlpha = 0.75 * alpha;
+  context.fillText(place, x + 5, middle);
+  context.globalAlpha = alpha;
 }
 
-function drawCommitted(context: Context, palette: Palette, box: Box, term: number, index: number): void {
+function drawCommitted(context: Context, palette: Palette, box: Box, term: number): void {
   outline(context, box, 0);
   context.fillStyle = palette.terms[hueOf(term)]!;
   context.fill();
   context.fillStyle = palette.termInk;
-  writeIn(context, box, term, index);
 }
 
 /** Dashed: not committed. Dotted: not on disk yet, so a crash would lose it. */
-function drawUncommitted(
-  context: Context,
-  palette: Palette,
-  box: Box,
-  term: number,
-  index: number,
-  durable: boolean,
-): void {
+function drawUncommitted(context: Context, palette: Palette, box: Box, term: number, durable: boolean): void {
   outline(context, box, 0.75);
   context.setLineDash(durable ? [4, 3] : [1.5, 3]);
   context.lineCap = 'butt';
@@ -185,7 +196,6 @@ function drawUncommitted(
   context.stroke();
   context.setLineDash([]);
   context.fillStyle = palette.ink2;
-  writeIn(context, box, term, index);
 }
 
 /** An empty cell where others have an entry. If it is filled, a snapshot has replaced the entry. */
@@ -249,7 +259,7 @@ function drawProgress(
   match: number | null,
 ): void {
   context.fillStyle = palette.accent;
-  const middle = next + width / 2;
+  const middle = next + 16;
   context.beginPath();
   context.moveTo(middle - 4.5, y + 0.5);
   context.lineTo(middle + 4.5, y + 0.5);

@@ -28,6 +28,8 @@ import {
   type Strip,
 } from './logs_window';
 import { palette, watchPalette } from './palette';
+import { playing } from '../state/run';
+import { EntryTexts } from './logs_texts';
 
 export interface LogParts {
   scroller: HTMLElement;
@@ -47,13 +49,16 @@ export interface Pointed extends Cell {
 }
 export const pointed = signal<Pointed | null>(null);
 
-/** The width of a digit in the cells' font. */
-const DIGIT = 6.65;
+/** The width of a letter in the cells' font, in em. */
+const LETTER = 0.605;
 
 export class LogsView {
   readonly #parts: LogParts;
   readonly #canvas: LogCanvas;
   #strip: Strip = { pitch: 44, last: 0, viewport: 0 };
+  readonly #texts = new EntryTexts();
+  /** The size of the cells' font, which the styles enlarge for presenting. */
+  #font = 11;
   #height = 0;
   #rows = 0;
   #waiting = 0;
@@ -82,6 +87,7 @@ export class LogsView {
     const ends = [
       watchPalette(),
       effect(() => this.#take(changedFrame.value)),
+      ...[changedFrame, playing].map((source) => source.subscribe(() => void this.#read())),
       ...[selected, hovered, pointed, palette].map((source) => source.subscribe(() => this.#ask())),
       effect(() => {
         if (following.value) this.#toTail();
@@ -112,8 +118,17 @@ export class LogsView {
         Math.min(3, (devicePixelRatio || 1) * zoomOf(this.#parts.canvas)),
       );
     }
+    this.#font = parseFloat(getComputedStyle(this.#parts.canvas).fontSize);
+    this.#take(changedFrame.peek());
     this.#spread();
     this.#draw();
+  }
+
+  async #read(): Promise<void> {
+    const now = changedFrame.peek();
+    if (!now || !(await this.#texts.fetch(now))) return;
+    this.#take(changedFrame.peek());
+    if (changedFrame.peek() !== now) void this.#read();
   }
 
   #take(now: Frame | null): void {
@@ -125,7 +140,8 @@ export class LogsView {
       last = Math.max(last, replicas[at + REPLICA.LAST]!);
       term = Math.max(term, replicas[at + REPLICA.TERM]!);
     }
-    const pitch = pitchFor(last, term, DIGIT);
+    const pitch =
+      pitchFor(last, term, LETTER * this.#font) + Math.ceil((this.#texts.letters + 1) * LETTER * this.#font);
     const rows = replicas.length / REPLICA.STRIDE;
     if (last !== this.#strip.last || pitch !== this.#strip.pitch || rows !== this.#rows) {
       if (last < this.#strip.last) following.value = true;
@@ -183,6 +199,8 @@ export class LogsView {
     this.#canvas.draw({
       frame: now,
       palette: colours,
+      texts: this.#texts,
+      font: this.#font,
       strip: this.#strip,
       left: pixelAt(this.#strip, scroller.scrollLeft),
       top: scroller.scrollTop,

@@ -10,8 +10,8 @@ export interface Strip {
 }
 
 export const GAP = 4;
-/** Empty columns after the last entry, for the marks of what comes next. */
-const SPARE = 2;
+/** Free pixels after the last entry, for the marks of what comes next. */
+const SPARE = 36;
 const NARROWEST = 40;
 /** Browsers limit a box to some ten million pixels. Beyond this width, scrolling is coarser. */
 const WIDEST = 8_000_000;
@@ -22,7 +22,7 @@ export function pitchFor(last: number, term: number, digit: number): number {
   return Math.max(NARROWEST, Math.ceil(digits * digit + 9)) + GAP;
 }
 
-const contentWidth = ({ pitch, last }: Strip): number => (last + SPARE) * pitch + GAP;
+const contentWidth = ({ pitch, last }: Strip): number => last * pitch + SPARE + GAP;
 
 /** The width of the box that is scrolled. */
 export const scrollWidth = (strip: Strip): number => Math.min(contentWidth(strip), WIDEST);

@@ -64,13 +64,13 @@ class ReplicaNode {
     this.#name = name;
     const r = layout.radius;
     this.#roomy = layout.roomy;
-    this.#small = r < 24;
-    const size = Math.max(9, Math.min(19, r * 0.52));
-    const below = Math.max(8, Math.min(11.5, r * 0.36));
+    this.#small = r < 27;
+    const size = Math.max(r < TINY ? 9 : 11, Math.min(19, r * 0.52));
+    const below = Math.max(11, Math.min(11.5, r * 0.36));
     const label = r < TINY ? 0.32 * r : this.#small ? -0.02 * r : 0.04 * r;
     const text = svg('text', { class: 'name', y: label, 'font-size': size });
     text.textContent = name;
-    this.#term.setAttribute('y', String(label + below * 1.35));
+    this.#term.setAttribute('y', String(label + below * (this.#small ? 1 : 1.3)));
     this.#term.setAttribute('font-size', String(below));
     this.#role.setAttribute('x', String(spot.label.x - spot.x));
     this.#role.setAttribute('y', String(spot.label.y - spot.y));

@@ -2,19 +2,22 @@
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
-import { REPLICA, ROLE, type Action, type Frame, type Question } from '../engine/protocol';
-import { act, frame } from '../state/run';
-import { question } from '../state/selection';
+import { type Frame } from '../engine/protocol';
+import { frame } from '../state/run';
 import { clamp, replicaName, zoomOf } from './geometry';
 import { target, type Target } from './tool';
 import css from './open_menu.css?inline';
+import {
+  isCut,
+  isOffered,
+  linkNames,
+  replicaOffers,
+  replicaQuestions,
+  take,
+  type Offer,
+} from '../state/offers';
 
 adopt(css);
-
-interface Item {
-  text: string;
-  does: Action | Question;
-}
 
 export function OpenMenu({ at }: { at: Target }) {
   const root = useRef<HTMLDivElement>(null);
@@ -49,19 +52,20 @@ export function OpenMenu({ at }: { at: Target }) {
         {title}
       </p>
       <div role="menu" aria-label={title} onKeyDown={moveInMenu}>
-        {items.map(({ text, does }) => (
+        {items.filter(isOffered).map((offer) => (
           <button
-            key={text}
+            key={offer.text}
+            aria-disabled={offer.not !== undefined}
+            title={offer.not}
             type="button"
             role="menuitem"
             tabIndex={-1}
             onClick={() => {
               target.value = null;
-              if ('do' in does) void act(does);
-              else question.value = does;
+              take(offer);
             }}
           >
-            {text}
+            {offer.text}
           </button>
         ))}
       </div>
@@ -73,33 +77,13 @@ function refocus(element: Element | null): void {
   if (element instanceof HTMLElement || element instanceof SVGElement) element.focus();
 }
 
-function forReplica(now: Frame, name: string): Item[] {
-  const index = Number(name.slice(1)) - 1;
-  const up = now.replicas[index * REPLICA.STRIDE + REPLICA.UP] === 1;
-  const links = linksOf(now, index);
-  const cut = links.filter(([a, b]) => isCut(now, a, b));
-  const leads = up && now.replicas[index * REPLICA.STRIDE + REPLICA.ROLE] === ROLE.LEADER;
-  const power: Item[] = [
-    up
-      ? { text: 'Crash', does: { do: 'crash', replica: name } }
-      : { text: 'Restart', does: { do: 'restart', replica: name } },
-  ];
-  if (up && !leads) {
-    power.push({ text: 'Time out now', does: { do: 'time_out', replica: name } });
-    power.push({ text: 'Make it leader', does: { do: 'transfer', replica: name } });
-  }
-  if (cut.length < links.length) power.push({ text: 'Isolate', does: { do: 'isolate', replica: name } });
-  if (cut.length > 0) power.push({ text: 'Heal its links', does: { do: 'heal', links: cut.map(named) } });
-  return [
-    ...power,
-    { text: 'Waits for what?', does: { about: 'replica', replica: name } },
-    { text: 'How did it vote?', does: { about: 'vote', voter: name } },
-    { text: 'Why did it stand?', does: { about: 'election', replica: name } },
-  ];
-}
+const forReplica = (now: Frame, name: string): Offer[] => [
+  ...Object.values(replicaOffers(now, name)),
+  ...replicaQuestions(name),
+];
 
-function forLink(now: Frame, [a, b]: [number, number]): Item[] {
-  const items: Item[] = [];
+function forLink(now: Frame, [a, b]: [number, number]): Offer[] {
+  const items: Offer[] = [];
   const open = (
     [
       [a, b],
@@ -107,27 +91,14 @@ function forLink(now: Frame, [a, b]: [number, number]): Item[] {
     ] as [number, number][]
   ).filter(([from, to]) => !isCut(now, from, to));
   if (open.length === 2)
-    items.push({ text: 'Cut both directions', does: { do: 'cut', links: open.map(named) } });
+    items.push({ text: 'Cut both directions', does: { do: 'cut', links: open.map(linkNames) } });
   for (const link of open) {
-    const [from, to] = named(link);
+    const [from, to] = linkNames(link);
     items.push({ text: `Cut ${from} → ${to}`, does: { do: 'cut', links: [[from, to]] } });
   }
   if (open.length < 2)
-    items.push({ text: 'Heal', does: { do: 'heal', links: [named([a, b]), named([b, a])] } });
+    items.push({ text: 'Heal', does: { do: 'heal', links: [linkNames([a, b]), linkNames([b, a])] } });
   return items;
-}
-
-const named = ([from, to]: [number, number]): [string, string] => [replicaName(from), replicaName(to)];
-
-const isCut = (now: Frame, from: number, to: number): boolean => (((now.cuts[from] ?? 0) >>> to) & 1) === 1;
-
-function linksOf(now: Frame, index: number): [number, number][] {
-  const count = now.replicas.length / REPLICA.STRIDE;
-  const others = Array.from({ length: count }, (_, i) => i).filter((other) => other !== index);
-  return others.flatMap((other): [number, number][] => [
-    [index, other],
-    [other, index],
-  ]);
 }
 
 function moveInMenu(event: KeyboardEvent): void {

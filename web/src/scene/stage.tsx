@@ -1,18 +1,14 @@
 /** The stage: links, messages and circles, from back to front. */
 
-import { signal, useSignalEffect } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { fetched } from '../state/parts';
-import { Legend } from './legend';
-import { target, tool } from './tool';
-import type { OpenMenu } from './open_menu';
+import { tool } from './tool';
 import { StageView } from './stage_view';
 import './stage.css';
-import type * as Part from './message_lines';
 
-const GROUP = 'Replicas and clients. Arrow keys move between them, Enter opens what can be done.';
+const GROUP = 'Replicas and clients. Arrow keys move between them, Enter opens the actions.';
 
-export function Stage() {
+export function Stage({ children }: { children?: ComponentChildren }) {
   const root = useRef<HTMLDivElement>(null);
   const links = useRef<SVGGElement>(null);
   const marks = useRef<SVGGElement>(null);
@@ -44,46 +40,7 @@ export function Stage() {
           <polyline class="scene-stroke" ref={stroke} />
         </svg>
       </div>
-      <Legend />
-      <MessageList />
-      <StageMenu />
-    </div>
-  );
-}
-
-const menu = signal<{ OpenMenu: typeof OpenMenu } | null>(null);
-
-function StageMenu() {
-  useSignalEffect(() => {
-    if (target.value && !menu.value) {
-      void fetched(() => import('./open_menu')).then((loaded) => (menu.value = loaded));
-    }
-  });
-  const at = target.value;
-  return at && menu.value ? <menu.value.OpenMenu key={JSON.stringify(at)} at={at} /> : null;
-}
-
-const part = signal<typeof Part | null>(null);
-
-async function begin({ currentTarget }: FocusEvent): Promise<void> {
-  part.value ??= await fetched(() => import('./message_lines'));
-  if (currentTarget === document.activeElement) part.value?.begin();
-}
-
-/** The messages in flight as a list, for keyboards and screen readers. It is visible only while it has the focus. */
-function MessageList() {
-  const loaded = part.value;
-  return (
-    <div
-      class="scene-messages"
-      role="listbox"
-      tabIndex={0}
-      aria-label="Messages in flight, earliest first. Enter opens, Delete drops, left and right delay and hasten."
-      onFocus={(event) => void begin(event)}
-      onBlur={() => loaded?.end()}
-      onKeyDown={(event) => loaded?.onKey(event)}
-    >
-      {loaded ? <loaded.Lines /> : null}
+      {children}
     </div>
   );
 }

@@ -1,6 +1,7 @@
 /** What the pointer does on the stage: the active tool, and the open menu. */
 
 import { signal } from '@preact/signals';
+import { can } from '../state/run';
 
 /** What dragging on the empty stage does. The toolbar switches it; while Shift is held, a drag cuts. */
 export type Tool = 'select' | 'cut';
@@ -18,5 +19,5 @@ export type Target = { x: number; y: number } & (
 export const target = signal<Target | null>(null);
 
 export function openMenu(at: Target): void {
-  target.value = at;
+  if (can('act')) target.value = at;
 }

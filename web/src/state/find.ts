@@ -7,7 +7,7 @@ import { tell } from './notices';
 import { ask, frame, pause, settings } from './run';
 
 /** What a person searches for: a predicate, or words in events. */
-export const way = signal<'predicate' | 'words'>('predicate');
+export const way = signal<'predicate' | 'words'>('words');
 export const typed = signal('');
 
 /** What the core searches for. Words are turned into a predicate. */

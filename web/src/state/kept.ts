@@ -60,3 +60,6 @@ export function keptOnReload(name: string): string | null {
  * are named, and stores nothing.
  */
 export const embedded = typeof location !== 'undefined' && new URLSearchParams(location.search).has('embed');
+
+/** The open panels, as words. Every visit stores them, so a browser without them is on its first visit. */
+export const KEPT_PANELS = 'raft-playground.panels';

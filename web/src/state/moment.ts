@@ -55,7 +55,7 @@ export async function jump(to: Landmark, back = false): Promise<boolean> {
 
 export const undo = (): Promise<void> => change('undo', 'You did nothing before this moment.');
 
-export const redo = (): Promise<void> => change('redo', 'There is nothing to do again after this moment.');
+export const redo = (): Promise<void> => change('redo', 'There is nothing to redo after this moment.');
 
 async function change(type: 'undo' | 'redo', otherwise: string): Promise<void> {
   pause();

@@ -86,14 +86,14 @@ export async function onceRunning<Part>(load: () => Promise<Part>): Promise<Part
   return part;
 }
 
-/** Starts the engine and opens a scenario. The page calls this once. */
-export async function start(text?: string, on: Engine = new Client()): Promise<void> {
+/** Starts the engine and opens a scenario, or none. The page calls this once. */
+export async function start(text: string | null = FIRST_SCENARIO, on: Engine = new Client()): Promise<void> {
   engine = on;
   effect(() => {
     const watch = watched.value;
     if (frame.peek() !== null) void ask({ type: 'watch', watch });
   });
-  await open(text ?? FIRST_SCENARIO);
+  if (text !== null) await open(text);
 }
 
 export function play(): void {

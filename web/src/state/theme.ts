@@ -5,12 +5,18 @@ export type Theme = 'light' | 'dark' | 'system';
 
 const KEY = 'raft-playground-theme';
 
-/** The chosen theme. The owner of the document element applies it there. */
+/** The chosen theme.  */
 export const theme = signal<Theme>(remembered());
 
 theme.subscribe((value) => {
   if (!embedded) keep(KEY, value === 'system' ? null : value);
 });
+
+export function applyTheme(): void {
+  const { dataset } = document.documentElement;
+  if (theme.value === 'system') delete dataset.theme;
+  else dataset.theme = theme.value;
+}
 
 function remembered(): Theme {
   const value = embedded ? null : kept(KEY);

@@ -21,8 +21,13 @@ export function middle(numbers: number[]): number {
 /** Opens the page with a scenario, which is dropped on it as a person would. */
 export async function openWith({ browser, address }: Bench, scenario: object): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  // With every panel open, the page has the most to do.
+  await page.addInitScript(() =>
+    localStorage.setItem('raft-playground.panels', 'client inspector events time'),
+  );
   await page.goto(address);
   await page.locator('[aria-label*=", leader, "]').first().waitFor({ state: 'attached' });
+  await page.locator('.drop-over').waitFor({ state: 'attached' });
   const title = 'Under measurement';
   const dataTransfer = await page.evaluateHandle(
     (text) => {
@@ -39,15 +44,9 @@ export async function openWith({ browser, address }: Bench, scenario: object): P
   return page;
 }
 
-/** Sets the speed by its place on the slider's scale: "1/20", "100". */
+/** Sets the speed by its name: "1/20", "100". */
 export async function setSpeed(page: Page, wanted: string): Promise<void> {
-  const slider = page.getByRole('slider', { name: 'Speed' });
-  const last = Number(await slider.getAttribute('max'));
-  for (let at = 0; at <= last; at++) {
-    await slider.fill(String(at));
-    if ((await slider.getAttribute('aria-valuetext')) === `${wanted}× real time`) return;
-  }
-  throw new Error(`the slider has no speed ${wanted}`);
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: `${wanted}× speed` });
 }
 
 /** The virtual time on the clock, in ms. */

@@ -72,6 +72,7 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     await she.types('0');
     await she.sees('.diagram [role="status"]', /Click on an arrow/);
     await she.types('f');
+    await she.clicks('.find label', 'Predicate');
     await she.fills('.find input:not([type=radio])', 'Predicate', 'S1.term = 1');
     await she.presses('Enter');
     await she.sees('.find-list button', /ms/);

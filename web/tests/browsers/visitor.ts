@@ -14,7 +14,9 @@ export class Visitor {
   /** Opens the page, with what follows its address, and waits until it takes keys. */
   async opens(at = ''): Promise<void> {
     // Where only the fragment changes, a browser does not load the page again.
-    await this.goes('about:blank');
+    await this.goes(`${this.#site}favicon.svg`);
+    // The time tools show the hash of the run.
+    await this.runs(() => localStorage.setItem('raft-playground.panels', 'time'));
     await this.goes(this.#site + at);
     await this.sees('.time-line');
     await expect.poll(() => this.names('.drop-over')).toHaveLength(1);

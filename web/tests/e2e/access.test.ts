@@ -33,16 +33,15 @@ async function* parts(she: Person, phone: boolean): AsyncGenerator<string> {
   const { name } = await she.seesLeader();
   await she.clicks(name);
   if (phone) {
-    for (const panel of ['Inspector', 'Events', 'Client', 'Logs']) {
-      // The first one says whom it is about.
-      const tab = panel === 'Inspector' ? `Act on ${name}` : panel;
-      await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: tab }).click();
+    for (const panel of ['Details', 'Events', 'Client', 'Logs']) {
+      await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: panel }).click();
       await page.getByRole('region', { name: panel }).waitFor();
       yield `the sheet ${panel}`;
     }
     await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
   } else {
+    if (!(await she.inspector.isVisible())) await she.picks('View', 'Details');
     await page.getByRole('button', { name: 'Deselect' }).waitFor();
     yield 'a replica';
   }
@@ -57,7 +56,7 @@ async function* parts(she: Person, phone: boolean): AsyncGenerator<string> {
   yield 'the course tests';
   await page.keyboard.press('Escape');
   await page.getByRole('dialog', { name: 'Course tests' }).waitFor({ state: 'detached' });
-  for (const [key, name] of Object.entries({ s: 'Settings', g: 'Cut groups', '?': 'Keys' })) {
+  for (const [key, name] of Object.entries({ s: 'Settings', g: 'Cut groups', '?': 'Keyboard shortcuts' })) {
     await page.keyboard.press(key);
     await page.getByRole('dialog', { name }).waitFor();
     yield name;
@@ -84,7 +83,7 @@ async function* lessons({ page }: Person): AsyncGenerator<string> {
   await page.getByRole('button', { name: 'The first election' }).click();
   const lesson = page.getByRole('region', { name: 'Lesson' });
   await lesson.getByRole('button', { name: 'S1', exact: true }).click();
-  await lesson.getByText('Not so').waitFor();
+  await lesson.getByText('No, the answer').waitFor();
   yield 'a lesson';
   await page.keyboard.press('j');
   await page.getByRole('button', { name: 'Who wins?' }).click();

@@ -21,6 +21,8 @@ export interface Opening extends TabOptions {
   at?: string;
   /** Leaves the test's earlier pages first, which would otherwise play on: for loops over sizes. */
   alone?: boolean;
+  /** The panels that the last visit left open: by default all beside the stage. With null it is a first visit. */
+  panels?: string | null;
 }
 
 interface Fixtures {
@@ -70,14 +72,26 @@ export const test = base.extend<Fixtures>({
       for (const page of opened.splice(0)) for (const event of HEARD) page.removeAllListeners(event);
       return tabs.release(task.result?.state === 'fail');
     };
-    await use(async ({ site = inject('pageAddress'), at = '', alone = false, ...options } = {}) => {
-      if (alone) await leave();
-      const page = await tabs.take(site, options);
-      opened.push(page);
-      listen(page, site, problems);
-      await page.goto(site + at);
-      return page;
-    });
+    await use(
+      async ({
+        site = inject('pageAddress'),
+        at = '',
+        alone = false,
+        panels = 'client inspector events time',
+        ...options
+      } = {}) => {
+        if (alone) await leave();
+        const page = await tabs.take(site, options);
+        if (panels !== null && site === inject('pageAddress') && !at.includes('embed')) {
+          if (!page.url().startsWith(site)) await page.goto(`${site}favicon.svg`);
+          await page.evaluate((open) => localStorage.setItem('raft-playground.panels', open), panels);
+        }
+        opened.push(page);
+        listen(page, site, problems);
+        await page.goto(site + at);
+        return page;
+      },
+    );
     await leave();
   },
   visit: async ({ open }, use) => {

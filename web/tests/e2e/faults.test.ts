@@ -11,7 +11,7 @@ test('a leader that is crashed is replaced by another in a higher term, and come
   await she.opens(ORDERLY);
   const first = await she.seesLeader();
   await she.clicks(first.name);
-  await she.inspector.getByRole('button', { name: 'Crash' }).click();
+  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect.poll(() => she.replica(first.name).getAttribute('aria-label')).toContain('crashed');
 
   const second = await she.seesLeader(first.term);
@@ -30,8 +30,8 @@ test('a leader that does not know yet that it is deposed is told from the one th
   const label = (name: string) => she.replica(name).getAttribute('aria-label');
   await expect.poll(() => label('S1')).toBe('S1, leader deposed, term 1, up');
   await expect.poll(() => label('S3')).toBe('S3, leader, term 2, up');
-  await she.logs.getByRole('button', { name: 'S1, leader, deposed', exact: true }).waitFor();
-  await she.logs.getByRole('button', { name: 'S3, leader', exact: true }).waitFor();
+  await she.logs.getByRole('img', { name: 'S1, leader, deposed', exact: true }).waitFor();
+  await she.logs.getByRole('img', { name: 'S3, leader', exact: true }).waitFor();
   await expect.poll(() => she.fact('leader').innerText()).toBe('S3 · Why? · S1 deposed');
   await she.clicks('S1');
   await she.inspector.getByText('Deposed leader').waitFor();
@@ -40,7 +40,10 @@ test('a leader that does not know yet that it is deposed is told from the one th
 test('a replica is crashed and restarted from the menu beside it', async ({ visit }) => {
   const she = await visit();
   await she.clicks('S2', 'right');
-  await she.page.getByRole('menu', { name: 'S2' }).getByRole('menuitem', { name: 'Crash' }).click();
+  await she.page
+    .getByRole('menu', { name: 'S2' })
+    .getByRole('menuitem', { name: 'Crash', exact: true })
+    .click();
   await expect.poll(() => she.replica('S2').getAttribute('aria-label')).toContain('crashed');
   await she.clicks('S2', 'right');
   await she.page.getByRole('menuitem', { name: 'Restart' }).click();
@@ -60,7 +63,7 @@ test('on a touch screen the menu opens to a long press, and stays when the finge
   await menu.waitFor();
   await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await she.seesPictures(2);
-  await menu.getByRole('menuitem', { name: 'Crash' }).tap();
+  await menu.getByRole('menuitem', { name: 'Crash', exact: true }).tap();
   await expect.poll(() => she.replica('S2').getAttribute('aria-label')).toContain('crashed');
   await expect.poll(() => menu.count()).toBe(0);
 });
@@ -69,9 +72,9 @@ test('a line drawn across the stage cuts the links that it crosses, and the butt
   visit,
 }) => {
   const she = await visit();
-  const heal = she.toolbar.getByRole('button', { name: 'Heal all' });
+  const heal = she.item('Heal all');
   await expect.poll(() => heal.isDisabled()).toBe(true);
-  await she.toolbar.getByRole('button', { name: 'Cut links' }).click();
+  await she.picks('Network', 'Cut links');
   // Below S1, from the left to the right: its four links and no other.
   const top = await she.placeOf('S1');
   const beside = await she.placeOf('S2');
@@ -82,7 +85,7 @@ test('a line drawn across the stage cuts the links that it crosses, and the butt
   await she.clicks('S1');
   await she.inspector.getByRole('button', { name: 'Rejoin' }).waitFor();
 
-  await heal.click();
+  await she.picks('Network', 'Heal all');
   await expect.poll(() => she.cutWords()).toEqual([]);
   await expect.poll(() => heal.isDisabled()).toBe(true);
 });
@@ -105,7 +108,7 @@ test('a cut between two groups leaves a leader to the side with a majority', asy
   await she.opens(ORDERLY);
   const first = await she.seesLeader();
   expect(first.name).toBe('S1');
-  await she.toolbar.getByRole('button', { name: 'Cut groups…' }).click();
+  await she.picks('Network', 'Cut groups…');
   const dialog = she.page.getByRole('dialog', { name: 'Cut groups' });
   // The leader and S2 on one side; the others can elect one of their own.
   for (const [name, side] of Object.entries({ S1: 'A', S2: 'A', S3: 'B', S4: 'B', S5: 'B' })) {
@@ -120,6 +123,6 @@ test('a cut between two groups leaves a leader to the side with a majority', asy
   const second = await she.seesLeader(first.term);
   expect(['S3', 'S4', 'S5']).toContain(second.name);
 
-  await she.toolbar.getByRole('button', { name: 'Heal all' }).click();
+  await she.picks('Network', 'Heal all');
   await expect.poll(() => she.leaders()).toEqual([second]);
 });

@@ -26,7 +26,8 @@ const says = (she: Person) => she.find.getByRole('status');
 async function finds(she: Person, ms = 700): Promise<void> {
   await she.standsAt(ms, EVENTFUL);
   await she.page.keyboard.press('f');
-  await field(she).waitFor();
+  await she.find.getByRole('radio', { name: 'Predicate' }).check();
+await field(she).focus();
 }
 
 test('a predicate is found at the moments at which it becomes true, and the keys go from one to the next', async ({
@@ -64,14 +65,17 @@ test('what is typed while Find is on its way does nothing to the run', async ({ 
   await expect.poll(() => field(she).inputValue()).toBe('not S3.up');
 });
 
-test('words of events are found', async ({ visit }) => {
+test('words of events come first, and a predicate is one click away', async ({ visit }) => {
   const she = await visit();
-  await finds(she);
-  await she.find.getByRole('radio', { name: 'Words of events' }).check();
+  await she.standsAt(700, EVENTFUL);
+await she.shows('find');
   await field(she).fill('wins term 1');
   await field(she).press('Shift+Enter');
   await expect.poll(() => she.clock()).toBe(50);
   await expect.poll(() => told(she)).toEqual(['50.000 ms S1 wins term 1 with the votes of S1, S2, S3']);
+await field(she).fill('not S3.up');
+await she.find.getByRole('button', { name: 'Read it as a predicate' }).click();
+await expect.poll(() => she.clock()).toBe(300);
 });
 
 test('the field is completed by keyboard', async ({ visit }) => {
@@ -166,7 +170,7 @@ test('watched expressions show their values at every moment, and are there again
 test('find gives its place back to the logs', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(100, ORDERLY);
-  await she.page.getByRole('button', { name: 'Find', exact: true }).click();
+  await she.picks('View', 'Find');
   await she.find.getByRole('button', { name: 'Close find' }).click();
   await she.logs.waitFor();
 });

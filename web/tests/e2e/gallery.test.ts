@@ -7,7 +7,7 @@ test('the gallery is opened, filtered and walked through by keys, and a scenario
   const she = await visit();
   await she.seesLeader();
   await she.page.keyboard.press('q');
-  const gallery = she.page.getByRole('dialog', { name: 'Gallery' });
+  const gallery = she.page.getByRole('dialog', { name: 'Scenarios' });
   const cards = gallery.locator('.gallery-card');
   await expect.poll(() => cards.count()).toBeGreaterThanOrEqual(20);
   // Each has a picture of its cluster.
@@ -41,12 +41,15 @@ test('the gallery is opened, filtered and walked through by keys, and a scenario
   await expect.poll(() => she.clock()).toBe(first);
 });
 
-test('the menu of scenarios leads to the gallery', async ({ visit }) => {
+test('the menu of scenarios is the gallery, and searches all names', async ({ visit }) => {
   const she = await visit();
   await she.seesLeader();
-  await she.page.keyboard.press('o');
-  await she.page.getByRole('button', { name: /^Gallery/ }).click();
-  const gallery = she.page.getByRole('dialog', { name: 'Gallery' });
+
+  await she.page.getByRole('button', { name: /^Scenario:/ }).click();
+  const gallery = she.page.getByRole('dialog', { name: 'Scenarios' });
+  await gallery.getByText('66 scenarios').waitFor();
+  await gallery.getByRole('searchbox').fill('crash-3');
+  await expect.poll(() => gallery.locator('section button').allInnerTexts()).toEqual(['crash-3']);
   await gallery.getByRole('searchbox').fill('no such thing');
-  await expect.poll(() => gallery.innerText()).toContain('Nothing has these words');
+  await expect.poll(() => gallery.innerText()).toContain('No scenario matches');
 });

@@ -217,7 +217,7 @@ test('another profile has other results: those of the last one go', async ({ vis
 test('on a phone the tests are cards', async ({ visit }) => {
   const she = await visit({ viewport: { width: 390, height: 844 } });
   await she.seesLeader();
-  await she.page.getByRole('button', { name: 'Course tests' }).click();
+  await she.picks('More', 'Course tests');
   const card = she.grader.getByRole('article').filter({ hasText: 'simple-1' });
   await card.getByRole('button', { name: 'Run simple-1' }).click();
   await card.getByText(/^(passed|failed)$/).waitFor();
@@ -239,6 +239,6 @@ test('a test whose file has a key that the grader ignores is marked, in the tabl
     await addsFile(she, 'mine.json', JSON.stringify(misplaced));
     await runsOne(she, 'mine');
     await she.grader.getByRole(role, { name: /^mine \*/ }).waitFor();
-    await she.grader.getByText('*: the grader ignores a key of this file').waitFor();
+    await she.grader.getByText('*: the grader ignores a field of this file').waitFor();
   }
 });

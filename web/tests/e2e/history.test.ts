@@ -100,7 +100,7 @@ test('what a person does after going back takes the place of what was done later
   const she = await visit();
   await standsOnHistory(she, 800, ASKED);
   await she.clicks('S2');
-  await she.inspector.getByRole('button', { name: 'Crash' }).click();
+  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect.poll(() => she.replica('S2').getAttribute('aria-label')).toContain('crashed');
   await chart(she).focus();
   await she.page.keyboard.press('ArrowRight');
@@ -108,7 +108,7 @@ test('what a person does after going back takes the place of what was done later
   await expect.poll(() => she.clock()).toBe(200);
   await expect.poll(() => she.replica('S2').getAttribute('aria-label')).toContain('up');
   await she.clicks('S4');
-  await she.inspector.getByRole('button', { name: 'Crash' }).click();
+  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect.poll(() => she.replica('S4').getAttribute('aria-label')).toContain('crashed');
   await she.setSpeed('1');
   await she.play();
@@ -124,7 +124,7 @@ test('a history that is not linearizable says why, and leads to the operation th
   await she.setSpeed('1');
   await she.opens(earlyRead);
   // A broken invariant stops the run; it goes on to where the answer has arrived.
-  await she.page.getByText('ReadFresh is violated').waitFor();
+  await she.page.getByText('Read Fresh is violated').waitFor();
   await she.standsStill();
   await she.play();
   await expect.poll(() => she.clock()).toBe(1200);

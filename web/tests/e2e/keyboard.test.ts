@@ -19,7 +19,7 @@ test('a key that is pressed before the cluster runs does what it does as soon as
       }),
   });
   const she = new Person(page);
-  await she.toolbar.waitFor();
+  await she.stage.waitFor();
   // Nothing happens, so she presses it again.
   for (const key of ['s', 's', '0', 'Space']) await page.keyboard.press(key);
   comes();
@@ -36,13 +36,13 @@ test('the page is used from end to end without a pointer', async ({ visit }) => 
 
   // A scenario from the menu.
   await keyboard.press('o');
-  await she.page.getByRole('group', { name: 'Scenarios' }).waitFor();
-  await expect.poll(() => focused(she)).toBe('First election');
+  await she.page.locator('[type="search"]:focus').waitFor();
   await keyboard.press('ArrowDown');
   await keyboard.press('Enter');
   await she.seesRun('An election, step by step');
 
   // Its time.
+  await keyboard.press('Space');
   await keyboard.press('+');
   await keyboard.press('+');
   await she.seesLeader();
@@ -74,9 +74,9 @@ test('the page is used from end to end without a pointer', async ({ visit }) => 
   await groups.getByText('12 directed links').waitFor();
   await keyboard.press('Enter');
   await groups.waitFor({ state: 'detached' });
-  await expect.poll(() => she.toolbar.getByRole('button', { name: 'Heal all' }).isEnabled()).toBe(true);
+  await expect.poll(() => she.item('Heal all').isEnabled()).toBe(true);
   await keyboard.press('h');
-  await expect.poll(() => she.toolbar.getByRole('button', { name: 'Heal all' }).isDisabled()).toBe(true);
+  await expect.poll(() => she.item('Heal all').isDisabled()).toBe(true);
   await keyboard.press('x');
   await she.stage.getByText('Draw a line across the links to cut.').waitFor();
   await keyboard.press('Escape');
@@ -94,8 +94,8 @@ test('the page is used from end to end without a pointer', async ({ visit }) => 
 
   // The sheet of keys names what she has pressed.
   await keyboard.press('?');
-  const sheet = she.page.getByRole('dialog', { name: 'Keys' });
-  await sheet.getByText(/Crash or restart the chosen/).waitFor();
+  const sheet = she.page.getByRole('dialog', { name: 'Keyboard shortcuts' });
+  await sheet.getByText(/Crash or restart the selected/).waitFor();
   await keyboard.press('Escape');
   await sheet.waitFor({ state: 'detached' });
 });
@@ -143,9 +143,9 @@ test('Tab reaches the replicas, the messages, the logs and the events, and each 
 
 test('single keys can be switched off, and stay off', async ({ visit }) => {
   const she = await visit();
-  const sheet = she.page.getByRole('dialog', { name: 'Keys' });
+  const sheet = she.page.getByRole('dialog', { name: 'Keyboard shortcuts' });
   const flips = async () => {
-    await she.page.getByRole('button', { name: 'Keys', exact: true }).click();
+    await she.picks('More', 'Keyboard shortcuts');
     await sheet.getByRole('switch', { name: /act when pressed alone/ }).click();
     await she.page.keyboard.press('Escape');
     await sheet.waitFor({ state: 'detached' });
@@ -161,14 +161,10 @@ test('single keys can be switched off, and stay off', async ({ visit }) => {
   await sheet.waitFor();
 });
 
-async function focused(she: Person): Promise<string> {
-  return she.page.evaluate(() => document.activeElement?.textContent ?? '');
-}
-
 test('dialogs that are opened one right after the other all open', async ({ visit }) => {
   const she = await visit();
   await she.seesLeader();
-  const names = { '?': 'Keys', g: 'Cut groups', s: 'Settings' };
+  const names = { '?': 'Keyboard shortcuts', g: 'Cut groups', s: 'Settings' };
   for (let round = 0; round < 3; round++) {
     for (const [key, name] of Object.entries(names)) {
       await she.page.keyboard.press(key);
@@ -185,7 +181,7 @@ test('Space presses a button for who came to it by keyboard; after a click it pl
   const she = await visit();
   await she.standsAt(100, ORDERLY);
   await she.clicks('S3');
-  await she.inspector.getByRole('button', { name: 'Crash' }).click();
+  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
   const restart = she.inspector.getByRole('button', { name: 'Restart' });
   await restart.waitFor();
   await she.page.keyboard.press('Space');
@@ -214,12 +210,14 @@ test('who presses a button by keyboard keeps her place when there is nothing mor
   await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
   await she.clicks('S3');
   await she.page.keyboard.press('i');
-  const heal = she.toolbar.getByRole('button', { name: 'Heal all' });
+  const heal = she.item('Heal all');
   await expect.poll(() => heal.isEnabled()).toBe(true);
-  await heal.focus();
+  const network = she.toolbar.getByRole('button', { name: 'Network' });
+  await network.focus();
+  for (const key of ['Enter', 'ArrowDown', 'ArrowDown']) await she.page.keyboard.press(key);
   await she.page.keyboard.press('Enter');
   await expect.poll(() => heal.isDisabled()).toBe(true);
-  await expect.poll(() => isFocused(heal)).toBe(true);
+  await expect.poll(() => isFocused(network)).toBe(true);
 
   await expect.poll(() => she.inFlight()).toHaveLength(4);
   await she.page.keyboard.press('ArrowDown');

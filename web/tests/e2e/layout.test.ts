@@ -102,7 +102,7 @@ test('no word of a cut link lies over a replica or another word', async ({ visit
 test('what the page tells covers nothing', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(300, ORDERLY);
-  const all = '.stage, .logs-panel, .transport, .top, .tabs, .panel';
+  const all = '.scene, .toolbar, .logs-panel, .transport, .top, .tabs, .panel';
   for (const [name, [width, height]] of Object.entries({ ...SIZES, '844×390': [844, 390] as const })) {
     await she.page.setViewportSize({ width, height });
     await she.transport.getByRole('button', { name: 'Undo' }).click();
@@ -129,7 +129,7 @@ test('what the page tells covers nothing of an exercise', async ({ visit }) => {
     await she.page.setViewportSize({ width, height });
     await she.page.keyboard.press('Control+z');
     await she.seesNotice(/You did nothing before this moment/);
-    const covered = () => overlaps(she.page, '.notice', '.guide-head, .guide-body, .stage, .transport');
+    const covered = () => overlaps(she.page, '.notice', '.guide-head, .guide-body, .scene, .transport');
     await expect.poll(covered, { message: name }).toEqual([]);
   }
 });
@@ -233,11 +233,10 @@ test('light and dark follow the system, and a choice outlasts a reload', async (
   const dark = await background();
   expect(dark).not.toBe(light);
 
-  const button = she.page.getByRole('button', { name: /^Theme: / });
-  await button.click();
+  await she.picks('More', 'Theme');
   await expect.poll(background).toBe(light);
   await she.loadsAgain();
-  await expect.poll(() => button.getAttribute('aria-label')).toBe('Theme: light');
+  await expect.poll(() => she.item('Theme').textContent()).toBe('Theme: light');
   await expect.poll(background).toBe(light);
 });
 

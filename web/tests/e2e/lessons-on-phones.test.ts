@@ -5,11 +5,11 @@ import type { Person } from './person';
 
 test('on a phone a lesson opens with its task in sight, whatever was open before', async ({ visit }) => {
   const she = await visit({ viewport: { width: 390, height: 844 } });
-  await she.page.getByRole('button', { name: 'Inspector' }).click();
+  await she.page.getByRole('button', { name: 'Details' }).click();
   await she.inspector.waitFor();
   await chooses(she, 'One server');
   await she.inspector.waitFor({ state: 'detached' });
-  await expect.poll(() => linesInSight(she, 'Under Client leave')).toBeGreaterThan(2);
+  await expect.poll(() => linesInSight(she, 'Press Put a key')).toBeGreaterThan(2);
 });
 
 test('on a phone the goal of an exercise is in sight beside an open panel, wherever she was reading', async ({
@@ -45,7 +45,7 @@ test('a phone held sideways has lesson, stage and tools beside each other', asyn
   const she = await visit({ viewport: { width: 844, height: 390 } });
   await chooses(she, 'One server');
   await expect.poll(() => linesInSight(she, 'A key-value store')).toBeGreaterThan(2);
-  await she.toolbar.getByRole('button', { name: 'Cut links' }).click({ trial: true });
+  await she.toolbar.getByRole('button', { name: 'Network' }).click({ trial: true });
   await she.replica('S1').click({ trial: true });
   await she.setSpeed('1');
 

@@ -64,7 +64,7 @@ test('what is handed in is of the run of the exercise, and bears the name of who
   await she.chooses('Joint consensus');
   await exercise(she).getByRole('button', { name: 'Save hand-in' }).click();
   await she.seesNotice(/Another run is on the stage/);
-  await exercise(she).getByRole('button', { name: 'Open that of the exercise' }).click();
+  await exercise(she).getByRole('button', { name: 'Return to the exercise’s run' }).click();
   await she.seesRun('Stop the cluster');
   // What she had done is still there.
   await exercise(she)
@@ -178,7 +178,7 @@ test('a step of a lesson says which one before it the run lacks, since that was 
   await she.page.keyboard.press('u');
   await card.getByText('This run lacks step 1 so far').waitFor();
   await card.getByRole('button', { name: 'Go back to it' }).click();
-  await card.getByText('Done before, but not yet in this run; time stands still').waitFor();
+  await card.getByText('Done before, but not yet in this run; the run is paused').waitFor();
   await she.play();
   await put();
   await card.getByText('Done', { exact: true }).waitFor();
@@ -193,14 +193,14 @@ test('a step of a lesson says which one before it the run lacks, since that was 
 test('another lesson or exercise takes the focus from the list in which it was chosen', async ({ visit }) => {
   const she = await visit();
   const focused = () => she.page.evaluate(() => document.activeElement?.textContent);
-  await she.page.getByRole('button', { name: 'Lessons' }).focus();
+  await she.page.getByRole('button', { name: 'Learn', exact: true }).focus();
   await chooses(she, 'One server');
   await expect.poll(focused).toBe('Ask the only server');
-  await she.page.getByRole('button', { name: 'Lessons' }).focus();
+  await she.page.getByRole('button', { name: 'Learn', exact: true }).focus();
   await chooses(she, 'The first election');
   await expect.poll(focused).toBe('Whose timer runs out first?');
   for (const title of ['Two leaders at once', 'Two leaders at once']) {
-    await she.page.getByRole('button', { name: 'Lessons' }).focus();
+    await she.page.getByRole('button', { name: 'Learn', exact: true }).focus();
     await chooses(she, title);
     await expect.poll(focused).toBe(title);
   }
@@ -210,7 +210,7 @@ test('a prediction that was wrong is not marked as right', async ({ visit }) => 
   const she = await visit();
   await chooses(she, 'The first election');
   await lesson(she).getByRole('button', { name: 'S1', exact: true }).click();
-  const outcome = lesson(she).getByText('Not so: “S3” is right');
+  const outcome = lesson(she).getByText('No, the answer is “S3”');
   await expect.poll(() => outcome.getAttribute('class')).toContain('missed');
   // What she chose stays as large as the others, and beside them.
   const sizes = () =>
@@ -261,7 +261,7 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await worksAt(she, 'Two leaders at once');
   await stepsUntil(she, leads(she, 'S1'));
   await she.clicks('S2');
-  await she.inspector.getByRole('button', { name: 'Crash' }).click();
+  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
   await she.seesNotice(/"Two leaders at once" does not allow this. Allowed: isolate, partition, cut, heal/);
 
   await does(she, 'S1', 'i');
@@ -271,7 +271,7 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   // That the older leader commits nothing is so without her, too: it is met with all the others.
   await stepsUntil(she, async () => (await met(she).count()) === 2);
   await exercise(she).getByText('Must still hold at the end.').waitFor();
-  await she.page.getByRole('button', { name: 'Heal all' }).click();
+  await she.picks('Network', 'Heal all');
   await she.standsStill();
   await stepsUntil(she, async () => (await met(she).count()) === 4);
   await exercise(she).getByRole('button', { name: 'Check' }).click();
@@ -349,7 +349,7 @@ test('exercise 1: a prediction is made before the run goes on, which then shows 
   await goOn.click();
   await she.setSpeed('100');
   await expect.poll(() => card.getByText('Right.').count()).toBe(2);
-  await card.getByText('Not so. It is 4.').waitFor();
+  await card.getByText('No. It is 4.').waitFor();
   await expect.poll(() => she.clock()).toBe(4000);
   await expect
     .poll(() => card.getByLabel('In which term?').isEditable(), { message: 'what was said stays' })
@@ -358,7 +358,7 @@ test('exercise 1: a prediction is made before the run goes on, which then shows 
 
   // Chosen again it is as she left it.
   await chooses(she, 'Who wins?');
-  await card.getByText('Not so. It is 4.').waitFor();
+  await card.getByText('No. It is 4.').waitFor();
   await expect.poll(() => she.clock()).toBe(4000);
   // What she knows now is of no use where it begins anew: it is another run.
   await card.getByRole('button', { name: 'Start over' }).click();
@@ -417,7 +417,7 @@ test('exercise 13: an invariant breaks, the rule that is missing is named, and a
   // Both stand in the same term: nobody may vote for both.
   await does(she, 'S1', 't');
   await does(she, 'S3', 't');
-  await stepsUntil(she, () => she.page.getByText('VoteOnce is violated').isVisible());
+  await stepsUntil(she, () => she.page.getByText('Vote Once is violated').isVisible());
   await expect.poll(() => met(she).count(), { message: 'it breaks, and not on a correct Raft' }).toBe(2);
   const rule = exercise(she).getByLabel('The missing rule');
   await rule.selectOption('KeepVoteInTerm');
@@ -429,10 +429,10 @@ test('exercise 13: an invariant breaks, the rule that is missing is named, and a
   await handsIn(she, 'student-0', /: solved, find-the-bug of student-0/);
   // Its run gives the rule away nowhere, also when the exercise is closed.
   await she.page.keyboard.press('l');
-  await she.seesNotice(/for you to find/);
+  await she.seesNotice(/would give away/);
   await exercise(she).getByRole('button', { name: 'Close' }).click();
   await she.page.keyboard.press('s');
-  const hidden = she.settings.getByText('Which of them is missing is for you to find.');
+  const hidden = she.settings.getByText('One rule is missing.');
   await hidden.waitFor();
   // Nor does the same Raft with another cluster.
   await she.settings.getByLabel('Replicas', { exact: true }).fill('2');

@@ -33,7 +33,7 @@ test('pointing at a message marks the entries that it carries, and at an entry t
 
   const box = (await canvas.boundingBox())!;
   // The second entry in the log of S1.
-  await she.page.mouse.move(box.x + 70, box.y + 15);
+  await she.page.mouse.move(box.x + 110, box.y + 15);
   const marked = () =>
     she.events
       .locator('.event')
@@ -85,6 +85,6 @@ test('what a client asked and its entry in the logs mark each other', async ({ v
   const linked = she.history.locator('.h-linked');
   await expect.poll(() => linked.count()).toBe(0);
   const box = (await canvas.boundingBox())!;
-  await she.page.mouse.move(box.x + 70, box.y + 15);
+  await she.page.mouse.move(box.x + 110, box.y + 15);
   await linked.waitFor({ state: 'attached' });
 });

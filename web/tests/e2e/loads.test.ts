@@ -39,6 +39,7 @@ test('the run moves by itself, with its time and its messages in sight', async (
 test('the rest of the core is fetched when it is first needed', async ({ visit }) => {
   const fetched: string[] = [];
   const she = await visit({
+    panels: '',
     before: (page) => Promise.resolve(page.on('request', (request) => fetched.push(request.url()))),
   });
   const rest = () => fetched.filter((url) => url.includes('_rest-'));

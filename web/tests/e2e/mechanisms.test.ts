@@ -16,10 +16,10 @@ test('a rule that is switched off starts the run over, and what it protects brea
   const she = await visit();
   await she.setSpeed('10');
   await she.chooses('Half of the cluster decides');
-  await she.page.getByRole('alert').filter({ hasText: 'CommittedOnQuorum is violated' }).waitFor();
+  await she.page.getByRole('alert').filter({ hasText: 'Committed On Quorum is violated' }).waitFor();
   await she.page.keyboard.press('s');
   await she.settings.getByText(/^1 of \d+ broken$/).waitFor();
-  await she.settings.getByRole('switch', { name: /^MajorityOfVoters/ }).click();
+  await she.settings.getByRole('switch', { name: /^Every decision needs a majority/ }).click();
   await she.settings.getByText('All hold').waitFor();
   await she.standsStill();
   await expect.poll(() => she.page.locator('div.violation').innerText()).toBe('');

@@ -37,7 +37,7 @@ test('after one visit everything works without a network', async ({ visit, host 
   await she.page.keyboard.press('y');
   await she.history.waitFor();
   await she.page.keyboard.press('?');
-  await she.page.getByRole('dialog', { name: 'Keys' }).waitFor();
+  await she.page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
   await she.page.keyboard.press('Escape');
   await she.page.keyboard.press('v');
   await she.grader.waitFor();

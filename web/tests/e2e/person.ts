@@ -1,6 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { SPEEDS, speedName } from '../../src/state/transport';
 
 export interface Leader {
   name: string;
@@ -41,12 +40,12 @@ export class Person {
   constructor(page: Page) {
     this.page = page;
     this.stage = page.getByRole('main', { name: 'Stage' });
-    this.inspector = page.getByRole('region', { name: 'Inspector' });
+    this.inspector = page.getByRole('region', { name: 'Details' });
     this.client = page.getByRole('region', { name: 'Client' });
     this.events = page.getByRole('region', { name: 'Events' });
     this.logs = page.getByRole('region', { name: 'Logs' });
     this.transport = page.getByRole('contentinfo', { name: 'Transport' });
-    this.toolbar = page.getByRole('toolbar', { name: 'Network' });
+    this.toolbar = page.locator('.toolbar');
     this.settings = page.getByRole('dialog', { name: 'Settings' });
     this.history = page.getByRole('region', { name: 'History' });
     this.diagram = page.getByRole('region', { name: 'Space–time diagram' });
@@ -156,7 +155,10 @@ export class Person {
   /** What hands need comes when the cluster runs: a person is not as quick as a test. */
   async canBegin(): Promise<void> {
     await this.page.waitForFunction(
-      () => ['.drop-over', '.time-line'].every((part) => document.querySelector(part) !== null),
+      () =>
+        ['.drop-over', '.time-line', '.menu-button', '.scene-messages', '.feet, .tabs'].every(
+          (part) => document.querySelector(part) !== null,
+        ),
       null,
       { polling: 10 },
     );
@@ -167,10 +169,21 @@ export class Person {
     await this.canBegin();
   }
 
+  /** An item of a menu, whether that is open or not. */
+  item(text: string): Locator {
+    return this.page.locator('.menu button', { hasText: text });
+  }
+
+  async picks(menu: 'View' | 'More' | 'Network', text: string): Promise<void> {
+    await this.page.getByRole('button', { name: menu, exact: true }).click();
+    await this.item(text).click();
+  }
+
   /** Opens a panel, unless it is open, and returns it. */
   async shows(panel: Panel): Promise<Locator> {
     if (await this[panel].isVisible()) return this[panel];
-    if (panel === 'settings') await this.page.getByRole('button', { name: 'Settings' }).click();
+    if (panel === 'settings') await this.picks('More', 'Settings');
+    else if (panel === 'client') await this.page.keyboard.press('p');
     else if (panel in KEYS) await this.page.keyboard.press(KEYS[panel]!);
     await this[panel].waitFor();
     return this[panel];
@@ -189,11 +202,9 @@ export class Person {
     await this.transport.getByRole('button', { name: 'Step', exact: true }).click();
   }
 
-  /** A speed as the slider reads it out: "1/20", "100". */
+  /** A speed by its name: "1/20", "100". */
   async setSpeed(wanted: string): Promise<void> {
-    const slider = this.transport.getByRole('slider', { name: 'Speed' });
-    await slider.fill(String(SPEEDS.map(speedName).indexOf(wanted)));
-    await expect.poll(() => slider.getAttribute('aria-valuetext')).toBe(`${wanted}× real time`);
+    await this.transport.getByLabel('Speed').selectOption({ label: `${wanted}× speed` });
   }
 
   /** Types a request into the form and sends it. */
@@ -275,10 +286,14 @@ export class Person {
   async chooses(title: string): Promise<void> {
     await this.page.getByRole('button', { name: /^Scenario: / }).click();
     await this.page
-      .getByRole('group', { name: 'Scenarios' })
-      .getByRole('button', { name: title, exact: true })
+      .getByRole('dialog', { name: 'Scenarios' })
+      .getByRole('button')
+      .getByText(title, { exact: true })
       .click();
     await this.seesRun(title);
+    // A tour waits at its start.
+    const play = this.transport.getByRole('button', { name: 'Play' });
+    if (await play.isVisible()) await play.click();
   }
 
   /** Clicks the circle of a replica, whose label is part of it for those who do not see where it is. */

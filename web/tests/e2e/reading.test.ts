@@ -32,7 +32,7 @@ test('events are filtered by kind and by replica', async ({ visit }) => {
     .poll(async () => (await rows(she)).every((row) => /^[\d,.]+ S3 /.test(row)) && rows(she))
     .toContain('70.000 S3 follows S1 in term 1');
   await she.events.getByLabel('Kind').selectOption('Violations');
-  await she.events.getByText('No event passes the filter yet.').waitFor();
+  await she.events.getByText('No event matches the filter yet.').waitFor();
 });
 
 test('an event names its rule and where it comes from: the paper or the dissertation', async ({ visit }) => {
@@ -41,7 +41,7 @@ test('an event names its rule and where it comes from: the paper or the disserta
   await she.standsAt(300, { ...ORDERLY, actions: [...ORDERLY.actions, leaves] });
   await expect
     .poll(async () => (await rows(she)).join('\n'))
-    .toMatch(/ RemovedLeaderDoesNotCount dissertation §4\.2\.2$/m);
+    .toMatch(/A removed leader does not count itself \(dissertation §4\.2\.2\)$/m);
 });
 
 test('an event that is pointed at marks its replica on the stage, and a click chooses it', async ({

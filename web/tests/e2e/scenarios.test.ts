@@ -82,8 +82,8 @@ test('test files of her own and the speed are there when the page is loaded agai
   await linkOf(she, 'pasted-1');
   await she.page.reload();
   await she.seesRun('pasted-1');
-  const speed = she.transport.getByRole('slider', { name: 'Speed' });
-  await expect.poll(() => speed.getAttribute('aria-valuetext')).toMatch(/^1\/10\b/);
+  const speed = she.transport.getByLabel('Speed');
+  await expect.poll(() => speed.inputValue()).toBe('0.1');
 
   await she.page.keyboard.press('v');
   const runs = (name: string) => she.grader.getByRole('button', { name: `Run ${name}`, exact: true });
@@ -218,7 +218,7 @@ test('a run is saved with everything that was done to it, and opened again', asy
   await she.seesLeader();
   await she.pause();
   await she.clicks('S4');
-  await she.inspector.getByRole('button', { name: 'Crash' }).click();
+  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect.poll(() => she.replica('S4').getAttribute('aria-label')).toContain('crashed');
   const crashed = await she.replica('S4').getAttribute('aria-label');
   await she.page.getByRole('button', { name: 'Share' }).click();

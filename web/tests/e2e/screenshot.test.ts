@@ -17,10 +17,10 @@ const TOLERANCE = 24;
 const MOST_OTHER = 0.05;
 
 test('the picture in the README shows the page as it is', async ({ visit }) => {
-  const she = await visit({ colorScheme: 'light' });
+  const she = await visit({ panels: '', colorScheme: 'light' });
   await she.standsAt(MOMENT, leaderCrash);
   await she.clicks((await she.seesLeader()).name);
-  await she.inspector.getByRole('button', { name: 'Crash' }).waitFor();
+  await she.stage.getByRole('button', { name: 'Crash', exact: true }).waitFor();
   await she.page.mouse.move(0, 0);
   const now = await settled(she.page);
   if (process.env['UPDATE_SCREENSHOT'] !== undefined) writeFileSync(PICTURE, now);

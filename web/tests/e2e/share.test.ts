@@ -18,7 +18,7 @@ async function address(she: Person, view = {}): Promise<string> {
 
 async function crashes(she: Person, name: string): Promise<void> {
   await she.clicks(name);
-  await she.inspector.getByRole('button', { name: 'Crash' }).click();
+  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
   await expect.poll(() => she.replica(name).getAttribute('aria-label')).toContain('crashed');
 }
 

@@ -66,7 +66,7 @@ async function solves(she: Person, card: Locator): Promise<void> {
   await she.play();
   await seesMet(card, 'The older leader has an entry then');
   await she.pause();
-  await she.toolbar.getByRole('button', { name: 'Heal' }).click();
+  await she.picks('Network', 'Heal');
   await she.play();
   await seesMet(card, 'In the end one leads');
   await she.pause();
@@ -125,7 +125,7 @@ test('the page for teachers is open again when it is loaded again, until it is c
   await dialog.getByRole('button', { name: 'Close' }).click();
   await dialog.waitFor({ state: 'detached' });
   await page.reload();
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: 'Learn', exact: true }).click();
   await page.getByRole('dialog', { name: 'Lessons' }).waitFor();
   await expect.poll(() => dialog.count()).toBe(0);
 });

@@ -81,7 +81,7 @@ test('where nothing was done, undo and redo say so', async ({ visit }) => {
   await she.standsAt(200, ORDERLY);
   for (const [name, said] of [
     ['Undo', /You did nothing before this moment/],
-    ['Redo', /nothing to do again/],
+    ['Redo', /nothing to redo/],
   ] as const) {
     await she.page.getByRole('button', { name }).click();
     await she.seesNotice(said);

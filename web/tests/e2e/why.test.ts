@@ -69,7 +69,8 @@ test('why an entry on a majority is not committed, with the rule, and a link to 
   await she.page.keyboard.press('Enter');
   await she.inspector.getByRole('button', { name: 'Why?' }).click();
   await says(she, /is not committed: it is on 4 of 5, but of term 1, while the leader's is 3\.$/);
-  await she.inspector.getByText('CommitOnlyCurrentTerm, §5.4.2').waitFor();
+  await she.inspector.getByText('only for entries of its own term (§5.4.2)').click();
+  await she.inspector.getByText('CommitOnlyCurrentTerm').waitFor();
 
   const link = she.inspector.getByRole('button', {
     name: /^720\.000 S1 does not commit entry 1 by counting/,
@@ -87,7 +88,7 @@ test('why a replica refused its vote', async ({ visit }) => {
   await she.page.keyboard.press('3');
   await she.inspector.getByRole('button', { name: 'How did it vote?' }).click();
   await says(she, /^550\.000 ms: S3 refuses its vote to S1: S3 has voted for S5 in term 2\.$/);
-  await she.inspector.getByText('VoteOncePerTerm, §5.2').waitFor();
+  await she.inspector.getByText('may vote only once a term (§5.2)').waitFor();
 });
 
 /** S1 leads and hands over to S3; she clicks on the event by which its leadership ended. */
@@ -112,10 +113,9 @@ test('why a leader stepped down, by a click on the event, also where another ans
 });
 
 test('where the answer takes the place of the events, closing it leads back to them', async ({ visit }) => {
-  const she = await visit({ viewport: { width: 1024, height: 768 } });
+  const she = await visit({ panels: '', viewport: { width: 1024, height: 768 } });
   await she.standsAt(300, ORDERLY);
-  const tab = she.page.getByRole('button', { name: 'Events', exact: true });
-  await tab.click();
+  await she.picks('View', 'Events');
   await she.events.getByText('S1 wins term 1').click();
   await says(she, /S1 wins term 1/);
   await she.inspector.getByRole('button', { name: 'Close the answer' }).click();

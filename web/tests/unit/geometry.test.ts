@@ -160,7 +160,8 @@ describe('the ring', () => {
           const { replicas } = layOut(width, height, count, clients);
           for (const { label } of replicas) {
             const from = label.x - { start: 0, middle: word / 2, end: word }[label.anchor];
-            const between = from >= (width < 700 ? 276 : 338) && from + word <= width - 130;
+            const corner = width < 800 ? 202 : 306;
+            const between = from >= corner && from + word <= width - corner;
             if (!between) expect(label.y - 10, `${count} at ${width}`).toBeGreaterThan(44);
           }
         }

@@ -74,7 +74,7 @@ describe('the verdict in words', () => {
   test('unknown is no guess, and names the keys', () => {
     const said = verdictOf({ verdict: 'unknown', keys: [keyOf('unknown'), keyOf('linearizable')] }, [read]);
     expect(said).toMatchObject({ tone: 'open', title: 'Undecided' });
-    expect(said.text).toContain('given up for key x');
+    expect(said.text).toContain('gave up on key x');
   });
 });
 

@@ -9,7 +9,8 @@ import { USUAL_SETTINGS } from './fake_core';
 import { speakingOf } from '../../src/panels/linked';
 import { cutCount } from '../../src/panels/packed';
 import { termClass } from '../../src/panels/term-colours';
-import { isolated, linksOf, replicaIndex } from '../../src/panels/standing';
+import { replicaIndex } from '../../src/panels/standing';
+import { replicaOffers } from '../../src/state/offers';
 
 function frameOf(replicas: number, cuts: number[]): Frame {
   return {
@@ -53,6 +54,9 @@ describe('a number that is typed', () => {
   });
 });
 
+const isolated = (now: Frame, row: number): boolean =>
+  replicaOffers(now, `S${row + 1}`).network.text === 'Rejoin';
+
 describe('a replica is isolated', () => {
   test('when nothing passes from it and nothing to it', () => {
     expect(isolated(frameOf(3, [0b110, 0b001, 0b001]), 0)).toBe(true);
@@ -79,8 +83,8 @@ test('each direction of a link counts as a cut', () => {
   expect(cutCount(frameOf(3, [0b110, 0b001, 0]))).toBe(3);
 });
 
-test('a replica has a link from and a link to every other', () => {
-  expect(linksOf(frameOf(3, [0, 0, 0]), 'S2')).toEqual([
+test('rejoining heals the link from and to every other replica', () => {
+  expect(replicaOffers(frameOf(3, [0b110, 0b101, 0b011]), 'S2').network.does).toHaveProperty('links', [
     ['S2', 'S1'],
     ['S1', 'S2'],
     ['S2', 'S3'],

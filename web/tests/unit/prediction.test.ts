@@ -64,7 +64,7 @@ describe('before she has answered', () => {
   test('no link to it is given, also when the exercise is closed; another run is as free as ever', async () => {
     exercise.leaveExercise();
     const shared = (await page.onScreen.runOnScreen())!;
-    expect(page.onScreen.whyNot(shared)).toMatch(/for you to find out/);
+    expect(page.onScreen.whyNot(shared)).toMatch(/would give away/);
     await page.run.restart(1);
     await page.run.ask({ type: 'advance', to: 2 * SHOWN });
     expect(now()).toBe(2 * SHOWN);

@@ -256,7 +256,7 @@ describe('the way to the moment is bounded', () => {
     const page = await realPage();
     await page.opening.openShared(await readLink(changed({})));
     expect(page.run.frame.value?.counters.processed).toBe(60);
-    expect(page.told()).toMatch(/^The run has gone another way here/);
+    expect(page.told()).toMatch(/^This run differs from the one that was shared/);
   });
 });
 

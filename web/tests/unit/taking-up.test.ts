@@ -52,7 +52,7 @@ test('where another version of the page has another run, it says so', async () =
   kept = kept!.replace(/"hash":"[0-9a-f]+"/, '"hash":"0"');
   await loaded();
   await takenUp();
-  expect(page.told()).toMatch(/another way than before: the page is another version now/);
+  expect(page.told()).toMatch(/differs from before, because the page was updated/);
 });
 
 test('its speed is the one at which it was, also where its run was there before', async () => {

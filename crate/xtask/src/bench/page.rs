@@ -37,7 +37,8 @@ pub fn run(options: &Options) -> Outcome {
     let numbers = measure(options, MEASURES)?;
     let of = |name: &str| numbers.get(name).copied().unwrap_or(f64::NAN);
 
-    at_most("a leader on the stage after a cold navigation", of("leader"), "s", 2.0);
+    at_most("running timers after a cold navigation", of("motion"), "s", 1.0);
+    at_most("a leader on the stage, without the story", of("leader"), "s", 1.0);
     at_most("the 17 tests of the course, a seed each", of("grader"), "s", 1.0);
     println!("    the first time, with workers that have just started: {:.2} s", of("grader-first"));
     for (load, title, limit) in LOADS {

@@ -119,7 +119,7 @@ export function Builder({ text, set, names, wholeRun = false }: BuilderProps) {
           <button onClick={() => put('and')}>And</button>
           <button onClick={() => put('or')}>Or</button>
           {wholeRun ? (
-            <button title="First what stands there, then this" onClick={() => put('then')}>
+            <button title="First the current condition, then this one" onClick={() => put('then')}>
               Then
             </button>
           ) : null}

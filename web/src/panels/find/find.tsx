@@ -33,8 +33,8 @@ export function Find() {
           label="Look for"
           value={way.value}
           options={[
-            ['predicate', 'Predicate'],
             ['words', 'Words of events'],
+            ['predicate', 'Predicate'],
           ]}
           set={(v) => {
             way.value = v;
@@ -55,6 +55,7 @@ export function Find() {
         <Buttons said={said} />
       </div>
       {way.value === 'predicate' && wrong.value !== null ? <OrWords said={said} /> : null}
+      {way.value === 'words' && LIKE_PREDICATE.test(typed.value) ? <OrPredicate said={said} /> : null}
       {way.value === 'predicate' ? (
         <Builder
           text={typed.value}
@@ -108,6 +109,25 @@ function OrWords({ said }: { said: Sayer }) {
   );
 }
 
+/** A field such as `S3.role`, or a comparison. Events write "x=1" without spaces. */
+const LIKE_PREDICATE = /\b[SC]\d+\.\w|[<>]| !?= /;
+
+function OrPredicate({ said }: { said: Sayer }) {
+  return (
+    <p class="find-other">
+      <button
+        class="go"
+        onClick={() => {
+          way.value = 'predicate';
+          void goFurther(said);
+        }}
+      >
+        Read it as a predicate
+      </button>
+    </p>
+  );
+}
+
 function Buttons({ said }: { said: Sayer }) {
   const nothing = typed.value.trim() === '';
   return (
@@ -129,7 +149,7 @@ function Buttons({ said }: { said: Sayer }) {
       </button>
       <button
         disabled={nothing}
-        title="Run on until it becomes true, and stand there"
+        title="Run on until it becomes true, and pause there"
         onClick={() => void goUntil(said)}
       >
         Run until

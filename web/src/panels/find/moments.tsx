@@ -79,7 +79,7 @@ export function Moments({ said }: { said: string | null }) {
 
 /** What to do, as long as nothing stands in the field. */
 const asked = {
-  predicate: 'Type what is to become true, or put it together from the menus.',
+  predicate: 'Type a condition, or build one from the menus.',
   words: 'Type words of an event, such as "wins" or "S3 crashes".',
 };
 

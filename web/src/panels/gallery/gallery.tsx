@@ -1,6 +1,6 @@
 /** The scenarios that show Raft best, in the order in which one would learn it. */
 import { useComputed, useSignal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import { fetched } from '../../state/parts';
 import { adopt } from '../../adopt';
 import { close, Dialog } from '../dialog';
@@ -10,6 +10,7 @@ import { cards, chapters, matching, type Exhibit } from './exhibits';
 import css from './gallery.css?inline';
 import { Picture } from './picture';
 import { neighbour } from './walk';
+import { listed, OwnFile, ScenarioList } from '../scenario-list';
 
 adopt(css);
 
@@ -24,11 +25,12 @@ async function visit({ scenario }: Exhibit): Promise<void> {
 export function Gallery() {
   const typed = useSignal('');
   const shown = useComputed(() => matching(cards, typed.value));
+  const others = listed(typed.value);
+  const count = shown.value.length + others.length;
   const box = useRef<HTMLDivElement>(null);
-  // Typing begins at once, and the arrows lead from the field to the cards.
-  useEffect(() => box.current?.querySelector('input')?.focus(), []);
+
   return (
-    <Dialog title="Gallery">
+    <Dialog title="Scenarios">
       <div
         class="gallery"
         ref={box}
@@ -39,14 +41,16 @@ export function Gallery() {
         <div class="gallery-head">
           <input
             type="search"
-            aria-label="Filter the gallery"
-            placeholder="Filter: vote, §5.4, lease …"
+            autofocus
+            aria-label="Search the scenarios"
+            placeholder="Search:  vote, §5.4, lease …"
             value={typed.value}
             onInput={(event) => (typed.value = event.currentTarget.value)}
           />
           <p class="quiet-text" role="status">
-            {plural(shown.value.length, 'scenario')}
+            {plural(count, 'scenario')}
           </p>
+          <OwnFile />
         </div>
         {chapters(shown.value).map(({ name, exhibits }) => (
           <section key={name}>
@@ -58,7 +62,8 @@ export function Gallery() {
             </div>
           </section>
         ))}
-        {shown.value.length === 0 ? <p class="quiet-text">Nothing has these words.</p> : null}
+        <ScenarioList of={others} />
+        {count === 0 ? <p class="quiet-text">No scenario matches.</p> : null}
       </div>
     </Dialog>
   );
@@ -66,13 +71,11 @@ export function Gallery() {
 
 function Card({ exhibit }: { exhibit: Exhibit }) {
   const { scenario, about, section, captions } = exhibit;
-  const id = `gallery-${scenario.id}`;
+
   return (
-    <button class="gallery-card" aria-labelledby={id} onClick={() => void visit(exhibit)}>
+    <button class="gallery-card" onClick={() => void visit(exhibit)}>
       <Picture of={exhibit} />
-      <span class="gallery-title" id={id}>
-        {scenario.title}
-      </span>
+      <span class="gallery-title">{scenario.title}</span>
       <span class="gallery-about">{about}</span>
       <span class="gallery-facts">
         <span>{section}</span>
@@ -84,7 +87,7 @@ function Card({ exhibit }: { exhibit: Exhibit }) {
 
 /** Whether the key led from the field or a card to another card. */
 function walkBy({ key }: KeyboardEvent, box: HTMLElement | null): boolean {
-  const all = [...(box?.querySelectorAll<HTMLElement>('.gallery-card') ?? [])];
+  const all = [...(box?.querySelectorAll<HTMLElement>('section button') ?? [])];
   const at = all.findIndex((card) => card === document.activeElement);
   // In the field the other keys move the cursor.
   if (at < 0 && key !== 'ArrowDown') return false;

@@ -41,19 +41,21 @@ export function Grader() {
     return leaveRemoved;
   }, []);
   return (
-    <Dialog title="Course tests">
+    <Dialog title="Course tests on our Raft">
       <DropHere take={takeDropped}>
         <div class="grader">
+          <p class="grader-whose">
+            <b>These results are for the Raft built into this page, not for your program.</b> To test yours,
+            close this and press “Write”, or use the command line.
+          </p>
           <Controls />
           <Said />
           {room.value === 'wide' ? <Table /> : <Cards />}
           <p class="quiet-text grader-notes">
-            What is graded here is the Raft of this page. Your own program takes the same tests on the command
-            line. Small numbers: below the first bound a figure earns bonus, below the second full, below the
-            third partial. Over several seeds the worst tier is named. Latency is that of the model, 100 µs a
-            hop.
+            Small numbers: below the first bound a figure earns bonus, below the second full, below the third
+            partial. Over several seeds the worst tier is named. Latency is that of the model, 100 µs a hop.
             {[...tallies.value.values()].some(({ warnings }) => warnings.length > 0)
-              ? ' *: the grader ignores a key of this file; the test’s details say which.'
+              ? ' *: the grader ignores a field of this file; the test’s details say which.'
               : ''}
           </p>
         </div>

@@ -76,7 +76,7 @@ export function verdictOf(
   }
   if (verdict === 'unknown') {
     const open = keys.filter((key) => key.verdict === 'unknown').map(({ key }) => short(key));
-    const text = `The search was given up for ${open.length === 1 ? 'key' : 'keys'} ${some(open)}: too many orders to try.`;
+    const text = `The search gave up on ${open.length === 1 ? 'key' : 'keys'} ${some(open)}: too many orders to try.`;
     return { tone: 'open', title: 'Undecided', text, misplaced: [] };
   }
   const wrong = keys.filter((key) => key.verdict === 'not linearizable');

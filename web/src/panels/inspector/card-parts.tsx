@@ -1,7 +1,6 @@
 /** Parts that the cards share. Unlike `parts.tsx`, they are not in the first load. */
 import type { ComponentChildren } from 'preact';
 import { selected } from '../../state/selection';
-import { Icon } from '../icons';
 import { colours } from '../term-colours';
 
 /** The head of every card: what was chosen, and how to choose nothing. */
@@ -10,13 +9,8 @@ export function CardHead({ what, children }: { what: string; children: Component
     <header class="card-head">
       <div>
         <p class="eyebrow">{what}</p>
-        <button
-          class="quiet square"
-          aria-label="Deselect"
-          title="Deselect (Esc)"
-          onClick={() => (selected.value = null)}
-        >
-          <Icon name="close" />
+        <button class="go" title="Show the whole cluster (Esc)" onClick={() => (selected.value = null)}>
+          Deselect
         </button>
       </div>
       <h2>{children}</h2>

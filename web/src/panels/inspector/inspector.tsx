@@ -3,6 +3,10 @@ import { playback } from '../../state/run';
 import { question, selected } from '../../state/selection';
 import { onDemand } from '../on-demand';
 import { Overview } from './overview';
+import { adopt } from '../../adopt';
+import css from './inspector.css?inline';
+
+adopt(css);
 
 const Why = onDemand(() => import('../why/why').then((m) => m.Why));
 const Card = onDemand(() => import('./card').then((m) => m.Card));
@@ -10,7 +14,7 @@ const Played = onDemand(() => import('./playback').then((m) => m.PlaybackDetails
 
 export function Inspector() {
   return (
-    <section class="panel inspector" aria-label="Inspector" data-region tabIndex={-1}>
+    <section class="panel inspector" aria-label="Details" data-region tabIndex={-1}>
       {question.value ? (
         <Why of={question.value} />
       ) : playback.value ? (

@@ -1,11 +1,12 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type MessageView } from '../../engine/protocol';
-import { act, frame } from '../../state/run';
-import { AskWhy, Facts, Named } from './parts';
+import { frame } from '../../state/run';
+import { AskWhy, Facts, Named, Offers } from './parts';
 import { ms } from '../format';
 import { CardHead } from './card-parts';
 import { DEATH, OUTCOME } from '../../engine/deaths';
+import { messageOffers } from '../../state/offers';
 
 const ENDED: Record<number, string> = {
   [OUTCOME.DELIVERED]: 'Delivered',
@@ -100,12 +101,7 @@ function Actions({ id }: { id: number }) {
   }, []);
   return (
     <div class="actions" ref={box}>
-      <button onClick={() => void act({ do: 'deliver', message: id })}>Deliver now</button>
-      <button onClick={() => void act({ do: 'delay', message: id, by_ms: 10 })}>Delay +10 ms</button>
-      <button onClick={() => void act({ do: 'duplicate', message: id })}>Duplicate</button>
-      <button class="danger" onClick={() => void act({ do: 'drop', message: id })}>
-        Drop
-      </button>
+      <Offers of={messageOffers(id)} />
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { cutCount, read, replicaCount, replicaNames } from '../packed';
 import { title } from '../opened';
 import { changedFrame } from '../../state/paced-frame';
 import { AskWhy, Facts, Named } from './parts';
+import { ruleSentence } from '../../state/rules';
 
 function highest(frame: Frame, of: number): number {
   let most = 0;
@@ -36,7 +37,9 @@ export function Overview() {
   for (let i = 0; i < all; i++) up += read(now, i, REPLICA.UP);
   const cuts = cutCount(now);
   const { counters } = now;
-  const off = hidesRules.value ? [] : run.rules.filter(({ on }) => !on).map(({ name }) => name);
+  const off = hidesRules.value
+    ? []
+    : run.rules.filter(({ on }) => !on).map(({ name }) => ruleSentence({ rule: name }));
   return (
     <>
       <header class="card-head">
@@ -78,19 +81,10 @@ export function Overview() {
             `${count(counters.requests)}: ${count(counters.ok)} ok, ${count(counters.failed)} fail`,
           ],
           ['redirects', count(counters.redirected)],
-          ...(off.length > 0 ? [['rules off', off.join(', ')] as [string, string]] : []),
+          ...(off.length > 0 ? [['rules off', off.join('. ')] as [string, string]] : []),
         ]}
       />
-      <h3>What you can do</h3>
-      <ul class="hints">
-        <li>Choose a replica, a message or a log entry to see it and act on it.</li>
-        <li>
-          Press <kbd>X</kbd> and draw a line: the links that it crosses are cut.
-        </li>
-        <li>
-          Drop a scenario or a course test anywhere. <kbd>?</kbd> lists the keys.
-        </li>
-      </ul>
+      <p class="empty">Select a replica, a message or a log entry to see its state.</p>
     </>
   );
 }

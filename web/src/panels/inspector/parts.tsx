@@ -2,6 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { question, selected, type Pick } from '../../state/selection';
 import type { Question } from '../../engine/protocol';
+import { isOffered, take, type Offer } from '../../state/offers';
+import { can } from '../../state/run';
 
 /** Names and values; a value that is not there is written as a dash. */
 export function Facts({ rows }: { rows: [string, ComponentChildren][] }) {
@@ -35,9 +37,29 @@ export function Named({ name }: { name: string }) {
 
 /** Within a line, or with words of its own as a button. The answer stands in the inspector. */
 export function AskWhy({ about, button }: { about: Question; button?: string }) {
+  if (!can('explain')) return null;
   return (
     <button class={button ? '' : 'go'} onClick={() => (question.value = about)}>
       {button ?? 'Why?'}
     </button>
+  );
+}
+
+/** Buttons that keep their place and the focus when their action becomes impossible. */
+export function Offers({ of }: { of: Offer[] }) {
+  return (
+    <>
+      {of.filter(isOffered).map((offer, nth) => (
+        <button
+          key={nth}
+          class={/^(Crash|Drop)$/.test(offer.text) ? 'danger' : ''}
+          aria-disabled={offer.not !== undefined}
+          title={offer.not}
+          onClick={() => take(offer)}
+        >
+          {offer.text}
+        </button>
+      ))}
+    </>
   );
 }

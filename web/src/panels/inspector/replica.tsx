@@ -1,7 +1,6 @@
 import { REPLICA, type ReplicaView } from '../../engine/protocol';
 import { isDeposed, memberOf } from '../../state/roles';
-import { act, frame } from '../../state/run';
-import { AskWhy, Facts, Named } from './parts';
+import { Facts, Named, Offers } from './parts';
 import { ask } from '../view';
 import { count, ms, plural } from '../format';
 import { Icon, type IconName } from '../icons';
@@ -9,7 +8,8 @@ import { read } from '../packed';
 import { changedFrame } from '../../state/paced-frame';
 import { CardHead, TermBadge } from './card-parts';
 import { Membership } from './membership';
-import { isolated, leads, linksOf, replicaIndex } from '../standing';
+import { replicaIndex } from '../standing';
+import { replicaOffers, replicaQuestions } from '../../state/offers';
 
 const ROLES: Record<ReplicaView['role'] | 'down', [string, IconName]> = {
   follower: ['Follower', 'follower'],
@@ -27,6 +27,7 @@ export function ReplicaCard({ name }: { name: string }) {
   const view = now.replica?.name === name ? now.replica : null;
   const up = read(now, i, REPLICA.UP) === 1;
   const term = read(now, i, REPLICA.TERM);
+  const { power, network, ...others } = replicaOffers(now, name);
   const [role, icon] = ROLES[up ? (view?.role ?? 'follower') : 'down'];
   return (
     <>
@@ -38,18 +39,11 @@ export function ReplicaCard({ name }: { name: string }) {
         </span>
         <TermBadge term={term} />
       </CardHead>
-      <Actions
-        name={name}
-        up={up}
-        leader={leads(now, i)}
-        cutOff={isolated(now, i)}
-        unsynced={read(now, i, REPLICA.UNSYNCED)}
-      />
       <div class="actions">
-        <AskWhy about={{ about: 'replica', replica: name }} button="Waits for what?" />
-        <AskWhy about={{ about: 'vote', voter: name }} button="How did it vote?" />
-        <AskWhy about={{ about: 'election', replica: name }} button="Why did it stand?" />
+        <Offers of={[power, network, ...replicaQuestions(name)]} />
+        <button onClick={() => ask({ to: name })}>Send a request…</button>
       </div>
+
       {up ? null : (
         <p class="note">
           Down since <span class="mono">{ms(read(now, i, REPLICA.DOWN_SINCE))} ms</span>. Only what was
@@ -57,65 +51,12 @@ export function ReplicaCard({ name }: { name: string }) {
         </p>
       )}
       {view ? <State view={view} up={up} /> : null}
+      <h3>More actions</h3>
+      <div class="actions">
+        <Offers of={Object.values(others)} />
+      </div>
       <Membership name={name} is={memberOf(read(now, i, REPLICA.MEMBERSHIP))} />
     </>
-  );
-}
-
-interface ActionsProps {
-  name: string;
-  up: boolean;
-  leader: boolean;
-  cutOff: boolean;
-  /** Writes that are not durable yet. */
-  unsynced: number;
-}
-
-function Actions({ name, up, leader, cutOff, unsynced }: ActionsProps) {
-  const rejoin = () => {
-    const now = frame.peek();
-    if (now) void act({ do: 'heal', links: linksOf(now, name) });
-  };
-  return (
-    <div class="actions">
-      {up ? (
-        <button class="danger" onClick={() => void act({ do: 'crash', replica: name })}>
-          Crash
-        </button>
-      ) : (
-        <button class="primary" onClick={() => void act({ do: 'restart', replica: name })}>
-          Restart
-        </button>
-      )}
-      <button
-        disabled={!up || leader}
-        title={leader ? 'A leader has no election timer' : undefined}
-        onClick={() => void act({ do: 'time_out', replica: name })}
-      >
-        Time out now
-      </button>
-      {up && !leader ? (
-        <button onClick={() => void act({ do: 'transfer', replica: name })}>Make it leader</button>
-      ) : null}
-      {cutOff ? (
-        <button onClick={rejoin}>Rejoin</button>
-      ) : (
-        <button onClick={() => void act({ do: 'isolate', replica: name })}>Isolate</button>
-      )}
-      {up && unsynced > 0 ? (
-        <button
-          class="danger"
-          title="It dies in the middle of a write, and a torn record stays at the end of its disk"
-          onClick={() => void act({ do: 'crash', replica: name, torn: true })}
-        >
-          Crash in mid-write
-        </button>
-      ) : null}
-      <button disabled={!up} onClick={() => void act({ do: 'compact', replica: name })}>
-        Compact now
-      </button>
-      <button onClick={() => ask({ to: name })}>Send a request…</button>
-    </div>
   );
 }
 

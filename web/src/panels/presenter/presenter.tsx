@@ -6,7 +6,7 @@ import { act, playing, speed, step, tellOfMoment, toggle, transport } from '../.
 import { speedName } from '../../state/transport';
 import { toNextStep } from '../../state/tour';
 import { adopt } from '../../adopt';
-import { ask, view } from '../view';
+import { ask, closePanel, shown, view } from '../view';
 import { openDialog } from '../dialogs';
 import { Icon } from '../icons';
 import { Clock } from '../transport';
@@ -57,7 +57,7 @@ export async function nextStep(): Promise<void> {
 }
 
 function toggleClient(): void {
-  if (view.value === 'client') view.value = null;
+  if (shown.value.includes('client')) closePanel('client');
   else ask({});
 }
 
@@ -86,7 +86,7 @@ function Bar() {
           <Icon name="step" />
         </button>
         <button
-          title="Play to the next scripted action or caption (N); once more: go there at once"
+          title="Play to the next scripted action or caption (N); press again to jump there"
           onClick={() => void nextStep()}
         >
           Next

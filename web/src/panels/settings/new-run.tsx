@@ -43,7 +43,8 @@ export function NewRun({ run }: { run: Settings }) {
     let why = await opens(text);
     if (why?.place.startsWith('scenario.actions')) {
       why = await opens(withoutScript(text));
-      if (!why) tell('The new run is without the scenario’s own actions: they name who is not part of it.');
+      if (!why)
+        tell('The new run leaves out the scenario’s actions: they name replicas or clients that it lacks.');
     }
     if (why) wrong.value = `${why.place}: ${why.message}`;
     // The field says it in its own words.

@@ -4,13 +4,14 @@ import type { Settings } from '../../engine/protocol';
 import { hidesRules, open, scenarioText } from '../../state/run';
 import { Switch } from '../fields';
 import { withRules } from './scenario-with';
+import { ruleSentence } from '../../state/rules';
 
 export function Rules({ run }: { run: Settings }) {
   if (!hidesRules.value) return <Switches run={run} />;
   return (
     <div class="group">
       <h3>Rules</h3>
-      <p class="quiet-text">Which of them is missing is for you to find.</p>
+      <p class="quiet-text">One rule is missing. Your task is to find out which.</p>
     </div>
   );
 }
@@ -47,9 +48,11 @@ function Switches({ run }: { run: Settings }) {
                 on={on}
                 set={(kept) => void begin(kept ? off.filter((one) => one !== name) : [...off, name])}
               >
-                {name} <span class="quiet-text">{section}</span>
+                {ruleSentence({ rule: name })} <span class="quiet-text">{section}</span>
               </Switch>
-              <p class="quiet-text">{reason}</p>
+              <p class="quiet-text">
+                {reason} <code>{name}</code>
+              </p>
             </li>
           ))}
         </ul>

@@ -44,7 +44,7 @@ async function fragmentToShare(): Promise<string | null> {
   if (fragment.length <= LONGEST_LINK) return fragment;
   const length = fragment.length.toLocaleString('en');
   tell(
-    `The run is too long for a link: ${length} characters, where many places cut more than ${LONGEST_LINK.toLocaleString('en')}.`,
+    `The run is too long for a link: ${length} characters. Many sites cut links at ${LONGEST_LINK.toLocaleString('en')}.`,
     'info',
     {
       text: 'Save as a file',

@@ -43,10 +43,10 @@ export async function runOnScreen(inHaste = false): Promise<SharedRun | null> {
 /** Why nobody could open it, if so. */
 export function whyNot({ actions, moment }: SharedRun): string | null {
   if (isSecret.peek()) return FIND_IT;
-  if (actions.length > MOST.actions) return `More than ${MOST.actions} things were done to this run.`;
+  if (actions.length > MOST.actions) return `This run has more than ${MOST.actions} actions.`;
   if (moment.processed > MOST.processed)
     return `More than ${MOST.processed} events have happened in this run.`;
-  if (moment.now > MOST.now) return 'This run is longer than a day of its time.';
+  if (moment.now > MOST.now) return 'This run is longer than a day of virtual time.';
   return null;
 }
 

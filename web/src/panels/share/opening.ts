@@ -13,7 +13,7 @@ import { selected } from '../../state/selection';
 import { GRADER_SPEED } from '../../state/transport';
 import { openText } from '../open-text';
 import { replicaIndex } from '../standing';
-import { feet, view } from '../view';
+import { feet, opened, room, view } from '../view';
 import { cameWith } from './on-screen';
 
 /** Events by which the way may come beyond its end: an advance stops at a time, not at a number of them. */
@@ -32,6 +32,9 @@ export async function openShared(read: SharedRun | BadInput, from?: string, isNe
   const found = typeof scenario === 'string' ? await bundled(scenario) : scenario;
   if (found === null) return false;
   if (!(await openWith(found, read, from))) return false;
+  // The sender selected it to show its state.
+  if (isNew && read.view.selected && !opened.peek().includes('inspector'))
+    opened.value = [...opened.peek(), 'inspector'];
   if (isNew && typeof scenario !== 'string') keepShared(scenario.name, scenario.text);
   if ((await arrive(read.moment)) !== 'another') return true;
   // A scenario of the page may have had another text when the link was made.
@@ -43,7 +46,7 @@ export async function openShared(read: SharedRun | BadInput, from?: string, isNe
   // None of them leads there: the latest is shown.
   if (earlier.length > 0 && (await openWith(found, read, from))) await arrive(read.moment);
   tell(
-    'The run has gone another way here than where the link was made: by another version of the page, or the link was changed.',
+    'This run differs from the one that was shared. The link was changed, or made by another version of the page.',
   );
   return true;
 }
@@ -81,7 +84,7 @@ function show(shown: SharedView): void {
   const { selected: name } = shown;
   if (name?.startsWith('C')) selected.value = { kind: 'client', name };
   else if (name && replicaIndex(frame.peek(), name) >= 0) selected.value = { kind: 'replica', name };
-  view.value = shown.panel ?? null;
+  if (shown.panel || room.peek() === 'phone') view.value = shown.panel ?? null;
   const { foot = 'logs', beside = foot } = shown;
   feet.value = beside === foot ? [foot] : [beside, foot];
 }

@@ -18,8 +18,7 @@ export function ShareDialog() {
     <Dialog title="Share">
       <ul class="offers">
         <Offer does="Copy link" take={copyLink} key="link">
-          Opens this run at this moment, for whoever has it. All of it is in the link: no server keeps or sees
-          it. <kbd>L</kbd>
+          Opens this run at this moment. The link holds everything: no server keeps or sees it. <kbd>L</kbd>
         </Offer>
         <Offer does="Save moment" take={saveMoment} key="moment">
           The same as a file, for a run that is too long for a link. Drop it on the page to open it.
@@ -29,7 +28,7 @@ export function ShareDialog() {
           line.
         </Offer>
         <Offer does="Copy embed HTML" take={copyEmbedding} key="embed">
-          Shows this run, with stage and transport, in a page of your own: for a course page, say. It stores
+          Shows this run, with its stage and time line, in your own page, such as a course page. It stores
           nothing there.
         </Offer>
         <Offer does="Export…" take={exports} key="export">

@@ -96,7 +96,7 @@ function Row({ branch, depth, now }: { branch: BranchView; depth: number; now: T
           <button
             class="quiet"
             aria-current={here}
-            title={`Go to the end of it, ${ms(branch.end)} ms`}
+            title={`Go to its end, ${ms(branch.end)} ms`}
             onClick={() => void goTo(branch.end, number)}
           >
             {name}

@@ -54,7 +54,7 @@ export function Comparison({ one, other, end }: Props) {
 const difference = (did: string | null, where: string): string => (did === null ? '' : `${did} on ${where}`);
 
 function sameNow(here: Glance, there: Glance): string {
-  if (here.now !== there.now) return `The other one was run to ${ms(there.now)} ms only.`;
+  if (here.now !== there.now) return `The other branch ends at ${ms(there.now)} ms.`;
   return here.hash === there.hash ? 'Until now both are the same.' : 'They differ by now.';
 }
 

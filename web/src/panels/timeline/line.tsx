@@ -25,6 +25,14 @@ export function TimeLine() {
   useEffect(keepTimeline, []);
   return (
     <div class="time-line">
+      <Track />
+    </div>
+  );
+}
+
+export function TimeTools() {
+  return (
+    <>
       <div class="time-buttons">
         <button
           class="quiet square"
@@ -44,14 +52,13 @@ export function TimeLine() {
         </button>
         <Key />
       </div>
-      <Track />
       <div class="time-buttons">
         <Jump />
         <Diagram />
         <Branches />
         {room.value === 'phone' ? null : <Split />}
       </div>
-    </div>
+    </>
   );
 }
 
@@ -239,7 +246,7 @@ function Branches() {
       class="quiet"
       aria-expanded={isSeen('branches')}
       aria-label={`Branches: ${many}`}
-      title="All ways in which the run went (B)"
+      title="All branches of the run (B)"
       onClick={() => toggleFoot('branches')}
     >
       <Glyph name="branches" />

@@ -6,9 +6,9 @@ import { frame, playing } from '../../state/run';
 import { question, selected } from '../../state/selection';
 import { adopt } from '../../adopt';
 import { count, ms } from '../format';
-import { Icon } from '../icons';
 import { answer, follow, held, keepAnswered } from './answer';
 import css from './why.css?inline';
+import { ruleSentence } from '../../state/rules';
 
 adopt(css);
 
@@ -26,8 +26,8 @@ export function Why({ of }: { of: Question }) {
       <header class="card-head" ref={head} tabIndex={-1}>
         <div>
           <p class="eyebrow">Why?</p>
-          <button class="quiet square" aria-label="Close the answer" title="Close (Esc)" onClick={close}>
-            <Icon name="close" />
+          <button class="go" title="Esc" onClick={close}>
+            Close the answer
           </button>
         </div>
         <h2>{wordsOf(of)}</h2>
@@ -75,7 +75,7 @@ function closeWithAnotherBranch({ about }: Question): () => void {
 function Asked({ at }: { at: number }) {
   return (
     <p class="why-asked">
-      as of <span class="mono">{ms(at)} ms</span>
+      at <span class="mono">{ms(at)} ms</span>
       {held.value ? (
         <>
           {' '}
@@ -96,12 +96,10 @@ function Because({ reason: { text, rule, section, reason, moments } }: { reason:
     <li>
       <p>{text}</p>
       {rule ? (
-        <p class="why-rule">
-          <code class="rule">
-            {rule}, {section}
-          </code>{' '}
-          {reason}
-        </p>
+        <details class="why-rule">
+          <summary>{ruleSentence({ rule, section })}</summary>
+          {reason} The rule is called <code>{rule}</code>.
+        </details>
       ) : null}
       {moments.map(({ at, event, text: what }) => (
         <button key={event} class="go why-moment" onClick={() => follow(at)}>

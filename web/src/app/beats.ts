@@ -1,0 +1,112 @@
+/** The story of the first visit. Each beat follows from the state of the cluster, so it is true whatever the visitor does. */
+import { REPLICA, ROLE, type Frame } from '../engine/protocol';
+import { read, replicaCount, replicaName } from '../panels/packed';
+import { lostQuorum, standingOf } from '../panels/standing';
+import { leaderRow } from '../state/roles';
+
+export const CHAPTERS = 4;
+
+export interface Beat {
+  chapter: number;
+  /** The sentence begins with these words, in bold. */
+  lead: string;
+  rest: string;
+  speed: number;
+  /** What the visitor does next: put the key, crash the replica of this row, or choose a door. */
+  next?: 'put' | number | 'doors';
+}
+
+/** Timers take about 200 ms and a message 24 ms. Each gets a few seconds on screen. */
+const SPEED = { timers: 1 / 20, messages: 1 / 40, votes: 1 / 100 };
+
+export function beatOf(now: Frame): Beat {
+  const rows = Array.from({ length: replicaCount(now) }, (_, row) => row);
+  const up = rows.filter((row) => read(now, row, REPLICA.UP) === 1);
+  const leader = leaderRow(now.replicas);
+  if (up.length < rows.length) return crashes(now, up, leader);
+  return leader < 0 ? election(now, up) : put(now, up, leader);
+}
+
+function election(now: Frame, up: number[]): Beat {
+  const votes = (row: number) => up.filter((voter) => read(now, voter, REPLICA.VOTED_FOR) === row).length;
+  const candidate = up.find((row) => read(now, row, REPLICA.ROLE) === ROLE.CANDIDATE);
+  if (candidate === undefined) {
+    return {
+      chapter: 1,
+      lead: 'Who will lead?',
+      rest: 'Five replicas wait, each with a random timer.',
+      speed: SPEED.timers,
+    };
+  }
+  const name = replicaName(candidate);
+  return votes(candidate) > 1
+    ? { chapter: 1, lead: 'The votes come back.', rest: `${name} needs 3 of 5.`, speed: SPEED.votes }
+    : {
+        chapter: 1,
+        lead: `${name}’s timer ran out.`,
+        rest: 'It asks the others for their votes.',
+        speed: SPEED.votes,
+      };
+}
+
+function put(now: Frame, up: number[], leader: number): Beat {
+  const [name, speed] = [replicaName(leader), SPEED.messages];
+  const request = now.answers.findLast(({ op }) => op === 'put color=red');
+  if (!request)
+    return {
+      chapter: 2,
+      lead: `${name} leads.`,
+      rest: 'Give the cluster something to store.',
+      speed,
+      next: 'put',
+    };
+  const isEverywhere = up.every((row) => read(now, row, REPLICA.COMMIT) === read(now, leader, REPLICA.LAST));
+  return request.outcome === 'ok' && isEverywhere
+    ? {
+        chapter: 3,
+        lead: 'Every log reads color = red.',
+        rest: `Now crash the leader, ${name}.`,
+        speed,
+        next: leader,
+      }
+    : { chapter: 2, lead: 'Your put travels.', rest: `${name} copies it into every log below.`, speed };
+}
+
+function crashes(now: Frame, up: number[], leader: number): Beat {
+  const speed = SPEED.timers;
+  if (lostQuorum(now.replicas)) {
+    return {
+      chapter: 4,
+      lead: standingOf(now.replicas),
+      rest: 'Raft stops rather than risk your data.',
+      speed,
+      next: 'doors',
+    };
+  }
+  if (up.length === 3) {
+    return {
+      chapter: 4,
+      lead: '3 of 5 are still a majority.',
+      rest: 'Crash one more.',
+      speed,
+      next: leader < 0 ? up[0]! : leader,
+    };
+  }
+  if (leader < 0) {
+    return {
+      chapter: 3,
+      lead: 'The leader is silent.',
+      rest: 'A timer runs out, and the others vote again.',
+      speed,
+    };
+  }
+  // A follower first: the leader is then the last to go, and the button does not wander during an election.
+  const next = up.find((row) => row !== leader)!;
+  return {
+    chapter: 4,
+    lead: `${replicaName(leader)} leads now, and nothing is lost.`,
+    rest: 'Crash two more.',
+    speed,
+    next,
+  };
+}

@@ -1,0 +1,154 @@
+/** The buttons that stand beside the selected replica, client or message. */
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { adopt } from '../adopt';
+import { FLIGHT, flightOf, type Frame } from '../engine/protocol';
+import { Icon } from '../panels/icons';
+import { Offers } from '../panels/inspector/parts';
+import { ask, shown, togglePanel, workbench } from '../panels/view';
+import { clamp, laneBetween, type Layout, type Point } from '../scene/geometry';
+import { stageLayout } from '../scene/stage_view';
+import { openMenu, tool } from '../scene/tool';
+import { alongLane, fractionGone, slotOf } from '../scene/way';
+import { embedded } from '../state/kept';
+import { messageOffers, replicaOffers } from '../state/offers';
+import { changedFrame } from '../state/paced-frame';
+import { selected } from '../state/selection';
+import css from './near.css?inline';
+import { can } from '../state/run';
+
+adopt(css);
+
+/** The buttons of the selection, and whatever the workbench shows beside the replicas. */
+export function Beside() {
+  const Overlay = workbench.value?.Overlay;
+  return (
+    <>
+      {Overlay && <Overlay />}
+      <NearSelection />
+    </>
+  );
+}
+
+export function NearSelection() {
+  const pick = selected.value;
+  if (pick === null || pick.kind === 'entry' || tool.value === 'cut') return null;
+  const [now, layout] = [changedFrame.value, stageLayout.value];
+  if (!now || !layout) return null;
+  // An embed shows only the panels that its address names.
+  const details = embedded ? null : (
+    <button aria-pressed={shown.value.includes('inspector')} onClick={() => togglePanel('inspector')}>
+      Details
+    </button>
+  );
+  if (pick.kind === 'message') {
+    return (
+      <Near name="the message" at={placeOf(pick.id, now, layout)} reach={20}>
+        <Offers of={messageOffers(pick.id)} />
+        {details}
+      </Near>
+    );
+  }
+  const { name } = pick;
+  const nth = Number(name.slice(1)) - 1;
+  if (pick.kind === 'client') {
+    return (
+      details && (
+        <Near name={name} at={layout.clients[nth]} reach={34}>
+          {can('request') && <button onClick={() => ask({ client: name })}>Send a request…</button>}
+          {details}
+        </Near>
+      )
+    );
+  }
+  const { power, network, timeOut } = replicaOffers(now, name);
+  return (
+    <Near name={name} at={layout.replicas[nth]}>
+      <Offers of={[power, network, timeOut]} />
+      {details}
+      {can('act') && (
+        <button
+          class="square"
+          aria-label={`More for ${name}`}
+          aria-haspopup="menu"
+          onClick={({ currentTarget }) => {
+            const { left, bottom } = currentTarget.getBoundingClientRect();
+            openMenu({ kind: 'replica', name, x: left, y: bottom + 6 });
+          }}
+        >
+          <Icon name="more" />
+        </button>
+      )}
+    </Near>
+  );
+}
+
+function placeOf(message: number, { flights, now }: Frame, layout: Layout): Point | undefined {
+  const at = flightOf(flights, message);
+  if (at < 0) return undefined;
+  const slot = (end: number) => slotOf(flights[at + end]!, layout.replicas.length);
+  const gone = fractionGone(flights[at + FLIGHT.SENT]!, flights[at + FLIGHT.ARRIVES]!, now);
+  return alongLane(laneBetween(layout, slot(FLIGHT.FROM), slot(FLIGHT.TO)), gone);
+}
+
+interface NearProps {
+  name: string;
+  at: Point | undefined;
+  /** The distance to keep from `at`; by default that of a replica's timer. */
+  reach?: number;
+  children: ComponentChildren;
+}
+
+export function Near({ name, at, reach, children }: NearProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const layout = stageLayout.value;
+  useLayoutEffect(() => {
+    if (box.current && at && layout) place(box.current, at, reach ?? layout.timerRadius + 10, layout);
+  }, [at?.x, at?.y, layout]);
+  return at ? (
+    <div ref={box} class="near" role="group" aria-label={`Act on ${name}`}>
+      {children}
+    </div>
+  ) : null;
+}
+
+/** What the buttons should leave free, and how much covering a pixel of it costs. */
+const OBSTACLES = {
+  '.body, .toolbar > button': 20,
+  '.role': 6,
+  '.scene-legend': 2,
+  '.scene-links > g:first-child': 0.1,
+};
+
+/** Puts the bar on the side of a point where it covers the least. */
+function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void {
+  const room = bar.parentElement!.getBoundingClientRect();
+  const { width, height } = bar.getBoundingClientRect();
+  // The scene may be zoomed.
+  const zoom = room.width / layout.width;
+  const [x, y, gap] = [room.left + at.x * zoom, room.top + at.y * zoom, reach * zoom];
+  const obstacles = Object.entries(OBSTACLES).flatMap(([selector, weight]) =>
+    [...bar.closest('.stage')!.querySelectorAll(selector)].map((one) => ({
+      box: one.getBoundingClientRect(),
+      weight,
+    })),
+  );
+  obstacles.push({ box: new DOMRect(x - 12, y - 12, 24, 24), weight: 200 });
+  const beside = [y - height / 2, y + 12 * zoom, y - 12 * zoom - height].flatMap((top) => [
+    [x + gap, top],
+    [x - gap - width, top],
+  ]);
+  const around = [y + gap, y - gap - height].flatMap((top) =>
+    [x - width / 2, x - gap, x + gap - width].map((left) => [left, top]),
+  );
+  const places = [...beside, ...around].map(([wantedLeft = 0, wantedTop = 0]) => {
+    const left = clamp(wantedLeft, room.left + 4, room.right - width - 4);
+    const top = clamp(wantedTop, room.top + 2, room.bottom - height - 2);
+    const covered = (box: DOMRect): number =>
+      Math.max(0, Math.min(left + width, box.right) - Math.max(left, box.left)) *
+      Math.max(0, Math.min(top + height, box.bottom) - Math.max(top, box.top));
+    return { left, top, cost: obstacles.reduce((sum, { box, weight }) => sum + covered(box) * weight, 0) };
+  });
+  const best = places.reduce((least, other) => (other.cost < least.cost ? other : least));
+  bar.style.translate = `${Math.round(best.left - room.left)}px ${Math.round(best.top - room.top)}px`;
+}

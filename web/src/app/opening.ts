@@ -1,0 +1,42 @@
+/** What a visit begins with: the run of a link, the story, or the first scenario. */
+import { signal } from '@preact/signals';
+import { embedded, kept, KEPT_PANELS } from '../state/kept';
+import { fetched } from '../state/parts';
+import { ask, onceRunning, open, start, transport } from '../state/run';
+import { FIRST_SCENARIO } from '../state/scenarios';
+
+/** Nothing is scripted, because the visitor drives the story. */
+const STORY = JSON.stringify({
+  title: 'Your first cluster',
+  replicas: 5,
+  clients: 1,
+  seed: 1,
+  network: { latency_ms: [22, 26] },
+});
+
+/** At this speed the timers race for about four seconds. */
+const RACE_SPEED = 1 / 20;
+
+/** The shortest election timeout, in µs. Nothing happens before it, so a visit without the story starts there. */
+const FIRST_TIMEOUT = 150_000;
+
+export const inStory = signal(false);
+
+export async function playStory(): Promise<void> {
+  inStory.value = false;
+  if (await open(STORY)) return;
+  inStory.value = true;
+  transport.hurry.value = RACE_SPEED;
+}
+
+export function openPage(): void {
+  // The link's own run must be the first on the stage, so its reader cannot wait for a cluster.
+  const isLink = /^#\d/.test(location.hash);
+  void start(null);
+  void (isLink ? fetched : onceRunning)(() => import('./settled')).then((part) => part?.settled());
+  if (!embedded && kept(KEPT_PANELS) === null && location.hash === '') {
+    void playStory();
+    // The first picture has the story's layout already.
+    inStory.value = true;
+  } else if (!isLink) void ask({ type: 'open', text: FIRST_SCENARIO, to: FIRST_TIMEOUT });
+}

@@ -1,0 +1,149 @@
+/** The panels beside and below the stage. Each is fetched when it is first opened. */
+import type { ComponentType } from 'preact';
+import { adopt } from '../adopt';
+import { Icon } from '../panels/icons';
+import { onDemand } from '../panels/on-demand';
+import {
+  closePanel,
+  feet,
+  isGuided,
+  isSeen,
+  room,
+  showFoot,
+  shown,
+  togglePanel,
+  workbench,
+  type Foot,
+  type View,
+} from '../panels/view';
+import { Logs } from '../scene/logs';
+import { presenting } from '../state/presenting';
+import { onceRunning } from '../state/run';
+import { inStory } from './opening';
+import css from './panels.css?inline';
+
+adopt(css);
+
+const NAMES: Record<View, string> = {
+  inspector: 'Details',
+  events: 'Events',
+  client: 'Client',
+  logs: 'Logs',
+};
+
+const PANELS: Record<View | Foot, ComponentType> = {
+  client: onDemand(() => import('../panels/client').then((m) => m.ClientPanel), onceRunning),
+  inspector: onDemand(() => import('../panels/inspector/inspector').then((m) => m.Inspector), onceRunning),
+  events: onDemand(() => import('../panels/events').then((m) => m.EventsPanel), onceRunning),
+  logs: () => (
+    <section class="logs-panel" aria-label="Logs" data-region tabIndex={-1}>
+      <Logs />
+    </section>
+  ),
+  history: onDemand(() => import('../panels/history/history').then((m) => m.History)),
+  branches: onDemand(() => import('../panels/timeline/branches').then((m) => m.Branches)),
+  find: onDemand(() => import('../panels/find/find').then((m) => m.Find)),
+  diagram: onDemand(() => import('../diagram/diagram').then((m) => m.Diagram)),
+};
+
+/** From top to bottom, whichever was opened first. */
+const ORDER = ['client', 'inspector', 'events'] as const;
+
+export function Panels() {
+  const bench = inStory.value ? null : workbench.value;
+  return (
+    <>
+      {bench && (
+        <aside class="workbench" aria-label={bench.name} data-region tabIndex={-1}>
+          <bench.Panel />
+        </aside>
+      )}
+      <OfRun />
+    </>
+  );
+}
+
+function OfRun() {
+  if (inStory.value) return <Feet of={['logs']} />;
+  const open = ORDER.filter((panel) => shown.value.includes(panel));
+  if (room.value === 'phone') {
+    return (
+      <>
+        {shown.value.length > 0 ? (
+          <aside class="bottom-sheet" aria-label="Panel">
+            {open[0] ? <Closable panel={open[0]} /> : <Feet of={feet.value.slice(-1)} />}
+          </aside>
+        ) : null}
+        <Tabs />
+      </>
+    );
+  }
+  // The client form stands next to the clients, unless that side is taken.
+  const isLeftFree = room.value === 'wide' && !presenting.value && !isGuided.value && !workbench.value;
+  const right = open.filter((panel) => panel !== 'client' || !isLeftFree);
+  return (
+    <>
+      {right.length < open.length ? (
+        <aside class="left" aria-label="Left panel">
+          <Closable panel="client" />
+        </aside>
+      ) : null}
+      <Feet of={feet.value} />
+      {right.length > 0 ? (
+        <aside class="right" aria-label="Right panels">
+          {right.map((panel) => (
+            <Closable key={panel} panel={panel} />
+          ))}
+        </aside>
+      ) : null}
+    </>
+  );
+}
+
+function Closable({ panel }: { panel: View }) {
+  const Panel = PANELS[panel];
+  const close = ({ detail }: MouseEvent): void => {
+    closePanel(panel);
+    // The button goes with its panel, and the keyboard needs a place to go on from.
+    if (detail === 0) document.getElementById('stage')?.focus();
+  };
+  return (
+    <div class="closable" data-panel={panel}>
+      <Panel />
+      <button class="quiet square" aria-label={`Close ${NAMES[panel]}`} onClick={close}>
+        <Icon name="close" />
+      </button>
+    </div>
+  );
+}
+
+/** A second press closes the sheet. "Logs" means the logs, not the diagram that may be in their place. */
+function Tabs() {
+  return (
+    <nav class="tabs" aria-label="Panels">
+      {(Object.keys(NAMES) as View[]).map((panel) => {
+        const isOpen = shown.value.includes(panel) && (panel !== 'logs' || isSeen(panel));
+        return (
+          <button
+            key={panel}
+            aria-expanded={isOpen}
+            onClick={() => (panel === 'logs' && !isOpen ? showFoot(panel) : togglePanel(panel))}
+          >
+            {NAMES[panel]}
+          </button>
+        );
+      })}
+    </nav>
+  );
+}
+
+function Feet({ of }: { of: readonly Foot[] }) {
+  return (
+    <div class={of.length > 1 ? 'feet two' : 'feet'}>
+      {of.map((foot) => {
+        const Panel = PANELS[foot];
+        return <Panel key={foot} />;
+      })}
+    </div>
+  );
+}

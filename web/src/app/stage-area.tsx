@@ -1,0 +1,33 @@
+/** The stage with the line below it, for the page, the presenter, lessons and embeds. */
+import type { ComponentChildren } from 'preact';
+import { Notices } from '../panels/notices';
+import { onDemand } from '../panels/on-demand';
+import { Stage } from '../scene/stage';
+import { onceRunning } from '../state/run';
+import { inStory } from './opening';
+
+const Overlays = onDemand(() => import('../scene/overlays').then((m) => m.Overlays), onceRunning);
+const Near = onDemand(() => import('./near').then((m) => m.Beside), onceRunning);
+const Commentary = onDemand(() => import('./commentary').then((m) => m.Commentary), onceRunning);
+const Story = onDemand(() => import('./story').then((m) => m.Story), onceRunning);
+const StoryButton = onDemand(() => import('./story').then((m) => m.StoryButton), onceRunning);
+
+/** `children` go into the upper corners, which the ring leaves free. */
+export function StageArea({ children }: { children: ComponentChildren }) {
+  const story = inStory.value;
+  return (
+    <main class="stage" id="stage" data-region data-story={story} tabIndex={-1} aria-label="Stage">
+      {children}
+      <div class="stage-box">
+        <Stage>
+          <Overlays />
+        </Stage>
+        {story ? <StoryButton /> : <Near />}
+      </div>
+      <div class="say">
+        <Notices />
+        {story ? <Story /> : <Commentary />}
+      </div>
+    </main>
+  );
+}

@@ -1,0 +1,120 @@
+/** The story of the first visit: one sentence below the stage, and one button at a time. */
+import { computed, effect } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { adopt } from '../adopt';
+import { REPLICA } from '../engine/protocol';
+import { openDialog } from '../panels/dialogs';
+import { read, replicaCount, replicaName } from '../panels/packed';
+import { feet, shown, view, workbench } from '../panels/view';
+import { stageLayout } from '../scene/stage_view';
+import { act, frame, play, runsSeen, transport } from '../state/run';
+import { beatOf, CHAPTERS, type Beat } from './beats';
+import { Near, NearSelection } from './near';
+import { inStory } from './opening';
+import css from './story.css?inline';
+import { write } from './header';
+
+adopt(css);
+
+// Through a string, so that the same beat in the next frame renders nothing.
+const written = computed(() => JSON.stringify(beatOf(frame.value!)));
+const beat = computed(() => JSON.parse(written.value) as Beat);
+
+const leave = (): void => void (inStory.value = false);
+
+/** Sets the pace, and ends the story when the visitor asks for another run or a panel. */
+function direct(): () => void {
+  const wishes = () => [runsSeen.value, shown.value, view.value, feet.value, workbench.value?.name].join();
+  const before = wishes();
+  const ends = [
+    effect(() => void (transport.hurry.value = beat.value.speed)),
+    effect(() => {
+      if (wishes() !== before) leave();
+    }),
+  ];
+  return () => {
+    for (const end of ends) end();
+    transport.hurry.value = null;
+  };
+}
+
+/** Hands over a cluster that works again. */
+async function finish(then?: () => unknown): Promise<void> {
+  const now = frame.peek()!;
+  leave();
+
+  for (let row = 0; row < replicaCount(now); row++) {
+    if (read(now, row, REPLICA.UP) === 0) await act({ do: 'restart', replica: replicaName(row) });
+  }
+  then?.();
+}
+
+export function Story() {
+  useEffect(direct, []);
+  const { chapter, lead, rest, next } = beat.value;
+  return (
+    <section class="story" aria-label="Introduction">
+      <span class="story-count">
+        {chapter} / {CHAPTERS}
+      </span>
+      <p aria-live="polite">
+        <b>{lead}</b> {rest}
+      </p>
+      <div class="story-buttons">
+        {next === 'put' ? (
+          <Next
+            press={() =>
+              act({ do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'color', value: 'red' })
+            }
+          >
+            Put color = red
+          </Next>
+        ) : null}
+        {next === 'doors' ? (
+          <>
+            <Next press={() => finish(() => (openDialog.value = 'lessons'))}>Learn</Next>
+            <button onClick={() => void finish(write)}>Write your own</button>
+            <button onClick={() => void finish()}>Play freely</button>
+          </>
+        ) : (
+          <button class="quiet" title="Skip the introduction (Esc)" onClick={leave}>
+            Skip
+          </button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** The button on the replica that is to crash. At other times a selection has its usual buttons. */
+export function StoryButton() {
+  const { next } = beat.value;
+  if (typeof next !== 'number') return <NearSelection />;
+  const replica = replicaName(next);
+  return (
+    <Near key={replica} name={replica} at={stageLayout.value?.replicas[next]}>
+      <Next press={() => act({ do: 'crash', replica })}>Crash {replica}</Next>
+    </Near>
+  );
+}
+
+/** Takes the focus unless the visitor has put it elsewhere, so that Enter alone drives the story. */
+function Next({ press, children }: { press(): unknown; children: ComponentChildren }) {
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (document.activeElement === document.body) button.current?.focus();
+  }, []);
+  return (
+    <button
+      ref={button}
+      class="primary story-next"
+      onClick={() => {
+        press();
+        play();
+      }}
+    >
+      {children}
+    </button>
+  );
+}

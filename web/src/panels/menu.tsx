@@ -1,0 +1,91 @@
+/** A button with a menu below it, as a native popover. */
+import type { ComponentChildren } from 'preact';
+import { useId, useRef } from 'preact/hooks';
+import { adopt } from '../adopt';
+import { Icon } from './icons';
+import css from './menu.css?inline';
+
+adopt(css);
+
+export interface Item {
+  text: string;
+  shortcut?: string;
+  /** For an item that switches something on and off. */
+  on?: boolean;
+  disabled?: boolean;
+  run(): unknown;
+}
+
+interface MenuProps {
+  name: string;
+  /** A line separates the groups. Items that do not apply are `false`. */
+  groups: (Item | false)[][];
+  look?: string;
+  children?: ComponentChildren;
+}
+
+/** As in menu.css, with a margin. */
+const WIDTH = 288;
+
+export function Menu({ name, groups, look = 'quiet', children }: MenuProps) {
+  const id = useId();
+  const box = useRef<HTMLDivElement>(null);
+  const place = (button: HTMLElement): void => {
+    const { left, bottom } = button.getBoundingClientRect();
+    box.current!.style.left = `${Math.min(left, innerWidth - WIDTH)}px`;
+    box.current!.style.setProperty('--top', `${bottom + 4}px`);
+  };
+  const filled = groups
+    .map((items) => items.filter((item) => item !== false))
+    .filter(({ length }) => length > 0);
+  return (
+    <>
+      <button
+        class={look}
+        popovertarget={id}
+        aria-haspopup="menu"
+        onClick={(event) => place(event.currentTarget)}
+      >
+        {children}
+        {name}
+        <Icon name="down" size={12} />
+      </button>
+      <div ref={box} id={id} popover="auto" class="menu" role="menu" aria-label={name} onKeyDown={move}>
+        {filled.map((items, group) => (
+          <div key={group} role="group">
+            {items.map(({ text, shortcut, on, disabled, run }, nth) => (
+              <button
+                key={nth}
+                class="quiet"
+                role={on === undefined ? 'menuitem' : 'menuitemcheckbox'}
+                aria-checked={on}
+                aria-disabled={disabled}
+                autofocus={group + nth === 0}
+                onClick={() => {
+                  if (disabled) return;
+                  box.current!.hidePopover();
+                  run();
+                }}
+              >
+                <Icon name="ok" size={14} />
+                {text}
+                {shortcut ? <kbd aria-hidden="true">{shortcut}</kbd> : null}
+              </button>
+            ))}
+          </div>
+        ))}
+      </div>
+    </>
+  );
+}
+
+function move(event: KeyboardEvent): void {
+  const menu = event.currentTarget as HTMLElement;
+  if (event.key === 'Tab') menu.hidePopover();
+  const items = [...menu.querySelectorAll('button')];
+  const here = items.findIndex((item) => item === document.activeElement);
+  const to = { ArrowDown: here + 1, ArrowUp: here - 1, Home: 0, End: -1 }[event.key];
+  if (to === undefined) return;
+  event.preventDefault();
+  items.at(to % items.length)?.focus();
+}

@@ -1,0 +1,70 @@
+/** What the visible log entries hold. Frames carry only their terms, so the texts are fetched once and kept. */
+import type { Frame } from '../engine/protocol';
+import { entry } from '../state/entry';
+import { playing, runsSeen, settings, speed } from '../state/run';
+import { replicaName } from './geometry';
+
+/** The letters that a cell has room for: at least "no-op", at most "color = green". */
+const LETTERS = { least: 5, most: 13 };
+
+/** "put color=red" as "color = red", cut to the width of a cell. */
+export function cellText(text: string): string {
+  const letters = Array.from(text.slice(0, 80).replace(/^put ([^=]*)=/, '$1 = '));
+  return letters.length > LETTERS.most ? `${letters.slice(0, LETTERS.most - 1).join('')}…` : letters.join('');
+}
+
+export class EntryTexts {
+  /** The longest text of this run so far. It never shrinks, so that cells seldom change their width. */
+  letters = LETTERS.least;
+  /** Counts the changes, for the canvas. */
+  version = 0;
+  #texts = new Map<string, string>();
+  #run = -1;
+  #branch = -1;
+  #busy = false;
+  /** Term and index identify an entry in all logs (Log Matching, §5.3), unless a rule is switched off. */
+  #logsMatch = true;
+
+  of(row: number, term: number, index: number): string | undefined {
+    return this.#texts.get(this.#key(row, term, index));
+  }
+
+  #key(row: number, term: number, index: number): string {
+    return `${this.#logsMatch ? 0 : row} ${term} ${index}`;
+  }
+
+  /** Fetches the missing texts of a frame and forgets those out of sight. Resolves to whether it asked for any. */
+  async fetch({ logs, branch }: Frame): Promise<boolean> {
+    const run = runsSeen.peek();
+    if (run !== this.#run) this.letters = LETTERS.least;
+    if (run !== this.#run || branch !== this.#branch) this.#texts = new Map();
+    [this.#run, this.#branch] = [run, branch];
+    // Faster than real time, entries pass before anyone can read them.
+    if (!logs || this.#busy || (playing.peek() && speed.peek() > 1)) return false;
+    this.#logsMatch = settings.peek()?.rules.every(({ on }) => on) ?? true;
+    const texts = new Map<string, string>();
+    const asked: Promise<void>[] = [];
+    logs.terms.forEach((term, at) => {
+      const [row, index] = [Math.floor(at / logs.count), logs.first + (at % logs.count)];
+      const key = this.#key(row, term, index);
+      if (term === 0 || texts.has(key)) return;
+      const known = this.#texts.get(key);
+      texts.set(key, known ?? '');
+      if (known) return;
+      asked.push(
+        entry(replicaName(row), index).then((found) => {
+          // The run may have moved on.
+          if (found?.term === term) texts.set(key, cellText(found.text));
+        }),
+      );
+    });
+    this.#texts = texts;
+    if (asked.length === 0) return false;
+    this.#busy = true;
+    await Promise.all(asked);
+    this.#busy = false;
+    for (const text of this.#texts.values()) this.letters = Math.max(this.letters, text.length);
+    this.version++;
+    return true;
+  }
+}

@@ -1,0 +1,59 @@
+/** What lies over the stage: the legend, the list of messages, and the menu of a replica or link. */
+
+import { signal, useSignalEffect } from '@preact/signals';
+import { fetched } from '../state/parts';
+import { Legend } from './legend';
+import { target } from './tool';
+import type { OpenMenu } from './open_menu';
+import type * as Part from './message_lines';
+import { adopt } from '../adopt';
+import css from './overlays.css?inline';
+
+adopt(css);
+
+export function Overlays() {
+  return (
+    <>
+      <Legend />
+      <MessageList />
+      <StageMenu />
+    </>
+  );
+}
+
+const menu = signal<{ OpenMenu: typeof OpenMenu } | null>(null);
+
+function StageMenu() {
+  useSignalEffect(() => {
+    if (target.value && !menu.value) {
+      void fetched(() => import('./open_menu')).then((loaded) => (menu.value = loaded));
+    }
+  });
+  const at = target.value;
+  return at && menu.value ? <menu.value.OpenMenu key={JSON.stringify(at)} at={at} /> : null;
+}
+
+const part = signal<typeof Part | null>(null);
+
+async function begin({ currentTarget }: FocusEvent): Promise<void> {
+  part.value ??= await fetched(() => import('./message_lines'));
+  if (currentTarget === document.activeElement) part.value?.begin();
+}
+
+/** The messages in flight as a list, for keyboards and screen readers. It is visible only while it has the focus. */
+function MessageList() {
+  const loaded = part.value;
+  return (
+    <div
+      class="scene-messages"
+      role="listbox"
+      tabIndex={0}
+      aria-label="Messages in flight, earliest first. Enter opens, Delete drops, left and right delay and hasten."
+      onFocus={(event) => void begin(event)}
+      onBlur={() => loaded?.end()}
+      onKeyDown={(event) => loaded?.onKey(event)}
+    >
+      {loaded ? <loaded.Lines /> : null}
+    </div>
+  );
+}

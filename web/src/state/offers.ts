@@ -1,0 +1,86 @@
+/**
+ * The actions and questions that the page offers for a replica or a message: beside it, in its menu, in the details and
+ * on the keyboard. Each list always has the same entries in the same order, so that buttons keep their place.
+ */
+import { REPLICA, type Action, type Frame, type Question } from '../engine/protocol';
+import { isLeader } from './roles';
+import { act, can } from './run';
+import { question } from './selection';
+
+export interface Offer {
+  text: string;
+  does: Action | Question;
+  /** Why it is not possible now. */
+  not?: string | undefined;
+}
+
+/** A playback supports only some actions, and answers no questions. */
+export const isOffered = ({ does }: Offer): boolean => can('do' in does ? does.do : 'explain');
+
+export function take({ does, not }: Offer): void {
+  if (not) return;
+  if ('do' in does) void act(does);
+  else question.value = does;
+}
+
+export const isCut = (now: Frame, from: number, to: number): boolean =>
+  (((now.cuts[from] ?? 0) >>> to) & 1) === 1;
+
+export const linkNames = ([from, to]: [number, number]): [string, string] => [`S${from + 1}`, `S${to + 1}`];
+
+export type ReplicaOffer = 'power' | 'network' | 'timeOut' | 'transfer' | 'compact' | 'tear' | 'heal';
+
+export function replicaOffers(now: Frame, replica: string): Record<ReplicaOffer, Offer> {
+  const row = Number(replica.slice(1)) - 1;
+  const read = (field: number) => now.replicas[row * REPLICA.STRIDE + field];
+  const links = Array.from({ length: now.replicas.length / REPLICA.STRIDE }, (_, other) => other)
+    .filter((other) => other !== row)
+    .flatMap((other): [number, number][] => [
+      [row, other],
+      [other, row],
+    ]);
+  const cut = links.filter(([from, to]) => isCut(now, from, to));
+  const heal: Action = { do: 'heal', links: cut.map(linkNames) };
+  const when = (holds: boolean, reason: string) => (holds ? `${replica} ${reason}.` : undefined);
+  const down = when(read(REPLICA.UP) !== 1, 'is down');
+  const leads = isLeader(now.replicas, row);
+  return {
+    power: down
+      ? { text: 'Restart', does: { do: 'restart', replica } }
+      : { text: 'Crash', does: { do: 'crash', replica } },
+    network:
+      cut.length > 0 && cut.length === links.length
+        ? { text: 'Rejoin', does: heal }
+        : { text: 'Isolate', does: { do: 'isolate', replica } },
+    timeOut: {
+      text: 'Time out now',
+      does: { do: 'time_out', replica },
+      not: down ?? when(leads, 'leads: it has no election timer'),
+    },
+    transfer: {
+      text: 'Make it leader',
+      does: { do: 'transfer', replica },
+      not: down ?? when(leads, 'leads already'),
+    },
+    compact: { text: 'Compact now', does: { do: 'compact', replica }, not: down },
+    tear: {
+      text: 'Crash in mid-write',
+      does: { do: 'crash', replica, torn: true },
+      not: down ?? when(read(REPLICA.UNSYNCED) === 0, 'is not writing to its disk'),
+    },
+    heal: { text: 'Heal its links', does: heal, not: when(cut.length === 0, 'has no cut link') },
+  };
+}
+
+export const replicaQuestions = (replica: string): Offer[] => [
+  { text: 'Waits for what?', does: { about: 'replica', replica } },
+  { text: 'How did it vote?', does: { about: 'vote', voter: replica } },
+  { text: 'Why did it stand?', does: { about: 'election', replica } },
+];
+
+export const messageOffers = (message: number): Offer[] => [
+  { text: 'Deliver now', does: { do: 'deliver', message } },
+  { text: 'Delay +10 ms', does: { do: 'delay', message, by_ms: 10 } },
+  { text: 'Duplicate', does: { do: 'duplicate', message } },
+  { text: 'Drop', does: { do: 'drop', message } },
+];

@@ -1,0 +1,167 @@
+import axe from 'axe-core';
+import type { Locator } from 'playwright-core';
+import { expect } from 'vitest';
+import votesTwice from '../../../crate/scenarios/rules/vote-once-per-term.json';
+import { test } from './browser';
+import { HEARTBEATS_HALF_WAY, ORDERLY } from './clusters';
+import { chooses } from './learner';
+import type { Person } from './person';
+
+const LAPTOP = { width: 1366, height: 768 };
+const PHONE = { width: 390, height: 844 };
+
+const story = (she: Person) => she.page.getByRole('region', { name: 'Introduction' });
+const near = (she: Person) => she.stage.getByRole('group', { name: /^Act on/ });
+const boxes = (of: Locator) =>
+  of.evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+
+test('the first visit is a story that Enter alone drives, and it hands over a working cluster', async ({
+  visit,
+}) => {
+  const she = await visit({ panels: null, viewport: LAPTOP, painted: true });
+  const stage = await boxes(she.stage);
+  for (const sentence of [
+    'something to store',
+    'Every log reads color = red',
+    'Crash two more',
+    'Crash one more',
+  ]) {
+    await story(she).getByText(sentence).waitFor();
+    await she.page.locator('.story-next:focus').waitFor();
+    await she.page.keyboard.press('Enter');
+  }
+  await story(she).getByText('2 of 5 are up; 3 are needed.').waitFor();
+  await she.page.evaluate(axe.source);
+  const { violations } = await she.page.evaluate(() =>
+    (globalThis as unknown as { axe: typeof axe }).axe.run(),
+  );
+  expect(violations).toEqual([]);
+  await story(she).getByRole('button', { name: 'Play freely' }).click();
+  await she.seesLeader(2);
+  await expect.poll(() => boxes(she.stage)).toEqual(stage);
+});
+
+test('Esc and a second visit skip the story, and More plays it again', async ({ visit }) => {
+  const she = await visit({ panels: null });
+  await story(she).waitFor();
+  await she.page.keyboard.press('Escape');
+  await story(she).waitFor({ state: 'detached' });
+  await she.page.goto(she.page.url().split('#')[0]!);
+  await she.seesRun('First election');
+  await expect.poll(() => story(she).count()).toBe(0);
+  await she.picks('More', 'Play the introduction');
+  await story(she).waitFor();
+});
+
+test('a link opens no other run first, even on a first visit', async ({ visit }) => {
+  const she = await visit();
+  await she.standsAt(100, ORDERLY);
+  await she.page.keyboard.press('l');
+  await she.seesNotice(/copied/);
+  const link = await she.page.evaluate(() => navigator.clipboard.readText());
+  const opened: string[] = [];
+  const he = await visit({
+    panels: null,
+    at: new URL(link).hash,
+    before: (page) => {
+      page.on('console', (said) => opened.push(said.text()));
+      return page.addInitScript(() => {
+        const post = Worker.prototype.postMessage;
+        Worker.prototype.postMessage = function (...given: [{ body?: { text?: string } }]) {
+          if (given[0].body?.text) console.log(given[0].body.text);
+          post.apply(this, given);
+        };
+      });
+    },
+  });
+  await he.seesRun(ORDERLY.title);
+  expect(opened).toEqual([expect.stringContaining(ORDERLY.title)]);
+  await expect.poll(() => story(he).count()).toBe(0);
+});
+
+test('the calm page has at most 15 controls around the replicas, and remembers its panels', async ({
+  visit,
+}) => {
+  const she = await visit({ panels: '' });
+  await she.stage.getByRole('button', { name: /leads term 1/ }).waitFor();
+  const controls = she.page.locator(':is(button, input, select, a:not(.skip), [role="slider"]):visible');
+  for (const size of [PHONE, LAPTOP]) {
+    await she.page.setViewportSize(size);
+    await she.seesPictures(2);
+    await expect.poll(() => controls.count()).toBeLessThanOrEqual(15);
+  }
+  await she.picks('View', 'Events');
+  await she.picks('View', 'Client');
+  await she.page.getByRole('button', { name: 'Close Client' }).click();
+  await she.page.goto(she.page.url().split('#')[0]!);
+  await she.events.waitFor();
+  await expect.poll(() => she.client.count()).toBe(0);
+});
+
+test.for([LAPTOP, PHONE])(
+  'at $width px, actions stand beside their subject and keep their place',
+  async (viewport, { visit }) => {
+    const she = await visit({ panels: '', viewport });
+    await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
+    const { x, y } = await she.onTheWay('S1', 'S3', 0.5);
+    await she.page.mouse.click(x, y);
+    await near(she).getByRole('button', { name: 'Drop' }).click();
+    await expect.poll(() => she.inFlight()).toHaveLength(3);
+
+    await she.clicks('S4');
+    await near(she).getByRole('button', { name: 'Time out now' }).click();
+    const buttons = () => boxes(near(she).getByRole('button'));
+    const before = await buttons();
+    await she.play();
+    await expect.poll(() => she.leaders()).toEqual([{ name: 'S4', term: 2 }]);
+    await expect.poll(buttons).toEqual(before);
+    await near(she).getByRole('button', { name: 'Crash', exact: true }).click();
+    await near(she).getByRole('button', { name: 'Restart' }).waitFor();
+    await expect.poll(buttons).toEqual(before);
+  },
+);
+
+test('a violation and a notice move nothing', async ({ visit }) => {
+  const she = await visit({ viewport: LAPTOP });
+  await she.standsAt(1, votesTwice);
+  const parts = () => boxes(she.page.locator('.scene, .panel, .logs-panel, .transport'));
+  const before = await parts();
+  await she.play();
+  await she.stage.getByText('is violated').waitFor();
+  await she.page.keyboard.press('k');
+  await she.seesNotice(/nothing to redo/);
+  await expect.poll(parts).toEqual(before);
+});
+
+test('without a majority, the stage and a waiting replica say so', async ({ visit }) => {
+  const she = await visit({ panels: '' });
+  await she.standsAt(100, ORDERLY);
+  await she.page.keyboard.type('1c2c3c4w');
+  await she.stage.getByRole('button', { name: '2 of 5 are up; 3 are needed.' }).waitFor();
+  await she.inspector.getByText(/^S4 waits .* Nobody can lead/).waitFor();
+});
+
+test('a lesson and the long exercises need no scrolling on a laptop', async ({ visit }) => {
+  const she = await visit({ panels: '', viewport: LAPTOP });
+  for (const title of ['The first election', 'Figure 8', 'Tune the timeouts', 'Shrink it']) {
+    await chooses(she, title);
+    await expect
+      .poll(() => she.page.locator('.guide-body').evaluate((body) => body.scrollHeight - body.clientHeight))
+      .toBe(0);
+  }
+});
+
+test('no text on the presented stage is smaller than 24 px at 1080p', async ({ visit }) => {
+  const she = await visit({ panels: '', viewport: { width: 1920, height: 1080 } });
+  await she.standsAt(100, ORDERLY);
+  await she.page.getByRole('button', { name: 'Present' }).click();
+  const texts = she.page.locator(
+    ':is(.scene text, .scene li, .say p, .standing, .logs-canvas, .logs-names span):visible',
+  );
+  const smallest = () =>
+    texts.evaluateAll((all) =>
+      Math.min(...all.map((one) => parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom)),
+    );
+  await expect.poll(smallest).toBeGreaterThanOrEqual(24);
+  await expect.poll(() => texts.count()).toBeGreaterThan(20);
+});
