@@ -58,14 +58,16 @@ pub fn engine() -> Outcome {
     fs::write(&stamp, built).map_err(|error| format!("cannot write {}: {error}", stamp.display()))
 }
 
+/// The options of cargo for wasm32. The page, the tests and clippy all use them, so that they share what is compiled.
+pub fn wasm_options() -> Vec<&'static str> {
+    [["--profile", "wasm-release"], optimise::INLINE_LITTLE, optimise::SEPARATE_CONSTANTS].concat()
+}
+
 fn compile() -> Outcome<PathBuf> {
-    let target = ["--target", "wasm32-unknown-unknown", "--profile", "wasm-release"];
-    let package = ["build", "--package", "raft-playground", "--lib"];
-    run(
-        "cargo",
-        &[&package[..], &target, &optimise::INLINE_LITTLE, &optimise::SEPARATE_CONSTANTS].concat(),
-        &project::root(),
-    )?;
+    let build = ["build", "--lib", "--target", "wasm32-unknown-unknown"];
+    // wasm-tests turns on more features of our dependencies. Without it here, its tests would compile everything again.
+    let packages = ["--package", "raft-playground", "--package", "wasm-tests"];
+    run("cargo", &[&build[..], &packages, &wasm_options()].concat(), &project::root())?;
     Ok(project::target().join("wasm32-unknown-unknown/wasm-release/raft_playground.wasm"))
 }
 

@@ -81,9 +81,12 @@ fn clippy() -> Outcome {
         let strict = ["--", "--deny", "warnings"];
         run("cargo", &[&["clippy", "--quiet"], what, &strict].concat(), &project::root())
     };
-    lint(&["--workspace", "--all-targets"])?;
+    // The same two calls as for the tests, so that both use the same compiled macros.
+    lint(&["--package", "xtask", "--all-targets"])?;
+    lint(&["--workspace", "--exclude", "xtask", "--all-targets"])?;
     // This covers the core, too: clippy checks every dependency that belongs to the workspace.
-    lint(&["--package", "wasm-tests", "--all-targets", "--target", "wasm32-unknown-unknown"])
+    let wasm = ["--package", "wasm-tests", "--all-targets", "--target", "wasm32-unknown-unknown"];
+    lint(&[&wasm[..], &build::wasm_options()].concat())
 }
 
 /// Finds broken links in the documentation.

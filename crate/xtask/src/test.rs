@@ -114,8 +114,8 @@ fn wasm() -> Outcome {
     let test = ["test", "--mode", "no-install"];
     let node = ["--node", "wasm-tests"];
     let chromium = ["--headless", "--chrome", "--chromedriver", &driver, "wasm-tests"];
-    run("wasm-pack", &[&test[..], &node].concat(), &project::root())?;
-    run("wasm-pack", &[&test[..], &chromium].concat(), &project::root())
+    run("wasm-pack", &[&test[..], &node, &build::wasm_options()].concat(), &project::root())?;
+    run("wasm-pack", &[&test[..], &chromium, &build::wasm_options()].concat(), &project::root())
 }
 
 fn web() -> Outcome {
