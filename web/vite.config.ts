@@ -51,7 +51,11 @@ export default defineConfig({
   worker: {
     format: 'es',
     plugins: () => [unusedClasses(), workerEntries()],
-    rolldownOptions: { output: { minify: true }, treeshake: { moduleSideEffects: false } },
+    rolldownOptions: {
+      checks: { bundlerTimings: false },
+      output: { minify: true },
+      treeshake: { moduleSideEffects: false },
+    },
   },
   build: {
     target: BUILD_TARGET,

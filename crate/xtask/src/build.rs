@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
+use std::sync::OnceLock;
 
 use crate::first_load::{self, budget, imports, optimise};
 use crate::process::run;
@@ -23,10 +23,11 @@ pub fn site() -> Outcome {
 
 /// Writes the site to web/dist without checking its size.
 pub fn page() -> Outcome {
-    static DOOR: Mutex<()> = Mutex::new(());
-    let _alone = setup::alone(&DOOR);
+    // Only once, even if a file is edited meanwhile: other suites are reading the site.
+    static BUILT: OnceLock<Outcome> = OnceLock::new();
+    let unread = [project::web().join("tests")];
     engine()?;
-    stamp::unless_unchanged("site", &[project::web().join("tests")], Some(&project::dist()), bundle)
+    BUILT.get_or_init(|| stamp::unless_unchanged("site", &unread, Some(&project::dist()), bundle)).clone()
 }
 
 fn bundle() -> Outcome {
@@ -39,8 +40,11 @@ fn bundle() -> Outcome {
 
 /// Writes the core with its JavaScript and types to web/src/engine/pkg.
 pub fn engine() -> Outcome {
-    static DOOR: Mutex<()> = Mutex::new(());
-    let _alone = setup::alone(&DOOR);
+    static BUILT: OnceLock<Outcome> = OnceLock::new();
+    BUILT.get_or_init(write_engine).clone()
+}
+
+fn write_engine() -> Outcome {
     setup::wasm_target()?;
     setup::wasm_bindgen()?;
     setup::npm_packages()?;
