@@ -49,10 +49,9 @@
 //!
 //! # Why not an existing tool
 //!
-//! - The crate `wasm_split_cli_support` splits at functions that are marked in the source. Every caller of a marked
-//!   function would have to become `async`, up to the page, which calls the core synchronously. The first file
-//!   would also keep everything that its functions *could* call. Counting direct calls alone, that is 207 kB after
-//!   gzip instead of 92.
+//! - The crate `wasm_split_cli_support` splits at marked functions, and keeps everything that the others *could*
+//!   call. With 20 rarely used exports marked (exercises, grading, "Why?" and so on), version 0.2.4 leaves 240 kB
+//!   in the first file after `wasm-opt -O3` and gzip, against 93 kB with a profile.
 //! - Binaryen's `wasm-split` uses a profile too, but leaves all constants in the first file, and the npm package
 //!   that provides our wasm-opt does not include it.
 
