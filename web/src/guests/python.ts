@@ -2,7 +2,7 @@
  * Python programs as guests. One Pyodide interpreter runs all copies, each thread on a stack of its own that is
  * suspended while it waits. `_playground` is the Python side.
  */
-import type { loadPyodide, PyodideAPI, PyodideConfig } from 'pyodide';
+import type { loadPyodide, PyodideAPI } from 'pyodide';
 import type { Copy, Guest, Launch, Output, Program, Step } from './guest';
 
 const RUNTIME = import.meta.glob<string>('./_playground/*.py', {
@@ -39,7 +39,7 @@ export class Python {
   #loaded: Loaded | undefined;
   #looks = 0;
 
-  static async load(load: typeof loadPyodide, config: PyodideConfig): Promise<Python> {
+  static async load(load: typeof loadPyodide, config: Parameters<typeof loadPyodide>[0]): Promise<Python> {
     const ignore = (): void => undefined;
     const env = { PYTHONHASHSEED: '0' };
     return new Python(await load({ ...config, env, jsglobals: {}, stdin: () => null, stdout: ignore }));

@@ -16,7 +16,7 @@ export function refusalOf(found: unknown, known: number): string | null {
   if (version === known) return null;
   return typeof version === 'number' && version > known
     ? `was made by a newer version of Raft Playground: it has version ${version} of its format, and this one reads ${known}`
-    : `has no version of its format that there is: ${JSON.stringify(found).slice(0, 40)}`;
+    : `has no version of its format that there is: ${JSON.stringify(found ?? null).slice(0, 40)}`;
 }
 
 /** A format of files: an object with the version under the format's name, and beside it what the file holds. */

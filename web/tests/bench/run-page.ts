@@ -6,6 +6,7 @@ import { grader, graderMemory } from './page-grader';
 import { firstLeader } from './page-leader';
 import { longRun } from './page-long';
 import { peer } from './page-peer';
+import { program } from './page-program';
 
 // Measures the built page in Chromium, and prints a name and a number a line: `cargo xtask bench page` and
 // `cargo xtask bench grade` read them.
@@ -16,6 +17,7 @@ const MEASURES = {
   'grader-memory': graderMemory,
   frames,
   peer,
+  program,
   heap,
   long: longRun,
 };

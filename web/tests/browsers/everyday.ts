@@ -37,6 +37,25 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     },
   });
 
+  test('a program of her own runs, or the page says which browsers can run Python', async ({ she }) => {
+    await she.opens();
+    await she.clicks('button', 'Write');
+    const canSuspend = await she.runs(() => 'Suspending' in WebAssembly);
+    await she.clicks('button', 'Complete Raft in Python');
+    await she.clicks('button', 'Run');
+    if (!canSuspend) {
+      await she.sees('.bench-status', /Chrome and Edge 137, Firefox 153/);
+      await she.clicks('button', 'Files');
+      await she.clicks('button', 'Complete Raft in JavaScript');
+      await she.clicks('button', 'Run');
+    }
+    await she.clicks('button', 'Variables');
+    await expect
+      .poll(async () => (await she.texts('.copies')).join(), { timeout: 120_000 })
+      .toMatch(/['"]leader['"]/);
+    await she.clicks('button', 'Close your program');
+  });
+
   test('a cluster elects a leader, answers a put, and elects another when that one crashes', async ({
     she,
   }) => {

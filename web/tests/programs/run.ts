@@ -32,7 +32,7 @@ export async function staged(
   if ('place' in started) throw new Error(started.message);
   const source: Source = {
     can: ['request', 'crash', 'restart', 'isolate', 'heal', 'drop', 'delay'],
-    rewind: async () => void (await service.start(setup, true)),
+    rewind: () => service.start(setup, true).then(() => undefined),
     run: (to, untilEvent) => service.run(to, untilEvent),
     act: (action) => service.act(action),
     replaying: () => undefined,

@@ -4,6 +4,7 @@ mod grade;
 mod length;
 mod linearizability;
 mod page;
+mod program;
 mod samples;
 mod work;
 
@@ -23,10 +24,11 @@ struct Options {
 
 type Bench = (&'static str, fn(&Options) -> Outcome);
 
-const BENCHES: [Bench; 5] = [
+const BENCHES: [Bench; 6] = [
     ("work", work::run),
     ("length", length::run),
     ("page", page::run),
+    ("program", program::run),
     ("grade", grade::run),
     ("linearizability", linearizability::run),
 ];

@@ -1,0 +1,97 @@
+import { expect } from 'vitest';
+import { starter } from '../../src/program/starters';
+import { programFragment } from '../../src/share/shared-program';
+import { test } from './browser';
+import type { Person } from './person';
+import { plainHost } from './plain-host';
+
+const presses = (she: Person, name: string) =>
+  she.page.locator('.bench').getByRole('button', { name, exact: true }).click();
+
+const reads = (she: Person, selector: string, like: RegExp) =>
+  she.page.locator(selector).filter({ hasText: like }).first().waitFor({ timeout: 120_000 });
+
+const crowned = (she: Person) =>
+  she.page.locator('.replica[data-state="leader"]').waitFor({ timeout: 120_000 });
+
+test('dropped Python files run on the stage, and after a reload without a network too', async ({ visit }) => {
+  const host = await plainHost();
+  const she = await visit({ site: host.address, serviceWorkers: 'allow' });
+  try {
+    await she.dropsAll([
+      ['replica.py', starter('python', 'complete').files['replica.py']!],
+      [
+        '3700kvstore',
+        '#!/usr/bin/env python3\r\nimport sys, replica\r\nreplica.Replica(1, sys.argv[2], sys.argv[3:]).run()',
+      ],
+      ['README.md', '# My Raft'],
+    ]);
+    await presses(she, 'Run');
+    await crowned(she);
+    await presses(she, 'Variables');
+    await reads(she, '.copies tr', /^role.*'leader'/);
+    await she.shows('events');
+    await reads(she, '.event', /000\d: leads in term \d \(replica\.py:\d+\)/);
+    await expect
+      .poll(() => she.page.evaluate(() => navigator.serviceWorker.controller?.state))
+      .toBe('activated');
+    await she.page.context().setOffline(true);
+  } finally {
+    await host.close();
+  }
+  await she.page.reload();
+  await presses(she, 'Run');
+  await reads(she, '.menu-button', /3700kvstore/);
+  await crowned(she);
+});
+
+test('a failed seed opens before its fault; an edit returns there and is compared; results stay', async ({
+  visit,
+}) => {
+  const she = await visit();
+  await she.page.getByRole('button', { name: 'Write', exact: true }).click();
+  await presses(she, 'Elections only in JavaScript');
+  await presses(she, 'Tests');
+  await presses(she, 'Test crash-3');
+  await presses(she, 'Show seed 1 of crash-3');
+  await reads(she, '.bench-status', /An acknowledged put is gone/);
+  const status = await she.page.locator('.bench-status').innerText();
+  const before = Number(/Go to ([\d,.]+)/.exec(status)![1]!.replace(',', '')) - 0.5;
+  await expect.poll(() => she.clock()).toBeCloseTo(before);
+
+  await she.drops('replica.js', starter('javascript', 'complete').files['replica.js']!);
+  await reads(she, '.bench-status', /You changed the code/);
+  await presses(she, 'Run');
+  await presses(she, 'Compare');
+  await reads(she, '.versions mark', /"entries":\[\]/);
+  await reads(she, '.cm-changedLine', /TODO/);
+  await expect.poll(() => she.clock()).toBeCloseTo(before);
+
+  await she.page.reload();
+  await presses(she, 'Tests');
+  await reads(she, '.bench-page', /0 of 1 passed, before your last change/);
+});
+
+test('a program in a link waits for Run, and reaches neither storage nor the network', async ({
+  visit,
+  problems,
+}) => {
+  const she = await visit();
+  const code = `const outcome = (attempt) => { try { attempt(); return 'open'; } catch { return 'closed'; } };
+const request = new XMLHttpRequest();
+request.open('GET', '${new URL('favicon.svg', she.page.url()).href}', false);
+throw new Error([origin, ...[() => indexedDB.open('x'), () => caches.keys(), () => request.send()].map(outcome)].join());`;
+  const shared = { test: null, seed: 7, amongOurs: false, meanings: {}, actions: [], now: 0 };
+  const fragment = await programFragment({ main: 'a.js', files: { 'a.js': code }, ...shared });
+  const answered: string[] = [];
+  she.page.on('response', (response) => answered.push(response.url()));
+  await she.page.evaluate((hash) => (location.hash = hash), fragment);
+  await reads(she, '.bench-status', /Run starts copies of a\.js/);
+  expect(she.page.frames()).toHaveLength(1);
+  await presses(she, 'Run');
+  await reads(she, '.bench-status', /throws Error: null,closed,closed,closed/);
+  await reads(she, '.cm-lintRange-error', /throw/);
+  expect(answered.filter((url) => url.includes('favicon'))).toEqual([]);
+  // The policy has refused it before it left, and not CORS afterwards.
+  expect(problems.splice(0).filter((problem) => !/Content Security Policy|csp/.test(problem))).toEqual([]);
+});
