@@ -25,6 +25,8 @@ export interface Setup {
 const STARTING = 10_000;
 /** The real grader takes about this long to ask again after a redirect, which bounds a storm of them, in µs. */
 const REDIRECT = 300;
+/** A storm that has gone on for seconds without one ok shows nothing new, so the rest of it is thinned out. */
+const STORM = { after: 8000, redirect: 5000 };
 
 interface Flight extends Datagram {
   due: number;
@@ -58,6 +60,7 @@ export class Host {
   readonly #dying: Copy[] = [];
   #graderDue = 0;
   #lastRedirect = 0;
+  #redirectsInRow = 0;
 
   /** Throws a BadInput if the test is wrong. */
   constructor({ test, seed, hop = LOOPBACK, amongOurs = false }: Setup, guest: Guest, records: boolean) {
@@ -164,7 +167,11 @@ export class Host {
     const fields = fieldsOf(text);
     let due = now + this.#hop;
     if (typeof fields['dst'] === 'string' && witness.clients.includes(fields['dst'].toUpperCase())) {
-      if (fields['type'] !== 'ok') due = this.#lastRedirect = Math.max(due, this.#lastRedirect + REDIRECT);
+      if (fields['type'] === 'ok') this.#redirectsInRow = 0;
+      else {
+        const takes = ++this.#redirectsInRow > STORM.after ? STORM.redirect : REDIRECT;
+        due = this.#lastRedirect = Math.max(due, this.#lastRedirect + takes);
+      }
       const [answer] = witness.sent(now, due, from, text, fields);
       if (answer !== undefined) {
         this.#queue({ ...answer, due });

@@ -53,7 +53,7 @@ export class Witness {
   readonly #room = { ...ROOM };
   #messages = 0;
   #recordedMessages = 0;
-  readonly #operations: (HistoryOperation & { to: string })[] = [];
+  readonly #operations: (HistoryOperation & { to: string; tries: number })[] = [];
   /** The operation of each MID that has no answer yet. */
   readonly #open = new Map<unknown, number>();
   /** The operation that was just redirected: its client asks again at once, under a new MID. */
@@ -176,10 +176,13 @@ export class Witness {
     if (this.#operations[id]?.client !== client || this.#operations[id]?.key !== key) {
       const op = fields['type'] === 'get' ? 'get' : 'put';
       const request = { client, op, key, ...(op === 'put' && { value: wordIn(fields, 'value') }) } as const;
-      id = this.#operations.push({ ...request, to, invoked: at, returned: null, outcome: 'unknown' }) - 1;
+      id =
+        this.#operations.push({ ...request, to, tries: 0, invoked: at, returned: null, outcome: 'unknown' }) -
+        1;
       this.note({ at, type: 'request', id, ...request });
     }
     this.#operations[id]!.to = to;
+    this.#operations[id]!.tries += 1;
     this.#open.set(fields['MID'], id);
     return this.post(at, arrives, { from: client, to, text, fields });
   }
@@ -256,7 +259,11 @@ export class Witness {
 
   #misplaced({ opinion }: GradeReport): Fault | undefined {
     if (opinion.linearizable !== 'not linearizable') return undefined;
-    const operations = this.#operations.map((operation) => ({ ...operation, to: undefined }));
+    const operations = this.#operations.map((operation) => ({
+      ...operation,
+      to: undefined,
+      tries: undefined,
+    }));
     const { keys } = check_linearizable({ operations });
     const operation = this.#operations[Math.min(...keys.flatMap(({ misplaced }) => misplaced))];
     if (operation === undefined) return undefined;
@@ -270,15 +277,16 @@ export class Witness {
     const tooMany = figures.some(
       ({ name, value, tier }) => name === 'failures' && tier === 'none' && 2 * silences > value!,
     );
-    const [id = -1] = this.#open.values();
+    const [id = -1] = [...this.#open.values()].sort((one, other) => one - other);
     const operation = this.#operations[id];
     if (operation === undefined || !(tooMany || (!passed && 4 * silences > this.#operations.length)))
       return undefined;
-    const { client, op, key, to, invoked } = operation;
+    const { client, op, key, to, invoked, tries } = operation;
+    const how = tries > 10 ? `${tries} times: it only hears redirect or fail` : `to ${to}`;
     const others = silences > 1 ? ` In all, ${silences} requests get no answer.` : '';
     return {
       at: invoked,
-      text: `Nobody answers the ${op} of ${short(key)} that client ${client} sends to ${to}.${others}`,
+      text: `Nobody answers the ${op} of ${short(key)} that client ${client} sends ${how}.${others}`,
     };
   }
 }
