@@ -8,13 +8,16 @@ import { briefly } from './variables';
 const MOST = 3;
 /** A list needs this much room, in CSS pixels. */
 const NARROWEST = 110;
+/** Around smaller circles the lists would cover their neighbours. */
+const SMALLEST = 26;
 
 /** Deadlines change in nearly every step, and would crowd out the rest. */
 const isTime = (text: string): boolean => /^\d{10}|^\d{4}-\d\d/.test(text);
 
 export function BesideReplicas() {
   const [tape, layout, now] = [onStage.value?.player.tape, stageLayout.value, changedFrame.value?.now];
-  if (!tape || !layout?.labelled || now === undefined) return null;
+  if (!tape || !layout?.labelled || layout.radius < SMALLEST || now === undefined) return null;
+  const standings = tape.standingsAt(now);
   const middle = layout.replicas[0]!.x;
   return (
     <div class="beside" aria-hidden="true">
@@ -26,10 +29,14 @@ export function BesideReplicas() {
         const isLeft = x < middle - 1;
         const edge = (isLeft ? layout.width - x : x) + layout.timerRadius + 8;
         const room = layout.width - edge - (isLeft ? (layout.clients[0]?.x ?? 0) + 32 : 8);
-        return room < NARROWEST ? null : (
+        return room < NARROWEST || standings[row]?.downSince !== undefined ? null : (
           <div
             key={row}
-            style={{ top: `${y + 10}px`, maxWidth: `${room}px`, [isLeft ? 'right' : 'left']: `${edge}px` }}
+            style={{
+              top: `${row === 0 ? y - 26 : y + 10}px`,
+              maxWidth: `${room}px`,
+              [isLeft ? 'right' : 'left']: `${edge}px`,
+            }}
           >
             {changed.slice(0, MOST).map((variable) => (
               <p key={variable.name}>

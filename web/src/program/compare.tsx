@@ -92,6 +92,7 @@ function Side({ name, lines, others }: { name: string; lines: string[]; others: 
 }
 
 const folded = EditorView.theme({
+  '&.cm-editor .cm-collapsedLines::before, &.cm-editor .cm-collapsedLines::after': { content: 'none' },
   '&.cm-editor .cm-collapsedLines': { background: 'var(--hover)', color: 'var(--ink-3)' },
 });
 

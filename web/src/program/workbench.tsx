@@ -147,7 +147,10 @@ function RunRow({ program: { test, seed, amongOurs } }: Props) {
           most={Number.MAX_SAFE_INTEGER}
           set={(seed) => choose({ seed })}
         />
-        <button onClick={() => void share()}>Copy link</button>
+        <button aria-label="Copy link" onClick={() => void share()}>
+          <Icon name="share" />
+          <span class="roomy">Copy link</span>
+        </button>
       </div>
       <div class="bench-row options">
         <label title="Your program runs as 0000. It has to speak the messages of Figure 2, as the starters do.">
@@ -170,7 +173,12 @@ function Status({ program }: Props) {
   if (trouble.value !== null) return <p class="fails">{trouble}</p>;
   if (!isKept.value) return <p class="fails">This browser does not keep your code. Save it under Files.</p>;
   if (stage === null)
-    return <p>Run starts copies of {program.main} as your course does, in a sandbox without network.</p>;
+    return (
+      <p>
+        Your program is not on the stage yet. Run starts copies of {program.main}, in a sandbox without
+        network.
+      </p>
+    );
   if (replaying.value !== null) return <Busy text="Running again up to here" share={replaying.value} />;
   if (aim !== null && aim > frame.value!.end)
     return <Busy text={`Running to ${ms(aim)} ms`} share={frame.value!.end / aim} />;

@@ -4,7 +4,7 @@ import { signal, useComputed, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { REPLICA } from '../engine/protocol';
 import { isDeposed, isLeader } from '../state/roles';
-import { frame } from '../state/run';
+import { frame, playback } from '../state/run';
 import { fetched } from '../state/parts';
 import { hovered, selected } from '../state/selection';
 import { replicaName } from './geometry';
@@ -123,21 +123,27 @@ function LogLegend() {
       <li>
         <i class="pending">4·8</i> not yet
       </li>
-      <li>
-        <i class="pending unsynced">4·9</i> not on disk
-      </li>
+      {!playback.value && (
+        <li>
+          <i class="pending unsynced">4·9</i> not on disk
+        </li>
+      )}
       <li>
         <Mark path="M7 1V13" /> commitIndex
       </li>
-      <li>
-        <Mark path="M2.5 12h9L7 6.5z" filled /> lastApplied
-      </li>
-      <li class="of-leader">
-        <Mark path="M2.5 4h9L7 9.5z" filled /> nextIndex
-      </li>
-      <li class="of-leader">
-        <Mark path="M1 9.5H13" /> matchIndex
-      </li>
+      {!playback.value && (
+        <>
+          <li>
+            <Mark path="M2.5 12h9L7 6.5z" filled /> lastApplied
+          </li>
+          <li class="of-leader">
+            <Mark path="M2.5 4h9L7 9.5z" filled /> nextIndex
+          </li>
+          <li class="of-leader">
+            <Mark path="M1 9.5H13" /> matchIndex
+          </li>
+        </>
+      )}
     </ul>
   );
 }

@@ -1,7 +1,7 @@
 /** What the visible log entries hold. Frames carry only their terms, so the texts are fetched once and kept. */
 import type { Frame } from '../engine/protocol';
 import { entry } from '../state/entry';
-import { playing, runsSeen, settings, speed } from '../state/run';
+import { playback, playing, runsSeen, settings, speed } from '../state/run';
 import { replicaName } from './geometry';
 
 /** The letters that a cell has room for: at least "no-op", at most "color = green". */
@@ -9,7 +9,13 @@ const LETTERS = { least: 5, most: 13 };
 
 /** "put color=red" as "color = red", cut to the width of a cell. */
 export function cellText(text: string): string {
-  const letters = Array.from(text.slice(0, 80).replace(/^put ([^=]*)=/, '$1 = '));
+  // An entry of a student's program is a record in its language.
+  const field = (name: string) =>
+    new RegExp(`^(?=\\w*[({]).*?\\b${name}['"]?(?:: |=)['"]([^'"]{0,5})`).exec(text)?.[1];
+  const [op, key, value] = [field('op'), field('key'), field('val(?:ue)?')];
+  const short =
+    key === undefined ? (op ?? text) : value === undefined ? `${op ?? ''} ${key}` : `${key} = ${value}`;
+  const letters = Array.from(short.slice(0, 80).replace(/^put ([^=]*)=/, '$1 = '));
   return letters.length > LETTERS.most ? `${letters.slice(0, LETTERS.most - 1).join('')}…` : letters.join('');
 }
 
@@ -22,7 +28,7 @@ export class EntryTexts {
   #run = -1;
   #branch = -1;
   #busy = false;
-  /** Term and index identify an entry in all logs (Log Matching, §5.3), unless a rule is switched off. */
+  /** Term and index identify an entry in all logs (Log Matching, §5.3), in our Raft with all rules on. */
   #logsMatch = true;
 
   of(row: number, term: number, index: number): string | undefined {
@@ -41,7 +47,7 @@ export class EntryTexts {
     [this.#run, this.#branch] = [run, branch];
     // Faster than real time, entries pass before anyone can read them.
     if (!logs || this.#busy || (playing.peek() && speed.peek() > 1)) return false;
-    this.#logsMatch = settings.peek()?.rules.every(({ on }) => on) ?? true;
+    this.#logsMatch = !playback.peek() && (settings.peek()?.rules.every(({ on }) => on) ?? true);
     const texts = new Map<string, string>();
     const asked: Promise<void>[] = [];
     logs.terms.forEach((term, at) => {

@@ -16,7 +16,7 @@ const crowned = (she: Person) =>
 
 test('dropped Python files run on the stage, and after a reload without a network too', async ({ visit }) => {
   const host = await plainHost();
-  const she = await visit({ site: host.address, serviceWorkers: 'allow' });
+  const she = await visit({ site: host.address, serviceWorkers: 'allow', panels: '' });
   try {
     await she.dropsAll([
       ['replica.py', starter('python', 'complete').files['replica.py']!],
@@ -30,7 +30,7 @@ test('dropped Python files run on the stage, and after a reload without a networ
     await crowned(she);
     await presses(she, 'Variables');
     await reads(she, '.copies tr', /^role.*'leader'/);
-    await she.shows('events');
+    await she.picks('View', 'Events');
     await reads(she, '.event', /000\d: leads in term \d \(replica\.py:\d+\)/);
     await expect
       .poll(() => she.page.evaluate(() => navigator.serviceWorker.controller?.state))

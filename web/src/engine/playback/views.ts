@@ -181,9 +181,12 @@ export function variablesAt(
   for (const step of steps.slice(0, countBy(steps, now))) {
     if (step.type === 'restart') variables.clear();
     else {
+      // The first step only declares them.
+      const isFirst = variables.size === 0;
       for (const change of step.changes) apply(variables, change);
       const changes = step.changes.filter(counts);
-      if (changes.length > 0)
+      if (isFirst) last = { at: step.at, changes: [] };
+      else if (changes.length > 0)
         last = { at: step.at, changes: step.at === last.at ? [...last.changes, ...changes] : changes };
     }
   }
