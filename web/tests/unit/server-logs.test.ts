@@ -204,3 +204,11 @@ test('a rebuilt scenario elects the same leaders, and says so where it does not'
   report.losses[0]!.successor = 'm3';
   expect(rebuild(report, instance).comparisons[0]!.text).toMatch(/nobody is elected; in the logs it was m3/);
 });
+
+test('a line of systemd in local time takes its place among lines in UTC', async () => {
+  const { report } = await open([
+    `Jan 01 12:00:00 host etcd[1]: {"ts":"2024-01-01T10:00:00.100Z","msg":"a1 became leader at term 2"}
+     Jan 01 12:05:00 host systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL`,
+  ]);
+  expect(report.losses).toMatchObject([{ leader: 'host', cause: 'crash', at: Date.UTC(2024, 0, 1, 10, 5) }]);
+});

@@ -1,5 +1,6 @@
 /** Puts the logs of several machines on one clock, by the elections in which they took part together. */
 import { grouped, indexAt, type Fact } from './facts';
+import { syslog } from './lines';
 import { listed, span } from './words';
 
 /** Clocks that differ by less are left alone: a message may take as long. */
@@ -13,12 +14,19 @@ const YEAR = 365.25 * 86_400_000;
 
 /** Brings the lines of one stream into the order of time, and completes times without a year or a fraction. */
 export function tidy(facts: Fact[], reference: Fact): void {
+  const inYear = (at: number): number => {
+    const date = new Date(at);
+    return date.setUTCFullYear(date.getUTCFullYear() + Math.round((reference.at - at) / YEAR)) + (at % 1);
+  };
+  // The journal has local time, the program perhaps UTC. A line with both tells the difference.
+  const dated = facts.find(({ hasYear }) => hasYear);
+  const journal = dated && syslog(dated.text.slice(0, 30));
   for (const fact of facts) {
     if (fact.hasYear) continue;
-    const date = new Date(fact.at);
-    fact.at =
-      date.setUTCFullYear(date.getUTCFullYear() + Math.round((reference.at - fact.at) / YEAR)) +
-      (fact.at % 1);
+    fact.at = inYear(fact.at);
+    if (!journal) continue;
+    fact.at += zoneIn(dated.at - inYear(journal.at));
+    fact.zone = dated.zone;
   }
   // Log viewers and `journalctl -r` print the newest line first.
   const steps = facts

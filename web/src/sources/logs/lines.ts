@@ -49,7 +49,7 @@ function minutesOf(offset: string): number {
   return found ? (found[1] === '-' ? -1 : 1) * (Number(found[2]) * 60 + Number(found[3])) : 0;
 }
 
-function syslog(text: string): Stamp | undefined {
+export function syslog(text: string): Stamp | undefined {
   const found = SYSLOG.exec(text);
   if (!found) return undefined;
   const [, month, day, hour, minute, second, fraction] = found;

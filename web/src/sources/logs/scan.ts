@@ -32,7 +32,7 @@ const MOST_FACTS = 600_000;
  * A sick cluster repeats its warnings and failed elections for days. Between two turning points of a member, only this
  * many of each kind are kept at each end.
  */
-const KEPT = 100;
+const keptOf = (kind: Kind): number => (kind === 'slow-read' || kind === 'slow-write' ? 10 : 100);
 const TURNING_POINTS = new Set<Kind>(['leader', 'follows', 'lost', 'starts', 'stops', 'no-quorum']);
 
 /** The lines of one program on one host in one file. */
@@ -54,9 +54,10 @@ export class Stream {
     if (TURNING_POINTS.has(fact.kind)) this.flush();
     let repeats = this.#repeats.get(fact.kind);
     if (!repeats) this.#repeats.set(fact.kind, (repeats = { count: 0, last: [] }));
-    if (repeats.count < KEPT) this.facts.push(fact);
-    else repeats.last[repeats.count % KEPT] = fact;
-    return ++repeats.count <= 2 * KEPT;
+    const kept = keptOf(fact.kind);
+    if (repeats.count < kept) this.facts.push(fact);
+    else repeats.last[repeats.count % kept] = fact;
+    return ++repeats.count <= 2 * kept;
   }
 
   flush(): void {
@@ -88,7 +89,8 @@ export class Scan {
       else for (const part of line.split(/(?<=\})(?=\{")/)) this.#take(part, file, number, streams);
     };
     for await (const piece of text) {
-      const lines = piece.split(piece.includes('\n') ? '\n' : '\r');
+      // Text that is copied from a web page may have no-break spaces.
+      const lines = piece.replaceAll('\u00a0', ' ').split(piece.includes('\n') ? '\n' : '\r');
       lines[0] = rest + lines[0]!;
       rest = lines.pop()!.slice(0, LONGEST);
       lines.forEach(take);

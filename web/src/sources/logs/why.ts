@@ -191,6 +191,7 @@ function lossOf(change: Change): Loss {
     left < 1000
       ? 'The logs end there.'
       : `No new leader appears in the remaining ${span(left)} of these logs.${failed}`;
+  if (left >= 1000 && cluster.logged.length < Math.max(2, cluster.members.length)) outcome += ' Another member’s log may show one.';
   if (next) {
     const won = `${next.leader} was elected${next.leader === leader ? ' again' : ''}${next.term === undefined ? '' : ` for term ${next.term}`}`;
     const nobody =
