@@ -5,7 +5,7 @@ import { ARROW, SPAN, WAIT } from '../engine/diagram-protocol';
 import { flightOf } from '../engine/protocol';
 import { keepStretch } from '../state/diagram';
 import { goTo } from '../state/moment';
-import { frame, playing } from '../state/run';
+import { frame, playing, shownName } from '../state/run';
 import { pointedMessage } from '../state/pointing';
 import { hovered, selected, type Hover } from '../state/selection';
 import { palette, watchPalette } from '../scene/palette';
@@ -222,7 +222,7 @@ function toldAt({ arrow, span: at, wait, x, y }: Place, { stretch, ...sight }: D
   if (arrow >= 0) return arrowTold(stretch, arrow);
   if (at >= 0) return spanTold(stretch, at, wait);
   const cell = cellAt({ stretch, ...sight }, x, y);
-  return cell && cellTold(cell, sight.rows.rows[cell.row]!.name);
+  return cell && cellTold(cell, shownName(sight.rows.rows[cell.row]!.name));
 }
 
 function pickAt({ arrow, span: at, row }: Place, { stretch, rows: { rows: all } }: Drawing): Hover {
@@ -289,6 +289,7 @@ function Names() {
           <button
             key={address}
             type="button"
+            title={shownName(name)}
             style={{ top: `${y}px` }}
             aria-pressed={selected.value?.kind === kind && selected.value.name === name}
             data-hovered={pick !== null && 'name' in pick && pick.name === name}
@@ -296,7 +297,7 @@ function Names() {
             onPointerEnter={() => (hovered.value = own)}
             onPointerLeave={() => (hovered.value = null)}
           >
-            {name}
+            {shownName(name, 6)}
           </button>
         );
       })}

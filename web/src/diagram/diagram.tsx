@@ -8,7 +8,7 @@ import { ChartControls } from '../panels/chart-controls';
 import { ms } from '../panels/format';
 import { Chart } from './chart';
 import css from './diagram.css?inline';
-import { cursor, fit, follow, follows, zoom } from './look';
+import { cursor, fit, follow, follows, zoom, hasRolesOnly } from './look';
 import { diagramSvg } from './svg';
 import { arrowTold, sentence } from './words';
 
@@ -16,7 +16,13 @@ adopt(css);
 
 export function Diagram() {
   return (
-    <section class="logs-panel diagram" aria-label="Space–time diagram" data-region tabIndex={-1}>
+    <section
+      class="logs-panel diagram"
+      data-roles-only={hasRolesOnly.value}
+      aria-label="Space–time diagram"
+      data-region
+      tabIndex={-1}
+    >
       <header class="diagram-head">
         <h2 class="eyebrow">Space–time</h2>
         <Legend />

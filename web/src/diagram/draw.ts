@@ -9,6 +9,7 @@ import { arrowsSeen, cellCount, countsAt, lineOf, type Line, type Sight } from '
 import type { Pen } from './pen';
 import { colourOf, drawSign, isAnswer, type Colour } from './signs';
 import { OUTCOME } from '../engine/deaths';
+import { wallClock } from '../state/run';
 
 export interface Marks {
   /** Rows of whom is pointed at. */
@@ -42,7 +43,8 @@ export function drawAxis(pen: Pen, drawing: Drawing): void {
       taken = x + (text.length + 2) * LETTER;
     }
   }
-  for (const { at, text } of ticks(span, width)) {
+  for (const { at, text: passed } of ticks(span, width)) {
+    const text = wallClock(at)?.replace('.000', '') ?? passed;
     const half = text.length * 2.9;
     const x = Math.min(Math.max(xOf(span, width, at), half), width - half);
     pen.text(text, x, AXIS.ticks, { fill: palette.ink3, size: 9.5, middle: true });

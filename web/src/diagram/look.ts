@@ -3,7 +3,7 @@ import { computed, effect, signal } from '@preact/signals';
 import { ARROW, type Stretch } from '../engine/diagram-protocol';
 import { carries } from '../engine/protocol';
 import { stretch, type Wanted } from '../state/diagram';
-import { frame, runsSeen, settings } from '../state/run';
+import { frame, playback, runsSeen, settings } from '../state/run';
 import { hovered } from '../state/selection';
 import { addressName } from '../scene/geometry';
 import { palette } from '../scene/palette';
@@ -39,7 +39,14 @@ const BEATS = 3;
 const NOW_AT = 0.92;
 const MARGIN = 0.02;
 
+/** Server logs tell of elections, which take seconds, and of no messages. */
+export const hasRolesOnly = computed(
+  () => playback.value?.tape.messages.length === 0 && !playback.value.can('act'),
+);
+const ROLES_ONLY = { length: 16_000_000, nowAt: 0.5 };
+
 const usual = computed(() => {
+  if (hasRolesOnly.value) return ROLES_ONLY.length;
   const now = settings.value;
   if (!now) return 1_000_000;
   const { network, raft } = now;
@@ -50,7 +57,10 @@ const usual = computed(() => {
 export const span = computed<Span>(() => {
   if (chosen.value) return chosen.value;
   const long = length.value ?? usual.value;
-  const from = Math.max((frame.value?.now ?? 0) - NOW_AT * long, -MARGIN * long);
+  const from = Math.max(
+    (frame.value?.now ?? 0) - (hasRolesOnly.value ? ROLES_ONLY.nowAt : NOW_AT) * long,
+    -MARGIN * long,
+  );
   return { from, to: from + long };
 });
 

@@ -1,6 +1,6 @@
 /** The picture as a file of its own: what is seen, in light colours whatever the page has. */
 import { readPalette, type Palette } from '../scene/palette';
-import { settings } from '../state/run';
+import { settings, shownName } from '../state/run';
 import { title } from '../panels/opened';
 import type { Document } from '../panels/download';
 import { AXIS, drawAxis, drawRows } from './draw';
@@ -23,7 +23,7 @@ export function diagramSvg(): Document | null {
   drawAxis(axis, light);
   drawRows(picture, light);
   for (const { name, y } of rows.rows) {
-    names.text(name, MARGIN, MARGIN + HEADING + AXIS.height + y + 4, {
+    names.text(shownName(name, 6), MARGIN, MARGIN + HEADING + AXIS.height + y + 4, {
       fill: colours.ink,
       size: 11,
       bold: true,

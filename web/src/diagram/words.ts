@@ -6,6 +6,7 @@ import { nameOf } from '../scene/message_names';
 import { count, duration, ms, plural } from '../panels/format';
 import type { CellAt } from './lines';
 import { OUTCOME } from '../engine/deaths';
+import { shownName, wallClock } from '../state/run';
 
 /** A title, and what there is to say below it. */
 export interface Told {
@@ -39,7 +40,7 @@ export function arrowTold(stretch: Stretch, at: number): Told {
   const { short } = nameOf(arrows, at, NO_ONE, stretch.names);
   const name = short.replace(/ t\d+$/, '');
   const about = operationOf(stretch, at)?.text;
-  const ends = `${addressName(arrows[at + ARROW.FROM]!)} → ${addressName(arrows[at + ARROW.TO]!)}`;
+  const ends = `${shownName(addressName(arrows[at + ARROW.FROM]!))} → ${shownName(addressName(arrows[at + ARROW.TO]!))}`;
   const lines = [times(arrows, at)];
   if (term > 0) lines.push(`term ${term}${bytes(kind, arrows[at + FLIGHT.NOTE]!)}${agrees(kind, index)}`);
   const title = about === undefined ? name : kind === KIND.CLIENT_REQUEST ? about : `${about}: ${name}`;
@@ -91,10 +92,10 @@ const STATES: Record<number, string> = {
 export function spanTold({ spans, waits, upTo }: Stretch, at: number, wait = -1): Told {
   const [from, to] = [spans[at + SPAN.FROM]!, spans[at + SPAN.TO]!];
   const lasts = Number.isFinite(to)
-    ? `to ${ms(to)} ms, ${duration(to - from)}`
+    ? `to ${wallClock(to) ?? `${ms(to)} ms, ${duration(to - from)}`}`
     : `on, ${duration(upTo - from)} so far`;
-  const name = addressName(spans[at + SPAN.REPLICA]!);
-  const lines = [`from ${ms(from)} ms ${lasts}`];
+  const name = shownName(addressName(spans[at + SPAN.REPLICA]!));
+  const lines = [`from ${wallClock(from) ?? `${ms(from)} ms`} ${lasts}`];
   if (wait >= 0) {
     const [since, until] = [waits[wait + WAIT.FROM]!, waits[wait + WAIT.TO]!];
     lines.push(`waits for its disk from ${ms(since)} to ${ms(until)} ms, ${duration(until - since)}`);

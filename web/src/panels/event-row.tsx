@@ -2,6 +2,7 @@ import { Component } from 'preact';
 import type { EventKind, EventView } from '../engine/protocol';
 import { ms } from './format';
 import { ruleSentence } from '../state/rules';
+import { wallClock } from '../state/run';
 
 export const KIND_NAMES: Record<EventKind, string> = {
   election: 'Elections',
@@ -66,7 +67,7 @@ export class EventRow extends Component<EventRowProps> {
         <svg width="10" height="10" viewBox="0 0 12 12" aria-hidden="true">
           <path d={SHAPES[kind]} fill="currentColor" fill-rule="evenodd" />
         </svg>
-        <time>{ms(at)}</time>
+        <time>{wallClock(at) ?? ms(at)}</time>
         <span class="text">
           {text}{' '}
           {rule ? (

@@ -7,7 +7,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { EventKind, EventView } from '../engine/protocol';
 import { replicas } from '../state/paced-frame';
-import { frame } from '../state/run';
+import { frame, shownName } from '../state/run';
 import { hovered, question, selected, type Hover, type Pick } from '../state/selection';
 import { EventRow, KIND_NAMES } from './event-row';
 import { Select } from './select';
@@ -31,7 +31,7 @@ export function EventsPanel() {
           value={who.value}
           options={[
             ['', 'All replicas'],
-            ...replicaNames(replicas.value).map((n): [string, string] => [n, n]),
+            ...replicaNames(replicas.value).map((n): [string, string] => [n, shownName(n, 20)]),
           ]}
           set={(v) => (who.value = v)}
         />

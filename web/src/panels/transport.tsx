@@ -1,6 +1,6 @@
 /** The bar along the bottom: play, pause, step, the clock, the speed, what has happened so far. */
 import { useComputed, type ReadonlySignal } from '@preact/signals';
-import { frame, playing, restart, speed, step, still, toggle, transport } from '../state/run';
+import { frame, playing, restart, speed, step, still, toggle, transport, wallClock } from '../state/run';
 import { tell } from '../state/notices';
 import { SPEEDS, speedName } from '../state/transport';
 import { count, ms } from './format';
@@ -79,15 +79,19 @@ function Buttons() {
 
 /** A number that is longer than usual is written smaller, so that nothing is cut off and nothing moves. */
 export function Clock() {
-  const now = useComputed(() => ms(slowFrame.value?.now ?? 0));
+  const now = useComputed(() => {
+    const at = slowFrame.value?.now ?? 0;
+    return wallClock(at) ?? ms(at);
+  });
+  const isWall = wallClock(0) !== undefined;
   const digits = useComputed(() => Math.max(9, now.value.length)).value;
   return (
-    <p class="clock">
-      <span class="unseen">Virtual time </span>
+    <p class="clock" data-wall={isWall}>
+      <span class="unseen">{isWall ? 'Time ' : 'Virtual time '}</span>
       <span class="digits" style={{ '--digits': digits }}>
         {now}
       </span>{' '}
-      <small>ms</small>
+      {isWall ? null : <small>ms</small>}
     </p>
   );
 }

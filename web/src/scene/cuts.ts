@@ -11,6 +11,7 @@ import {
 } from './geometry';
 import { line } from './links';
 import { svg } from './nodes';
+import { shownName } from '../state/run';
 
 /** With more cut directions than this there are no labels: the dashes are enough, and text would cover the stage. */
 const WORDS = 16;
@@ -33,7 +34,9 @@ export function cutMarks(layout: Layout, isCut: (from: number, to: number) => bo
       return [];
     }
     const lane = laneBetween(layout, from, to);
-    words?.write(`cut ${replicaName(from)}→${replicaName(to)}`, (share) => beside(lane, share));
+    words?.write(`cut ${shownName(replicaName(from), 8)}→${shownName(replicaName(to), 8)}`, (share) =>
+      beside(lane, share),
+    );
     return oneWay(lane);
   });
   return [...signs, ...(words?.written ?? [])];

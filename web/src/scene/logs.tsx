@@ -4,7 +4,7 @@ import { signal, useComputed, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { REPLICA } from '../engine/protocol';
 import { isDeposed, isLeader } from '../state/roles';
-import { frame, playback } from '../state/run';
+import { frame, playback, shownName } from '../state/run';
 import { fetched } from '../state/parts';
 import { hovered, selected } from '../state/selection';
 import { replicaName } from './geometry';
@@ -96,12 +96,12 @@ function Names() {
             role="img"
             data-state={state}
             data-selected={pick?.kind === 'replica' && pick.name === name}
-            aria-label={name + (STATES[state] ?? '')}
+            aria-label={shownName(name) + (STATES[state] ?? '')}
             onClick={() => (selected.value = { kind: 'replica', name })}
             onPointerEnter={() => (hovered.value = { kind: 'replica', name })}
             onPointerLeave={() => (hovered.value = null)}
           >
-            {name}
+            {shownName(name, 4)}
             {/l/i.test(state) ? (
               <svg width="12" height="10" viewBox="-14 -14 28 14" aria-hidden="true">
                 <path d="M-12 0 L-14 -11.5 L-6 -5.5 L0 -14 L6 -5.5 L14 -11.5 L12 0 Z" />

@@ -7,7 +7,7 @@
 import { computed, signal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { FLIGHT, flightOf, type Frame } from '../engine/protocol';
-import { act, frame } from '../state/run';
+import { act, frame, shownName } from '../state/run';
 import { pointedMessage } from '../state/pointing';
 import { hovered, samePick, selected } from '../state/selection';
 import { sentenceOf } from './message_names';
@@ -95,7 +95,10 @@ function refresh(): void {
   const now = frame.peek();
   if (!now) return;
   const offsets = inDueOrder(now);
-  lines.value = offsets.map((at) => ({ id: now.flights[at + FLIGHT.ID]!, text: sentenceOf(now, at) }));
+  lines.value = offsets.map((at) => ({
+    id: now.flights[at + FLIGHT.ID]!,
+    text: sentenceOf(now, at).replace(/\b[SC]\d+\b/g, (key) => shownName(key)),
+  }));
   if (!lines.value.some(({ id }) => id === active.value)) point(lines.value[0]?.id ?? null);
 }
 

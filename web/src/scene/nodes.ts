@@ -8,6 +8,7 @@
 import { MEMBERSHIP, REPLICA, ROLE, type Frame } from '../engine/protocol';
 import { isDeposed, memberOf, type Member } from '../state/roles';
 import type { Hover, Pick } from '../state/selection';
+import { shownName, wallClock } from '../state/run';
 import {
   clientName,
   CROWN,
@@ -61,15 +62,20 @@ class ReplicaNode {
   #look: Look | null = null;
 
   constructor(name: string, spot: ReplicaSpot, layout: Layout) {
-    this.#name = name;
+    this.#name = shownName(name);
     const r = layout.radius;
     this.#roomy = layout.roomy;
     this.#small = r < 27;
     const size = Math.max(r < TINY ? 9 : 11, Math.min(19, r * 0.52));
     const below = Math.max(11, Math.min(11.5, r * 0.36));
     const label = r < TINY ? 0.32 * r : this.#small ? -0.02 * r : 0.04 * r;
-    const text = svg('text', { class: 'name', y: label, 'font-size': size });
-    text.textContent = name;
+    const shown = shownName(name, Math.max(4, Math.floor(r / 3.6)));
+    const text = svg('text', {
+      class: 'name',
+      y: label,
+      'font-size': Math.min(size, Math.max(9, (2.6 * r) / shown.length)),
+    });
+    text.textContent = shown;
     this.#term.setAttribute('y', String(label + below * (this.#small ? 1 : 1.3)));
     this.#term.setAttribute('font-size', String(below));
     this.#role.setAttribute('x', String(spot.label.x - spot.x));
@@ -136,7 +142,8 @@ class ReplicaNode {
   #termText(term: number): (string | Node)[] {
     // A playback may not tell role and term.
     if (term < 0) return [];
-    if (!this.#small) return [`term ${term}`];
+    if (term < 0) return [];
+    if (!this.#small && term < 1000) return [`term ${term}`];
     const unseen = svg('tspan', { 'font-size': 0.01 });
     unseen.textContent = 'erm ';
     return ['t', unseen, String(term)];
@@ -156,7 +163,7 @@ class ReplicaNode {
     dataset['held'] = String(heldUp);
     dataset['deposed'] = String(deposed);
     this.#term.replaceChildren(...(up ? this.#termText(term) : ['crashed']));
-    const since = `since ${(downSince / 1000).toFixed(1)} ms`;
+    const since = `since ${wallClock(downSince)?.slice(0, 8) ?? `${(downSince / 1000).toFixed(1)} ms`}`;
     const note = heldUp ? 'waits for disk' : deposed ? 'deposed' : set && member;
     // "Leader · deposed" takes too much room, and the crown already shows that it was leader.
     const isShort = !this.#roomy && deposed && !heldUp;
@@ -170,7 +177,7 @@ class ReplicaNode {
       : `${down}, term ${term < 0 ? 'unknown' : term}`;
     this.element.setAttribute(
       'aria-label',
-      `${this.#name}, ${told}${violated ? ', breaks an invariant' : ''}`,
+      `${this.#name}, ${told.replace(', term -1', '')}${violated ? ', breaks an invariant' : ''}`,
     );
   }
 }
@@ -181,7 +188,7 @@ class ClientNode {
   constructor(name: string, spot: ClientSpot) {
     const { halfWidth: w, halfHeight: h } = spot;
     const text = svg('text', { class: 'name', y: h < 15 ? 4 : 4.5, 'font-size': h < 15 ? 11.5 : 13 });
-    text.textContent = name;
+    text.textContent = shownName(name, 5);
     this.element = svg(
       'g',
       {
@@ -189,7 +196,7 @@ class ClientNode {
         role: 'button',
         tabindex: -1,
         'data-name': name,
-        'aria-label': `${name}, client`,
+        'aria-label': `${shownName(name)}, client`,
         transform: `translate(${spot.x} ${spot.y})`,
       },
       svg('rect', { class: 'halo', x: -w - 4, y: -h - 4, width: 2 * w + 8, height: 2 * h + 8, rx: 12 }),

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { type Frame } from '../engine/protocol';
-import { frame } from '../state/run';
+import { frame, shownName } from '../state/run';
 import { clamp, replicaName, zoomOf } from './geometry';
 import { target, type Target } from './tool';
 import css from './open_menu.css?inline';
@@ -44,7 +44,10 @@ export function OpenMenu({ at }: { at: Target }) {
     };
   }, [at]);
   const now = frame.peek();
-  const title = at.kind === 'replica' ? at.name : at.ends.map(replicaName).join(' – ');
+  const title =
+    at.kind === 'replica'
+      ? shownName(at.name)
+      : at.ends.map((end) => shownName(replicaName(end))).join(' – ');
   const items = now ? (at.kind === 'replica' ? forReplica(now, at.name) : forLink(now, at.ends)) : [];
   return (
     <div ref={root} class="scene-menu" popover="manual">

@@ -6,7 +6,7 @@
 
 import { effect, signal } from '@preact/signals';
 import { carries, FLIGHT, REPLICA, type Frame } from '../engine/protocol';
-import { frame, onceRunning } from '../state/run';
+import { frame, onceRunning, playback } from '../state/run';
 import { hovered, selected, type Hover } from '../state/selection';
 import { layOut, zoomOf, type Layout } from './geometry';
 import type { Hands } from './gestures';
@@ -73,6 +73,8 @@ export class StageView {
     void onceRunning(() => import('./cuts')).then((part) => part && this.#links.markBy(part.cutMarks));
     const ends = [
       watchPalette(),
+      // Another playback has other names.
+      playback.subscribe(() => this.#place()),
       effect(() => this.#take(frame.value)),
       effect(() => {
         this.#nodes.mark(selected.value, hovered.value);

@@ -69,7 +69,7 @@ async function* unpacked(bytes: Input['bytes'], onDamage: () => void): AsyncGene
   yield* ready;
 }
 
-const BLOB_STEP = 1 << 18;
+const BLOB_STEP = 1 << 20;
 
 /** `onRead` gets the size of each piece, for a progress bar. */
 export async function* bytesOfBlob(blob: Blob, onRead?: (bytes: number) => void): AsyncGenerator<Uint8Array> {

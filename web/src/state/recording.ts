@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { Frame, Past } from '../engine/protocol';
 import { keepAsking } from './keep-asking';
-import { ask, changes, frame } from './run';
+import { ask, changes, frame, playback } from './run';
 
 interface Kept {
   /** While the run plays, fetches at most this often, in ms. */
@@ -35,6 +35,9 @@ export function keepUp({ pace, known, wanted, fetch }: Kept): () => void {
 /** Covers the recording as far as it was run, so it may reach beyond the moment on screen. */
 export const past = signal<Past | null>(null);
 
+// A playback's check can take seconds, during which the verdict on the run before must not pass for its own.
+playback.subscribe(() => (past.value = null));
+
 /** The recording that `past` belongs to. */
 let of = -1;
 
@@ -45,7 +48,7 @@ export function keepPast(): () => void {
     wanted: ({ now }) => now,
     fetch: async (run) => {
       const answer = await ask({ type: 'past' });
-      if (answer?.type !== 'past') return false;
+      if (answer?.type !== 'past') return run !== changes.peek();
       of = run;
       past.value = answer.past;
       return true;

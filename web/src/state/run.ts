@@ -47,6 +47,12 @@ export const playback = signal<Player | null>(null);
 export const can = (ability: Action['do'] | 'act' | 'explain' | 'share' | 'export'): boolean =>
   playback.value?.can(ability) ?? true;
 
+/** What people call "S1" or "C1", in at most `most` characters: the members of a playback have names of their own. */
+export const shownName = (key: string, most = Infinity): string => playback.value?.nameOf(key, most) ?? key;
+
+/** The time of day at a moment, if the run on the stage took place at one. */
+export const wallClock = (at: number): string | undefined => playback.value?.wallClock(at);
+
 /** Puts a playback on the stage and plays it. */
 export async function playBack(player: Player): Promise<void> {
   await turn;

@@ -93,7 +93,7 @@ const FORMS: Record<string, (logs: string[]) => (string | Buffer)[]> = {
     logs.map((log) => Buffer.from(`\ufeff${log.replaceAll('\n', '\r\n')}`, 'utf16le')),
   'pasted one after the other': (logs) => [logs.join('\nand the next:\n')],
   'newest first': (logs) => logs.map((log) => log.split('\n').reverse().join('\n')),
-  twice: (logs) => [...logs, ...logs],
+  twice: (logs) => [...logs, ...logs.map((log) => log + log)],
   'beside other files': (logs) => [...logs, 'PK\x03\x04', 'notes'],
   'in journalctl': (logs) => [
     eachLine(logs, (line, host) => `Jan 05 10:00:00 ${host} server[7]: ${line}`).join(''),
@@ -163,9 +163,9 @@ test('quiet hours are skipped, and the clock still shows the time of the logs', 
 test('a flood of warnings is thinned out, and the answer stays', async () => {
   const logs = sample('zap-slow-disk');
   logs[0] = logs[0]!.replace(/.*slow fdatasync.*\n/, (line) => line.repeat(2000));
-  const { causes, playback } = await open(logs);
+  const { causes, notes } = await open(logs);
   expect(causes).toEqual(['m1 slow-disk']);
-  expect(playback.events.length).toBeLessThan(400);
+  expect(notes.join()).toContain('1,800 lines');
 });
 
 test.each([

@@ -117,14 +117,11 @@ export class Player {
     return source !== undefined && (ability === 'act' || source.can.includes(ability as Action['do']));
   }
 
-  /** The source's own name for "S1" or "C1". */
-  nameOf(key: string): string | undefined {
-    return (key.startsWith('S') ? this.header.members : this.header.clients)?.[Number(key.slice(1)) - 1];
-  }
-
-  /** A name of at most `most` characters. Hosts and addresses tend to differ at their end, ids at their start. */
-  shortNameOf(key: string, most: number): string | undefined {
-    const name = this.nameOf(key);
+  /** The source's name for "S1" or "C1". A long one keeps the end at which the members' names differ. */
+  nameOf(key: string, most: number): string | undefined {
+    const name = (key.startsWith('S') ? this.header.members : this.header.clients)?.[
+      Number(key.slice(1)) - 1
+    ];
     if (name === undefined || name.length <= most) return name;
     const { members } = this.header;
     const cuts = [

@@ -15,7 +15,7 @@ import {
   way,
   wrong,
 } from '../../state/find';
-import { changes } from '../../state/run';
+import { changes, wallClock } from '../../state/run';
 import { count, ms, plural } from '../format';
 import { slowFrame } from '../../state/paced-frame';
 
@@ -65,7 +65,7 @@ export function Moments({ said }: { said: string | null }) {
               aria-current={first + i === before - 1 && one.processed === present.value ? 'true' : undefined}
               onClick={() => void goToFound(one)}
             >
-              <span class="mono">{ms(one.at)} ms</span> {one.told}
+              <span class="mono">{wallClock(one.at) ?? `${ms(one.at)} ms`}</span> {one.told}
             </button>
           </li>
         ))}

@@ -1,5 +1,6 @@
 /** Faults as stretches of time, with words for what was wrong. */
 import type { Fault } from '../../engine/protocol';
+import { shownName } from '../../state/run';
 
 export interface Band {
   kind: 'down' | 'cut';
@@ -19,7 +20,7 @@ export function bandsOf(faults: readonly Fault[]): Band[] {
     if (fault.what === 'band') {
       bands.push({ kind: 'cut', from: at, to: Math.max(fault.until, at + 1), text: fault.text });
     } else if (fault.what === 'crash') {
-      const band: Band = { kind: 'down', from: at, to: Infinity, text: `${fault.replica} down` };
+      const band: Band = { kind: 'down', from: at, to: Infinity, text: `${shownName(fault.replica)} down` };
       down.set(fault.replica, band);
       bands.push(band);
     } else if (fault.what === 'restart') {
@@ -42,7 +43,7 @@ export function cutText(cuts: readonly number[]): string | null {
   const links = cuts.reduce((sum, row) => sum + bits(row), 0);
   if (links === 0) return null;
   const groups = groupsOf(cuts);
-  const names = (group: number[]) => group.map((i) => `S${i + 1}`).join(' ');
+  const names = (group: number[]) => group.map((i) => shownName(`S${i + 1}`)).join(' ');
   const between = groups.reduce((sum, group) => sum + group.length * (cuts.length - group.length), 0);
   if (groups.length > 1 && between === links) return groups.map(names).join(' | ');
   return `${links} ${links === 1 ? 'link' : 'links'} cut`;

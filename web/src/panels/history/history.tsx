@@ -7,13 +7,15 @@ import { ChartControls } from '../chart-controls';
 import { count, ms } from '../format';
 import { Icon } from '../icons';
 import type { Document } from '../download';
+import { playback } from '../../state/run';
+import { fetched } from '../../state/parts';
 import { Chart, type ChartParts } from './chart';
 import { documentOf, lightValues } from './file';
 import css from './history.css?inline';
 import { cursor, drawn, fit, pointed, standOn, zoom } from './look';
 import marksCss from './marks.css?inline';
 import { AXIS } from './picture';
-import { operationText, sentence, verdictOf } from './words';
+import { clientText, operationText, sentence, verdictOf } from './words';
 
 adopt(css + marksCss);
 
@@ -25,7 +27,13 @@ export function History() {
   const rows = useRef<SVGSVGElement>(null);
   useEffect(keepPast, []);
   return (
-    <section class="logs-panel history" aria-label="History" data-region tabIndex={-1}>
+    <section
+      class="logs-panel history"
+      data-alone={playback.value?.header.members.length === 0}
+      aria-label="History"
+      data-region
+      tabIndex={-1}
+    >
       <header class="history-head">
         <h2 class="eyebrow">History</h2>
         <Legend />
@@ -93,12 +101,37 @@ function Verdict() {
                 void goTo(told.invoked);
               }}
             >
-              {told.client} {operationText(told)}
+              {clientText(told.client)} {operationText(told)}
             </button>
           ) : null;
         })}
+        <Unwritten values={now.report.unwritten ?? {}} />
       </p>
     </div>
+  );
+}
+
+/** Somebody else's store may not have been empty when her history began. */
+function Unwritten({ values }: { values: Record<string, string> }) {
+  const player = playback.value;
+  if (
+    player?.header.members.length !== 0 ||
+    player.header.initial !== undefined ||
+    Object.keys(values).length === 0
+  )
+    return null;
+  const assume = async (): Promise<void> => {
+    const part = await fetched(() => import('../sources/open'));
+    await part?.showOther({ header: { ...player.header, initial: values }, events: player.tape.events });
+  };
+  return (
+    <>
+      {' '}
+      Clients read values that nobody had written.{' '}
+      <button class="go" onClick={() => void assume()}>
+        Assume they were there at the start
+      </button>
+    </>
   );
 }
 
@@ -125,7 +158,7 @@ function told(): string {
   const operation = at === null ? undefined : now?.operations[at];
   if (!now || at === null || !operation) return 'Click on an operation to go to its moment.';
   if (bar && bar.count > 1) {
-    return `${count(bar.count)} operations of ${operation.client}, from ${ms(operation.invoked)} ms on. Zoom in to tell them apart.`;
+    return `${count(bar.count)} operations of ${clientText(operation.client)}, from ${ms(operation.invoked)} ms on. Zoom in to tell them apart.`;
   }
   return sentence(operation, now.points.get(at) ?? null, now.misplaced.has(at));
 }

@@ -2,6 +2,7 @@
 import type { Bar, Look, Mark, Marks } from './marks';
 import { BAR, type Row } from './rows';
 import { xOf, type Span, type Tick } from './span';
+import { shownName } from '../../state/run';
 
 /** Left of the bars stand the names of the clients; above them the lines of faults, and the times. */
 export const GUTTER = 44;
@@ -160,7 +161,7 @@ export function Clients({ rows }: { rows: Row[] }) {
         <g key={client}>
           {i > 0 ? <path class="h-rule" d={`M0 ${y + 0.5}h9999`} /> : null}
           <text class="h-client" x="0" y={y + Math.min(height, 23) / 2 + 4}>
-            {client}
+            {shownName(client, 6)}
           </text>
         </g>
       ))}

@@ -1,6 +1,7 @@
 /** An operation, and a verdict, in words. */
 import type { HistoryOperation, KeyReport, LinearizabilityReport } from '../../engine/protocol';
 import { count, duration, ms, plural } from '../format';
+import { shownName } from '../../state/run';
 
 /** Longer keys and values, such as those of the course, are told by their beginnings. */
 const LONGEST = 10;
@@ -9,12 +10,15 @@ export function short(text: string): string {
   return text.length > LONGEST ? `${text.slice(0, LONGEST - 4)}…` : text;
 }
 
+/** Jepsen's clients are bare numbers, which would not read as names in a sentence. */
+export const clientText = (key: string): string => shownName(key).replace(/^\d+$/, 'client $&');
+
 const or = (value: string | null | undefined): string =>
   value === null || value === undefined ? 'nothing' : value === '' ? 'empty' : short(value);
 
 /** "put x=3", "get x → 3": what was asked and, of a get, what was read. */
 export function operationText({ op, key, value, expected, result, outcome }: HistoryOperation): string {
-  const name = short(key);
+  const name = key === '' ? 'register' : short(key);
   switch (op) {
     case 'get':
       return outcome === 'ok' ? `get ${name} → ${or(result)}` : `get ${name}`;
@@ -44,7 +48,7 @@ export function sentence(operation: HistoryOperation, point: number | null, misp
       : `${outcome} after ${duration(returned - invoked)}`;
   const effect = point === null ? '' : `; takes effect at ${ms(point)} ms`;
   const wrong = misplaced ? '; it has no place in any order' : '';
-  return `${client} ${operationText(operation)}, asked at ${ms(invoked)} ms, ${answer}${effect}${wrong}.`;
+  return `${clientText(client)} ${operationText(operation)}, asked at ${ms(invoked)} ms, ${answer}${effect}${wrong}.`;
 }
 
 export interface Verdict {
@@ -95,12 +99,14 @@ export function verdictOf(
 function whyNot({ key, prefix, misplaced }: KeyReport, operations: readonly HistoryOperation[]): string {
   const all = operations.filter((operation) => operation.key === key).length;
   const without = misplaced.map((i) => operations[i]).filter((operation) => operation !== undefined);
-  const who = without.slice(0, 2).map((operation) => `${operation.client} ${operationText(operation)}`);
+  const who = without
+    .slice(0, 2)
+    .map((operation) => `${clientText(operation.client)} ${operationText(operation)}`);
   const others = without.length - who.length;
   const names = who.join(', ') + (others > 0 ? ` and ${count(others)} more` : '');
   const has = without.length === 1 ? 'has' : 'have';
   return (
-    `Key ${short(key)}: the longest order that explains a beginning holds ${count(prefix.length)} of ` +
+    `${key === '' ? 'The' : `Key ${short(key)}: the`} longest order that explains a beginning holds ${count(prefix.length)} of ` +
     `${plural(all, 'operation')}. After it ${names || 'the next one'} ${has} no place.`
   );
 }

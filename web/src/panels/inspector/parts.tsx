@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { question, selected, type Pick } from '../../state/selection';
 import type { Question } from '../../engine/protocol';
 import { isOffered, take, type Offer } from '../../state/offers';
-import { can } from '../../state/run';
+import { can, shownName } from '../../state/run';
 
 /** Names and values; a value that is not there is written as a dash. */
 export function Facts({ rows }: { rows: [string, ComponentChildren][] }) {
@@ -32,7 +32,11 @@ export function Go({ to, children }: { to: NonNullable<Pick>; children: Componen
 
 /** "S1", "C2": whichever it is. */
 export function Named({ name }: { name: string }) {
-  return <Go to={name.startsWith('C') ? { kind: 'client', name } : { kind: 'replica', name }}>{name}</Go>;
+  return (
+    <Go to={name.startsWith('C') ? { kind: 'client', name } : { kind: 'replica', name }}>
+      {shownName(name)}
+    </Go>
+  );
 }
 
 /** Within a line, or with words of its own as a button. The answer stands in the inspector. */

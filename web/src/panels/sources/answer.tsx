@@ -118,7 +118,9 @@ function Pick({ label, beside }: { label: string; beside: readonly File[] }) {
 
 /** A line without the time and level with which it begins, since these would hide the message. */
 function messageOf(line: string): string {
-  const start = /"(?:msg|@message)": ?|\b[A-Z] \| |\[[A-Z]{3,5}\] +|\b(?:INFO|WARN): /.exec(line);
+  const start =
+    /"(?:msg|@message)": ?|\b[A-Z] \| |\[[A-Z]{3,5}\] +|\b(?:INFO|WARN): /.exec(line) ??
+    /\[\d+\]: /.exec(line);
   return start ? line.slice(start.index + start[0].length).replace(/"\}$/, '"') : line;
 }
 

@@ -9,7 +9,7 @@ import type { Job, News, Outcome } from '../../sources/worker';
 import { goTo } from '../../state/moment';
 import { tell } from '../../state/notices';
 import { showPlayback } from '../../state/playback';
-import { playback, transport } from '../../state/run';
+import { playback, runsSeen, tellOfRun, transport } from '../../state/run';
 import { onDemand } from '../on-demand';
 import { openText } from '../open-text';
 import { room, showFoot, workbench } from '../view';
@@ -56,18 +56,21 @@ export function openLogsPanel(): void {
 const QUICK = 200_000;
 
 export async function openElsewhere(files: readonly File[]): Promise<void> {
-  const before = workbench.peek();
+  const [before, wasPlaying] = [workbench.peek(), transport.playing.peek()];
+  // The stage would compete with the reading for the processor.
+  transport.pause();
   if (files.reduce((sum, { size }) => sum + size, 0) > QUICK) openLogsPanel();
   const outcome = await work({ files });
   if (!outcome || !('opened' in outcome)) {
-    if (!working.peek() && workbench.peek() === BENCH) workbench.value = before;
+    if (working.peek()) return;
+    if (workbench.peek() === BENCH) workbench.value = before;
+    if (wasPlaying) transport.play();
     return;
   }
   const { report, notes, playback: read } = outcome.opened;
   if (!report) {
     workbench.value = before === BENCH || read.header.members.length === 0 ? null : before;
-    await showOther(read);
-    if (notes.length > 0) tell(notes.join(' '));
+    await showOther(read, notes);
     return;
   }
   logs.value = { ...outcome.opened, report, files };
@@ -77,8 +80,10 @@ export async function openElsewhere(files: readonly File[]): Promise<void> {
   await choose(worstOf(report.losses));
 }
 
-async function showOther(read: Playback): Promise<void> {
+/** Shows a history, or a playback file. */
+export async function showOther(read: Playback, notes: string[] = []): Promise<void> {
   await showPlayback(read);
+  if (notes.length > 0) tellOfRun(notes.join(' '));
   if (read.header.members.length > 0) return;
   showFoot('history');
   await goTo(read.events.at(-1)?.at ?? 0);
@@ -97,13 +102,25 @@ export async function choose(loss: Loss | undefined): Promise<void> {
   await showAt(loss?.at ?? Infinity);
 }
 
+/** Real timeouts last seconds, so slow motion would show nothing. The next run gets its own speed back. */
+function inRealTime(): void {
+  const [before, run] = [transport.chosen, runsSeen.peek()];
+  transport.choose(1);
+  const stop = runsSeen.subscribe((seen) => {
+    if (seen === run) return;
+    stop();
+    if (before === null) transport.leaveToRule();
+    else transport.choose(before);
+  });
+}
+
 /** Shows the logs at a time of the wall clock, even if another run has taken the stage since. */
 export async function showAt(wall: number): Promise<void> {
   const read = logs.peek()!.playback;
   if (playback.peek() !== player) {
     player = await showPlayback(read);
-    // Real timeouts last seconds, and logs tell of no entries that the usual panel could show.
-    transport.choose(1);
+    inRealTime();
+    // Logs tell of no entries that the usual panel could show.
     if (room.peek() !== 'phone') showFoot('diagram');
   }
   await goTo(Math.min(timeOfWall(read.header, wall), read.header.end!));
@@ -126,6 +143,8 @@ export async function rebuildScenario(): Promise<void> {
   const outcome = await work({
     report: { ...report, losses: report.losses.slice(first, first + MOST_REBUILT) },
   });
-  if (outcome && 'rebuilt' in outcome && !(await openText(outcome.rebuilt.text)))
+  if (outcome && 'rebuilt' in outcome && !(await openText(outcome.rebuilt.text))) {
     rebuilt.value = outcome.rebuilt;
+    inRealTime();
+  }
 }

@@ -2,6 +2,7 @@
 import type { CaptionMoment } from '../../engine/find-protocol';
 import type { BranchView } from '../../engine/protocol';
 import { ms } from '../format';
+import { wallClock } from '../../state/run';
 import { Preview } from './preview';
 import { nearest } from './scale';
 
@@ -28,7 +29,7 @@ export function Pointed({ branch, captions, at, all, width, spoken = false }: Pr
   return (
     <div class="pointed" style={{ left: `${place}px` }} {...heard}>
       <Preview at={at} branch={branch.number} />
-      <b>{ms(at)} ms</b>
+      <b>{wallClock(at) ?? `${ms(at)} ms`}</b>
       <span>{nearest(branch, at, (NEAR / Math.max(width, 1)) * all, captions) ?? ''}</span>
     </div>
   );

@@ -4,6 +4,7 @@ import { isDeposed, isLeader } from '../../state/roles';
 import { adopt } from '../../adopt';
 import { colours } from '../term-colours';
 import { replicaName } from '../packed';
+import { shownName } from '../../state/run';
 import css from './ring.css?inline';
 
 adopt(css);
@@ -49,9 +50,9 @@ export function Ring({ glance, size }: { glance: Pick<Glance, 'replicas' | 'cuts
           >
             <circle r="11" />
             {isLeader(replicas, nth) ? <path class={deposed ? 'deposed' : ''} d={CROWN} /> : null}
-            <text y="-1">{replicaName(nth)}</text>
+            <text y="-1">{shownName(replicaName(nth), 4)}</text>
             <text y="8" class="ring-term">
-              {read(nth, REPLICA.TERM)}
+              {read(nth, REPLICA.TERM) < 0 ? '' : read(nth, REPLICA.TERM)}
             </text>
           </g>
         );

@@ -347,7 +347,9 @@ function noQuorum(change: Change): Finding | undefined {
     };
   }
   const evidence = [...atEnd(change, 'no-contact').slice(-2), ended];
-  const back = change.first('follower', leader, ended.at + NEAR);
+  const heard = next && change.first('later-term', next.leader, next.at + 1);
+  const follows = change.first('follower', leader, ended.at + NEAR);
+  const back = heard?.peer === leader && heard.at < (follows?.at ?? Infinity) ? heard : follows;
   // Followers give a leader up after it has stepped down in any case. Only an election without it shows a cut.
   const isCutOff =
     next?.began?.kind === 'leader' &&

@@ -27,7 +27,8 @@ export class Axis {
 
   /** `moments` are those that must be shown. */
   constructor(moments: readonly number[]) {
-    const sorted = moments.map(Math.floor).sort((a, b) => a - b);
+    // Whole seconds, so that the ticks of an axis fall on round times of day.
+    const sorted = moments.map((ms) => Math.floor(ms / 1000) * 1000).sort((a, b) => a - b);
     this.epoch = sorted[0]!;
     let total = 0;
     for (const [i, moment] of sorted.entries()) {

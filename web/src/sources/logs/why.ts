@@ -82,14 +82,15 @@ function timeoutByLease(facts: readonly Fact[]): number | undefined {
   return lease >= 500 && lease < 5500 && lease % 500 < 20 ? Math.floor(lease / 500) * 1000 : undefined;
 }
 
-/** A folder often has the same lines twice, as in a log and its packed copy. */
+/** Logs often overlap, as a file and its packed copy do, or two exports that were joined. */
 function withoutCopies(facts: Fact[]): Fact[] {
   const seen = new Map<string, Fact>();
   return facts.filter((fact, i) => {
     if (fact.at !== facts[i - 1]?.at) seen.clear();
     const first = seen.get(fact.text);
-    if (!first) seen.set(fact.text, fact);
-    return !first || first.file === fact.file || first.self !== fact.self;
+    if (first?.self === fact.self) return first.file === fact.file && first.line === fact.line;
+    seen.set(fact.text, fact);
+    return true;
   });
 }
 
@@ -191,7 +192,8 @@ function lossOf(change: Change): Loss {
     left < 1000
       ? 'The logs end there.'
       : `No new leader appears in the remaining ${span(left)} of these logs.${failed}`;
-  if (left >= 1000 && cluster.logged.length < Math.max(2, cluster.members.length)) outcome += ' Another member’s log may show one.';
+  if (left >= 1000 && cluster.logged.length < Math.max(2, cluster.members.length))
+    outcome += ' Another member’s log may show one.';
   if (next) {
     const won = `${next.leader} was elected${next.leader === leader ? ' again' : ''}${next.term === undefined ? '' : ` for term ${next.term}`}`;
     const nobody =

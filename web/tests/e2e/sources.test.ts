@@ -1,0 +1,57 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
+import { expect } from 'vitest';
+import { test } from './browser';
+
+const pathOf = (name: string) => fileURLToPath(new URL(name, import.meta.url));
+const FOLDER = pathOf('../logs/zap-slow-disk');
+const log = (member: string) => gunzipSync(readFileSync(`${FOLDER}/${member}.log.gz`)).toString();
+const cli = (...args: string[]) =>
+  spawnSync(process.execPath, [pathOf('../../dist/cli.mjs'), ...args], { encoding: 'utf8' });
+const WHY = 'The disk of the leader m1 took 3.0 s for one write';
+
+test('an engineer learns which log is missing, adds it, and rebuilds what happened', async ({ visit }) => {
+  const she = await visit();
+  const answer = she.page.getByRole('complementary', { name: 'Your logs' });
+  await she.dropsAll([
+    ['b.log', log('m2').replaceAll('m2', '<i>m2')],
+    ['c.log', log('m3')],
+  ]);
+  await expect.poll(() => answer.innerText()).toMatch(/<i>m2[^]*do not tell why[^]*Missing: the log of/);
+  await answer.locator('input').setInputFiles(`${FOLDER}/m1.log.gz`);
+  await expect.poll(() => answer.innerText()).toContain(WHY);
+  await she.stage.getByRole('button', { name: 'm1, leader, term 2, up' }).waitFor();
+  await answer.getByRole('button', { name: /slow fdatasync/ }).click();
+  await expect.poll(() => she.transport.innerText()).toContain('08:47:47.027');
+  await answer.getByRole('button', { name: 'Rebuild as a scenario' }).click();
+  await expect.poll(() => answer.innerText()).toContain('m3 is elected');
+  await expect.poll(async () => (await she.replicas())[0]).toMatch(/^S1,/);
+});
+
+test('a history is judged, and judged again with the value that it began with', async ({ visit }) => {
+  const she = await visit();
+  const history = she.page.getByRole('region', { name: 'History' });
+  await she.drops('history.txt', ':nemesis :info :kill n1\n7 :invoke :read nil\n7 :ok :read 0\n');
+  await expect.poll(() => history.textContent()).toMatch(/Not linearizable.*client 7.*kill n1/);
+  await history.getByRole('button', { name: /^Assume/ }).click();
+  await expect.poll(() => history.innerText()).toContain('Linearizable');
+});
+
+test('the page plays what trace writes', async ({ visit }) => {
+  const she = await visit();
+  await she.drops(
+    'run.jsonl',
+    cli('trace', pathOf('../../../crate/scenarios/figure-8.json'), '--format', 'playback').stdout,
+  );
+  await expect.poll(() => she.scenario()).toContain('Figure 8');
+});
+
+test('why prints the same answer, and tells by its exit status', () => {
+  const { status, stdout } = cli('why', FOLDER);
+  expect(status).toBe(1);
+  expect(stdout).toContain(WHY);
+  expect(cli('why', pathOf('../logs/hashicorp-slow-disk')).status).toBe(0);
+  expect(cli('why', `${FOLDER}/none`).status).toBe(2);
+});
