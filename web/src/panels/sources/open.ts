@@ -9,7 +9,7 @@ import type { Job, News, Outcome } from '../../sources/worker';
 import { goTo } from '../../state/moment';
 import { tell } from '../../state/notices';
 import { showPlayback } from '../../state/playback';
-import { playback, runsSeen, tellOfRun, transport } from '../../state/run';
+import { playback, runsSeen, tellOfMoment, tellOfRun, transport } from '../../state/run';
 import { onDemand } from '../on-demand';
 import { openText } from '../open-text';
 import { room, showFoot, workbench } from '../view';
@@ -94,7 +94,7 @@ function worstOf(losses: readonly Loss[]): Loss | undefined {
   const unplanned = losses.filter(({ cause }) => !['shutdown', 'transfer', 'removed'].includes(cause));
   const cost = ({ leaderless, successor }: Loss) =>
     leaderless ?? (successor === undefined ? Number.MAX_VALUE : 0);
-  return (unplanned.length > 0 ? unplanned : losses).toSorted((one, other) => cost(other) - cost(one))[0];
+  return (unplanned.length > 0 ? unplanned : losses).toSorted((one, other) => cost(one) - cost(other)).at(-1);
 }
 
 export async function choose(loss: Loss | undefined): Promise<void> {
@@ -124,6 +124,8 @@ export async function showAt(wall: number): Promise<void> {
     if (room.peek() !== 'phone') showFoot('diagram');
   }
   await goTo(Math.min(timeOfWall(read.header, wall), read.header.end!));
+  if (wall < read.header.epoch!)
+    tellOfMoment('These logs are long: the stage shows only their end, and this was earlier.');
 }
 
 export async function watch({ at, fault }: Loss): Promise<void> {

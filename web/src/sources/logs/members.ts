@@ -136,7 +136,8 @@ function namesOf(
   aliases: Map<string, string>,
   titles: Map<Stream, string>,
 ): Map<string, string> {
-  const ids = new Set(facts.flatMap(({ self, peer }) => [self, peer ?? self]));
+  const ids = new Set<string>();
+  for (const { self, peer } of facts) ids.add(self).add(peer ?? self);
   const offers: (readonly [id: string, name: string])[][] = [
     facts.filter(({ kind }) => kind === 'name').map(({ self, peer, detail }) => [peer ?? self, detail ?? '']),
     [...aliases].filter(([alias]) => !/^[0-9a-f-]{36}$/.test(alias)).map(([alias, id]) => [id, alias]),

@@ -12,7 +12,7 @@ import type { Loss } from './why';
 import { span } from './words';
 
 /** The stage shows this many of the newest lines. The answer rests on all. */
-const MOST_SHOWN = 100_000;
+const MOST_SHOWN = 30_000;
 
 /** Where nothing but warnings happens for longer than `QUIET` ms, all is skipped but `MARGIN` at each end. */
 const QUIET = 20_000;
@@ -107,7 +107,7 @@ export function playbackOfLogs(cluster: Cluster, all: readonly Loss[], notes: st
   const facts = cluster.facts.slice(-MOST_SHOWN);
   if (members.length < cluster.members.length) notes.push(`The stage shows ${MOST_MEMBERS} of the members.`);
   if (facts.length < cluster.facts.length)
-    notes.push('The stage shows the last 100,000 events; the answers rest on all.');
+    notes.push('The stage shows the last 30,000 events; the answers rest on all.');
   const losses = all.filter(({ at }) => at >= facts[0]!.at);
   const marked = facts.filter(({ kind }, i) => !NOTES[kind] || i === 0 || i === facts.length - 1);
   const axis = new Axis(

@@ -73,6 +73,7 @@ export class Scan {
   untimed = 0;
   repeats = 0;
   #kept = 0;
+  readonly #ids = new Map<string, string>();
 
   /** Returns whether the file had any known line. */
   async read(file: string, text: AsyncIterable<string>): Promise<boolean> {
@@ -109,6 +110,12 @@ export class Scan {
     return streams.size > 0;
   }
 
+  /** One string for each member, instead of one for each line. */
+  #shared(id: string): string {
+    if (!this.#ids.has(id)) this.#ids.set(id, id);
+    return this.#ids.get(id)!;
+  }
+
   #take(raw: string, file: string, number: number, streams: Map<string, Stream>): void {
     // The space forces a copy. A mere slice would keep the whole piece of the file in memory.
     const line = unwrapped(` ${raw.slice(0, LONGEST)}`);
@@ -127,6 +134,8 @@ export class Scan {
     let stream = streams.get(dialect.name + label);
     if (!stream) streams.set(dialect.name + label, (stream = new Stream(file, label, dialect)));
     for (const one of Array.isArray(said) ? said : [said]) {
+      one.self &&= this.#shared(one.self);
+      one.peer &&= this.#shared(one.peer);
       if (!stream.add(factOf(one, stamp, file, number, line))) this.repeats++;
       else if (++this.#kept > MOST_FACTS)
         throw new TooMany('these logs have more than 600,000 lines about elections: open a shorter stretch');
