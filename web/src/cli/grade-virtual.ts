@@ -9,7 +9,16 @@ import type * as Pyodide from 'pyodide';
 import type { PlaybackEvent } from '../engine/playback/events';
 import { placeText } from '../engine/playback/tape';
 import { canSuspend, languageOf, type Program } from '../guests/guest';
-import { isSkipped, isSource, MOST_CHARACTERS, MOST_FILES, programOf } from '../guests/program-files';
+import {
+  importedNames,
+  isDataOf,
+  LARGEST_DATA,
+  isSkipped,
+  isSource,
+  MOST_CHARACTERS,
+  MOST_FILES,
+  programOf,
+} from '../guests/program-files';
 import { Python } from '../guests/python';
 import { PYTHON_FOLDER } from '../guests/python-files';
 import { Service } from '../guests/service';
@@ -51,13 +60,13 @@ export async function readProgram(call: readonly string[]): Promise<Program> {
 
 /** Adds each module and package whose name stands in an import: the folder may hold much else. */
 async function addImported(files: Record<string, string>, root: string, folder: string): Promise<void> {
-  const imports =
-    Object.values(files)
-      .join('\n')
-      .match(/^.*(import|sys\.path).*$/gm) ?? [];
-  const words = new Set(imports.join().split(/\W+/));
+  const [code, words] = [Object.values(files).join(), importedNames(Object.values(files))];
   for (const entry of await readdir(join(root, folder), { withFileTypes: true })) {
     const path = folder + entry.name;
+    if (isDataOf(code, path)) {
+      const text = await readText(join(root, path), LARGEST_DATA).catch(() => null);
+      if (text !== null) files[path] = text;
+    }
     const isNamed = folder !== '' || words.has(entry.name.replace(/\.py$/, ''));
     if (!isNamed || isSkipped(path) || Object.keys(files).length > MOST_FILES) continue;
     if (entry.isDirectory()) await addImported(files, root, `${path}/`);

@@ -16,6 +16,46 @@ export function isSource(path: string, start: string): boolean {
   return !/\.[^/]*$/.test(path) && /^#!.*python|^(import \w|from [\w.]+ import )/m.test(start);
 }
 
+export const LARGEST_DATA = 100_000;
+
+/** Whether the code names this settings file. */
+export const isDataOf = (code: string, path: string): boolean =>
+  /\.(json|txt|ini|cfg|conf|toml)$/.test(path) && code.includes(path.replace(/.*\//, ''));
+
+/** Every word in the program's imports. */
+export const importedNames = (texts: Iterable<string>): Set<string> =>
+  new Set(
+    [...texts]
+      .join('\n')
+      .match(/^.*(import|sys\.path).*$/gm)
+      ?.join()
+      .split(/\W+/),
+  );
+
+/** Removes the folder in which all files lie, if there is one. */
+export function withoutFolder(texts: ReadonlyMap<string, string>): Record<string, string> {
+  const paths = [...texts.keys()];
+  const folder = /^[^/]*\//.exec(paths[0] ?? '')?.[0] ?? '';
+  const shared = paths.every((path) => path.startsWith(folder)) ? folder.length : 0;
+  return Object.fromEntries([...texts].map(([path, text]) => [path.slice(shared), text]));
+}
+
+/** The program with new versions of its files, or with modules that it imports; null if these are another program. */
+export function withFiles(
+  { main, files }: Program,
+  texts: ReadonlyMap<string, string>,
+): Program | BadInput | null {
+  const imported = importedNames([...Object.values(files), ...texts.values()]);
+  const updated = { ...files };
+  for (const [path, text] of texts) {
+    const known = path in files ? [path] : Object.keys(files).filter((own) => own.endsWith(`/${path}`));
+    if (path.endsWith(`/${main}`) || (known.length !== 1 && !imported.has(path.replace(/\/.*|\.py$/, ''))))
+      return null;
+    updated[known[0] ?? path] = text;
+  }
+  return programOf(updated, main);
+}
+
 export function programOf(all: Record<string, string>, main?: string): Program | BadInput {
   const paths = Object.keys(all).sort();
   const wrong = (message: string): BadInput => ({ place: 'program', message });
@@ -39,6 +79,7 @@ function rank(path: string, text: string): number {
     [8, /kvstore$/i.test(path)],
     [4, /__main__|sys\.argv|parse_args|extends Server/.test(text)],
     [2, /kvstore|replica|main/i.test(path)],
+    [-32, !isSource(path, text)],
     [1, !path.includes('/')],
     [-16, /(^|\/)test|\bsubprocess\b/.test(path) || /subprocess\.(Popen|check_output|run)/.test(text)],
   ];

@@ -66,6 +66,7 @@ export class Python {
   #copy(loaded: Loaded, { id, peers, seed, now, records }: Launch): Copy {
     const waiting = new Map<number, (value: number | string) => void>();
     const running = new Map<number, Promise<unknown>>();
+    const { FS } = this.#pyodide;
     let paused = 1;
     let step: { resolve(step: Step): void; reject(failure: unknown): void };
 
@@ -85,6 +86,7 @@ export class Python {
     const bridge: Bridge = {
       pause(thread, wake, output) {
         paused = thread;
+        folder = FS.cwd();
         const resumed = wait(thread);
         step.resolve({
           wake: Math.ceil(wake),
@@ -98,13 +100,13 @@ export class Python {
         return thread === 0 ? undefined : wait(thread);
       },
     };
-    const folder = loaded.start(bridge, [id, ...peers].join(' '), seed, now, records);
+    let folder = loaded.start(bridge, [id, ...peers].join(' '), seed, now, records);
     return {
       step: (time, datagram) =>
         new Promise((resolve, reject) => {
           step = { resolve, reject };
           this.#looks = 0;
-          this.#pyodide.FS.chdir(folder);
+          FS.chdir(folder);
           resume(paused, datagram === null ? time : `${time} ${datagram}`);
         }),
       kill: async (slowDisk) => {

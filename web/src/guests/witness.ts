@@ -63,7 +63,7 @@ export class Witness {
   /** The first fault of each name, in the order of time. */
   readonly #faults = new Map<string, Fault>();
   readonly #down = new Set<string>();
-  readonly #inferred = new Map<string, string>();
+  readonly #inferred = new Map<string, MemberState>();
   #cut = '';
 
   constructor(exam: Exam, records: boolean) {
@@ -111,6 +111,8 @@ export class Witness {
     if (fields['type'] === 'hello') return [];
     const to = wordIn(fields, 'dst').toUpperCase();
     const { replicas } = this.#exam;
+    // Otherwise the stage would go on showing the last known leader.
+    if (this.#room.variables < 0) this.infer(at, from, fields);
     if (fields['leader'] === from) this.#checkLeader(at, from, fields);
     const receivers =
       to === 'FFFF'
@@ -147,10 +149,10 @@ export class Witness {
           : follows
             ? 'follower'
             : undefined;
-    const state: MemberState = { ...(role && { role }), ...(term > 0 && { term }) };
-    const key = JSON.stringify(state);
-    if (src !== member || key === (this.#inferred.get(member) ?? '{}')) return;
-    this.#inferred.set(member, key);
+    const before = this.#inferred.get(member);
+    const state: MemberState = { ...before, ...(role && { role }), ...(term > 0 && { term }) };
+    if (src !== member || (state.role === before?.role && state.term === before?.term)) return;
+    this.#inferred.set(member, state);
     this.note({ at, type: 'state', member, inferred: true, ...state });
   }
 
@@ -242,9 +244,10 @@ export class Witness {
   }
 
   fault(name: string, fault: Fault, members: string[]): void {
-    if (this.#faults.has(name)) return;
-    this.#faults.set(name, fault);
-    this.note({ type: 'violation', name, members, ...fault });
+    if (!this.#faults.has(name)) {
+      this.#faults.set(name, fault);
+      this.note({ type: 'violation', name, members, ...fault });
+    } else if (fault.place) this.note({ type: 'note', kind: 'violation', member: members[0]!, ...fault });
   }
 
   verdict(): Verdict {

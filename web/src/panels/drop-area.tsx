@@ -11,7 +11,7 @@ adopt(css);
 const dragged = signal(false);
 
 const files = () => fetched(() => import('./files'));
-const openFiles = async (transfer: DataTransfer) => {
+export const openDropped = async (transfer: DataTransfer) => {
   const found = await filesOfDrop(transfer, (name) => !name.startsWith('.'));
   // A file in a folder is named by its path.
   const dropped = found.files.flatMap(({ name, file }) =>
@@ -55,7 +55,7 @@ export function DropArea() {
       dragged.value = false;
       if (!e.dataTransfer || e.defaultPrevented || takesText(e.target)) return;
       e.preventDefault();
-      if (e.dataTransfer.files.length > 0) void openFiles(e.dataTransfer);
+      if (e.dataTransfer.files.length > 0) void openDropped(e.dataTransfer);
       else void openPasted(e.dataTransfer.getData('text/plain'));
     });
     listen('paste', (e) => {
@@ -64,7 +64,7 @@ export function DropArea() {
       const hasFiles = copied !== undefined && copied.length > 0;
       if (e.defaultPrevented || takesText(e.target) || (!hasFiles && !text.trim())) return;
       e.preventDefault();
-      if (hasFiles) void openFiles(e.clipboardData!);
+      if (hasFiles) void openDropped(e.clipboardData!);
       else void openPasted(text);
     });
     return () => off.abort();

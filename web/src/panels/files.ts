@@ -100,7 +100,12 @@ async function tookProgram(files: readonly File[]): Promise<boolean> {
     isReplica ||= /SOCK_DGRAM|extends Server/.test(start);
   }
   if (sources.length === 0 || !(isReplica || sources.length === files.length)) return false;
-  await (await programs())?.openSources(sources);
+  await (
+    await programs()
+  )?.openSources(
+    sources,
+    files.filter(({ name }) => !isSkipped(name)),
+  );
   return true;
 }
 

@@ -39,11 +39,28 @@ export function change(parts: Partial<SharedProgram>): void {
   store({ ...draft.peek()!, ...parts });
 }
 
+/** What was stored when this tab last looked. */
+let seen = kept(KEPT);
+
+/** Code that was typed on the page may exist nowhere else, so files never push it out of the list. */
+function setAside(program: SharedProgram, next: Program): void {
+  const all = [program, ...stored(EARLIER), ...earlier.peek()].filter(
+    (one, nth, list) => !isSameCode(one, next) && list.findIndex((other) => isSameCode(one, other)) === nth,
+  );
+  const latest = (typed: boolean) =>
+    all.filter((one) => (one.typed === true) === typed).slice(0, MOST_EARLIER);
+  earlier.value = [...latest(true), ...latest(false)];
+  keep(EARLIER, earlier.peek().map(programFile).join(''));
+}
+
 function store(program: SharedProgram): void {
+  const [ofOtherTab] = kept(KEPT) === seen ? [] : stored(KEPT);
+  if (ofOtherTab) setAside(ofOtherTab, program);
   draft.value = program;
   const text = programFile(program);
   keep(KEPT, text);
-  isKept.value = kept(KEPT) === text;
+  seen = kept(KEPT);
+  isKept.value = seen === text;
 }
 
 export const isSameCode = (one: Program, other: Program): boolean =>
@@ -51,12 +68,10 @@ export const isSameCode = (one: Program, other: Program): boolean =>
 
 export function replace(next: Program & Partial<SharedProgram>): void {
   const before = draft.peek();
-  const all = [...(before ? [before] : []), ...earlier.peek()];
-  earlier.value = all.filter((one) => !isSameCode(one, next)).slice(0, MOST_EARLIER);
-  keep(EARLIER, earlier.peek().map(programFile).join(''));
+  if (before) setAside(before, next);
   const usual = { test: null, seed: 1, amongOurs: false, meanings: {}, actions: [], now: 0 };
   // People who edit elsewhere drop the same file again and again.
-  store({ ...(before?.main === next.main ? before : usual), ...next });
+  store({ ...(before?.main === next.main ? before : usual), typed: false, ...next });
   shown.value = { file: next.main };
   tab.value = 'Code';
 }

@@ -10,7 +10,7 @@ import { effect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { languageOf } from '../guests/guest';
 import { editing, editorRoot } from '../panels/editor';
-import { openFiles } from '../panels/files';
+import { openDropped } from '../panels/drop-area';
 import { change, draft, shown } from './draft';
 import { fault, onStage, run } from './running';
 
@@ -79,13 +79,14 @@ function stateOf(file: string, doc: string): EditorState {
       // A dropped file is opened, not inserted.
       EditorView.domEventHandlers({
         drop({ dataTransfer }) {
-          const files = [...(dataTransfer?.files ?? [])];
-          if (files.length > 0) void openFiles(files);
-          return files.length > 0;
+          if (!dataTransfer?.files.length) return false;
+          void openDropped(dataTransfer);
+          return true;
         },
       }),
       EditorView.updateListener.of(({ docChanged, state }) => {
-        if (docChanged) change({ files: { ...draft.peek()!.files, [file]: state.doc.toString() } });
+        if (docChanged)
+          change({ typed: true, files: { ...draft.peek()!.files, [file]: state.doc.toString() } });
       }),
     ],
   });

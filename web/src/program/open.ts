@@ -1,7 +1,14 @@
 /** Opens the workbench: as it was left, or with files or a link. Nothing runs until a person presses Run. */
 import { textOf } from '../engine/decoded';
 import type { BadInput } from '../engine/protocol';
-import { MOST_CHARACTERS, programOf } from '../guests/program-files';
+import {
+  isDataOf,
+  LARGEST_DATA,
+  MOST_CHARACTERS,
+  programOf,
+  withFiles,
+  withoutFolder,
+} from '../guests/program-files';
 import { onDemand } from '../panels/on-demand';
 import { workbench } from '../panels/view';
 import { readProgramFile, readProgramLink, type SharedProgram } from '../share/shared-program';
@@ -25,38 +32,34 @@ workbench.subscribe((open) =>
   keep('raft-playground.writing', open === BENCH ? 'yes' : null, 'sessionStorage'),
 );
 
-/** Opens source files, each named by its path. Files of the draft that come again replace only themselves. */
-export async function openSources(sources: readonly File[]): Promise<void> {
+/** Opens source files, each named by its path, with those of the other files that their code names. */
+export async function openSources(sources: readonly File[], others: readonly File[]): Promise<void> {
   const texts = new Map<string, string>();
-  const folder = /^[^/]*\//.exec(sources[0]?.name ?? '')?.[0] ?? '';
-  const shared = sources.every(({ name }) => name.startsWith(folder)) ? folder.length : 0;
   for (const file of sources) {
-    const path = file.name.slice(shared);
     try {
-      texts.set(path, await textOf(file, MOST_CHARACTERS));
+      texts.set(file.name, await textOf(file, MOST_CHARACTERS));
     } catch (failure) {
-      tell(`${path}: ${(failure as Error).message}`, 'bad');
+      tell(`${file.name}: ${(failure as Error).message}`, 'bad');
       return;
     }
   }
-  const [files, before] = [Object.fromEntries(texts), draft.peek()];
-  const isImported = (path: string): boolean =>
-    Object.values(before?.files ?? {}).some((text) =>
-      text
-        .match(/^\s*(from|import) .*/gm)
-        ?.join()
-        .split(/\W+/)
-        .includes(path.replace(/\.py$/, '')),
-    );
-  const belongs =
-    before !== null && [...texts.keys()].every((path) => path in before.files || isImported(path));
-  const program = belongs ? programOf({ ...before.files, ...files }, before.main) : programOf(files);
-  if ('place' in program) tellWrong(program);
-  else {
-    if (!belongs) forgetRun();
-    replace(program);
-    openProgram();
+  const code = [...texts.values()].join('\n');
+  for (const file of others.filter(({ name }) => isDataOf(code, name))) {
+    const text = await textOf(file, LARGEST_DATA).catch(() => null);
+    if (text !== null) texts.set(file.name, text);
   }
+  const before = draft.peek();
+  const updated = before && withFiles(before, texts);
+  const program = updated ?? programOf(withoutFolder(texts));
+  if ('place' in program) {
+    tellWrong(program);
+    return;
+  }
+  if (!updated) forgetRun();
+  replace(program);
+  openProgram();
+  if (Object.keys(program.files).length > texts.size)
+    tell(`${[...texts.keys()].join(', ')} opened. The program’s other files stay as they were.`);
 }
 
 export const openProgramFile = (text: string, name?: string): boolean =>

@@ -9,7 +9,7 @@ import type { Fault, Verdict } from '../guests/witness';
 import type { SharedProgram } from '../share/shared-program';
 import { goTo } from '../state/moment';
 import { showPlayback } from '../state/playback';
-import { actions, ask, changes, pause, playback } from '../state/run';
+import { actions, ask, changes, frame, pause, playback } from '../state/run';
 import { watched } from '../state/selection';
 import { change, draft, isSameCode, showLine } from './draft';
 
@@ -50,6 +50,16 @@ export const trouble = signal<string | null>(null);
 export const fault = signal<Fault | null>(null);
 export const verdict = signal<Verdict | null>(null);
 
+// Another branch has its own fault, and no verdict until it is run to its end.
+let branch = 0;
+frame.subscribe((now) => {
+  const hasMoved = now?.branch !== branch && onStage.peek() !== null;
+  branch = now?.branch ?? 0;
+  if (!hasMoved) return;
+  fault.value = onStage.peek()!.player.tape.events.find((event) => event.type === 'violation') ?? null;
+  verdict.value = null;
+});
+
 let sandbox: Sandbox | undefined;
 let runs = 0;
 
@@ -60,7 +70,9 @@ export const isSameRun = (one: SharedProgram, other: SharedProgram): boolean =>
 export function draftOnStage(): SharedProgram {
   const [program, stage] = [draft.peek()!, onStage.peek()];
   if (stage?.program.main !== program.main || !isSameRun(stage.program, program)) return program;
-  return { ...program, now: stage.player.now, actions: [...actions.peek()] };
+  // A typo that stops the program at its start must not lose the moment that it was run for.
+  const hasBegun = stage.player.tape.messages.length > 0;
+  return { ...program, now: hasBegun ? stage.player.now : stage.program.now, actions: [...actions.peek()] };
 }
 
 /** Forgets the last run and its sandbox, so that one program cannot tamper with the next. */
@@ -75,9 +87,7 @@ export function forgetRun(): void {
 export function run(): Promise<void> {
   const [program, stage] = [draftOnStage(), onStage.peek()];
   const startsOver = stage !== null && isSameCode(stage.program, program);
-  // A program that failed right at its start has no moment worth returning to.
-  const hasBegun = stage === null || stage.player.tape.messages.length > 0;
-  return start(startsOver || !hasBegun ? { ...program, now: 0, actions: [] } : program, null);
+  return start(startsOver ? { ...program, now: 0, actions: [] } : program, null);
 }
 
 export function openSeed(
@@ -126,7 +136,6 @@ function sourceOf(runner: Sandbox, program: SharedProgram, run: number): Source 
     can: ACTIONS,
     async rewind() {
       if (isOld()) return;
-      fault.value = verdict.value = null;
       await runner.start(setupOf(program), true);
     },
     async run(to, untilEvent) {

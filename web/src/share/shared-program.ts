@@ -17,6 +17,8 @@ export interface SharedProgram extends OfFile, Program {
   /** The variables that a person has pointed at. */
   meanings: Meanings;
   actions: Stamped[];
+  /** Whether it was edited on the page. */
+  typed?: boolean;
   /** The moment at which it opens, in µs. */
   now: number;
 }

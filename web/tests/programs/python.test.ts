@@ -75,6 +75,19 @@ print(clock(), threading.active_count())`);
   );
 });
 
+test('a thread that spins with a lock lets others have it', async () => {
+  const player = await ran(`
+import threading
+lock = threading.Lock()
+def spin():
+  while True:
+    with lock: time.time()
+for _ in 'ab': threading.Thread(target=spin).start()
+time.sleep(1)
+with lock: print('got it')`);
+  expect(printed(player)).toEqual(['got it']);
+});
+
 test('each copy has its own arguments, modules and logging', async () => {
   const code = `
 import argparse, logging
@@ -86,7 +99,7 @@ logging.basicConfig(format=me + ' %(message)s')
 seen.append(me)
 logging.error('%s %s', seen, ' '.join(parser.parse_args().words))`;
   const player = await ran(code, { 'raft/state.py': 'seen = []' });
-  expect(printed(player, '0002')).toEqual(["0002 ['0002'] 4000 0002 0000 0001"]);
+  expect(printed(player, '0002')).toEqual(["0002 ['0002'] 4002 0002 0000 0001"]);
   expect(player.tape.lines[0]?.text).toContain('(main.py:9)');
   expect(printed(await ran(code, { 'raft/state.py': 'seen = [1]' }))[0]).toContain("[1, '0000']");
 });

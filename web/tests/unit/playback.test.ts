@@ -7,7 +7,7 @@ import { Tape } from '../../src/engine/playback/tape';
 import { Interpreter } from '../../src/engine/playback/variables';
 import { frameAt, stretchOf } from '../../src/engine/playback/views';
 import { KIND, REPLICA } from '../../src/engine/protocol';
-import { programOf } from '../../src/guests/program-files';
+import { programOf, withFiles } from '../../src/guests/program-files';
 import { programFile, readProgramFile } from '../../src/share/shared-program';
 import { randomBelow, seeds } from './random';
 
@@ -85,9 +85,17 @@ test.each([
 test('the file to start is the replica, not the grader or a test', () => {
   const main = 'if __name__ == "__main__":';
   expect(
-    programOf({ run: `${main} subprocess.Popen`, 'test_a.py': main, 'log.py': '', 'node.py': main }),
+    programOf({ run: `#!python ${main} subprocess.Popen`, 'test_a.py': main, 'log.py': '', 'node.py': main }),
   ).toMatchObject({ main: 'node.py' });
   expect(programOf({ '../a.py': '' })).toHaveProperty('message');
+});
+
+test('a file that comes again replaces itself, and a folder with the main file is another program', () => {
+  const program = { main: 'kv', files: { kv: 'import raft.node, util', 'raft/node.py': 'old' } };
+  const after = (path: string) => withFiles(program, new Map([[path, 'new']]));
+  expect(after('node.py')).toEqual({ main: 'kv', files: { ...program.files, 'raft/node.py': 'new' } });
+  expect(after('util.py')).toEqual({ main: 'kv', files: { ...program.files, 'util.py': 'new' } });
+  expect([after('raft/kv'), after('other.py')]).toEqual([null, null]);
 });
 
 const PROGRAM_1 =

@@ -8,7 +8,10 @@ from typing import Any
 
 PROGRAM = "/program/"
 
-STATEFUL = frozenset("__main__ concurrent logging queue random sched selectors socketserver threading".split())
+STATEFUL = frozenset(
+    "__main__ concurrent logging queue random sched".split()
+    + "secrets selectors socketserver statistics tempfile threading".split()
+)
 
 # The modules that some copy has for itself, with their compiled code.
 _private: dict[str, tuple[ModuleSpec, CodeType | None]] = {}

@@ -47,7 +47,7 @@ class Program:
         own, *others = ids.split()
         disk = self._disks.setdefault(own, Disk(f"/disks/{own}", self._data))
         disk.mount()
-        copy = Copy(host, [self._path, str(system.PORT), own, *others], seed, now, disk, records)
+        copy = Copy(host, [self._path, str(system.PORT + int(own, 16)), own, *others], seed, now, disk, records)
         main = copy.modules["__main__"] = ModuleType("__main__")
         main.__file__ = self._path
         copy.spawn(lambda: self._main(main), daemon=False)

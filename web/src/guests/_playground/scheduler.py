@@ -69,6 +69,7 @@ class Copy:
         # Reading the clock takes time, so the copy's own clock can be ahead of the host's.
         self.clock = now
         self.entropy = Random(seed)
+        self.port = int(argv[1])
         self.inbox: deque[bytes] = deque()
         self.output: list[tuple[object, ...]] = []
         self.unfinished_line = ""
@@ -101,7 +102,7 @@ class Copy:
     def wait(self, ready: Callable[[], object], seconds: float | None) -> None:
         """Waits until `ready()`, or for that long."""
         thread = self.thread
-        thread.slice = LONGEST_SLICE
+        thread.slice = min(2 * thread.slice, LONGEST_SLICE)
         timeout = inf if seconds is None else seconds * 1e6
         # A loop that never reads the clock may count its turns instead, so its waits must keep their length.
         if timeout < (5_000 if thread.has_read_clock else 1_000):
@@ -129,6 +130,11 @@ class Copy:
         if thread.work_left < 0:
             thread.slice = max(thread.slice // 2, SHORTEST_SLICE)
             self._poll(never, 50, IDLE.count(0))
+
+    def pass_turn(self) -> None:
+        thread, work_left = self.thread, self.thread.work_left
+        self._block(never, 0, 0)
+        thread.work_left = work_left
 
     def _block(self, ready: Callable[[], object], earliest: float, deadline: float) -> None:
         if self.dead:

@@ -1,7 +1,6 @@
 """What a program asks of the operating system: a UDP socket, the time, randomness, and somewhere to print."""
 
 import _random
-import asyncio
 import datetime
 import errno
 import io
@@ -44,7 +43,10 @@ class Socket:
         return DESCRIPTOR
 
     def getsockname(self) -> tuple[str, int]:
-        return ("127.0.0.1", PORT + 1)
+        return ("127.0.0.1", Running.copy.port + 100)
+
+    def getsockopt(self, *_: object) -> int:
+        return 0
 
     def gettimeout(self) -> float | None:
         return self._timeout
@@ -81,10 +83,15 @@ class Socket:
             raise TimeoutError("timed out") if timeout else BlockingIOError(errno.EAGAIN, "no datagram")
         copy.activity += 1
         datagram = copy.inbox[0] if flags & socket.MSG_PEEK else copy.inbox.popleft()
-        return datagram[:size], ("127.0.0.1", PORT)
+        return datagram[:size], ("127.0.0.1", copy.port)
 
     def recv(self, size: int, flags: int = 0) -> bytes:
         return self.recvfrom(size, flags)[0]
+
+    def recvfrom_into(self, buffer: bytearray, size: int = 0) -> tuple[int, tuple[str, int]]:
+        data, sender = self.recvfrom(size or len(buffer))
+        buffer[: len(data)] = data
+        return len(data), sender
 
 
 def _count(kind: str) -> int:
@@ -162,6 +169,13 @@ class Output(io.TextIOBase):
                 copy.output.extend(("print", line[:LONGEST_LINE], place) for line in lines)
         return len(text)
 
+    def fileno(self) -> int:
+        return 1
+
+    @property
+    def buffer(self) -> "OutputBytes":
+        return OutputBytes()
+
     def reconfigure(self, **_: object) -> None:
         pass
 
@@ -169,8 +183,17 @@ class Output(io.TextIOBase):
         pass
 
 
-def _no_event_loop(*_: object, **__: object) -> NoReturn:
-    raise NotImplementedError("asyncio does not run in virtual time: use select or threading")
+class OutputBytes(io.RawIOBase):
+    def writable(self) -> bool:
+        return True
+
+    def write(self, data: Any, /) -> int:
+        Output().write(str(data, "utf-8", "replace"))
+        return len(data)
+
+
+def _unavailable(*_: object, **__: object) -> NoReturn:
+    raise NotImplementedError("asyncio and alarms do not run in virtual time: use select or threading")
 
 
 def _replace(name: str, **members: object) -> None:
@@ -189,6 +212,7 @@ def install() -> None:
     _replace(
         "time",
         sleep=sleep,
+        clock_gettime=lambda _: now(),
         gmtime=_now_by_default(time.gmtime),
         localtime=_now_by_default(time.gmtime),
         ctime=_now_by_default(lambda seconds: time.asctime(time.gmtime(seconds))),
@@ -200,8 +224,12 @@ def install() -> None:
     _replace("socket", socket=Socket, gethostbyname=lambda _: "127.0.0.1")
     _replace("select", select=select, poll=Poll, POLLIN=1, POLLOUT=4)
     _replace("_random", Random=SeededRandom)
-    asyncio.__dict__.update(run=_no_event_loop)
+    _replace("asyncio", run=_unavailable, get_event_loop=_unavailable, new_event_loop=_unavailable)
+    _replace("signal", alarm=_unavailable, setitimer=_unavailable)
+    fdopen = os.fdopen
     os.__dict__.update(
+        getpid=lambda: Running.copy.port,
+        fdopen=lambda file, *more, **named: Output() if file in (1, 2) else fdopen(file, *more, **named),
         urandom=lambda size: Running.copy.entropy.randbytes(size),
         fsync=lambda file: Running.copy.disk.sync(file if isinstance(file, int) else file.fileno()),
         _exit=lambda code: Running.copy.end("exit", f"exits with status {code}", place_of(sys._getframe())),

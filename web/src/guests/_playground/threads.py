@@ -17,10 +17,13 @@ MOST_THREADS = 500
 class LockType:
     def __init__(self) -> None:
         self._held = False
+        self._waiters = 0
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if self._held and blocking:
+            self._waiters += 1
             Running.copy.wait(lambda: not self._held, None if timeout < 0 else timeout)
+            self._waiters -= 1
         was_free, self._held = not self._held, True
         return was_free
 
@@ -28,6 +31,9 @@ class LockType:
         if not self._held and not Running.copy.dead:
             raise RuntimeError("release unlocked lock")
         self._held = False
+        if self._waiters:
+            # Otherwise a loop that takes the lock again at once would starve them.
+            Running.copy.pass_turn()
 
     def locked(self) -> bool:
         return self._held
