@@ -38,6 +38,7 @@
 //! - [`diagram`]: what a picture of a run in space and time shows.
 //! - [`course`]: the tests of the networks course, and their verdict.
 //! - [`exercise`]: exercises as data, and judging what is handed in.
+//! - [`search`]: finds a schedule of faults that breaks a cluster, and shrinks it.
 //! - `wasm`: what JavaScript sees, built for wasm32 only.
 //!
 //! # Glossary
@@ -57,6 +58,7 @@ pub mod kv;
 pub mod predicate;
 pub mod raft;
 pub mod scenario;
+pub mod search;
 pub mod sim;
 mod trace;
 #[cfg(target_arch = "wasm32")]

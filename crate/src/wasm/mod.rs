@@ -22,6 +22,7 @@ pub mod predicates;
 mod replica;
 mod rest;
 mod room;
+mod search;
 pub mod settings_view;
 mod simulation;
 mod types;
@@ -36,6 +37,7 @@ pub use linearizability::check_linearizable;
 pub use packed::micros;
 pub use replica::Replica;
 pub use rest::load_rest;
+pub use search::search;
 pub use simulation::Simulation;
 
 use talc::wasm::{WasmDynamicTalc, new_wasm_dynamic_allocator};

@@ -5,9 +5,6 @@
 //! failure prints. `SEEDS=A..B cargo test --test random` runs others, and `cargo xtask search` makes one that fails
 //! small enough to read.
 
-mod calm;
-mod faults;
-mod membership;
 mod vector_clocks;
 
 use std::ops::Range;
@@ -15,10 +12,8 @@ use std::ops::Range;
 use raft_playground::check::{Checker, Invariant};
 use raft_playground::kv;
 use raft_playground::raft::{Assurance, Event, LogIndex, Micros, Rule, Rules};
+use raft_playground::search::{CALM, PATIENCE, agrees, scenario};
 use raft_playground::sim::{Address, Cluster, Record, Replica, Run, Scenario, Watcher, What};
-
-use calm::{PATIENCE, agrees};
-use faults::{CALM, scenario};
 
 fn seeds() -> Range<u64> {
     let Ok(given) = std::env::var("SEEDS") else { return 0..2_000 };

@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 
 use raft_playground::raft::{Micros, Rules};
+use raft_playground::search::scenario;
 use raft_playground::sim::{
     Cluster, Envelope, Form, Handled, Journal, MessageId, Record, Run, SHIVIZ_PATTERN, Scenario, Watcher,
     What,
 };
-
-use super::faults::scenario;
 
 type Clock = BTreeMap<String, u64>;
 

@@ -1,27 +1,16 @@
 //! `cargo xtask search --seeds A..B [--rule NAME] [--invariant NAME]`: finds the first random run that breaks an
 //! invariant, and shrinks it until it is small enough to read.
 //!
-//! The runs are those of `tests/random`. With a rule switched off, the result shows what the rule is for. With all
+//! The page runs the same search. With a rule switched off, the result shows what the rule is for. With all
 //! rules on, it is a bug of ours, and so is a cluster that does not agree once its faults are over. Progress goes
 //! to stderr, the scenario to stdout.
-
-#[path = "../../tests/random/calm.rs"]
-mod calm;
-#[path = "../../tests/random/faults.rs"]
-mod faults;
-#[path = "../../tests/random/membership.rs"]
-mod membership;
-mod shrink;
 
 use std::ops::Range;
 use std::process::ExitCode;
 
-use raft_playground::check::{Checker, Invariant, Violation};
+use raft_playground::check::Invariant;
 use raft_playground::raft::{Rule, Rules};
-use raft_playground::sim::{Run, Scenario};
-
-use calm::{PATIENCE, agrees};
-use faults::{CALM, scenario};
+use raft_playground::search::{Broken, Fault, Search};
 
 const USAGE: &str = "search --seeds A..B [--rule NAME] [--invariant NAME]";
 
@@ -74,23 +63,17 @@ fn named<T: Copy>(all: &[T], name: fn(T) -> &'static str, wanted: &str) -> Resul
 }
 
 fn search(seeds: Range<u64>, wanted: Wanted) -> ExitCode {
+    let search = Search::Rules(wanted.rule.into_iter().fold(Rules::default(), Rules::without));
+    let is_wanted = |fault: Fault| wanted.invariant.is_none_or(|one| fault.broken == Broken::Invariant(one));
     for seed in seeds.clone() {
         if (seed - seeds.start).is_multiple_of(STRIDE) {
             eprint!("\r{seed} of {seeds:?}");
         }
-        let found = scenario(seed, wanted.rules());
-        if let Some(violation) = wanted.breaks(&found) {
-            eprintln!("\rseed {seed}: {violation}");
-            let small = shrink::shrunk(found, &|candidate| wanted.breaks_only_without_rule(candidate));
-            if let Some(violation) = wanted.breaks(&small) {
-                eprintln!("made small: {violation}");
-            }
+        if search.fault(seed).is_some_and(is_wanted)
+            && let Some((small, Fault { broken, at, text })) = search.shrunk(seed)
+        {
+            eprintln!("\rseed {seed}: {} is broken at {at} ms: {text}", broken.name());
             print(&small.write());
-            return ExitCode::FAILURE;
-        }
-        if wanted.is_a_fault_of_ours() && !comes_to_agree(&found) {
-            eprintln!("\rseed {seed}: {PATIENCE} ms after the last fault the cluster does not agree");
-            print(&found.write());
             return ExitCode::FAILURE;
         }
     }
@@ -101,40 +84,4 @@ fn search(seeds: Range<u64>, wanted: Wanted) -> ExitCode {
 #[allow(clippy::print_stdout, reason = "what was found is meant for a file")]
 fn print(text: &str) {
     print!("{text}");
-}
-
-impl Wanted {
-    fn rules(self) -> Rules {
-        self.rule.map_or_else(Rules::default, |rule| Rules::default().without(rule))
-    }
-
-    /// What the run of a scenario breaks first, if that is what is looked for.
-    fn breaks(self, scenario: &Scenario) -> Option<Violation> {
-        let violation = first_violation(scenario)?;
-        self.invariant.is_none_or(|invariant| invariant == violation.invariant).then_some(violation)
-    }
-
-    /// Whether whatever is found should not be there.
-    const fn is_a_fault_of_ours(self) -> bool {
-        self.rule.is_none() && self.invariant.is_none()
-    }
-
-    /// The same, if nothing breaks with all rules on.
-    fn breaks_only_without_rule(self, scenario: &Scenario) -> Option<Violation> {
-        let violation = self.breaks(scenario)?;
-        let whole = Scenario { rules: Rules::default(), ..scenario.clone() };
-        (self.rule.is_none() || first_violation(&whole).is_none()).then_some(violation)
-    }
-}
-
-fn first_violation(scenario: &Scenario) -> Option<Violation> {
-    let mut run = Run::new(scenario, Checker::default());
-    while run.watcher.violation().is_none() && run.next_at() <= scenario.end.unwrap_or(CALM) && run.step() {}
-    run.watcher.violation().cloned()
-}
-
-fn comes_to_agree(scenario: &Scenario) -> bool {
-    let mut run = Run::new(scenario, ());
-    run.run_until(CALM);
-    run.run_until_that(CALM.after(PATIENCE), agrees)
 }

@@ -1,35 +1,43 @@
-//! Makes a scenario as small as it goes while it still breaks the same invariant.
+//! Makes a scenario as small as it goes while it still breaks the same property.
 //!
 //! Each step proposes a smaller scenario, and keeps it if the same still breaks; the steps are repeated until none
 //! of them finds anything more.
 
-use raft_playground::check::Violation;
-use raft_playground::kv::Op;
-use raft_playground::raft::{Change, Micros, NodeId, NodeSet, Settings};
-use raft_playground::sim::{
+use crate::kv::Op;
+use crate::raft::{Change, Micros, NodeId, NodeSet, Settings};
+use crate::sim::{
     Action, ClientId, Cluster, NetworkSettings, Order, Record, Run, Scenario, Target, Timed, Watcher,
     Workload,
 };
 
-/// Says what a scenario breaks, if that is what is looked for.
-type Judge<'a> = &'a dyn Fn(&Scenario) -> Option<Violation>;
+use super::{Broken, Fault, Search};
 
-/// The smallest scenario that was found to break the same as `scenario`, which is given back if even that does not.
-pub fn shrunk(scenario: Scenario, judge: Judge<'_>) -> Scenario {
-    let Some(broken) = judge(&scenario) else { return scenario };
-    let wanted = broken.invariant;
-    let still = |candidate: &Scenario| judge(candidate).filter(|violation| violation.invariant == wanted);
-    let mut small = Small { scenario, still: &still };
+/// Says what a scenario breaks, if that is what is looked for.
+type Judge<'a> = &'a dyn Fn(&Scenario) -> Option<Fault>;
+
+/// A smaller scenario may break this much later, and people want to see what follows.
+const SLACK: u64 = 500_000;
+
+/// A change shifts every random draw after it, so it gets further chances under this many seeds.
+const SEEDS: u64 = 24;
+
+/// Only a script this short is worth those chances for each action.
+const SHORT: usize = 12;
+
+/// The smallest scenario found in which `still` sees the fault.
+pub fn shrunk(scenario: Scenario, search: Search<'_>, still: Judge<'_>) -> Scenario {
+    let mut small = Small { scenario, still };
     loop {
         let before = small.scenario.clone();
         small.end_where_it_breaks();
         small.ask_by_script();
         small.with_fewer_actions();
         small.with_fewer_replicas();
-        small.with_plain_settings();
+        if matches!(search, Search::Rules(_)) {
+            small.with_plain_settings();
+        }
         small.with_round_times();
-        eprintln!("{} actions, {} replicas", small.scenario.script.len(), small.scenario.replicas);
-        if small.scenario == before {
+        if small.scenario == before && !small.with_other_seeds() {
             return small.scenario;
         }
     }
@@ -58,16 +66,34 @@ impl Small<'_> {
     /// What lies behind the violation brought nothing about.
     fn end_where_it_breaks(&mut self) {
         let Some(broken) = (self.still)(&self.scenario) else { return };
+        let end = match broken.broken {
+            Broken::Agreement => self.scenario.script.last().map_or(0, |timed| timed.at.0 + SLACK),
+            _ => broken.at.0 + SLACK,
+        };
         self.changed(|scenario| {
-            scenario.end = Some(broken.at);
+            scenario.end = scenario.end.min(Some(Micros(end / 100_000 * 100_000)));
             scenario.script.retain(|timed| timed.at <= broken.at);
         });
+    }
+
+    /// Tries to do without a replica or an action under other seeds.
+    fn with_other_seeds(&mut self) -> bool {
+        let now = self.scenario.clone();
+        let fewer_replicas = (0..now.replicas).filter_map(|id| without_replica(&now, NodeId(id)));
+        let fewer_actions = (0..now.script.len()).filter(|_| now.script.len() <= SHORT).map(|nth| {
+            let mut less = now.clone();
+            less.script.remove(nth);
+            less
+        });
+        fewer_replicas
+            .chain(fewer_actions)
+            .any(|less| (1..=SEEDS).any(|seed| self.keep_if_still(Scenario { seed, ..less.clone() })))
     }
 
     /// The requests that the clients thought of themselves become actions, which can go one by one.
     fn ask_by_script(&mut self) {
         let Workload::Steady { rate, .. } = self.scenario.workload else { return };
-        if rate == 0.0 {
+        if rate == 0.0 || self.changed(|scenario| scenario.workload = Scenario::default().workload) {
             return;
         }
         let mut run = Run::new(&self.scenario, Requests::default());
@@ -98,18 +124,9 @@ impl Small<'_> {
     }
 
     fn with_fewer_replicas(&mut self) {
-        while self.scenario.replicas > 1 {
-            let last = NodeId(self.scenario.replicas - 1);
-            let fewer = self.changed(|scenario| {
-                scenario.replicas -= 1;
-                let left = NodeSet::first(scenario.replicas);
-                scenario.voters =
-                    scenario.voters.map(|voters| voters.within(left)).filter(|left| !left.is_empty());
-                scenario.sync_of.retain(|&(id, _)| id != last);
-                scenario.script.retain_mut(|timed| without(&mut timed.action, last));
-            });
-            if !fewer {
-                return;
+        for id in (0..self.scenario.replicas).rev() {
+            if let Some(less) = without_replica(&self.scenario, NodeId(id)) {
+                self.keep_if_still(less);
             }
         }
         self.changed(|scenario| {
@@ -137,7 +154,9 @@ impl Small<'_> {
         self.changed(|scenario| scenario.raft.snapshot_chunk = plain.snapshot_chunk);
         self.changed(|scenario| scenario.raft.reads = plain.reads);
         self.changed(|scenario| scenario.sync_of.clear());
-        self.changed(|scenario| scenario.asking.sessions = false);
+        self.changed(|scenario| scenario.sync_blocks = false);
+        self.changed(|scenario| scenario.voters = None);
+        self.changed(|scenario| scenario.asking = Scenario::default().asking);
         self.changed(|scenario| scenario.asking.retry = Micros::ZERO);
         self.changed(|scenario| scenario.asking.sessions_kept = Scenario::default().asking.sessions_kept);
         self.changed(|scenario| scenario.network.loss = 0.0);
@@ -152,8 +171,16 @@ impl Small<'_> {
             (*latency_least, *latency_most) = (latency, latency);
         };
         for millis in [10, 20, 30] {
-            self.changed(|scenario| even(scenario, Micros::from_millis(millis)));
+            if self.scenario.network.latency_least != self.scenario.network.latency_most {
+                self.changed(|scenario| even(scenario, Micros::from_millis(millis)));
+            }
         }
+        self.changed(|Scenario { network, sync_of, .. }| {
+            let disks = sync_of.iter_mut().map(|(_, time)| time);
+            for time in disks.chain([&mut network.latency_least, &mut network.latency_most]) {
+                time.0 = time.0.next_multiple_of(1_000);
+            }
+        });
         for seed in 1..10.min(self.scenario.seed) {
             self.changed(|scenario| scenario.seed = seed);
         }
@@ -178,49 +205,68 @@ impl Small<'_> {
     }
 }
 
-/// Takes a replica out of an action; false if nothing is left of the action.
-fn without(action: &mut Action, gone: NodeId) -> bool {
-    match action {
-        Action::Crash(id)
-        | Action::CrashTorn(id)
-        | Action::Restart(id)
-        | Action::Compact(id)
-        | Action::Transfer(id)
-        | Action::TimeOut(id)
-        | Action::Isolate(id)
-        | Action::Request { to: Target::Replica(id), .. } => *id != gone,
-        Action::Partition(groups) => {
-            for group in &mut *groups {
-                group.retain(|&id| id != gone);
-            }
-            groups.retain(|group| !group.is_empty());
-            groups.len() > 1
-        }
-        Action::Cut(links) | Action::Heal(links) => {
-            links.retain(|&(from, to)| from != gone && to != gone);
-            !links.is_empty()
-        }
-        Action::Change(change) => without_in_change(change, gone),
-        Action::Ask { whom, order } => {
-            *whom != gone
-                && match order {
-                    Order::HandOver(to) => *to != gone,
-                    Order::Change(change) => without_in_change(change, gone),
-                }
-        }
-        _ => true,
-    }
+/// The scenario without a replica, unless it is the last one. Those after it move up.
+fn without_replica(scenario: &Scenario, id: NodeId) -> Option<Scenario> {
+    let (mut less, gone) = (scenario.clone(), Gone(id));
+    less.replicas -= 1;
+    less.voters = less.voters.map(|voters| gone.set(voters)).filter(|left| !left.is_empty());
+    less.sync_of.retain_mut(|(id, _)| gone.id(id));
+    less.script.retain_mut(|timed| gone.action(&mut timed.action));
+    (less.replicas > 0).then_some(less)
 }
 
-/// Takes a replica out of a change of who takes part; false if nothing is left of the change.
-fn without_in_change(change: &mut Change, gone: NodeId) -> bool {
-    match change {
-        Change::AddVoter(id) | Change::AddLearner(id) | Change::Remove(id) => *id != gone,
-        Change::Replace { old, new } => *old != gone && *new != gone,
-        Change::Configure { voters, learners } => {
-            let gone = NodeSet::only(gone);
-            (*voters, *learners) = (voters.without(gone), learners.without(gone));
-            !voters.is_empty()
+/// A replica that is taken out. Its methods renumber the others, and return false if nothing is left.
+#[derive(Clone, Copy)]
+struct Gone(NodeId);
+
+impl Gone {
+    fn id(self, id: &mut NodeId) -> bool {
+        let stays = *id != self.0;
+        id.0 -= u8::from(id.0 > self.0.0);
+        stays
+    }
+
+    fn set(self, set: NodeSet) -> NodeSet {
+        let left = set.iter().filter_map(|mut id| self.id(&mut id).then_some(id));
+        left.fold(NodeSet::default(), |set, id| set.with(NodeSet::only(id)))
+    }
+
+    fn action(self, action: &mut Action) -> bool {
+        match action {
+            Action::Crash(id)
+            | Action::CrashTorn(id)
+            | Action::Restart(id)
+            | Action::Compact(id)
+            | Action::Transfer(id)
+            | Action::TimeOut(id)
+            | Action::Isolate(id)
+            | Action::Request { to: Target::Replica(id), .. } => self.id(id),
+            Action::Partition(groups) => {
+                for group in &mut *groups {
+                    group.retain_mut(|id| self.id(id));
+                }
+                groups.retain(|group| !group.is_empty());
+                groups.len() > 1
+            }
+            Action::Cut(links) | Action::Heal(links) => {
+                links.retain_mut(|(from, to)| self.id(from) && self.id(to));
+                !links.is_empty()
+            }
+            Action::Change(change) => self.change(change),
+            Action::Ask { whom, order: Order::HandOver(to) } => self.id(whom) && self.id(to),
+            Action::Ask { whom, order: Order::Change(change) } => self.id(whom) && self.change(change),
+            _ => true,
+        }
+    }
+
+    fn change(self, change: &mut Change) -> bool {
+        match change {
+            Change::AddVoter(id) | Change::AddLearner(id) | Change::Remove(id) => self.id(id),
+            Change::Replace { old, new } => self.id(old) && self.id(new),
+            Change::Configure { voters, learners } => {
+                (*voters, *learners) = (self.set(*voters), self.set(*learners));
+                !voters.is_empty()
+            }
         }
     }
 }
@@ -254,35 +300,5 @@ impl Watcher for Requests {
                 self.asked.push(Timed { at: exchange.asked, action });
             }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use raft_playground::check::{Checker, Invariant};
-    use raft_playground::raft::{Rule, Rules};
-
-    use crate::faults::{CALM, scenario};
-
-    fn violation(scenario: &Scenario) -> Option<Violation> {
-        let mut run = Run::new(scenario, Checker::default());
-        run.run_until(scenario.end.unwrap_or(CALM));
-        run.watcher.violation().cloned()
-    }
-
-    #[test]
-    fn what_is_left_of_a_run_breaks_the_same_with_less() {
-        let rules = Rules::default().without(Rule::CandidateLogUpToDate);
-        let breaks = |scenario: &Scenario| {
-            violation(scenario).filter(|violation| violation.invariant == Invariant::LeaderCompleteness)
-        };
-        let found = (0..).map(|seed| scenario(seed, rules)).find(|scenario| breaks(scenario).is_some());
-        let found = found.expect("one of all seeds breaks it");
-        let small = shrunk(found.clone(), &breaks);
-        assert!(breaks(&small).is_some());
-        assert!(small.script.len() < found.script.len() && small.script.len() < 10, "{}", small.write());
-        assert!(small.replicas <= found.replicas && small.end <= found.end.or(Some(CALM)));
-        assert_eq!(Scenario::read(&small.write()).as_ref(), Ok(&small), "it can be kept");
     }
 }

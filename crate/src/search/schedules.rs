@@ -1,19 +1,122 @@
-//! The scenarios of the random runs.
+//! Random schedules of faults, each drawn from one seed, and the calm that ends them.
 
 use oorandom::Rand32;
 
-use super::membership;
+use super::Search;
 
-use raft_playground::kv::Op;
-use raft_playground::raft::{Micros, NodeId, ReadWay, Rules, Settings};
-use raft_playground::sim::{
-    Action, Asking, ClientId, NetworkSettings, Scenario, Target, Timed, Tuning, Workload,
-};
+use crate::kv::Op;
+use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Rules, Settings};
+use crate::sim::{Action, Asking, ClientId, NetworkSettings, Scenario, Target, Timed, Tuning, Workload};
 
 /// When the last fault is over.
 pub const CALM: Micros = Micros(4_000_000);
 
+/// How long a healed cluster may take until everyone holds and has applied everything.
+pub const PATIENCE: Micros = Micros(20_000_000);
+
+/// The faults of [`scenario`] without its calm.
+pub(super) fn of_any_cluster(seed: u64, rules: Rules) -> Scenario {
+    let mut found = Scenario { end: Some(CALM), ..scenario(seed, rules) };
+    found.script.retain(|timed| timed.at < CALM);
+    if seed % 3 == 2 {
+        with_long_cuts(&mut found);
+    }
+    // Without a session a retry may take effect twice (§8), whichever rules hold.
+    if !found.asking.sessions {
+        found.asking.retry = Micros::ZERO;
+    }
+    found
+}
+
+/// Replaces the faults by cuts that outlast an election, while clients read everywhere. Stale reads need a leader that
+/// stays up while it is replaced, which dense crashes hardly ever allow.
+fn with_long_cuts(found: &mut Scenario) {
+    let mut random = Rand32::new_inc(found.seed, 7);
+    (found.replicas, found.voters, found.network.loss) = (3, None, 0.0);
+    found.sync_of = slow_disks(&mut random, 3);
+    found.script = (0..150).map(|_| read(&mut random, 3, found.clients)).collect();
+    for at in (500..4_000).step_by(700).map(Micros::from_millis) {
+        let alone = Action::Isolate(NodeId(random.rand_range(0..3) as u8));
+        found.script.extend([Action::HealAll, alone].map(|action| Timed { at, action }));
+    }
+    found.script.sort_by_key(|timed| timed.at);
+}
+
+/// A given cluster, with random faults among its own actions.
+pub(super) fn of_cluster(seed: u64, own: &Scenario) -> Scenario {
+    let mut random = Rand32::new(seed);
+    let pace = pace(own);
+    let mut script = own.script.clone();
+    // These refer to the messages or the grader of one particular run.
+    script.retain(|timed| !matches!(timed.action, Action::Message(..) | Action::Course(_)));
+    let end = script.last().map_or(0, |timed| timed.at.0).max(CALM.0 * pace);
+    for _ in 0..random.rand_range(0..40) {
+        let at = Micros(end / 4_000 * u64::from(random.rand_range(0..4_000)));
+        let action = match random.rand_range(0..5) {
+            0 => Action::Tune(weather(&mut random, pace)),
+            _ => fault(&mut random, own.replicas),
+        };
+        script.push(Timed { at, action });
+    }
+    script.sort_by_key(|timed| timed.at);
+    let workload = Workload::Steady { rate: f64::from(random.rand_range(1..40)) / pace as f64, gets: 0.4 };
+    Scenario {
+        seed,
+        script,
+        workload,
+        clients: own.clients.max(1),
+        end: Some(Micros(end)),
+        shows: None,
+        captions: Vec::new(),
+        ..own.clone()
+    }
+}
+
+/// How many times slower than the default a cluster's timers are.
+fn pace(own: &Scenario) -> u64 {
+    own.raft.election_timeout_most.0.div_ceil(Settings::default().election_timeout_most.0)
+}
+
+/// Loss, repetition, delay or slow disks.
+fn weather(random: &mut Rand32, pace: u64) -> Tuning {
+    let level = random.rand_range(0..4);
+    let (share, time) = (f64::from(level) / 10.0, Micros::from_millis(u64::from(level) * 30 * pace.min(10)));
+    match random.rand_range(0..4) {
+        0 => Tuning { loss: Some(share), ..Tuning::default() },
+        1 => Tuning { duplication: Some(share), ..Tuning::default() },
+        2 => Tuning { latency: Some((Micros(1_000), time.after(Micros(10_000)))), ..Tuning::default() },
+        _ => Tuning { sync: Some(time), ..Tuning::default() },
+    }
+}
+
+/// Ends the faults where the scenario ends, and gives the cluster time to agree.
+pub(super) fn with_calm(mut found: Scenario, search: Search<'_>) -> Scenario {
+    let (at, pace) = (found.end.unwrap_or(CALM), pace(&found));
+    found.script.retain(|timed| timed.at <= at);
+    let did = |which: &dyn Fn(&Action) -> bool| found.script.iter().any(|timed| which(&timed.action));
+    let changed = did(&|action| matches!(action, Action::Change(_) | Action::Ask { .. }));
+    let mut ending: Vec<Action> = calm(found.replicas, changed).collect();
+    ending.retain_mut(|action| match action {
+        Action::Restart(id) => {
+            did(&|one| matches!(one, Action::Crash(who) | Action::CrashTorn(who) if who == id))
+        }
+        Action::Tune(tuning) => {
+            tuning.rate = Some(2.0 / pace as f64);
+            tuning.retry = tuning.retry.filter(|_| found.asking.sessions);
+            if let Search::Scenario(own) = search {
+                tuning.latency = Some((own.network.latency_least, own.network.latency_most));
+                tuning.sync = Some(own.sync);
+            }
+            true
+        }
+        _ => did(&|one| matches!(one, Action::Cut(_) | Action::Isolate(_) | Action::Partition(_))),
+    });
+    found.script.extend(ending.into_iter().map(|action| Timed { at, action }));
+    Scenario { end: Some(at.after(Micros(PATIENCE.0 * pace))), ..found }
+}
+
 /// A cluster with faults until [`CALM`], and none after.
+#[must_use]
 pub fn scenario(seed: u64, rules: Rules) -> Scenario {
     let mut random = Rand32::new(seed);
     let replicas = 1 + random.rand_range(0..7) as u8;
@@ -27,8 +130,8 @@ pub fn scenario(seed: u64, rules: Rules) -> Scenario {
     }
     let (pre_vote, check_quorum) = elections(seed, replicas, &mut script);
     let mut of_members = Rand32::new_inc(seed, 6);
-    let voters = membership::founders(&mut of_members, replicas);
-    let changes = membership::changes(&mut of_members, replicas, CALM);
+    let voters = founders(&mut of_members, replicas);
+    let changes = changes(&mut of_members, replicas, CALM);
     let calm = calm(replicas, !changes.is_empty());
     script.extend(changes);
     script.sort_by_key(|timed| timed.at);
@@ -206,4 +309,40 @@ fn calm(replicas: u8, changed: bool) -> impl Iterator<Item = Action> {
     };
     let restarts = (0..replicas).map(|id| Action::Restart(NodeId(id)));
     [Action::HealAll, Action::Tune(network)].into_iter().chain(restarts)
+}
+
+/// The voters that a run starts with: all in half of the runs, in the others some.
+fn founders(random: &mut Rand32, replicas: u8) -> Option<NodeSet> {
+    (random.rand_range(0..2) == 0).then(|| some(random, replicas))
+}
+
+/// Changes of every kind at random moments before `until`; in half of the runs there are none.
+fn changes(random: &mut Rand32, replicas: u8, until: Micros) -> Vec<Timed> {
+    let count = random.rand_range(0..2) * random.rand_range(0..20);
+    let mut timed = |_| Timed {
+        at: Micros(u64::from(random.rand_range(0..until.0 as u32))),
+        action: Action::Change(change(random, replicas)),
+    };
+    (0..count).map(&mut timed).collect()
+}
+
+fn change(random: &mut Rand32, replicas: u8) -> Change {
+    let mut someone = || NodeId(random.rand_range(0..u32::from(replicas)) as u8);
+    let (one, other) = (someone(), someone());
+    match random.rand_range(0..6) {
+        0..=1 => Change::AddVoter(one),
+        2 => Change::AddLearner(one),
+        3 => Change::Remove(one),
+        4 => Change::Replace { old: one, new: other },
+        _ => {
+            let (voters, learners) =
+                (some(random, replicas), some(random, replicas).without(some(random, replicas)));
+            Change::Configure { voters, learners: learners.without(voters) }
+        }
+    }
+}
+
+/// At least one of the replicas.
+fn some(random: &mut Rand32, replicas: u8) -> NodeSet {
+    NodeSet(random.rand_range(1..1 << replicas))
 }
