@@ -20,7 +20,7 @@ const WASM_PACK: &str = "0.15.1";
 const WASM_PACK_BUILT: &str = "0.14.0";
 const CARGO_FUZZ: &str = "0.13.1";
 const CARGO_MUTANTS: &str = "27.1.0";
-const NODE_FOR_PYTHON: &str = "24.21.0";
+const NODE_FOR_PYTHON: &str = "26.10.0";
 const HEADLESS: &str = "chromium-headless-shell";
 
 /// Whoever holds it sets up, or builds, what it is for.
@@ -151,11 +151,11 @@ pub fn npm_packages() -> Outcome {
     fs::write(&stamp, lock).map_err(|error| format!("cannot write {}: {error}", stamp.display()))
 }
 
-/// A Node that can run students' Python programs: the machine's if it is 24 or later, otherwise one from npm.
+/// A Node that can run students' Python and keep it off the network: the machine's if it is 25 or later, else one from npm.
 pub fn node_for_python() -> Outcome<PathBuf> {
     static DOOR: Mutex<()> = Mutex::new(());
     let _alone = alone(&DOOR);
-    if node_version() >= (24, 0) {
+    if node_version() >= (25, 0) {
         return Ok("node".into());
     }
     let folder = project::tools().join(format!("node-{NODE_FOR_PYTHON}"));

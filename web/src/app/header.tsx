@@ -16,6 +16,7 @@ const NEXT: Record<Theme, Theme> = { system: 'light', light: 'dark', dark: 'syst
 const opens = (name: DialogName) => () => (openDialog.value = openDialog.value === name ? null : name);
 export const write = async () => (await fetched(() => import('../program/open')))?.openProgram();
 const readLogs = async () => (await fetched(() => import('../panels/sources/open')))?.openLogsPanel();
+const findFault = async () => (await fetched(() => import('../search/scenario-panel')))?.findFault();
 const present = async () => (await fetched(() => import('../panels/presenter/presenter')))?.togglePresenter();
 
 const panel = (text: string, which: View): Item => ({
@@ -58,6 +59,7 @@ export function Navigation() {
     ],
     [
       can('tune') && { text: 'Settings', shortcut: 'S', run: opens('settings') },
+      can('act') && { text: 'Find a fault', run: findFault },
       { text: 'Course tests on our Raft', shortcut: 'V', run: opens('grader') },
       { text: 'Why did we lose the leader?', run: readLogs },
       { text: 'For teachers', run: opens('teach') },

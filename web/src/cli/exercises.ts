@@ -4,6 +4,7 @@ import { askExercise } from '../engine/exercising';
 import { MOST_OF_COURSE, ownTexts, type Course } from '../share/course';
 import { readCourseFile } from '../share/course-link';
 import { kindOf } from '../share/format';
+import { readStepFile } from '../steps/steps';
 import { loadCore } from './core';
 import { readText } from './files';
 import { Failure } from './status';
@@ -14,7 +15,9 @@ export async function exercises(files: readonly string[], salt: string): Promise
   if (given.length > 0) await loadCore();
   for (const { file, text } of given) {
     try {
-      askExercise({ ask: 'open', exercise: text });
+      const read =
+        kindOf(text) === 'program' ? readStepFile(text) : askExercise({ ask: 'open', exercise: text });
+      if ('place' in read) throw new Failure(`${file}: ${read.place}: ${read.message}`);
     } catch (thrown) {
       if (isBadInput(thrown)) throw new Failure(`${file}: ${thrown.place}: ${thrown.message}`);
       throw thrown;

@@ -119,7 +119,7 @@ async function done(
 
 type Resolve = (name: string, context: unknown, next: (name: string) => unknown) => unknown;
 
-async function loadPython(): Promise<Python> {
+export async function loadPython(): Promise<Python> {
   // Pyodide imports the package `ws` for real sockets, which programs never get.
   const resolve: Resolve = (name, _, next) => next(name === 'ws' ? 'data:text/javascript,' : name);
   (nodeModule as unknown as { registerHooks(hooks: { resolve: Resolve }): void }).registerHooks({ resolve });

@@ -1,7 +1,10 @@
 import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { zipSync, type ZipOptions } from 'fflate';
 import { askExercise } from '../engine/exercising';
+import { PYTHON_FILES, PYTHON_FOLDER } from '../guests/python-files';
+import { withoutSteps } from '../share/handed-in';
+import { readStepFile, STEPS } from '../steps/steps';
 import { parsed, value, whole, type Command } from './command';
 import { loadCore } from './core';
 import { exercises } from './exercises';
@@ -29,7 +32,8 @@ export const gradescope: Command = {
 gradescope ZIP|FOLDER [--salt S | --salt-file FILE] [--expect ID ...] [--exercise FILE ...] [--points N]
     Writes an autograder for Gradescope, setup.sh, run_autograder and all that they need, as the zip file that
     Gradescope wants, or into a new folder. Students submit their hand-ins; each exercise is worth N
-    points (10), and those that are expected and not handed in are shown with 0.
+    points (10), and those that are expected and not handed in are shown with 0. To judge code, name its steps
+    by --expect or --exercise.
 `,
   async run(args) {
     const list = { type: 'string', multiple: true } as const;
@@ -68,8 +72,10 @@ gradescope ZIP|FOLDER [--salt S | --salt-file FILE] [--expect ID ...] [--exercis
 async function known(ids: string[], own: readonly string[]): Promise<string[]> {
   await loadCore();
   const all = [
-    ...own.map((text) => askExercise({ ask: 'open', exercise: text })),
+    ...withoutSteps(own).map((text) => askExercise({ ask: 'open', exercise: text })),
     ...askExercise({ ask: 'list' }),
+    ...own.map(readStepFile).filter((step) => 'id' in step),
+    ...STEPS,
   ].map(({ id }) => id);
   const unknown = ids.find((id) => !all.includes(id));
   if (unknown === undefined) return ids;
@@ -78,14 +84,14 @@ async function known(ids: string[], own: readonly string[]): Promise<string[]> {
 
 const SETTINGS = 'course.json';
 
-const SETUP = `#!/usr/bin/env bash
-# Gradescope runs this once, as root on Ubuntu, when it builds the autograder: it needs Node 20.19 or later.
+const setup = ([major, minor]: [number, number], installed: number): string => `#!/usr/bin/env bash
+# Gradescope runs this once, as root on Ubuntu, when it builds the autograder: it needs Node ${major}.${minor} or later.
 set -euo pipefail
-if ! node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' 2>/dev/null
+if ! node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > ${major} || (a === ${major} && b >= ${minor}) ? 0 : 1)' 2>/dev/null
 then
   apt-get update
   apt-get install -y ca-certificates curl
-  curl -fsSL https://deb.nodesource.com/setup_22.x | bash -
+  curl -fsSL https://deb.nodesource.com/setup_${installed}.x | bash -
   apt-get install -y nodejs
 fi
 `;
@@ -104,12 +110,15 @@ type Files = Map<string, Uint8Array>;
 
 async function autograder(settings: Settings): Promise<Files> {
   const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
+  const { own, expected } = settings;
+  const runsCode = withoutSteps(own).length < own.length || STEPS.some(({ id }) => expected.includes(id));
+  const python = runsCode ? PYTHON_FILES.map((name) => PYTHON_FOLDER + name) : [];
   const files: Files = new Map([
-    ['setup.sh', bytes(SETUP)],
+    ['setup.sh', bytes(runsCode ? setup([25, 0], 26) : setup([20, 19], 22))],
     ['run_autograder', bytes(RUN)],
     [SETTINGS, bytes(`${JSON.stringify(settings, null, 2)}\n`)],
   ]);
-  for (const name of ['package.json', ...(await parts('cli.mjs'))])
+  for (const name of ['package.json', ...python, ...(await parts('cli.mjs'))])
     files.set(name, await readFile(beside(name)));
   return files;
 }
@@ -130,8 +139,8 @@ async function zip(target: string, files: Files): Promise<void> {
 async function unpacked(target: string, files: Files): Promise<void> {
   await mkdir(target, { recursive: true });
   if ((await readdir(target)).length > 0) throw new Failure(`${target} is not empty: name a new folder`);
-  await mkdir(join(target, 'assets'));
   for (const [name, bytes] of files) {
+    await mkdir(dirname(join(target, name)), { recursive: true });
     await writeFile(join(target, name), bytes);
     if (isProgram(name)) await chmod(join(target, name), 0o755);
   }

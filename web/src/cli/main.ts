@@ -1,5 +1,6 @@
 import { isMainThread, workerData } from 'node:worker_threads';
 import { Unreadable } from '../sources/input';
+import { ENCLOSED, serveEnclosed } from './enclosure';
 import { why as reasonOf } from './files';
 import { grade } from './grade';
 import { virtualJobs } from './grade-virtual';
@@ -9,6 +10,7 @@ import { lin } from './lin';
 import { merge } from './merge';
 import type { Task } from './pool';
 import { run } from './run';
+import { search, searchJobs } from './search';
 import { CUT_SHORT, Failure, OK, WRONG } from './status';
 import { trace } from './trace';
 import { helpOf, usage, type Command } from './command';
@@ -18,9 +20,10 @@ import { why } from './why';
 
 // The command line: `node cli.mjs COMMAND …`, with the page's queue and the page's core.
 
-const commands: Record<string, Command> = { run, grade, lin, why, trace, verify, merge, gradescope };
+const commands: Record<string, Command> = { run, grade, search, lin, why, trace, verify, merge, gradescope };
 
-if (isMainThread) {
+if (process.argv[2] === ENCLOSED) await serveEnclosed();
+else if (isMainThread) {
   // Whoever reads no further, as `head` does, ends the program without a word.
   process.stdout.on('error', (failure: NodeJS.ErrnoException) => {
     if (failure.code === 'EPIPE') process.exit(CUT_SHORT);
@@ -29,12 +32,11 @@ if (isMainThread) {
   });
   process.exitCode = await main(process.argv.slice(2));
 } else {
-  const task = workerData as Task;
-  await (task.does === 'grade'
-    ? gradeJobs()
-    : task.does === 'virtual'
-      ? virtualJobs(task)
-      : verifyJobs(task));
+  const task = workerData as Task | { does: 'search' };
+  if (task.does === 'grade') await gradeJobs();
+  else if (task.does === 'search') await searchJobs();
+  else if (task.does === 'virtual') await virtualJobs(task);
+  else await verifyJobs(task);
 }
 
 async function main([name, ...args]: string[]): Promise<number> {

@@ -1,7 +1,11 @@
 import { parentPort } from 'node:worker_threads';
-import type { Judgement } from '../engine/exercise-protocol';
 import { askExercise } from '../engine/exercising';
+import type { Result } from '../engine/results';
+import { isCode, withoutSteps } from '../share/handed-in';
+import { judgeCode } from '../steps/judge';
 import { loadCoreAgain } from './core';
+import { courseTests } from './course-tests';
+import { enclose } from './enclosure';
 import type { Placed, Task } from './pool';
 
 /** A hand-in to judge. */
@@ -10,16 +14,19 @@ export interface Job extends Placed {
 }
 
 /** What came of it; or why the judge failed, which is its own mistake and not the student's. */
-export type Done = Placed & ({ judgement: Judgement } | { failed: string });
+export type Done = Placed & ({ judgement: Omit<Result, 'file'> } | { failed: string });
 
 /** In a worker: judges one hand-in after the other, for as long as the main thread sends some. */
 export async function verifyJobs({ salt, own }: Extract<Task, { does: 'verify' }>): Promise<void> {
   const fresh = await loadCoreAgain();
   fresh();
   const port = parentPort!;
-  port.on('message', ({ place, text }: Job) => {
+  const exercises = withoutSteps(own);
+  const judge = async ({ place, text }: Job): Promise<void> => {
     try {
-      const judgement = askExercise({ ask: 'judge', hand_in: text, salt, own });
+      const judgement = isCode(text)
+        ? await judgeCode(text, { own, courseTests, enclose })
+        : askExercise({ ask: 'judge', hand_in: text, salt, own: exercises });
       port.postMessage({ place, judgement } satisfies Done);
     } catch (thrown) {
       const failed = thrown instanceof Error ? thrown.message : JSON.stringify(thrown);
@@ -27,5 +34,7 @@ export async function verifyJobs({ salt, own }: Extract<Task, { does: 'verify' }
       // An instance that failed is of no use any more.
       fresh();
     }
-  });
+  };
+  let turn = Promise.resolve();
+  port.on('message', (job: Job) => void (turn = turn.then(() => judge(job))));
 }

@@ -21,7 +21,7 @@ verify FILE|FOLDER ... [--salt S | --salt-file FILE] [--exercise FILE ...] [--cs
     of a course, which has them in it. One that only lies among the hand-ins does not count.
     Prints a line for each, or with --json one JSON object a line, which merge takes. --csv writes a table,
     --gradescope a results.json; - prints it in place of the lines. --shard I/N judges the I-th of N parts
-    of the files.
+    of the files. Hand-ins of code need Node 25 or later, and --exercise also takes the file of a step.
     Exit status: 0 if all are solved, 1 if not.
 `,
   async run(args) {

@@ -5,10 +5,11 @@
 import { Exam, type Orders } from '../engine/exam';
 import type { Loss } from '../engine/playback/events';
 import { fieldsOf } from '../engine/playback/messages';
-import type { Action, BadInput } from '../engine/protocol';
+import type { Action, BadInput, Stamped } from '../engine/protocol';
 import { seeded, type Copy, type Guest, type Output, type Program } from './guest';
 import { ourGuest } from './ours';
-import { linksAmong, LOOPBACK, Witness, type Datagram } from './witness';
+import { Referee } from './referee';
+import { linksAmong, LOOPBACK, Witness, type Datagram, type NamedFault } from './witness';
 
 export interface Setup {
   program: Program;
@@ -19,7 +20,17 @@ export interface Setup {
   hop?: number;
   /** Whether only the first replica runs the program, among ours. */
   amongOurs?: boolean;
+  /**
+   * Makes the run a schedule of the search for faults, which the course does not judge. Among ours, the referee holds the
+   * first replica to these checks.
+   */
+  checks?: readonly string[];
 }
+
+/** In a schedule messages take long enough for a fault to come between them, in µs. */
+const SCHEDULE_HOP = 8000;
+/** A schedule ends here if every replica has answered since the faults, in µs. */
+const SETTLED = 10_000_000;
 
 /** Processes do not start in the same instant, in µs. */
 const STARTING = 10_000;
@@ -61,16 +72,36 @@ export class Host {
   #graderDue = 0;
   #lastRedirect = 0;
   #redirectsInRow = 0;
+  readonly isSchedule: boolean;
+  readonly #referee: Referee | undefined;
+  /** What `tune` has made of the network between replicas. */
+  #network: NonNullable<Extract<Action, { do: 'tune' }>['network']> = {};
+  /** Draws apart from `#random`, so that a fault of the network does not change the seeds of the copies. */
+  readonly #chance: () => number;
+  /** When the last action other than a request was done. */
+  #disturbed = 0;
+  /** The answers to each request that the network has repeated, by its MID. The grader only expects one. */
+  readonly #repeated = new Map<unknown, number>();
 
   /** Throws a BadInput if the test is wrong. */
-  constructor({ test, seed, hop = LOOPBACK, amongOurs = false }: Setup, guest: Guest, records: boolean) {
+  constructor(setup: Setup, guest: Guest, records: boolean) {
+    const { test, seed, checks, hop = checks ? SCHEDULE_HOP : LOOPBACK, amongOurs = false } = setup;
     this.#exam = new Exam(test, seed);
     this.members = this.#exam.replicas;
     this.witness = new Witness(this.#exam, records);
     this.#records = records;
     this.#hop = hop;
     this.#random = seeded(seed);
-    const others = amongOurs ? ourGuest() : guest;
+    this.#chance = seeded(seed + 2 ** 31);
+    this.isSchedule = checks !== undefined;
+    const first = this.members[0]!;
+    const blame = (name: string, text: string): void => {
+      // After one mistake the referee no longer knows the replica's state.
+      if (!this.witness.firstFault)
+        this.witness.fault(name, { at: this.now, text: `${first} ${text}.` }, [first]);
+    };
+    this.#referee = amongOurs && checks?.length ? new Referee(this.members, checks, blame) : undefined;
+    const others = amongOurs ? ourGuest(checks && seed) : guest;
     this.#replicas = this.members.map((id, nth) => {
       const wake = Math.floor(this.#random() * STARTING);
       return { id, guest: nth === 0 ? guest : others, up: true, copy: null, wake };
@@ -89,6 +120,7 @@ export class Host {
     for (let next = this.next; !this.over && next <= to; next = this.next) {
       if (next > this.now && enough()) return;
       this.now = next;
+      if (this.#replicas[0]!.up) this.#referee?.waits(next);
       const woken = this.#replicas.find(({ wake }) => wake <= next);
       if ((this.#flights[0]?.due ?? Infinity) <= next) await this.#arrive(this.#flights.shift()!);
       else if (woken !== undefined) await this.#step(woken, null);
@@ -96,6 +128,27 @@ export class Host {
       if (this.#dying.length > 0) await this.#bury(false);
     }
     if (!this.over) this.now = Math.max(this.now, to);
+  }
+
+  /** Runs a schedule up to its first fault, or to `until`. */
+  async trial(actions: readonly Stamped[], until: number): Promise<NamedFault | null> {
+    const { witness } = this;
+    const isDecided = (): boolean =>
+      witness.firstFault !== undefined || (this.now >= SETTLED && witness.hasAnswered(this.#disturbed));
+    for (const { at, action } of actions.filter((one) => one.at <= until)) {
+      await this.runUntil(at, isDecided);
+      if (isDecided()) break;
+      await this.act(action);
+    }
+    await this.runUntil(until, isDecided);
+    return this.faultOfSchedule();
+  }
+
+  faultOfSchedule(): NamedFault | null {
+    const { loss = 0, latency_ms: [, slowest] = [0, 0] } = this.#network;
+    const hasMajority = 2 * this.#replicas.filter(({ up }) => up).length > this.members.length;
+    const isCalm = hasMajority && this.#cut.size === 0 && loss === 0 && slowest * 1000 <= this.#hop;
+    return this.witness.faultOfSchedule(this.now, isCalm ? this.#disturbed : Infinity);
   }
 
   /** Kills all copies and frees the grader. */
@@ -112,7 +165,14 @@ export class Host {
     if (why !== undefined) witness.note({ at, type: 'lose', id, why });
     else if (replica !== undefined) {
       witness.note({ at, type: 'receive', id });
+      const isRepeated =
+        this.#refereeOf(replica)?.wantsRepeats && this.#network.duplication && !this.#replicaAt(from);
+      if (isRepeated) this.#repeated.set(fields['MID'], 0);
       await this.#step(replica, text);
+      if (isRepeated && replica.up) {
+        witness.note({ at, type: 'receive', id: witness.post(at, at, { from, to, text, fields }).id });
+        await this.#step(replica, text);
+      }
     } else if (this.#replicaAt(from)!.up) {
       witness.note({ at, type: 'receive', id });
       const orders = this.#exam.receive(text, at / 1000, from);
@@ -136,8 +196,17 @@ export class Host {
     const { wake, output } = await replica.copy.step(now, datagram);
     replica.wake = wake;
     for (const one of output) if (replica.up && !this.over) this.#carryOut(replica, one);
+    this.#refereeOf(replica)?.steps(
+      now,
+      datagram === null ? null : fieldsOf(datagram),
+      output.flatMap(([type, text]) => (type === 'send' ? [fieldsOf(text)] : [])),
+    );
     // Output wakes the course's grader, too.
     if (output.some(([type]) => type === 'print')) this.#obey(this.#exam.tick(now / 1000));
+  }
+
+  #refereeOf(replica: Replica): Referee | undefined {
+    return replica === this.#replicas[0] ? this.#referee : undefined;
   }
 
   #carryOut(replica: Replica, output: Output): void {
@@ -174,7 +243,9 @@ export class Host {
       }
       const [answer] = witness.sent(now, due, from, text, fields);
       if (answer !== undefined) {
-        this.#queue({ ...answer, due });
+        const before = this.#repeated.get(fields['MID']);
+        if (before !== undefined) this.#repeated.set(fields['MID'], before + 1);
+        this.#queue({ ...answer, due, doom: before ? 'lost' : undefined });
         return;
       }
     }
@@ -182,10 +253,26 @@ export class Host {
     for (const datagram of witness.sent(now, due, from, text, fields)) {
       const doom = this.#cut.has(from + datagram.to) ? 'cut' : witness.lossOf(datagram, orders);
       const halfway = doom === 'cut' || doom === 'lost';
-      this.#queue({ ...datagram, doom, due: halfway ? now + Math.ceil(this.#hop / 2) : due });
+      if (halfway) this.#queue({ ...datagram, doom, due: now + Math.ceil(this.#hop / 2) });
+      else this.#transmit({ ...datagram, doom, due });
     }
     witness.judged(now, from, fields, orders);
     this.#obey({ ...orders, letters: orders.letters.filter((letter) => letter.text !== text) });
+  }
+
+  /** Loses, repeats or delays a message between replicas, as the network is tuned. */
+  #transmit(flight: Flight): void {
+    const { now: at, witness } = this;
+    const { loss = 0, duplication = 0, latency_ms: range } = this.#network;
+    const happens = (share: number): boolean => share > 0 && this.#chance() < share;
+    const arrival = (): number =>
+      range ? at + Math.ceil(1000 * (range[0] + this.#chance() * (range[1] - range[0]))) : flight.due;
+    const due = arrival();
+    if (due !== flight.due) witness.note({ at, type: 'delay', id: flight.id, arrives: due });
+    this.#queue({ ...flight, due, doom: happens(loss) ? 'lost' : flight.doom });
+    if (!happens(duplication)) return;
+    const again = arrival();
+    this.#queue({ ...witness.post(at, again, flight), due: again });
   }
 
   #queue(flight: Flight): void {
@@ -222,6 +309,7 @@ export class Host {
   /** Does a person's action now, or says why not. Actions call replicas S1, S2, … as everywhere. */
   async act(action: Action): Promise<BadInput | null> {
     const why = this.over ? 'the run is over' : this.#perform(action);
+    if (action.do !== 'request') this.#disturbed = this.now;
     await this.#bury(action.do === 'crash' && action.torn === true);
     this.witness.links(this.now, this.#cut);
     await this.runUntil(this.now);
@@ -246,8 +334,15 @@ export class Host {
         const replica = this.#replicaAt(idOf(action.replica));
         if (replica?.up !== false) return 'it is up already';
         Object.assign(replica, { up: true, wake: this.now });
+        this.#refereeOf(replica)?.restarts(this.now);
         this.witness.note({ at: this.now, type: 'restart', member: replica.id });
         return this.#tellGrader(action);
+      }
+      case 'tune': {
+        const { latency_ms: range = [1, 1] } = action.network ?? {};
+        if (!(range[0] > 0 && range[1] >= range[0])) return 'the latency is no range above 0';
+        this.#network = { ...this.#network, ...action.network };
+        return undefined;
       }
       case 'isolate':
         this.#cutLinks((...ends) => ends.includes(idOf(action.replica)));

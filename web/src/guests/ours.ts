@@ -8,13 +8,27 @@ import { Watcher } from './variables';
 /** Only the two calls of Figure 2, and no gets in the log. The timeouts are in the range that students choose. */
 const RAFT = { election_timeout_ms: [500, 1000], heartbeat_ms: 150, reads: 'read_index' };
 
-export function ourGuest(): Guest {
+/**
+ * In schedules they take turns by the seed: slow, so that the program leads; quick and close together, so that it sees
+ * rival candidates; and about as fast as the program.
+ */
+const TIMEOUTS = [
+  [1100, 1400],
+  [400, 480],
+  [600, 1000],
+];
+
+export function ourGuest(schedule?: number): Guest {
+  const raft =
+    schedule === undefined
+      ? RAFT
+      : { ...RAFT, reads: 'log', max_batch: 2, election_timeout_ms: TIMEOUTS[schedule % TIMEOUTS.length] };
   const disks = new Map<string, { durable: Write[]; log: Entry[] }>();
   return {
     start({ id, peers, seed, now, records }) {
       const { durable, log } = disks.get(id) ?? { durable: [], log: [] };
       disks.set(id, { durable, log });
-      const replica = new Replica(JSON.stringify({ id, peers, raft: RAFT, durable }), seed, now / 1000);
+      const replica = new Replica(JSON.stringify({ id, peers, raft, durable }), seed, now / 1000);
       const watcher = new Watcher();
       let greeted = false;
       return {

@@ -1,7 +1,7 @@
 /** The page's end of a sandbox. `sandbox-frame.js` says what keeps a program from network and storage. */
 import { firstOfCore, restOfCore } from '../engine/core-address';
 import { eventChecker, mistakeInHeader } from '../engine/playback/format';
-import { canSuspend, languageOf } from './guest';
+import { canSuspend, languageOf, type Program } from './guest';
 import { PYTHON_FILES, PYTHON_FOLDER, type PythonFiles } from './python-files';
 import type { Call } from './sandbox-worker';
 import script from './sandbox-worker?worker&url';
@@ -49,13 +49,31 @@ export class Sandbox implements Runner {
     this.#fail?.(this.#closed);
   }
 
-  start: Runner['start'] = async (setup, records) => {
-    if (languageOf(setup.program) === 'python' && !this.#hasPython) {
+  async #prepare(program: Program): Promise<void> {
+    if (languageOf(program) === 'python' && !this.#hasPython) {
       if (!canSuspend()) throw new Error(NEEDS_SUSPENDING);
       const python = await pythonFiles();
       this.#port.postMessage({ python } satisfies Call, Object.values(python));
       this.#hasPython = true;
     }
+  }
+
+  trial: Runner['trial'] = async (setup, actions, until) => {
+    await this.#prepare(setup.program);
+    const fault = await this.#call('trial', setup, actions, until);
+    this.#distrust(
+      fault && eventChecker({ title: '', members: [] })({ ...fault, type: 'violation', members: [] }),
+    );
+    return fault;
+  };
+
+  transcribe: Runner['transcribe'] = async (setup, schedule) => {
+    await this.#prepare(setup.program);
+    return this.#call('transcribe', setup, schedule);
+  };
+
+  start: Runner['start'] = async (setup, records) => {
+    await this.#prepare(setup.program);
     const started = await this.#call('start', setup, records);
     if ('members' in started) {
       const header = { ...started, title: '' };
@@ -82,7 +100,7 @@ export class Sandbox implements Runner {
 
   #call<Method extends keyof Runner>(method: Method, ...args: Parameters<Runner[Method]>) {
     type Result = Awaited<ReturnType<Runner[Method]>>;
-    const patience = method === 'start' ? PATIENCE.start : PATIENCE.other;
+    const patience = ['start', 'trial', 'transcribe'].includes(method) ? PATIENCE.start : PATIENCE.other;
     const reply = this.#turn.then(() => {
       if (this.#closed !== undefined) throw this.#closed;
       const stuck = `The program was stopped: one operation took more than ${patience / 1000} seconds.`;

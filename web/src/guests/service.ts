@@ -1,12 +1,13 @@
 /** Serves requests to run programs, one run at a time: in the page's sandbox, and in workers of the command line. */
 import { isBadInput } from '../engine/core';
 import type { Progress } from '../engine/playback/player';
-import type { Action, BadInput } from '../engine/protocol';
-import { languageOf } from './guest';
+import type { Action, BadInput, Stamped } from '../engine/protocol';
+import { languageOf, type Guest, type Program } from './guest';
 import { Host, type Setup } from './host';
 import { javascriptGuest } from './javascript';
 import type { Python } from './python';
-import type { Verdict } from './witness';
+import { Overworked, transcribed, type Transcript } from './transcript';
+import type { NamedFault, Verdict } from './witness';
 
 /** A call replies with what it has after this much real time, in ms. This never changes the run. */
 const PATIENCE = 100;
@@ -25,11 +26,7 @@ export class Service {
   async start(setup: Setup, records: boolean): Promise<{ members: string[]; clients: string[] } | BadInput> {
     await this.#host?.close();
     this.#host = undefined;
-    const { program } = setup;
-    const guest =
-      languageOf(program) === 'python'
-        ? (await (this.#python ??= this.#loadPython())).guest(program)
-        : javascriptGuest(program);
+    const guest = await this.#guestOf(setup.program);
     try {
       this.#host = new Host(setup, guest, records);
     } catch (thrown) {
@@ -37,6 +34,39 @@ export class Service {
       throw thrown;
     }
     return { members: [...this.#host.members], clients: this.#host.witness.clients };
+  }
+
+  async #guestOf(program: Program): Promise<Guest> {
+    return languageOf(program) === 'python'
+      ? (await (this.#python ??= this.#loadPython())).guest(program)
+      : javascriptGuest(program);
+  }
+
+  /** Runs a whole schedule of the search for faults. */
+  async trial(setup: Setup, actions: readonly Stamped[], until: number): Promise<NamedFault | null> {
+    const started = await this.start(setup, false);
+    if ('place' in started) throw new Error(`${started.place}: ${started.message}`);
+    return this.#host!.trial(actions, until);
+  }
+
+  /** Runs a schedule, or without one the test, for a judge elsewhere. With only a program it loads the interpreter. */
+  async transcribe(
+    setup: Setup | Pick<Setup, 'program'>,
+    schedule: readonly Stamped[] | null,
+  ): Promise<Transcript> {
+    const steps: Transcript['steps'] = [];
+    const guest = transcribed(await this.#guestOf(setup.program), steps);
+    if (!('test' in setup)) return { steps };
+    const host = new Host(setup, guest, false);
+    try {
+      await (schedule ? host.trial(schedule, Infinity) : host.runUntil(Infinity));
+      return { steps };
+    } catch (thrown) {
+      if (thrown instanceof Overworked) return { steps, overworked: thrown.message };
+      throw thrown;
+    } finally {
+      await host.close();
+    }
   }
 
   async run(to: number, untilEvent: boolean): Promise<Progress> {
@@ -58,9 +88,13 @@ export class Service {
   }
 
   verdict(): Promise<Verdict> {
-    return Promise.resolve(this.#host!.witness.verdict());
+    const host = this.#host!;
+    return Promise.resolve({
+      ...host.witness.verdict(),
+      ...(host.isSchedule && { fault: host.faultOfSchedule() }),
+    });
   }
 }
 
 /** The service, or something that passes calls on to it. */
-export type Runner = Pick<Service, 'start' | 'run' | 'act' | 'verdict'>;
+export type Runner = Pick<Service, 'start' | 'run' | 'act' | 'verdict' | 'trial' | 'transcribe'>;

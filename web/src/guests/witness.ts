@@ -17,6 +17,16 @@ export interface Fault {
   place?: Place;
 }
 
+/** Faults of one name count as the same while a schedule is shrunk. */
+export interface NamedFault extends Fault {
+  name: string;
+}
+
+/** How long a cluster gets to recover from its last fault, and then to answer a request, in µs. */
+const [RECOVERY, ANSWER] = [3_000_000, 1_500_000];
+/** This many messages in a schedule are a storm. */
+const STORM = 50_000;
+
 export interface Verdict {
   report: GradeReport;
   fault: Fault | null;
@@ -250,6 +260,42 @@ export class Witness {
     } else if (fault.place) this.note({ type: 'note', kind: 'violation', member: members[0]!, ...fault });
   }
 
+  get firstFault(): NamedFault | undefined {
+    for (const [name, fault] of this.#faults)
+      return { ...fault, name: name.replace(/^Error in .*/, 'Error') };
+    return undefined;
+  }
+
+  /** Whether there are requests from after the recovery, and all have their answer. */
+  hasAnswered(calm: number): boolean {
+    const late = this.#operations.filter(({ invoked }) => invoked >= calm + RECOVERY);
+    return late.length > 0 && !late.some((one) => this.#isOpen(one));
+  }
+
+  #isOpen(operation: HistoryOperation): boolean {
+    return [...this.#open.values()].some((id) => this.#operations[id] === operation);
+  }
+
+  /** The first fault by Raft's standards, not the course's. Nothing has disturbed the cluster since `calm`. */
+  faultOfSchedule(now: number, calm: number): NamedFault | null {
+    const [first, misplaced] = [this.firstFault, this.#misplacedAnswer()];
+    if (misplaced && misplaced.at < (first?.at ?? Infinity)) return { ...misplaced, name: 'Linearizability' };
+    if (first) return first;
+    if (this.#messages >= STORM)
+      return { name: 'Storm', at: now, text: `The replicas have sent ${STORM} messages.` };
+    const late = this.#operations.filter(
+      ({ invoked }) => invoked >= calm + RECOVERY && invoked <= now - ANSWER,
+    );
+    // One request may fall into an election. Two that are seconds apart may not.
+    const ignored = late.find(({ client, invoked }) => {
+      const own = late.filter((other) => other.client === client);
+      return invoked >= own[0]!.invoked + RECOVERY && own.every((one) => this.#isOpen(one));
+    });
+    if (ignored === undefined) return null;
+    const text = `A majority has been up and connected since ${seconds(calm)}, but a client asks twice and is never served. It last tried ${ignored.to}.`;
+    return { name: 'Agreement', at: ignored.invoked, text };
+  }
+
   verdict(): Verdict {
     const report = this.#exam.report();
     report.opinion.violation = this.#twoLeaders;
@@ -261,7 +307,10 @@ export class Witness {
   }
 
   #misplaced({ opinion }: GradeReport): Fault | undefined {
-    if (opinion.linearizable !== 'not linearizable') return undefined;
+    return opinion.linearizable === 'not linearizable' ? this.#misplacedAnswer() : undefined;
+  }
+
+  #misplacedAnswer(): Fault | undefined {
     const operations = this.#operations.map((operation) => ({
       ...operation,
       to: undefined,

@@ -5,6 +5,7 @@ import type { ExerciseSummary } from '../engine/exercise-protocol';
 import { adopt } from '../adopt';
 import { Dialog } from '../panels/dialog';
 import { openDialog } from '../panels/dialogs';
+import { fetched } from '../state/parts';
 import { goToExercise, goToLesson } from './as-left';
 import { CourseList, whose } from './course-list';
 import { examine } from './examiner';
@@ -19,6 +20,11 @@ const exercises = signal<readonly ExerciseSummary[]>([]);
 const list = async (): Promise<void> => {
   if (exercises.value.length === 0) exercises.value = (await examine({ ask: 'list' })) ?? [];
 };
+
+async function writeRaft(): Promise<void> {
+  openDialog.value = null;
+  (await fetched(() => import('../program/open')))?.openSteps();
+}
 
 export function LearnDialog() {
   useEffect(() => void list(), []);
@@ -53,6 +59,7 @@ export function LearnDialog() {
         </section>
       </div>
       <div class="dialog-end">
+        <button onClick={() => void writeRaft()}>Write Raft yourself…</button>
         <button onClick={() => (openDialog.value = 'teach')}>For teachers…</button>
       </div>
     </Dialog>

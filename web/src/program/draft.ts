@@ -24,7 +24,7 @@ export const earlier = signal(stored(EARLIER));
 /** False if the browser has refused to store the draft. */
 export const isKept = signal(true);
 
-export type Tab = 'Code' | 'Variables' | 'Tests' | 'Compare' | 'Files';
+export type Tab = 'Code' | 'Variables' | 'Tests' | 'Faults' | 'Compare' | 'Files';
 export const tab = signal<Tab>('Code');
 
 /** The file in the editor, and a line to go to. */

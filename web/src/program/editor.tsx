@@ -53,7 +53,7 @@ function mount(host: HTMLElement): () => void {
             marks.map((mark) => ({ ...mark, severity: 'error', message: found!.text })),
           ),
         );
-        if (line !== undefined && found !== null) {
+        if (line !== undefined && (found !== null || onStage.peek() === null)) {
           view.dispatch({ effects: EditorView.scrollIntoView(lineAt(line).from, { y: 'center' }) });
         }
       });

@@ -14,7 +14,7 @@ import { workbench } from '../panels/view';
 import { readProgramFile, readProgramLink, type SharedProgram } from '../share/shared-program';
 import { keep } from '../state/kept';
 import { tell, tellWrong } from '../state/notices';
-import { draft, replace } from './draft';
+import { draft, replace, tab } from './draft';
 import { forgetRun } from './running';
 
 const BENCH = {
@@ -25,6 +25,11 @@ const BENCH = {
 
 export function openProgram(): void {
   workbench.value = BENCH;
+}
+
+export function openSteps(): void {
+  tab.value = 'Files';
+  openProgram();
 }
 
 // A reload opens it again.

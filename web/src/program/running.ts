@@ -6,8 +6,12 @@ import type { Meanings } from '../engine/playback/variables';
 import type { Setup } from '../guests/host';
 import { Sandbox } from '../guests/sandbox';
 import type { Fault, Verdict } from '../guests/witness';
-import type { SharedProgram } from '../share/shared-program';
+import { copied, copyByHand } from '../panels/clipboard';
+import { download, fileName } from '../panels/download';
+import { LONGEST_LINK } from '../share/link';
+import { programFile, programFragment, type SharedProgram } from '../share/shared-program';
 import { goTo } from '../state/moment';
+import { tell } from '../state/notices';
 import { showPlayback } from '../state/playback';
 import { actions, ask, changes, frame, pause, playback } from '../state/run';
 import { watched } from '../state/selection';
@@ -32,6 +36,7 @@ export const setupOf = ({ main, files, test, seed, amongOurs }: SharedProgram): 
   seed,
   amongOurs,
   ...(test ? { test: test.text } : FREE_PLAY),
+  ...(test?.checks !== undefined && { checks: test.checks.match(/\S+/g) ?? [] }),
 });
 
 const last = signal<{ program: SharedProgram; player: Player } | null>(null);
@@ -87,7 +92,15 @@ export function forgetRun(): void {
 export function run(): Promise<void> {
   const [program, stage] = [draftOnStage(), onStage.peek()];
   const startsOver = stage !== null && isSameCode(stage.program, program);
-  return start(startsOver ? { ...program, now: 0, actions: [] } : program, null);
+  return start(startsOver ? { ...program, now: 0, actions: scriptOf(program) } : program, null);
+}
+
+/** A found schedule is nothing without its actions. Other runs start over without theirs. */
+const scriptOf = ({ test, actions }: SharedProgram) => (test?.checks === undefined ? [] : actions);
+
+export function openSchedule(schedule: Partial<SharedProgram>, found: Fault): Promise<void> {
+  change(schedule);
+  return start(draft.peek()!, found);
 }
 
 export function openSeed(
@@ -118,7 +131,7 @@ async function start(program: SharedProgram, known: Fault | null): Promise<void>
     last.value = { program, player };
     if (before && !isSameCode(before.program, program))
       previous.value = { program: before.program, tape: before.player.tape };
-    change({ now: 0, actions: [] });
+    change({ now: 0, actions: scriptOf(program) });
   } catch (failure) {
     trouble.value = (failure as Error).message;
     return;
@@ -164,4 +177,27 @@ export function pointAt(chosen: Meanings): void {
   onStage.peek()?.player.interpret(meanings);
   changes.value += 1;
   void ask({ type: 'watch', watch: watched.peek() });
+}
+
+export function save(): void {
+  const program = draftOnStage();
+  download(
+    `${fileName(program.main.replace(/\.\w+$/, ''), 'replica')}.program.json`,
+    'application/json',
+    programFile(program),
+  );
+}
+
+export async function share(): Promise<void> {
+  const link = programFragment(draftOnStage()).then((fragment) =>
+    fragment.length <= LONGEST_LINK ? location.href.split('#')[0]! + fragment : null,
+  );
+  const [isCopied, text] = await Promise.all([copied(link), link]);
+  if (isCopied) tell('The link is copied. It holds your code, the test, the seed and this moment.', 'good');
+  else if (text !== null) copyByHand('The link to your program', text);
+  else
+    tell('This program is too long for a link. A file holds the same.', 'info', {
+      text: 'Save the file',
+      press: save,
+    });
 }

@@ -21,7 +21,7 @@ export class Replica extends Server {
 
   constructor() {
     super();
-    Object.assign(this, this.load());
+    this.restore();
     this.resetTimer();
   }
 
@@ -64,6 +64,10 @@ export class Replica extends Server {
 
   isMajority(count) {
     return 2 * count > this.peers.length + 1;
+  }
+
+  restore() {
+    Object.assign(this, this.load());
   }
 
   persist() {
@@ -248,6 +252,7 @@ export class Replica extends Server {
       return;
     }
     this.waiting.set(MID, msg);
+    if (this.log.slice(this.commitIndex + 1).some((e) => e.MID === MID)) return;
     // Gets go through the log too, so a deposed leader answers none.
     if (this.role === 'leader') this.append({ op: type, key, value, MID });
   }

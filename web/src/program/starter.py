@@ -254,7 +254,8 @@ class Replica:
             self.send(msg["src"], "redirect", MID=msg["MID"])
             return
         self.waiting.append(msg)
-        if self.role == "leader":
+        pending = [e.get("MID") for e in self.log[self.commit_index + 1 :]]
+        if self.role == "leader" and msg["MID"] not in pending:
             # Gets go through the log too, so a deposed leader answers none.
             command = {k: msg[k] for k in ("key", "value", "MID") if k in msg}
             self.append({"op": msg["type"], **command})

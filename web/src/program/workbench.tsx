@@ -2,31 +2,31 @@
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { languageOf, type Language } from '../guests/guest';
-import { copied, copyByHand } from '../panels/clipboard';
-import { download, fileName } from '../panels/download';
+import { download } from '../panels/download';
 import { ms } from '../panels/format';
 import { Icon } from '../panels/icons';
 import { onDemand } from '../panels/on-demand';
 import { pickFile } from '../panels/scenario-list';
 import { Select } from '../panels/select';
 import { workbench } from '../panels/view';
-import { LONGEST_LINK } from '../share/link';
-import { programFile, programFragment, type SharedProgram } from '../share/shared-program';
+import type { SharedProgram } from '../share/shared-program';
 import { loadTests, tests } from '../state/grader';
 import { goingTo, goTo } from '../state/moment';
-import { tell } from '../state/notices';
 import { fetched } from '../state/parts';
 import { lingers } from '../state/playback';
 import { frame } from '../state/run';
 import { bundledScenarios } from '../state/scenarios';
+import { StepCard, StepList } from '../steps/card';
 import { change, draft, earlier, isKept, isSameCode, replace, showLine, shown, tab, type Tab } from './draft';
+import { Faults } from './faults';
 import {
-  draftOnStage,
   fault,
   isSameRun,
   onStage,
   replaying,
   run,
+  save,
+  share,
   starting,
   trouble,
   verdict,
@@ -41,7 +41,7 @@ adopt(css);
 const Editor = onDemand(() => import('./editor').then((m) => m.Editor));
 const Compare = onDemand(() => import('./compare').then((m) => m.Compare));
 
-const PAGES = { Code: () => null, Variables, Tests, Compare, Files };
+const PAGES = { Code: () => null, Variables, Tests, Faults, Compare, Files };
 
 export function Workbench() {
   useEffect(() => void fetched(() => loadTests(bundledScenarios)), []);
@@ -70,6 +70,7 @@ export function Workbench() {
           <Icon name="close" />
         </button>
       </div>
+      {program?.step !== undefined && tab.value !== 'Files' ? <StepCard program={program} /> : null}
       {program ? <Code program={program} /> : null}
       <Page />
       {program ? (
@@ -115,7 +116,10 @@ function Code({ program: { files, main } }: Props) {
 
 function RunRow({ program: { test, seed, amongOurs } }: Props) {
   const all = new Map(
-    [...tests.value, ...(test ? [test] : [])].map(({ name, text }) => [name, { name, text }]),
+    [...tests.value.map(({ name, text }) => ({ name, text })), ...(test ? [test] : [])].map((one) => [
+      one.name,
+      one,
+    ]),
   );
   const choose = (parts: Partial<SharedProgram>): void => change({ ...parts, actions: [], now: 0 });
   return (
@@ -251,6 +255,7 @@ function Files() {
           ))}
         </div>
       ))}
+      <StepList languages={LANGUAGES} />
       {program ? (
         <>
           <h3>Save</h3>
@@ -277,27 +282,4 @@ function Files() {
       ))}
     </div>
   );
-}
-
-function save(): void {
-  const program = draftOnStage();
-  download(
-    `${fileName(program.main.replace(/\.\w+$/, ''), 'replica')}.program.json`,
-    'application/json',
-    programFile(program),
-  );
-}
-
-async function share(): Promise<void> {
-  const link = programFragment(draftOnStage()).then((fragment) =>
-    fragment.length <= LONGEST_LINK ? location.href.split('#')[0]! + fragment : null,
-  );
-  const [isCopied, text] = await Promise.all([copied(link), link]);
-  if (isCopied) tell('The link is copied. It holds your code, the test, the seed and this moment.', 'good');
-  else if (text !== null) copyByHand('The link to your program', text);
-  else
-    tell('This program is too long for a link. A file holds the same.', 'info', {
-      text: 'Save the file',
-      press: save,
-    });
 }

@@ -69,7 +69,7 @@ export function kindOf(text: string): Kind {
   }
   if (typeof value !== 'object' || value === null) return 'other';
   // A hand-in stays one, whatever a student adds to it.
-  if ('hand_in' in value) return 'hand-in';
+  if ('hand_in' in value || 'raft_playground_code' in value) return 'hand-in';
   if ('raft_playground_run' in value) return 'run';
   if ('raft_playground_program' in value) return 'program';
   if ('raft_playground_course' in value) return 'course';

@@ -30,6 +30,13 @@ export function toldOfPassedOver(count: number): string {
   return `${files} passed over: hand-ins are files whose names end in .json`;
 }
 
-/** Whether what was read of a file is judged: whatever is no course and no exercise, since it was handed in for one. */
+/** Whether what was read of a file is judged: whatever is no course, exercise or step, since it was handed in for one. */
 export const isJudged = (text: string | NoText | null): boolean =>
-  typeof text !== 'string' || !['course', 'exercise'].includes(kindOf(text));
+  typeof text !== 'string' || !['course', 'exercise', 'program'].includes(kindOf(text));
+
+/** Whether it is a hand-in of code, even a damaged one. */
+export const isCode = (text: string): boolean => /[{,]\s*"raft_playground_code"\s*:/.test(text);
+
+/** Of a teacher's own files, those that the core reads: all but steps. */
+export const withoutSteps = (own: readonly string[]): string[] =>
+  own.filter((text) => kindOf(text) !== 'program');

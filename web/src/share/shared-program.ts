@@ -10,8 +10,10 @@ import { actionsOf, MOST } from './shared-run';
 import { inObject, inside, Misfit, othersIn, readJson, textAt, wholeAt } from './untrusted';
 
 export interface SharedProgram extends OfFile, Program {
-  /** Null for free play. */
-  test: { name: string; text: string } | null;
+  /** Null for free play. A found schedule has the referee's `checks`, separated by spaces, and its `fault` as JSON. */
+  test: { name: string; text: string; checks?: string; fault?: string } | null;
+  /** The step of "Write Raft" that it belongs to, for `readStep`. */
+  step?: unknown;
   seed: number;
   amongOurs: boolean;
   /** The variables that a person has pointed at. */
@@ -40,17 +42,44 @@ export async function readProgramLink(fragment: string): Promise<SharedProgram |
   return typeof json === 'string' ? readJson(json, 'link', LINK.most, read) : json;
 }
 
+/** What a student hands in for a step. It claims no result: the judge runs it. */
+export interface CodeHandIn extends OfFile, Program {
+  step: string;
+  tag: string;
+}
+
+const HAND_IN: FileFormat = { name: 'raft_playground_code', version: 1, holds: 'code', most: 200_000 };
+
+export const codeHandInFile = (handIn: CodeHandIn): string => fileOf(HAND_IN, handIn);
+
+export const readCodeHandIn = (text: string): CodeHandIn | BadInput =>
+  readFile<CodeHandIn>(text, HAND_IN, (value, place) => {
+    const all = inside(value, place);
+    const [step, tag] = [textAt(all['step'], `${place}.step`, 60), textAt(all['tag'], `${place}.tag`, 100)];
+    return { ...programIn(all, place), step, tag };
+  });
+
+const textsAt = (value: unknown, place: string): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(inside(value, place)).map(([name, text]) => [
+      name,
+      textAt(text, `${place}.${name.slice(0, 40)}`, MOST_CHARACTERS),
+    ]),
+  );
+
+function programIn(all: Readonly<Record<string, unknown>>, place: string): Program {
+  const program = programOf(
+    textsAt(all['files'], `${place}.files`),
+    textAt(all['main'], `${place}.main`, MOST.name),
+  );
+  if ('place' in program) throw new Misfit(place, program.message);
+  return program;
+}
+
 function read(value: unknown, place: string): SharedProgram {
   const all = inObject(value, place, PARTS);
-  const texts = (key: string): Record<string, string> =>
-    Object.fromEntries(
-      Object.entries(inside(all[key], `${place}.${key}`)).map(([name, text]) => [
-        name,
-        textAt(text, `${place}.${key}.${name.slice(0, 40)}`, MOST_CHARACTERS),
-      ]),
-    );
-  const program = programOf(texts('files'), textAt(all['main'], `${place}.main`, MOST.name));
-  if ('place' in program) throw new Misfit(place, program.message);
+  const texts = (key: string) => textsAt(all[key], `${place}.${key}`);
+  const program = programIn(all, place);
   return {
     ...othersIn(all, place, PARTS),
     ...program,

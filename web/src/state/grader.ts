@@ -27,7 +27,7 @@ export const MOST_SEEDS = 1000;
 const PACE = 100;
 
 /** The tests that come with the page, once they are loaded. */
-const bundledTests = signal<readonly CourseTest[]>([]);
+export const bundledTests = signal<readonly CourseTest[]>([]);
 
 export const tests = computed<readonly CourseTest[]>(() => [
   ...bundledTests.value,

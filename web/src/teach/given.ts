@@ -52,6 +52,10 @@ const doubtful = (name: string): string =>
   `${name} is no hand-in, and may be a student's: drop it by itself to have it count.`;
 
 async function exerciseIn(text: string): Promise<{ id: string; text: string } | BadInput> {
+  if (kindOf(text) === 'program') {
+    const step = (await import('../steps/steps')).readStepFile(text);
+    return 'place' in step ? step : { id: step.id, text };
+  }
   const told = await opened(text);
   if (told === null) return { place: 'file', message: 'it could not be read' };
   return 'refused' in told ? told.refused : { id: told.answer.id, text };

@@ -157,7 +157,7 @@ async function ownTextsNow(): Promise<string[]> {
 
 /** The texts of exercises, of those with the same id only the last one. */
 function lastOfEach(texts: readonly string[]): string[] {
-  return [...new Map(texts.map((text) => [nameOf(text)?.id ?? '', text])).values()];
+  return [...new Map(texts.map((text) => [nameOf(text)?.id ?? text, text])).values()];
 }
 
 async function wrongWithSalt(): Promise<string | null> {

@@ -2,6 +2,7 @@
 import type { NoText } from '../engine/decoded';
 import type { Exercises } from '../engine/exercises';
 import { unjudged, unread, type Result } from '../engine/results';
+import { isCode, withoutSteps } from '../share/handed-in';
 
 /** More workers than this take memory and gain little. */
 const MOST_WORKERS = 4;
@@ -51,6 +52,7 @@ async function sit(
 ): Promise<void> {
   let judge = spawn();
   let failures = 0;
+  const exercises = withoutSteps(own);
   const stopped = new Promise<null>((stop) => cancel.addEventListener('abort', () => stop(null)));
   for (let next = places.next(); next.done !== true && !cancel.aborted; next = places.next()) {
     const place = next.value;
@@ -65,7 +67,10 @@ async function sit(
       continue;
     }
     try {
-      const told = await Promise.race([judge.ask<'judge'>({ ask: 'judge', hand_in, salt, own }), stopped]);
+      const asked = isCode(hand_in)
+        ? import('./code-judge').then(async (m) => ({ answer: await m.judgeOnPage(hand_in, own, cancel) }))
+        : judge.ask<'judge'>({ ask: 'judge', hand_in, salt, own: exercises });
+      const told = await Promise.race([asked, stopped]);
       // What is under way when it is cancelled may take long.
       if (told === null) break;
       failures = 0;

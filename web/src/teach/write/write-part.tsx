@@ -3,6 +3,7 @@ import { signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { textOf } from '../../engine/decoded';
 import { MOST_OF_COURSE } from '../../share/course';
+import { kindOf } from '../../share/format';
 import type { OpenExercise } from '../../engine/exercise-protocol';
 import type { BadInput } from '../../engine/protocol';
 import { adopt } from '../../adopt';
@@ -39,9 +40,16 @@ adopt(css);
 // Most write without it, and it is the largest part of all.
 const JsonText = onDemand(() => import('./json-text').then((m) => m.JsonText));
 
-type View = 'form' | 'json';
+const StepForm = onDemand(() => import('./step-form').then((m) => m.StepForm));
+
+type View = 'form' | 'json' | 'step';
 
 const view = signal<View>('form');
+
+// Beginning another exercise leaves the step.
+exercisesBefore.subscribe(() => {
+  if (view.peek() === 'step') view.value = 'form';
+});
 
 export function WritePart() {
   useEffect(() => {
@@ -52,7 +60,9 @@ export function WritePart() {
     const [file] = files ?? [];
     if (!file) return;
     try {
-      replace(await textOf(file, MOST_OF_COURSE.text));
+      const text = await textOf(file, MOST_OF_COURSE.text);
+      if (kindOf(text) === 'program' && (await import('./step-form')).openStepFile(text)) view.value = 'step';
+      else replace(text);
     } catch (failure) {
       tell(`${file.name}: ${(failure as Error).message}`, 'bad');
     }
@@ -61,15 +71,19 @@ export function WritePart() {
   return (
     <DropHere take={take.current}>
       <Beginnings open={open} />
-      <div class="write">
-        <div class="write-text">
-          {view.value === 'form' ? <Form key={exercisesBefore.value} /> : <JsonText />}
+      {view.value === 'step' ? (
+        <StepForm />
+      ) : (
+        <div class="write">
+          <div class="write-text">
+            {view.value === 'form' ? <Form key={exercisesBefore.value} /> : <JsonText />}
+          </div>
+          <div class="write-about">
+            <State />
+            {view.value === 'json' ? <Reference /> : null}
+          </div>
         </div>
-        <div class="write-about">
-          <State />
-          {view.value === 'json' ? <Reference /> : null}
-        </div>
-      </div>
+      )}
     </DropHere>
   );
 }
@@ -94,6 +108,7 @@ function Beginnings({ open }: { open(files: FileList | null): Promise<void> }) {
         options={[
           ['form', 'Form'],
           ['json', 'JSON'],
+          ['step', 'Step of code'],
         ]}
         set={(chosen) => (view.value = chosen)}
       />

@@ -1,0 +1,154 @@
+import { once } from 'node:events';
+import { availableParallelism } from 'node:os';
+import { parentPort, Worker } from 'node:worker_threads';
+import { search as searchInCore } from '../engine/pkg/raft_playground.js';
+import { placeText } from '../engine/playback/tape';
+import type { Program } from '../guests/guest';
+import { Service } from '../guests/service';
+import { rulesOff, searchOurs, type CoreLane } from '../search/ours';
+import {
+  FAULTS,
+  foundIn,
+  replayOf,
+  rerun,
+  searchProgram,
+  type FaultKind,
+  type ProgramLane,
+  type Schedule,
+} from '../search/programs';
+import { sentences, type OnProgress, type Story } from '../search/search';
+import { programFile, readProgramFile } from '../share/shared-program';
+import { flag, oneFile, parsed, value, whole, type Command } from './command';
+import { loadCore } from './core';
+import { readText, writeText } from './files';
+import { loadPython, readProgram } from './grade-virtual';
+import { plain, print, Progress } from './output';
+import { opened, readScenario } from './scenario';
+import { Failure, FOUND, OK } from './status';
+
+const OF_OURS = { rule: value, 'keep-cluster': flag, seeds: value, out: value };
+const OF_PROGRAM = { faults: value, 'among-ours': flag, again: value, seeds: value, out: value };
+
+const MOST_WORKERS = 16;
+/** One run that takes this long has an operation that never returns, in ms. */
+const PATIENCE = 300_000;
+
+/** Looks for a schedule of faults that breaks a cluster. */
+export const search: Command = {
+  usage: `\
+search [SCENARIO | --rule NAME] [--keep-cluster] [--seeds N] [--out FILE]
+       or: search [--faults A,B] [--among-ours] [--seeds N] [--out FILE] [--again FILE] -- PROGRAM
+    Tries N random schedules of faults (5000; for a program 100), shrinks the first that breaks something, and
+    tells it. With a rule off it tries other clusters and settings too, unless you say --keep-cluster.
+    PROGRAM is a Python or JavaScript file that you trust. --faults chooses among
+    ${FAULTS.join(', ')}.
+    --out writes a file to drop on the page; --again runs its schedule on the program as it is now.
+    Exit status: 0 if nothing breaks, 1 if something does.
+`,
+  async run(args) {
+    const dashes = args.indexOf('--');
+    // Reading Python sets a flag that only later workers get.
+    const program = dashes < 0 ? null : await readProgram(args.slice(dashes + 1));
+    const workers = Array.from(
+      { length: Math.min(availableParallelism(), MOST_WORKERS) },
+      () => new Worker(new URL(import.meta.url), { workerData: { does: 'search' } }),
+    );
+    try {
+      return await (program ? inProgram(args.slice(0, dashes), program, workers) : inOurs(args, workers));
+    } finally {
+      await Promise.all(workers.map((worker) => worker.terminate()));
+    }
+  },
+};
+
+const progress = new Progress();
+const show: OnProgress = (now) =>
+  progress.show('tried' in now ? `${now.tried} schedules` : `shrinking: ${now.shrinking.name}`);
+
+async function inOurs(args: string[], workers: Worker[]): Promise<number> {
+  const { values, positionals } = parsed(args, OF_OURS);
+  if (values.rule !== undefined && positionals.length > 0)
+    throw new Failure('search takes a scenario or --rule, not both');
+  const instance = await loadCore();
+  const given =
+    positionals.length > 0
+      ? await readScenario(instance, oneFile('search', 'scenario', positionals))
+      : { file: '--rule', text: JSON.stringify({ replicas: 5, rules_off: [values.rule ?? []].flat() }) };
+  const scenario = opened(instance, given).export();
+  const varies = !values['keep-cluster'] && (positionals.length === 0 || rulesOff(scenario).length > 0);
+  const seeds = whole('seeds', values.seeds ?? '5000', 1, 1e9);
+  const lanes = workers.map(
+    (worker): CoreLane =>
+      (...ours) =>
+        ask(worker, { ours }),
+  );
+  const found = await searchOurs(lanes, { scenario, varies, seeds }, show);
+  if (found === null) return passed(`Nothing broke in ${seeds} schedules.`);
+  await tell(found, `${found.replicas} replicas. ${found.setting}`, false);
+  if (values.out !== undefined) await writeText(values.out, `${found.scenario}\n`);
+  return FOUND;
+}
+
+async function inProgram(args: string[], program: Program, workers: Worker[]): Promise<number> {
+  const { values, positionals } = parsed(args, OF_PROGRAM);
+  if (positionals.length > 0) throw new Failure('search takes a scenario or a program, not both');
+  const faults = (values.faults?.split(',').map((one) => one.trim()) ?? FAULTS) as FaultKind[];
+  const unknown = faults.find((one) => !FAULTS.includes(one));
+  if (unknown !== undefined) throw new Failure(`--faults has "${unknown}": ${FAULTS.join(', ')} are allowed`);
+  const seeds = whole('seeds', values.seeds ?? '100', 1, 1e9);
+  const lanes = workers.map((worker): ProgramLane => ({ trial: (...trial) => ask(worker, { trial }) }));
+  const plan = { faults, seeds, amongOurs: values['among-ours'] === true, checks: [] };
+  const kept = values.again === undefined ? null : await scheduleIn(values.again);
+  const found = await (kept ? rerun(lanes, program, kept) : searchProgram(lanes, program, plan, show));
+  if (found === null) return passed(kept ? 'Fixed.' : `Nothing broke in ${seeds} schedules.`);
+  await tell(found, `${kept ? 'Still fails. ' : ''}${found.replicas} replicas, seed ${found.seed}.`, true);
+  if (values.out !== undefined)
+    await writeText(values.out, programFile({ ...program, ...replayOf(found), meanings: {} }));
+  return FOUND;
+}
+
+async function scheduleIn(file: string): Promise<Schedule> {
+  const read = readProgramFile(await readText(file, 4_000_000));
+  if (!('files' in read)) throw new Failure(`${file}: ${read.place}: ${read.message}`);
+  const found = foundIn(read);
+  if (found === null) throw new Failure(`${file} holds no found schedule: search --out writes one`);
+  return found;
+}
+
+async function passed(text: string): Promise<number> {
+  progress.clear();
+  await print(`${text}\n`);
+  return OK;
+}
+
+async function tell(story: Story, head: string, ofProgram: boolean): Promise<void> {
+  const { at, name, text, place } = story.fault;
+  const lines = [...sentences(story, ofProgram), { at, text: `${name}: ${text}${placeText(place)}` }];
+  progress.clear();
+  await print(
+    `${head}\n${lines.map((line) => `${String(line.at / 1000).padStart(9)} ms  ${plain(line.text)}\n`).join('')}`,
+  );
+}
+
+type Job = { ours: Parameters<CoreLane> } | { trial: Parameters<ProgramLane['trial']> };
+
+async function ask<Answer>(worker: Worker, job: Job): Promise<Answer> {
+  const signal = AbortSignal.timeout(PATIENCE);
+  worker.postMessage(job);
+  try {
+    return (await once(worker, 'message', { signal }))[0] as Answer;
+  } catch (failure) {
+    throw signal.aborted
+      ? new Failure(`the search was stopped: one run took more than ${PATIENCE / 1000} seconds`)
+      : failure;
+  }
+}
+
+/** In a worker: does one job after the other. */
+export async function searchJobs(): Promise<void> {
+  await loadCore();
+  const service = new Service(loadPython);
+  const answer = async (job: Job): Promise<void> =>
+    parentPort!.postMessage('ours' in job ? searchInCore(...job.ours) : await service.trial(...job.trial));
+  parentPort!.on('message', (job: Job) => void answer(job));
+}

@@ -1,0 +1,281 @@
+/** What both searches have on the page: progress, the story that was found, and the stories that are kept as tests. */
+import { signal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { adopt } from '../adopt';
+import { count, plural } from '../panels/format';
+import { Icon } from '../panels/icons';
+import { keep, kept } from '../state/kept';
+import { goTo } from '../state/moment';
+import { pauseFor } from '../state/run';
+import { sentences, type OnProgress, type Story } from './search';
+import css from './search.css?inline';
+
+adopt(css);
+
+/** What a desk needs to know of the thing that it searches. */
+interface Subject<Lane, Found> {
+  name: 'program' | 'scenario';
+  lane(): Lane;
+  /** Puts it on the stage, paused before its fault. */
+  show(found: Found): Promise<void>;
+  isShown(found: Found): boolean;
+  /** Runs it on what the person has now. Null if that passes. */
+  rerun(lanes: Lane[], found: Found): Promise<Found | null>;
+  /** What the person has now, to tell when a result is out of date. */
+  version(): unknown;
+  /** Copies the link to what is on the stage. */
+  share(): Promise<void>;
+}
+
+const MOST_LANES = 16;
+
+export class Desk<Lane extends { close(): void }, Found extends Story> {
+  readonly subject: Subject<Lane, Found>;
+  readonly progress = signal<{ text: string; share?: number } | null>(null);
+  readonly outcome = signal<{ text: string; good: boolean; version: unknown } | null>(null);
+  readonly found = signal<Found | null>(null);
+  readonly tests = signal<Found[]>([]);
+  /** What became of each test when it last ran, and on which version. */
+  readonly results = signal<{ version: unknown; of: Map<Found, Found | null> } | null>(null);
+  #lanes: Lane[] = [];
+
+  constructor(subject: Subject<Lane, Found>) {
+    this.subject = subject;
+    this.tests.value = this.#stored();
+  }
+
+  get #key(): string {
+    return `raft-playground.${this.subject.name}-faults`;
+  }
+
+  #stored(): Found[] {
+    try {
+      return (JSON.parse(kept(this.#key) ?? '') as Found[]).filter(
+        (one) => typeof one.fault.text === 'string' && Array.isArray(one.actions),
+      );
+    } catch {
+      return [];
+    }
+  }
+
+  keep(tests: Found[]): void {
+    this.tests.value = tests;
+    keep(this.#key, JSON.stringify(tests));
+  }
+
+  cancel(): void {
+    for (const lane of this.#lanes) lane.close();
+    this.#lanes = [];
+    this.progress.value = null;
+  }
+
+  /** Does a job with a lane for each core. Undefined if it failed or was cancelled. */
+  async #work<T>(job: (lanes: Lane[]) => Promise<T>): Promise<T | undefined> {
+    this.cancel();
+    const length = Math.min(navigator.hardwareConcurrency, MOST_LANES);
+    const mine = (this.#lanes = Array.from({ length }, () => this.subject.lane()));
+    const resume = pauseFor();
+    this.outcome.value = null;
+    this.progress.value = { text: 'Starting' };
+    try {
+      return await job(mine);
+    } catch (failure) {
+      if (this.#lanes === mine) this.say((failure as Error).message, false);
+      return undefined;
+    } finally {
+      if (this.#lanes === mine) this.cancel();
+      resume();
+    }
+  }
+
+  say(text: string, good: boolean, version = this.subject.version()): void {
+    this.outcome.value = { text, good, version };
+  }
+
+  async search(
+    seeds: number,
+    job: (lanes: Lane[], onProgress: OnProgress) => Promise<Found | null>,
+  ): Promise<Found | null | undefined> {
+    const version = this.subject.version();
+    this.found.value = null;
+    const found = await this.#work((lanes) =>
+      job(lanes, (now) => {
+        if (this.#lanes !== lanes || ('tried' in now && now.tried % Math.ceil(seeds / 200) !== 0)) return;
+        this.progress.value =
+          'tried' in now
+            ? { text: `${count(now.tried)} of ${count(seeds)}`, share: now.tried / seeds }
+            : { text: 'Found one. Shrinking it' };
+      }),
+    );
+    if (found === null) this.say(`Nothing broke in ${plural(seeds, 'schedule')}.`, true, version);
+    else if (found) await this.show(found);
+    return found;
+  }
+
+  async show(found: Found): Promise<void> {
+    this.found.value = found;
+    await this.subject.show(found);
+  }
+
+  async runTests(): Promise<void> {
+    const [version, of] = [this.subject.version(), new Map<Found, Found | null>()];
+    await this.#work(async (lanes) => {
+      this.progress.value = { text: 'Running the tests' };
+      for (const test of this.tests.peek()) {
+        of.set(test, await this.subject.rerun(lanes, test));
+        this.results.value = { version, of };
+      }
+    });
+  }
+}
+
+interface Props<Lane extends { close(): void }, Found extends Story> {
+  desk: Desk<Lane, Found>;
+  children?: ComponentChildren;
+}
+
+/** The button that starts and cancels, with progress and outcome. */
+export function Start<Lane extends { close(): void }, Found extends Story>({
+  desk,
+  label,
+  start,
+  children,
+}: Props<Lane, Found> & { label: string; start(): Promise<unknown> }) {
+  const [going, outcome] = [desk.progress.value, desk.outcome.value];
+  return (
+    <>
+      <div class="bench-row search-start">
+        <button class={going ? '' : 'primary'} onClick={() => (going ? desk.cancel() : void start())}>
+          {going ? 'Cancel' : label}
+        </button>
+        {going ? (
+          <>
+            <progress
+              key={going.share === undefined}
+              aria-label="Search"
+              {...(going.share !== undefined && { value: going.share })}
+            />
+            <span>{going.text}</span>
+          </>
+        ) : (
+          children
+        )}
+      </div>
+      <p role="status" class={`search-outcome ${outcome?.good ? 'passes' : 'fails'}`}>
+        {outcome?.version === desk.subject.version() ? outcome?.text : null}
+      </p>
+    </>
+  );
+}
+
+const sizeOf = ({ replicas, actions }: Story): string =>
+  `${plural(replicas, 'replica')}, ${plural(actions.length, 'action')}`;
+
+export function Finding<Lane extends { close(): void }, Found extends Story>({
+  desk,
+  children,
+}: Props<Lane, Found>) {
+  const { subject, tests } = desk;
+  const found = desk.found.value;
+  if (found === null) return null;
+  const lines = [...sentences(found, subject.name === 'program'), found.fault];
+  const onStage = async (then: () => Promise<void>): Promise<void> => {
+    if (!subject.isShown(found)) await subject.show(found);
+    await then();
+  };
+  const isKept = tests.value.some((test) => JSON.stringify(test) === JSON.stringify(found));
+  return (
+    <section class="finding" aria-label="The fault">
+      <h3>
+        {found.fault.name} <small>{sizeOf(found)}</small>
+      </h3>
+      {children}
+      <ol>
+        {lines.map((line, nth) => (
+          <li key={nth} class={line === found.fault ? 'broke' : ''}>
+            <button class="go" title="Go to this moment" onClick={() => void onStage(() => goTo(line.at))}>
+              {count(Math.round(line.at / 1000))} ms
+            </button>
+            <span>{line.text}</span>
+          </li>
+        ))}
+      </ol>
+      <div class="bench-row">
+        <button disabled={isKept} onClick={() => desk.keep([...tests.peek(), found])}>
+          {isKept ? 'Kept' : 'Keep as a test'}
+        </button>
+        <button onClick={() => void onStage(subject.share)}>Copy link</button>
+      </div>
+    </section>
+  );
+}
+
+export function KeptTests<Lane extends { close(): void }, Found extends Story>({
+  desk,
+  children,
+}: Props<Lane, Found>) {
+  const [tests, results] = [desk.tests.value, desk.results.value];
+  if (tests.length === 0) return null;
+  return (
+    <section class="kept-tests" aria-label="Kept tests">
+      <div class="bench-row">
+        <h3>Kept tests</h3>
+        <button disabled={desk.progress.value !== null} onClick={() => void desk.runTests()}>
+          Run again
+        </button>
+      </div>
+      {children}
+      <ul aria-live="polite">
+        {tests.map((test, nth) => {
+          const result = results?.version === desk.subject.version() ? results?.of.get(test) : undefined;
+          return (
+            <li key={nth} class="bench-row">
+              <button class="go" title={test.fault.text} onClick={() => void desk.show(result ?? test)}>
+                {test.fault.name}
+              </button>
+              <small>{sizeOf(test)}</small>
+              {result === undefined ? null : (
+                <b class={result ? 'fails' : 'passes'}>{result ? 'still fails' : 'fixed'}</b>
+              )}
+              <button
+                class="quiet square"
+                aria-label={`Remove ${test.fault.name}`}
+                onClick={() => desk.keep(tests.toSpliced(nth, 1))}
+              >
+                <Icon name="close" size={12} />
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}
+
+/** A checkbox for each word. */
+export function Choices<Word extends string>({
+  label,
+  all,
+  chosen,
+  set,
+}: {
+  label: string;
+  all: readonly Word[];
+  chosen: readonly Word[];
+  set(chosen: Word[]): void;
+}) {
+  return (
+    <div class="search-choices" role="group" aria-label={label}>
+      {all.map((word) => (
+        <label key={word}>
+          <input
+            type="checkbox"
+            checked={chosen.includes(word)}
+            onChange={() => set(all.filter((one) => chosen.includes(one) !== (one === word)))}
+          />
+          {word.replace('-', ' ')}
+        </label>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,174 @@
+/** "Find a fault" for our own replicas: the run on the stage, with its rules and settings. */
+import { signal } from '@preact/signals';
+import { adopt } from '../adopt';
+import { Icon } from '../panels/icons';
+import { openText } from '../panels/open-text';
+import { Select } from '../panels/select';
+import { copyLink } from '../panels/share/copy-link';
+import { workbench } from '../panels/view';
+import css from '../program/workbench.css?inline';
+import { exportRun, FIND_IT, isSecret } from '../state/export-run';
+import { guard } from '../state/limits';
+import { fetched } from '../state/parts';
+import { ruleSentence } from '../state/rules';
+import { actions, playback, scenarioText, settings } from '../state/run';
+import { Desk, Finding, KeptTests, Start } from './desk';
+import { rerunOurs, rulesOff, searchOurs, type CoreLane, type FoundScenario } from './ours';
+import type { Answer } from './worker';
+
+adopt(css);
+
+const SEEDS = 5000;
+/** A found run opens this long before its fault, in µs: the last message is still in flight. */
+const BEFORE = 5000;
+
+function lane(): CoreLane & { close(): void } {
+  const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+  let fail: (why: string) => void;
+  let answer: (text: string) => void;
+  const failed = new Promise<never>((_, reject) => (fail = (why) => reject(new Error(why))));
+  failed.catch(() => undefined);
+  worker.onerror = () => fail('A part of the page could not be loaded. Try again.');
+  worker.onmessage = ({ data }: MessageEvent<Answer>) =>
+    typeof data === 'string' ? answer(data) : fail(data.failed);
+  const call: CoreLane = (...question) => {
+    worker.postMessage(question);
+    return Promise.race([failed, new Promise<string>((resolve) => (answer = resolve))]);
+  };
+  const close = (): void => {
+    worker.terminate();
+    fail('The search was stopped.');
+  };
+  return Object.assign(call, { close });
+}
+
+/** The run on the stage as a scenario. Settings that a person has changed hold from the start. */
+async function onStage(): Promise<string> {
+  const file = JSON.parse(await exportRun()) as { disk: object; actions?: { do: string }[] };
+  const { raft, network, disk, asking } = settings.peek()!;
+  const isTuned = actions.peek().some(({ action }) => action.do === 'tune');
+  // A script's own changes of settings are part of its story, and stay where they are.
+  if (scenarioText.peek()?.includes('"tune"') && !isTuned) return JSON.stringify(file);
+  const script = file.actions?.filter((action) => action.do !== 'tune');
+  return JSON.stringify({ ...file, raft, network, asking, disk: { ...file.disk, ...disk }, actions: script });
+}
+
+const desk = new Desk<ReturnType<typeof lane>, FoundScenario>({
+  name: 'scenario',
+  lane,
+  show: async ({ scenario, fault }) => {
+    await openText(scenario, null, { to: Math.max(0, fault.at - BEFORE) });
+  },
+  isShown: ({ scenario }) => playback.peek() === null && scenarioText.peek() === scenario,
+  async rerun([first], found) {
+    return (await rerunOurs(first!, found, await onStage())) && found;
+  },
+  version: () => JSON.stringify([scenarioText.value, actions.value]),
+  share: copyLink,
+});
+
+const keepsCluster = signal(false);
+
+const find = () =>
+  desk.search(SEEDS, async (lanes, onProgress) => {
+    const scenario = await onStage();
+    const varies = rulesOff(scenario).length > 0 && !keepsCluster.peek();
+    return searchOurs(lanes, { scenario, varies, seeds: SEEDS }, onProgress);
+  });
+
+const BENCH = { name: 'Find a fault', Panel };
+
+// A result must not take the stage once the person has moved on.
+workbench.subscribe((open) => {
+  if (open !== BENCH) desk.cancel();
+});
+
+/** Searches whatever is on the stage. */
+export async function findFault(): Promise<void> {
+  if (playback.peek()?.can('act')) {
+    await (await fetched(() => import('../program/faults')))?.findInProgram();
+    return;
+  }
+  workbench.value = BENCH;
+  if (obstacle() === null) await find();
+}
+
+function obstacle(): string | null {
+  if (isSecret.value) return FIND_IT;
+  if (guard.value !== null) return 'Leave the exercise first.';
+  return playback.value ? 'Open a scenario first: only our own replicas run here.' : null;
+}
+
+function Panel() {
+  const why = obstacle();
+  return (
+    <div class="bench">
+      <div class="bench-head">
+        <h2>Find a fault</h2>
+        <button class="quiet square" aria-label="Close the search" onClick={() => (workbench.value = null)}>
+          <Icon name="close" />
+        </button>
+      </div>
+      {why === null ? <Page /> : <p class="bench-hint">{why}</p>}
+    </div>
+  );
+}
+
+function Page() {
+  const rules = settings.value?.rules ?? [];
+  const off = rules.filter(({ on }) => !on).map(({ name }) => name);
+  const choose = async (names: string): Promise<void> => {
+    desk.cancel();
+    desk.found.value = null;
+    // What the scenario says about itself was true of other rules.
+    const words = {
+      title: names ? 'A rule is off' : 'All rules hold',
+      about: '',
+      captions: [],
+      shows: undefined,
+    };
+    const file = {
+      ...(JSON.parse(await exportRun()) as object),
+      ...words,
+      rules_off: names.match(/\w+/g) ?? [],
+    };
+    await openText(JSON.stringify(file), null, { to: 0 });
+  };
+  const options = new Map([
+    ['', 'None: all rules hold'],
+    ...rules.map(({ name }) => [name, ruleSentence({ rule: name })] as const),
+    ...(off.length > 1 ? [[off.join(), `${off.length} rules`] as const] : []),
+  ]);
+  return (
+    <div class="bench-page">
+      <p class="quiet-text">
+        Tries random crashes, cuts, bad networks and slow disks on the cluster on the stage, and shrinks the
+        first schedule that breaks it.
+      </p>
+      <Select
+        label="Rule that is off"
+        value={off.join()}
+        options={[...options]}
+        set={(names) => void choose(names)}
+      />
+      <Start desk={desk} label="Find a fault" start={find}>
+        {off.length > 0 ? (
+          <label>
+            <input
+              type="checkbox"
+              checked={keepsCluster.value}
+              onChange={() => (keepsCluster.value = !keepsCluster.value)}
+            />
+            Keep this cluster’s settings
+          </label>
+        ) : null}
+      </Start>
+      <Finding desk={desk}>
+        <p class="quiet-text">{desk.found.value?.setting}</p>
+      </Finding>
+      <KeptTests desk={desk}>
+        <p class="quiet-text">They run with the rules of the cluster on the stage.</p>
+      </KeptTests>
+    </div>
+  );
+}

@@ -1,0 +1,112 @@
+/** Judges a hand-in of code by running it again, on the page and on the command line. The core must be loaded. */
+import type { Stamped } from '../engine/protocol';
+import type { Result } from '../engine/results';
+import { ownSeed } from '../engine/test-file';
+import type { Program } from '../guests/guest';
+import { Host, type Setup } from '../guests/host';
+import type { Runner } from '../guests/service';
+import { Overworked, replayed, Tampered } from '../guests/transcript';
+import { firstFailure, type ProgramLane } from '../search/programs';
+import { readCodeHandIn } from '../share/shared-program';
+import { planOf, readStepFile, STEPS, type Step } from './steps';
+
+/** Where one program runs, and no other. A call fails once it is closed. */
+export interface Enclosure extends Pick<Runner, 'transcribe'> {
+  close(why?: string): void;
+}
+
+export interface Bench {
+  /** The texts of the teacher's own files. Those of steps count. */
+  own: readonly string[];
+  courseTests: readonly { name: string; text: string }[];
+  /** Makes a new place for a program. Throws if there is no safe one. */
+  enclose(): Enclosure;
+}
+
+type Outcome = Pick<Result, 'verdict' | 'reason'>;
+
+/** Work is counted in steps. This only ends a program whose single steps take very long, in real ms for a hand-in. */
+const PATIENCE = 600_000;
+
+/** How the attempt to reach beyond its own folder fails, in Python and in JavaScript. */
+const TRESPASS =
+  /(No such file or directory|Permission denied): '(\.\.|\/(?!disks|tmp))|from 'js'|Node modules are not|without imports|has been restricted|has no network|\b(process|fetch|document|localStorage) is not defined|SecurityError/;
+
+export async function judgeCode(text: string, bench: Bench): Promise<Omit<Result, 'file'>> {
+  const blank = {
+    exercise: '',
+    kind: '' as const,
+    tag: '',
+    score: 0,
+    parts: [],
+    actions: 0,
+    sequence: '',
+    events: 0,
+  };
+  const handIn = readCodeHandIn(text);
+  if ('place' in handIn)
+    return { ...blank, verdict: 'unreadable', reason: `${handIn.place}: ${handIn.message}` };
+  const known = { ...blank, exercise: handIn.step, tag: handIn.tag };
+  const steps = [...bench.own.map(readStepFile).filter((one) => 'id' in one), ...STEPS];
+  const step = steps.find(({ id }) => id === handIn.step);
+  if (!step)
+    return {
+      ...known,
+      verdict: 'unknown-exercise',
+      reason: 'its step is not bundled, and its file was not given',
+    };
+  let enclosure: Enclosure | undefined;
+  const watchdog = setTimeout(() => enclosure?.close(`it took more than ${PATIENCE / 1000} s`), PATIENCE);
+  try {
+    const program = { main: handIn.main, files: handIn.files };
+    enclosure = bench.enclose();
+    // None of the program runs yet, so a failure here is the judge's.
+    await enclosure.transcribe({ program }, null);
+    const outcome = await outcomeOf(program, step, enclosure, bench).catch((failure: unknown): Outcome => ({
+      verdict: failure instanceof Tampered ? 'tampered' : 'too-much-work',
+      reason: (failure as Error).message,
+    }));
+    const met = outcome.verdict === 'solved';
+    return { ...known, ...outcome, score: Number(met), parts: [{ says: step.title, met }] };
+  } catch (failure) {
+    return { ...known, verdict: 'unjudged', reason: (failure as Error).message };
+  } finally {
+    clearTimeout(watchdog);
+    enclosure?.close();
+  }
+}
+
+async function outcomeOf(program: Program, step: Step, enclosure: Enclosure, bench: Bench): Promise<Outcome> {
+  const hosted = async <T>(
+    setup: Setup,
+    schedule: readonly Stamped[] | null,
+    work: (host: Host) => Promise<T>,
+  ): Promise<T> => {
+    const host = new Host(setup, replayed(await enclosure.transcribe(setup, schedule)), false);
+    return work(host).finally(() => host.close());
+  };
+  const lane: ProgramLane = {
+    trial: (setup, actions, until) => hosted(setup, actions, (host) => host.trial(actions, until)),
+  };
+  const found = await firstFailure([lane], program, planOf(step));
+  if (found !== null) {
+    const { name, text } = found.fault;
+    if (name === 'Storm') throw new Overworked(`it floods: ${text}`);
+    if (text.includes('never gives control back')) throw new Overworked(`it loops: ${text}`);
+    if (TRESPASS.test(text))
+      return { verdict: 'not-allowed', reason: `it reaches for what is not its own: ${text}` };
+    return { verdict: 'unsolved', reason: `${name}, in schedule ${found.seed}: ${text}` };
+  }
+  for (const { name, text } of step.courseTests ? bench.courseTests : []) {
+    const { report, fault } = await hosted(
+      { program, test: text, seed: ownSeed(text) },
+      null,
+      async (host) => {
+        await host.runUntil(Infinity);
+        return host.witness.verdict();
+      },
+    );
+    if (!report.passed) return { verdict: 'unsolved', reason: `Test ${name}: ${fault?.text ?? 'it fails'}` };
+  }
+  return { verdict: 'solved', reason: '' };
+}

@@ -1,0 +1,142 @@
+/** The steps of "Write Raft": a program with a part left out, a text, and a check. Teachers write more of them. */
+import type { BadInput } from '../engine/protocol';
+import { languageOf, type Language, type Program } from '../guests/guest';
+import { CHECKS } from '../guests/referee';
+import { starter } from '../program/starters';
+import { FAULTS, type FaultKind, type Plan } from '../search/programs';
+import { readProgramFile } from '../share/shared-program';
+import { inside, Misfit, readJson, textAt, wholeAt } from '../share/untrusted';
+import texts from './texts.md?raw';
+
+export interface Step {
+  id: string;
+  title: string;
+  /** Markdown. */
+  text: string;
+  checks: string[];
+  faults: FaultKind[];
+  schedules: number;
+  /** Whether five copies also have to pass the course's tests. */
+  courseTests: boolean;
+}
+
+export const MOST_SCHEDULES = 500;
+
+/** The methods to write, by their names in both languages. */
+const PARTS: Record<string, [title: string, methods: string]> = {
+  vote: ['Answer a vote', 'onRequestVote on_request_vote'],
+  election: ['Stand for election', 'startElection onVote start_election on_vote'],
+  heartbeats: ['Send heartbeats', 'replicate sendEntries send_entries'],
+  append: ['Check and append entries', 'onAppendEntries takeEntries on_append_entries take_entries'],
+  commit: ['Commit and apply', 'advanceCommit advance_commit commit'],
+  crash: ['Survive a crash', 'persist restore save load'],
+  clients: ['Answer clients once', 'onRequest on_request'],
+  all: ['All of it', ''],
+};
+
+export const STEPS: Step[] = Object.entries(PARTS).map(([name, [title]]) => ({
+  id: `write-${name}`,
+  title,
+  text: texts
+    .split(/^## /m)
+    .find((part) => part.startsWith(name))!
+    .slice(name.length)
+    .trim(),
+  checks: [...CHECKS],
+  faults: [...FAULTS],
+  // Mistakes about votes need rival candidates at the right moment, which few schedules have.
+  schedules: ['vote', 'election', 'crash', 'all'].includes(name) ? 200 : 36,
+  courseTests: name === 'all',
+}));
+
+export const planOf = ({ checks, faults, schedules }: Step): Plan => ({
+  amongOurs: true,
+  checks,
+  faults,
+  seeds: schedules,
+});
+
+export const fileOfStep = ({ id }: Pick<Step, 'id'>, language: Language): string =>
+  `${id}.${language === 'python' ? 'py' : 'js'}`;
+
+/** A method with its head on one line: the head, its indentation and name, and the lines that are indented further. */
+const METHOD = {
+  python: /^(( +|\t)def (\w+)\(.*:\n(?:[ \t]+""".*"""\n)?)((?:\n*\2[ \t].*\n)+)/gm,
+  javascript: /^(( +|\t)(?!(?:if|for|while|switch)\b)(\w+) ?\(.*\{\n)((?:\n*\2[ \t].*\n)+)/gm,
+};
+
+/** The body of each method in the main file, by its name. */
+export const methodsOf = (program: Program): Map<string, string> =>
+  new Map(
+    Array.from(program.files[program.main]!.matchAll(METHOD[languageOf(program)]), (found) => [
+      found[3]!,
+      found[4]!,
+    ]),
+  );
+
+/** The program under a step's name, with other bodies for some methods: a TODO where there is none. */
+export function withBodies(
+  program: Program,
+  id: string,
+  bodies: ReadonlyMap<string, string | undefined>,
+): Program {
+  const language = languageOf(program);
+  const todo = language === 'python' ? 'pass  # TODO' : '// TODO';
+  const { [program.main]: source = '', ...others } = program.files;
+  const text = source.replace(METHOD[language], (whole, head: string, indent: string, name: string) =>
+    bodies.has(name) ? head + (bodies.get(name) ?? `${indent}${indent}${todo}\n`) : whole,
+  );
+  const main = fileOfStep({ id }, language);
+  return { main, files: { [main]: text, ...others } };
+}
+
+/** The starter of a bundled step. The last one takes what the student has written in the others. */
+export function starterOf(
+  step: Step,
+  language: Language,
+  written: (step: Step) => Program | undefined,
+): Program {
+  const bodies = STEPS.flatMap((one, nth) => {
+    if (one !== step && !step.courseTests) return [];
+    const own = step.courseTests ? written(one) : undefined;
+    const [, names] = Object.values(PARTS)[nth]!;
+    return names.split(' ').map((name) => [name, own && methodsOf(own).get(name)] as const);
+  });
+  return withBodies(starter(language, 'complete'), step.id, new Map(bodies));
+}
+
+/** Reads the `step` of a program: the id of a bundled step, or a teacher's own. */
+export function readStep(value: unknown): Step | BadInput {
+  return (
+    STEPS.find(({ id }) => id === value) ?? readJson(JSON.stringify(value ?? null), 'step', 50_000, read)
+  );
+}
+
+function read(value: unknown): Step {
+  const all = inside(value, 'step');
+  const some = <Word extends string>(key: string, known: readonly Word[]): Word[] => {
+    const given = all[key];
+    if (Array.isArray(given) && given.every((one) => known.includes(one as Word))) return given as Word[];
+    throw new Misfit(`step.${key}`, `is no list of ${known.join(', ')}`);
+  };
+  const step = {
+    id: textAt(all['id'], 'step.id', 60),
+    title: textAt(all['title'], 'step.title', 100),
+    text: textAt(all['text'], 'step.text', 10_000),
+    checks: some('checks', CHECKS),
+    faults: some('faults', FAULTS),
+    schedules: wholeAt(all['schedules'], 'step.schedules', MOST_SCHEDULES),
+    courseTests: all['courseTests'] === true,
+  };
+  if (!/^[a-z\d-]+$/.test(step.id))
+    throw new Misfit('step.id', 'needs small letters, digits and hyphens only');
+  if (step.title.trim() === '') throw new Misfit('step.title', 'is empty');
+  if (step.schedules === 0) throw new Misfit('step.schedules', 'is 0, so every program would pass');
+  return step;
+}
+
+/** The step in a teacher's file, which is a program's file. */
+export function readStepFile(text: string): Step | BadInput {
+  const program = readProgramFile(text);
+  return 'files' in program ? readStep(program.step) : program;
+}
