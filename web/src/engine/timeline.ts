@@ -15,7 +15,7 @@ export const BEGINNING: Moment = { now: 0, processed: 0 };
  * more, every other one is dropped.
  */
 const APART = 4096;
-const MOST = 48;
+const MOST = 96;
 
 /**
  * Going to a moment leaves a checkpoint at most `NEAR` events before it. The last `VISITED` of these are kept.
