@@ -75,6 +75,11 @@ export default defineConfig({
           groups: [
             // All of the first load in one script: it compresses better, and names few things for the parts.
             { name: 'index', tags: ['$initial'], priority: 1 },
+            // Every visit needs these right after the stage. With their imports they would be fifty requests.
+            {
+              name: 'controls',
+              test: /src\/(app\/(commentary|hands|header|near|panels|settled|story|toolbar)|panels\/transport|scene\/(cuts|gestures|overlays))\.tsx?$/,
+            },
             // The scenarios but the first are a few lines each: who picks one gets all.
             { name: 'scenarios', test: /scenarios\/.*\.json/ },
             { name: 'exercises', test: /crate\/exercises\/.*\.json/ },
