@@ -47,7 +47,7 @@ function Broken({ invariant, at, text, replicas, index }: Violation) {
       <strong>
         {playback.value ? invariant : `${invariant.replace(/(?<=[a-z])[A-Z]/g, ' $&')} is violated`}
       </strong>
-      <span>
+      <span class="violation-rest">
         {' '}
         at {ms(at)} ms
         {index === undefined ? '' : `, index ${index}`}. {text}{' '}

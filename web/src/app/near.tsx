@@ -13,9 +13,10 @@ import { alongLane, fractionGone, slotOf } from '../scene/way';
 import { embedded } from '../state/kept';
 import { messageOffers, replicaOffers } from '../state/offers';
 import { changedFrame } from '../state/paced-frame';
-import { selected } from '../state/selection';
+import { selected, type Pick } from '../state/selection';
 import css from './near.css?inline';
 import { can } from '../state/run';
+import { useSignal } from '@preact/signals';
 
 adopt(css);
 
@@ -31,8 +32,10 @@ export function Beside() {
 }
 
 export function NearSelection() {
+  // After a click on an action the bar makes way for its effect. Selecting the replica again brings it back.
+  const actedOn = useSignal<Pick>(null);
   const pick = selected.value;
-  if (pick === null || pick.kind === 'entry' || tool.value === 'cut') return null;
+  if (pick === null || pick === actedOn.value || pick.kind === 'entry' || tool.value === 'cut') return null;
   const [now, layout] = [changedFrame.value, stageLayout.value];
   if (!now || !layout) return null;
   // An embed shows only the panels that its address names.
@@ -64,7 +67,7 @@ export function NearSelection() {
   const { power, network, timeOut } = replicaOffers(now, name);
   return (
     <Near name={name} at={layout.replicas[nth]}>
-      <Offers of={[power, network, timeOut]} />
+      <Offers of={[power, network, timeOut]} clicked={() => (actedOn.value = pick)} />
       {details}
       {can('act') && (
         <button

@@ -71,7 +71,11 @@ function OfRun() {
       <>
         {shown.value.length > 0 ? (
           <aside class="bottom-sheet" aria-label="Panel">
-            {open[0] ? <Closable panel={open[0]} /> : <Feet of={feet.value.slice(-1)} />}
+            {open[0] || isSeen('logs') ? (
+              <Closable panel={open[0] ?? 'logs'} />
+            ) : (
+              <Feet of={feet.value.slice(-1)} />
+            )}
           </aside>
         ) : null}
         <Tabs />

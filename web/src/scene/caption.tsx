@@ -1,10 +1,11 @@
 /** Below the stage: the latest event that is worth a sentence, and the rule that decided it. */
 
-import { useComputed } from '@preact/signals';
-import { frame, speed } from '../state/run';
+import { signal, useComputed } from '@preact/signals';
+import { can, frame, speed } from '../state/run';
 import { ruleSentence } from '../state/rules';
 import { adopt } from '../adopt';
 import css from './caption.css?inline';
+import { selected } from '../state/selection';
 
 adopt(css);
 
@@ -19,6 +20,9 @@ export function partsOf(text: string): { what: string; why: string } {
     : { what: `${text.slice(0, colon)}:`, why: text.slice(colon + 2) };
 }
 
+const hasSelected = signal(false);
+selected.subscribe((pick) => (hasSelected.value = hasSelected.peek() || pick !== null));
+
 export function Caption() {
   // Every frame has the caption; its number tells whether it is a new one.
   const number = useComputed(() => {
@@ -31,12 +35,14 @@ export function Caption() {
   const { what, why } = partsOf(event.text);
   return (
     <p class="scene-caption" data-kind={event.kind}>
-      <b>{what}</b> {why}{' '}
+      <b>{what}</b> {why}
+      {event.rule ? ' · ' : ''}
       {event.rule ? (
         <span class="scene-rule" title={event.reason}>
           {ruleSentence(event)}
         </span>
       ) : null}
+      {hasSelected.value || !can('act') ? null : <small>Select a replica or a message to act on it.</small>}
     </p>
   );
 }

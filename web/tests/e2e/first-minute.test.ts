@@ -110,12 +110,15 @@ test.for([LAPTOP, PHONE])(
 
     await she.clicks('S4');
     await near(she).getByRole('button', { name: 'Time out now' }).click();
+    await near(she).waitFor({ state: 'detached' });
+    await she.clicks('S4');
+    await near(she).waitFor();
     const buttons = () => boxes(near(she).getByRole('button'));
     const before = await buttons();
     await she.play();
     await expect.poll(() => she.leaders()).toEqual([{ name: 'S4', term: 2 }]);
     await expect.poll(buttons).toEqual(before);
-    await near(she).getByRole('button', { name: 'Crash', exact: true }).click();
+    await near(she).getByRole('button', { name: 'Crash' }).press('Enter');
     await near(she).getByRole('button', { name: 'Restart' }).waitFor();
     await expect.poll(buttons).toEqual(before);
   },

@@ -50,7 +50,7 @@ export function AskWhy({ about, button }: { about: Question; button?: string }) 
 }
 
 /** Buttons that keep their place and the focus when their action becomes impossible. */
-export function Offers({ of }: { of: Offer[] }) {
+export function Offers({ of, clicked }: { of: Offer[]; clicked?: () => void }) {
   return (
     <>
       {of.filter(isOffered).map((offer, nth) => (
@@ -59,7 +59,11 @@ export function Offers({ of }: { of: Offer[] }) {
           class={/^(Crash|Drop)$/.test(offer.text) ? 'danger' : ''}
           aria-disabled={offer.not !== undefined}
           title={offer.not}
-          onClick={() => take(offer)}
+          onClick={({ detail }) => {
+            take(offer);
+            // A press by keyboard has no clicks to count.
+            if (detail > 0 && !offer.not) clicked?.();
+          }}
         >
           {offer.text}
         </button>
