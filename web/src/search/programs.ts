@@ -246,7 +246,9 @@ function withFewerReplicas(now: Schedule): Schedule[] {
   const fewer = REPLICAS.slice(now.amongOurs ? 1 : 0, now.replicas).map((gone) => without(now, gone));
   // Four replicas need as many for a majority as five, so three may fail where four do not.
   const fewest = now.replicas === 5 ? fewer.map((one) => without(one, 'S4')) : [];
-  return [0, 3].flatMap((more) => [...fewest, ...fewer].map((one) => ({ ...one, seed: now.seed + more })));
+  const all = [...fewest, ...fewer];
+  // Steps of 3 keep the timeouts of our replicas, which go by the seed.
+  return [...all, ...[...all, ...all].map((one, nth) => ({ ...one, seed: now.seed + 3 * (nth + 1) }))];
 }
 
 function without(now: Schedule, gone: string): Schedule {

@@ -40,7 +40,16 @@ function openStep(step: Step, language: Language, anew = false): void {
   const own = anew ? undefined : written(step, language);
   const { main, files } = own ?? starterOf(step, language, (other) => written(other, language));
   forgetRun();
-  replace({ main, files, step: step.id, amongOurs: true, test: null, meanings: {} });
+  replace({
+    main,
+    files,
+    step: step.id,
+    amongOurs: true,
+    test: null,
+    meanings: {},
+    actions: [],
+    typed: !!own,
+  });
   shown.value = { file: main, line: files[main]!.split('\n').findIndex((line) => line.includes('TODO')) + 1 };
 }
 

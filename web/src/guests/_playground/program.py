@@ -5,6 +5,7 @@ import linecache
 import os
 import signal
 import sys
+from functools import lru_cache
 from traceback import walk_tb
 from types import FrameType, ModuleType, SimpleNamespace
 from typing import Any
@@ -19,6 +20,9 @@ STOP = int(signal.SIGVTALRM)
 
 _LIBRARY = [path for path in sys.path if path]
 _ENVIRONMENT = dict(os.environ)
+
+# A search runs the same program hundreds of times.
+_compile = lru_cache(maxsize=1)(compile)
 
 
 class Program:
@@ -37,7 +41,6 @@ class Program:
         self._path = PROGRAM + main
         sys.path[:] = [os.path.dirname(self._path), PROGRAM, *_LIBRARY]
         self._source = contents.pop(main)
-        self._code: Any = None
         self._data = {name: content for name, content in contents.items() if not name.endswith(".py")}
         self._disks: dict[str, Disk] = {}
         self._copies: dict[str, Copy] = {}
@@ -55,8 +58,8 @@ class Program:
         return disk.folder
 
     def _main(self, module: ModuleType) -> None:
-        self._code = self._code or compile(self._source, self._path, "exec")
-        exec(self._code, vars(module))
+        code: Any = _compile(self._source, self._path, "exec")
+        exec(code, vars(module))
 
     def run(self, own: str, number: int) -> None:
         """Runs a thread from its start to its end. It is suspended whenever it waits."""
