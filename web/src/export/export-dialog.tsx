@@ -18,7 +18,7 @@ export function ExportDialog() {
   useEffect(() => stop, []);
   const busy = work.value !== null;
   const picture = (form: 'svg' | 'png') =>
-    doing('The picture is being drawn', async () => (await saveStage(form)) ?? noRun());
+    doing('Drawing the picture', async () => (await saveStage(form)) ?? noRun());
   return (
     <Dialog title="Export">
       <div class="exports">
@@ -38,11 +38,11 @@ export function ExportDialog() {
         <section aria-label="The run, from its start to this moment">
           <h3>The run, from its start to this moment</h3>
           <Row name="Scenario" of={{ JSON: scenario }} busy={busy}>
-            Scenario, seed and everything that was done, also later on: a file to open here, or to run on the
-            command line.
+            The scenario, the seed and all actions, including later ones: a file to open here, or to run on
+            the command line.
           </Row>
           <Row name="Trace" of={{ NDJSON: () => journal('ndjson') }} busy={busy}>
-            One JSON object a line, for checkers of traces: what <code>trace --format ndjson</code> prints.
+            One JSON object per line, for trace checkers: what <code>trace --format ndjson</code> prints.
           </Row>
           <Row name="ShiViz" of={{ Log: () => journal('shiviz') }} busy={busy}>
             Every event with the vector clock of its host. Upload the file to ShiViz; or paste it without its
@@ -57,11 +57,11 @@ export function ExportDialog() {
 }
 
 const journal = (format: 'ndjson' | 'shiviz') =>
-  doing('The trace is being written', (pace) => saveJournal(format, pace));
+  doing('Writing the trace', (pace) => saveJournal(format, pace));
 
 // A notice would stand behind the dialog.
 const scenario = () =>
-  doing('The scenario is being written', async () => {
+  doing('Writing the scenario', async () => {
     const came = await runSaved();
     return 'why' in came ? new Wrong(came.why) : came.name;
   });

@@ -26,13 +26,13 @@ export function FilmForm({ busy }: { busy: boolean }) {
       <h3>Film</h3>
       <p>
         A span of the run as {type?.startsWith('video/mp4') ? 'an MP4' : 'a WebM'} film of the stage, encoded
-        by the browser. The run goes through it meanwhile, and back to this moment.
+        by the browser. The run plays while it records, then returns to this moment.
       </p>
       <form
         class="film"
         onSubmit={(e) => {
           e.preventDefault();
-          if (span) void doing('The film is being made', (work) => saveFilm(span, work));
+          if (span) void doing('Recording the film', (work) => saveFilm(span, work));
         }}
       >
         <TimeField label="From" text={from} set={setFrom} />

@@ -27,7 +27,7 @@ export async function saveJournal(format: JournalFormat, pace: Pace, most = MOST
     if (pace.stop.aborted) return new Wrong('It was stopped.');
     if (answer?.ask !== 'journal') return new Wrong('The trace cannot be written now. Try again.');
     // Another run has taken the place of the one that was being written.
-    if (journal !== 0 && journal !== answer.journal) return new Wrong('The run has become another one.');
+    if (journal !== 0 && journal !== answer.journal) return new Wrong('The run changed during the export.');
     journal = answer.journal;
     parts.push(answer.text);
     length += answer.text.length;

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 
 export interface Work {
-  /** What is done, as in "The trace is being written". */
+  /** What is done, as in "Writing the trace". */
   doing: string;
   /** From 0 to 1. */
   share: number;

@@ -22,7 +22,7 @@ export async function inquire<A extends ExerciseQuestion['ask']>(
       exercises[which] = null;
       asked.end();
       tell(
-        `The exercises do not answer: ${failure instanceof Error ? failure.message : String(failure)}`,
+        `The exercise checker failed: ${failure instanceof Error ? failure.message : String(failure)}`,
         'bad',
       );
     }

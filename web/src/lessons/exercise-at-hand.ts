@@ -58,7 +58,7 @@ effect(() => {
   // Closed before it was answered, an exercise leaves its run held back.
   if (at === null) return;
   const { predict, seed } = at;
-  const toDo = awaitsName(at) ? nameFirst(at) : 'Answer first: the run goes on when you have.';
+  const toDo = awaitsName(at) ? nameFirst(at) : 'Answer first, then the run continues.';
   holdBack(predict && !revealed.value ? { seed, last: predict.shownUntilMs * 1000 } : null, toDo);
 });
 
@@ -411,7 +411,7 @@ const guarding =
 async function refusalOf(at: ExerciseAtHand, action: Action): Promise<string | null> {
   const { title, budget } = at;
   if (awaitsName(at)) return nameFirst(at);
-  if (!actsOnRun(at)) return `"${title}" is not worked at by acting on the run.`;
+  if (!actsOnRun(at)) return `"${title}" does not allow actions on the run.`;
   const now = frame.peek()?.now ?? 0;
   // Where something has just happened, it is done a microsecond later.
   const then = now + 1;

@@ -99,7 +99,7 @@ function Verdict({ of }: { of: Judgement }) {
     <div ref={box} class={`verdict ${solved ? 'good' : 'bad'}`} role="status">
       <p>
         <b>{begun(word)}</b>
-        {kind === 'tune' ? ', on seeds for practice' : ''}
+        {kind === 'tune' ? ', on practice seeds' : ''}
         {reason ? `. ${begun(reason)}` : ''}
       </p>
     </div>

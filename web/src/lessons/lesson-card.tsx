@@ -37,7 +37,7 @@ export function LessonCard({ lesson }: { lesson: Lesson }) {
         <AskFirst
           look="quiet"
           key={lesson.id}
-          question="Clear what is done?"
+          question="Clear your progress?"
           loses={() => doneIn(lesson.id).length > 0}
           press={() => void begin(lesson.id, true)}
         >

@@ -49,7 +49,7 @@ export async function givenIn(dropped: readonly Dropped[], alone: boolean, salt:
 }
 
 const doubtful = (name: string): string =>
-  `${name} is no hand-in, and may be a student's: drop it by itself to have it count.`;
+  `${name} is not a hand-in, and may come from a student. To use it, drop it by itself.`;
 
 async function exerciseIn(text: string): Promise<{ id: string; text: string } | BadInput> {
   if (kindOf(text) === 'program') {

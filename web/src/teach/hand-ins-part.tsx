@@ -40,7 +40,7 @@ export function HandIns() {
         <SaltField
           value={salt.value}
           set={typeSalt}
-          explained="That of the course, or nothing if it has none. Every hand-in is run again with it; what it claims is not believed."
+          explained="Leave it empty if the course has none. The page replays every hand-in with it and ignores the claimed result."
         />
         <div>
           <div class="hand-ins-buttons">
@@ -79,7 +79,7 @@ export function HandIns() {
       <Progress />
       {results.value.length > 0 ? <Table /> : null}
       {results.value.length === 0 && !busy ? (
-        <p class="hand-ins-none">Drop what came back here: files, or a whole folder</p>
+        <p class="hand-ins-none">Drop the hand-ins here: files, or a whole folder</p>
       ) : null}
     </DropHere>
   );
@@ -88,10 +88,9 @@ export function HandIns() {
 /** One thing at a time: what was said of a salt is not said of the one that is typed since. */
 function AboutSalt({ stale }: { stale: boolean }) {
   const of = judgedWith.value === salt.value;
-  const missing =
-    'No salt is typed: predictions, bugs and timeouts are judged as those of a course without one.';
+  const missing = 'No salt entered: predictions, bugs and timeouts are judged as if the course had none.';
   const changed = 'The salt has changed since these were judged. Judge them again.';
-  const another = 'All predictions and bugs were made with another salt. Is this that of the course?';
+  const another = 'All predictions and bugs were made with another salt. Did you enter the right one?';
   const wrong = wrongSalt.value ?? (lacksSalt.value ? missing : showAnotherSalt.value && another);
   const said = stale ? changed : of && wrong;
   return said ? (

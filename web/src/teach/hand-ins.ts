@@ -65,7 +65,7 @@ let cancelling = new AbortController();
 export async function take({ files, passedOver, unread }: Found): Promise<void> {
   wrong.value = [
     ...(passedOver > 0 ? [`${toldOfPassedOver(passedOver)}.`] : []),
-    ...unread.map((folder) => `${folder}: not all that is in it could be read.`),
+    ...unread.map((folder) => `${folder}: some of its files could not be read.`),
   ];
   const others: Dropped[] = [];
   for (let first = 0; first < files.length; first += AT_ONCE) {

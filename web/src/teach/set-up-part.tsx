@@ -40,8 +40,7 @@ export function SetUp() {
             fresh
             value={salt.value}
             set={(text) => (salt.value = text)}
-            explained="What students find out in predictions, bugs and timeouts depends on it, so that nobody's answers are of use
-              to others. It is in no link and no file. This browser keeps it; save it, too: without it these cannot be judged."
+            explained="The salt stops students from sharing answers to predictions, bugs and timeouts. The course's link and file leave it out. This browser keeps it, but save a copy: you need it for judging."
           />
           <GiveAway />
         </div>
@@ -114,7 +113,7 @@ function ExerciseChoice({ id, title: name, section, budget }: BundledExercise) {
   return (
     <div class="choice-row">
       <Choice on={on} disabled={replaced} set={() => toggle(exercises, id)} title={name}>
-        {replaced ? 'Your own stands in its place' : section}
+        {replaced ? 'Replaced by your own' : section}
       </Choice>
       {on && now ? (
         <>
@@ -180,7 +179,7 @@ function Own() {
       ))}
       <p class="quiet-text">
         <Pick label="Add files…" picked={({ files }) => void addFiles([...(files ?? [])])} /> or drop them
-        here; a saved course too, to change it.
+        here. Drop a saved course to edit it.
       </p>
     </fieldset>
   );
@@ -209,7 +208,7 @@ function GiveAway() {
       </div>
       {unsalted.value.length > 0 ? (
         <p class="wrong" role="status">
-          There is no salt yet. Without one, what students are to find out is no secret in{' '}
+          There is no salt yet. Without one, students can look up the answers to{' '}
           {unsalted.value.map((name) => `“${name}”`).join(', ')}.
         </p>
       ) : null}

@@ -88,8 +88,8 @@ export async function addOwn(file: string, text: string): Promise<Said | null> {
     exercises.value = exercises.value.filter((other) => other !== id);
   });
   const isAnother = before !== undefined && before.text !== text;
-  const instead = isAnother ? `, in the place of “${before.title}”, which had the same id` : '';
-  return { text: `“${name}” is in the course that you set up${instead}.`, good: true };
+  const instead = isAnother ? `. It replaces “${before.title}”, which had the same id` : '';
+  return { text: `“${name}” is now in your course${instead}.`, good: true };
 }
 
 /** A course that was saved, to be changed. Its salt is in no file, but this browser may have kept it. */
@@ -108,7 +108,7 @@ async function takeUpCourse(file: File): Promise<Said | null> {
   fill(formOf(read, all), known ?? '');
   const salted = known === undefined ? ' Type its salt again: no file holds it.' : '';
   return {
-    text: `“${read.title}” can be changed here.${salted}`,
+    text: `“${read.title}” is open for editing.${salted}`,
     good: true,
     remedy: { text: 'Undo', press: () => fill(before, saltBefore) },
   };
@@ -206,7 +206,7 @@ function withSalt(made: Course, came: Said): Said {
   if (made.key === undefined) return came;
   return {
     ...came,
-    text: `${came.text} Save its salt too: without it predictions, bugs and timeouts cannot be judged, and only this browser has it.`,
+    text: `${came.text} Save its salt too: you need it to judge predictions, bugs and timeouts, and only this browser has it.`,
     remedy: { text: 'Save the salt', press: () => saveSalt(made) },
   };
 }
@@ -233,7 +233,7 @@ export async function copyCourse(made: Promise<Course | null>): Promise<Said | n
   if (text.length > LONGEST_LINK) {
     const [length, most] = [text.length, LONGEST_LINK].map((n) => n.toLocaleString('en'));
     return {
-      text: `The link has ${length} characters, and many places cut more than ${most}. Save the course as a file instead.`,
+      text: `The link has ${length} characters, and many sites cut links at ${most}. Save the course as a file instead.`,
       good: false,
     };
   }
@@ -250,7 +250,7 @@ export async function saveCourse(): Promise<void> {
   const made = await courseSetUp();
   if (made === null) return;
   download(`${fileName(made.title, 'course')}${COURSE_FILE_ENDING}`, 'application/json', courseFileOf(made));
-  const text = 'The course is saved. Dropped on this page it opens, for you and for students.';
+  const text = 'The course is saved. You and your students can open it by dropping it on this page.';
   said.value = withSalt(made, { text, good: true });
 }
 

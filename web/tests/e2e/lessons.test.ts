@@ -395,7 +395,7 @@ test('exercise 5: settings are tried on seeds for practice until they keep the l
     .toBe(0);
   await expect.poll(() => card.getByText('Another run is on the stage').count()).toBe(0);
   await check.click();
-  await card.getByText('Solved, on seeds for practice').waitFor();
+  await card.getByText('Solved, on practice seeds').waitFor();
   await handsIn(she, 'Ada', /: solved, tune-timeouts of Ada/);
 
   const interval = card.getByLabel('Heartbeat interval');

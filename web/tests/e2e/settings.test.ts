@@ -75,12 +75,12 @@ test('the disk of one replica gets another speed, and that of all others again',
   const she = await visit();
   await she.standsAt(60, { ...ORDERLY, disk: { sync_ms: 3 } });
   await she.shows('settings');
-  await she.settings.getByLabel('Another speed for the disk of').selectOption('S2');
+  await she.settings.getByLabel('Set the disk speed of').selectOption('S2');
   const own = she.settings.getByLabel('On S2 after');
   await own.fill('40');
   await own.press('Enter');
   await she.page.getByText('A write is durable on S2 after: 3 → 40 ms').first().waitFor();
-  await she.settings.getByRole('button', { name: 'S2 as all others' }).click();
+  await she.settings.getByRole('button', { name: 'Reset S2' }).click();
   await own.waitFor({ state: 'detached' });
   await she.page.getByText('A write is durable on S2 after: 40 → 3 ms').first().waitFor();
   // It goes with the others from now on.

@@ -167,7 +167,7 @@ test('an exercise of her own is put together from what she did on the stage, tri
   await dialog.getByLabel('Title').fill('Without a leader');
   await expect.poll(() => dialog.getByLabel('Id, in links').inputValue()).toBe('without-a-leader');
   await dialog
-    .getByLabel('What is to be done')
+    .getByLabel('Instructions, in Markdown')
     .fill('Crash the leader.\n\nNothing is *committed* then (§5.3).');
   await dialog.getByRole('radio', { name: 'for students to do' }).check();
   await expect.poll(() => dialog.getByRole('checkbox', { name: 'Crash a replica' }).isChecked()).toBe(true);
@@ -184,7 +184,7 @@ test('an exercise of her own is put together from what she did on the stage, tri
   await expect.poll(() => text.innerText()).toContain(`"holds": "${leader.name}.up = false"`);
   await dialog.getByRole('radio', { name: 'Form' }).check();
   await expect
-    .poll(() => dialog.getByLabel('What is to be done').inputValue())
+    .poll(() => dialog.getByLabel('Instructions, in Markdown').inputValue())
     .toMatch(/^Crash the leader\.\n\nNothing/);
 
   await dialog.getByRole('button', { name: 'Copy link' }).click();

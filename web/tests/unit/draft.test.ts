@@ -56,8 +56,8 @@ test('an exercise that takes the place of another one in the course names it', a
   expect(own.value.map(({ title }) => title)).toEqual(['Another']);
   expect(said.value).toEqual({
     text:
-      '“A put survives its leader” is in the course that you set up. ' +
-      '“Another” is in the course that you set up, in the place of “A put survives its leader”, which had the same id.',
+      '“A put survives its leader” is now in your course. ' +
+      '“Another” is now in your course. It replaces “A put survives its leader”, which had the same id.',
     good: true,
   });
 });

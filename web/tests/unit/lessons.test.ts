@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import type { TimedAction } from '../../src/engine/exercise-protocol';
 import { lessonOf, type Checks } from '../../src/lessons/lesson';
+import { realCore } from './real-core';
 
 const CHECKS: Checks = {
   title: 'One server',
@@ -46,5 +49,35 @@ describe('a lesson', () => {
     expect(() => lessonOf('x', 'Only a caption.', '{}', CHECKS)).toThrow(
       'x: text.md has 0 steps, checks.json has 2',
     );
+  });
+});
+
+describe('"Lose a write"', () => {
+  const file = (name: string) =>
+    readFileSync(new URL(`../../src/lessons/01-one-server/${name}`, import.meta.url), 'utf8');
+  const request = { do: 'request', client: 'C1', to: 'S1', key: 'x' } as const;
+  const get = (at: number): TimedAction => ({ at_ms: at, ...request, op: 'get' });
+  const put = (at: number): TimedAction => ({ at_ms: at, ...request, op: 'put', value: '1' });
+  const crash = (at: number): TimedAction => ({ at_ms: at, do: 'crash', replica: 'S1' });
+  const restart = (at: number): TimedAction => ({ at_ms: at, do: 'restart', replica: 'S1' });
+  const earlierSteps = [put(1000), crash(2000), get(2100), restart(3000)];
+
+  it.each([
+    ['is solved by a put that the crash loses', [put(8000), crash(8060)], true],
+    ['is not solved by a get', [get(8000), crash(8060)], false],
+    ['is not solved by a get after a put that reached the disk', [put(7000), get(8000), crash(8060)], false],
+  ])('%s', async (_, actions, solved) => {
+    (await realCore())();
+    const { askExercise } = await import('../../src/engine/exercising');
+    const { exerciseOf } = await import('../../src/lessons/checked');
+    const checks = JSON.parse(file('checks.json')) as Checks;
+    const exercise = exerciseOf(lessonOf('01-one-server', file('text.md'), file('scenario.json'), checks));
+    const { met } = askExercise({
+      ask: 'progress',
+      exercise,
+      actions: [...earlierSteps, ...actions],
+      now_ms: 9000,
+    });
+    expect(met).toEqual([true, true, true, solved]);
   });
 });

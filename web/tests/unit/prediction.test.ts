@@ -51,7 +51,7 @@ describe('before she has answered', () => {
     page.run.play();
     await page.run.ask({ type: 'advance', to: SHOWN + 1 });
     expect(page.run.playing.value).toBe(false);
-    expect(page.told().replace(before, '').trim()).toBe('Answer first: the run goes on when you have.');
+    expect(page.told().replace(before, '').trim()).toBe('Answer first, then the run continues.');
   });
 
   test('it is told that her name comes first, on which the run depends', async () => {

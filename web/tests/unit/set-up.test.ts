@@ -63,7 +63,7 @@ test('the salt of a course that was given away is kept with it, and she is told 
   expect(again.salts.saltOf(course)).toBe('between us');
   await again.setUp.addFiles([new File([courseFileOf(course)], 'week-5.course.json')]);
   expect(again.salts.salt.value).toBe('between us');
-  expect(again.setUp.said.value!.text).toBe('“Week 5” can be changed here.');
+  expect(again.setUp.said.value!.text).toBe('“Week 5” is open for editing.');
   for (const odd of ['null', '[1, null, {"key":1}]', '{']) {
     kept.set('raft-playground.salts', odd);
     expect((await loaded()).salts.given.value, odd).toEqual([]);

@@ -233,7 +233,7 @@ describe('the way to the moment is bounded', () => {
       moment: { ...RUN.moment, now: MOST.now, processed: 10 },
     });
     await page.opening.openShared(await readLink(link));
-    expect(page.told()).toMatch(/^link\.moment: more happens up to it than the link says/);
+    expect(page.told()).toMatch(/^link\.moment: reaching it takes more events than the link says/);
     expect(page.run.frame.value?.counters.processed).toBeLessThan(60_000);
   });
 

@@ -152,7 +152,7 @@ describe('hand-ins are judged', () => {
     await take({ 'ada.json': handIn(exercise(5)), 'easy.json': exercise(5) });
     expect(verdicts()).toEqual(['ada.json: other-version']);
     expect(handIns.wrong.value).toEqual([
-      "easy.json is no hand-in, and may be a student's: drop it by itself to have it count.",
+      'easy.json is not a hand-in, and may come from a student. To use it, drop it by itself.',
     ]);
     await take({ 'mine.json': exercise(5) });
     expect(verdicts()).toEqual(['ada.json: solved']);
@@ -222,7 +222,7 @@ describe('what of a folder is not judged is told:', () => {
     await handIns.take(found);
     expect(handIns.wrong.value).toEqual([
       '2 files were passed over: hand-ins are files whose names end in .json.',
-      'odd: not all that is in it could be read.',
+      'odd: some of its files could not be read.',
     ]);
   });
 

@@ -129,11 +129,11 @@ export function Findings({ test }: { test: CourseTest }) {
       ) : null}
       {tally.findings.length === 0 ? (
         <p>
-          Nothing speaks against it.{' '}
+          No problems found.{' '}
           <button class="go" onClick={() => void openSeed(test, 1)}>
             Open seed 1
           </button>{' '}
-          on the stage all the same.
+          on the stage anyway.
         </p>
       ) : (
         <ul>

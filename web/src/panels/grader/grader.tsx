@@ -35,9 +35,7 @@ adopt(css);
 
 export function Grader() {
   useEffect(() => {
-    prepare(bundledScenarios).catch(() =>
-      tell('The tests of the course could not be loaded. Try again.', 'bad'),
-    );
+    prepare(bundledScenarios).catch(() => tell('The course tests could not be loaded. Try again.', 'bad'));
     return leaveRemoved;
   }, []);
   return (
@@ -52,8 +50,8 @@ export function Grader() {
           <Said />
           {room.value === 'wide' ? <Table /> : <Cards />}
           <p class="quiet-text grader-notes">
-            Small numbers: below the first bound a figure earns bonus, below the second full, below the third
-            partial. Over several seeds the worst tier is named. Latency is that of the model, 100 µs a hop.
+            Small numbers: the limits for bonus, full and partial credit. With several seeds, the worst tier
+            is shown. Latency is simulated, at 100 µs a hop.
             {[...tallies.value.values()].some(({ warnings }) => warnings.length > 0)
               ? ' *: the grader ignores a field of this file; the test’s details say which.'
               : ''}

@@ -79,7 +79,7 @@ const ICONS = { good: 'ok', bad: 'warn', open: 'wait' } as const;
 
 function Verdict() {
   const now = past.value;
-  if (!now) return <p class="history-verdict">The history is being read.</p>;
+  if (!now) return <p class="history-verdict">Loading the history…</p>;
   const { tone, title: word, text, misplaced } = verdictOf(now.report, now.operations);
   return (
     <div class={`history-verdict ${tone}`} role="status">

@@ -44,7 +44,7 @@ export function sentence(operation: HistoryOperation, point: number | null, misp
   const { client, invoked, returned, outcome } = operation;
   const answer =
     returned === null
-      ? 'no answer: whether it took effect is open'
+      ? 'no answer: it may or may not have taken effect'
       : `${outcome} after ${duration(returned - invoked)}`;
   const effect = point === null ? '' : `; takes effect at ${ms(point)} ms`;
   const wrong = misplaced ? '; it has no place in any order' : '';
@@ -63,7 +63,7 @@ export interface Verdict {
 function told(operations: readonly HistoryOperation[]): string {
   const open = operations.filter(({ returned }) => returned === null).length;
   if (open === operations.length) return 'none is answered yet, so any order will do.';
-  const each = 'each seems to take effect at once, between question and answer';
+  const each = 'each appears to take effect at one instant between request and answer';
   return open === 0 ? `${each}.` : `${each}; ${open} without an answer may or may not have.`;
 }
 
@@ -106,12 +106,12 @@ function whyNot({ key, prefix, misplaced }: KeyReport, operations: readonly Hist
   const names = who.join(', ') + (others > 0 ? ` and ${count(others)} more` : '');
   const has = without.length === 1 ? 'has' : 'have';
   return (
-    `${key === '' ? 'The' : `Key ${short(key)}: the`} longest order that explains a beginning holds ${count(prefix.length)} of ` +
+    `${key === '' ? 'The' : `Key ${short(key)}: the`} longest valid order covers ${count(prefix.length)} of ` +
     `${plural(all, 'operation')}. After it ${names || 'the next one'} ${has} no place.`
   );
 }
 
-const more = (keys: number): string => (keys > 0 ? ` So it is with ${plural(keys, 'other key')}.` : '');
+const more = (keys: number): string => (keys > 0 ? ` The same goes for ${plural(keys, 'other key')}.` : '');
 
 const some = (names: readonly string[]): string =>
   names.slice(0, 3).join(', ') + (names.length > 3 ? ` and ${count(names.length - 3)} more` : '');

@@ -21,7 +21,7 @@ const READS: [ReadWay, string][] = [
 const BELOW: Partial<Record<string, FunctionComponent<SettingProps>>> = {
   heartbeat_ms: SlowHeartbeat,
   sync_ms: OwnDisks,
-  blocks: () => <p class="quiet-text">Network, timers and disk hold for what begins from now on.</p>,
+  blocks: () => <p class="quiet-text">Network, timer and disk settings apply from now on.</p>,
 };
 
 /** The declaration is the same for every run, so it is fetched once. The client panel has the workload. */

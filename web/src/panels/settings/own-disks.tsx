@@ -26,7 +26,7 @@ export function OwnDisks({ setting: { min, max }, run }: SettingProps) {
             set={(sync_ms) => tune({ disk: { sync_ms_of: { [name]: sync_ms } } })}
           />
           <button
-            aria-label={`${name} as all others`}
+            aria-label={`Reset ${name}`}
             onClick={() => void tune({ disk: { sync_ms_of: { [name]: null } } })}
           >
             As all others
@@ -44,7 +44,7 @@ function SlowDisk({ run }: { run: Settings }) {
   const others = replicaNames(run.replicas).filter((name) => !own.has(name));
   return (
     <Select
-      label="Another speed for the disk of"
+      label="Set the disk speed of"
       value=""
       options={[['', 'no other replica'], ...others.map((name): [string, string] => [name, name])]}
       set={(name) => {

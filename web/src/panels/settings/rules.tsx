@@ -25,7 +25,7 @@ function Switches({ run }: { run: Settings }) {
     const text = withRules(rules, scenarioText.value);
     const why =
       text === null
-        ? { place: 'rules', message: 'a test of the course keeps them all' }
+        ? { place: 'rules', message: 'course tests need every rule' }
         : await open(text, { seed: run.seed });
     wrong.value = why ? `${why.place}: ${why.message}` : null;
   };
@@ -50,9 +50,12 @@ function Switches({ run }: { run: Settings }) {
               >
                 {ruleSentence({ rule: name })} <span class="quiet-text">{section}</span>
               </Switch>
-              <p class="quiet-text">
-                {reason} <code>{name}</code>
-              </p>
+              <details>
+                <summary class="quiet-text">Reason and name</summary>
+                <p class="quiet-text">
+                  {reason} <code>{name}</code>
+                </p>
+              </details>
             </li>
           ))}
         </ul>

@@ -119,7 +119,7 @@ async function goBounded(to: number, processed: number): Promise<boolean> {
     const seen = frame.value?.counters.processed ?? 0;
     if (goingTo.value !== to || seen <= processed + BEYOND) return;
     stop();
-    tell('link.moment: more happens up to it than the link says; the run stops here.', 'bad');
+    tell('link.moment: reaching it takes more events than the link says; the run stops here.', 'bad');
   });
   await goTo(to);
   off();

@@ -1,4 +1,4 @@
-/** What may stand in an exercise, in short. docs/exercises.md says it at length. */
+/** Exercise fields, in short. docs/exercises.md says it at length. */
 
 interface Fields {
   of: string;
@@ -9,28 +9,28 @@ export const FIELDS: Fields[] = [
   {
     of: 'Every exercise',
     fields: [
-      ['id', 'Its name in links and hand-ins: 1 to 60 small letters, digits and hyphens.'],
-      ['title', 'Its name for people, up to 100 characters.'],
+      ['id', 'Its name in links and hand-ins: 1 to 60 lowercase letters, digits and hyphens.'],
+      ['title', 'The title that students see, up to 100 characters.'],
       ['section', 'The section of the paper, such as "§5.4.2, Figure 8".'],
-      ['text', 'What is to be done, in Markdown: one text, or a list of its lines.'],
-      ['hints', 'Up to ten, each of which says more than the one before.'],
+      ['text', 'Instructions, in Markdown: one text, or a list of its lines.'],
+      ['hints', 'Up to ten, from vague to specific.'],
       ['kind', 'schedule, predict, tune, bug or shrink.'],
       [
         'scenario',
-        'The run to begin with, as “Save run” writes it: cluster, seed, settings, first actions; or the name of a scenario of the gallery, such as "figure-8".',
+        'The starting run, as “Save run” writes it: cluster, seed, settings, first actions; or the name of a scenario of the gallery, such as "figure-8".',
       ],
     ],
   },
   {
     of: 'schedule: act until the goal is met',
     fields: [
-      ['allowed', 'What may be done: "do", and if wanted "most" (how often) and "replicas" (only to these).'],
-      ['budget', '"actions", the most in all, and "time_ms", the latest moment of the run.'],
+      ['allowed', 'Allowed actions: "do", and optionally "most" (how often) and "replicas" (only to these).'],
+      ['budget', '"actions", the maximum in total, and "time_ms", the latest moment of the run.'],
       [
         'goal',
         '1 to 12 parts: "says", a sentence for students, and "holds", a predicate as in Find, also with ever(P), never(P), always(P) and P then Q.',
       ],
-      ['history', 'In a part, in the place of "holds": "linearizable" or "not linearizable".'],
+      ['history', 'In a part, instead of "holds": "linearizable" or "not linearizable".'],
       ['on', 'In a part: "correct" looks at the same actions on a Raft in which every rule is in force.'],
     ],
   },
@@ -38,20 +38,20 @@ export const FIELDS: Fields[] = [
     of: 'bug: break a Raft that lacks a rule, and name the rule',
     fields: [
       ['allowed, budget', 'As above.'],
-      ['rules', 'Names of rules, one of which is off. Which one, course and student decide.'],
+      ['rules', 'Names of rules, one of which is off. It varies by course and student.'],
     ],
   },
   {
-    of: 'shrink: leave out what can be left out',
+    of: 'shrink: remove every unneeded action',
     fields: [
       ['scenario', 'The long run, with its actions and an "end_ms".'],
       ['goal', 'What makes it fail.'],
     ],
   },
   {
-    of: 'predict: say what comes of it',
+    of: 'predict: say what happens next',
     fields: [
-      ['shown_until_ms', 'Up to when students see the run. Its seed is replaced by that of the student.'],
+      ['shown_until_ms', 'How much of the run students see. Each student gets their own seed.'],
       [
         'questions',
         '1 to 12: "id", "says" (the question), "answer" (an expression whose value is right) and "at_ms" (when).',

@@ -23,7 +23,7 @@ export function Allowed() {
         ))}
       </ul>
       <div class="form-line">
-        <NumberAt path={['budget', 'actions']} label="Actions in all, at most" />
+        <NumberAt path={['budget', 'actions']} label="Max actions in total" />
         <NumberAt path={['budget', 'time_ms']} label="Up to this moment of the run" unit="ms" />
       </div>
       {refused ? <p class="wrong">What you did would not be allowed: {refused}.</p> : null}

@@ -27,7 +27,7 @@ function Part({ nth }: { nth: number }) {
     <div class="form-part">
       <div class="form-item">
         <TextAt path={[...path, 'says']} label={`Part ${nth + 1}, as students read it`} hint="S1 leads." />
-        <Remove label={`Take part ${nth + 1} out`} path={path} />
+        <Remove label={`Remove part ${nth + 1}`} path={path} />
       </div>
       <Select
         bare
@@ -55,8 +55,8 @@ type Looks = `${'run' | 'correct'} ${'holds' | 'linearizable' | 'not linearizabl
 const LOOKS: [Looks, string][] = [
   ['run holds', 'Is met when this holds:'],
   ['correct holds', 'Is met when this holds after the same actions on a correct Raft:'],
-  ['run linearizable', 'Is met when what clients were told is linearizable'],
-  ['run not linearizable', 'Is met when what clients were told is not linearizable'],
+  ['run linearizable', 'Is met when the client history is linearizable'],
+  ['run not linearizable', 'Is met when the client history is not linearizable'],
   ['correct linearizable', 'Is met when it is linearizable after the same actions on a correct Raft'],
   ['correct not linearizable', 'Is met when it is not linearizable even on a correct Raft'],
 ];

@@ -29,7 +29,7 @@ function Question({ nth }: { nth: number }) {
     <div class="form-part">
       <div class="form-item">
         <TextAt path={[...path, 'says']} label={`Question ${nth + 1}`} hint="Who leads at 3000 ms?" />
-        <Remove label={`Take question ${nth + 1} out`} path={path} />
+        <Remove label={`Remove question ${nth + 1}`} path={path} />
       </div>
       <div class="form-line">
         <TextAt path={[...path, 'id']} label="Id, in hand-ins" />

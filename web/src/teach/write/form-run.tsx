@@ -28,14 +28,14 @@ export function Run() {
   const named = typeof scenario === 'string' ? scenario : '';
   const ends = isObject(scenario) && (kind === 'shrink' || kind === 'tune');
   return (
-    <Group title="The run to begin with" path={['scenario']}>
+    <Group title="The starting run" path={['scenario']}>
       <div class="form-line">
         <button onClick={() => void putStageIn()}>Take the run on the stage</button>
         <Select
           bare
-          label="A scenario of the gallery"
+          label="A scenario from the gallery"
           value={named}
-          options={[['', 'or one of the gallery…'], ...gallery.value]}
+          options={[['', 'or one from the gallery…'], ...gallery.value]}
           set={(id) => {
             if (id !== '') write(['scenario'], id);
           }}
@@ -67,7 +67,7 @@ function Summary() {
         {actions.map((action, nth) => (
           <li key={nth}>
             <span class="mono">{action.at_ms}</span> <span>{wordsOf(action)}</span>
-            <Remove label={`Take action ${nth + 1} out`} path={['scenario', 'actions', nth]} />
+            <Remove label={`Remove action ${nth + 1}`} path={['scenario', 'actions', nth]} />
           </li>
         ))}
       </ul>

@@ -29,14 +29,14 @@ export function Tuning() {
           </label>
         ))}
       </Group>
-      <Group title="What they are to achieve" path={['limits']}>
+      <Group title="Targets to meet" path={['limits']}>
         <div class="form-line">
-          <NumberAt path={['seeds']} label="Over how many hidden seeds" />
+          <NumberAt path={['seeds']} label="Number of hidden seeds" />
           <NumberAt path={['limits', 'failover_p95_ms']} label="95 of 100 failovers take at most" unit="ms" />
         </div>
         <div class="form-line">
-          <NumberAt path={['limits', 'spurious_elections']} label="Elections while a leader is up, at most" />
-          <NumberAt path={['limits', 'messages']} label="Messages of a run, at most" />
+          <NumberAt path={['limits', 'spurious_elections']} label="Max elections while a leader is up" />
+          <NumberAt path={['limits', 'messages']} label="Max messages per run" />
         </div>
       </Group>
     </>

@@ -14,7 +14,7 @@ import { KINDS, turnInto } from './kinds';
 
 export function Form() {
   if (written.value === null) {
-    return <p>What is written is no JSON yet. Under “JSON” you see where it ends to be some.</p>;
+    return <p>This is not valid JSON yet. Open “JSON” to see the error.</p>;
   }
   const kind = at(['kind']);
   return (
@@ -56,7 +56,7 @@ function Words() {
           if (name !== '') turnInto(name);
         }}
       />
-      <TextAt path={['text']} label="What is to be done, in Markdown" lines={6} />
+      <TextAt path={['text']} label="Instructions, in Markdown" lines={6} />
     </Group>
   );
 }
@@ -65,11 +65,11 @@ function Hints() {
   const hints = at(['hints']);
   const count = Array.isArray(hints) ? hints.length : 0;
   return (
-    <Group title="Hints, each of which says more" path={['hints']}>
+    <Group title="Hints, from vague to specific" path={['hints']}>
       {Array.from({ length: count }, (_, nth) => (
         <div key={nth} class="form-item">
           <TextAt path={['hints', nth]} label={`Hint ${nth + 1}`} lines={2} />
-          <Remove label={`Take hint ${nth + 1} out`} path={['hints', nth]} />
+          <Remove label={`Remove hint ${nth + 1}`} path={['hints', nth]} />
         </div>
       ))}
       <button onClick={() => write(['hints', count], '')}>Add a hint</button>

@@ -16,7 +16,7 @@ const goal: Json = [{ says: '', holds: '' }];
 export const KINDS: Record<ExerciseKind, Kind> = {
   schedule: { does: 'act on a run until a goal is met', keys: { allowed: [], budget, goal } },
   predict: {
-    does: 'see the beginning of a run, and say what comes of it',
+    does: 'watch the start of a run and predict what happens',
     keys: {
       shown_until_ms: 300,
       questions: [{ id: 'leader', says: 'Who leads at 3000 ms?', answer: 'leader', at_ms: 3000 }],
@@ -26,7 +26,7 @@ export const KINDS: Record<ExerciseKind, Kind> = {
     does: 'break a Raft that lacks a rule, and name the rule',
     keys: { allowed: [], budget, rules: ['VoteOncePerTerm', 'CandidateLogUpToDate'] },
   },
-  shrink: { does: 'leave out actions of a long run until none can be left out', keys: { goal } },
+  shrink: { does: 'remove actions from a long run until all the rest are needed', keys: { goal } },
   tune: {
     does: 'choose settings, which are tried on hidden seeds',
     keys: {

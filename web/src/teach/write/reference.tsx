@@ -1,11 +1,11 @@
-/** What may stand in an exercise, beside its text. */
+/** Exercise fields, beside its text. */
 import schema from '../../../docs/exercise.schema.json?url';
 import { FIELDS } from './fields-of-exercise';
 
 export function Reference() {
   return (
     <details class="write-reference">
-      <summary>What may stand in an exercise</summary>
+      <summary>Exercise fields</summary>
       {FIELDS.map(({ of, fields }) => (
         <section key={of}>
           <h3>{of}</h3>

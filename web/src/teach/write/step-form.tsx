@@ -104,7 +104,7 @@ export function StepForm() {
           <legend>The step</legend>
           {(['title', 'id'] as const).map((key) => (
             <div class="field" key={key}>
-              <label for={`step-${key}`}>{key === 'id' ? 'Id, which hand-ins name' : 'Title'}</label>
+              <label for={`step-${key}`}>{key === 'id' ? 'Id, used in hand-ins' : 'Title'}</label>
               <input
                 id={`step-${key}`}
                 type="text"

@@ -118,7 +118,7 @@ function Beginnings({ open }: { open(files: FileList | null): Promise<void> }) {
 
 function State() {
   const now = reading.value;
-  if (now === null) return <p class="quiet-text">It is being read…</p>;
+  if (now === null) return <p class="quiet-text">Loading…</p>;
   return 'wrong' in now ? <Wrong wrong={now.wrong} /> : <Opened opened={now.opened} />;
 }
 
