@@ -414,6 +414,8 @@ test('exercise 13: an invariant breaks, the rule that is missing is named, and a
 }) => {
   const she = await visit();
   await worksAt(she, 'Find the bug', 'student-0');
+  // On a narrow stage a notice takes the place of the violation.
+  await she.page.locator('.notice').getByText('✕').click();
   // Both stand in the same term: nobody may vote for both.
   await does(she, 'S1', 't');
   await does(she, 'S3', 't');
