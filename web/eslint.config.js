@@ -2,7 +2,7 @@ import js from '@eslint/js';
 import tseslint from 'typescript-eslint';
 
 /** These stand above the panels: each may import those before it. */
-const ABOVE_PANELS = ['diagram', 'export', 'lessons', 'teach', 'program', 'embed', 'app', 'main'];
+const ABOVE_PANELS = ['diagram', 'export', 'lessons', 'program', 'teach', 'embed', 'app', 'main'];
 
 /**
  * Dependencies point one way: engine < share, state < scene, panels < what stands above the panels. `folder` may import
@@ -82,7 +82,10 @@ export default tseslint.config(
       ),
     },
   },
-  { files: ['tests/**', 'first-use/**', 'examples/**', 'src/program/starter.js', '*.ts'], rules: { 'no-console': 'off' } },
+  {
+    files: ['tests/**', 'first-use/**', 'examples/**', 'src/program/starter.js', '*.ts'],
+    rules: { 'no-console': 'off' },
+  },
   {
     // What a person does is on screen a picture later, or many on a slow machine: a test that looks once reads the past.
     files: ['tests/e2e/**'],

@@ -7,6 +7,7 @@ import { AskWhy } from './inspector/parts';
 import { duration } from './format';
 import { Icon, type IconName } from './icons';
 import { changedFrame } from '../state/paced-frame';
+import { shownName } from '../state/run';
 
 adopt(css);
 
@@ -61,8 +62,8 @@ function Answer({ answer }: { answer: AnswerView }) {
           {value === '' ? '(empty)' : value}
         </span>
         <span class="who">
-          {client}
-          {from ? ` ← ${from}` : ''}
+          {shownName(client)}
+          {from ? ` ← ${shownName(from)}` : ''}
         </span>
         <AskWhy about={{ about: 'request', client, number }} />
       </span>

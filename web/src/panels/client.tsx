@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Action, Op, ReadWay } from '../engine/protocol';
-import { act, can, frame, settings } from '../state/run';
+import { act, can, frame, settings, shownName } from '../state/run';
 import { adopt } from '../adopt';
 import { LatestAnswers } from './answers';
 import * as form from './form';
@@ -18,6 +18,7 @@ import { showFoot } from './view';
 
 adopt(css);
 
+/** Students' programs know only the first two. */
 const OPS: [form.OpName, string][] = [
   ['put', 'put'],
   ['get', 'get'],
@@ -103,12 +104,17 @@ function RequestForm() {
         void send();
       }}
     >
-      <Segments label="Operation" value={op} options={OPS} set={(v) => (form.op.value = v)} />
+      <Segments
+        label="Operation"
+        value={op}
+        options={can('tune') ? OPS : OPS.slice(0, 2)}
+        set={(v) => (form.op.value = v)}
+      />
       <div class="pair">
         <Text label="Key" of={form.key} field={keyField} />
         {op === 'compare_and_set' ? <Text label="Expect" of={form.expect} /> : null}
         {op === 'put' || op === 'compare_and_set' ? <Text label="Value" of={form.value} /> : null}
-        {op === 'get' ? (
+        {op === 'get' && can('tune') ? (
           <Select label="Read" value={form.read.value} options={READS} set={(v) => (form.read.value = v)} />
         ) : null}
       </div>
@@ -116,13 +122,16 @@ function RequestForm() {
         <Select
           label="Client"
           value={client}
-          options={clients.map((name) => [name, name])}
+          options={clients.map((name) => [name, shownName(name)])}
           set={(v) => (form.client.value = v)}
         />
         <Select
           label="To"
           value={to}
-          options={[['leader', 'whoever leads'], ...replicas.map((name): [string, string] => [name, name])]}
+          options={[
+            ['leader', 'whoever leads'],
+            ...replicas.map((name): [string, string] => [name, shownName(name)]),
+          ]}
           set={(v) => (form.to.value = v)}
         />
       </div>

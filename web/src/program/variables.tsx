@@ -63,10 +63,10 @@ export function Variables() {
               <th scope="row" title={name}>
                 {name}
               </th>
-              {copies.map(({ id, variables, last }) => {
+              {copies.map(({ id, variables, last }, row) => {
                 const variable = variables.get(name);
                 return (
-                  <td key={id} title={variable?.text}>
+                  <td key={id} title={variable?.text} onClick={() => inspect(row)}>
                     {variable && (
                       <Marked when={last.changes.some((one) => one.name === name)} text={briefly(variable)} />
                     )}

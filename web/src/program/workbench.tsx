@@ -1,4 +1,5 @@
 /** The column beside the stage in which a person writes, runs and tests her own program. */
+import { computed } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { languageOf, type Language } from '../guests/guest';
@@ -159,7 +160,7 @@ function RunRow({ program: { test, seed, amongOurs } }: Props) {
       <div class="bench-row options">
         <label title="Your program runs as 0000. It has to speak the messages of Figure 2, as the starters do.">
           <input type="checkbox" checked={amongOurs} onChange={() => choose({ amongOurs: !amongOurs })} />
-          One copy among our replicas
+          Mix with four built-in replicas
         </label>
         <label title="In slow motion, hurry through quiet stretches and linger on each message">
           <input type="checkbox" checked={lingers.value} onChange={() => (lingers.value = !lingers.value)} />
@@ -169,6 +170,8 @@ function RunRow({ program: { test, seed, amongOurs } }: Props) {
     </>
   );
 }
+
+const hasBranched = computed(() => (frame.value?.branch ?? 0) > 0);
 
 function Status({ program }: Props) {
   const [stage, found, aim] = [onStage.value, fault.value, goingTo.value];
@@ -211,7 +214,13 @@ function Status({ program }: Props) {
         {program.test?.name} passed with seed {program.seed}.
       </p>
     );
-  return <p>Your program is on the stage. Put a key, crash a copy or cut links: it feels that at once.</p>;
+  if (hasBranched.value) return <p>You changed the past. The earlier run is kept under Branches (B).</p>;
+  return (
+    <p>
+      Your program is on the stage, and the course’s clients send it requests. Put a key, crash a copy or cut
+      links.
+    </p>
+  );
 }
 
 const Busy = ({ text, share }: { text: string; share?: number }) => (

@@ -176,7 +176,7 @@ export class Person {
 
   async picks(menu: 'View' | 'More' | 'Network', text: string): Promise<void> {
     await this.page.getByRole('button', { name: menu, exact: true }).click();
-    await this.item(text).click();
+    await this.item(text).filter({ visible: true }).click();
   }
 
   /** Opens a panel, unless it is open, and returns it. */
