@@ -27,7 +27,7 @@ async function finds(she: Person, ms = 700): Promise<void> {
   await she.standsAt(ms, EVENTFUL);
   await she.page.keyboard.press('f');
   await she.find.getByRole('radio', { name: 'Predicate' }).check();
-await field(she).focus();
+  await field(she).focus();
 }
 
 test('a predicate is found at the moments at which it becomes true, and the keys go from one to the next', async ({
@@ -68,14 +68,14 @@ test('what is typed while Find is on its way does nothing to the run', async ({ 
 test('words of events come first, and a predicate is one click away', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(700, EVENTFUL);
-await she.shows('find');
+  await she.shows('find');
   await field(she).fill('wins term 1');
   await field(she).press('Shift+Enter');
   await expect.poll(() => she.clock()).toBe(50);
   await expect.poll(() => told(she)).toEqual(['50.000 ms S1 wins term 1 with the votes of S1, S2, S3']);
-await field(she).fill('not S3.up');
-await she.find.getByRole('button', { name: 'Read it as a predicate' }).click();
-await expect.poll(() => she.clock()).toBe(300);
+  await field(she).fill('not S3.up');
+  await she.find.getByRole('button', { name: 'Read it as a predicate' }).click();
+  await expect.poll(() => she.clock()).toBe(300);
 });
 
 test('the field is completed by keyboard', async ({ visit }) => {

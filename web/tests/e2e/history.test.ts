@@ -133,7 +133,7 @@ test('a history that is not linearizable says why, and leads to the operation th
   await expect
     .poll(() => verdict(she).innerText())
     .toMatch(
-      /Key x: the longest order .* holds 1 of 2 operations\. After it C2 get x → empty has no place\./,
+      /Key x: the longest valid order covers 1 of 2 operations\. After it C2 get x → empty has no place\./,
     );
   await expect.poll(() => she.history.locator('.history-rows .h-misplaced.h-bar').count()).toBeGreaterThan(0);
   await verdict(she).getByRole('button', { name: 'C2 get x → empty' }).click();
