@@ -1,11 +1,63 @@
-/** The dialog that is open: one of the panels, or one that needs stage and panels. */
+/** The open dialog. None is part of the first load. */
 import { openDialog } from '../panels/dialogs';
 import { onDemand } from '../panels/on-demand';
-import { OpenDialog } from '../panels/open-dialog';
 import { BINDINGS } from './keys';
+import { useEffect, useRef } from 'preact/hooks';
+import { CutGroups } from '../panels/cut-groups';
+import { HelpDialog, type KeyName } from '../panels/help';
+import { Members } from '../panels/members';
+import { PasteDialog } from '../panels/paste';
+import { byHand } from '../panels/clipboard';
+import { Dialog } from '../panels/dialog';
 
 const Export = onDemand(() => import('../export/export-dialog').then((m) => m.ExportDialog));
 
+const Grader = onDemand(() => import('../panels/grader/grader').then((m) => m.Grader));
+
+const Gallery = onDemand(() => import('../panels/gallery/gallery').then((m) => m.Gallery));
+
+const Share = onDemand(() => import('../panels/share/share-dialog').then((m) => m.ShareDialog));
+
 export function Dialogs() {
-  return openDialog.value === 'export' ? <Export /> : <OpenDialog keys={BINDINGS} />;
+  switch (openDialog.value) {
+    case 'help':
+      return <HelpDialog bound={Object.keys(BINDINGS) as KeyName[]} />;
+    case 'paste':
+      return <PasteDialog />;
+    case 'grader':
+      return <Grader />;
+    case 'gallery':
+      return <Gallery />;
+    case 'share':
+      return <Share />;
+    case 'copy':
+      return <CopyByHand />;
+    case 'members':
+      return <Members />;
+    case 'groups':
+      return <CutGroups />;
+    case 'export':
+      return <Export />;
+    // `Hands` shows these, since they outlive their dialogs.
+    case 'lessons':
+    case 'teach':
+    case null:
+      return null;
+  }
+}
+
+/** A text that the browser did not let the page copy. */
+function CopyByHand() {
+  const area = useRef<HTMLTextAreaElement>(null);
+  const { what, text } = byHand.value;
+  // The dialog takes the focus when it opens, a moment after this.
+  useEffect(() => queueMicrotask(() => area.current?.select()), [text]);
+  return (
+    <Dialog title="Copy it yourself">
+      <label class="field">
+        <span class="label">This browser does not let the page copy. {what}:</span>
+        <textarea ref={area} class="mono" rows={6} readOnly value={text} />
+      </label>
+    </Dialog>
+  );
 }

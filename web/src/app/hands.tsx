@@ -5,7 +5,7 @@ import { Announcer } from '../panels/announcer';
 import { openDialog } from '../panels/dialogs';
 import { DropArea } from '../panels/drop-area';
 import { onDemand } from '../panels/on-demand';
-import { keepPanels } from '../panels/view';
+import { keepPanels, presenting } from '../panels/view';
 import { isKeptByNewer, keep, keptOnReload } from '../state/kept';
 import { tell } from '../state/notices';
 import { learning } from '../state/learning';
@@ -14,13 +14,14 @@ import { keptKeys } from './early-keys';
 import { onFocus, onKey } from './keys';
 
 const Lessons = onDemand(() => import('../lessons/lessons-on-page').then((m) => m.LessonsOnPage));
+const Presenter = onDemand(() => import('../panels/presenter/presenter').then((m) => m.PresenterBar));
 const Teach = onDemand(() => import('../teach/teach-dialog').then((m) => m.TeachDialog));
 
 /** Where a tab keeps that the page for teachers is open, for when it is loaded again. */
 const TEACHES = 'raft-playground.teaches';
 
 const KEPT_BY_NEWER =
-  'A newer version of this page has kept your progress, courses and salts in this browser. This one leaves them as they are, and keeps nothing. Reload to get the newer one.';
+  'A newer version of this page has stored your progress, courses and salts in this browser. This version saves nothing, so that they stay intact. Reload to update.';
 
 export function Hands() {
   useEffect(() => {
@@ -48,6 +49,7 @@ export function Hands() {
   });
   return (
     <>
+      {presenting.value ? <Presenter /> : null}
       <Announcer />
       <DropArea />
       {learning.value ? <Lessons /> : null}

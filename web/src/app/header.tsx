@@ -1,15 +1,27 @@
 /** The few words in the header, and the menus that hold everything else. */
 import { openDialog, type DialogName } from '../panels/dialogs';
-import { splitFoot, toggleFoot } from '../panels/feet';
+import {
+  splitFoot,
+  toggleFoot,
+  feet,
+  isSeen,
+  room,
+  shown,
+  timeTools,
+  togglePanel,
+  type Foot,
+  type View,
+  toggleSettings,
+} from '../panels/view';
 import { Icon } from '../panels/icons';
 import { Menu, type Item } from '../panels/menu';
-import { title } from '../panels/opened';
-import { feet, isSeen, room, shown, timeTools, togglePanel, type Foot, type View } from '../panels/view';
+import { title } from '../panels/open-text';
 import { redo, undo } from '../state/moment';
 import { fetched } from '../state/parts';
 import { can, restart } from '../state/run';
 import { theme, type Theme } from '../state/theme';
 import { playStory } from './opening';
+import { explainMarks } from '../panels/timeline/line';
 
 const NEXT: Record<Theme, Theme> = { system: 'light', light: 'dark', dark: 'system' };
 
@@ -49,7 +61,10 @@ export function Navigation() {
       foot('Find', 'find', 'F'),
       !phone && { text: 'Two side by side', shortcut: ';', on: feet.value.length > 1, run: splitFoot },
     ],
-    [{ text: 'Time tools', on: timeTools.value, run: () => (timeTools.value = !timeTools.value) }],
+    [
+      { text: 'Time tools', on: timeTools.value, run: () => (timeTools.value = !timeTools.value) },
+      { text: 'Marks on the time line', run: explainMarks },
+    ],
   ];
   const more = [
     [
@@ -58,7 +73,7 @@ export function Navigation() {
       { text: 'Start the run over', shortcut: 'R', run: restart },
     ],
     [
-      can('tune') && { text: 'Settings', shortcut: 'S', run: opens('settings') },
+      can('tune') && { text: 'Settings', shortcut: 'S', run: toggleSettings },
       can('act') && { text: 'Find a fault', run: findFault },
       { text: 'Course tests on our Raft', shortcut: 'V', run: opens('grader') },
       { text: 'Why did we lose the leader?', run: readLogs },

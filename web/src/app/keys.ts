@@ -1,18 +1,24 @@
 /** Everything that a key does. The words for it are on the sheet of keys, which is fetched when it is opened. */
-import { redo, stepBack, undo } from '../state/moment';
+import { redo, stepBack, undo, jumpTo } from '../state/moment';
 import { fetched } from '../state/parts';
-import { act, can, frame, restart, step, tellOfMoment, toggle, transport } from '../state/run';
+import { act, can, frame, restart, step, toggle, transport } from '../state/run';
 import { question, selected } from '../state/selection';
 import { neighbouringSpeed, singleKeys } from '../state/preferences';
 import { tool } from '../scene/tool';
-import { ask, closePanel, isSeen, view } from '../panels/view';
+import {
+  ask,
+  closePanel,
+  isSeen,
+  view,
+  splitFoot,
+  toggleFoot,
+  presenting,
+  toggleSettings,
+} from '../panels/view';
 import { openDialog, type DialogName } from '../panels/dialogs';
-import { splitFoot, toggleFoot } from '../panels/feet';
 import type { KeyName } from '../panels/help';
 import { cutCount, replicaName } from '../panels/packed';
 import { copyLink } from '../panels/share/copy-link';
-import { jumpTo } from '../panels/timeline/landmark';
-import { presenting } from '../state/presenting';
 import { toNextCaption } from '../state/tour';
 import { replicaIndex } from '../panels/standing';
 import { replicaOffers, take, type ReplicaOffer } from '../state/offers';
@@ -42,10 +48,7 @@ function chosenMessage(): number | null {
 function withReplica(which: ReplicaOffer): () => void {
   return () => {
     const [name, now] = [chosenReplica(), frame.peek()];
-    if (!name || !now) return;
-    const offer = replicaOffers(now, name)[which];
-    if (offer.not) tellOfMoment(offer.not);
-    else take(offer);
+    if (name && now) take(replicaOffers(now, name)[which]);
   };
 }
 
@@ -68,6 +71,7 @@ function opens(name: DialogName, isSupported: boolean): void {
 function leave(): void {
   if (openDialog.value) openDialog.value = null;
   else if (inStory.value) inStory.value = false;
+  else if (document.querySelector('.sheet')) toggleSettings();
   else if (tool.value === 'cut') tool.value = 'select';
   else if (question.value) question.value = null;
   else if (selected.value) selected.value = null;
@@ -123,7 +127,9 @@ export const BINDINGS: Record<KeyName, Binding> = {
   presenter: { on: ['z'], run: () => void presenter().then((part) => part?.togglePresenter()) },
   settings: {
     on: ['s'],
-    run: () => opens('settings', can('tune')),
+    run: () => {
+      if (can('tune')) toggleSettings();
+    },
   },
   link: { on: ['l'], run: () => void copyLink() },
   help: { on: ['?'], run: () => (openDialog.value = 'help') },
@@ -186,7 +192,7 @@ export function onKey(e: KeyboardEvent): void {
   const leaves = e.key === 'Escape';
   if (target?.closest(FIELDS)) {
     if (leaves && target instanceof HTMLElement) target.blur();
-    if (!leaves || openDialog.value !== 'settings') return;
+    if (!leaves || !target.closest('.sheet')) return;
   }
   if ((e.key.length === 1 || e.key === 'Enter') && performance.now() - opened < OPENING) {
     // Space and Enter would press the button that has the focus.

@@ -118,6 +118,7 @@ export function Near({ name, at, reach, children }: NearProps) {
 /** What the buttons should leave free, and how much covering a pixel of it costs. */
 const OBSTACLES = {
   '.body, .toolbar > button': 20,
+  '.name, .term': 60,
   '.role': 6,
   '.scene-legend': 2,
   '.scene-links > g:first-child': 0.1,
@@ -141,7 +142,10 @@ function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void
     [x + gap, top],
     [x - gap - width, top],
   ]);
-  const around = [y + gap, y - gap - height].flatMap((top) =>
+  // A small ring has no gap for the bar, which then goes above or below the whole ring.
+  const rows = layout.replicas.map((spot) => room.top + spot.y * zoom);
+  const outside = layout.radius < 24 ? [Math.max(...rows) + gap, Math.min(...rows) - gap - height] : [];
+  const around = [y + gap, y - gap - height, ...outside].flatMap((top) =>
     [x - width / 2, x - gap, x + gap - width].map((left) => [left, top]),
   );
   const places = [...beside, ...around].map(([wantedLeft = 0, wantedTop = 0]) => {

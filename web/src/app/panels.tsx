@@ -9,18 +9,20 @@ import {
   isGuided,
   isSeen,
   room,
+  settingsOpen,
   showFoot,
   shown,
   togglePanel,
   workbench,
   type Foot,
   type View,
+  presenting,
 } from '../panels/view';
 import { Logs } from '../scene/logs';
-import { presenting } from '../state/presenting';
-import { onceRunning } from '../state/run';
+import { can, onceRunning } from '../state/run';
 import { inStory } from './opening';
 import css from './panels.css?inline';
+import { question } from '../state/selection';
 
 adopt(css);
 
@@ -46,6 +48,13 @@ const PANELS: Record<View | Foot, ComponentType> = {
   diagram: onDemand(() => import('../diagram/diagram').then((m) => m.Diagram)),
 };
 
+const Settings = onDemand(() => import('../panels/settings/sheet').then((m) => m.SettingsSheet));
+
+export function panelNamed(name: View | Foot) {
+  const Panel = PANELS[name];
+  return <Panel key={name} />;
+}
+
 /** From top to bottom, whichever was opened first. */
 const ORDER = ['client', 'inspector', 'events'] as const;
 
@@ -58,6 +67,7 @@ export function Panels() {
           <bench.Panel />
         </aside>
       )}
+      {settingsOpen.value && can('tune') && !inStory.value && !presenting.value ? <Settings /> : null}
       <OfRun />
     </>
   );
@@ -105,16 +115,22 @@ function OfRun() {
 }
 
 function Closable({ panel }: { panel: View }) {
-  const Panel = PANELS[panel];
+  // Closing an answer leads back to whatever it replaced.
+  const isAnswer = panel === 'inspector' && question.value !== null;
   const close = ({ detail }: MouseEvent): void => {
-    closePanel(panel);
+    if (isAnswer) question.value = null;
+    else closePanel(panel);
     // The button goes with its panel, and the keyboard needs a place to go on from.
     if (detail === 0) document.getElementById('stage')?.focus();
   };
   return (
     <div class="closable" data-panel={panel}>
-      <Panel />
-      <button class="quiet square" aria-label={`Close ${NAMES[panel]}`} onClick={close}>
+      {panelNamed(panel)}
+      <button
+        class="quiet square"
+        aria-label={`Close ${isAnswer ? 'the answer' : NAMES[panel]}`}
+        onClick={close}
+      >
         <Icon name="close" />
       </button>
     </div>
@@ -142,12 +158,5 @@ function Tabs() {
 }
 
 function Feet({ of }: { of: readonly Foot[] }) {
-  return (
-    <div class={of.length > 1 ? 'feet two' : 'feet'}>
-      {of.map((foot) => {
-        const Panel = PANELS[foot];
-        return <Panel key={foot} />;
-      })}
-    </div>
-  );
+  return <div class={of.length > 1 ? 'feet two' : 'feet'}>{of.map(panelNamed)}</div>;
 }

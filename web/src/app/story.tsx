@@ -6,7 +6,7 @@ import { adopt } from '../adopt';
 import { REPLICA } from '../engine/protocol';
 import { openDialog } from '../panels/dialogs';
 import { read, replicaCount, replicaName } from '../panels/packed';
-import { feet, shown, view, workbench } from '../panels/view';
+import { feet, shown, view, workbench, settingsOpen } from '../panels/view';
 import { stageLayout } from '../scene/stage_view';
 import { act, frame, play, runsSeen, transport } from '../state/run';
 import { beatOf, CHAPTERS, type Beat } from './beats';
@@ -25,7 +25,8 @@ const leave = (): void => void (inStory.value = false);
 
 /** Sets the pace, and ends the story when the visitor asks for another run or a panel. */
 function direct(): () => void {
-  const wishes = () => [runsSeen.value, shown.value, view.value, feet.value, workbench.value?.name].join();
+  const wishes = () =>
+    [runsSeen.value, shown.value, view.value, feet.value, settingsOpen.value, workbench.value?.name].join();
   const before = wishes();
   const ends = [
     effect(() => void (transport.hurry.value = beat.value.speed)),

@@ -8,21 +8,40 @@ import { ask } from '../panels/view';
 import { tool } from '../scene/tool';
 import { changedFrame } from '../state/paced-frame';
 import { lostQuorum, standingOf } from '../panels/standing';
-import { act, can } from '../state/run';
+import { act, can, tellOfMoment } from '../state/run';
 import { question } from '../state/selection';
+import { forbids } from '../state/offers';
 
 export function Toolbar() {
   const whole = useComputed(() => !changedFrame.value || cutCount(changedFrame.value) === 0).value;
+  const limits = forbids.value;
+  const noPut = limits?.kinds('request');
   const network = [
     [
-      can('cut') && { text: 'Cut links', shortcut: 'X', run: () => (tool.value = 'cut') },
-      { text: 'Cut groups…', shortcut: 'G', run: () => (openDialog.value = 'groups') },
-      { text: 'Heal all', shortcut: 'H', disabled: whole, run: () => act({ do: 'heal' }) },
+      can('cut') && {
+        text: 'Cut links',
+        shortcut: 'X',
+        not: limits?.kinds('cut'),
+        run: () => (tool.value = 'cut'),
+      },
+      {
+        text: 'Cut groups…',
+        shortcut: 'G',
+        not: limits?.kinds('cut', 'partition'),
+        run: () => (openDialog.value = 'groups'),
+      },
+      {
+        text: 'Heal all',
+        shortcut: 'H',
+        not: whole ? 'No link is cut.' : limits?.action({ do: 'heal' }),
+        run: () => act({ do: 'heal' }),
+      },
     ],
     [
       can('configure') && {
         text: 'Change members…',
         shortcut: 'M',
+        not: limits?.kinds('configure'),
         run: () => (openDialog.value = 'members'),
       },
     ],
@@ -30,7 +49,11 @@ export function Toolbar() {
   return (
     <>
       {can('request') && (
-        <button title="Store or read a value (P)" onClick={() => ask({ op: 'put' })}>
+        <button
+          aria-disabled={noPut !== undefined}
+          title={noPut ?? 'Store or read a value (P)'}
+          onClick={() => (noPut ? tellOfMoment(noPut) : ask({ op: 'put' }))}
+        >
           <Icon name="key" />
           Put a key…
         </button>

@@ -6,7 +6,7 @@ import { flightOf } from '../engine/protocol';
 import { keepStretch } from '../state/diagram';
 import { goTo } from '../state/moment';
 import { frame, playing, shownName } from '../state/run';
-import { pointedMessage } from '../state/pointing';
+import { pointedMessage } from '../scene/hit';
 import { hovered, selected, type Hover } from '../state/selection';
 import { palette, watchPalette } from '../scene/palette';
 import { Gestures } from '../panels/history/gestures';
@@ -39,7 +39,7 @@ const LABEL =
   'and End go to the ends, 0 shows all.';
 
 /** Left of the picture stand the names. */
-export const GUTTER = 44;
+const GUTTER = 44;
 
 const ZOOM = 1.5;
 

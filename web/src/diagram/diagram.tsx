@@ -51,7 +51,7 @@ function Controls() {
 function told(): string {
   if (goingTo.value !== null) return `Going to ${ms(goingTo.value)} ms.`;
   const now = stretch.value;
-  if (!now) return 'The run is being read.';
+  if (!now) return 'Reading the run…';
   if (!now.done) return `Reading the run: ${ms(now.upTo)} of ${ms(frame.peek()?.end ?? 0)} ms.`;
   if (now.cells.length > 0) return 'Too many messages to draw, so bars count them. Zoom in to see them.';
   const at = cursor.value === null ? -1 : flightOf(now.arrows, cursor.value);

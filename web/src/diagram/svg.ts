@@ -1,7 +1,7 @@
 /** The picture as a file of its own: what is seen, in light colours whatever the page has. */
 import { readPalette, type Palette } from '../scene/palette';
 import { settings, shownName } from '../state/run';
-import { title } from '../panels/opened';
+import { title } from '../panels/open-text';
 import type { Document } from '../panels/download';
 import { AXIS, drawAxis, drawRows } from './draw';
 import { drawing } from './look';

@@ -62,7 +62,7 @@ function agrees(kind: number, index: number): string {
 const ENDS: Record<number, string> = {
   [OUTCOME.LOST]: 'lost by the network',
   [OUTCOME.CUT]: 'met a cut link',
-  [OUTCOME.DOWN]: 'arrived where no one was up',
+  [OUTCOME.DOWN]: 'reached a crashed replica',
   [OUTCOME.DROPPED]: 'dropped by hand',
 };
 
@@ -73,7 +73,7 @@ function times(arrows: Float64Array, at: number): string {
     arrows[at + ARROW.OUTCOME]!,
   ];
   const took = duration(ends - sent);
-  if (outcome < 0) return `sent at ${ms(sent)} ms, to arrive at ${ms(ends)} ms`;
+  if (outcome < 0) return `sent at ${ms(sent)} ms, due at ${ms(ends)} ms`;
   if (outcome === OUTCOME.DELIVERED)
     return `sent at ${ms(sent)} ms, arrived at ${ms(ends)} ms, after ${took}`;
   return `sent at ${ms(sent)} ms, ${ENDS[outcome]} at ${ms(ends)} ms, after ${took}`;
@@ -126,7 +126,7 @@ export function cellTold({ from, to, counts }: CellAt, name: string): Told {
   const lost = counts[SHADE.LOST]!;
   return {
     title: `${name}: ${plural(sent, 'message')} sent, ${ms(from)} to ${ms(to)} ms`,
-    lines: [...lines, ...(lost > 0 ? [`${count(lost)} for it ended on the way`] : [])],
+    lines: [...lines, ...(lost > 0 ? [`${count(lost)} lost on the way to it`] : [])],
   };
 }
 

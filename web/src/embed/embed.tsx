@@ -3,30 +3,23 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import { render } from 'preact';
 import { adopt } from '../adopt';
 import { Announcer } from '../panels/announcer';
-import { ClientPanel } from '../panels/client';
-import { EventsPanel } from '../panels/events';
-import { Inspector } from '../panels/inspector/inspector';
 import { Notices } from '../panels/notices';
-import { onDemand } from '../panels/on-demand';
-import { title } from '../panels/opened';
+import { title } from '../panels/open-text';
 import { fragmentOfRun } from '../panels/share/address';
 import { Transport } from '../panels/transport';
 import { ViolationBanner } from '../app/commentary';
-import { Logs } from '../scene/logs';
 import { StageArea } from '../app/stage-area';
 import { question } from '../state/selection';
 import { applyTheme, theme } from '../state/theme';
 import css from './embed.css?inline';
 import { parametersOf, type Panel, type Parameters } from './parameters';
+import { panelNamed } from '../app/panels';
 
 adopt(css);
 
-const Diagram = onDemand(() => import('../diagram/diagram').then((m) => m.Diagram));
-
-const History = onDemand(() => import('../panels/history/history').then((m) => m.History));
-
 /** Beside the stage where there is room, else below it. */
-const SIDE: Panel[] = ['events', 'inspector', 'client'];
+const SIDE = ['inspector', 'events', 'client'] as const;
+const BELOW = ['logs', 'diagram', 'history'] as const;
 
 export function show(root: HTMLElement): void {
   const { panels, theme: asked, wrong } = parametersOf(location.search);
@@ -56,19 +49,11 @@ function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {
               <WholePage />
             </StageArea>
           ) : null}
-          {has('logs') ? (
-            <section class="logs-panel" aria-label="Logs">
-              <Logs />
-            </section>
-          ) : null}
-          {has('diagram') ? <Diagram /> : null}
-          {has('history') ? <History /> : null}
+          {BELOW.filter(has).map(panelNamed)}
         </div>
         {side.length > 0 ? (
           <aside class="embed-side" aria-label="Details">
-            {has('inspector') ? <Inspector /> : null}
-            {has('events') ? <EventsPanel /> : null}
-            {has('client') ? <ClientPanel /> : null}
+            {side.map(panelNamed)}
           </aside>
         ) : null}
       </div>

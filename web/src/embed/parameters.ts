@@ -1,16 +1,7 @@
 /** What the address of an embedded page says: `?embed=stage,logs&theme=dark`. `web/docs/embed.md` tells it to others. */
 import type { Theme } from '../state/theme';
 
-export const PANELS = [
-  'stage',
-  'transport',
-  'logs',
-  'diagram',
-  'history',
-  'events',
-  'inspector',
-  'client',
-] as const;
+const PANELS = ['stage', 'transport', 'logs', 'diagram', 'history', 'events', 'inspector', 'client'] as const;
 
 export type Panel = (typeof PANELS)[number];
 
@@ -35,13 +26,13 @@ export function parametersOf(search: string): Parameters {
   const named = names.filter((name) => name !== '');
   const isPanel = (name: string): name is Panel => PANELS.some((panel) => panel === name);
   for (const name of named.filter((other) => !isPanel(other))) {
-    wrong.push(`embed: ${quoted(name)} is no panel; there are ${PANELS.join(', ')}`);
+    wrong.push(`embed: ${quoted(name)} is not a panel; choose from ${PANELS.join(', ')}`);
   }
   const chosen = PANELS.filter((panel) => named.includes(panel));
   const asked = given.get('theme');
   const theme = THEMES.find((name) => name === asked);
   if (asked !== null && theme === undefined) {
-    wrong.push(`theme: ${quoted(asked)} is none; there are ${THEMES.join(' and ')}`);
+    wrong.push(`theme: ${quoted(asked)} is not a theme; the themes are ${THEMES.join(' and ')}`);
   }
   return { panels: chosen.length > 0 ? chosen : USUAL, theme: theme ?? 'system', wrong };
 }

@@ -29,10 +29,10 @@ export function ExportDialog() {
             pixels.
           </Row>
           <Row name="Diagram" of={{ Open: () => open('diagram') }} busy={busy}>
-            Every message as an arrow in time. Its own buttons save the stretch that it shows, as SVG or PNG.
+            Every message as an arrow in time. Use its buttons to save the visible part as SVG or PNG.
           </Row>
           <Row name="History" of={{ Open: () => open('history') }} busy={busy}>
-            What the clients asked and were told: saved in the same way.
+            The clients’ requests and answers. Save it the same way.
           </Row>
         </section>
         <section aria-label="The run, from its start to this moment">

@@ -48,7 +48,7 @@ export function FilmForm({ busy }: { busy: boolean }) {
         </button>
       </form>
       <p class={span && type ? 'film-length' : 'wrong'} role="status">
-        {type ? lengthOrWrong(read) : 'This browser has no encoder for films (MediaRecorder).'}
+        {type ? lengthOrWrong(read) : 'This browser cannot record films: it lacks MediaRecorder.'}
       </p>
     </section>
   );

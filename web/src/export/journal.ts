@@ -34,7 +34,7 @@ export async function saveJournal(format: JournalFormat, pace: Pace, most = MOST
     pace.at(answer.share);
     if (length > most) {
       return new Wrong(
-        `The trace is longer than ${most.toLocaleString('en')} characters, the most that the page writes. Save the run, and use: node cli.mjs trace RUN --format ${format}`,
+        `The trace is longer than ${most.toLocaleString('en')} characters, the page’s limit. Save the run, and use: node cli.mjs trace RUN --format ${format}`,
       );
     }
     if (answer.done) break;

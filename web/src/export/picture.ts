@@ -5,7 +5,7 @@ import type { Frame } from '../engine/protocol';
 import { frame, settings } from '../state/run';
 import { download, drawing, fileName } from '../panels/download';
 import { ms } from '../panels/format';
-import { title } from '../panels/opened';
+import { title } from '../panels/open-text';
 
 /** The stage on the page, whose size and colours a picture of it has. */
 export function stageOnPage(): { size: { width: number; height: number }; palette: Palette } | null {

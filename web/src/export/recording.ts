@@ -26,7 +26,7 @@ export function filmType(): string | undefined {
 /** Saves the film and says under which name. The run goes through the span meanwhile, and back to where it stood. */
 export async function saveFilm(span: Span, pace: Pace): Promise<string | Wrong> {
   const [type, stage, here] = [filmType(), stageOnPage(), frame.peek()];
-  if (type === undefined) return new Wrong('This browser has no encoder for films (MediaRecorder).');
+  if (type === undefined) return new Wrong('This browser cannot record films: it lacks MediaRecorder.');
   if (!stage || !here) return new Wrong('There is no run on the stage now.');
   pause();
   const scene = new StageDrawing(stage.size, stage.palette);

@@ -4,7 +4,7 @@
 export const RATE = 25;
 
 /** The longest film, in seconds. */
-export const LONGEST = 60;
+const LONGEST = 60;
 
 export interface Span {
   /** µs of virtual time. */
@@ -29,12 +29,12 @@ export function spanOf(from: string, to: string, speed: number, end: number): Sp
   const [first, last] = [readMs(from), readMs(to)];
   if (first === null || last === null || last > end * 1000)
     return `Times are numbers from 0 to ${end.toLocaleString('en')} ms.`;
-  if (first >= last) return 'It has to end after it begins.';
+  if (first >= last) return 'The end must come after the start.';
   const span = { from: first, to: last, speed };
   const length = lengthOf(span);
   return length <= LONGEST
     ? span
-    : `The film would be ${seconds(length)} long; at most ${LONGEST} s are recorded. Take a shorter span, or a higher speed.`;
+    : `The film would be ${seconds(length)} long; at most ${LONGEST} s are recorded. Choose a shorter span or a higher speed.`;
 }
 
 /** Milliseconds as whole microseconds. */

@@ -60,8 +60,7 @@ export function programOf(all: Record<string, string>, main?: string): Program |
   const paths = Object.keys(all).sort();
   const wrong = (message: string): BadInput => ({ place: 'program', message });
   if (paths.length > MOST_FILES) return wrong(`has more than ${MOST_FILES} files, the most that are read`);
-  if (Object.values(all).join('').length > MOST_CHARACTERS)
-    return wrong('is larger than 1 MB, the most that is read');
+  if (Object.values(all).join('').length > MOST_CHARACTERS) return wrong('is larger than 1 MB, the limit');
   if (paths.some((path) => /(^|\/)\.{0,2}(\/|$)|\0/.test(path)))
     return wrong('has a file with an invalid path');
   const first = main ?? paths.toSorted((one, other) => rank(other, all[other]!) - rank(one, all[one]!))[0];

@@ -4,7 +4,7 @@ import type { ForWhom, OpenExercise } from '../engine/exercise-protocol';
 import { clearForm } from '../panels/form';
 import { openText } from '../panels/open-text';
 import { openDialog } from '../panels/dialogs';
-import { view, workbench } from '../panels/view';
+import { view, workbench, settingsOpen } from '../panels/view';
 import { fetched } from '../state/parts';
 import { ask, frame, pause, playing, settings, tellOfRun, transport } from '../state/run';
 import { loadLesson, type Lesson } from './lesson';
@@ -29,6 +29,7 @@ export const exercise = signal<ExerciseAtHand | null>(null);
 export function clearAway(): void {
   view.value = null;
   workbench.value = null;
+  settingsOpen.value = false;
   transport.leaveToRule();
   clearForm();
 }

@@ -19,6 +19,7 @@ import { clearAway, exercise, holdBack, lesson, tag, tellOfExercise, type Exerci
 import { examine, inquire } from './examiner';
 import { follow, isRunOf, timed } from './following';
 import { solve } from './progress';
+import { forbids } from '../state/offers';
 
 /** Of a long run: which of its actions are left in. */
 export const left = signal<boolean[]>([]);
@@ -50,6 +51,7 @@ export const isOnStage = computed(() => exercise.value !== null && isRunOf(stage
 effect(() => {
   const at = isOnStage.value ? exercise.value : null;
   guard.value = at && guarding(at);
+  forbids.value = at && { action: refusalsIn(at), kinds: (...kinds) => refusalOfKinds(at, kinds) };
   if (at?.kind === 'bug') keepSecret(stage.value);
 });
 
@@ -132,7 +134,7 @@ export async function sign(name: string, sure = false): Promise<void> {
   // What she says from now on is of the run that comes.
   answers.value = {};
   await beginExercise(at.of, at.back, () => answers.peek());
-  if (name !== '') tellOfExercise(`“${name}” has a run of its own, which is on the stage.`);
+  if (name !== '') tellOfExercise(`“${name}” has a run of its own. It is on the stage now.`);
 }
 
 /** A tag as it counts. */
@@ -407,6 +409,31 @@ const guarding =
     return { type: 'refused', why: { place: 'action', message: refused } };
   };
 
+/** Asks the judge about actions before anyone tries them. An answer stays until the next one is in, so nothing flickers. */
+function refusalsIn(at: ExerciseAtHand): (action: Action) => string | undefined {
+  const situation = computed(() => {
+    const now = frame.value?.now ?? 0;
+    const done = actions.value.filter((action) => action.at <= now).length;
+    return [changes.value, done, now / 1000 >= (at.budget?.timeMs ?? Infinity)].join();
+  });
+  const askedIn = new Map<string, string>();
+  const reasons = signal<Record<string, string | null>>({});
+  return (action) => {
+    const [key, now] = [JSON.stringify(action), situation.value];
+    if (askedIn.get(key) !== now) {
+      askedIn.set(key, now);
+      void refusalOf(at, action).then((reason) => (reasons.value = { ...reasons.peek(), [key]: reason }));
+    }
+    return reasons.value[key] ?? undefined;
+  };
+}
+
+function refusalOfKinds(at: ExerciseAtHand, kinds: readonly string[]): string | undefined {
+  if (awaitsName(at)) return nameFirst(at);
+  const isAllowed = actsOnRun(at) && at.allowed?.some((permit) => kinds.includes(permit.do));
+  return isAllowed ? undefined : `"${at.title}" does not allow this.`;
+}
+
 /** Why an action may not be done now: what was done later gives way to it. Whether it is allowed is for the judge to say. */
 async function refusalOf(at: ExerciseAtHand, action: Action): Promise<string | null> {
   const { title, budget } = at;
@@ -426,7 +453,7 @@ async function refusalOf(at: ExerciseAtHand, action: Action): Promise<string | n
   if ('refused' in told || told.answer === null) return null;
   const { allowed, overBudget } = told.answer;
   const isLate = then / 1000 > (budget?.timeMs ?? Infinity);
-  const instead = isLate ? ' Go back on the time line.' : ' Undo takes the last one back.';
+  const instead = isLate ? ' Go back on the time line.' : ' Undo an action to try another.';
   return `"${title}" does not allow this. Allowed: ${allowed.replaceAll('_', ' ')}.${overBudget ? instead : ''}`;
 }
 

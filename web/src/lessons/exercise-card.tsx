@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { AskFirst } from '../panels/fields';
 import { count, ms } from '../panels/format';
 import { Icon } from '../panels/icons';
-import { room, view } from '../panels/view';
+import { presenting, room, view } from '../panels/view';
 import { slowFrame } from '../state/paced-frame';
 import { playing } from '../state/run';
 import { comings } from './as-left';
@@ -26,10 +26,13 @@ import {
 import { Work } from './exercise-work';
 import { HandIn, Signature } from './hand-in';
 import { Prose } from './prose';
+import { useSignal } from '@preact/signals';
 
 export function ExerciseCard({ exercise }: { exercise: ExerciseAtHand }) {
   useEffect(() => keepExercise(exercise), [exercise]);
   const head = useRef<HTMLHeadingElement>(null);
+  // A phone has room for either the whole text or the stage.
+  const whole = useSignal(false);
   const waits = awaitsName(exercise);
   // Whoever types her name has another run of the same exercise, and goes on where she is.
   useEffect(() => {
@@ -39,17 +42,28 @@ export function ExerciseCard({ exercise }: { exercise: ExerciseAtHand }) {
   // On a phone the goal comes first while a panel is open.
   const panel = room.value === 'phone' ? view.value : null;
   useEffect(() => {
+    whole.value = false;
     if (panel) head.current?.parentElement?.scrollTo(0, 0);
-  }, [panel]);
+  }, [panel, exercise.id]);
   return (
-    <section class="guide" data-kind={exercise.kind} aria-label="Exercise" data-region tabIndex={-1}>
+    <section
+      class="guide"
+      data-kind={exercise.kind}
+      data-whole={whole.value && !presenting.value}
+      aria-label="Exercise"
+      data-region
+      tabIndex={-1}
+    >
       <header class="guide-head">
         <p class="eyebrow">{['Exercise', exercise.section].filter(Boolean).join(' · ')}</p>
         {exercise.back ? (
           <button class="go" onClick={exercise.back}>
-            Go on writing
+            Back to editing
           </button>
         ) : null}
+        <button class="go guide-whole" onClick={() => (whole.value = !whole.value)}>
+          {whole.value ? 'Show stage' : 'Read all'}
+        </button>
         <AskFirst
           look="quiet"
           key={exercise.id}
@@ -163,7 +177,7 @@ function Used({ exercise }: { exercise: ExerciseAtHand }) {
       </p>
       {now >= budget.timeMs * 1000 ? (
         <p class="refused" role="alert">
-          The time is up. Go back on the time line, or press <kbd>R</kbd> to start the run over.
+          The time is up. Go back on the time line, or start over.
         </p>
       ) : null}
     </>

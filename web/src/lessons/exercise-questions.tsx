@@ -30,7 +30,7 @@ export function Questions({ exercise }: { exercise: ExerciseAtHand }) {
       {revealed.value ? null : (
         <div class="let-go-on">
           <button class="primary" disabled={open > 0} onClick={() => void reveal(exercise)}>
-            Let it go on
+            Continue the run
           </button>
           <span class="quiet-text">
             {open > 0

@@ -79,7 +79,7 @@ function OtherName() {
       <p>Another name gets another run. You will lose your work in this one.</p>
       <button onClick={() => void sign(tag.peek())}>{`Stay “${tag.value}”`}</button>
       <button class="danger" onClick={() => void sign(name, true)}>
-        Begin another run
+        Start another run
       </button>
     </div>
   );

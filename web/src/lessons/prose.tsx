@@ -2,7 +2,10 @@
 import { micromark } from 'micromark';
 import { useMemo } from 'preact/hooks';
 
+/** A keyboard hint such as "(`C`)", which touch screens hide. */
+const SHORTCUT = / \((shortcut )?(<code>[A-Z\d.,]<\/code> ?)+(again)?\)/g;
+
 export function Prose({ of }: { of: string }) {
-  const html = useMemo(() => micromark(of), [of]);
+  const html = useMemo(() => micromark(of).replace(SHORTCUT, '<span class="shortcut">$&</span>'), [of]);
   return <div class="prose" dangerouslySetInnerHTML={{ __html: html }} />;
 }

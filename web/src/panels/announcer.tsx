@@ -21,7 +21,7 @@ export function remember(client: string, from: number): void {
   own.push({ client, from });
 }
 
-export function describe({ op, outcome, value, from, asked, answered }: AnswerView): string {
+function describe({ op, outcome, value, from, asked, answered }: AnswerView): string {
   const took = answered === null ? '' : `, after ${duration(answered - asked)}`;
   return `${op}: ${outcome}${value === null ? '' : ` ${value || 'empty'}`}${from ? ` from ${from}` : ''}${took}.`;
 }

@@ -29,7 +29,7 @@ const latest = computed(() => {
 });
 
 export function LatestAnswers() {
-  return <Answers of={latest.value} empty="Nobody has asked anything yet. Put a key to begin." />;
+  return <Answers of={latest.value} empty="No requests yet. Put a key to begin." />;
 }
 
 export function Answers({ of, empty }: { of: AnswerView[]; empty: string }) {

@@ -5,9 +5,9 @@ import { settings } from '../state/run';
 import { adopt } from '../adopt';
 import css from './chart-controls.css?inline';
 import { download, drawing, fileName, type Document } from './download';
-import { closeFoot } from './feet';
+import { closeFoot } from './view';
 import { Icon } from './icons';
-import { title } from './opened';
+import { title } from './open-text';
 
 adopt(css);
 

@@ -13,7 +13,7 @@ import { Select } from './select';
 import css from './client.css?inline';
 import { clientNames, replicaNames } from './packed';
 import { clients as clientCount, replicas as replicaCount } from '../state/paced-frame';
-import { tune } from './tune';
+import { tune, forbids } from '../state/offers';
 import { showFoot } from './view';
 
 adopt(css);
@@ -88,6 +88,7 @@ function RequestForm() {
   const client = clients.includes(form.client.value) ? form.client.value : (clients[0] ?? 'C1');
   const to = replicas.includes(form.to.value) ? form.to.value : 'leader';
 
+  const forbidden = forbids.value?.kinds('request');
   const send = async (): Promise<void> => {
     const action: Action = { do: 'request', client, to, ...operation() };
     const now = frame.peek()?.now ?? 0;
@@ -135,7 +136,13 @@ function RequestForm() {
           set={(v) => (form.to.value = v)}
         />
       </div>
-      <button class="primary" type="submit" disabled={clients.length === 0}>
+      <button
+        class="primary"
+        type="submit"
+        aria-disabled={forbidden !== undefined}
+        title={forbidden}
+        disabled={clients.length === 0}
+      >
         Send
       </button>
       {refused.value ? <p class="wrong">{refused}</p> : null}
@@ -185,7 +192,7 @@ function Workload() {
           void tune({ workload: { rate: start ? usual.value : 0 } });
         }}
       >
-        Clients ask by themselves
+        Generate load
       </Switch>
       {on ? (
         <div class="pair">

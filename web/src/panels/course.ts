@@ -19,7 +19,7 @@ export const openCourseFile = (text: string, from?: string): boolean => take(rea
 /** An exercise that came as a file is a course of its own. */
 export function openExerciseFile(text: string, from?: string): boolean {
   const name = nameOf(text);
-  const message = 'it needs an "id" of small letters, digits and hyphens, and a "title"';
+  const message = 'it needs an "id" of lowercase letters, digits and hyphens, and a "title"';
   const read = name && { title: name.title, lessons: [], exercises: [{ text }] };
   return take(read ?? { place: 'exercise', message }, from);
 }
@@ -42,7 +42,7 @@ function take(read: Course | BadInput, from?: string): boolean {
   });
   if (before !== null && JSON.stringify(before) !== JSON.stringify(read)) {
     const back = { text: 'Back to it', press: () => void take(before) };
-    tell(`“${read.title}” stands in the place of “${before.title}”.`, 'info', back);
+    tell(`“${read.title}” replaces “${before.title}”.`, 'info', back);
   }
   keep(KEPT, JSON.stringify(read));
   return true;

@@ -2,11 +2,9 @@
 import { useSignal } from '@preact/signals';
 import { majority } from '../state/roles';
 import { act } from '../state/run';
-import { crossing, type Direction } from './crossing';
+import { crossing, type Direction, replicaNames } from './packed';
 import { close, Dialog } from './dialog';
-import { EachReplica } from './each-replica';
-import { Segments } from './fields';
-import { replicaNames } from './packed';
+import { EachReplica, Segments } from './fields';
 import { replicas } from '../state/paced-frame';
 
 type Side = 'A' | 'B' | 'out';

@@ -6,13 +6,14 @@ import { isModal, openDialog } from './dialogs';
 import css from './dialogs.css?inline';
 import { Icon } from './icons';
 import { Notices } from './notices';
+import type { Signal } from '@preact/signals';
 
 adopt(css);
 
 interface DialogProps {
   title: string;
-  /** A sheet at the side leaves the stage in sight and in reach. */
-  sheet?: boolean;
+  /** Makes it a sheet beside the stage, which stays usable; closing it sets this to false. */
+  sheet?: Signal<boolean>;
   children: ComponentChildren;
 }
 
@@ -22,6 +23,7 @@ export function close(): void {
 
 export function Dialog({ title, sheet, children }: DialogProps) {
   const box = useRef<HTMLDialogElement>(null);
+  const leave = sheet ? () => void (sheet.value = false) : close;
   const id = useId();
   /** Whether the press began beside the dialog: a text that is selected may be let go there. */
   const beside = useRef(false);
@@ -29,11 +31,11 @@ export function Dialog({ title, sheet, children }: DialogProps) {
     const [dialog, before] = [box.current!, document.activeElement];
     if (sheet) dialog.show();
     else dialog.showModal();
-    isModal.value = !sheet;
+    if (!sheet) isModal.value = true;
     // Not its first button: what a reader hears first is the title.
     (dialog.querySelector<HTMLElement>('[autofocus]') ?? dialog).focus();
     return () => {
-      isModal.value = false;
+      if (!sheet) isModal.value = false;
       // What was opened from it may have taken the focus by now.
       const now = document.activeElement;
       if (before instanceof HTMLElement && (now === document.body || dialog.contains(now))) before.focus();
@@ -47,7 +49,7 @@ export function Dialog({ title, sheet, children }: DialogProps) {
       tabIndex={-1}
       onClose={(e) => {
         // The event comes a little after the key: by then another dialog may stand in this one's place.
-        if (e.currentTarget.isConnected) close();
+        if (e.currentTarget.isConnected) leave();
       }}
       // What is pressed on the backdrop is the dialog itself, not what is in it.
       onPointerDown={(e) => (beside.current = e.target === e.currentTarget)}
@@ -58,7 +60,7 @@ export function Dialog({ title, sheet, children }: DialogProps) {
       <div class="dialog-body">
         <div class="dialog-head">
           <h2 id={id}>{title}</h2>
-          <button class="quiet square" aria-label="Close" onClick={close}>
+          <button class="quiet square" aria-label="Close" onClick={leave}>
             <Icon name="close" />
           </button>
         </div>

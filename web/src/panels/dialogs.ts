@@ -2,7 +2,6 @@
 import { signal } from '@preact/signals';
 
 export type DialogName =
-  | 'settings'
   | 'help'
   | 'paste'
   | 'groups'

@@ -125,9 +125,7 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
     case 'hand-in':
       // One notice is enough for a folder of them.
       dismiss(handIn);
-      handIn = tell(
-        `${file?.name ?? 'This'} is a hand-in: it is judged in Lessons (J), under “For teachers…”.`,
-      );
+      handIn = tell(`${file?.name ?? 'This'} is a hand-in: judge it under “More”, “For teachers”.`);
       return false;
     case 'other':
       return openScenario(text, file);

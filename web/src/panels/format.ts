@@ -1,4 +1,4 @@
-/** How numbers are written on the page. */
+/** How the page writes and reads numbers, and colours terms. */
 
 /** "12,412.300": microseconds as milliseconds, always with three places so that nothing jumps. */
 export function ms(us: number): string {
@@ -19,4 +19,34 @@ export function count(n: number): string {
 
 export function plural(n: number, one: string, many = `${one}s`): string {
   return `${count(n)} ${n === 1 ? one : many}`;
+}
+
+/** The range of a number field. */
+export interface Limits {
+  min: number;
+  max: number;
+  /** Whole numbers only. */
+  whole?: boolean;
+}
+
+/** The number, or what is wrong with the text, naming the limits. */
+export function readNumber(text: string, { min, max, whole }: Limits): number | string {
+  const n = text.trim() === '' ? NaN : Number(text);
+  const kind = whole ? 'a whole number' : 'a number';
+  return Number.isFinite(n) && n >= min && n <= max && (!whole || Number.isInteger(n))
+    ? n
+    : `Needs ${kind} from ${min} to ${max}.`;
+}
+
+/** The colours of a term for what is drawn in it: inside, as a line, and for words on it. Before the first there are none. */
+export function colours(term: number): Record<`--cell${'' | '-line' | '-ink'}`, string> {
+  const name = termClass(term);
+  return term > 0
+    ? { '--cell': `var(--${name})`, '--cell-line': `var(--${name}-line)`, '--cell-ink': 'var(--term-ink)' }
+    : { '--cell': 'var(--surface)', '--cell-line': 'var(--line-strong)', '--cell-ink': 'var(--ink)' };
+}
+
+/** The class that colours something by its term; the number itself is always written beside it. */
+export function termClass(term: number): string {
+  return term > 0 ? `term-${((term - 1) % 8) + 1}` : 'term-0';
 }

@@ -7,7 +7,7 @@ import { Switch } from './fields';
 const WORDS = {
   play: { group: 'Time', keys: ['Space'], does: 'Play or pause' },
   step: { group: 'Time', keys: ['.', '→'], does: 'Process one event' },
-  stepBack: { group: 'Time', keys: [',', '←'], does: 'Take one event back' },
+  stepBack: { group: 'Time', keys: [',', '←'], does: 'Go back one event' },
   jump: { group: 'Time', keys: ['[', ']'], does: 'Previous or next election, commit, violation or action' },
   undo: { group: 'Time', keys: ['U'], does: 'Undo the last action; also Ctrl Z' },
   redo: { group: 'Time', keys: ['K'], does: 'Redo it; also Ctrl Shift Z' },
@@ -34,14 +34,14 @@ const WORDS = {
   history: { group: 'Page', keys: ['Y'], does: 'History of the clients' },
   branches: { group: 'Page', keys: ['B'], does: 'Branches of the run' },
   diagram: { group: 'Page', keys: ['0'], does: 'Space–time diagram' },
-  split: { group: 'Page', keys: [';'], does: 'Two of them side by side, or one' },
+  split: { group: 'Page', keys: [';'], does: 'Show one panel, or two side by side' },
   find: { group: 'Page', keys: ['F'], does: 'Find a moment, watch values' },
   lessons: { group: 'Page', keys: ['J'], does: 'Lessons' },
   grader: { group: 'Page', keys: ['V'], does: 'Course tests on our Raft' },
   why: { group: 'Page', keys: ['W'], does: 'Explain the selection, or who leads' },
 
   gallery: { group: 'Page', keys: ['O', 'Q'], does: 'Open a scenario' },
-  presenter: { group: 'Page', keys: ['Z'], does: 'Presenter mode, and back' },
+  presenter: { group: 'Page', keys: ['Z'], does: 'Enter or leave presenter mode' },
   settings: { group: 'Page', keys: ['S'], does: 'Settings' },
   link: { group: 'Page', keys: ['L'], does: 'Copy a link to this moment' },
   help: { group: 'Page', keys: ['?'], does: 'This list' },
@@ -57,7 +57,7 @@ export function HelpDialog({ bound }: { bound: KeyName[] }) {
   return (
     <Dialog title="Keyboard shortcuts">
       <Switch on={singleKeys.value} set={setSingleKeys}>
-        Letters, digits and signs act when pressed alone
+        Use shortcuts without Ctrl or Alt
       </Switch>
       <div class="help">
         {groups.map((group) => (

@@ -29,7 +29,7 @@ export function markLinked(): () => void {
 }
 
 /** What is to be marked, as CSS finds it. */
-export function selectorsOf(pick: Hover, now: Frame | null, seen: Stretch | null): string[] {
+function selectorsOf(pick: Hover, now: Frame | null, seen: Stretch | null): string[] {
   switch (pick?.kind) {
     case 'message': {
       const sent = sendingOf(pick.id, now, seen);

@@ -4,7 +4,7 @@ import { REPLICA } from '../engine/protocol';
 import { majority, memberOf, type Member } from '../state/roles';
 import { act, frame } from '../state/run';
 import { close, Dialog } from './dialog';
-import { EachReplica } from './each-replica';
+import { EachReplica } from './fields';
 import { read, replicaNames } from './packed';
 import { Select } from './select';
 import { replicas } from '../state/paced-frame';
@@ -47,8 +47,8 @@ export function Members() {
         }}
       >
         <p class="quiet-text">
-          The leader catches up new voters first. Where more than one voter changes, both majorities decide
-          until the change is through (§6).
+          The leader catches up new voters first. If several voters change, decisions need both the old and
+          the new majority until the change commits (§6).
         </p>
         <EachReplica
           label="Part"
@@ -69,7 +69,7 @@ export function Members() {
         <div class="dialog-end">
           <span class="quiet-text">
             {voters.length === 0
-              ? 'Someone has to vote.'
+              ? 'The cluster needs at least one voter.'
               : `Quorum: ${majority(voters.length)} of ${voters.length}`}
           </span>
           <button type="button" onClick={close}>

@@ -4,6 +4,7 @@ import { useId, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { Icon } from './icons';
 import css from './menu.css?inline';
+import { tellOfMoment } from '../state/run';
 
 adopt(css);
 
@@ -12,7 +13,8 @@ export interface Item {
   shortcut?: string;
   /** For an item that switches something on and off. */
   on?: boolean;
-  disabled?: boolean;
+  /** Why it is disabled. */
+  not?: string | undefined;
   run(): unknown;
 }
 
@@ -53,18 +55,19 @@ export function Menu({ name, groups, look = 'quiet', children }: MenuProps) {
       <div ref={box} id={id} popover="auto" class="menu" role="menu" aria-label={name} onKeyDown={move}>
         {filled.map((items, group) => (
           <div key={group} role="group">
-            {items.map(({ text, shortcut, on, disabled, run }, nth) => (
+            {items.map(({ text, shortcut, on, not, run }, nth) => (
               <button
                 key={nth}
                 class="quiet"
                 role={on === undefined ? 'menuitem' : 'menuitemcheckbox'}
                 aria-checked={on}
-                aria-disabled={disabled}
+                aria-disabled={not !== undefined}
+                title={not}
                 autofocus={group + nth === 0}
                 onClick={() => {
-                  if (disabled) return;
                   box.current!.hidePopover();
-                  run();
+                  if (not) tellOfMoment(not);
+                  else run();
                 }}
               >
                 <Icon name="ok" size={14} />

@@ -1,8 +1,8 @@
-/** Opening a scenario by its text. */
+/** Opens a scenario from its text, and names the run. */
 import type { BadInput } from '../engine/protocol';
 import { tellWrong } from '../state/notices';
-import { open, settings, type At } from '../state/run';
-import { openedAs } from './opened';
+import { open, settings, type At, playback } from '../state/run';
+import { computed, signal } from '@preact/signals';
 
 /** The most bytes that are read. */
 export const LARGEST = 1_000_000;
@@ -21,7 +21,14 @@ export async function openText(
     if (!why) openedAs.value = settings.value?.title === COURSE_TEST ? name : null;
     return why;
   }
-  const why = { place: 'file', message: `is larger than 1 MB, the most that is read` };
+  const why = { place: 'file', message: `is larger than 1 MB, the limit` };
   tellWrong(why, at.from);
   return why;
 }
+
+/** The name under which the run on screen was opened. A course test does not tell its own. */
+const openedAs = signal<string | null>(null);
+
+export const title = computed(
+  () => playback.value?.header.title ?? openedAs.value ?? (settings.value?.title || 'Untitled scenario'),
+);

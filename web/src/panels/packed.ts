@@ -57,3 +57,16 @@ export function sentWith(
 
 export const inFlight = (frame: Frame | null, message: number): boolean =>
   frame !== null && flightOf(frame.flights, message) >= 0;
+
+/** The links between two groups of replicas. */
+export type Direction = 'both' | 'AB' | 'BA';
+
+/** Every directed link that crosses from one group to the other in the wanted direction. */
+export function crossing(a: string[], b: string[], direction: Direction): [string, string][] {
+  return a.flatMap((x) =>
+    b.flatMap((y): [string, string][] => [
+      ...(direction === 'BA' ? [] : ([[x, y]] as [string, string][])),
+      ...(direction === 'AB' ? [] : ([[y, x]] as [string, string][])),
+    ]),
+  );
+}

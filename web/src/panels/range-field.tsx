@@ -1,6 +1,6 @@
 /** A field of two numbers, the smaller one first. */
 import { useId, useState } from 'preact/hooks';
-import { readNumber, type Limits } from './number';
+import { readNumber, type Limits } from './format';
 
 interface RangeFieldProps extends Limits {
   label: string;
@@ -27,7 +27,7 @@ export function RangeField({ label, value, unit, set, ...limits }: RangeFieldPro
     if (typeof low === 'string' || typeof high === 'string') {
       setWrong(typeof low === 'string' ? low : (high as string));
     } else if (low > high) {
-      setWrong('The first number must not be above the second.');
+      setWrong('The first number must not exceed the second.');
     } else {
       const refused = (await set([low, high])) ?? null;
       setWrong(refused);

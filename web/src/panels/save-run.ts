@@ -2,7 +2,7 @@
 import { tell } from '../state/notices';
 import { exportRun, FIND_IT, isSecret } from '../state/export-run';
 import { download, fileName } from './download';
-import { title } from './opened';
+import { title } from './open-text';
 
 export async function saveRun(): Promise<void> {
   const came = await runSaved();

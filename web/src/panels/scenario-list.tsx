@@ -5,9 +5,7 @@ import { ownTests } from '../state/own-tests';
 import { fetched } from '../state/parts';
 import { bundledScenarios } from '../state/scenarios';
 import { openDialog } from './dialogs';
-import { title as current } from './opened';
-
-import { openText } from './open-text';
+import { title as current, openText } from './open-text';
 
 const GROUPS: Bundled['group'][] = ['Scenarios', 'Broken rules', 'Course tests'];
 

@@ -48,7 +48,7 @@ function StartOver() {
   );
 }
 
-function Buttons() {
+export function Buttons() {
   const on = playing.value;
   return (
     <div class="buttons">
@@ -60,7 +60,7 @@ function Buttons() {
       <button
         class="quiet square back"
         aria-label="Step back"
-        title="Take one event back (,)"
+        title="Go back one event (,)"
         onClick={() => void stepBack()}
       >
         <Icon name="step" />

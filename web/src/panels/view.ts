@@ -2,7 +2,6 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { embedded, keep, kept, KEPT_PANELS } from '../state/kept';
-import { presenting } from '../state/presenting';
 import { question, selected } from '../state/selection';
 
 export type View = 'inspector' | 'events' | 'client' | 'logs';
@@ -21,6 +20,9 @@ view.subscribe((last) => {
   if (last && last !== 'logs' && !opened.peek().includes(last)) opened.value = [...opened.peek(), last];
 });
 
+/** Whether the page is shown to a room: with a large stage and large logs, and little else. */
+export const presenting = signal(false);
+
 /** Whether a lesson or an exercise stands beside the stage. */
 export const isGuided = signal(false);
 
@@ -29,15 +31,28 @@ export const timeTools = signal(wasOpen('time').length > 0);
 
 export type Foot = 'logs' | 'history' | 'branches' | 'find' | 'diagram';
 
-const [firstFoot = 'logs', secondFoot] = new Set(wasOpen<Foot>('logs', 'history', 'branches', 'diagram'));
+const [firstFoot = 'logs', secondFoot] = new Set(
+  wasOpen<Foot>('logs', 'history', 'branches', 'find', 'diagram'),
+);
 
 /** The panels below the stage: one, or two side by side. A phone shows the last one in its sheet. */
 export const feet = signal<readonly Foot[]>(secondFoot ? [firstFoot, secondFoot] : [firstFoot]);
 
+const feetAtStart = feet.peek();
+
+/** Whether the panels below the stage are those of the last visit. They must not take the focus. */
+export const areFeetRestored = (): boolean => feet.peek() === feetAtStart;
+
 export const keepPanels = (): (() => void) =>
-  effect(() =>
-    keep(KEPT_PANELS, [...opened.value, ...feet.value, ...(timeTools.value ? ['time'] : [])].join(' ')),
-  );
+  effect(() => {
+    const open = [
+      ...opened.value,
+      ...feet.value,
+      timeTools.value && 'time',
+      settingsOpen.value && 'settings',
+    ];
+    keep(KEPT_PANELS, open.filter(Boolean).join(' '));
+  });
 
 /** Of two that are there the first stays; a phone has room for one. */
 export function showFoot(what: Foot): void {
@@ -76,6 +91,15 @@ for (const query of [phone, wide]) {
 // On a phone a sheet takes half of the stage, so it waits to be asked for.
 if (room.value === 'medium') view.value = opened.value.at(-1) ?? null;
 
+export const settingsOpen = signal(room.value !== 'phone' && wasOpen('settings').length > 0);
+
+export const toggleSettings = (): void => void (settingsOpen.value = !settingsOpen.value);
+
+// A smaller page has one place for the settings and an answer.
+question.subscribe((asked) => {
+  if (asked && room.peek() !== 'wide') settingsOpen.value = false;
+});
+
 const isSideBySide = (): boolean => room.value === 'wide' && !presenting.value;
 
 /** The panels on screen. An answer or a log entry brings the details along for as long as it is there. */
@@ -91,8 +115,10 @@ function releaseDetails(): void {
   if (selected.value?.kind === 'entry') selected.value = null;
 }
 
-export function showPanel(panel: View): void {
+function showPanel(panel: View): void {
   if (!isSideBySide()) releaseDetails();
+  // The settings would hide the panel.
+  if (!isSideBySide() || panel === 'client') settingsOpen.value = false;
   view.value = panel;
 }
 
@@ -122,4 +148,22 @@ export function ask(what: { client?: string; to?: string; op?: OpName }): void {
   if (what.op) op.value = what.op;
   showPanel('client');
   asked.value++;
+}
+
+/** What stands beside it stays; after the last one come the logs. */
+export function closeFoot(what: Foot): void {
+  const others = feet.value.filter((other) => other !== what);
+  feet.value = others.length > 0 ? others : ['logs'];
+}
+
+export function toggleFoot(what: Foot): void {
+  if (isSeen(what)) closeFoot(what);
+  else showFoot(what);
+}
+
+/** Puts the logs beside what is there, or beside them the diagram; of two the first stays. */
+export function splitFoot(): void {
+  const [first = 'logs', second] = feet.value;
+  if (second !== undefined) feet.value = [first];
+  else if (room.value !== 'phone') feet.value = [first, first === 'logs' ? 'diagram' : 'logs'];
 }

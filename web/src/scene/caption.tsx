@@ -3,14 +3,10 @@
 import { signal, useComputed } from '@preact/signals';
 import { can, frame, speed } from '../state/run';
 import { ruleSentence } from '../state/rules';
-import { adopt } from '../adopt';
-import css from './caption.css?inline';
 import { selected } from '../state/selection';
 
-adopt(css);
-
 /** How long a caption stays, in µs of real time, unless another one replaces it. */
-const LINGERS = 20e6;
+const LINGERS = 8e6;
 
 /** Splits "S2 refuses its vote to S4: S4's last entry …" at the colon, into what happened and why. */
 export function partsOf(text: string): { what: string; why: string } {
@@ -31,7 +27,9 @@ export function Caption() {
     return caption && now - caption.at <= LINGERS * speed.value ? caption.number : null;
   });
   const event = number.value === null ? null : (frame.peek()?.caption ?? null);
-  if (!event) return null;
+  const hint =
+    hasSelected.value || !can('act') ? null : <small>Select a replica or a message to act on it.</small>;
+  if (!event) return hint && <p class="scene-caption">{hint}</p>;
   const { what, why } = partsOf(event.text);
   return (
     <p class="scene-caption" data-kind={event.kind}>
@@ -42,7 +40,7 @@ export function Caption() {
           {ruleSentence(event)}
         </span>
       ) : null}
-      {hasSelected.value || !can('act') ? null : <small>Select a replica or a message to act on it.</small>}
+      {hint}
     </p>
   );
 }

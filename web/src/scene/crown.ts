@@ -1,13 +1,9 @@
 /** The crown that a person drags from the leader onto another replica, to transfer the leadership. */
 
-import { adopt } from '../adopt';
 import { act } from '../state/run';
 import { CROWN, replicaName, type Layout, type Point } from './geometry';
 import { replicaAt } from './hit';
 import { svg } from './nodes';
-import css from './crown.css?inline';
-
-adopt(css);
 
 export class HeldCrown {
   readonly #ghost = svg('path', { class: 'held-crown', d: CROWN });

@@ -30,7 +30,11 @@ export function cutMarks(layout: Layout, isCut: (from: number, to: number) => bo
   const signs = cuts.flatMap(({ from, to, both }) => {
     if (both) {
       const link = linkBetween(layout, from, to);
-      words?.write('cut', (share) => ({ ...between(link.a, link.b, share), anchor: 'middle' }));
+      // Lost messages end in a cross in the middle, and the word keeps clear of it.
+      const clear = CROSS_ROOM / Math.hypot(link.b.x - link.a.x, link.b.y - link.a.y);
+      const aside = (share: number) =>
+        share < 0.5 ? Math.min(share, 0.5 - clear) : Math.max(share, 0.5 + clear);
+      words?.write('cut', (share) => ({ ...between(link.a, link.b, aside(share)), anchor: 'middle' }));
       return [];
     }
     const lane = laneBetween(layout, from, to);
@@ -68,7 +72,7 @@ function beside({ a, b }: Segment, share: number): Place {
 }
 
 /** Where along a link its label may be, best first. */
-const SHARES = [0.42, 0.58, 0.3, 0.7, 0.2, 0.8];
+const SHARES = [0.3, 0.7, 0.2, 0.8, 0.42, 0.58];
 
 /**
  * The labels of cut links. One that does not fit between circles and other labels is left out: the dashes are enough.
@@ -118,3 +122,5 @@ const taken = ({ x, y, anchor }: Place, half: number) => ({
 const HALF_LETTER = 3.5;
 const HALF_ROLE = 32;
 const LINE = 15;
+/** From the centre of a cross to that of the word "cut". */
+const CROSS_ROOM = 18;

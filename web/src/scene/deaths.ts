@@ -9,7 +9,7 @@ import { DEATH, OUTCOME } from '../engine/deaths';
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 /** How long a cross stays, in ms of real time, since a loss must be visible at every speed of the run. */
-export const LINGER = 500;
+const LINGER = 500;
 /** More crosses at once say nothing more. */
 const MOST = 160;
 

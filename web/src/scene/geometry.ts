@@ -62,7 +62,7 @@ const NARROW = 560;
 const SHORT = 340;
 const BIGGEST_CIRCLE = 38;
 const SMALLEST_CIRCLE = 11;
-/** Smaller circles have room for a name only. */
+/** Smaller circles have smaller text and no label. */
 export const TINY = 16;
 /** The greatest ratio between the width and the height of the ring, either way. */
 const OVAL = { wide: 1.75, tall: 1.38 };
@@ -72,7 +72,7 @@ const POLE = 0.26;
 const POLE_LABEL = 26;
 /**
  * The width of a label beside a circle: enough for "Candidate", and if there is much
- * room, for "Down since 9268.7 ms".
+ * room, for "Down since 268.7 ms".
  */
 const NARROW_LABEL = 78;
 const WIDE_LABEL = 96;
@@ -250,7 +250,8 @@ function ringWith(room: Room, count: number, beside: number) {
   const chord = count > 1 ? 2 * guess * Math.sin(Math.PI / count) : Infinity;
   let radius = clamp(
     Math.min(chord * 0.33, guess * (beside > NARROW_LABEL ? 0.28 : 0.24)),
-    SMALLEST_CIRCLE,
+    // A small cluster keeps room for its terms, even above a phone's sheet.
+    count <= 5 ? TINY : SMALLEST_CIRCLE,
     BIGGEST_CIRCLE,
   );
   let timerRadius = timerAround(radius);
@@ -439,7 +440,7 @@ export const curve = (a: number, control: number, b: number, share: number): num
 
 const laneOffset = (layout: Layout): number => clamp(layout.radius * 0.16, 3, 6);
 
-export function spotOf(layout: Layout, slot: number): Point {
+function spotOf(layout: Layout, slot: number): Point {
   const n = layout.replicas.length;
   const spot = slot < n ? layout.replicas[slot] : layout.clients[slot - n];
   return spot ?? { x: layout.width / 2, y: layout.height / 2 };

@@ -11,11 +11,10 @@
 import { FLIGHT, flightOf, type Frame } from '../engine/protocol';
 import { act, pause, play, playing } from '../state/run';
 import { fetched } from '../state/parts';
-import { pointedMessage } from '../state/pointing';
+import { pointedMessage, linkAt, messageAt, REACH, replicaAt } from './hit';
 import { question, hovered, samePick, selected, type Pick } from '../state/selection';
 import type { HeldCrown } from './crown';
 import { replicaName, zoomOf, type Layout, type Point } from './geometry';
-import { linkAt, messageAt, REACH, replicaAt } from './hit';
 import type { Links } from './links';
 import { openMenu, tool } from './tool';
 import { heldAt, type Held } from './held';

@@ -1,8 +1,9 @@
 /** Finds what is under the pointer. Messages are on a canvas, so the document cannot tell. */
 
-import { FLIGHT } from '../engine/protocol';
+import { FLIGHT, KIND } from '../engine/protocol';
 import { clamp, laneAt, linkBetween, type Layout, type Point } from './geometry';
 import { distanceTo, laneX, laneY, slotOf } from './way';
+import type { Hover } from '../state/selection';
 
 /** How close a pointer must come, in pixels. A finger is less precise than a mouse. */
 export const REACH = { mouse: 11, touch: 22, link: 7 };
@@ -58,4 +59,17 @@ export function linkAt(layout: Layout, point: Point, reach = REACH.link): [numbe
     }
   }
   return found;
+}
+
+/**
+ * The message whose record begins at `at`, with the entries that it carries, in the logs
+ * of its sender and its receiver.
+ */
+export function pointedMessage(flights: Float64Array, at: number): Hover {
+  const of = (field: number): number => flights[at + field]!;
+  const message = { kind: 'message', id: of(FLIGHT.ID) } as const;
+  if (of(FLIGHT.KIND) !== KIND.APPEND) return message;
+  const [first, count] = [of(FLIGHT.INDEX), of(FLIGHT.NOTE)];
+  const logs = [of(FLIGHT.FROM), of(FLIGHT.TO)].map((replica) => `S${replica + 1}`);
+  return { ...message, entries: { logs, first, last: first + count - 1 } };
 }

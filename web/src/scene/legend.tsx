@@ -29,7 +29,7 @@ export function signsShown(): Sign[] {
 
 export function Legend() {
   return (
-    <ul class="scene-legend" aria-label="Signs of messages">
+    <ul class="scene-legend" aria-label="Message symbols">
       {signsShown().map(([kind, path, word]) => (
         <li key={word} data-kind={kind}>
           <svg width="12" height="12" viewBox="0 0 16 16" aria-hidden="true">

@@ -7,8 +7,9 @@ import { REPLICA, type EntryView, type Frame } from '../engine/protocol';
 import { frame } from '../state/run';
 import { clamp, replicaName, zoomOf } from './geometry';
 import { pointed, type Pointed } from './logs_view';
-import { entry } from '../state/entry';
+import { entry } from '../state/moment';
 import css from './log_tip.css?inline';
+import { isCommitted } from './logs_draw';
 
 adopt(css);
 
@@ -26,7 +27,8 @@ export function standing(now: Frame, row: number, index: number): string {
   const at = row * REPLICA.STRIDE;
   const is = (of: number) => index <= now.replicas[at + of]!;
   if (is(REPLICA.APPLIED)) return 'applied';
-  if (is(REPLICA.COMMIT)) return 'committed';
+  if (isCommitted(now, row, index)) return 'committed';
+  if (!now.replicas[at + REPLICA.UP]) return 'on disk';
   return is(REPLICA.DURABLE) ? 'not committed' : 'not committed, not on disk yet';
 }
 

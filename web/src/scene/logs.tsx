@@ -7,11 +7,13 @@ import { isDeposed, isLeader } from '../state/roles';
 import { frame, playback, shownName } from '../state/run';
 import { fetched } from '../state/parts';
 import { hovered, selected } from '../state/selection';
-import { replicaName } from './geometry';
+import { CROWN, replicaName } from './geometry';
 import type { LogTip } from './log_tip';
 import { following, LogsView, pointed } from './logs_view';
 import { adopt } from '../adopt';
 import css from './logs.css?inline';
+import { hueOf } from './palette';
+import { changedFrame } from '../state/paced-frame';
 
 adopt(css);
 
@@ -35,7 +37,7 @@ export function Logs() {
   return (
     <div class="logs">
       <header class="logs-head">
-        <h2>Logs</h2>
+        <h2 class="eyebrow">Logs</h2>
         <LogLegend />
         <button
           type="button"
@@ -104,7 +106,7 @@ function Names() {
             {shownName(name, 4)}
             {/l/i.test(state) ? (
               <svg width="12" height="10" viewBox="-14 -14 28 14" aria-hidden="true">
-                <path d="M-12 0 L-14 -11.5 L-6 -5.5 L0 -14 L6 -5.5 L14 -11.5 L12 0 Z" />
+                <path d={CROWN} />
               </svg>
             ) : null}
           </span>
@@ -115,17 +117,23 @@ function Names() {
 }
 
 function LogLegend() {
+  // In the colour of the newest cells.
+  const hue = useComputed(() => hueOf(Math.max(1, ...(changedFrame.value?.logs?.terms ?? []))) + 1).value;
   return (
-    <ul class="logs-legend" aria-label="Marks in the logs">
+    <ul
+      class="logs-legend"
+      aria-label="Marks in the logs"
+      style={{ '--fill': `var(--term-${hue})`, '--edge': `var(--term-${hue}-line)` }}
+    >
       <li>
-        <i class="committed">4·7</i> committed
+        <i class="committed">term·index</i> committed
       </li>
       <li>
-        <i class="pending">4·8</i> not yet
+        <i class="pending" /> not yet
       </li>
       {!playback.value && (
         <li>
-          <i class="pending unsynced">4·9</i> not on disk
+          <i class="pending unsynced" /> not on disk
         </li>
       )}
       <li>

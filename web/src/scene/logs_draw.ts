@@ -110,6 +110,21 @@ function sourceOf({ frame, strip, left, top, selected, pointed, texts }: LogPict
 const same = (a: readonly number[], b: readonly number[]): boolean =>
   a.length === b.length && a.every((value, i) => value === b[i]);
 
+/** A crash resets commitIndex, but undoes no commit: for a replica that is down, the others' knowledge counts. */
+export function isCommitted(
+  { replicas, logs }: Pick<Frame, 'replicas' | 'logs'>,
+  row: number,
+  index: number,
+): boolean {
+  const knows = (who: number) => index <= replicas[who * REPLICA.STRIDE + REPLICA.COMMIT]!;
+  if (replicas[row * REPLICA.STRIDE + REPLICA.UP] || !logs) return knows(row);
+  const termIn = (who: number) => logs.terms[who * logs.count + index - logs.first];
+  for (let other = 0; other * REPLICA.STRIDE < replicas.length; other++) {
+    if (knows(other) && termIn(other) === termIn(row)) return true;
+  }
+  return false;
+}
+
 function drawRow(context: Context, picture: LogPicture, row: number, y: number, leader: number): void {
   const { frame, palette, strip, left } = picture;
   const { logs, replicas, progress } = frame;
@@ -118,7 +133,7 @@ function drawRow(context: Context, picture: LogPicture, row: number, y: number, 
   const commit = replicas[at + REPLICA.COMMIT]!;
   const durable = replicas[at + REPLICA.DURABLE]!;
   const compacted = replicas[at + REPLICA.FIRST]!;
-  context.globalAlpha = replicas[at + REPLICA.UP] ? 1 : 0.7;
+  context.globalAlpha = replicas[at + REPLICA.UP] ? 1 : 0.6;
   const xOf = (index: number) => GAP + (index - 1) * strip.pitch - left;
   const width = strip.pitch - GAP;
   for (let i = 0; i < logs.count; i++) {
@@ -127,7 +142,7 @@ function drawRow(context: Context, picture: LogPicture, row: number, y: number, 
     const term = logs.terms[row * logs.count + i]!;
     const box = { x: xOf(index), y: y + CELL.top, width };
     if (term === 0) drawHole(context, palette, box, index < compacted);
-    else if (index <= commit) drawCommitted(context, palette, box, term);
+    else if (isCommitted(frame, row, index)) drawCommitted(context, palette, box, term);
     else drawUncommitted(context, palette, box, term, index <= durable);
     if (term > 0) writeIn(context, box, `${term}·${index}`, picture.texts.of(row, term, index) ?? '');
   }

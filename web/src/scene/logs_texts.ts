@@ -1,6 +1,6 @@
 /** What the visible log entries hold. Frames carry only their terms, so the texts are fetched once and kept. */
 import type { Frame } from '../engine/protocol';
-import { entry } from '../state/entry';
+import { entry } from '../state/moment';
 import { playback, playing, runsSeen, settings, speed } from '../state/run';
 import { replicaName } from './geometry';
 
@@ -8,15 +8,17 @@ import { replicaName } from './geometry';
 const LETTERS = { least: 5, most: 13 };
 
 /** "put color=red" as "color = red", cut to the width of a cell. */
-export function cellText(text: string): string {
-  // An entry of a student's program is a record in its language.
-  const field = (name: string) =>
-    new RegExp(`^(?=\\w*[({]).*?\\b${name}['"]?(?:: |=)['"]([^'"]{0,5})`).exec(text)?.[1];
-  const [op, key, value] = [field('op'), field('key'), field('val(?:ue)?')];
-  const short =
-    key === undefined ? (op ?? text) : value === undefined ? `${op ?? ''} ${key}` : `${key} = ${value}`;
+function cellText(text: string): string {
+  const short = /^\w*[({]/.test(text) ? recordText(text) : text;
   const letters = Array.from(short.slice(0, 80).replace(/^put ([^=]*)=/, '$1 = '));
   return letters.length > LETTERS.most ? `${letters.slice(0, LETTERS.most - 1).join('')}…` : letters.join('');
+}
+
+/** An entry of a student's program is a record in its language. */
+function recordText(text: string): string {
+  const field = (name: string) => new RegExp(`\\b${name}['"]?(?:: |=)['"]([^'"]{0,5})`).exec(text)?.[1];
+  const [op, key, value] = [field('op'), field('key'), field('val(?:ue)?')];
+  return key === undefined ? (op ?? text) : value === undefined ? `${op ?? ''} ${key}` : `${key} = ${value}`;
 }
 
 export class EntryTexts {
@@ -28,6 +30,7 @@ export class EntryTexts {
   #run = -1;
   #branch = -1;
   #busy = false;
+  #first = 1;
   /** Term and index identify an entry in all logs (Log Matching, §5.3), in our Raft with all rules on. */
   #logsMatch = true;
 
@@ -45,8 +48,11 @@ export class EntryTexts {
     if (run !== this.#run) this.letters = LETTERS.least;
     if (run !== this.#run || branch !== this.#branch) this.#texts = new Map();
     [this.#run, this.#branch] = [run, branch];
-    // Faster than real time, entries pass before anyone can read them.
-    if (!logs || this.#busy || (playing.peek() && speed.peek() > 1)) return false;
+    if (!logs || this.#busy) return false;
+    // Skip entries that scroll past faster than anyone can read them.
+    const isRushing = playing.peek() && speed.peek() > 1 && logs.first - this.#first > logs.count / 2;
+    this.#first = logs.first;
+    if (isRushing) return false;
     this.#logsMatch = !playback.peek() && (settings.peek()?.rules.every(({ on }) => on) ?? true);
     const texts = new Map<string, string>();
     const asked: Promise<void>[] = [];

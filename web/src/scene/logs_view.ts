@@ -168,7 +168,10 @@ export class LogsView {
   }
 
   #scrolled(): void {
-    following.value = atTail(this.#strip, this.#parts.scroller.scrollLeft);
+    const { scroller, names } = this.#parts;
+    // Closing a panel widens the logs, and the browser scrolls them before it reports the new size.
+    if (scroller.clientWidth - names.offsetWidth !== this.#strip.viewport) this.#measure();
+    following.value = atTail(this.#strip, scroller.scrollLeft);
     this.#watch();
     this.#ask();
   }

@@ -8,7 +8,7 @@ import { computed, signal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { FLIGHT, flightOf, type Frame } from '../engine/protocol';
 import { act, frame, shownName } from '../state/run';
-import { pointedMessage } from '../state/pointing';
+import { pointedMessage } from './hit';
 import { hovered, samePick, selected } from '../state/selection';
 import { sentenceOf } from './message_names';
 

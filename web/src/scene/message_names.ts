@@ -84,7 +84,7 @@ const range = (first: number, count: number): string =>
   count > 1 ? `${first}–${first + count - 1}` : String(first);
 
 /** "12.3 ms". */
-export const milliseconds = (us: number): string => `${(us / 1000).toFixed(1)} ms`;
+const milliseconds = (us: number): string => `${(us / 1000).toFixed(1)} ms`;
 
 /** "+12.3 ms", "−3.1 ms", with a minus sign that is as wide as the plus. */
 export const signedMilliseconds = (us: number): string =>

@@ -33,6 +33,9 @@ export function svg<Name extends keyof SVGElementTagNameMap>(
   return element;
 }
 
+/** Smaller circles have no room for the term. */
+const NAME_ONLY = 13;
+
 /** Indexed by `ROLE`. */
 const ROLE_WORDS = ['follower', 'pre-candidate', 'candidate', 'leader'] as const;
 
@@ -67,8 +70,8 @@ class ReplicaNode {
     this.#roomy = layout.roomy;
     this.#small = r < 27;
     const size = Math.max(r < TINY ? 9 : 11, Math.min(19, r * 0.52));
-    const below = Math.max(11, Math.min(11.5, r * 0.36));
-    const label = r < TINY ? 0.32 * r : this.#small ? -0.02 * r : 0.04 * r;
+    const below = r < TINY ? 9 : Math.max(11, Math.min(11.5, r * 0.36));
+    const label = r < NAME_ONLY ? 0.32 * r : this.#small ? -0.02 * r : 0.04 * r;
     const shown = shownName(name, Math.max(4, Math.floor(r / 3.6)));
     const text = svg('text', {
       class: 'name',
@@ -108,7 +111,7 @@ class ReplicaNode {
       new Text(' '),
       this.#term,
     );
-    this.element.classList.toggle('tiny', r < TINY);
+    this.element.classList.toggle('tiny', r < NAME_ONLY);
     this.element.classList.toggle('unlabelled', !layout.labelled);
   }
 
@@ -142,7 +145,6 @@ class ReplicaNode {
   #termText(term: number): (string | Node)[] {
     // A playback may not tell role and term.
     if (term < 0) return [];
-    if (term < 0) return [];
     if (!this.#small && term < 1000) return [`term ${term}`];
     const unseen = svg('tspan', { 'font-size': 0.01 });
     unseen.textContent = 'erm ';
@@ -157,13 +159,16 @@ class ReplicaNode {
     const state = !up ? 'down' : role === ROLE.PRE_CANDIDATE ? 'candidate' : word;
     const { dataset } = this.element;
     dataset['state'] = state;
+    this.element.style.setProperty('--hue', `var(--${term > 0 ? `term-${hueOf(term) + 1}` : 'surface'})`);
     dataset['hue'] = term > 0 ? String(hueOf(term) + 1) : '0';
     dataset['member'] = member;
     dataset['violated'] = String(violated);
     dataset['held'] = String(heldUp);
     dataset['deposed'] = String(deposed);
     this.#term.replaceChildren(...(up ? this.#termText(term) : ['crashed']));
-    const since = `since ${wallClock(downSince)?.slice(0, 8) ?? `${(downSince / 1000).toFixed(1)} ms`}`;
+    // Seconds keep the label short enough to stay clear of the clients.
+    const time = downSince < 1e6 ? `${(downSince / 1e3).toFixed(1)} ms` : `${(downSince / 1e6).toFixed(1)} s`;
+    const since = `since ${wallClock(downSince)?.slice(0, 8) ?? time}`;
     const note = heldUp ? 'waits for disk' : deposed ? 'deposed' : set && member;
     // "Leader · deposed" takes too much room, and the crown already shows that it was leader.
     const isShort = !this.#roomy && deposed && !heldUp;
@@ -177,7 +182,7 @@ class ReplicaNode {
       : `${down}, term ${term < 0 ? 'unknown' : term}`;
     this.element.setAttribute(
       'aria-label',
-      `${this.#name}, ${told.replace(', term -1', '')}${violated ? ', breaks an invariant' : ''}`,
+      `${this.#name}, ${told}${violated ? ', breaks an invariant' : ''}`,
     );
   }
 }

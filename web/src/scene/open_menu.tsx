@@ -14,6 +14,7 @@ import {
   replicaOffers,
   replicaQuestions,
   take,
+  whyNot,
   type Offer,
 } from '../state/offers';
 
@@ -58,8 +59,8 @@ export function OpenMenu({ at }: { at: Target }) {
         {items.filter(isOffered).map((offer) => (
           <button
             key={offer.text}
-            aria-disabled={offer.not !== undefined}
-            title={offer.not}
+            aria-disabled={whyNot(offer) !== undefined}
+            title={whyNot(offer)}
             type="button"
             role="menuitem"
             tabIndex={-1}

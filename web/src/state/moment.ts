@@ -1,6 +1,6 @@
 /** Goes to other moments of the run on screen, and to its other branches. */
 import { signal } from '@preact/signals';
-import type { Landmark } from '../engine/protocol';
+import type { Landmark, EntryView } from '../engine/protocol';
 import { ask, changes, frame, pause, settings, tellOfMoment } from './run';
 
 /** The moment that the run is on its way to, in µs of virtual time; null if there is none. */
@@ -53,7 +53,7 @@ export async function jump(to: Landmark, back = false): Promise<boolean> {
   return false;
 }
 
-export const undo = (): Promise<void> => change('undo', 'You did nothing before this moment.');
+export const undo = (): Promise<void> => change('undo', 'There is nothing to undo before this moment.');
 
 export const redo = (): Promise<void> => change('redo', 'There is nothing to redo after this moment.');
 
@@ -67,3 +67,26 @@ const now = (): number => frame.value?.now ?? Infinity;
 
 const onTheWay = (at: number, run: number): boolean =>
   goingTo.value === at && changes.value === run && now() < at;
+
+/** What the jump buttons and keys jump to. */
+export const landmark = signal<Landmark>('election');
+
+export const LANDMARKS: Record<Landmark, { title: string; name: string }> = {
+  election: { title: 'Election', name: 'election' },
+  commit: { title: 'Commit', name: 'commit' },
+  violation: { title: 'Violation', name: 'violation' },
+  action: { title: 'My action', name: 'action of yours' },
+};
+
+/** Jumps to the next or the previous one, and says so where there is none. */
+export async function jumpTo(back: boolean): Promise<void> {
+  const to = landmark.value;
+  if (await jump(to, back)) return;
+  tellOfMoment(`There is no ${LANDMARKS[to].name} ${back ? 'before' : 'after'} this moment.`);
+}
+
+/** Fetches a log entry that someone looks at. */
+export async function entry(replica: string, index: number): Promise<EntryView | null> {
+  const answer = await ask({ type: 'entry', replica, index });
+  return answer?.type === 'entry' ? answer.entry : null;
+}

@@ -2,10 +2,11 @@
  * The actions and questions that the page offers for a replica or a message: beside it, in its menu, in the details and
  * on the keyboard. Each list always has the same entries in the same order, so that buttons keep their place.
  */
-import { REPLICA, type Action, type Frame, type Question } from '../engine/protocol';
+import { REPLICA, type Action, type Frame, type Question, type Tuning } from '../engine/protocol';
 import { isLeader } from './roles';
-import { act, can } from './run';
+import { act, can, tellOfMoment } from './run';
 import { question } from './selection';
+import { signal } from '@preact/signals';
 
 export interface Offer {
   text: string;
@@ -17,9 +18,21 @@ export interface Offer {
 /** A playback supports only some actions, and answers no questions. */
 export const isOffered = ({ does }: Offer): boolean => can('do' in does ? does.do : 'explain');
 
+/** The limits of the exercise on the stage. Each function gives the reason, or undefined for what is allowed. */
+export const forbids = signal<{
+  action(action: Action): string | undefined;
+  /** For controls that lead to an action of one of these kinds. */
+  kinds(...kinds: Action['do'][]): string | undefined;
+} | null>(null);
+
+/** Why an offer is disabled, if it is. */
+export const whyNot = ({ does, not }: Offer): string | undefined =>
+  not ?? ('do' in does ? forbids.value?.action(does) : undefined);
+
+/** A disabled offer gives its reason, since touch screens have no tooltips. `act` does so for an exercise's limits. */
 export function take({ does, not }: Offer): void {
-  if (not) return;
-  if ('do' in does) void act(does);
+  if (not) tellOfMoment(not);
+  else if ('do' in does) void act(does);
   else question.value = does;
 }
 
@@ -75,7 +88,7 @@ export function replicaOffers(now: Frame, replica: string): Record<ReplicaOffer,
 export const replicaQuestions = (replica: string): Offer[] => [
   { text: 'Waits for what?', does: { about: 'replica', replica } },
   { text: 'How did it vote?', does: { about: 'vote', voter: replica } },
-  { text: 'Why did it stand?', does: { about: 'election', replica } },
+  { text: 'Why a candidate?', does: { about: 'election', replica } },
 ];
 
 export const messageOffers = (message: number): Offer[] => [
@@ -84,3 +97,9 @@ export const messageOffers = (message: number): Offer[] => [
   { text: 'Duplicate', does: { do: 'duplicate', message } },
   { text: 'Drop', does: { do: 'drop', message } },
 ];
+
+/** Changes settings of the run at once. Says what is wrong with them, if something is. */
+export async function tune(change: Tuning): Promise<string | null> {
+  const why = await act({ do: 'tune', ...change });
+  return why?.message ?? null;
+}

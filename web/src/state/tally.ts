@@ -106,7 +106,7 @@ function widened(range: Range | null, value: number | null): Range | null {
 function findingOf({ seed, passed, reasons, figures, opinion, failedAt }: GradeReport): Finding | null {
   const all = [...reasons];
   for (const { name, value, bounds, tier } of figures) {
-    if (tier === 'none') all.push(`${name} ${value ?? '–'}: no tier, which ends at ${bounds?.[2] ?? '–'}`);
+    if (tier === 'none') all.push(`${name} ${value ?? '–'}: no credit, the limit is ${bounds?.[2] ?? '–'}`);
   }
   if (opinion.violation !== null) all.push(opinion.violation);
   if (opinion.linearizable === 'not linearizable')

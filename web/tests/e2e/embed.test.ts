@@ -129,8 +129,8 @@ test('what is wrong in its address is told, with what is allowed, and the rest i
     .poll(() => frame.getByRole('alert').allInnerTexts())
     .toEqual(
       expect.arrayContaining([
-        'embed: "lgos" is no panel; there are stage, transport, logs, diagram, history, events, inspector, client',
-        'theme: "blue" is none; there are light and dark',
+        'embed: "lgos" is not a panel; choose from stage, transport, logs, diagram, history, events, inspector, client',
+        'theme: "blue" is not a theme; the themes are light and dark',
       ]),
     );
   await expect.poll(() => regions(frame)).toEqual(['Stage']);

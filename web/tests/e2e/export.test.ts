@@ -98,7 +98,7 @@ test('a span becomes a film, and the run goes back to where it stood', async ({ 
   const hash = await she.hash();
   const film = dialog(she).getByRole('region', { name: 'Film' });
   await film.getByLabel('From').fill('300');
-  await film.getByText('It has to end after it begins.').waitFor();
+  await film.getByText('The end must come after the start.').waitFor();
   await film.getByLabel('From').fill('190');
   await film.getByLabel('Speed').selectOption('1/10×');
   await film.getByText('The film is 0.4 s long.').waitFor();

@@ -96,7 +96,7 @@ test('the field is completed by keyboard', async ({ visit }) => {
 test('it is put together from menus', async ({ visit }) => {
   const she = await visit();
   await finds(she);
-  const menus = she.find.getByRole('group', { name: 'Put together from menus' });
+  const menus = she.find.getByRole('group', { name: 'Build from menus' });
   await menus.getByRole('combobox', { name: 'Whose' }).selectOption('S1');
   await menus.getByRole('button', { name: 'Put in' }).click();
   await menus.getByRole('combobox', { name: 'Whose' }).selectOption('all replicas');
@@ -161,7 +161,6 @@ test('watched expressions show their values at every moment, and are there again
   // Another day, and not by the address of the run, which may have the panel open.
   await she.page.goto(`${she.page.url().split('#')[0]}?again`);
   await she.canBegin();
-  await she.page.keyboard.press('f');
   await expect.poll(() => value.innerText()).toBe('5');
   await she.find.getByRole('button', { name: 'Stop watching count(S: S.up)' }).click();
   await expect.poll(() => value.count()).toBe(0);

@@ -93,9 +93,22 @@ test('the calm page has at most 15 controls around the replicas, and remembers i
   await she.picks('View', 'Events');
   await she.picks('View', 'Client');
   await she.page.getByRole('button', { name: 'Close Client' }).click();
+  await she.picks('More', 'Settings');
+  await she.picks('View', 'Find');
+  const seesBoth = () =>
+    Promise.all([she.page.getByRole('dialog', { name: 'Settings' }).waitFor(), she.find.waitFor()]);
+  await seesBoth();
   await she.page.goto(she.page.url().split('#')[0]!);
   await she.events.waitFor();
   await expect.poll(() => she.client.count()).toBe(0);
+  await seesBoth();
+  // A reload opens the link in the address, which names neither of these.
+  await she.page.waitForURL(/#\d/);
+  await she.page.reload();
+  await she.seesLeader();
+  await seesBoth();
+  await she.page.keyboard.press('p');
+  await she.client.waitFor();
 });
 
 test.for([LAPTOP, PHONE])(
@@ -134,6 +147,9 @@ test('a violation and a notice move nothing', async ({ visit }) => {
   await she.page.keyboard.press('k');
   await she.seesNotice(/nothing to redo/);
   await expect.poll(parts).toEqual(before);
+  await she.page.setViewportSize(PHONE);
+  await she.stage.getByText('is violated').click({ trial: true });
+  await she.seesNotice(/nothing to redo/);
 });
 
 test('without a majority, the stage and a waiting replica say so', async ({ visit }) => {

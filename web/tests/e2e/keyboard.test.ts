@@ -146,7 +146,7 @@ test('single keys can be switched off, and stay off', async ({ visit }) => {
   const sheet = she.page.getByRole('dialog', { name: 'Keyboard shortcuts' });
   const flips = async () => {
     await she.picks('More', 'Keyboard shortcuts');
-    await sheet.getByRole('switch', { name: /act when pressed alone/ }).click();
+    await sheet.getByRole('switch', { name: /without Ctrl or Alt/ }).click();
     await she.page.keyboard.press('Escape');
     await sheet.waitFor({ state: 'detached' });
   };

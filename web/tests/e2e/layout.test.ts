@@ -106,7 +106,7 @@ test('what the page tells covers nothing', async ({ visit }) => {
   for (const [name, [width, height]] of Object.entries({ ...SIZES, '844×390': [844, 390] as const })) {
     await she.page.setViewportSize({ width, height });
     await she.transport.getByRole('button', { name: 'Undo' }).click();
-    await she.seesNotice(/You did nothing before this moment/);
+    await she.seesNotice(/nothing to undo before this moment/);
     const covered = () => overlaps(she.page, '.notice', all);
     await expect.poll(covered, { message: name }).toEqual([]);
     if (width === 390) {
@@ -128,7 +128,7 @@ test('what the page tells covers nothing of an exercise', async ({ visit }) => {
   for (const [name, [width, height]] of Object.entries({ ...SIZES, '844×390': [844, 390] as const })) {
     await she.page.setViewportSize({ width, height });
     await she.page.keyboard.press('Control+z');
-    await she.seesNotice(/You did nothing before this moment/);
+    await she.seesNotice(/nothing to undo before this moment/);
     const covered = () => overlaps(she.page, '.notice', '.guide-head, .guide-body, .scene, .transport');
     await expect.poll(covered, { message: name }).toEqual([]);
   }
@@ -209,9 +209,9 @@ test('every mark of logs and diagram is explained beside them at every size', as
     await expect
       .poll(() => seen(she.logs.getByRole('list', { name: 'Marks in the logs' })), { message })
       .toEqual([
-        '4·7 committed',
-        '4·8 not yet',
-        '4·9 not on disk',
+        'term·index committed',
+        ' not yet',
+        ' not on disk',
         ' commitIndex',
         ' lastApplied',
         ' nextIndex',

@@ -22,6 +22,10 @@ test('on a phone the goal of an exercise is in sight beside an open panel, where
     await she.page.getByRole('button', { name: 'Client', exact: true }).click();
     await expect.poll(() => goalsOutOfSight(she), { message: title }).toBe(0);
   }
+  await she.stage.getByRole('button', { name: 'Why?' }).click({ trial: true });
+  await she.replica('S1').locator('.term').waitFor();
+  await exercise(she).getByRole('button', { name: 'Read all' }).click();
+  await expect.poll(() => outOfSight(she, '.prose')).toBe(0);
 });
 
 test.for([

@@ -338,7 +338,7 @@ test('exercise 1: a prediction is made before the run goes on, which then shows 
   await she.seesNotice(/Answer first/);
   await she.standsStill();
   await expect.poll(() => she.clock(), { message: 'nobody looks ahead' }).toBe(300);
-  const goOn = card.getByRole('button', { name: 'Let it go on' });
+  const goOn = card.getByRole('button', { name: 'Continue the run' });
   await card.getByLabel('Who leads at 4000 ms?').selectOption('S2');
   await card.getByLabel('In which term?').fill('7');
   await expect.poll(() => goOn.isDisabled(), { message: 'one question is open' }).toBe(true);
@@ -413,10 +413,7 @@ test('exercise 13: an invariant breaks, the rule that is missing is named, and a
   visit,
 }) => {
   const she = await visit();
-  await worksAt(she, 'Find the bug', 'student-0');
-  // On a narrow stage a notice takes the place of the violation.
-  await she.page.locator('.notice').getByText('✕').click();
-  // Both stand in the same term: nobody may vote for both.
+  await worksAt(she, 'Find the bug', 'student-0'); // Both stand in the same term: nobody may vote for both.
   await does(she, 'S1', 't');
   await does(she, 'S3', 't');
   await stepsUntil(she, () => she.page.getByText('Vote Once is violated').isVisible());

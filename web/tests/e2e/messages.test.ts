@@ -28,7 +28,7 @@ test('a message that is dropped never arrives', async ({ visit }) => {
   await expect.poll(() => she.inFlight()).toHaveLength(3);
   await expect.poll(async () => (await she.inFlight()).join()).not.toContain('S1 to S3');
   await she.transport.getByRole('slider', { name: 'Time' }).press('Home');
-  await she.inspector.getByText(/it is not sent yet/).waitFor();
+  await she.inspector.getByText(/not been sent yet/).waitFor();
 });
 
 test('a message that is delivered now is answered now', async ({ visit }) => {

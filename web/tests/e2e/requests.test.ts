@@ -44,7 +44,7 @@ test('clients ask by themselves once the workload is switched on, and stop when 
   await she.setSpeed('1');
   await she.opens(ORDERLY);
   await she.seesLeader();
-  const asking = she.client.getByRole('switch', { name: 'Clients ask by themselves' });
+  const asking = she.client.getByRole('switch', { name: 'Generate load' });
   await asking.click();
   await expect.poll(() => requests(she)).toBeGreaterThan(5);
   await she.client.getByLabel('Share of gets').fill('1');

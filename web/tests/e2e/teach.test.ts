@@ -193,7 +193,7 @@ test('an exercise of her own is put together from what she did on the stage, tri
   await dialog.getByRole('button', { name: 'Try it' }).click();
   const card = page.getByRole('region', { name: 'Exercise' });
   await card.getByRole('heading', { name: 'Without a leader' }).waitFor();
-  await card.getByRole('button', { name: 'Go on writing' }).click();
+  await card.getByRole('button', { name: 'Back to editing' }).click();
   await dialog.getByText('can be used').waitFor();
 
   const student = await visit({ at: new URL(link).hash });

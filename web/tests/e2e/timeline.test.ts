@@ -80,7 +80,7 @@ test('where nothing was done, undo and redo say so', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(200, ORDERLY);
   for (const [name, said] of [
-    ['Undo', /You did nothing before this moment/],
+    ['Undo', /nothing to undo before this moment/],
     ['Redo', /nothing to redo/],
   ] as const) {
     await she.page.getByRole('button', { name }).click();

@@ -41,13 +41,12 @@ test('why there is no leader, and from when on there is one', async ({ visit }) 
   await she.standsAt(5, { ...ORDERLY, actions: [] });
   await she.page.keyboard.press('w');
   await says(she, /^Nobody leads: the next election timer, S\d's, runs out at [\d.]+ ms\.$/);
-  // Nothing was chosen yet, so no card has brought its style.
-  const eyebrow = await she.inspector.getByText('Why?', { exact: true }).boundingBox();
-  const close = await she.inspector.getByRole('button', { name: 'Close the answer' }).boundingBox();
-  expect(close!.x, 'the button stands behind the eyebrow').toBeGreaterThan(eyebrow!.x + eyebrow!.width);
-  expect(close!.y, 'and on its line').toBeLessThan(eyebrow!.y + eyebrow!.height);
   await she.play();
   await she.seesLeader();
+  // The answer holds still while she reads it.
+  await says(she, /^Nobody leads/);
+  await she.inspector.getByRole('button', { name: 'Ask again' }).click();
+  await says(she, /^S\d leads/);
   await she.pause();
   await says(she, /^S\d leads term \d+, since [\d.]+ ms\.$/);
   const moment = she.inspector.getByRole('button', { name: /wins term \d+ with the votes of/ });
@@ -118,7 +117,7 @@ test('where the answer takes the place of the events, closing it leads back to t
   await she.picks('View', 'Events');
   await she.events.getByText('S1 wins term 1').click();
   await says(she, /S1 wins term 1/);
-  await she.inspector.getByRole('button', { name: 'Close the answer' }).click();
+  await she.page.getByRole('button', { name: 'Close the answer' }).click();
   await she.events.getByText('S1 wins term 1').waitFor();
 });
 

@@ -236,7 +236,7 @@ describe('where there are too many arrows', () => {
     expect([found.row, found.from, found.to]).toEqual([0, 0, 512]);
     expect(cellTold(found, 'S1')).toEqual({
       title: 'S1: 34 messages sent, 0.000 to 0.512 ms',
-      lines: ['30 AppendEntries', '4 heartbeats', '2 for it ended on the way'],
+      lines: ['30 AppendEntries', '4 heartbeats', '2 lost on the way to it'],
     });
     expect(cellAt(dense, 20, 60)!.counts.reduce((a, b) => a + b)).toBe(0);
   });

@@ -15,8 +15,8 @@ test('what means nothing is told, with what is allowed; what others add is not o
   const { panels, theme, wrong } = parametersOf('?utm_source=x&embed=lgos,stage&theme=blue');
   expect([panels, theme]).toEqual([['stage'], 'system']);
   expect(wrong).toEqual([
-    'embed: "lgos" is no panel; there are stage, transport, logs, diagram, history, events, inspector, client',
-    'theme: "blue" is none; there are light and dark',
+    'embed: "lgos" is not a panel; choose from stage, transport, logs, diagram, history, events, inspector, client',
+    'theme: "blue" is not a theme; the themes are light and dark',
   ]);
 });
 

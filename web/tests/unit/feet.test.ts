@@ -4,7 +4,7 @@ test('a phone shows one panel below the stage, also of a link that has two', asy
   const media = (query: string) => ({ matches: query.includes('max-width'), addEventListener: vi.fn() });
   vi.stubGlobal('matchMedia', media);
   const { feet, isSeen, view } = await import('../../src/panels/view');
-  const { toggleFoot } = await import('../../src/panels/feet');
+  const { toggleFoot } = await import('../../src/panels/view');
   feet.value = ['history', 'diagram'];
   view.value = 'logs';
   expect([isSeen('history'), isSeen('diagram')]).toEqual([false, true]);

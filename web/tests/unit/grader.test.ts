@@ -71,7 +71,7 @@ describe('a tally', () => {
       { name: 'total_msgs', value: 6000, bounds: [1200, 3000, 5000], tier: 'none' },
     ] as GradeReport['figures'];
     const tally = tallyOf(report(1, { figures }));
-    expect(tally.findings[0]!.reasons).toEqual(['total_msgs 6000: no tier, which ends at 5000']);
+    expect(tally.findings[0]!.reasons).toEqual(['total_msgs 6000: no credit, the limit is 5000']);
     expect(worstTier(tally.figures[0]!)).toBe('none');
   });
 

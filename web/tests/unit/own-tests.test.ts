@@ -48,7 +48,7 @@ test('what was removed can be had back until the list is left, and takes the pla
   remove(list.tests.value[0]!);
   expect(names()).toEqual([]);
   const [notice] = notices.value;
-  expect([notice!.text, notice!.remedy!.text]).toEqual(['“mine” is removed from the list.', 'Undo']);
+  expect([notice!.text, notice!.remedy!.text]).toEqual(['“mine” was removed from the list.', 'Undo']);
   own.keepTest('mine', '{"lifetime":6}');
   notice!.remedy!.press();
   expect(list.tests.value.map(({ name, text }) => [name, text])).toEqual([

@@ -1,14 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { REPLICA, type EventView, type Frame, type Settings } from '../../src/engine/protocol';
-import { crossing } from '../../src/panels/crossing';
+import { crossing, cutCount } from '../../src/panels/packed';
 import { merge } from '../../src/panels/events-held';
-import { readNumber } from '../../src/panels/number';
-import { duration, ms } from '../../src/panels/format';
+import { readNumber, duration, ms, termClass } from '../../src/panels/format';
 import { scenarioWith, withoutScript, withRules } from '../../src/panels/settings/scenario-with';
 import { USUAL_SETTINGS } from './fake_core';
 import { speakingOf } from '../../src/panels/linked';
-import { cutCount } from '../../src/panels/packed';
-import { termClass } from '../../src/panels/term-colours';
 import { replicaIndex } from '../../src/panels/standing';
 import { replicaOffers } from '../../src/state/offers';
 

@@ -79,7 +79,7 @@ test('what was done counts towards whatever leaves room for what comes', async (
   expect(await page.run.act({ do: 'cut', links: [['S1', 'S3']] })).toBeNull();
   expect(await page.run.act({ do: 'cut', links: [['S2', 'S3']] })).not.toBeNull();
   expect(page.told()).toBe(
-    '"Own" does not allow this. Allowed: cut of S1, S2 at most 2 times. Undo takes the last one back.',
+    '"Own" does not allow this. Allowed: cut of S1, S2 at most 2 times. Undo an action to try another.',
   );
 });
 
@@ -184,4 +184,18 @@ test('the network is cut into groups by cutting the links between them', async (
 test('what is wrong with an action itself the engine says', async () => {
   await begins({ do: 'crash' });
   expect(await page.run.act({ do: 'crash', replica: 'S9' })).toMatchObject({ place: 'action.replica' });
+});
+
+test('forbidden actions are disabled with the reason before anyone tries them, also once they are used up', async () => {
+  await begins({ do: 'crash', most: 1, replicas: ['S1', 'S2'] });
+  const { forbids, replicaOffers, whyNot } = await import('../../src/state/offers');
+  const crash = (name: string) => whyNot(replicaOffers(page.run.frame.value!, name).power);
+  await expect
+    .poll(() => [crash('S2'), crash('S3')])
+    .toEqual([undefined, expect.stringContaining('does not allow')]);
+  expect(forbids.value?.kinds('request')).toBe('"Own" does not allow this.');
+  expect(forbids.value?.kinds('request', 'crash')).toBeUndefined();
+  await page.run.act({ do: 'crash', replica: 'S1' });
+  await expect.poll(() => crash('S2')).toContain('Undo');
+  expect(page.told()).toBe('');
 });

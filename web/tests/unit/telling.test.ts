@@ -22,13 +22,13 @@ beforeEach(async () => {
 
 test('that there was nothing to undo', async () => {
   await page.moment.undo();
-  expect(page.told()).toBe('You did nothing before this moment.');
+  expect(page.told()).toBe('There is nothing to undo before this moment.');
   await opens('figure-8');
   expect(page.told()).toBe('');
 });
 
 test('that there was nothing to jump to', async () => {
-  const { jumpTo } = await import('../../src/panels/timeline/landmark');
+  const { jumpTo } = await import('../../src/state/moment');
   await jumpTo(true);
   expect(page.told()).toBe('There is no election before this moment.');
   await opens('figure-8');

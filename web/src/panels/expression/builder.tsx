@@ -76,7 +76,7 @@ export function Builder({ text, set, names, wholeRun = false }: BuilderProps) {
   };
 
   return (
-    <div class="expression-builder" role="group" aria-label="Put together from menus">
+    <div class="expression-builder" role="group" aria-label="Build from menus">
       <Select
         bare
         label="Whose"

@@ -138,7 +138,7 @@ function Menu({ id, words, active, take }: MenuProps) {
       id={`${id}-menu`}
       class="expression-menu"
       role="listbox"
-      aria-label="What may stand here"
+      aria-label="Suggestions"
       hidden={words.length === 0}
     >
       {words.map((one, i) => (

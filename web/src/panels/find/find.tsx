@@ -1,20 +1,20 @@
 /** Looking for moments by a predicate or by words, and watching expressions. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { cancel, found, goOn, looking, runUntil, typed, way, wrong } from '../../state/find';
+import { cancel, found, goOn, looking, runUntil, typed, way, wrong, inquire } from '../../state/find';
 import { keepValues, watchExpression } from '../../state/values';
 import { adopt } from '../../adopt';
 import { Builder } from '../expression/builder';
-import { closeFoot } from '../feet';
+import { closeFoot, areFeetRestored } from '../view';
 import { Segments } from '../fields';
 import { ms } from '../format';
 import { Icon } from '../icons';
 import { replicaNames } from '../packed';
 import { replicas, slowFrame } from '../../state/paced-frame';
-import { Field } from './field';
 import css from './find.css?inline';
 import { Moments } from './moments';
 import { Watched } from './watched';
+import { ExpressionField, type Completion } from '../expression/expression-field';
 
 adopt(css);
 
@@ -134,7 +134,7 @@ function Buttons({ said }: { said: Sayer }) {
     <div class="find-buttons">
       <button
         disabled={nothing}
-        title="To the moment before (Shift+Enter)"
+        title="Previous match (Shift+Enter)"
         onClick={() => void goFurther(said, true)}
       >
         Previous
@@ -142,14 +142,14 @@ function Buttons({ said }: { said: Sayer }) {
       <button
         class="primary"
         disabled={nothing}
-        title="To the next moment (Enter)"
+        title="Next match (Enter)"
         onClick={() => void goFurther(said)}
       >
         Next
       </button>
       <button
         disabled={nothing}
-        title="Run on until it becomes true, and pause there"
+        title="Play until it becomes true, then pause"
         onClick={() => void goUntil(said)}
       >
         Run until
@@ -165,5 +165,33 @@ function Buttons({ said }: { said: Sayer }) {
       ) : null}
       {looking.value === null ? null : <button onClick={cancel}>Stop</button>}
     </div>
+  );
+}
+
+/** The field into which one types what is looked for. */
+async function complete(text: string): Promise<Completion | null> {
+  const answer = await inquire({ ask: 'complete', text });
+  return answer?.ask === 'complete' ? answer : null;
+}
+
+function Field({ next }: { next(): void }) {
+  const predicates = way.value === 'predicate';
+  return (
+    <ExpressionField
+      first={!areFeetRestored()}
+      label={predicates ? 'Predicate' : 'Words'}
+      placeholder={predicates ? 'S3.role = leader and S3.commitIndex >= 5' : 'refuses its vote'}
+      value={typed.value}
+      complaint={wrong.value}
+      complete={predicates ? complete : null}
+      set={(text) => {
+        typed.value = text;
+        wrong.value = null;
+      }}
+      entered={(withShift) => {
+        if (withShift) void goOn(true);
+        else next();
+      }}
+    />
   );
 }

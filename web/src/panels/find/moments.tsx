@@ -84,9 +84,9 @@ const asked = {
 };
 
 function status(moments: number): string {
-  if (looking.value !== null) return `Looking: up to ${ms(looking.value)} ms.`;
+  if (looking.value !== null) return `Searched up to ${ms(looking.value)} ms.`;
   if (wrong.value !== null) return '';
   if (typed.value.trim() === '') return asked[way.value];
   if (moments > 0) return 'Each is a moment at which it becomes true.';
-  return isOfField.value ? 'It does not become true in the run so far.' : 'Press Enter to look for it.';
+  return isOfField.value ? 'It does not become true in the run so far.' : 'Press Enter to search.';
 }

@@ -30,7 +30,7 @@ const removed = new Passing();
 export function remove({ id, name, text }: CourseTest): void {
   removeTest(id);
   const back = { text: 'Undo', press: () => keepShared(name, text) };
-  removed.tell(`“${name}” is removed from the list.`, 'info', back);
+  removed.tell(`“${name}” was removed from the list.`, 'info', back);
 }
 
 /** Who leaves the list has meant it. */

@@ -83,7 +83,7 @@ export function marksIn(drawn: Drawn, span: Span, width: number): Marks {
   return { bars, points: pointsOn(bars, drawn, span, width), bands: bandsIn(drawn.bands, span, width) };
 }
 
-export function lookOf({ op, outcome }: HistoryOperation, misplaced: boolean): Look {
+function lookOf({ op, outcome }: HistoryOperation, misplaced: boolean): Look {
   if (misplaced) return 'misplaced';
   if (outcome === 'unknown') return 'open';
   if (outcome === 'fail') return 'fail';
@@ -145,7 +145,7 @@ function pointsOn(bars: readonly Bar[], { points }: Drawn, span: Span, width: nu
 }
 
 /** Labels of bands stand on so many lines, and nearer than this they would touch. */
-export const BAND_LINES = 2;
+const BAND_LINES = 2;
 const APART = 8;
 
 function bandsIn(bands: readonly Band[], span: Span, width: number): Marks['bands'] {

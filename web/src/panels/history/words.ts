@@ -6,7 +6,7 @@ import { shownName } from '../../state/run';
 /** Longer keys and values, such as those of the course, are told by their beginnings. */
 const LONGEST = 10;
 
-export function short(text: string): string {
+function short(text: string): string {
   return text.length > LONGEST ? `${text.slice(0, LONGEST - 4)}…` : text;
 }
 
@@ -74,7 +74,7 @@ export function verdictOf(
   if (verdict === 'linearizable') {
     const text =
       operations.length === 0
-        ? 'No client has asked anything yet.'
+        ? 'No client has sent a request yet.'
         : `${plural(operations.length, 'operation')} on ${plural(keys.length, 'key')}: ${told(operations)}`;
     return { tone: 'good', title: 'Linearizable', text, misplaced: [] };
   }

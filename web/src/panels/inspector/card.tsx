@@ -4,7 +4,7 @@ import { selected } from '../../state/selection';
 import { adopt } from '../../adopt';
 import { Answers } from '../answers';
 import { ask } from '../view';
-import { CardHead } from './card-parts';
+import { CardHead } from './parts';
 import { EntryCard } from './entry';
 import { MessageCard } from './message';
 import { ReplicaCard } from './replica';

@@ -1,12 +1,11 @@
 import { useComputed } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { REPLICA, type EntryView } from '../../engine/protocol';
-import { entry } from '../../state/entry';
-import { AskWhy, Facts, Named } from './parts';
+import { entry } from '../../state/moment';
+import { AskWhy, Facts, Named, CardHead, TermBadge } from './parts';
 import { count } from '../format';
 import { read, replicaCount } from '../packed';
 import { changedFrame } from '../../state/paced-frame';
-import { CardHead, TermBadge } from './card-parts';
 import { replicaIndex } from '../standing';
 
 export function EntryCard({ replica, index }: { replica: string; index: number }) {
@@ -51,7 +50,7 @@ export function EntryCard({ replica, index }: { replica: string; index: number }
                 'there',
                 <>
                   {durable ? 'durable' : 'unsynced'},{' '}
-                  {applied ? 'committed and applied' : committed ? 'committed' : 'not committed'}{' '}
+                  {applied ? 'committed and applied' : committed ? 'committed' : 'not known to be committed'}{' '}
                   <AskWhy about={{ about: 'entry', replica, index }} />
                 </>,
               ],

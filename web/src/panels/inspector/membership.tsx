@@ -8,12 +8,14 @@ import { Select } from '../select';
 import { read, replicaNames } from '../packed';
 import { replicas } from '../../state/paced-frame';
 import { leads } from '../standing';
+import type { Offer } from '../../state/offers';
+import { Offers } from './parts';
 
 const WORDS: Record<Member, string> = {
   voter: 'voter',
   learner: 'learner',
   outside: 'outside the cluster',
-  old: 'voter that leaves',
+  old: 'outgoing voter',
   both: 'voter, old and new',
 };
 
@@ -27,24 +29,21 @@ export function Membership({ name, is }: { name: string; is: Member }) {
   const leaders = replicaNames(replicas.value).filter((_, i) => now !== null && leads(now, i));
   const asked = useSignal('');
   const ask = leaders.includes(asked.value) && leaders.length > 1 ? { ask: asked.value } : {};
+  const promote: Offer = {
+    text: is === 'outside' ? 'Add as a voter' : 'Make it a voter',
+    does: { do: 'add', replica: name, ...ask },
+  };
+  const other: Offer =
+    is === 'outside'
+      ? { text: 'Add as a learner', does: { do: 'add', replica: name, as: 'learner', ...ask } }
+      : { text: 'Remove', does: { do: 'remove', replica: name, ...ask } };
   return (
     <section>
       <h3>
         Membership <span class="quiet-text">{WORDS[is]}</span>
       </h3>
       <div class="actions">
-        {voter ? null : (
-          <button onClick={() => void act({ do: 'add', replica: name, ...ask })}>
-            {is === 'outside' ? 'Add as a voter' : 'Make it a voter'}
-          </button>
-        )}
-        {is === 'outside' ? (
-          <button onClick={() => void act({ do: 'add', replica: name, as: 'learner', ...ask })}>
-            Add as a learner
-          </button>
-        ) : (
-          <button onClick={() => void act({ do: 'remove', replica: name, ...ask })}>Remove</button>
-        )}
+        <Offers of={voter ? [other] : [promote, other]} />
         {voter && outside.length > 0 ? (
           <Select
             bare

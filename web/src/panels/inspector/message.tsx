@@ -2,9 +2,8 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type MessageView } from '../../engine/protocol';
 import { frame } from '../../state/run';
-import { AskWhy, Facts, Named, Offers } from './parts';
+import { AskWhy, Facts, Named, Offers, CardHead } from './parts';
 import { ms } from '../format';
-import { CardHead } from './card-parts';
 import { DEATH, OUTCOME } from '../../engine/deaths';
 import { messageOffers } from '../../state/offers';
 
@@ -16,7 +15,7 @@ const ENDED: Record<number, string> = {
   [OUTCOME.DROPPED]: 'Dropped by hand',
 };
 
-const NOT_SENT = 'At this moment it is not sent yet.';
+const NOT_SENT = 'It has not been sent yet.';
 
 /**
  * A message lives for a few frames only, so its card keeps what was last known of it and says how it

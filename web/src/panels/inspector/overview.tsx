@@ -4,7 +4,7 @@ import { isDeposed, isLeader, majority } from '../../state/roles';
 import { hidesRules, settings } from '../../state/run';
 import { count, plural } from '../format';
 import { cutCount, read, replicaCount, replicaNames } from '../packed';
-import { title } from '../opened';
+import { title } from '../open-text';
 import { changedFrame } from '../../state/paced-frame';
 import { AskWhy, Facts, Named } from './parts';
 import { ruleSentence } from '../../state/rules';

@@ -2,8 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { question, selected, type Pick } from '../../state/selection';
 import type { Question } from '../../engine/protocol';
-import { isOffered, take, type Offer } from '../../state/offers';
+import { isOffered, take, whyNot, type Offer } from '../../state/offers';
 import { can, shownName } from '../../state/run';
+import { colours } from '../format';
 
 /** Names and values; a value that is not there is written as a dash. */
 export function Facts({ rows }: { rows: [string, ComponentChildren][] }) {
@@ -57,17 +58,40 @@ export function Offers({ of, clicked }: { of: Offer[]; clicked?: () => void }) {
         <button
           key={nth}
           class={/^(Crash|Drop)$/.test(offer.text) ? 'danger' : ''}
-          aria-disabled={offer.not !== undefined}
-          title={offer.not}
+          aria-disabled={whyNot(offer) !== undefined}
+          title={whyNot(offer)}
           onClick={({ detail }) => {
             take(offer);
             // A press by keyboard has no clicks to count.
-            if (detail > 0 && !offer.not) clicked?.();
+            if (detail > 0 && !whyNot(offer)) clicked?.();
           }}
         >
           {offer.text}
         </button>
       ))}
     </>
+  );
+}
+
+/** The head of every card: what was chosen, and how to choose nothing. */
+export function CardHead({ what, children }: { what: string; children: ComponentChildren }) {
+  return (
+    <header class="card-head">
+      <div>
+        <p class="eyebrow">{what}</p>
+        <button class="go" title="Show the whole cluster (Esc)" onClick={() => (selected.value = null)}>
+          Deselect
+        </button>
+      </div>
+      <h2>{children}</h2>
+    </header>
+  );
+}
+
+export function TermBadge({ term }: { term: number }) {
+  return (
+    <span class="badge term" style={term > 0 ? colours(term) : undefined}>
+      term {term}
+    </span>
   );
 }

@@ -10,8 +10,7 @@ import { act, can } from '../../state/run';
 import { selected } from '../../state/selection';
 import { count, ms, plural } from '../format';
 import { Card } from './card';
-import { CardHead } from './card-parts';
-import { Facts, Go } from './parts';
+import { CardHead, Facts, Go } from './parts';
 import css from './playback.css?inline';
 
 adopt(css);

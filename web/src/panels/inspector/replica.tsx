@@ -1,12 +1,11 @@
 import { REPLICA, type ReplicaView } from '../../engine/protocol';
 import { isDeposed, memberOf } from '../../state/roles';
-import { Facts, Named, Offers } from './parts';
+import { Facts, Named, Offers, CardHead, TermBadge } from './parts';
 import { ask } from '../view';
 import { count, ms, plural } from '../format';
 import { Icon, type IconName } from '../icons';
 import { read } from '../packed';
 import { changedFrame } from '../../state/paced-frame';
-import { CardHead, TermBadge } from './card-parts';
 import { Membership } from './membership';
 import { replicaIndex } from '../standing';
 import { replicaOffers, replicaQuestions } from '../../state/offers';

@@ -1,8 +1,7 @@
 /** What stands beside the stage in presenter mode: there is room for one panel, and it is there only for as long as it is asked for. */
 import { computed, effect, signal } from '@preact/signals';
-import { presenting } from '../../state/presenting';
+import { presenting, shown, view } from '../view';
 import { question } from '../../state/selection';
-import { shown, view } from '../view';
 
 /** Whether the lesson or exercise at hand is asked for. An answer and the client form take its place for a while. */
 export const reads = signal(false);

@@ -1,23 +1,17 @@
 /** Presenter mode: the few controls that a person needs who shows Raft to others. */
-import { render } from 'preact';
-import { stepBack } from '../../state/moment';
-import { presenting } from '../../state/presenting';
-import { act, playing, speed, step, tellOfMoment, toggle, transport } from '../../state/run';
+import { presenting, ask, closePanel, shown, view } from '../view';
+import { act, speed, tellOfMoment, transport } from '../../state/run';
 import { speedName } from '../../state/transport';
 import { toNextStep } from '../../state/tour';
 import { adopt } from '../../adopt';
-import { ask, closePanel, shown, view } from '../view';
 import { openDialog } from '../dialogs';
 import { Icon } from '../icons';
-import { Clock } from '../transport';
+import { Buttons, Clock } from '../transport';
 import './beside';
 import css from './presenter.css?inline';
 import { neighbouringSpeed } from '../../state/preferences';
 
 adopt(css);
-
-/** Where the bar stands: it is no part of the page that others look at. */
-let bar: HTMLElement | null = null;
 
 export function togglePresenter(): void {
   if (presenting.value) leavePresenter();
@@ -28,9 +22,6 @@ function present(): void {
   openDialog.value = null;
   view.value = null;
   presenting.value = true;
-  bar = document.createElement('div');
-  document.body.append(bar);
-  render(<Bar />, bar);
   // Not every browser lets a page have the whole screen, iPhones have no such thing, and the mode is of use without.
   const page: Partial<HTMLElement> = document.documentElement;
   page.requestFullscreen?.().catch(() => undefined);
@@ -40,9 +31,6 @@ function present(): void {
 export function leavePresenter(): void {
   document.removeEventListener('fullscreenchange', onFullScreen);
   presenting.value = false;
-  if (bar) render(null, bar);
-  bar?.remove();
-  bar = null;
   if (document.fullscreenElement) void document.exitFullscreen();
 }
 
@@ -64,27 +52,12 @@ function toggleClient(): void {
 const faster = (direction: 1 | -1) => () =>
   transport.choose(neighbouringSpeed(transport.speed.value, direction));
 
-function Bar() {
-  const on = playing.value;
+export function PresenterBar() {
   return (
     <footer class="presenter" aria-label="Presenter" data-region tabIndex={-1}>
       <Clock />
       <div class="presenter-group">
-        <button
-          class="square"
-          aria-label="Step back"
-          title="Take one event back (,)"
-          onClick={() => void stepBack()}
-        >
-          <Icon name="step" />
-        </button>
-        <button class="primary play" title={on ? 'Pause (Space)' : 'Play (Space)'} onClick={toggle}>
-          <Icon name={on ? 'pause' : 'play'} />
-          {on ? 'Pause' : 'Play'}
-        </button>
-        <button class="square" aria-label="Step" title="Process one event (.)" onClick={() => void step()}>
-          <Icon name="step" />
-        </button>
+        <Buttons />
         <button
           title="Play to the next scripted action or caption (N); press again to jump there"
           onClick={() => void nextStep()}

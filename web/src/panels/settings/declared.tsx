@@ -8,7 +8,7 @@ import { inquire } from '../../state/find';
 import { NumberField, SliderField, Switch } from '../fields';
 import { RangeField } from '../range-field';
 import { Select } from '../select';
-import { tune } from '../tune';
+import { tune } from '../../state/offers';
 import { OwnDisks, type SettingProps } from './own-disks';
 
 const READS: [ReadWay, string][] = [

@@ -4,7 +4,7 @@ import type { Settings } from '../../engine/protocol';
 import { NumberField } from '../fields';
 import { replicaNames } from '../packed';
 import { Select } from '../select';
-import { tune } from '../tune';
+import { tune } from '../../state/offers';
 
 export interface SettingProps {
   setting: SettingView;
@@ -29,7 +29,7 @@ export function OwnDisks({ setting: { min, max }, run }: SettingProps) {
             aria-label={`Reset ${name}`}
             onClick={() => void tune({ disk: { sync_ms_of: { [name]: null } } })}
           >
-            As all others
+            Same as the others
           </button>
         </div>
       ))}

@@ -4,11 +4,12 @@ import { Dialog } from '../dialog';
 import { Declared } from './declared';
 import { NewRun } from './new-run';
 import { Rules } from './rules';
+import { settingsOpen } from '../view';
 
 export function SettingsSheet() {
   const run = settings.value;
   return (
-    <Dialog title="Settings" sheet>
+    <Dialog title="Settings" sheet={settingsOpen}>
       {run ? (
         // Another run brings other values: what was typed for the last one goes.
         <div class="settings" key={`${run.title}.${run.seed}.${run.replicas}`}>

@@ -5,7 +5,7 @@ import { tell } from '../../state/notices';
 import { pause } from '../../state/run';
 import { copied, copyByHand } from '../clipboard';
 import { download, fileName } from '../download';
-import { title } from '../opened';
+import { title } from '../open-text';
 import { runOnScreen, whyNot } from './on-screen';
 
 /** The run, unless it cannot be shared, which is told. It stands still then: what is shared is what is seen. */

@@ -5,7 +5,7 @@ import { GRADER, isTestFile } from '../../engine/test-file';
 import { ask, changes, frame, runsSeen, scenarioText, settings } from '../../state/run';
 import { bundledScenarios, FIRST_SCENARIO } from '../../state/scenarios';
 import { selected } from '../../state/selection';
-import { title } from '../opened';
+import { title } from '../open-text';
 import { feet, view } from '../view';
 import { FIND_IT, isSecret } from '../../state/export-run';
 

@@ -13,8 +13,9 @@ import { selected } from '../../state/selection';
 import { GRADER_SPEED } from '../../state/transport';
 import { openText } from '../open-text';
 import { replicaIndex } from '../standing';
-import { feet, opened, room, view } from '../view';
+import { areFeetRestored, feet, opened, room, view } from '../view';
 import { cameWith } from './on-screen';
+import { isOpenedAnew } from '../../state/kept';
 
 /** Events by which the way may come beyond its end: an advance stops at a time, not at a number of them. */
 const BEYOND = 50_000;
@@ -86,7 +87,10 @@ function show(shown: SharedView): void {
   else if (name && replicaIndex(frame.peek(), name) >= 0) selected.value = { kind: 'replica', name };
   if (shown.panel || room.peek() === 'phone') view.value = shown.panel ?? null;
   const { foot = 'logs', beside = foot } = shown;
-  feet.value = beside === foot ? [foot] : [beside, foot];
+  const linked = beside === foot ? [foot] : [beside, foot];
+  // Links cannot name Find or the branches, and a reload must not close them.
+  const isUnnamed = feet.peek().some((open) => open === 'find' || open === 'branches');
+  if (!isUnnamed || !areFeetRestored() || isOpenedAnew()) feet.value = linked;
 }
 
 /** Goes to the moment, and says whether the run is the same there; or "gone" where a person stopped it, or went elsewhere. */
@@ -113,7 +117,7 @@ async function goBounded(to: number, processed: number): Promise<boolean> {
     if (goingTo.peek() === to) goingTo.value = null;
   };
   const late = setTimeout(() => {
-    notice = tell('Going to the moment of the link.', 'info', { text: 'Stop here', press: stop });
+    notice = tell('Replaying the run up to the shared moment.', 'info', { text: 'Stop here', press: stop });
   }, LONG);
   const off = effect(() => {
     const seen = frame.value?.counters.processed ?? 0;

@@ -1,15 +1,11 @@
 /** What can be given away of the run on screen. */
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { adopt } from '../../adopt';
 import { pause } from '../../state/run';
 import { close, Dialog } from '../dialog';
 import { openDialog } from '../dialogs';
 import { saveRun } from '../save-run';
 import { copyEmbedding, copyLink, saveMoment } from './copy-link';
-import css from './share.css?inline';
-
-adopt(css);
 
 export function ShareDialog() {
   // What is shared is what is seen when she asks for it.

@@ -127,7 +127,7 @@ function messageOf(line: string): string {
 function OneLoss({ loss, report: { clock } }: { loss: Loss; report: Report }) {
   const copy = async (): Promise<void> => {
     const text = linesOfLoss(loss, clock).join('\n');
-    if (await copied(Promise.resolve(text))) tell('The answer is copied, with its lines.', 'good');
+    if (await copied(Promise.resolve(text))) tell('Copied the answer and its log lines.', 'good');
     else copyByHand('answer', text);
   };
   return (

@@ -6,7 +6,7 @@ import { goTo } from '../../state/moment';
 import { frame, settings } from '../../state/run';
 import { deleteBranch, keepTimeline, nameBranch, timeline } from '../../state/timeline';
 import { adopt } from '../../adopt';
-import { closeFoot } from '../feet';
+import { closeFoot } from '../view';
 import { ms, plural } from '../format';
 import { Icon } from '../icons';
 import { slowFrame } from '../../state/paced-frame';
@@ -127,7 +127,9 @@ function Row({ branch, depth, now }: { branch: BranchView; depth: number; now: T
           class="quiet square"
           disabled={here || branch.parent === null}
           aria-label={`Delete ${name}`}
-          title={branch.parent === null ? 'The first run stays' : here ? 'It is on screen' : 'Delete'}
+          title={
+            branch.parent === null ? 'The first run cannot be deleted' : here ? 'It is on screen' : 'Delete'
+          }
           onClick={() => void deleteBranch(number)}
         >
           <Icon name="close" />

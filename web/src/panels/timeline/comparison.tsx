@@ -28,7 +28,7 @@ export function Comparison({ one, other, end }: Props) {
       <div class="comparison-words">
         <p>
           {parts === null ? (
-            'The same was done on both.'
+            'Both branches have the same actions.'
           ) : (
             <>
               They part at{' '}
@@ -55,7 +55,7 @@ const difference = (did: string | null, where: string): string => (did === null 
 
 function sameNow(here: Glance, there: Glance): string {
   if (here.now !== there.now) return `The other branch ends at ${ms(there.now)} ms.`;
-  return here.hash === there.hash ? 'Until now both are the same.' : 'They differ by now.';
+  return here.hash === there.hash ? 'Both are the same so far.' : 'They have diverged.';
 }
 
 function Side({

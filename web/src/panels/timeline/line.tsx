@@ -2,7 +2,7 @@
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { BranchView, Landmark } from '../../engine/protocol';
-import { goTo, redo, undo } from '../../state/moment';
+import { goTo, redo, undo, jumpTo, landmark, LANDMARKS } from '../../state/moment';
 import { frame, settings } from '../../state/run';
 import { keepTimeline, timeline } from '../../state/timeline';
 import { captions } from '../../state/tour';
@@ -10,13 +10,10 @@ import { adopt } from '../../adopt';
 import { Select } from '../select';
 import { ms } from '../format';
 import { slowFrame } from '../../state/paced-frame';
-import { splitFoot, toggleFoot } from '../feet';
-import { feet, room, isSeen } from '../view';
+import { splitFoot, toggleFoot, feet, room, isSeen } from '../view';
 import { Glyph, Marks, useWidth } from './parts';
-import { Key } from './key';
-import { jumpTo, landmark, LANDMARKS } from './landmark';
 import { clamped, Pointed, timeUnder } from './pointed';
-import { reach } from './scale';
+import { reach, explained } from './scale';
 import css from './timeline.css?inline';
 
 adopt(css);
@@ -26,6 +23,7 @@ export function TimeLine() {
   return (
     <div class="time-line">
       <Track />
+      <Key />
     </div>
   );
 }
@@ -50,7 +48,14 @@ export function TimeTools() {
         >
           <Glyph name="redo" />
         </button>
-        <Key />
+        <button
+          class="quiet square key"
+          popovertarget="time-key"
+          aria-label="Marks on the time line"
+          title="What the marks on the time line mean"
+        >
+          <Glyph name="key" />
+        </button>
       </div>
       <div class="time-buttons">
         <Jump />
@@ -252,5 +257,26 @@ function Branches() {
       <Glyph name="branches" />
       {room.value === 'phone' ? <b>{many}</b> : many > 1 ? `${many} branches` : 'Branches'}
     </button>
+  );
+}
+
+/** As high as the line. */
+const SIZE = 24;
+
+export const explainMarks = (): void => document.getElementById('time-key')?.showPopover();
+
+/** The legend of the time line, as a popover above it. */
+function Key() {
+  return (
+    <ul id="time-key" popover="auto" class="time-key" aria-label="Marks on the time line">
+      {explained(SIZE).map(({ look, path, name }) => (
+        <li key={look}>
+          <svg class="marks" width={SIZE} height={SIZE} aria-hidden="true">
+            <path class={look} d={path} />
+          </svg>
+          {name}
+        </li>
+      ))}
+    </ul>
   );
 }

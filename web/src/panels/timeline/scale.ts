@@ -104,7 +104,7 @@ export function explained(height: number): (Drawn & { name: string })[] {
   }));
   return [
     ...marks.reverse(),
-    { look: 'action', name: 'something that you did', path: drawActions([{ at: 1 }], 2, height, height) },
+    { look: 'action', name: 'your action', path: drawActions([{ at: 1 }], 2, height, height) },
     { look: 'says', name: 'a caption', path: drawCaptions([{ at: 1, text: '' }], 2, height, height) },
   ];
 }

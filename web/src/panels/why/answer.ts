@@ -1,4 +1,4 @@
-/** The answer to what a person asks, kept up to date while she looks at it. */
+/** The answer to "Why?". It follows a paused run step by step, and holds still to be read while the run plays. */
 import { signal } from '@preact/signals';
 import type { Explanation, Question } from '../../engine/protocol';
 import { keepAsking } from '../../state/keep-asking';
@@ -6,8 +6,8 @@ import { goTo } from '../../state/moment';
 import { ask, frame, playing } from '../../state/run';
 import { question, selected, type Pick } from '../../state/selection';
 
-/** While the run plays, the question is asked once in so many ms. */
-const PACE = 400;
+/** Whether to fetch an answer even though the run plays. */
+export const wanted = signal(false);
 
 interface Answered {
   /** The moment of which the answer tells, in µs. */
@@ -25,22 +25,25 @@ export function follow(at: number): void {
   void goTo(at);
 }
 
-/** Asks, and asks again whenever something has happened. Returns how to end that. */
+/** Returns a function that stops asking. */
 export function keepAnswered(question: Question): () => void {
   let told = '';
   answer.value = null;
+  wanted.value = true;
   held.value = false;
   return keepAsking({
-    pace: PACE,
+    pace: 0,
     wish: () => {
       const now = frame.value;
       if (playing.value) held.value = false;
+      if (playing.value && !wanted.value) return null;
       return now === null || held.value || now.hash === told ? null : { hash: now.hash, at: now.now };
     },
     ask: async ({ hash, at }, ended) => {
       const reply = await ask({ type: 'explain', question });
       told = hash;
       if (ended()) return false;
+      wanted.value = false;
       if (reply?.type === 'explained') answer.value = { at, explanation: reply.answer };
       return true;
     },

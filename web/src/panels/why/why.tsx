@@ -6,9 +6,10 @@ import { frame, playing } from '../../state/run';
 import { question, selected } from '../../state/selection';
 import { adopt } from '../../adopt';
 import { count, ms } from '../format';
-import { answer, follow, held, keepAnswered } from './answer';
+import { answer, follow, held, keepAnswered, wanted } from './answer';
 import css from './why.css?inline';
 import { ruleSentence } from '../../state/rules';
+import { embedded } from '../../state/kept';
 
 adopt(css);
 
@@ -26,16 +27,18 @@ export function Why({ of }: { of: Question }) {
       <header class="card-head" ref={head} tabIndex={-1}>
         <div>
           <p class="eyebrow">Why?</p>
-          <button class="go" title="Esc" onClick={close}>
-            Close the answer
-          </button>
+          {/* The page has this button in the panel's frame. */}
+          {embedded && (
+            <button class="go" onClick={close}>
+              Close the answer
+            </button>
+          )}
         </div>
         <h2>{wordsOf(of)}</h2>
       </header>
       {now ? (
         <>
-          {/* While the run plays, every answer would be read out. */}
-          <p class="why-verdict" role={playing.value ? undefined : 'status'}>
+          <p class="why-verdict" role="status">
             {now.explanation.verdict}
           </p>
           <Asked at={now.at} />
@@ -84,6 +87,13 @@ function Asked({ at }: { at: number }) {
           </button>{' '}
           <button class="go" onClick={() => (held.value = false)}>
             Ask here
+          </button>
+        </>
+      ) : playing.value ? (
+        <>
+          {' '}
+          <button class="go" onClick={() => (wanted.value = true)}>
+            Ask again
           </button>
         </>
       ) : null}

@@ -4,7 +4,7 @@ import type { AttemptProgress, TimedAction } from '../../engine/exercise-protoco
 import { ACTION_NAMES } from '../../lessons/actions';
 import { timed } from '../../lessons/following';
 import { inquire } from '../../lessons/examiner';
-import { title } from '../../panels/opened';
+import { title } from '../../panels/open-text';
 import { tell } from '../../state/notices';
 import { actions, frame, scenarioText, settings } from '../../state/run';
 import { at, draft, reading, replace, textOf, write, written } from './draft';
