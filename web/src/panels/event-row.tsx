@@ -50,7 +50,7 @@ export class EventRow extends Component<EventRowProps> {
     return active !== was || event.at !== now.at || event.text !== now.text;
   }
 
-  override render({ event, active, point, choose }: EventRowProps) {
+  override render({ event, active }: EventRowProps) {
     const { number, at, kind, text, rule, reason, subject, message } = event;
     return (
       <li
@@ -61,8 +61,9 @@ export class EventRow extends Component<EventRowProps> {
         data-who={subject}
         data-at={at}
         data-message={message}
-        onPointerEnter={point}
-        onClick={choose}
+        // Through `this.props`: callbacks from the first render would keep that render's whole list alive.
+        onPointerEnter={() => this.props.point()}
+        onClick={() => this.props.choose()}
       >
         <svg width="10" height="10" viewBox="0 0 12 12" aria-hidden="true">
           <path d={SHAPES[kind]} fill="currentColor" fill-rule="evenodd" />
