@@ -144,11 +144,11 @@ fn an_answer_that_no_one_waits_for_is_told_with_what_became_of_its_request() {
     let complaint = |exam: &mut Exam, request: &Value| {
         exam.receive(&answer(request, "ok", None), 1_000.0).incorrect.map(|why| why.to_string())
     };
-    let said = format!("datagram.MID: {client} was answered redirect and has asked again under another MID");
+    let said = format!("datagram.MID: {client} was answered redirect and has retried with another MID");
     assert_eq!(complaint(&mut exam, &put), Some(said));
     let mut unknown = put;
     unknown["MID"] = json!("7");
-    let said = format!("datagram.MID: {client} has asked nothing under this MID");
+    let said = format!("datagram.MID: {client} sent no request with this MID");
     assert_eq!(complaint(&mut exam, &unknown), Some(said));
     assert_eq!(counts(&exam).incorrect, 2);
     unknown["MID"] = json!(format!("{client}-2"));
@@ -165,7 +165,7 @@ fn an_answer_to_another_clients_request_is_none() {
     let mut forged = put.clone();
     (forged["src"], forged["MID"]) = (json!(other), json!(format!("{other}-1")));
     let why = exam.receive(&answer(&forged, "ok", None), 1_000.0).incorrect.expect("it is wrong");
-    assert_eq!(why.to_string(), format!("datagram.MID: {other} has asked nothing under this MID"));
+    assert_eq!(why.to_string(), format!("datagram.MID: {other} sent no request with this MID"));
     assert!(
         exam.receive(&answer(&put, "ok", None), 1_001.0).incorrect.is_none(),
         "its own answer still counts"
@@ -188,7 +188,7 @@ fn a_get_of_another_value_than_the_client_put_last_is_told_with_both() {
     };
     let why = exam.receive(&answer(&get, "ok", Some("old")), 6_000.0).incorrect.expect("it is wrong");
     let (value, client) = (&values[&get["key"].to_string()], get["src"].as_str().expect("it has an address"));
-    let allowed = format!("{value}, the last value of this key that {client} has put and knows to be done");
+    let allowed = format!("{value}, the last value of this key that {client} put and got an ok for");
     assert_eq!(why.to_string(), format!("datagram.value: \"old\" is not allowed: {allowed}"));
 }
 

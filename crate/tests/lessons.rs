@@ -235,6 +235,27 @@ fn who_heals_before_the_new_leader_leads_has_not_seen_what_it_does() {
 }
 
 #[test]
+fn losing_a_write_needs_a_lost_put() {
+    let mut lesson = lessons().swap_remove(0);
+    let put = lesson.steps[5]["by"][0].clone();
+    let get = json!({ "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x", "read": "log" });
+    let crash = |after: u64| json!({ "after_ms": after, "do": "crash", "replica": "S1" });
+    let restart = json!({ "after_ms": 10, "do": "restart", "replica": "S1" });
+    let mut is_done_by = |actions: Value| {
+        lesson.steps[5]["by"] = actions;
+        lesson.walk(1_000).len() == lesson.tasks().count()
+    };
+    // Depending on its time, the second crash loses a vote, a no-op or nothing.
+    for after in (100..800).step_by(100) {
+        assert!(!is_done_by(json!([put, crash(500), restart, crash(after)])), "{after} ms");
+    }
+    assert!(!is_done_by(json!([get, crash(60)])));
+    let mut second_try = put.clone();
+    second_try["after_ms"] = 1_000.into();
+    assert!(is_done_by(json!([put, crash(500), restart, second_try, crash(60)])));
+}
+
+#[test]
 fn a_lesson_is_not_done_if_any_action_is_left_out() {
     let mut done = Vec::new();
     for lesson in lessons() {

@@ -27,7 +27,7 @@ impl Check for CommittedOnQuorum {
         look.broken(Invariant::CommittedOnQuorum, Some(index), move || {
             let holders = quorum.yes.names();
             format!(
-                "{} commits entry {index} of term {term}, which is durable on no quorum: {}",
+                "{} commits entry {index} of term {term}, which is not durable on a quorum: {}",
                 look.node,
                 if holders.is_empty() { "nowhere".into() } else { format!("on {} only", holders.join(", ")) }
             )

@@ -109,6 +109,6 @@ fn last_in_force(ledgers: &Ledgers, look: &Look<'_>, node: &Node) -> Verdict {
         return Ok(());
     }
     look.broken(Invariant::ConfigSafety, Some(index), move || {
-        format!("{} does not go by configuration {index}, the last in its log", look.node)
+        format!("{} does not use configuration {index}, the last in its log", look.node)
     })
 }

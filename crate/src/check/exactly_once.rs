@@ -71,7 +71,7 @@ fn at_effect(
     look.broken(Invariant::ExactlyOnce, Some(index), move || {
         let before = before.map_or_else(|| "one that is compacted".into(), |before| before.to_string());
         format!(
-            "{} carries out command {} of session {session} for entry {index}, and it took effect for entry {before}",
+            "{} carries out command {} of session {session} for entry {index}, but it already took effect for entry {before}",
             look.node, sequence.0
         )
     })

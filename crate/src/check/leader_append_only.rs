@@ -31,7 +31,7 @@ impl Check for LeaderAppendOnly {
             return Ok(());
         }
         look.broken(Invariant::LeaderAppendOnly, Some(before), move || {
-            format!("{} leads, and its log up to {before} now ends at {last}", look.node)
+            format!("{} leads, but its log shrank from index {before} to {last}", look.node)
         })
     }
 }
@@ -42,6 +42,9 @@ fn behind_the_last(look: &Look<'_>, place: LogIndex) -> Verdict {
         return Ok(());
     }
     look.broken(Invariant::LeaderAppendOnly, Some(place), move || {
-        format!("{} leads, and writes or removes entry {place} of a log up to {}", look.node, look.seen.last)
+        format!(
+            "{} leads, but overwrites or removes entry {place} in a log that ends at {}",
+            look.node, look.seen.last
+        )
     })
 }

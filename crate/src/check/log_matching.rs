@@ -24,7 +24,7 @@ impl Check for LogMatching {
             }
             Some(_) => look.broken(Invariant::LogMatching, Some(index), move || {
                 format!(
-                    "{} writes at index {index} in term {} something else than was written there in that term",
+                    "{} writes an entry at index {index}, term {}, that differs from an earlier one with that index and term",
                     look.node, entry.term
                 )
             }),

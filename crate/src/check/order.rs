@@ -19,7 +19,7 @@ impl Check for Order {
             return Ok(());
         }
         look.broken(Invariant::Order, Some(from), move || {
-            format!("{} removes entry {from}, and all up to {commit} is committed", look.node)
+            format!("{} removes entry {from}, but entries up to {commit} are committed", look.node)
         })
     }
 
@@ -31,7 +31,7 @@ impl Check for Order {
         }
         look.broken(Invariant::Order, None, move || {
             let (own, its) = (node.term(), message.term());
-            format!("{} is in term {own} and sends a message of term {its}", look.node)
+            format!("{} is in term {own} but sends a message with term {its}", look.node)
         })
     }
 
@@ -45,8 +45,8 @@ impl Check for Order {
         }
         look.broken(Invariant::Order, Some(commit), move || {
             format!(
-                "{} has a snapshot up to {snapshot}, has applied up to {applied} and committed up to {commit} of a log \
-                 up to {last}",
+                "{} has a snapshot up to {snapshot}, has applied up to {applied} and committed up to \
+                 {commit} in a log that ends at {last}",
                 look.node
             )
         })
@@ -58,7 +58,7 @@ impl Check for Order {
             return Ok(());
         }
         let text = format!(
-            "{} takes {id} to hold up to {} and would send it {} next",
+            "{} believes {id} has entries up to {}, but would send it entry {} next",
             look.node, known.matched, known.next
         );
         look.broken_by(Invariant::Order, &[look.node, id], Some(known.next), text)

@@ -42,8 +42,10 @@ fn vote(look: &Look<'_>, term: Term, candidate: Option<NodeId>) -> Verdict {
         return Ok(());
     }
     look.broken(Invariant::PersistBeforeSend, None, move || match candidate {
-        Some(to) => format!("{} gives {to} its vote of term {term}, which its disk does not hold", look.node),
-        None => format!("{} speaks in term {term}, and its disk holds term {}", look.node, durable.term),
+        Some(to) => format!("{} gives {to} its vote in term {term} before it is on disk", look.node),
+        None => {
+            format!("{} sends a message in term {term}, but its disk holds term {}", look.node, durable.term)
+        }
     })
 }
 
@@ -66,7 +68,7 @@ fn acknowledged(look: &Look<'_>, node: &Node, term: Term, index: LogIndex) -> Ve
         return Ok(());
     }
     look.broken(Invariant::PersistBeforeSend, Some(index), move || {
-        format!("{} acknowledges entry {index} in term {term}, which its disk does not hold", look.node)
+        format!("{} acknowledges entry {index} in term {term} before it is on disk", look.node)
     })
 }
 
@@ -83,6 +85,6 @@ fn counted(look: &Look<'_>, node: &Node, term: Term, commit: LogIndex) -> Verdic
         return Ok(());
     }
     look.broken(Invariant::PersistBeforeSend, Some(index), move || {
-        format!("{} counts itself for entry {index}, which its disk does not hold", look.node)
+        format!("{} counts itself for entry {index} before it is on disk", look.node)
     })
 }

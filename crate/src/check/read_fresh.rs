@@ -76,6 +76,9 @@ fn at_answer(look: &Look<'_>, found: LogIndex, committed: LogIndex) -> Verdict {
         return Ok(());
     }
     look.broken(Invariant::ReadFresh, Some(committed), move || {
-        format!("{} reads at entry {found} what was asked when entry {committed} was committed", look.node)
+        format!(
+            "{} serves a read at entry {found}, but entry {committed} was committed before the read began",
+            look.node
+        )
     })
 }

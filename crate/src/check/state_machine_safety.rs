@@ -38,7 +38,10 @@ impl Check for StateMachineSafety {
             return Ok(());
         }
         look.broken(Invariant::StateMachineSafety, Some(applied), move || {
-            format!("{} has applied other commands up to entry {applied} than are committed", look.node)
+            format!(
+                "{} has applied commands up to entry {applied} that differ from the committed ones",
+                look.node
+            )
         })
     }
 }
@@ -51,7 +54,7 @@ fn at_snapshot(ledgers: &Ledgers, look: &Look<'_>, last: LogIndex, term: Term) -
     }
     look.broken(Invariant::StateMachineSafety, Some(last), move || {
         format!(
-            "{} takes a snapshot up to entry {last} of term {term}, which is not what is committed there",
+            "{} takes a snapshot up to entry {last} of term {term}, which differs from the committed entry",
             look.node
         )
     })
@@ -74,7 +77,7 @@ fn at_commit(ledgers: &mut Ledgers, look: &Look<'_>, last: LogIndex) -> Verdict 
                 let committed = known.term;
                 return look.broken(Invariant::StateMachineSafety, Some(index), move || {
                     format!(
-                        "{} commits at index {index} the entry of term {}, where that of term {committed} is committed",
+                        "{} commits entry {index} of term {}, but an entry of term {committed} is already committed there",
                         look.node, entry.term
                     )
                 });

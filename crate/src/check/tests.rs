@@ -261,7 +261,7 @@ fn a_stale_get_through_the_log_is_caught() {
     };
     let stale = asked_at(800).expect("it is broken");
     assert_eq!((&stale.replicas[..], stale.index), (&[S1][..], Some(LogIndex(4))));
-    assert_eq!(stale.text, "S1 reads at entry 1 what was asked when entry 4 was committed");
+    assert_eq!(stale.text, "S1 serves a read at entry 1, but entry 4 was committed before the read began");
     assert_eq!(asked_at(450), None, "then no more than entry 1 was committed");
 }
 

@@ -238,15 +238,14 @@ impl Exam {
             (self.books().mishaps().last(), reply)
         {
             let last = self.last_value(client, id).unwrap_or_default();
-            let allowed =
-                format!("{last:?}, the last value of this key that {asker} has put and knows to be done");
+            let allowed = format!("{last:?}, the last value of this key that {asker} put and got an ok for");
             return BadInput::new("datagram.value".into(), format!("{value:?} is not allowed: {allowed}"));
         }
         let why = match self.books().heard(id) {
             Some(heard) => {
-                format!("{asker} was answered {} and has asked again under another MID", heard.name())
+                format!("{asker} was answered {} and has retried with another MID", heard.name())
             }
-            None => format!("{asker} has asked nothing under this MID"),
+            None => format!("{asker} sent no request with this MID"),
         };
         BadInput::new("datagram.MID".into(), why)
     }

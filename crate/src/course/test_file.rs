@@ -436,7 +436,7 @@ mod tests {
                 "test.tests.benchmarks: the unknown key \"y\" is ignored",
                 "test.tests: the unknown key \"x\" is ignored",
                 "test.events[0]: the unknown key \"note\" is ignored",
-                "test: the unknown key \"speed\" is ignored, and so are others there",
+                "test: the unknown key \"speed\" is ignored, along with others",
             ]
         );
     }

@@ -83,7 +83,7 @@ pub(super) struct Stop(pub Verdict, pub String);
 
 impl Stop {
     pub fn other_kind() -> Self {
-        Self(Verdict::Unreadable, "it is of another kind than the exercise".into())
+        Self(Verdict::Unreadable, "it is for a different kind of exercise".into())
     }
 }
 

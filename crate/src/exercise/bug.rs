@@ -25,11 +25,7 @@ pub struct Bug {
 /// The parts of every such goal, apart from the name of the rule.
 const PARTS: [(&str, &str, On); 2] = [
     ("An invariant of Raft breaks in your run.", "violation != none", On::Run),
-    (
-        "The same actions break nothing on a Raft in which every rule is in force.",
-        "violation = none",
-        On::Correct,
-    ),
+    ("The same actions break nothing on a correct Raft.", "violation = none", On::Correct),
 ];
 
 /// What is asked for beside the run.
@@ -113,7 +109,8 @@ impl Assignment for Hunt<'_> {
         let has_shown_itself = judged.parts.iter().all(|part| part.met);
         if !has_shown_itself && named.is_some() {
             // Otherwise students could try one name after the other without breaking anything.
-            judged.reason = Some(format!("{} The rule is looked at after that.", not_met(&judged.parts)));
+            judged.reason =
+                Some(format!("{} Your choice of rule is checked after that.", not_met(&judged.parts)));
         }
         let is_right = named.is_some() && *named == self.missing;
         judged.parts.push(PartJudged::new(NAMED, has_shown_itself && is_right));
@@ -135,8 +132,7 @@ impl Assignment for Hunt<'_> {
         if !self.bug.has_run(actions, *until, trace, events) {
             return Ok(());
         }
-        let message = "its run is of a Raft with another bug than that of this student: another tag, or the \
-                       salt of another course";
+        let message = "its run has a different bug from this student's: the tag or the course's salt differs";
         Err(Stop(Verdict::WrongSeed, message.into()))
     }
 }

@@ -163,7 +163,7 @@ impl Judgement {
         let due = seed_of(exercise, &course.key, &envelope.student);
         if envelope.seed != due {
             let message = format!(
-                "its seed is {}, and that of this student is {due}: another tag, or the salt of another course",
+                "its seed is {}, but this student's is {due}: the tag or the course's salt differs",
                 envelope.seed
             );
             return Err(Stop(Verdict::WrongSeed, message));
@@ -202,15 +202,15 @@ impl Judgement {
             None => Stop(Verdict::Tampered, here.into()),
         };
         if envelope.trace != judged.trace {
-            let here = "it has another hash than the one that comes of what was done";
-            return Err(differs("with which its run is another one", here));
+            let here = "its hash does not match a replay of its actions";
+            return Err(differs("which runs it differently", here));
         }
         let has_run = judged.trace.is_some();
         self.parts = judged.parts;
         if envelope.claim.as_ref().is_some_and(|claim| *claim != met) {
             // A goal may go by words, which can be others there in the same run.
-            let here = "it claims other parts of the goal than those that are met";
-            return Err(differs("by which other parts of the goal are met", here));
+            let here = "the goals it claims differ from the goals it meets";
+            return Err(differs("which judges its goals differently", here));
         }
         if met.iter().all(|&met| met) {
             self.verdict = Verdict::Solved;
@@ -234,7 +234,7 @@ pub(super) fn not_met(parts: &[PartJudged]) -> String {
 
 fn parsed(text: &str) -> Result<Json, Stop> {
     if text.len() > LONGEST_HAND_IN {
-        let message = format!("it is longer than any hand-in: at most {LONGEST_HAND_IN} bytes");
+        let message = format!("it is too long for a hand-in: at most {LONGEST_HAND_IN} bytes");
         return Err(Stop(Verdict::Oversized, message));
     }
     Json::parse_up_to(text, LONGEST_HAND_IN).map_err(|bad| {

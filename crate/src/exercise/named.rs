@@ -19,7 +19,7 @@ pub(super) fn tell_scenario(exercise: &mut Json) -> Result<(), BadInput> {
         let Json::Text(name) = value else { continue };
         *value = scenario(name).ok_or_else(|| {
             let message = format!(
-                "{} is no scenario of the gallery: tell one, or name one by its file, such as \"figure-8\"",
+                "{} is not in the gallery: write the scenario out, or give its file name, such as \"figure-8\"",
                 written(name)
             );
             BadInput::new("exercise.scenario".into(), message)

@@ -242,7 +242,7 @@ fn acted<'a>(
     object: &mut Object<'_>,
 ) -> Result<(&'a Schedule, Vec<Timed>), BadInput> {
     let Some(run) = assignment.run() else {
-        return Err(object.need("exercise")?.refused("an exercise in which a run is acted on"));
+        return Err(object.need("exercise")?.refused("an exercise that takes actions"));
     };
     let cast = run.scenario.cast();
     let actions = object.need("actions")?.items()?.map(|item| read_timed(item, cast));

@@ -129,14 +129,14 @@ impl Permits {
                     words.push(*action);
                 }
             }
-            return if words.is_empty() { "nothing may be done".into() } else { words.join(", ") };
+            return if words.is_empty() { "no actions are allowed".into() } else { words.join(", ") };
         }
         match action {
             Action::HealAll => format!("only links of {who}: heal them one by one"),
             Action::Request { to: Target::Leader, .. } => {
                 format!("only to {who}: choose a replica, not whoever leads")
             }
-            _ => format!("only of {who}"),
+            _ => format!("only for {who}"),
         }
     }
 }
@@ -308,7 +308,7 @@ mod tests {
         assert_eq!(said(&[both, &[(1, 3), (1, 4)]]), None, "one is left of S1");
         let too_many = "action 2 (cut at 1 ms) is one too many: cut of S2 at most 1 time";
         assert_eq!(said(&[both, both]).as_deref(), Some(too_many));
-        let not_allowed = "action 1 (cut at 1 ms) is not allowed: only of S1, S2";
+        let not_allowed = "action 1 (cut at 1 ms) is not allowed: only for S1, S2";
         assert_eq!(
             said(&[&[(1, 3), (2, 4), (3, 4)]]).as_deref(),
             Some(not_allowed),
@@ -414,7 +414,7 @@ mod tests {
             (crashes(&[1, 1, 1, 1]), "action 4 (crash at 1 ms) is one too many: crash at most 3 times"),
             (crashes(&[2, 2, 2]), "action 3 (crash at 1 ms) is one too many: crash at most 2 times"),
             (vec![cut((1, 2)); 2], "action 2 (cut at 1 ms) is one too many: cut of S2 at most 1 time"),
-            (vec![cut((1, 3))], "action 1 (cut at 1 ms) is not allowed: only of S2"),
+            (vec![cut((1, 3))], "action 1 (cut at 1 ms) is not allowed: only for S2"),
             (
                 vec![r#""do": "heal""#.into()],
                 "action 1 (heal at 1 ms) is not allowed: only links of S1, S3: heal them one by one",

@@ -52,7 +52,7 @@ fn id(item: Item<'_>) -> Result<String, BadInput> {
     let id = item.word().unwrap_or_default();
     let plain = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '-';
     if id.is_empty() || id.len() > 60 || !id.chars().all(plain) {
-        return Err(item.refused("1 to 60 small letters, digits and hyphens"));
+        return Err(item.refused("1 to 60 lowercase letters, digits and hyphens"));
     }
     Ok(id.into())
 }
@@ -130,11 +130,12 @@ fn shrink(object: &mut Object<'_>, scenario: Scenario) -> Result<Schedule, BadIn
     let place = object.need("scenario")?;
     let actions = scenario.script.len();
     if actions == 0 || actions as u64 > MOST_ACTIONS {
-        let message = format!("a run to be shrunk has 1 to {MOST_ACTIONS} actions, and this one {actions}");
+        let message =
+            format!("a run to shrink needs 1 to {MOST_ACTIONS} actions, but this one has {actions}");
         return Err(place.complaint(message));
     }
     let Some(time) = scenario.end.filter(|&end| end <= LONGEST_RUN) else {
-        return Err(place.complaint(format!("a run to be shrunk needs an end_ms of at most {LONGEST_RUN}")));
+        return Err(place.complaint(format!("a run to shrink needs an end_ms of at most {LONGEST_RUN}")));
     };
     let goal = goal(object, scenario.cast())?;
     Ok(Schedule { scenario, permits: Permits::default(), budget: Budget { actions, time }, goal })
@@ -155,7 +156,7 @@ fn permit(item: Item<'_>, cast: Cast) -> Result<Permit, BadInput> {
     let most = object.read("most", |item| item.whole(1, MOST_ACTIONS))?.map(|most| most as usize);
     let replicas = match object.get("replicas") {
         Some(item) if !action.names_replicas() => {
-            return Err(item.complaint(format!("\"{}\" is done to no replica in particular", action.name)));
+            return Err(item.complaint(format!("\"{}\" does not target a replica", action.name)));
         }
         Some(item) => Some(item.items()?.map(|item| cast.replica(item)).collect::<Result<Vec<_>, _>>()?),
         None => None,
@@ -168,7 +169,7 @@ fn goal(object: &mut Object<'_>, cast: Cast) -> Result<Goal, BadInput> {
     let place = object.need("goal")?;
     let parts = list(object, "goal", MOST_PARTS, |item| part(item, cast))?;
     if parts.is_empty() {
-        return Err(place.complaint("a goal has at least one part".into()));
+        return Err(place.complaint("a goal needs at least one part".into()));
     }
     Ok(Goal(parts))
 }
@@ -180,7 +181,7 @@ fn part(item: Item<'_>, cast: Cast) -> Result<Part, BadInput> {
     let test = match (holds, history) {
         (Some(predicate), None) => {
             let text = predicate.text(LONGEST_SENTENCE)?;
-            Test::Holds(Predicate::parse(text, cast).map_err(|bad| within(predicate, &bad))?)
+            Test::Holds(Predicate::parse_stable(text, cast).map_err(|bad| within(predicate, &bad))?)
         }
         (None, Some(history)) => match history.word() {
             Some("linearizable") => Test::Linearizable(true),
@@ -214,7 +215,7 @@ fn sentence(item: Item<'_>) -> Result<String, BadInput> {
 fn words(item: Item<'_>, most: usize) -> Result<String, BadInput> {
     let text = prose(item, most)?;
     if text.trim().is_empty() {
-        Err(item.complaint("it is empty: students read it".into()))
+        Err(item.complaint("it must not be empty: students read it".into()))
     } else {
         Ok(text)
     }
@@ -229,7 +230,7 @@ fn predict(object: &mut Object<'_>, scenario: Scenario) -> Result<Predict, BadIn
     let ids = questions.iter().map(|question| question.id.as_str());
     let ids: std::collections::BTreeSet<_> = ids.collect();
     if ids.is_empty() || ids.len() < questions.len() {
-        return Err(place.complaint("at least one question is needed, and each has an id of its own".into()));
+        return Err(place.complaint("at least one question is needed, each with a unique id".into()));
     }
     questions.sort_by_key(|question| question.at);
     Ok(Predict { scenario, shown_until, questions })
@@ -253,12 +254,12 @@ fn question(item: Item<'_>, cast: Cast, shown_until: Micros) -> Result<Question,
 fn tune(object: &mut Object<'_>, scenario: Scenario) -> Result<Tune, BadInput> {
     if scenario.end.is_none_or(|end| end > LONGEST_RUN) {
         let place = object.need("scenario")?;
-        return Err(place.complaint(format!("a run to be tuned needs an end_ms of at most {LONGEST_RUN}")));
+        return Err(place.complaint(format!("a run to tune needs an end_ms of at most {LONGEST_RUN}")));
     }
     let mut ranges = object.need("settings")?.object()?;
     let timeouts = election_timeout(ranges.need("election_timeout_ms")?)?;
     let beats = ranges.need("heartbeat_ms")?;
-    let [least, most] = beats.exactly("a list of two times, the least and the greatest")?;
+    let [least, most] = beats.exactly("a list of two times, minimum and maximum")?;
     let beats = (heartbeat(least)?, heartbeat(most)?);
     let switches = list(&mut ranges, "switches", Switch::ALL.len(), switch)?;
     ranges.finish()?;

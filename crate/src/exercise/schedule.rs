@@ -85,7 +85,7 @@ impl<'a> Played<'a> {
         let (last, end) = (last_of(&actions), run.budget.time);
         if until > end || until < last {
             let message = format!(
-                "it is of {} ms: go back to a moment between the last action, at {} ms, and {} ms, and save it there",
+                "it was saved at {} ms: go back to a moment between the last action, at {} ms, and {} ms, and save it there",
                 millis(until),
                 millis(last),
                 millis(end)
@@ -97,7 +97,7 @@ impl<'a> Played<'a> {
         let complete = attempt.run_until(until);
         *events += attempt.events();
         if !complete {
-            let message = format!("after {} events its run is not at its end", attempt.events());
+            let message = format!("after {} events its run has not finished", attempt.events());
             return Err(Stop(Verdict::TooMuchWork, message));
         }
         let parts = run.goal.0.iter().zip(attempt.met());

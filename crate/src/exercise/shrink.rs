@@ -15,7 +15,7 @@ use super::schedule::Played;
 const MOST_EVENTS: u64 = 500_000;
 
 /// What is asked for beside the goal.
-const MINIMAL: &str = "No action that is left can be left out.";
+const MINIMAL: &str = "Every remaining action is needed.";
 
 impl Schedule {
     /// The first of these actions that is none of the run's own, in its order, counted from 1.
@@ -77,7 +77,7 @@ impl Assignment for Shrink<'_> {
     fn played<'a>(&self, run: &'a Schedule, kept: Vec<Timed>) -> Played<'a> {
         let refused = run
             .not_its_own(&kept)
-            .map(|place| Stop(Verdict::NotAllowed, format!("action {place} is none of those of the run")));
+            .map(|place| Stop(Verdict::NotAllowed, format!("action {place} is not among the run's actions")));
         let whole = Some(run.is_whole(&kept));
         Played { run: Cow::Owned(run.with(&kept)), actions: Vec::new(), refused, whole }
     }

@@ -50,7 +50,7 @@ fn a_file_is_refused_with_its_place_and_what_is_allowed_there() {
         (
             r#""own""#,
             r#""Own""#,
-            "exercise.id: \"Own\" is not allowed: 1 to 60 small letters, digits and hyphens",
+            "exercise.id: \"Own\" is not allowed: 1 to 60 lowercase letters, digits and hyphens",
         ),
         (
             r#""schedule""#,
@@ -67,15 +67,11 @@ fn a_file_is_refused_with_its_place_and_what_is_allowed_there() {
             r#""explode""#,
             "exercise.allowed[0].do: \"explode\" is not allowed: crash, restart,",
         ),
-        (
-            r#""time_out""#,
-            r#""tune""#,
-            "exercise.allowed[0].replicas: \"tune\" is done to no replica in particular",
-        ),
+        (r#""time_out""#, r#""tune""#, "exercise.allowed[0].replicas: \"tune\" does not target a replica"),
         (
             r#"["S1"]"#,
             r#"["S4"]"#,
-            "exercise.allowed[0].replicas[0]: \"S4\" is no replica of this cluster: S1 to S3",
+            "exercise.allowed[0].replicas[0]: \"S4\" is not a replica of this cluster: S1 to S3",
         ),
         (
             r#""most": 2"#,
@@ -100,14 +96,14 @@ fn a_file_is_refused_with_its_place_and_what_is_allowed_there() {
             "exercise.goal[0]: it needs one of \"holds\" and \"history\"",
         ),
         (r#""title": "Own", "#, "", "exercise: the key \"title\" is missing"),
-        (r#""title": "Own""#, r#""title": " ""#, "exercise.title: it is empty: students read it"),
+        (r#""title": "Own""#, r#""title": " ""#, "exercise.title: it must not be empty: students read it"),
         (
             r#"{ "replicas": 3, "network": { "latency_ms": [20, 20] } }"#,
             r#""figure-9""#,
-            "exercise.scenario: \"figure-9\" is no scenario of the gallery: tell one, or name one by its file",
+            "exercise.scenario: \"figure-9\" is not in the gallery: write the scenario out, or give its file name",
         ),
         (r#""title""#, r#""titel": 1, "title""#, "exercise: unknown key \"titel\"; known here: "),
-        (r#""goal": ["#, r#""goal": [], "goals": ["#, "exercise.goal: a goal has at least one part"),
+        (r#""goal": ["#, r#""goal": [], "goals": ["#, "exercise.goal: a goal needs at least one part"),
     ] {
         assert!(OWN.contains(from), "{from}");
         let said = refused(&OWN.replacen(from, to, 1));
@@ -127,7 +123,7 @@ fn a_page_may_do_what_the_judge_takes_and_is_told_of_all_else_what_is_allowed() 
             r#"{"allowed":"time_out of S1 at most 2 times","overBudget":true}"#,
             Verdict::OverBudget,
         ),
-        (vec![timed_out, &other], r#"{"allowed":"only of S1","overBudget":false}"#, Verdict::NotAllowed),
+        (vec![timed_out, &other], r#"{"allowed":"only for S1","overBudget":false}"#, Verdict::NotAllowed),
     ] {
         let actions = actions.join(", ");
         let question =
@@ -390,7 +386,7 @@ fn the_parts_that_are_met_are_told_at_each_moment_going_on_or_from_the_start() {
     assert_eq!(progress(timed_out, 49, &mut kept), unmet, "and back, from the start");
     assert_eq!(progress(timed_out, 50, &mut None), met);
     let refused = progress(r#"{ "at_ms": 10, "do": "time_out", "replica": "S2" }"#, 50, &mut kept);
-    assert!(refused.contains("is not allowed: only of S1"), "{refused}");
+    assert!(refused.contains("is not allowed: only for S1"), "{refused}");
 }
 
 #[test]
@@ -404,7 +400,7 @@ fn a_run_to_be_shrunk_is_refused_any_action_but_its_own() {
     let own = r#"{ "at_ms": 50, "do": "time_out", "replica": "S1" }"#;
     let told = r#"{"met":[false],"idle":[false],"used":1,"refused":null,"complete":true}"#;
     assert_eq!(progress(own), told);
-    let refused = told.replace("null", r#""action 1 is none of those of the run""#);
+    let refused = told.replace("null", r#""action 1 is not among the run's actions""#);
     assert_eq!(progress(&own.replace("50", "51")), refused);
 }
 

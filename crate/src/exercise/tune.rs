@@ -211,7 +211,7 @@ impl Assignment for Trial<'_> {
         let measured = self.tune.measure(self.exercise, self.salt.unwrap_or(&practice), chosen);
         *events += measured.events;
         if !measured.complete {
-            let message = format!("after {} events its runs are not at their end", measured.events);
+            let message = format!("after {} events its runs have not finished", measured.events);
             return Err(Stop(Verdict::TooMuchWork, message));
         }
         Ok(Judged { parts: self.tune.judged(&measured), trace: None, reason: None })

@@ -24,6 +24,28 @@ const ORDER: &str = "id kind scenario rules allowed budget goal rules shown_unti
     failover_p95_ms spurious_elections messages \
     groups links client to op key expect value read message by_ms as by torn";
 
+/// Each reworded sentence of a bundled goal, and its original. The digest covers these sentences, so it uses the originals:
+/// stored hand-ins stay valid, and new ones count for stored copies of the exercise.
+const REWORDED: &[(&str, &str)] = &[
+    (
+        "Meanwhile, the older leader has an uncommitted entry.",
+        "The older leader has an entry then that it has not committed.",
+    ),
+    ("It commits nothing while a newer leader exists.", "It commits nothing while there is a later leader."),
+    ("In the end one replica leads and all logs match.", "In the end one leads, and all logs are the same."),
+    ("A replica removes the conflicting entry.", "A replica removes what conflicts."),
+    ("No committed entry is removed.", "Nothing that is removed was committed."),
+    (
+        "The same actions break nothing on a correct Raft.",
+        "The same actions break nothing on a Raft in which every rule is in force.",
+    ),
+    ("The clients' history is not linearizable.", "What the clients are told is not linearizable."),
+    (
+        "On a correct Raft the same actions give a linearizable history.",
+        "On a Raft in which every rule is in force the same actions give a history that is.",
+    ),
+];
+
 /// The names of what an exercise judges.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Versions {
@@ -33,10 +55,17 @@ pub struct Versions {
     of_schema: [String; 2],
     /// The digest that depends on no order.
     unordered: String,
+    /// The digests without [`REWORDED`], if they differ: a teacher's file may always have had one of the new sentences.
+    as_written: Option<Box<Self>>,
 }
 
 impl Versions {
     pub(super) fn of(exercise: &Json) -> Self {
+        let (original, as_written) = (Self::digests(&with_original_goals(exercise)), Self::digests(exercise));
+        Self { as_written: (as_written != original).then(|| as_written.into()), ..original }
+    }
+
+    fn digests(exercise: &Json) -> Self {
         let judged = match exercise {
             Json::Object(pairs) => {
                 let judged = pairs.iter().filter(|(key, _)| !WORDS_ONLY.contains(&key.as_str()));
@@ -55,6 +84,7 @@ impl Versions {
                 version(&|one, other| late(one).cmp(&late(other))),
             ],
             unordered: version(&str::cmp),
+            as_written: None,
         }
     }
 
@@ -63,11 +93,30 @@ impl Versions {
         self.of_file == version
             || self.of_schema.iter().any(|known| known == version)
             || unordered == Some(&self.unordered)
+            || self.as_written.as_ref().is_some_and(|other| other.include(version, unordered))
     }
 
     /// What a hand-in says beside the version of the file, where that could be lost with the order of its keys.
     pub(super) fn unordered(&self) -> Option<&str> {
         (!self.of_schema.contains(&self.of_file)).then_some(&self.unordered)
+    }
+}
+
+/// Undoes [`REWORDED`].
+fn with_original_goals(value: &Json) -> Json {
+    let restored = |key: &str, value: &Json| match value {
+        Json::Text(text) if key == "says" => {
+            let row = REWORDED.iter().find(|(now, _)| now == text);
+            row.map_or_else(|| value.clone(), |&(_, original)| Json::Text(original.into()))
+        }
+        _ => with_original_goals(value),
+    };
+    match value {
+        Json::List(items) => Json::List(items.iter().map(with_original_goals).collect()),
+        Json::Object(pairs) => {
+            Json::Object(pairs.iter().map(|(key, value)| (key.clone(), restored(key, value))).collect())
+        }
+        other => other.clone(),
     }
 }
 
@@ -97,6 +146,24 @@ mod tests {
     /// Whether a hand-in for one file counts for the other.
     fn counts(made: &Exercise, judged: &Exercise) -> bool {
         judged.versions.include(&made.version, made.versions.unordered())
+    }
+
+    #[test]
+    fn bundled_exercises_keep_the_versions_that_stored_hand_ins_name() {
+        let stored = "e8f597fa64c3cf07 f130ec0d72cc1a79 4ca099d917b02114 3d5b70bb2c9e7cb6 dc8ce0e33334de8f \
+            c85bf8637d2b437c b592275613a66386 8da4fe498e038aba f54f07f9eeca50ef cc2e2a6b3d524e0a \
+            8cb924bc6f29c8f5 d181f3c2bb5e3939 e28efaf82014f167 75c9a436bc7cf7c8";
+        for ((folder, text), version) in BUNDLED.iter().zip(stored.split(' ')) {
+            assert_eq!(Exercise::read(text).expect("it is right").version, version, "{folder}");
+        }
+    }
+
+    #[test]
+    fn a_file_that_always_had_a_reworded_sentence_keeps_its_hand_ins() {
+        let json = Json::parse(BUNDLED[3].1).expect("it is JSON");
+        let (exercise, stored) = (read(&json), Versions::digests(&json).of_file);
+        assert_ne!(exercise.version, stored);
+        assert!(exercise.versions.include(&stored, None));
     }
 
     #[test]

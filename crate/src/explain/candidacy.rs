@@ -46,8 +46,8 @@ pub(super) fn reasons(case: Case<'_>, node: &Node) -> Vec<Reason> {
         matches!(event, Event::BecameCandidate { .. } | Event::BecamePreCandidate { .. })
     });
     let what = match node.role() {
-        Role::Candidate => format!("{id} stands in term {} and has the votes of", node.term()),
-        _ => format!("{id} asks whether it would win term {}, and has a yes of", node.term().next()),
+        Role::Candidate => format!("{id} is a candidate in term {} with votes from", node.term()),
+        _ => format!("{id} asks whether it would win term {}, and has a yes from", node.term().next()),
     };
     let due = node.timer().map(|timer| format!("; without them it tries again {}", case.when(id, timer.due)));
     let have = Reason::of(format!(
@@ -76,7 +76,7 @@ fn given_to_others(case: Case<'_>, node: &Node, refusals: &BTreeMap<NodeId, usiz
     let voters: NodeSet = gone().map(|(&voter, _)| voter).collect();
     (!voters.is_empty()).then(|| {
         let have = if voters.len() == 1 { "has given its vote" } else { "have given their votes" };
-        Reason::of(format!("{} {have} of term {} to others.", names(voters), node.term()))
+        Reason::of(format!("{} {have} in term {} to others.", names(voters), node.term()))
             .by(Rule::VoteOncePerTerm)
             .since(gone().filter_map(|(_, &refusal)| case.moment(refusal)))
     })
@@ -165,8 +165,6 @@ pub(super) fn is_asked_soon(case: Case<'_>, candidate: NodeId, voter: NodeId) ->
     let is_request = |body: &Body| matches!(body, Body::Raft(message) if asks(message));
     let request = case.under_way(candidate, voter, |envelope| is_request(&envelope.body));
     request
-        .map(|request| {
-            Reason::of(format!("{voter} is asked at {} ms, when the request arrives.", request.arrives))
-        })
+        .map(|request| Reason::of(format!("{voter} gets the request at {} ms.", request.arrives)))
         .or_else(|| case.unread(candidate, voter, is_request))
 }

@@ -41,7 +41,7 @@ impl Case<'_> {
     pub(super) fn lacks(self, leader: &Node, to: NodeId, place: Place) -> Reason {
         let from = leader.id();
         let (Some(replica), Some(progress)) = (self.cluster.replica(to), leader.progress(to)) else {
-            return Reason::of(format!("{from} does not know of {to} yet."));
+            return Reason::of(format!("{from} does not know about {to} yet."));
         };
         if to == from {
             return own_copy(replica);
@@ -89,9 +89,9 @@ impl Case<'_> {
             |envelope: &Envelope| matches!(envelope.body, Body::Raft(Message::AppendEntries { .. }));
         let next = match self.under_way(from, to, appends) {
             Some(next) => format!("its next message would arrive at {to} at {} ms", next.arrives),
-            None => format!("it speaks to {to} again {}", self.by_when(from, known.due)),
+            None => format!("it contacts {to} again {}", self.by_when(from, known.due)),
         };
-        Reason::of(format!("{to} has it, but {from} has not heard so: {next}."))
+        Reason::of(format!("{to} has it, but {from} does not know that yet: {next}."))
             .since(lost.and_then(|lost| self.moment(lost)))
     }
 
@@ -133,20 +133,20 @@ impl Case<'_> {
                     |event| matches!(event, Event::AppendRefused { leader, .. } if *leader == from),
                 );
                 Reason::of(format!(
-                    "{from} is looking for where {to}'s log agrees with its own, at nextIndex {}, and asks again {when}.",
+                    "{from} is probing for where {to}'s log matches its own, now at nextIndex {}, and retries {when}.",
                     known.next
                 ))
                 .by(Rule::ConsistencyCheck)
                 .since(refused.and_then(|refused| self.moment(refused)))
             }
             Pace::Replicate { in_flight } if known.next <= place.index => Reason::of(format!(
-                "{from} has not sent it to {to} yet: {} messages to it are unanswered, and it next speaks to it {when}.",
+                "{from} has not sent it to {to} yet: {} messages are still unanswered, and the next one leaves {when}.",
                 in_flight.len()
             )),
             Pace::Replicate { .. } => {
                 let lost = self.lost(from, to, &[Kind::Append], 0);
                 Reason::of(format!(
-                    "{from} has sent it to {to}, which does not hold it; {from} speaks to {to} again {when}."
+                    "{from} has sent it to {to}, which does not hold it; {from} contacts {to} again {when}."
                 ))
                 .since(lost.and_then(|lost| self.moment(lost)))
             }

@@ -55,7 +55,7 @@ pub const fn has_cause(record: &Record) -> bool {
 
 pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
     let Some(record) = case.trace.get(number) else {
-        return Answer::of("At this moment it has not happened yet.");
+        return Answer::of("It has not happened yet.");
     };
     let told = case.told(number);
     let answer = Answer::of(format!("{} ms: {}", record.at, told.text));

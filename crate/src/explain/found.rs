@@ -23,12 +23,12 @@ pub(super) fn found(case: Case<'_>, exchange: &Exchange, by: NodeId) -> Option<R
     };
     let before = (log.base().next().0..place.0).rev().filter_map(|index| write(LogIndex(index)));
     let before = last_to_take_effect(case, before, log.base()).filter(|(_, made)| made == value);
-    let before = before.map(|(write, _)| format!("behind {write}, which it found"));
+    let before = before.map(|(write, _)| format!("after {write}, which it read"));
     let after = (place.next().0..=log.last_index().0).find_map(|index| write(LogIndex(index)));
     let after = after.map(|write| format!("before {write}"));
     let stands: Vec<String> = before.into_iter().chain(after).collect();
     (place > LogIndex::ZERO && !stands.is_empty())
-        .then(|| Reason::of(format!("In the log it stands at {place}, {}.", stands.join(", and "))))
+        .then(|| Reason::of(format!("It is in the log at index {place}, {}.", stands.join(", and "))))
 }
 
 /// A command that may change the value of the key.

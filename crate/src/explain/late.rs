@@ -8,28 +8,28 @@ use super::Reason;
 pub(super) fn reason(who: NodeId, from: NodeId, why: Lateness) -> Reason {
     let text = match why {
         Lateness::NoCandidate { term } => {
-            format!("{from} answers in term {term}, and {who} stands for election no more.")
+            format!("{from} answers in term {term}, but {who} is no longer a candidate.")
         }
         Lateness::NoPreCandidate { asked } => {
-            format!("{from} says whether {who} would win term {asked}, and {who} asks that no more.")
+            format!("{from} says whether {who} would win term {asked}, but that pre-vote is over.")
         }
         Lateness::OldAnswer { theirs, mine } => {
-            format!("{from} answers what was sent in term {theirs}, and {who} is in term {mine}.")
+            format!("{from} answers a message from term {theirs}, but {who} is in term {mine}.")
         }
         Lateness::OldRequest { theirs, mine } => {
             format!("{from} sent it in term {theirs}, and {who} is in term {mine}.")
         }
         Lateness::NoLeader { deposed: true } => format!("A later term has deposed {who}."),
-        Lateness::NoLeader { deposed: false } => format!("{who} led this term, and does so no more."),
-        Lateness::NoMember => format!("{from} takes no part any more."),
+        Lateness::NoLeader { deposed: false } => format!("{who} no longer leads this term."),
+        Lateness::NoMember => format!("{from} is no longer a member."),
         Lateness::Overtaken { index, matched } => format!(
-            "{from} acknowledges what is up to entry {index}, and is known to hold all up to {matched}."
+            "{from} acknowledges entries up to {index}, but has already confirmed those up to {matched}."
         ),
         Lateness::OldRefusal { previous } => {
-            format!("{from} refuses what follows entry {previous}, and {who} has sent other entries since.")
+            format!("{from} rejects the entries after {previous}, but {who} has sent other entries since.")
         }
         Lateness::OldPart { index } => {
-            format!("{from} answers a part of the snapshot up to entry {index} that was answered before.")
+            format!("{from} repeats its answer to a chunk of the snapshot up to entry {index}.")
         }
     };
     let reason = Reason::of(text);

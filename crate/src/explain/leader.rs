@@ -33,8 +33,10 @@ fn leads(case: Case<'_>, leader: &Node) -> Answer {
     let silent = case.silence(id, case.cluster.now());
     let but = match (&silent, &powerless) {
         (Some(_), _) => ", but waits for its disk",
-        (_, Some(_)) if case.suffice(leader, case.reach(id).heard_by) => ", but hears no majority",
-        (_, Some(_)) => ", but reaches no majority",
+        (_, Some(_)) if case.suffice(leader, case.reach(id).heard_by) => {
+            ", but does not hear from a majority"
+        }
+        (_, Some(_)) => ", but cannot reach a majority",
         _ => "",
     };
     Answer::of(format!("{id} leads term {term}, since {since} ms{but}."))
@@ -50,10 +52,8 @@ fn leads(case: Case<'_>, leader: &Node) -> Answer {
 /// By whose votes the election was won that the record of this number tells of.
 pub(super) fn won(case: Case<'_>, elected: usize) -> Option<Reason> {
     let What::Node(Event::BecameLeader { term, votes }) = case.trace.get(elected)?.what else { return None };
-    let text = format!(
-        "It won term {term} with the votes of {}: a majority of those who were voters then.",
-        names(votes)
-    );
+    let text =
+        format!("It won term {term} with votes from {}: a majority of the voters at the time.", names(votes));
     Some(Reason::of(text).by(Rule::MajorityOfVoters).since(case.moment(elected)))
 }
 
@@ -66,10 +66,15 @@ pub(super) fn without_quorum(case: Case<'_>, leader: &Node) -> Option<Reason> {
     let configuration = leader.configuration();
     let end = leader.checks_quorum_at().map_or_else(
         || match case.rules().on(Rule::StepDownOnHigherTerm) {
-            true => "without CheckQuorum it leads on until it hears of a later term".to_owned(),
-            false => "without CheckQuorum it leads on".to_owned(),
+            true => "without CheckQuorum it stays leader until it hears of a later term".to_owned(),
+            false => "without CheckQuorum it stays leader".to_owned(),
         },
-        |at| format!("unless more answer it steps down {} (CheckQuorum)", steps_down(case, leader, at)),
+        |at| {
+            format!(
+                "unless more replicas answer, it steps down {} (CheckQuorum)",
+                steps_down(case, leader, at)
+            )
+        },
     );
     let few = format!(
         "{} only, {}, and needs {} to commit anything; {end}.",
@@ -106,7 +111,7 @@ fn last_fault(case: Case<'_>) -> Option<usize> {
 fn hands_over(case: Case<'_>, leader: &Node) -> Option<Reason> {
     let (to, until) = (leader.hands_over_to()?, case.earliest(leader.id(), leader.hands_over_until()?));
     let begun = case.last_of(leader.id(), |event| matches!(event, Event::TransferStarted { .. }));
-    let text = format!("It hands over to {to}, and leads on if that has not taken over by {until} ms.");
+    let text = format!("It hands over to {to}, but stays leader if the transfer is not done by {until} ms.");
     Some(Reason::of(text).since(begun.and_then(|begun| case.moment(begun))))
 }
 
@@ -132,11 +137,9 @@ fn once_it_hears(case: Case<'_>, of: &str) -> String {
     let settings = &case.cluster.blueprint().settings;
     let may_refuse = settings.pre_vote || settings.check_quorum || settings.reads == ReadWay::Lease;
     if !case.rules().on(Rule::StepDownOnHigherTerm) {
-        format!("leads on when it hears of {of}, since the rule StepDownOnHigherTerm is off")
+        format!("stays leader when it hears of {of}, because the rule that makes it step down is off")
     } else if may_refuse {
-        format!(
-            "steps down as soon as it hears of {of}, unless by a request for its vote, which it may refuse"
-        )
+        format!("steps down as soon as it hears of {of}, except through a vote request, which it may refuse")
     } else {
         format!("steps down as soon as it hears of {of}")
     }
@@ -149,11 +152,13 @@ fn other_leaders(case: Case<'_>, leader: &Node) -> Vec<Reason> {
         .map(|other| {
             let (id, term) = (other.id(), other.term());
             if term == leader.term() {
-                let off: Vec<&str> = case.rules().off().map(Rule::name).collect();
-                return Reason::of(format!(
-                    "{id} also leads term {term}. Rules that are off: {}.",
-                    off.join(", ")
-                ));
+                let reason =
+                    Reason::of(format!("{id} also leads term {term}, because a rule is switched off."));
+                // With several rules off, we cannot tell which one is to blame.
+                return match case.rules().off().collect::<Vec<_>>()[..] {
+                    [rule] => reason.by(rule),
+                    _ => reason,
+                };
             }
             let end = once_it_hears(case, &format!("term {}", leader.term()));
             Reason::of(format!("{id} still leads term {term}: it {end}.")).by(Rule::StepDownOnHigherTerm)
@@ -171,7 +176,7 @@ pub(super) fn nobody_can_lead(case: Case<'_>) -> Option<String> {
     }
     if !configuration.decided_by(up, case.nobody(), case.rules()) {
         return Some(format!(
-            "Nobody can lead: {} voters are up, and it takes {need}.",
+            "Nobody can lead: {} voters are up, and a majority is {need}.",
             tally(configuration, up)
         ));
     }
@@ -179,7 +184,7 @@ pub(super) fn nobody_can_lead(case: Case<'_>) -> Option<String> {
         let is_heard = |node: &Node| node.stands() && case.suffice(node, case.reach(node.id()).heard_by);
         let hears = if case.nodes().any(is_heard) { " and hears" } else { "" };
         return Some(format!(
-            "Nobody can lead: no replica reaches{hears} as many voters as it takes, {need}."
+            "Nobody can lead: no replica reaches{hears} enough voters; a majority is {need}."
         ));
     }
     None
@@ -197,7 +202,10 @@ fn verdict_for_none(case: Case<'_>) -> String {
         let (id, votes) = (first.id(), tally(first.configuration(), first.votes()));
         return match first.role() {
             Role::Candidate => {
-                format!("Nobody leads yet: {id} stands in term {} and has {votes} votes.", first.term())
+                format!(
+                    "Nobody leads yet: {id} is a candidate in term {} and has {votes} votes.",
+                    first.term()
+                )
             }
             _ => format!(
                 "Nobody leads yet: {id} asks whether it would win term {}, and {votes} would vote for it.",
@@ -225,10 +233,8 @@ pub(super) fn reasons_for_none(case: Case<'_>) -> Vec<Reason> {
         } else {
             "stands for election"
         };
-        Reason::of(format!(
-            "{id} {next} at {due} ms, unless it hears from a leader or gives its vote before."
-        ))
-        .by(Rule::RandomizedTimeouts)
+        Reason::of(format!("{id} {next} at {due} ms, unless it hears from a leader or grants a vote first."))
+            .by(Rule::RandomizedTimeouts)
     }));
     reasons.extend(leadership::ended_before(case, case.trace.len()));
     reasons
@@ -260,7 +266,7 @@ fn cut_off_from_all(case: Case<'_>, side: NodeSet) -> Option<Reason> {
     let last = case.last(|record| matches!(record.what, What::Link { cut: true, .. } | What::CutOff { .. }));
     let verb = if side.len() == 1 { "does" } else { "do" };
     (!side.is_empty()).then(|| {
-        Reason::of(format!("By the links that are cut {} {verb} not reach a majority.", names(side)))
+        Reason::of(format!("Because of cut links, {} {verb} not reach a majority.", names(side)))
             .by(Rule::MajorityOfVoters)
             .since(last.and_then(|last| case.moment(last)))
     })
@@ -284,7 +290,7 @@ fn who_can_win(case: Case<'_>) -> Option<Reason> {
         let verb = if behind.len() == 1 { "its log is" } else { "their logs are" };
         let who = if able.is_empty() { "nobody".to_owned() } else { format!("only {}", names(able)) };
         Reason::of(format!(
-            "Of those that reach a majority {who} can win; for {} too few would vote: {verb} behind.",
+            "Of the replicas that reach a majority, {who} can win. {} would get too few votes: {verb} behind.",
             names(behind)
         ))
         .by(Rule::CandidateLogUpToDate)

@@ -87,7 +87,7 @@ pub(super) fn ended_by(case: Case<'_>, who: NodeId, end: usize) -> Vec<Reason> {
     reasons.extend(last.out_of_reach(end));
     let told = case.told(end);
     if let Some(by) = by {
-        let text = format!("{by} had opened that term.");
+        let text = format!("{by} had started that term.");
         reasons.push(
             Reason { text, moments: Vec::new(), ..told }.since(opened.and_then(|opened| case.moment(opened))),
         );
@@ -161,10 +161,10 @@ impl<'a> Leadership<'a> {
         let told = case.told(end);
         let opened = self.opened_by_another(end);
         let by = opened.and_then(|opened| case.trace.get(opened)?.subject);
-        let by = by.map_or_else(String::new, |by| format!(" {by} had opened it."));
+        let by = by.map_or_else(String::new, |by| format!(" {by} had started it."));
         // One that could not hear of the next leader is no less its predecessor.
-        let led = if end < self.next { "led" } else { "led, and took itself for the leader until later" };
-        let text = format!("Before, {who} {led}: {}{by}", told.text);
+        let led = if end < self.next { "led" } else { "led, and found out only later" };
+        let text = format!("Earlier, {who} {led}: {}{by}", told.text);
         Some(Reason { text, ..told }.since(opened.and_then(|opened| case.moment(opened))))
     }
 
@@ -192,14 +192,14 @@ impl<'a> Leadership<'a> {
             event_of(who, |event| matches!(event, Event::TransferStarted { to, .. } if *to == winner)),
         );
         let started = started.filter(|&started| begun < started).and_then(|started| case.moment(started));
-        Some(Reason::of(format!("Before, {who} led, and handed over to {winner}.")).since(started))
+        Some(Reason::of(format!("Earlier, {who} led, and handed over to {winner}.")).since(started))
     }
 
     /// Whether the next leader could not hear this one when it stood.
     fn cut_from(self, winner: NodeId) -> Option<Reason> {
         let who = self.who;
         let told = self.case.told(self.unhealed((who, winner), self.stood(winner)?)?);
-        let text = format!("Before, {who} led, and {winner} did not hear it: {}", told.text);
+        let text = format!("Earlier, {who} led, but {winner} could not hear it: {}", told.text);
         Some(Reason { text, ..told })
     }
 
@@ -254,7 +254,7 @@ impl<'a> Leadership<'a> {
             matches!(record.what, What::Node(Event::BecameCandidate { .. })) && waited(record.at).is_some()
         })?;
         let told = case.told(waited(case.at(stood))?);
-        Some(Reason { text: format!("Before, {who} led, and was silent: {}", told.text), ..told })
+        Some(Reason { text: format!("Earlier, {who} led, but was silent: {}", told.text), ..told })
     }
 
     /// Whose disks kept them from answering the leader, where it stepped down because too few did (dissertation §6.2).
@@ -278,7 +278,7 @@ impl<'a> Leadership<'a> {
             .map(|(id, wait)| {
                 let told = case.told(wait);
                 Reason {
-                    text: format!("Before, {who} led, and {id} did not answer it: {}", told.text),
+                    text: format!("Earlier, {who} led, but {id} did not answer it: {}", told.text),
                     ..told
                 }
             })

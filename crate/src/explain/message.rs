@@ -9,7 +9,7 @@ use super::{Answer, Reason};
 pub(super) fn explain(case: Case<'_>, message: MessageId) -> Answer {
     let post = case.cluster.post();
     if message > post.last_id() {
-        return Answer::of(format!("No message {} was sent yet.", message.0));
+        return Answer::of(format!("Message {} has not been sent yet.", message.0));
     }
     if let Some(envelope) = post.slot_of(message).and_then(|slot| post.envelope(slot)) {
         return if case.cluster.is_unread(message) {
@@ -31,7 +31,7 @@ pub(super) fn explain(case: Case<'_>, message: MessageId) -> Answer {
         !matches!(case.trace.get(**number).map(|record| record.what), Some(What::Handled { .. }))
     };
     let Some(first) = numbers.iter().find(came_of_it) else {
-        return Answer::of("It arrived, and brought about no event of its own.")
+        return Answer::of("It arrived and caused no event.")
             .because(numbers.iter().map(|&number| case.told(number)));
     };
     Answer::of(format!("It arrived at {} ms.", case.at(*first)))
@@ -74,9 +74,9 @@ pub(super) fn ended(case: Case<'_>, number: usize) -> Option<Answer> {
     };
     let at = case.moment(number);
     let reason = match (how, to) {
-        (Outcome::Lost, _) => Some(Reason::of(
-            "The network loses some of the messages between replicas: which, is drawn from the seed when each is sent.",
-        )),
+        (Outcome::Lost, _) => {
+            Some(Reason::of("The network loses some messages between replicas. The seed decides which."))
+        }
         (Outcome::Cut, _) => ends.map(|ends| met_a_cut(case, ends, number)),
         (Outcome::Down, Address::Replica(to)) => Some(found_down(case, to, number)),
         (Outcome::Dropped, _) => Some(Reason::of("It was dropped by hand.")),
@@ -88,7 +88,7 @@ pub(super) fn ended(case: Case<'_>, number: usize) -> Option<Answer> {
 /// The cut that a message met may be healed by now.
 fn met_a_cut(case: Case<'_>, (from, to): (NodeId, NodeId), end: usize) -> Reason {
     let made = case.cut_before(end, from, to);
-    Reason::of(format!("A cut is met at sending and at arrival: nothing passed from {from} to {to}."))
+    Reason::of(format!("The link from {from} to {to} was cut when it was sent or when it was due."))
         .since(made.and_then(|made| case.moment(made)))
 }
 
@@ -96,6 +96,6 @@ fn found_down(case: Case<'_>, to: NodeId, end: usize) -> Reason {
     let crash = case.last_before(end, |record| {
         record.subject == Some(to.into()) && matches!(record.what, What::Crashed { .. })
     });
-    Reason::of(format!("{to} was down when it arrived. Nobody keeps a message for a replica that is down."))
+    Reason::of(format!("{to} was down when it arrived. Messages to a crashed replica are dropped."))
         .since(crash.and_then(|crash| case.moment(crash)))
 }

@@ -46,10 +46,10 @@ impl Case<'_> {
         let requests = unreached.within(voters);
         let mut parts = Vec::new();
         if !answers.is_empty() {
-            parts.push(format!("{id}'s {sent} reach {}, but the answers are cut", names(answers)));
+            parts.push(format!("{id}'s {sent} reach {}, but the answers are blocked", names(answers)));
         }
         if !requests.is_empty() {
-            parts.push(format!("{id} hears {}, but the {sent} that it sends there are cut", names(requests)));
+            parts.push(format!("{id} hears {}, but its own {sent} are blocked", names(requests)));
         }
         let apart =
             self.nodes().map(Node::id).collect::<NodeSet>().within(voters).without(heard_by.with(hears));
@@ -78,6 +78,7 @@ impl Case<'_> {
     /// The reason why a leader hears nothing from a follower that hears it.
     pub(super) fn answers_are_cut(self, leader: NodeId, follower: NodeId) -> Reason {
         let Reason { moments, .. } = self.cut(follower, leader);
-        Reason::of(format!("{follower} gets what {leader} sends, but its answers are cut.")).since(moments)
+        Reason::of(format!("{follower} gets what {leader} sends, but its answers are blocked."))
+            .since(moments)
     }
 }

@@ -13,7 +13,7 @@ pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
         return Answer::of(format!("There is no replica {id}."));
     };
     let Some(node) = replica.node() else {
-        return Answer::of(format!("{id} is down, and waits for its restart.")).because([case.down(id)]);
+        return Answer::of(format!("{id} is down until it is restarted.")).because([case.down(id)]);
     };
     if case.cluster.is_held_up(id) {
         return held_up(case, replica);
@@ -42,10 +42,10 @@ fn held_up(case: Case<'_>, replica: &Replica) -> Answer {
     let (id, due) = (replica.id(), replica.disk().deadline());
     let unread = match case.cluster.unread(id) {
         0 => String::new(),
-        1 => " A message has arrived that it has not read.".to_owned(),
-        count => format!(" {count} messages have arrived that it has not read."),
+        1 => " It has one unread message.".to_owned(),
+        count => format!(" It has {count} unread messages."),
     };
-    let text = format!("Until then it hears nothing and sends nothing, and its timers stand still.{unread}");
+    let text = format!("Until then it cannot send or receive, and its timers are paused.{unread}");
     let since = case.silence(id, case.cluster.now()).and_then(|number| case.moment(number));
     Answer::of(format!("{id} waits for its disk until {due} ms.")).because([Reason::of(text).since(since)])
 }
@@ -56,22 +56,22 @@ fn follows(case: Case<'_>, node: &Node) -> Answer {
     // A follower does not hear it when its leader is gone.
     let leads = |leader| match leader_of(case, node) {
         Some(_) => format!("{leader}, which leads term {term},"),
-        None => format!("{leader}, which it takes for the leader of term {term},"),
+        None => format!("{leader}, which it believes leads term {term},"),
     };
     let answer = match (node.leader(), timer) {
         (Some(leader), Some(due)) => Answer::of(format!("{id} waits for {} until {due} ms.", leads(leader))),
         (Some(leader), None) => {
-            Answer::of(format!("{id} waits for {} and stands for no election.", leads(leader)))
+            Answer::of(format!("{id} waits for {} and never starts an election.", leads(leader)))
         }
         (None, Some(due)) => Answer::of(format!("{id} waits for a leader of term {term} until {due} ms.")),
-        (None, None) => Answer::of(format!("{id} waits to be added: it takes no part.")),
+        (None, None) => Answer::of(format!("{id} waits to be added: it is not a member.")),
     };
     answer
         .because(next_message(case, node))
         .because(timer.map(|due| timer_reason(case, node, due)))
         .because(timer.is_none().then(|| {
             let by = configuration_of(node);
-            Reason::of(format!("{id} is no voter of {by}, so it has no election timer."))
+            Reason::of(format!("{id} is not a voter in {by}, so it has no election timer."))
         }))
         .because(incoming(node))
 }
@@ -88,7 +88,7 @@ fn timer_reason(case: Case<'_>, node: &Node, due: Micros) -> Reason {
     let set = node.timer().map_or(Micros::ZERO, |timer| timer.set);
     let next = if settings.pre_vote { "it asks whether it would win" } else { "it stands for election" };
     let end =
-        format!("runs out at {due} ms if it hears no leader and gives no one its vote before: then {next}");
+        format!("runs out at {due} ms unless it hears from a leader or grants a vote first; then {next}");
     // What a person does comes before all else of the same time, but for the start.
     let is_later = |&number: &usize| set < case.at(number) || set == Micros::ZERO;
     let by_hand = case.last(|record| matches!(record.what, What::TimersSet { .. })).filter(is_later);
@@ -143,7 +143,7 @@ fn next_message(case: Case<'_>, node: &Node) -> Option<Reason> {
         return Some(Reason::of(format!("{leader} sends it nothing: {id} is not in {by}.")).since(left_out));
     }
     let when = case.by_when(leader, leads.progress(id)?.due);
-    Some(Reason::of(format!("{leader} speaks to it {when}.")))
+    Some(Reason::of(format!("{leader} contacts it {when}.")))
 }
 
 fn incoming(node: &Node) -> Option<Reason> {
@@ -160,10 +160,10 @@ fn leads(case: Case<'_>, replica: &Replica, node: &Node) -> Answer {
     let open = last > node.commit_index();
     let old = open.then(|| of_earlier_term_only(case, node)).flatten();
     let verdict = match (node.hands_over_to(), open) {
-        (Some(to), _) => format!("{id} waits for {to} to take over the leadership."),
+        (Some(to), _) => format!("{id} waits for {to} to take over as leader."),
         (None, true) if old.is_some() => {
             format!(
-                "{id} waits for an entry of its own term, {}: those before it commit with it.",
+                "{id} waits for an entry of its own term, {}: earlier entries commit along with it.",
                 node.term()
             )
         }
@@ -177,10 +177,10 @@ fn leads(case: Case<'_>, replica: &Replica, node: &Node) -> Answer {
         (None, false) => {
             let due = node.timer().map_or(Micros::NEVER, |timer| timer.due);
             if due == Micros::NEVER {
-                format!("{id} waits for requests of clients.")
+                format!("{id} waits for client requests.")
             } else {
                 format!(
-                    "{id} waits for requests of clients, and sends its next heartbeat {}.",
+                    "{id} waits for client requests, and sends its next heartbeat {}.",
                     case.when(id, due)
                 )
             }
@@ -200,13 +200,18 @@ fn transfer(case: Case<'_>, node: &Node) -> Option<Reason> {
     let known = node.progress(to).map_or(LogIndex::ZERO, |progress| progress.matched);
     let begun = case.last_of(node.id(), |event| matches!(event, Event::TransferStarted { .. }));
     let what = if known < last {
-        format!("{to} holds entries up to {known} of {last}, and is told to stand when it has all")
+        format!(
+            "{to} holds entries up to {known} of {last}, and will be told to start an election once it has them all"
+        )
     } else {
-        format!("{to} has all entries, and is told to stand")
+        format!("{to} has all entries, and is told to start an election")
     };
     Some(
-        Reason::of(format!("{what}; {} leads on from {until} ms if {to} has not taken over.", node.id()))
-            .since(begun.and_then(|begun| case.moment(begun))),
+        Reason::of(format!(
+            "{what}; {} resumes as leader at {until} ms if {to} has not taken over.",
+            node.id()
+        ))
+        .since(begun.and_then(|begun| case.moment(begun))),
     )
 }
 
@@ -230,16 +235,16 @@ fn answers(case: Case<'_>, node: &Node) -> Vec<Reason> {
 fn is_behind(other: NodeId, known: &Progress, when: &str) -> Reason {
     let (matched, next) = (known.matched, known.next);
     let what = match (&known.pace, known.in_flight()) {
-        (Pace::Probe { .. }, _) => format!("has to say whether its log agrees before entry {next}"),
+        (Pace::Probe { .. }, _) => format!("has yet to confirm that its log matches before entry {next}"),
         (Pace::Snapshot { snapshot, offset }, _) => {
             let (bytes, last) = (snapshot.state.len(), snapshot.last_index);
             format!("has {offset} of {bytes} bytes of the snapshot up to entry {last}")
         }
-        (_, 0) => format!("has still to be sent entries from {next} on"),
+        (_, 0) => format!("still needs the entries from {next} on"),
         (_, 1) => "has an AppendEntries to answer".to_owned(),
         (_, count) => format!("has {count} AppendEntries to answer"),
     };
-    Reason::of(format!("{other}, whose matchIndex is {matched}, {what}; it is spoken to again {when}."))
+    Reason::of(format!("{other}, whose matchIndex is {matched}, {what}; its next message leaves {when}."))
 }
 
 /// Reads that wait for their round, or for the first commit of the term.
@@ -247,7 +252,7 @@ pub(super) fn reads(node: &Node) -> Option<Reason> {
     let (first, noted) = node.pending_reads().next()?;
     let wait = match node.pending_reads().count() {
         1 => format!("Read {first} waits"),
-        count => format!("{count} reads, the first of them {first}, wait"),
+        count => format!("{count} reads, starting with read {first}, wait"),
     };
     let (id, term) = (node.id(), node.term());
     let Some((index, round)) = noted else {
@@ -257,7 +262,7 @@ pub(super) fn reads(node: &Node) -> Option<Reason> {
     let answered = |other: &NodeId| node.progress(*other).is_some_and(|known| known.round >= round);
     let who: NodeSet = node.configuration().all_voters().iter().filter(answered).collect();
     let text = format!(
-        "{wait} until a quorum has answered the heartbeats of round {round}: so far {}. Then the store is read as of entry {index} or later.",
+        "{wait} until a quorum has answered the heartbeats of round {round}: so far {}. Then the store is read at entry {index} or later.",
         names(who)
     );
     Some(Reason::of(text).by(Rule::ReadAfterConfirmation))
@@ -265,9 +270,7 @@ pub(super) fn reads(node: &Node) -> Option<Reason> {
 
 fn quorum_check(case: Case<'_>, node: &Node) -> Option<Reason> {
     let at = case.earliest(node.id(), node.checks_quorum_at()?);
-    Some(Reason::of(format!(
-        "At {at} ms it looks whether a quorum has answered it, and else steps down (CheckQuorum)."
-    )))
+    Some(Reason::of(format!("At {at} ms it steps down unless a quorum has answered it (CheckQuorum).")))
 }
 
 /// Writes that are not durable, and what waits for them.

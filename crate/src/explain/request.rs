@@ -20,8 +20,8 @@ pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -
     };
     let Some(exchange) = place.and_then(|place| history.get(place)) else {
         return Answer::of(match number {
-            Some(number) => format!("Request {number} of the run is none of {client}."),
-            None => format!("{client} has asked nothing yet."),
+            Some(number) => format!("Request {number} did not come from {client}."),
+            None => format!("{client} has not sent a request yet."),
         });
     };
     let route = route(case, exchange);
@@ -111,10 +111,10 @@ fn redirected(
     let text = match known {
         Some((_, Some((leader, term)))) => {
             format!(
-                "{by} sent {client} on to {leader}, which it followed in term {term}: only a leader carries out requests."
+                "{by} redirected {client} to {leader}, which it followed in term {term}: only a leader carries out requests."
             )
         }
-        _ => format!("{by} sent {client} on, since it did not lead."),
+        _ => format!("{by} redirected {client} because it was not the leader."),
     };
     let moments = [known.map(|(known, _)| known), Some(number)]
         .into_iter()
@@ -147,7 +147,7 @@ fn gave_way(
     };
     let (number, index, term) = (asked..answered).find_map(entry)?;
     let text = format!(
-        "{by} led, and wrote it to its log as entry {index} of term {term}, but another one was committed there."
+        "{by} led, and wrote it to its log as entry {index} of term {term}, but a different entry was committed there."
     );
     Some(Reason::of(text).since(case.moment(number)))
 }
@@ -156,7 +156,7 @@ fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeI
     let Exchange { client, op, asked, .. } = exchange;
     let took = Micros(at.0 - asked.0);
     let answer = Answer::of(format!(
-        "{by} answered {client}'s {op}: {}, at {at} ms, {took} ms after it was asked.",
+        "{by} answered {client}'s {op}: {}, at {at} ms, {took} ms after the request.",
         reply.name()
     ));
     let last = case.any_before(case.trace.len(), |record| {
@@ -169,7 +169,7 @@ fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeI
             return answer.because(last.into_iter().flat_map(|last| step(case, exchange, last)));
         }
         (Reply::Fail, Op::CompareAndSet { key, expect, .. }) => Reason::of(format!(
-            "{by} carried it out in the order of the log, and {key} was not \"{expect}\" there."
+            "{by} carried it out in log order, and {key} was not \"{expect}\" there."
         )),
         (Reply::Fail, _) => Reason::of(format!("{by} did not carry it out.")),
         (Reply::SessionExpired, _) => Reason::of(format!(
@@ -186,7 +186,7 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
     let Exchange { client, op, asked, .. } = exchange;
     let Some((id, to)) = exchange.last_request() else {
         return Answer::of(format!(
-            "{client}'s {op} has not left since it was asked at {asked} ms: {client} waits for its session to be opened."
+            "{client}'s {op} has been queued since {asked} ms: {client} waits for its session to be opened."
         ))
         .because(opening(case, *client));
     };
@@ -199,7 +199,10 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
         ));
     }
     if let Some(reply) = case.under_way(to, *client, |envelope| carries(&envelope.body)) {
-        return Answer::of(format!("{to} has answered {what}: that would arrive at {} ms.", reply.arrives));
+        return Answer::of(format!(
+            "{to} has answered {what}: the answer would arrive at {} ms.",
+            reply.arrives
+        ));
     }
     if case.arrived(*client, to, carries).is_some() {
         let (when, now) = (case.when(to, Micros::ZERO), case.cluster.now());
@@ -240,20 +243,20 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
             let log_term = node.and_then(|node| node.log().term_at(index));
             if log_term.is_some_and(|other| other != term) || log_term.is_none() {
                 return answer.because([Reason::of(format!(
-                    "{at}'s log no longer has that entry; whether another replica has is known when entry {index} is committed."
+                    "{at}'s log no longer has that entry; its fate is decided when entry {index} is committed."
                 ))]);
             }
             let Answer { verdict, reasons } = entry::explain(case, Some(at), index);
             answer.because([Reason::of(verdict)]).because(reasons)
         }
-        Wait::Read(_) => Answer::of(format!("{what} waits at {at} for {at} to be sure that it still leads."))
+        Wait::Read(_) => Answer::of(format!("{what} waits at {at} until {at} confirms that it still leads."))
             .because(node.and_then(replica::reads))
             .because(node.and_then(|node| leader::without_quorum(case, node))),
         Wait::Leader => {
             let hands_over = node.and_then(Node::hands_over_to);
             let answer = match hands_over {
                 Some(to) => Answer::of(format!(
-                    "{what} waits at {at}, which takes nothing while it hands over to {to}."
+                    "{what} waits at {at}, which accepts no requests while it hands over to {to}."
                 )),
                 None => Answer::of(format!("{what} waits at {at}, which knows no leader to send it to.")),
             };
@@ -270,10 +273,10 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
             let unheard = unheard
                 .map(|leader| if case.is_up(leader) { case.cut(leader, at) } else { case.down(leader) });
             Answer::of(format!(
-                "{what} waits at {at}: its client had no answer from {leader}, whom {at} takes for the leader, too."
+                "{what} waits at {at}: its client had no answer from {leader}, but {at} knows no other leader."
             ))
             .because(unheard)
-            .because([Reason::of(format!("{at} sends it on when {leader} is heard again, or when it is given up{until}."))])
+            .because([Reason::of(format!("{at} redirects it when it hears from {leader} again or gives up on it{until}."))])
         }
     }
 }
@@ -314,9 +317,9 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
     let &(end, record) = ends.first().filter(|_| is_sure)?;
     let told = case.told(end);
     let text = match record.what {
-        What::Crashed { .. } => format!("{} It forgot who was waiting.", told.text),
+        What::Crashed { .. } => format!("{} It lost its pending requests.", told.text),
         What::Node(_) => {
-            format!("{} Of those who waited for these entries it cannot say whose are among them.", told.text)
+            format!("{} It cannot tell which pending requests the snapshot includes.", told.text)
         }
         _ => told.text.clone(),
     };
@@ -326,10 +329,10 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
 fn asks_again(case: Case<'_>, exchange: &Exchange, id: RequestId) -> Reason {
     let client = exchange.client;
     Reason::of(match case.cluster.clients().asks_again_at(id) {
-        Some(at) => format!("{client} asks again at {at} ms if no answer comes."),
+        Some(at) => format!("{client} retries at {at} ms if no answer comes."),
         None if exchange.asks_again() => {
-            format!("{client} asks once, as all clients of this run, and goes where it is sent on to.")
+            format!("{client} sends each request once and follows redirects.")
         }
-        None => format!("{client} does not ask elsewhere: it wants to hear what this replica says."),
+        None => format!("{client} does not retry elsewhere: the request was for this replica only."),
     })
 }

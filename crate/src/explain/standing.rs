@@ -40,13 +40,13 @@ pub(super) fn started(case: Case<'_>, id: NodeId, number: usize) -> Answer {
     };
     let why = match cause {
         Cause::Told { by } => format!("{by} told it to"),
-        Cause::Hand => "its election timer was made to run out by hand".into(),
+        Cause::Hand => "its election timer was forced to expire".into(),
         Cause::PreVotes { .. } => "a majority would vote for it".into(),
         Cause::Timer { since } => {
             let lasted = Micros(at.0 - since.0);
             match newest_leadership(case, by) {
                 Some(_) => format!("it heard nothing from a leader for its election timeout, {lasted} ms"),
-                None => format!("there was no leader yet, and its election timeout of {lasted} ms was over"),
+                None => format!("there was no leader yet, and its election timeout of {lasted} ms ran out"),
             }
         }
     };
@@ -89,7 +89,7 @@ fn reasons(case: Case<'_>, id: NodeId, cause: &Cause, by: usize) -> Vec<Reason> 
             let started = case.last_before(by, started);
             vec![
                 Reason::of(format!(
-                    "{leader} handed over to {id}: a replica that gets its TimeoutNow stands at once, whatever its election timer says (dissertation §3.10)."
+                    "{leader} handed over to {id}: a replica that gets TimeoutNow starts an election at once, whatever its election timer says (dissertation §3.10)."
                 ))
                 .since(started.into_iter().chain([by]).filter_map(|number| case.moment(number))),
             ]
@@ -120,7 +120,7 @@ fn timer(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> Reason {
     let moments = [set, by_hand, Some(end)].into_iter().flatten().filter_map(|number| case.moment(number));
     if by_hand.is_some() {
         return Reason::of(format!(
-            "Its election timer was set at {since} ms, when {why}, and given another end by hand: it ran out after {lasted} ms."
+            "Its election timer was set at {since} ms, when {why}, and then changed by hand: it ran out after {lasted} ms."
         ))
         .since(moments);
     }
@@ -135,9 +135,7 @@ fn set_by(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> (Option<usiz
     let sets = |record: &Record| match record.what {
         What::Restarted { .. } => Some("it restarted".to_owned()),
         What::Node(event) => match event {
-            Event::VoteGranted { to, term } if to != id => {
-                Some(format!("it gave {to} its vote of term {term}"))
-            }
+            Event::VoteGranted { to, term } if to != id => Some(format!("it voted for {to} in term {term}")),
             Event::BecameCandidate { term } => Some(format!("it stood for election in term {term}")),
             Event::BecamePreCandidate { term } => Some(format!("it asked whether it would win term {term}")),
             Event::BecameFollower { was: Role::Leader, .. }
@@ -154,7 +152,7 @@ fn set_by(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> (Option<usiz
     });
     found.unwrap_or_else(|| match followed(case, id, since, end) {
         Some((learnt, leader, term)) => {
-            (Some(learnt), format!("it last heard {leader}, the leader of term {term}"))
+            (Some(learnt), format!("it last heard from {leader}, the leader of term {term}"))
         }
         None => (None, "the run began".to_owned()),
     })
@@ -207,7 +205,7 @@ fn silence(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> Vec<Reason>
         return Vec::new();
     };
     if newest == id {
-        let text = format!("{id} had led itself, and nobody had won an election since.");
+        let text = format!("{id} was the last leader, and nobody had won an election since.");
         return vec![Reason::of(text).since(case.moment(begun))];
     }
     let mut reasons = of_leader(case, (newest, begun), id, since, end);
@@ -275,7 +273,9 @@ fn lost(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usiz
         let were = if count == 1 { "was" } else { "were" };
         let cut = (wanted == Outcome::Cut).then(|| case.cut_before(*last, leader, id)).flatten();
         let moments = cut.into_iter().chain([*last]).filter_map(|number| case.moment(number));
-        Some(Reason::of(format!("{messages} of {leader} to {id} {were} {how} in that time.")).since(moments))
+        Some(
+            Reason::of(format!("{messages} from {leader} to {id} {were} {how} in that time.")).since(moments),
+        )
     };
     [
         told(Outcome::Cut, "stopped by a cut link"),
@@ -302,7 +302,7 @@ fn waited(case: Case<'_>, leader: NodeId, since: Micros, until: usize) -> Option
     let waits = waits.filter_map(|number| Some((overlap(&case.trace.get(number)?)?, number)));
     let (_, longest) = waits.filter(|&(length, _)| length > heartbeat.0).max()?;
     let told = case.told(longest);
-    Some(Reason { text: format!("{leader} led, and was silent: {}", told.text), ..told })
+    Some(Reason { text: format!("{leader} led, but was silent: {}", told.text), ..told })
 }
 
 /// That a leader sends nothing to a replica which its configuration leaves out (dissertation §4.2.3).
@@ -332,14 +332,14 @@ fn late(case: Case<'_>, (leader, begun): (NodeId, usize), id: NodeId, since: Mic
     let won = case.at(begun);
     if won >= since {
         return Reason::of(format!(
-            "{leader} had won an election at {won} ms, and nothing of it had arrived yet."
+            "{leader} had won an election at {won} ms, but none of its messages had arrived yet."
         ))
         .since(case.moment(begun));
     }
     let heartbeat = case.cluster.blueprint_at(case.at(end)).settings.heartbeat;
     let most = case.cluster.network_at(case.at(end)).latency_most;
     Reason::of(format!(
-        "{leader} led, and nothing that it sent was lost: its next message came too late. It sends a heartbeat every {heartbeat} ms, and a message takes up to {most} ms."
+        "{leader} led, and none of its messages was lost, but the next one came too late. It sends a heartbeat every {heartbeat} ms, and a message takes up to {most} ms."
     ))
     .since(case.moment(begun))
 }

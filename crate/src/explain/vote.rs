@@ -9,7 +9,7 @@ use super::{Answer, Reason};
 
 pub(super) fn explain(case: Case<'_>, voter: NodeId, candidate: Option<NodeId>) -> Answer {
     if candidate == Some(voter) {
-        return Answer::of(format!("{voter} asks nobody but others for their votes."));
+        return Answer::of(format!("{voter} does not send itself a vote request."));
     }
     let wanted = |to: NodeId| candidate.is_none_or(|candidate| candidate == to);
     let decision = case.last_of(voter, |event| decided_on(event).is_some_and(wanted));
@@ -68,7 +68,7 @@ fn undecided(case: Case<'_>, voter: NodeId, asked: usize) -> Answer {
         let reason = lost.map_or_else(
             || {
                 Reason::of(format!(
-                    "{candidate} did not ask {voter}: that is no voter by {candidate}'s configuration then, or the election was over before the request left."
+                    "{candidate} did not ask {voter}: it was not a voter in {candidate}'s configuration, or the election was over before the request left."
                 ))
             },
             |lost| case.told(lost),
@@ -77,7 +77,7 @@ fn undecided(case: Case<'_>, voter: NodeId, asked: usize) -> Answer {
     }
     if !node.configuration().all_voters().contains(voter) {
         let by = configuration_of(node);
-        let reason = format!("{candidate} asks only the voters of {by}, and {voter} is none.");
+        let reason = format!("{candidate} asks only the voters of {by}, and {voter} is not one of them.");
         return answer.because([Reason::of(reason).by(Rule::MajorityOfVoters), begun]);
     }
     answer.because([still_out(case, node, voter, asked), begun])
@@ -90,7 +90,7 @@ pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer 
     let answer = Answer::of(format!("{} ms: {}", record.at, told.text));
     match event {
         Event::VoteGranted { to, .. } if to == voter => {
-            answer.because([Reason::of("A candidate votes for itself, and so for no one else in its term.")
+            answer.because([Reason::of("A candidate votes for itself, so it cannot vote for anyone else in that term.")
                 .by(Rule::VoteOncePerTerm)
                 .since(case.moment(decision))])
         }
@@ -98,7 +98,7 @@ pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer 
             .because(granted(case, voter, to, term, decision))
             .because(what_became_of_it(case, voter, to, term, decision)),
         Event::PreVoteGranted { to, term } => answer.because([Reason::of(format!(
-            "{voter} heard no leader, and {to}'s log is not behind its own. That binds {voter} to nothing in term {term}."
+            "{voter} has not heard from a leader, and {to}'s log is not behind its own. A pre-vote does not bind {voter} in term {term}."
         ))
         .since(case.moment(decision))]),
         Event::VoteRefused { to, why } | Event::PreVoteRefused { to, why } => {
@@ -111,7 +111,7 @@ pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer 
 /// What a voter looked at: without these rules it looks at nothing.
 fn granted(case: Case<'_>, voter: NodeId, to: NodeId, term: Term, decision: usize) -> Option<Reason> {
     let text = format!(
-        "{voter} had given no one else its vote of term {term}, and {to}'s log was not behind its own."
+        "{voter} had not voted for anyone else in term {term}, and {to}'s log was not behind its own."
     );
     let looks = [Rule::VoteOncePerTerm, Rule::CandidateLogUpToDate].iter().all(|&rule| case.rules().on(rule));
     looks.then(|| Reason::of(text).by(Rule::CandidateLogUpToDate).since(case.moment(decision)))
@@ -165,7 +165,7 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
     let rule = case.trace.get(decision).and_then(|record| record.rule());
     let (text, moments) = match why {
         VoteRefusal::StaleTerm { theirs, mine } => (
-            format!("{to} asked in term {theirs}, which was over for {voter}: it was in term {mine}."),
+            format!("{to} asked in term {theirs}, but {voter} was already in term {mine}."),
             vec![before(&|event| enters(event, mine), voter)],
         ),
         VoteRefusal::AlreadyVoted { candidate, term } => (
@@ -181,14 +181,14 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
         ),
         VoteRefusal::LogBehind { theirs, mine } => (
             format!(
-                "{to}'s log ends with entry {} of term {}, {voter}'s with entry {} of term {}: the later term, or in the same term the greater index, is more up to date.",
+                "{to}'s log ends with entry {} of term {}, {voter}'s with entry {} of term {}: the later term is more up to date, or the longer log if the terms are equal.",
                 theirs.1, theirs.0, mine.1, mine.0
             ),
             vec![wrote(voter, mine.1), wrote(to, theirs.1)],
         ),
         VoteRefusal::LeaderAlive { leader } if leader == Some(voter) => (
             format!(
-                "{voter} leads, and keeps to its own leadership (PreVote, CheckQuorum: dissertation §4.2.3)."
+                "{voter} is the leader, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3)."
             ),
             vec![before(&|event| matches!(event, Event::BecameLeader { .. }), voter)],
         ),
@@ -198,7 +198,7 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
                 leader.map_or_else(|| "a leader before its restart".to_owned(), |leader| leader.to_string());
             (
                 format!(
-                    "{voter} may have heard {whom} within the least election timeout, {least} ms, and keeps to it (PreVote, CheckQuorum: dissertation §4.2.3)."
+                    "{voter} may have heard from {whom} within the minimum election timeout, {least} ms, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3)."
                 ),
                 vec![before(
                     &|event| matches!(event, Event::LearntLeader { .. } | Event::BecameLeader { .. }),
@@ -208,7 +208,7 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
         }
         VoteRefusal::LeaderHeard { until } => (
             format!(
-                "{voter} has promised to vote for no one before {until} ms, since a leader may read by its lease."
+                "{voter} has promised not to vote before {until} ms, because a leader may be serving reads under its lease."
             ),
             vec![before(&|event| matches!(event, Event::LearntLeader { .. }), voter)],
         ),

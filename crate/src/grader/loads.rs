@@ -36,7 +36,7 @@ pub fn loads(text: &str) -> Result<Loaded, BadInput> {
 type Wrong = &'static str;
 
 const NO_JSON: Wrong =
-    "from here on this is no JSON: look for a missing or extra comma, colon, quote or bracket";
+    "invalid JSON from here on: look for a missing or extra comma, colon, quote or bracket";
 
 struct Scanner<'a> {
     text: &'a str,
@@ -89,7 +89,7 @@ impl Scanner<'_> {
                 && FIELDS.contains(&&*key)
             {
                 if fields.iter().any(|(known, _)| *known == key) {
-                    self.note(key_at, "this key is there twice: the last one counts");
+                    self.note(key_at, "this key appears twice: the last one counts");
                 }
                 fields.push((key, self.taken(value_at)));
             }
@@ -137,7 +137,7 @@ impl Scanner<'_> {
                 self.skip_space();
                 if !self.eats(closing) {
                     if open.len() >= DEEPEST {
-                        return Err("Python refuses to read what is nested so deep");
+                        return Err("this is nested too deeply for Python");
                     }
                     open.push(closing);
                     if closing == b'}' {
@@ -187,7 +187,7 @@ impl Scanner<'_> {
                 }
                 0..0x20 => {
                     return Err(
-                        "a text has no line breaks, tabs or other control characters: write \\n, \\t",
+                        "a string cannot contain line breaks, tabs or other control characters: write \\n, \\t",
                     );
                 }
                 _ => Some(0),
@@ -230,7 +230,7 @@ impl Scanner<'_> {
             return Ok(());
         }
         if let Some(word) = ["NaN", "Infinity", "-Infinity"].iter().find(|&&word| rest.starts_with(word)) {
-            self.note(self.at, "NaN and Infinity are no JSON: only Python reads this");
+            self.note(self.at, "NaN and Infinity are not JSON: only Python reads this");
             self.at += word.len();
             return Ok(());
         }
@@ -308,8 +308,8 @@ mod tests {
     fn what_only_python_accepts_is_accepted_and_reported() {
         let only = "only Python reads this";
         for (value, said) in [
-            ("NaN", format!("line 1, column 7: NaN and Infinity are no JSON: {only}")),
-            ("[1, -Infinity]", format!("line 1, column 11: NaN and Infinity are no JSON: {only}")),
+            ("NaN", format!("line 1, column 7: NaN and Infinity are not JSON: {only}")),
+            ("[1, -Infinity]", format!("line 1, column 11: NaN and Infinity are not JSON: {only}")),
             (r#""\ud800""#, format!("line 1, column 7: it has half of a surrogate pair: {only}")),
             (r#""\ud800x""#, format!("line 1, column 7: it has half of a surrogate pair: {only}")),
             (r#""\udc00\ud800""#, format!("line 1, column 7: it has half of a surrogate pair: {only}")),
@@ -323,7 +323,7 @@ mod tests {
     fn the_last_of_two_equal_keys_counts() {
         let loaded = loads(r#"{"type": "x", "type": "y"}"#).expect("it is JSON");
         assert_eq!(loaded.json.get("type"), Some(&Json::Text("y".into())));
-        let said = "line 1, column 15: this key is there twice: the last one counts";
+        let said = "line 1, column 15: this key appears twice: the last one counts";
         assert_eq!(loaded.odd.map(|odd| odd.to_string()).as_deref(), Some(said));
         assert_eq!(
             odd(r#"{"mine": 1, "mine": 2}"#),
@@ -345,10 +345,10 @@ mod tests {
     fn what_python_refuses_is_refused_with_its_place() {
         for (text, said) in [
             ("", "line 1, column 0: the text is empty"),
-            ("hello", "line 1, column 1: from here on this is no JSON"),
+            ("hello", "line 1, column 1: invalid JSON from here on"),
             (r#"{"src": "0001""#, "line 1, column 14: the text ends in the middle of the JSON"),
-            ("{\n\"src\": 01}", "line 2, column 9: from here on this is no JSON"),
-            ("{\"a\": \"\t\"}", "line 1, column 8: a text has no line breaks"),
+            ("{\n\"src\": 01}", "line 2, column 9: invalid JSON from here on"),
+            ("{\"a\": \"\t\"}", "line 1, column 8: a string cannot contain line breaks"),
         ] {
             let found = loads(text).expect_err(text).to_string();
             assert!(found.starts_with(said), "{text}: {found}");

@@ -47,7 +47,7 @@ pub struct BadCommand;
 
 impl fmt::Display for BadCommand {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str("the entry is no key-value command")
+        out.write_str("the entry is not a key-value command")
     }
 }
 
@@ -247,7 +247,7 @@ mod tests {
     #[test]
     fn an_unknown_tag_is_rejected_with_a_readable_message() {
         let bad = Op::decode(&Rc::from([9].as_slice())).expect_err("no operation has this tag");
-        assert_eq!(bad.to_string(), "the entry is no key-value command");
+        assert_eq!(bad.to_string(), "the entry is not a key-value command");
     }
 
     #[test]

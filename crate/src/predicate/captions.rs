@@ -67,7 +67,7 @@ pub fn check_scenario(scenario: &Scenario) -> Result<(), BadInput> {
 }
 
 fn predicate(text: &str, cast: Cast, key: &str) -> Result<Predicate, BadInput> {
-    Predicate::parse(text, cast)
+    Predicate::parse_stable(text, cast)
         .map_err(|bad| BadInput::new(format!("scenario.{key}"), format!("{}: {}", bad.place, bad.message)))
 }
 

@@ -39,7 +39,7 @@ impl Parser {
             0 => "there is none".into(),
             clients => format!("C1 to C{clients}"),
         };
-        wrong(column, format!("{id} is no client of this cluster: {those}"))
+        wrong(column, format!("{id} is not a client of this cluster: {those}"))
     }
 }
 

@@ -1,14 +1,15 @@
 //! What an expression is worth at a moment.
 
 use crate::check::{Checker, Invariant};
-use crate::kv::Text;
-use crate::raft::{Event, Log, LogIndex, Node, NodeId, Role};
-use crate::sim::{Cluster, Record, Replica, What, describe};
+use crate::kv::{Command, Op, Text};
+use crate::raft::{Entry, Event, Log, LogIndex, Node, NodeId, Payload, Role};
+use crate::sim::{Cluster, Record, Replica, What};
 
 use super::expression::{Expr, Order, Quantifier};
 use super::field::{Field, Many, Pair, Whole};
 use super::parse::MOST_NAMES;
 use super::value::Value;
+use super::wording::Quote;
 
 /// The moment that is looked at: the cluster after an event, and what happened in it.
 #[derive(Clone, Copy, Debug)]
@@ -111,9 +112,10 @@ impl Quantifier {
 }
 
 impl Sight<'_> {
-    pub(super) fn says(&self, text: &str) -> bool {
-        let told = |record: &Record| describe(record, self.cluster).to_ascii_lowercase().contains(text);
-        self.records.iter().any(|record| is_asked_for(record, text) && told(record))
+    pub(super) fn says(&self, quote: &Quote) -> bool {
+        self.records
+            .iter()
+            .any(|record| is_asked_for(record, &quote.words) && quote.is_in(record, self.cluster))
     }
 
     /// What a replica tells of itself in this event.
@@ -163,6 +165,9 @@ impl Field {
             Self::DurableTerm => Value::count(disk.durable().0.term.0),
             Self::DurableVote => disk.durable().0.voted_for.into(),
             Self::Unsynced => Value::count(disk.unsynced() as u64),
+            Self::LostPuts => {
+                replica.lost_in_crash().map(|lost| lost.filter(|entry| is_put(entry)).count() as f64).into()
+            }
             Self::Votes => of_node(&|node| Value::count(node.votes().len() as u64)),
             Self::Keys => of_node(&|_| Value::count(replica.store().len() as u64)),
             Self::Voter => sight.cluster.newest_configuration().all_voters().contains(id).into(),
@@ -171,6 +176,11 @@ impl Field {
             Self::Committed => sight.committed(id),
         }
     }
+}
+
+fn is_put(entry: &Entry) -> bool {
+    let Payload::Command(command) = &entry.payload else { return false };
+    matches!(Command::decode(command), Ok(Command { op: Op::Put { .. }, .. }))
 }
 
 impl Many {

@@ -7,6 +7,7 @@ use crate::sim::ClientId;
 
 use super::field::{Field, Many, OfClient, Pair, Whole};
 use super::value::{Value, quote};
+use super::wording::Quote;
 
 /// A part of an expression whose kinds fit together: the parser makes no other.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,8 +20,8 @@ pub(super) enum Expr {
     Many(Box<Self>, Many, Box<Self>),
     Pair(Pair, Box<Self>, Box<Self>),
     Client(ClientId, OfClient),
-    /// Whether an event of now says this; in small letters.
-    Says(String),
+    /// Whether a current event contains these words.
+    Says(Quote),
     /// Whether an invariant is broken by now.
     Broken(Invariant),
     Not(Box<Self>),
@@ -202,7 +203,7 @@ impl fmt::Display for Expr {
             }
             Self::Pair(pair, one, other) => write!(out, "{}({one}, {other})", pair.word()),
             Self::Client(id, field) => write!(out, "{id}.{}", field.word()),
-            Self::Says(text) => {
+            Self::Says(Quote { words: text, .. }) => {
                 out.write_str("says ")?;
                 quote(text, out)
             }

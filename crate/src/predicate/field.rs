@@ -42,23 +42,24 @@ words! {
         Up, "up", Truth, "whether it is up";
         RoleOf, "role", Role, "follower, pre-candidate, candidate or leader";
         Term, "term", Number, "its current term";
-        VotedFor, "votedFor", Replica, "whom it votes for in its term";
-        Leader, "leader", Replica, "whom it takes for the leader";
+        VotedFor, "votedFor", Replica, "the replica it voted for in this term";
+        Leader, "leader", Replica, "the replica it believes is the leader";
         CommitIndex, "commitIndex", Number, "the last entry that it knows to be committed";
         LastApplied, "lastApplied", Number, "the last entry that its store has applied";
-        LastIndex, "lastIndex", Number, "the last entry in its log; while it is down, of that on disk";
+        LastIndex, "lastIndex", Number, "the last entry in its log; on disk, while it is down";
         LastTerm, "lastTerm", Number, "the term of that entry";
-        SnapshotIndex, "snapshotIndex", Number, "the last entry that its snapshot stands for, 0 without one";
+        SnapshotIndex, "snapshotIndex", Number, "the last entry that its snapshot covers, 0 without one";
         DurableIndex, "durableIndex", Number, "the last entry that is durable on its disk";
         DurableTerm, "durableTerm", Number, "the term that is durable on its disk";
         DurableVote, "durableVote", Replica, "the vote that is durable on its disk";
         Unsynced, "unsynced", Number, "disk writes that a crash would lose";
         Votes, "votes", Number, "the votes that it has as a candidate";
         Keys, "keys", Number, "the keys in its store";
-        Voter, "voter", Truth, "whether it votes by the newest configuration";
-        Learner, "learner", Truth, "whether it learns by the newest configuration";
+        Voter, "voter", Truth, "whether it is a voter in the newest configuration";
+        Learner, "learner", Truth, "whether it is a learner in the newest configuration";
         Truncated, "truncated", Number, "the first index removed from its log in this event";
         Committed, "committed", Number, "the index to which its commit index moved in this event";
+        LostPuts, "lostPuts", Number, "while it is down: puts that were not durable at its crash";
     }
 }
 
@@ -66,7 +67,7 @@ words! {
     /// What a replica has many of: `S3.log[5].term`.
     Many {
         LogTerm, "log[].term", Number, "the term of an entry in its log";
-        LogText, "log[].text", Text, "what an entry in its log says, such as \"put x=3\"";
+        LogText, "log[].text", Text, "the text of an entry in its log, such as \"put x=3\"";
         Store, "store[]", Text, "the value of a key in its store, \"\" without one";
         NextIndex, "nextIndex[]", Number, "as a leader: the next entry to send to a replica";
         MatchIndex, "matchIndex[]", Number, "as a leader: the last entry known to be on a replica";
@@ -97,10 +98,10 @@ words! {
     OfClient {
         Open, "open", Number, "how many of its requests are not answered";
         WaitsFor, "waitsFor", Text, "the first of them, such as \"put x=3\"";
-        Asked, "asked", Text, "what was answered last, such as \"get x\"";
+        Asked, "asked", Text, "its last answered request, such as \"get x\"";
         Answer, "answer", Text, "how: \"ok\", \"fail\", \"redirect\" or \"expired\"";
-        Value, "value", Text, "the value in that answer, where it is one to a get";
-        Leader, "leader", Replica, "whom it takes for the leader";
+        Value, "value", Text, "the value in that answer, for a get";
+        Leader, "leader", Replica, "the replica it believes is the leader";
     }
 }
 
@@ -115,7 +116,7 @@ words! {
         CommitIndex, "commitIndex", Number, "the greatest commitIndex of a replica";
         Time, "time", Number, "the virtual time in ms";
         Messages, "messages", Number, "messages in flight";
-        Sent, "sent", Number, "messages between replicas that were ever sent";
+        Sent, "sent", Number, "messages sent between replicas so far";
         Cuts, "cuts", Number, "cut links, each direction";
         Requests, "requests", Number, "requests that clients made";
         Answered, "answered", Number, "requests that were answered ok";
@@ -127,6 +128,6 @@ words! {
     /// What two replicas have between them: `conflict(S1, S2)`.
     Pair {
         Conflict, "conflict", Number, "the first index at which their logs differ";
-        Cut, "cut", Truth, "whether nothing passes from the first to the second";
+        Cut, "cut", Truth, "whether the link from the first to the second is cut";
     }
 }

@@ -23,7 +23,7 @@ impl Parser {
         let mut left = self.either(expected)?;
         while left.1 == Kind::Truth {
             let at = self.column();
-            if !self.takes_word("then", "the first held, and with it or later the second") {
+            if !self.takes_word("then", "the first held, and the second at the same time or later") {
                 break;
             }
             let place = self.remember(at, 2)?;
@@ -38,7 +38,7 @@ impl Parser {
     fn remember(&mut self, column: usize, bits: usize) -> Result<Place, BadInput> {
         if self.names.len() > MOST_REMEMBERED {
             let message =
-                format!("what looks back over the run has at most {MOST_REMEMBERED} names around it");
+                format!("ever, never, always and then allow at most {MOST_REMEMBERED} names around them");
             return Err(wrong(column, message));
         }
         let place = Place(self.memory);
@@ -59,8 +59,8 @@ impl Parser {
 
 /// The complaint about such a part where the value at one moment is asked for.
 pub(super) fn looks_back(column: usize) -> BadInput {
-    let message = "what looks back over the run (ever, never, always, then) can be searched for and can be a goal, but \
-                   has no value at one moment alone";
+    let message =
+        "ever, never, always and then work in searches and goals, but have no value at a single moment";
     wrong(column, message)
 }
 

@@ -100,8 +100,8 @@ impl<'a> Lexer<'a> {
         if plain(&whole) && plain(behind) && few {
             return Ok(What::Number(number(&whole, behind)));
         }
-        let allowed = "at most 15 digits are allowed, with one point in them, and commas between thousands";
-        Err(wrong(column, format!("{digits} is no number: {allowed}")))
+        let allowed = "at most 15 digits are allowed, with one decimal point, and commas between thousands";
+        Err(wrong(column, format!("{digits} is not a number: {allowed}")))
     }
 
     fn text(&mut self) -> Result<What, BadInput> {

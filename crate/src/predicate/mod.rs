@@ -21,6 +21,7 @@ mod suggestion;
 #[cfg(test)]
 mod tests;
 mod value;
+mod wording;
 
 use std::fmt;
 
@@ -48,7 +49,7 @@ impl Expression {
     /// # Errors
     /// What is wrong at which column, and what is allowed there.
     pub fn parse(text: &str, cast: Cast) -> Result<Self, BadInput> {
-        let parse::Sentence { root, kind, looks_back, .. } = parse::read(text, cast)?;
+        let parse::Sentence { root, kind, looks_back, .. } = parse::read(text, cast, false)?;
         match looks_back {
             None => Ok(Self { root, kind }),
             Some(column) => Err(lasting::looks_back(column)),
@@ -104,7 +105,16 @@ impl Predicate {
     /// # Errors
     /// What is wrong at which column, and what is allowed there.
     pub fn parse(text: &str, cast: Cast) -> Result<Self, BadInput> {
-        let parse::Sentence { root, kind, memory, .. } = parse::read(text, cast)?;
+        Self::read(text, cast, false)
+    }
+
+    /// Like [`Self::parse`], for goals and captions in files: rewording an event must not change when they hold.
+    pub(crate) fn parse_stable(text: &str, cast: Cast) -> Result<Self, BadInput> {
+        Self::read(text, cast, true)
+    }
+
+    fn read(text: &str, cast: Cast, stable: bool) -> Result<Self, BadInput> {
+        let parse::Sentence { root, kind, memory, .. } = parse::read(text, cast, stable)?;
         if kind != Kind::Truth {
             return Err(parse::not_a_truth(1, kind));
         }

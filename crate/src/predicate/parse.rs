@@ -11,6 +11,7 @@ use super::field::{Field, Many, Pair, Whole};
 use super::lexer::{Token, What, tokens, wrong};
 use super::suggestion::Suggestion;
 use super::value::{Kind, Value};
+use super::wording::Quote;
 
 /// How deeply parts may lie in each other.
 const DEEPEST: usize = 40;
@@ -32,8 +33,8 @@ pub(super) struct Sentence {
 }
 
 /// Reads a whole expression, for a cluster in which these take part.
-pub(super) fn read(text: &str, cast: Cast) -> Result<Sentence, BadInput> {
-    let mut parser = Parser::new(tokens(text)?, cast);
+pub(super) fn read(text: &str, cast: Cast, stable: bool) -> Result<Sentence, BadInput> {
+    let mut parser = Parser { stable, ..Parser::new(tokens(text)?, cast) };
     let (root, kind) = parser.sentence(None)?;
     parser.expect_end()?;
     Ok(Sentence { root, kind, memory: parser.memory, looks_back: parser.looks_back })
@@ -56,6 +57,8 @@ pub(super) struct Parser {
     /// The names that the quantifiers around gave, from the outside.
     pub names: Vec<String>,
     depth: usize,
+    /// See [`Quote::new`].
+    stable: bool,
     pub wanted: Vec<Suggestion>,
     /// What the parts that look back remember, and the column of the first of them.
     pub memory: usize,
@@ -71,6 +74,7 @@ impl Parser {
             clients: cast.clients.into(),
             names: Vec::new(),
             depth: 0,
+            stable: false,
             wanted: Vec::new(),
             memory: 0,
             looks_back: None,
@@ -80,7 +84,7 @@ impl Parser {
     /// A part that reaches as far as it can.
     pub(super) fn sentence(&mut self, expected: Option<Kind>) -> Read {
         if self.depth == DEEPEST {
-            return Err(wrong(self.column(), format!("parts lie at most {DEEPEST} deep in each other")));
+            return Err(wrong(self.column(), format!("expressions nest at most {DEEPEST} levels deep")));
         }
         self.depth += 1;
         let read = self.sequence(expected);
@@ -91,7 +95,7 @@ impl Parser {
     pub(super) fn either(&mut self, expected: Option<Kind>) -> Read {
         let column = self.column();
         let mut left = self.both(expected)?;
-        while left.1 == Kind::Truth && self.takes_word("or", "one of both holds") {
+        while left.1 == Kind::Truth && self.takes_word("or", "at least one holds") {
             let right = self.truth(Self::both)?;
             left = (Expr::Either(left.0.into(), right.into()), Kind::Truth);
         }
@@ -144,7 +148,8 @@ impl Parser {
             return Ok((left, kind));
         };
         if order.is_of_numbers() && !ordered && kind != Kind::Nothing {
-            let message = format!("this is {}: only numbers are compared with {}", kind.name(), order.sign());
+            let message =
+                format!("this is {}: only numbers can be compared with {}", kind.name(), order.sign());
             return Err(wrong(self.column(), message));
         }
         self.advance();
@@ -154,7 +159,7 @@ impl Parser {
             return Err(wrong(
                 column,
                 format!(
-                    "this is {}, and before the {} stands {}{}",
+                    "this is {}, but the left side of {} is {}{}",
                     other.name(),
                     order.sign(),
                     kind.name(),
@@ -174,7 +179,7 @@ impl Parser {
                 return Ok((left, kind));
             }
             if kind != Kind::Number {
-                return Err(wrong(column, format!("this is {}: only numbers are added", kind.name())));
+                return Err(wrong(column, format!("this is {}: only numbers can be added", kind.name())));
             }
             let column = self.column();
             let (right, other) = self.term(Some(Kind::Number))?;
@@ -190,7 +195,7 @@ impl Parser {
         let (mut term, mut kind) = self.primary(expected)?;
         loop {
             if kind == Kind::Replica && self.at_end() {
-                self.wanted.push(Suggestion::new(".", "a field of it"));
+                self.wanted.push(Suggestion::new(".", "one of its fields"));
             }
             if !self.takes_sign(".") {
                 return Ok((term, kind));
@@ -249,10 +254,10 @@ impl Parser {
         if self.at_end() {
             self.wanted.extend(parts.iter().map(|(part, many)| Suggestion::new(part, many.about())));
         }
-        let word = self.word("what of the entry")?;
+        let word = self.word("a field of the entry")?;
         parts.iter().find(|(part, _)| *part == word).map(|(_, many)| *many).ok_or_else(|| {
             let names = parts.iter().map(|(part, _)| *part).collect::<Vec<_>>();
-            wrong(column, format!("an entry has no \"{word}\", but {}", names.join(" and ")))
+            wrong(column, format!("an entry has no \"{word}\", only {}", names.join(" and ")))
         })
     }
 
@@ -340,8 +345,8 @@ impl Parser {
         let words = Whole::ALL.iter().map(|whole| whole.word()).collect::<Vec<_>>().join(", ");
         let allowed = match expected.map_or("", allowed) {
             "" => format!(
-                "allowed are replicas (S1 to S{}), clients (C1 and so on), {words}, some, all, count, max, min, conflict, \
-                 cut, says, broken, ever, never, always, not",
+                "use replicas (S1 to S{}), clients (C1 and so on), {words}, some, all, count, max, \
+                 min, conflict, cut, says, broken, ever, never, always, not",
                 self.replicas
             ),
             allowed => allowed.trim_start_matches(": ").into(),
@@ -353,24 +358,24 @@ impl Parser {
         if id.index() < self.replicas {
             Ok((Expr::Literal(Value::Replica(id)), Kind::Replica))
         } else {
-            Err(wrong(column, format!("{id} is no replica of this cluster: S1 to S{}", self.replicas)))
+            Err(wrong(column, format!("{id} is not a replica of this cluster: S1 to S{}", self.replicas)))
         }
     }
 
     fn says(&mut self) -> Read {
         let column = self.column();
         let What::Text(text) = self.what().clone() else {
-            return Err(wrong(column, "says wants a text of an event: says \"refuses its vote\""));
+            return Err(wrong(column, "says needs words from an event: says \"refuses its vote\""));
         };
         self.advance();
-        Ok((Expr::Says(text.to_ascii_lowercase()), Kind::Truth))
+        Ok((Expr::Says(Quote::new(&text, self.stable)), Kind::Truth))
     }
 
     fn broken(&mut self) -> Read {
         self.expect_sign("(")?;
         let column = self.column();
         let Expr::Literal(Value::Invariant(named)) = self.of_kind(Kind::Invariant)? else {
-            return Err(wrong(column, "here the name of an invariant is expected, such as ElectionSafety"));
+            return Err(wrong(column, "expected the name of an invariant, such as ElectionSafety"));
         };
         self.expect_sign(")")?;
         Ok((Expr::Broken(named), Kind::Truth))
@@ -424,7 +429,7 @@ impl Parser {
         if taken {
             return Err(wrong(
                 column,
-                format!("{name} cannot be a name: a free one with a capital, such as S or A, is allowed"),
+                format!("{name} cannot be a name: use a capitalized one that is not taken, such as S or A"),
             ));
         }
         if self.names.len() == MOST_NAMES {
@@ -473,7 +478,7 @@ impl Parser {
 
     pub(super) fn word(&mut self, wanted: &str) -> Result<String, BadInput> {
         let What::Word(word) = self.what().clone() else {
-            return Err(wrong(self.column(), format!("here {wanted} is expected")));
+            return Err(wrong(self.column(), format!("{wanted} is expected here")));
         };
         self.advance();
         Ok(word)
@@ -509,10 +514,7 @@ impl Parser {
         if self.at_end() {
             return Ok(());
         }
-        Err(wrong(
-            self.column(),
-            "this cannot follow: and, or, a comparison, + or -, or the end is expected here",
-        ))
+        Err(wrong(self.column(), "this is unexpected: continue with and, or, a comparison, + or -"))
     }
 }
 
@@ -522,13 +524,12 @@ fn expect_kind(column: usize, found: Kind, wanted: Kind) -> Result<(), BadInput>
     }
     Err(wrong(
         column,
-        format!("this is {}, but here stands {}{}", found.name(), wanted.name(), allowed(wanted)),
+        format!("this is {}, but it must be {}{}", found.name(), wanted.name(), allowed(wanted)),
     ))
 }
 
 pub(super) fn not_a_truth(column: usize, kind: Kind) -> BadInput {
-    let message =
-        format!("this is {}, and neither true nor false: compare it, as in S1.term = 3", kind.name());
+    let message = format!("this is {}, not true or false: compare it, as in S1.term = 3", kind.name());
     wrong(column, message)
 }
 

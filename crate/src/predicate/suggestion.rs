@@ -41,7 +41,7 @@ impl Parser {
     /// What a term may begin with, where one of a kind is wanted.
     pub(super) fn suggest_terms(&mut self, wanted: Option<Kind>) {
         let replicas = (0..self.replicas).map(|id| NodeId(id as u8).to_string());
-        let named = self.names.iter().rev().map(|name| (name.clone(), "the replica at hand"));
+        let named = self.names.iter().rev().map(|name| (name.clone(), "the current replica"));
         let replicas = named.chain(replicas.map(|name| (name, "a replica")));
         let mut found: Vec<Suggestion> = Vec::new();
         match wanted {
@@ -68,8 +68,8 @@ impl Parser {
         found.extend(quantifiers.map(|one| Suggestion::new(one.start(), one.about())));
         if fits(Kind::Truth) {
             found.push(Suggestion::new("not", "the opposite"));
-            found.push(Suggestion::new("says \"", "an event of now has these words"));
-            found.push(Suggestion::new("broken(", "an invariant is broken by now"));
+            found.push(Suggestion::new("says \"", "a current event contains these words"));
+            found.push(Suggestion::new("broken(", "an invariant has been violated"));
             found.extend(Lasting::ALL.map(|one| Suggestion::new(one.start(), one.about())));
         }
         if wanted.is_some_and(|wanted| !matches!(wanted, Kind::Truth | Kind::Number)) {

@@ -10,6 +10,7 @@ use crate::sim::{ClientId, Cluster, Record, Run, Watcher};
 use super::expression::{Expr, Lasting, Order, Quantifier};
 use super::field::{Field, Many, OfClient, Pair, Whole};
 use super::value::{Kind, Value};
+use super::wording::Quote;
 use super::{Expression, Predicate, Sight, suggestions};
 
 /// Who takes part where it is not said.
@@ -110,6 +111,7 @@ fn a_replica_is_asked_for_what_the_paper_gives_it() {
         ("S3.learner", "false"),
         ("S3.keys", "1"),
         ("S3.unsynced", "0"),
+        ("S3.lostPuts", "none"),
         ("S3.snapshotIndex", "0"),
         ("S1.log[2].term", "1"),
         ("S1.log[2].text", "\"put x=3\""),
@@ -261,7 +263,7 @@ fn a_sentence_over_all_replicas_may_stand_in_parentheses_as_the_others_must() {
 #[test]
 fn the_event_that_makes_it_true_is_told_by_the_words_that_are_looked_for_or_by_what_is_notable() {
     assert_eq!(told(DEPOSED, "not S3.up"), ["S3 crashes"]);
-    assert_eq!(told(PUT, "S1.role = leader"), ["S1 wins term 1 with the votes of S1, S2, S3"]);
+    assert_eq!(told(PUT, "S1.role = leader"), ["S1 wins term 1 with votes from S1, S2, S3"]);
     assert_eq!(told(PUT, "says \"appends no-op\" and S1.role = leader")[0], "S1 appends no-op at 1, term 1");
 }
 
@@ -359,14 +361,14 @@ fn what_looks_back_has_no_value_at_one_moment_alone() {
     {
         let said = refused(text);
         assert!(
-            said.starts_with(&format!("column {column}: what looks back over the run")),
+            said.starts_with(&format!("column {column}: ever, never, always and then work in searches")),
             "{text}: {said}"
         );
     }
     let named = Predicate::parse("some A, B, C: ever(A.up)", CAST)
         .expect_err("it would remember too much")
         .to_string();
-    assert_eq!(named, "column 15: what looks back over the run has at most 2 names around it");
+    assert_eq!(named, "column 15: ever, never, always and then allow at most 2 names around them");
 }
 
 #[test]
@@ -377,7 +379,7 @@ fn what_looks_back_is_written_as_it_is_read() {
         "S1.up then S2.up then S3.up",
         "broken(VoteOnce)",
     ] {
-        let sentence = super::parse::read(text, CAST).expect(text);
+        let sentence = super::parse::read(text, CAST, false).expect(text);
         assert_eq!(sentence.root.to_string(), text);
     }
 }
@@ -394,46 +396,46 @@ fn a_rule_that_decides_is_found() {
 fn what_is_wrong_is_refused_with_its_column_and_what_is_allowed_there() {
     for (text, complaint) in [
         ("S3.rol = leader", "column 4: a replica has no \"rol\"; its fields are up, role, term,"),
-        ("S9.term", "column 1: S9 is no replica of this cluster: S1 to S5"),
+        ("S9.term", "column 1: S9 is not a replica of this cluster: S1 to S5"),
         (
             "S3.role = 5",
-            "column 11: this is a number, and before the = stands a role: follower, pre-candidate, candidate, leader or none",
+            "column 11: this is a number, but the left side of = is a role: follower, pre-candidate, candidate, leader or none",
         ),
         (
             "S3.role = boss",
             "column 11: \"boss\" is not known here; follower, pre-candidate, candidate, leader or none",
         ),
-        ("S3.role > leader", "column 9: this is a role: only numbers are compared with >"),
-        ("S3.term and S3.up", "column 1: this is a number, and neither true nor false: compare it"),
-        ("S3.up and S3.term", "column 11: this is a number, and neither true nor false"),
-        ("not S3.term", "column 5: this is a number, and neither true nor false"),
+        ("S3.role > leader", "column 9: this is a role: only numbers can be compared with >"),
+        ("S3.term and S3.up", "column 1: this is a number, not true or false: compare it"),
+        ("S3.up and S3.term", "column 11: this is a number, not true or false"),
+        ("not S3.term", "column 5: this is a number, not true or false"),
         ("S3.term =", "column 10: something is missing here: such as 5, time or S1.term"),
         ("", "column 1: something is missing here"),
-        ("C3.open", "column 1: C3 is no client of this cluster: C1 to C2"),
+        ("C3.open", "column 1: C3 is not a client of this cluster: C1 to C2"),
         ("C1 = none", "column 4: '.' is expected here"),
         ("C1.wait = 3", "column 4: a client has no \"wait\"; its fields are open, waitsFor, asked, answer,"),
-        ("S3.term = 3)", "column 12: this cannot follow"),
+        ("S3.term = 3)", "column 12: this is unexpected"),
         ("(S3.term = 3", "column 13: ')' is expected here"),
         ("S3.log = 3", "column 8: '[' is expected here"),
         ("S3.log[5] = 3", "column 11: '.' is expected here"),
-        ("S3.log[5].index = 3", "column 11: an entry has no \"index\", but term and text"),
-        ("S3.log[\"x\"].term", "column 8: this is a text, but here stands a number"),
+        ("S3.log[5].index = 3", "column 11: an entry has no \"index\", only term and text"),
+        ("S3.log[\"x\"].term", "column 8: this is a text, but it must be a number"),
         ("S3.store[x]", "column 10: \"x\" is not known here; in quotes, such as \"x\""),
-        ("S3.term + leader", "column 11: this is a replica, but here stands a number"),
-        ("leader + 1", "column 1: this is a replica: only numbers are added"),
+        ("S3.term + leader", "column 11: this is a replica, but it must be a number"),
+        ("leader + 1", "column 1: this is a replica: only numbers can be added"),
         ("time.role", "column 1: this is a number: only a replica has fields"),
-        ("says 5", "column 6: says wants a text of an event"),
+        ("says 5", "column 6: says needs words from an event"),
         ("some s: s.up", "column 6: s cannot be a name"),
         ("some S1: S1.up", "column 6: S1 cannot be a name"),
         ("some A: some A: A.up", "column 14: A cannot be a name"),
         ("some A, B, C, D: A.up", "column 15: at most 3 names are allowed at once"),
-        ("some S: S.term", "column 9: this is a number, and neither true nor false"),
-        ("max(S: S.up)", "column 8: this is true or false, but here stands a number"),
-        ("S1.up = none", "column 9: this is none, and before the = stands true or false"),
-        ("S1.term = 3 = 4", "column 13: this cannot follow"),
+        ("some S: S.term", "column 9: this is a number, not true or false"),
+        ("max(S: S.up)", "column 8: this is true or false, but it must be a number"),
+        ("S1.up = none", "column 9: this is none, but the left side of = is true or false"),
+        ("S1.term = 3 = 4", "column 13: this is unexpected"),
         ("S1.term = 3 & S1.up", "column 13: '&' is not allowed"),
-        ("S1.term = 1.2.3", "column 11: 1.2.3 is no number"),
-        ("time > 10,00", "column 8: 10,00 is no number"),
+        ("S1.term = 1.2.3", "column 11: 1.2.3 is not a number"),
+        ("time > 10,00", "column 8: 10,00 is not a number"),
         ("time > ,100", "column 8: ',' is not allowed"),
         ("says \"x", "column 6: the text that begins here has no closing"),
         ("'Ä", "column 1: ''' is not allowed"),
@@ -446,7 +448,7 @@ fn what_is_wrong_is_refused_with_its_column_and_what_is_allowed_there() {
 #[test]
 fn a_predicate_is_true_or_false() {
     let said = Predicate::parse("S1.term", CAST).expect_err("it is a number").to_string();
-    assert!(said.starts_with("column 1: this is a number, and neither true nor false"), "{said}");
+    assert!(said.starts_with("column 1: this is a number, not true or false"), "{said}");
 }
 
 #[test]
@@ -455,8 +457,8 @@ fn length_and_depth_are_bounded() {
         refused(&format!("S1.up{}", " ".repeat(500)))
             .starts_with("column 501: an expression has at most 500 characters")
     );
-    assert!(refused(&"(".repeat(60)).contains("parts lie at most 40 deep in each other"));
-    assert!(refused(&"not ".repeat(60)).contains("parts lie at most 40 deep in each other"));
+    assert!(refused(&"(".repeat(60)).contains("expressions nest at most 40 levels deep"));
+    assert!(refused(&"not ".repeat(60)).contains("expressions nest at most 40 levels deep"));
 }
 
 #[test]
@@ -511,7 +513,7 @@ fn whatever_is_suggested_may_stand_there() {
                     .and_then(|column| column.parse().ok())
                     .expect("a column")
             });
-            let neither = said.as_ref().is_some_and(|said| said.contains("neither true nor false"));
+            let neither = said.as_ref().is_some_and(|said| said.contains("not true or false"));
             assert!(neither || column.is_none_or(|column| column + 5 > typed), "{start}{word}: {said:?}");
         }
     }
@@ -567,7 +569,7 @@ fn of_kind(kind: Kind, names: usize, depth: u32) -> BoxedStrategy<Expr> {
         }
         _ => prop_oneof![
             any::<bool>().prop_map(|truth| Expr::Literal(Value::Truth(truth))),
-            "[a-z\"\\\\ é]{0,6}".prop_map(Expr::Says),
+            "[a-z\"\\\\ é]{0,6}".prop_map(|words| Expr::Says(Quote::new(&words, false))),
         ]
         .boxed(),
     };
@@ -661,5 +663,12 @@ proptest! {
         let (cluster, checker) = (Cluster::new(&scenario), Checker::default());
         let sight = Sight { cluster: &cluster, checker: &checker, records: &[] };
         prop_assert!(matches!(root.worth(&sight, &[]), Value::Truth(_)));
+    }
+}
+
+#[test]
+fn a_search_finds_both_wordings_of_an_event() {
+    for words in ["ith the votes o", "with votes from", "from"] {
+        assert_eq!(told(PUT, &format!("says \"{words}\"")), ["S1 wins term 1 with votes from S1, S2, S3"]);
     }
 }

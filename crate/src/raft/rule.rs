@@ -44,7 +44,7 @@ macro_rules! rules {
 
 rules! {
     /// A node that sees a higher term becomes a follower in that term, whatever its role.
-    StepDownOnHigherTerm, "§5.1", "Two leaders that both act would commit different entries.";
+    StepDownOnHigherTerm, "§5.1", "Two active leaders would commit different entries.";
     /// A request from an earlier term is refused with the current term; an answer from an earlier term is ignored.
     RefuseStaleTerm, "§5.1", "A deposed leader must learn that its term is over, and change nothing.";
     /// Term, vote and log are durable before any message that depends on them is sent.
@@ -62,44 +62,44 @@ rules! {
     /// A follower accepts entries only after an entry that matches the leader's.
     ConsistencyCheck, "§5.3", "Logs that agree at an entry agree in all entries before it.";
     /// A follower removes entries only where one conflicts with the leader's.
-    TruncateOnlyOnConflict, "§5.3", "A late, shorter append must not remove what was acknowledged since.";
+    TruncateOnlyOnConflict, "§5.3", "A late, shorter append must not remove entries acknowledged since.";
     /// A follower commits at most up to the last entry that the leader's message covers.
-    CommitToLastNewEntry, "Figure 2", "What lies behind that entry may be a stale tail.";
+    CommitToLastNewEntry, "Figure 2", "Entries after that point may be stale.";
     /// A follower acknowledges the last entry that the message covers, not the end of its log.
     AcknowledgeWhatMatches, "§5.3", "A longer stale tail would be counted as replicated.";
     /// A follower's matchIndex never decreases while the same leader leads.
     MatchNeverFalls, "Figure 2", "Answers may arrive out of order.";
     /// A leader counts itself for an entry only once its own copy is durable.
-    LeaderCountsItselfWhenDurable, "dissertation §10.2.1", "An entry that its crash can lose is not on a quorum.";
+    LeaderCountsItselfWhenDurable, "dissertation §10.2.1", "A copy that a crash can lose must not count.";
     /// A vote goes only to a candidate whose log is at least as up to date as the voter's.
     CandidateLogUpToDate, "§5.4.1", "Every leader must hold every committed entry.";
     /// A leader commits by counting only entries of its own term.
     CommitOnlyCurrentTerm, "§5.4.2", "An old entry on a majority can still be overwritten (Figure 8).";
     /// A pre-vote request from an earlier term is answered, not ignored.
-    AnswerStalePreVote, "§5.1", "Who is left behind in an earlier term must learn of the later one, or no one is ever elected.";
+    AnswerStalePreVote, "§5.1", "A replica stuck in an earlier term must learn the later one, or elections can stall.";
     /// A follower that holds a snapshot's last entry keeps the entries after it.
-    InstallKeepsMatchingTail, "§7", "A snapshot of a part of the log must not remove what was acknowledged behind it.";
+    InstallKeepsMatchingTail, "§7", "A snapshot must not remove acknowledged entries that follow it.";
     /// The term is durable no later than the entries written with it.
-    TermDurableWithEntries, "Figure 2", "A replica that holds entries of a term it forgot could open that term again.";
+    TermDurableWithEntries, "Figure 2", "A replica that holds entries of a term it forgot could start that term again.";
     /// A configuration takes effect as soon as it is in the log, not when it is committed.
-    ConfigInForceFromAppend, "§6", "Replicas that go by configurations further apart may elect two leaders.";
+    ConfigInForceFromAppend, "§6", "Otherwise configurations can drift far enough apart to elect two leaders.";
     /// A configuration change starts only after the previous one is committed.
-    OneChangeAtATime, "dissertation §4.1", "Majorities of two configurations apart need not overlap.";
+    OneChangeAtATime, "dissertation §4.1", "Majorities that are two changes apart need not overlap.";
     /// A leader changes the configuration only after it has committed an entry of its own term. The dissertation
     /// lacks this rule: Ongaro added it in "bug in single-server membership changes" (raft-dev, July 2015).
     ChangeAfterOwnCommit, "dissertation §4.1, corrected in 2015", "Changes by leaders of two terms could have majorities that share no replica.";
     /// A leader that the newest configuration removes does not count itself.
-    RemovedLeaderDoesNotCount, "dissertation §4.2.2", "A majority with one who is no voter is none.";
+    RemovedLeaderDoesNotCount, "dissertation §4.2.2", "Only voters count toward a majority.";
     /// A new leader serves reads only after it has committed an entry of its own term.
-    ReadAfterOwnCommit, "dissertation §6.4", "Before, it holds all committed entries but does not know which they are.";
+    ReadAfterOwnCommit, "dissertation §6.4", "Until then, it holds all committed entries but does not know which they are.";
     /// An answer confirms a leader only for reads that arrived before the answer's round began.
-    ConfirmationBoundToRead, "dissertation §6.4", "An older answer does not say that no one else leads by now.";
+    ConfirmationBoundToRead, "dissertation §6.4", "An older answer does not rule out a newer leader.";
     /// A leader's lease ends before any follower that granted it may vote again.
-    LeaseShorterThanTimeout, "dissertation §6.4.1", "Another leader could commit what the lease's holder does not see.";
+    LeaseShorterThanTimeout, "dissertation §6.4.1", "Another leader could commit entries that the lease holder misses.";
     /// The state machine executes each command of a session once.
-    ApplyOnce, "§8", "A client whose answer was lost asks again, and means the same command.";
+    ApplyOnce, "§8", "A client resends its command when the answer is lost.";
     /// A leader confirms that it still leads before it answers a read.
-    ReadAfterConfirmation, "§8", "One that was deposed without noticing does not see what the next leader commits.";
+    ReadAfterConfirmation, "§8", "A leader that was deposed without noticing misses newer commits.";
 }
 
 impl fmt::Display for Rule {

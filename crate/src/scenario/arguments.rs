@@ -120,7 +120,7 @@ impl Read for Vec<Vec<NodeId>> {
             for member in list.items()? {
                 let id = cast.replica(member)?;
                 if placed >> id.0 & 1 == 1 {
-                    return Err(member.complaint(format!("{id} is named twice: once is allowed")));
+                    return Err(member.complaint(format!("{id} is listed twice")));
                 }
                 placed |= 1 << id.0;
                 group.push(id);

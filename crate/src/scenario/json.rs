@@ -94,8 +94,8 @@ fn complaint(text: &str, error: &serde_json::Error) -> BadInput {
     } else if error.is_eof() {
         "the text ends in the middle of the JSON"
     } else {
-        "from here on this is no JSON: look for a missing or extra comma, colon, quote or bracket, a number \
-         out of range, or more than 127 levels of nesting"
+        "invalid JSON from here on: look for a missing or extra comma, colon, quote or bracket, a \
+         number out of range, or more than 127 levels of nesting"
     };
     BadInput::new(format!("line {}, column {}", error.line(), error.column()), message.into())
 }

@@ -166,8 +166,8 @@ pub fn in_order(mut script: Vec<Timed>) -> Vec<Timed> {
 
 fn slow_heartbeat(raft: &raft::Settings) -> Option<String> {
     (raft.heartbeat >= raft.election_timeout_least).then(|| {
-        "scenario.raft.heartbeat_ms is not below the least election timeout: followers will keep calling \
-         elections (§5.6)"
+        "scenario.raft.heartbeat_ms is not below the minimum election timeout: followers will keep \
+         calling elections (§5.6)"
             .into()
     })
 }

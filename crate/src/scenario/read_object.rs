@@ -232,10 +232,10 @@ impl<'a> Item<'a> {
     /// # Errors
     /// If it is not a list of two times, or the greater one comes first.
     pub fn times(self, unit: Unit, least: Micros, most: Micros) -> Result<(Micros, Micros), BadInput> {
-        let [from, to] = self.exactly("a list of two times, the least and the greatest")?;
+        let [from, to] = self.exactly("a list of two times, minimum and maximum")?;
         let range = (from.time(unit, least, most)?, to.time(unit, least, most)?);
         if range.0 > range.1 {
-            return Err(self.refused("the least comes before the greatest"));
+            return Err(self.refused("the minimum must come first"));
         }
         Ok(range)
     }
@@ -326,7 +326,7 @@ impl<'a> Object<'a> {
         }
         let times = |key: &str| self.pairs.iter().filter(|(other, _)| other == key).count();
         match self.known.iter().find(|key| times(key) > 1) {
-            Some(key) => Err(self.item.complaint(format!("the key \"{key}\" stands here twice"))),
+            Some(key) => Err(self.item.complaint(format!("the key \"{key}\" appears twice"))),
             None => Ok(()),
         }
     }
@@ -334,7 +334,7 @@ impl<'a> Object<'a> {
     /// Finishes an object in which unknown keys only cause a warning.
     pub fn finish_with_warning(self, warnings: &mut Vec<String>) {
         if let Some(key) = self.unknown().next().filter(|_| warnings.len() < MOST_WARNINGS) {
-            let more = if self.unknown().count() > 1 { ", and so are others there" } else { "" };
+            let more = if self.unknown().count() > 1 { ", along with others" } else { "" };
             let place = self.item.place();
             warnings.push(format!("{place}: the unknown key {} is ignored{more}", shown(key)));
         }

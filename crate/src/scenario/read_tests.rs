@@ -76,8 +76,8 @@ fn every_key_of_a_scenario_is_read() {
     assert_eq!(scenario.script.len(), 1);
 }
 
-const NO_JSON: &str = "from here on this is no JSON: look for a missing or extra comma, colon, quote or bracket, a \
-    number out of range, or more than 127 levels of nesting";
+const NO_JSON: &str = "invalid JSON from here on: look for a missing or extra comma, colon, quote or bracket, a number out \
+ of range, or more than 127 levels of nesting";
 
 #[test]
 fn text_that_is_not_json_is_refused_with_line_and_column() {
@@ -177,10 +177,10 @@ fn a_value_beyond_its_limit_is_refused_with_place_value_and_limit() {
         ("end_ms", "-0.001", "0 to 1000000000 ms"),
         ("end_ms", "0.0005", FINER),
         ("end_ms", "\"soon\"", "0 to 1000000000 ms"),
-        ("raft.election_timeout_ms", "[300,150]", "the least comes before the greatest"),
-        ("raft.election_timeout_ms", "[150]", "a list of two times, the least and the greatest"),
-        ("raft.election_timeout_ms", "[1,2,3]", "a list of two times, the least and the greatest"),
-        ("raft.election_timeout_ms", "150", "a list of two times, the least and the greatest"),
+        ("raft.election_timeout_ms", "[300,150]", "the minimum must come first"),
+        ("raft.election_timeout_ms", "[150]", "a list of two times, minimum and maximum"),
+        ("raft.election_timeout_ms", "[1,2,3]", "a list of two times, minimum and maximum"),
+        ("raft.election_timeout_ms", "150", "a list of two times, minimum and maximum"),
         ("raft.heartbeat_ms", "0", "1 to 600000 ms"),
         ("raft.heartbeat_ms", "600001", "1 to 600000 ms"),
         ("raft.heartbeat_ms", "1.2345", FINER),
@@ -197,7 +197,7 @@ fn a_value_beyond_its_limit_is_refused_with_place_value_and_limit() {
         ("raft.resend_ms", "-1", "0 to 600000 ms"),
         ("raft.thrifty", "2", "true or false"),
         ("raft.commit_at_once", "\"yes\"", "true or false"),
-        ("network.latency_ms", "[2,1]", "the least comes before the greatest"),
+        ("network.latency_ms", "[2,1]", "the minimum must come first"),
         ("network.loss", "1.5", "0 to 1"),
         ("network.loss", "-0.1", "0 to 1"),
         ("network.loss", "\"lots\"", "a number from 0 to 1"),
@@ -230,7 +230,7 @@ fn a_value_beyond_its_limit_is_refused_with_place_value_and_limit() {
     let slow = complaint(&with("disk.sync_ms_of", r#"{"S3": 10001}"#));
     assert_eq!(slow, "scenario.disk.sync_ms_of.S3: 10001 is not allowed: 0 to 10000 ms");
     let whose = complaint(&with("disk.sync_ms_of", r#"{"S3": 1, "S6": 1}"#));
-    assert_eq!(whose, "scenario.disk.sync_ms_of.S6: \"S6\" is no replica of this cluster: S1 to S5");
+    assert_eq!(whose, "scenario.disk.sync_ms_of.S6: \"S6\" is not a replica of this cluster: S1 to S5");
 }
 
 #[test]
@@ -243,11 +243,11 @@ fn a_long_value_is_shown_shortened() {
 #[test]
 fn duplicate_keys_are_refused() {
     let said = complaint(r#"{"replicas": 5, "actions": [], "network": {"loss": 0}, "actions": []}"#);
-    assert_eq!(said, "scenario: the key \"actions\" stands here twice");
+    assert_eq!(said, "scenario: the key \"actions\" appears twice");
     let said = complaint(r#"{"network": {"loss": 0, "loss": 0}}"#);
-    assert_eq!(said, "scenario.network: the key \"loss\" stands here twice");
+    assert_eq!(said, "scenario.network: the key \"loss\" appears twice");
     let said = complaint(&with("disk.sync_ms_of", r#"{"S1": 1200, "S1": 10}"#));
-    assert_eq!(said, "scenario.disk.sync_ms_of.S1: S1 stands there twice");
+    assert_eq!(said, "scenario.disk.sync_ms_of.S1: S1 is listed twice");
 }
 
 /// The keys of the settings of replicas, of these places.
@@ -296,7 +296,7 @@ fn unknown_keys_are_refused_everywhere() {
 fn the_error_for_an_unknown_rule_lists_all_rules() {
     let said = complaint(r#"{"rules_off": ["KeepVoteInTerm", "Paxos"]}"#);
     assert!(
-        said.starts_with("scenario.rules_off[1]: \"Paxos\" is no rule: StepDownOnHigherTerm, "),
+        said.starts_with("scenario.rules_off[1]: \"Paxos\" is not a rule: StepDownOnHigherTerm, "),
         "{said}"
     );
     for rule in Rule::ALL {
@@ -309,8 +309,8 @@ fn a_heartbeat_interval_that_is_too_long_gives_a_warning() {
     let scenario = read(&with("raft.heartbeat_ms", "150"));
     assert_eq!(
         scenario.warnings,
-        ["scenario.raft.heartbeat_ms is not below the least election timeout: followers will keep calling \
-          elections (§5.6)"]
+        ["scenario.raft.heartbeat_ms is not below the minimum election timeout: followers will keep \
+         calling elections (§5.6)"]
     );
 }
 
@@ -470,18 +470,18 @@ fn an_action_is_refused_with_place_value_and_what_is_allowed() {
         (r"{}", "action: the key \"do\" is missing"),
         (
             r#"{"do": "transfer", "replica": "S6"}"#,
-            "action.replica: \"S6\" is no replica of this cluster: S1 to S5",
+            "action.replica: \"S6\" is not a replica of this cluster: S1 to S5",
         ),
         (r#"{"do": "crash"}"#, "action: the key \"replica\" is missing"),
         (
             r#"{"do": "crash", "replica": "S9"}"#,
-            "action.replica: \"S9\" is no replica of this cluster: S1 to S5",
+            "action.replica: \"S9\" is not a replica of this cluster: S1 to S5",
         ),
         (
             r#"{"do": "crash", "replica": "C1"}"#,
-            "action.replica: \"C1\" is no replica of this cluster: S1 to S5",
+            "action.replica: \"C1\" is not a replica of this cluster: S1 to S5",
         ),
-        (r#"{"do": "crash", "replica": 1}"#, "action.replica: 1 is no replica of this cluster: S1 to S5"),
+        (r#"{"do": "crash", "replica": 1}"#, "action.replica: 1 is not a replica of this cluster: S1 to S5"),
         (r#"{"do": "heal", "at_ms": 1}"#, "action: unknown key \"at_ms\"; known here: do, links"),
         (
             r#"{"do": "partition", "groups": [["S1"]]}"#,
@@ -491,10 +491,7 @@ fn an_action_is_refused_with_place_value_and_what_is_allowed() {
             r#"{"do": "partition", "groups": [["S1"], []]}"#,
             "action.groups[1]: [] is not allowed: at least one replica",
         ),
-        (
-            r#"{"do": "partition", "groups": [["S1"], ["S1"]]}"#,
-            "action.groups[1][0]: S1 is named twice: once is allowed",
-        ),
+        (r#"{"do": "partition", "groups": [["S1"], ["S1"]]}"#, "action.groups[1][0]: S1 is listed twice"),
         (
             r#"{"do": "cut", "links": [["S1", "S1"]]}"#,
             "action.links[0]: [\"S1\",\"S1\"] is not allowed: two different replicas",
@@ -505,11 +502,11 @@ fn an_action_is_refused_with_place_value_and_what_is_allowed() {
         ),
         (
             r#"{"do": "request", "client": "C3", "to": "S1", "op": "get", "key": "x"}"#,
-            "action.client: \"C3\" is no client of this cluster: C1 to C2",
+            "action.client: \"C3\" is not a client of this cluster: C1 to C2",
         ),
         (
             r#"{"do": "request", "client": "C1", "to": "S6", "op": "get", "key": "x"}"#,
-            "action.to: \"S6\" is no replica of this cluster: S1 to S5, or \"leader\"",
+            "action.to: \"S6\" is not a replica of this cluster: S1 to S5, or \"leader\"",
         ),
         (
             r#"{"do": "request", "client": "C1", "to": "S1", "op": "pop", "key": "x"}"#,
@@ -592,14 +589,11 @@ fn configuration_changes_are_read_and_checked() {
         ),
         (
             r#"{"do": "remove", "replica": "S2", "ask": "leader"}"#,
-            "action.ask: \"leader\" is no replica of this cluster: S1 to S5",
+            "action.ask: \"leader\" is not a replica of this cluster: S1 to S5",
         ),
         (r#"{"do": "configure"}"#, "action: the key \"voters\" is missing"),
         (r#"{"do": "configure", "voters": []}"#, "action.voters: [] is not allowed: at least one replica"),
-        (
-            r#"{"do": "configure", "voters": ["S1", "S1"]}"#,
-            "action.voters[1]: S1 is named twice: once is allowed",
-        ),
+        (r#"{"do": "configure", "voters": ["S1", "S1"]}"#, "action.voters[1]: S1 is listed twice"),
         (
             r#"{"do": "configure", "voters": ["S1", "S2"], "learners": ["S2"]}"#,
             "action.learners: [\"S2\"] is not allowed: replicas that are not among the voters",
@@ -627,23 +621,23 @@ fn the_initial_voters_are_a_list_or_a_count_or_all_replicas() {
     }
     assert_eq!(
         complaint(&with("voters", r#"["S6"]"#)),
-        "scenario.voters[0]: \"S6\" is no replica of this cluster: S1 to S5"
+        "scenario.voters[0]: \"S6\" is not a replica of this cluster: S1 to S5"
     );
 }
 
 #[test]
 fn errors_describe_clusters_with_one_replica_or_no_clients() {
     let only = read_action(r#"{"do": "crash", "replica": "S2"}"#, 1, 0).expect_err("S2 is not there");
-    assert_eq!(only.message, "\"S2\" is no replica of this cluster: only S1");
+    assert_eq!(only.message, "\"S2\" is not a replica of this cluster: only S1");
     let request = r#"{"do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x"}"#;
     let none = read_action(request, 1, 0).expect_err("C1 is not there");
-    assert_eq!(none.message, "\"C1\" is no client of this cluster: it has none");
+    assert_eq!(none.message, "\"C1\" is not a client of this cluster: it has none");
 }
 
 #[test]
 fn actions_may_only_name_replicas_of_the_scenario() {
     let said = complaint(r#"{"actions": [{"at_ms": 1, "do": "crash", "replica": "S3"}], "replicas": 2}"#);
-    assert_eq!(said, "scenario.actions[0].replica: \"S3\" is no replica of this cluster: S1 to S2");
+    assert_eq!(said, "scenario.actions[0].replica: \"S3\" is not a replica of this cluster: S1 to S2");
 }
 
 #[test]
@@ -668,7 +662,7 @@ fn invalid_captions_are_refused_with_their_place() {
         (r#"[{"at_ms": 1}]"#, "captions[0]: the key \"text\" is missing"),
         (
             r#"[{"at_ms": 2, "text": ""}, {"when": "S1.up", "text": ""}, {"at_ms": 1, "text": ""}]"#,
-            "captions[2].at_ms: 1 is not allowed: captions come in the order of time",
+            "captions[2].at_ms: 1 is not allowed: captions must be in time order",
         ),
         (
             r#"[{"when": "S1.up", "text": "x", "color": "red"}]"#,

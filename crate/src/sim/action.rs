@@ -214,7 +214,7 @@ declare! {
     /// "put" with `value`, "delete", or "compare_and_set" with `expect` and `value`. `read` overrides `raft.reads`
     /// for a get
     request { client: Client, to: Target, op: Op, key: Text; value: Text, expect: Text, read: Way } read_by request
-        for PerReplica(12, "Ask as a client");
+        for PerReplica(12, "Send a client request");
         (client, to, Asked(op, way)) = Request { client, to, op, way }
             => cluster.ask(*client, *to, op.clone(), *way);
 
@@ -245,7 +245,7 @@ declare! {
 
     /// the leader hands over to the replica (dissertation §3.10)
     transfer { replica: Replica; ask: Replica }
-        for PerReplica(6, "Hand the leadership over");
+        for PerReplica(6, "Transfer leadership");
         (id, None) = Transfer(id) => cluster.order(action);
         (id, Some(whom)) = Ask { whom, order: Order::HandOver(id) } => cluster.order(action);
 

@@ -5,25 +5,35 @@ use crate::raft::{Entry, Log, LogIndex, Term};
 
 /// The lost entries of one replica, in the order in which it lost them.
 #[derive(Clone, Debug, Default)]
-pub(super) struct GivenUp(Vec<(LogIndex, Entry)>);
+pub(super) struct GivenUp {
+    entries: Vec<(LogIndex, Entry)>,
+    /// Where the latest loss begins.
+    latest: usize,
+}
 
 impl GivenUp {
     /// Adds the entries of `log` from `first` on, which are about to be lost.
     #[cold]
     pub(super) fn take_over(&mut self, log: &Log, first: LogIndex) {
         let entries = (first.0..).map(LogIndex).zip(log.from(first));
-        self.0.extend(entries.map(|(index, entry)| (index, entry.clone())));
+        self.latest = self.entries.len();
+        self.entries.extend(entries.map(|(index, entry)| (index, entry.clone())));
     }
 
     /// The lost entry with this index and term, if there is one.
     pub(super) fn entry(&self, index: LogIndex, term: Term) -> Option<&Entry> {
-        let found = self.0.iter().rev().find(|(at, entry)| *at == index && entry.term == term);
+        let found = self.entries.iter().rev().find(|(at, entry)| *at == index && entry.term == term);
         found.map(|(_, entry)| entry)
+    }
+
+    /// The entries of the latest loss. Valid until the next snapshot.
+    pub(super) fn latest(&self) -> impl Iterator<Item = &Entry> {
+        self.entries.iter().skip(self.latest).map(|(_, entry)| entry)
     }
 
     /// Drops entries up to `last`, which a snapshot covers, so that a run that compacts its logs uses bounded memory.
     #[cold]
     pub(super) fn forget_up_to(&mut self, last: LogIndex) {
-        self.0.retain(|&(index, _)| index > last);
+        self.entries.retain(|&(index, _)| index > last);
     }
 }

@@ -321,6 +321,11 @@ impl Replica {
         held.or_else(|| self.host.given_up.entry(index, term))
     }
 
+    /// The entries that were not durable when it crashed. `None` while it is up.
+    pub(crate) fn lost_in_crash(&self) -> Option<impl Iterator<Item = &Entry>> {
+        self.node.is_none().then(|| self.host.given_up.latest())
+    }
+
     /// Shares the memory of equal entries with another log.
     pub fn share_logs(&mut self, other: &Log) {
         if let Some(node) = &mut self.node {

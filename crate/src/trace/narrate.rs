@@ -1,4 +1,4 @@
-//! Describes records in words.
+//! Describes records in words. Stored goals quote these sentences: read `predicate/wording.rs` before you reword one.
 
 use serde::Serialize;
 
@@ -232,7 +232,7 @@ impl Record {
     }
 }
 
-/// Describes a record in a sentence: "S2 refuses its vote to S4: S4's last entry is of term 2, S2's is of term 3".
+/// Describes a record in a sentence: "S2 refuses its vote to S4: S4's last entry is from term 2, S2's is from term 3".
 #[must_use]
 pub fn describe(record: &Record, cluster: &Cluster) -> String {
     let who = record.subject.map(|subject| subject.to_string()).unwrap_or_default();
@@ -248,7 +248,7 @@ pub fn describe(record: &Record, cluster: &Cluster) -> String {
         What::Restarted { term, last } => format!("{who} restarts in term {term} with {}", entries(last.0)),
         What::Ended { to, kind, how } => match (format!("{who}'s {}", kind.name()), how) {
             (name, Outcome::Lost) => format!("{name} to {to} is lost"),
-            (name, Outcome::Cut) => format!("{name} to {to} meets a cut link"),
+            (name, Outcome::Cut) => format!("{name} to {to} is blocked by a cut link"),
             (name, Outcome::Down) => format!("{name} finds {to} down"),
             (name, Outcome::Dropped | Outcome::Delivered) => format!("{name} to {to} is dropped"),
         },
@@ -256,7 +256,7 @@ pub fn describe(record: &Record, cluster: &Cluster) -> String {
             let are = if side.len() == 1 { "is" } else { "are" };
             format!("{} {are} cut off from the rest", names(side))
         }
-        What::HealedAll => "Every link passes messages again".into(),
+        What::HealedAll => "All links work again".into(),
         What::Asked { to, .. } => format!("{who} asks {to}"),
         What::Answered { by, how, .. } => {
             let how = match how {
@@ -268,7 +268,7 @@ pub fn describe(record: &Record, cluster: &Cluster) -> String {
             };
             format!("{by}'s answer reaches {who}: {how}")
         }
-        What::OutOfPatience { .. } => format!("{who} has no answer and asks again"),
+        What::OutOfPatience { .. } => format!("{who} gets no answer and retries"),
         What::InSession { effect, index } => describe_effect(&who, effect, index),
         _ => describe_rarer(&who, &record.what, cluster),
     }
@@ -280,36 +280,36 @@ pub fn describe(record: &Record, cluster: &Cluster) -> String {
 fn describe_rarer(who: &str, what: &What, cluster: &Cluster) -> String {
     match *what {
         What::Synced => format!("{who}'s write is durable"),
-        What::TimedOut => format!("{who}'s election timer is made to run out"),
+        What::TimedOut => format!("{who}'s election timer is forced to expire"),
         What::Handled { to, kind, how } => match (format!("{who}'s {} to {to}", kind.name()), how) {
             (name, Handled::Delivered) => format!("{name} is delivered at once"),
-            (name, Handled::Delayed) => format!("{name} is given another arrival"),
+            (name, Handled::Delayed) => format!("{name} is rescheduled"),
             (name, Handled::Duplicated) => format!("{name} is duplicated"),
         },
         What::MessageGone => "An action names a message that is no longer in flight".into(),
         What::Link { from, to, cut, both_ways } => {
             let way =
                 if both_ways { format!("between {from} and {to}") } else { format!("from {from} to {to}") };
-            format!("The link {way} {}", if cut { "is cut" } else { "passes messages again" })
+            format!("The link {way} {}", if cut { "is cut" } else { "works again" })
         }
         What::TimersSet { aligned: true } => {
-            "All election timers are set to run out together; whoever hears a leader sets its own anew".into()
+            "All election timers are set to run out together; hearing from a leader still resets them".into()
         }
         What::TimersSet { aligned: false } => "Election timers run out one after the other".into(),
-        What::NobodyLeads => "Nobody leads who could change the configuration: that is refused".into(),
+        What::NobodyLeads => "The configuration cannot change without a leader".into(),
         What::ChangeAskedAgain => {
+            format!("{who} is asked to finish the previous leader's configuration change")
+        }
+        What::AskedWhileDown => format!("{who} is asked to act as leader, but it is down"),
+        What::Broken { invariant } => format!("{} is violated", spaced(invariant)),
+        What::TornTailCut { kept: 0 } => format!("{who} finds a torn record on its disk and discards it"),
+        What::TornTailCut { kept } => {
             format!(
-                "{who} is asked for the change of the configuration that the leader before it did not finish"
+                "{who} finds a torn record on its disk and discards it; {kept} from the same write survived"
             )
         }
-        What::AskedWhileDown => format!("{who} is asked for what a leader does, but it is down"),
-        What::Broken { invariant } => format!("{invariant} is broken"),
-        What::TornTailCut { kept: 0 } => format!("{who} finds a torn record on its disk and cuts it"),
-        What::TornTailCut { kept } => {
-            format!("{who} finds a torn record on its disk and cuts it; {kept} of the same write stay")
-        }
         What::HeldUp { until } => {
-            format!("{who} waits for its disk until {until} ms, hears nothing and sends nothing")
+            format!("{who} waits for its disk until {until} ms and cannot send or receive")
         }
         What::Tuned { change } => {
             cluster.around_change(change).as_ref().map(describe_change).unwrap_or_default()
@@ -327,6 +327,18 @@ fn describe_rarer(who: &str, what: &What, cluster: &Cluster) -> String {
         | What::OutOfPatience { .. }
         | What::InSession { .. } => String::new(),
     }
+}
+
+/// "ElectionSafety" as "Election Safety".
+fn spaced(name: &str) -> String {
+    let mut words = String::new();
+    for letter in name.chars() {
+        if letter.is_ascii_uppercase() && !words.is_empty() {
+            words.push(' ');
+        }
+        words.push(letter);
+    }
+    words
 }
 
 /// Describes what a command of a session did (§8).

@@ -25,7 +25,7 @@ pub(super) fn describe_event(who: &str, event: &Event, cluster: &Cluster) -> Str
         }
         Event::BecameCandidate { term } => format!("{who} starts an election in term {term}"),
         Event::BecameLeader { term, votes } => {
-            format!("{who} wins term {term} with the votes of {}", names(votes))
+            format!("{who} wins term {term} with votes from {}", names(votes))
         }
         Event::LearntLeader { leader, term } => format!("{who} follows {leader} in term {term}"),
         Event::VoteGranted { to, term } if to.to_string() == who => {
@@ -39,7 +39,7 @@ pub(super) fn describe_event(who: &str, event: &Event, cluster: &Cluster) -> Str
             format!("{who} refuses its vote to {to}: {}", vote_refusal(who, to, why))
         }
         Event::VoteNotCounted { from, term } => {
-            format!("{who} does not count {from}'s vote of term {term}, which is late or came before")
+            format!("{who} does not count {from}'s vote of term {term}, which is late or a duplicate")
         }
         Event::Appended { first, last, term } if first == last => {
             format!("{who} appends {}", written(cluster, who, first, term))
@@ -52,11 +52,13 @@ pub(super) fn describe_event(who: &str, event: &Event, cluster: &Cluster) -> Str
             format!("{who} removes entries {from} to {last}, which conflict with the leader's")
         }
         Event::AppendRefused { leader, why } => {
-            format!("{who} refuses entries of {leader}: {}", append_refusal(who, leader, why))
+            format!("{who} rejects entries from {leader}: {}", append_refusal(who, leader, why))
         }
         Event::Committed { index } => format!("{who} commits up to entry {index}"),
         Event::HeldBack { index, term } => {
-            format!("{who} does not commit entry {index} by counting: it is of the earlier term {term}")
+            format!(
+                "{who} does not commit entry {index} by counting copies: it is from the earlier term {term}"
+            )
         }
         Event::Impossible { from, why } => impossible(who, from, why),
         Event::BecamePreCandidate { .. } | Event::PreVoteGranted { .. } | Event::PreVoteRefused { .. } => {
@@ -65,7 +67,7 @@ pub(super) fn describe_event(who: &str, event: &Event, cluster: &Cluster) -> Str
         Event::LostQuorum { term, answered } => {
             let answered = names(answered);
             format!(
-                "{who} steps down in term {term}: no majority within an election timeout, only {answered}"
+                "{who} steps down in term {term}: no majority answered within an election timeout, only {answered}"
             )
         }
         Event::ChangeBegun { .. }
@@ -100,14 +102,14 @@ pub(super) fn describe_event(who: &str, event: &Event, cluster: &Cluster) -> Str
 const fn lateness(why: Lateness) -> &'static str {
     match why {
         Lateness::NoCandidate { .. } => "answer: its candidacy is over",
-        Lateness::NoPreCandidate { .. } => "answer: it does not ask for that term any more",
+        Lateness::NoPreCandidate { .. } => "answer: that pre-vote is over",
         Lateness::OldAnswer { .. } => "answer: that term is over",
         Lateness::OldRequest { .. } => "message: that term is over",
-        Lateness::NoLeader { .. } => "answer: it leads no more",
-        Lateness::NoMember => "answer: who sent it takes no part any more",
-        Lateness::Overtaken { .. } => "answer: a newer one came before",
+        Lateness::NoLeader { .. } => "answer: it no longer leads",
+        Lateness::NoMember => "answer: the sender was removed",
+        Lateness::Overtaken { .. } => "answer: a newer one came first",
         Lateness::OldRefusal { .. } => "refusal: it has sent other entries since",
-        Lateness::OldPart { .. } => "answer: that part of the snapshot was answered before",
+        Lateness::OldPart { .. } => "answer: that chunk was already answered",
     }
 }
 
@@ -139,10 +141,10 @@ fn vote_refusal(who: &str, to: NodeId, why: VoteRefusal) -> String {
             format!("{to}'s log ends at entry {}, {who}'s at entry {}", theirs.1, mine.1)
         }
         VoteRefusal::LeaderHeard { until } => {
-            format!("until {until} ms a leader that it heard, or may have heard, can hold a lease")
+            format!("until {until} ms a recent leader may still hold a lease")
         }
         VoteRefusal::LogBehind { theirs, mine } => {
-            format!("{to}'s last entry is of term {}, {who}'s is of term {}", theirs.0, mine.0)
+            format!("{to}'s last entry is from term {}, {who}'s is from term {}", theirs.0, mine.0)
         }
         VoteRefusal::LeaderAlive { leader: Some(leader) } if leader.to_string() == who => {
             format!("{who} leads")
@@ -166,7 +168,7 @@ fn append_refusal(who: &str, leader: NodeId, why: AppendRefusal) -> String {
             format!("they follow entry {previous}, and {who}'s log ends at {last}")
         }
         AppendRefusal::Mismatch { previous, theirs, mine } => {
-            format!("they follow entry {previous} of term {theirs}, and {who}'s is of term {mine}")
+            format!("they follow entry {previous} of term {theirs}, and {who}'s is from term {mine}")
         }
     }
 }
@@ -174,22 +176,22 @@ fn append_refusal(who: &str, leader: NodeId, why: AppendRefusal) -> String {
 #[inline(never)]
 fn impossible(who: &str, from: NodeId, why: Impossibility) -> String {
     let why = match why {
-        Impossibility::Stranger => "the sender is the receiver itself, or nobody of the cluster",
-        Impossibility::BeyondCounting => "it holds a number that no run gets to",
-        Impossibility::BeforeFirstTerm => "it is of term 0, which is before the first election",
-        Impossibility::NoSuchEntry => "no log has an entry of term 0, and none an entry at index 0",
-        Impossibility::LaterThanSender => "it speaks of an entry of a later term than the sender's",
-        Impossibility::TermsFall => "the terms of its entries fall, or begin with 0",
-        Impossibility::NamesStrangers => "it has replicas take part that do not exist",
+        Impossibility::Stranger => "the sender is not one of its peers",
+        Impossibility::BeyondCounting => "it contains an impossibly large number",
+        Impossibility::BeforeFirstTerm => "it is from term 0, before the first election",
+        Impossibility::NoSuchEntry => "entries cannot have term 0 or index 0",
+        Impossibility::LaterThanSender => "it refers to an entry from a later term than the sender's",
+        Impossibility::TermsFall => "the terms of its entries decrease or start at 0",
+        Impossibility::NamesStrangers => "it names replicas that do not exist",
         Impossibility::NoVoter => "it is a configuration without voters",
-        Impossibility::EmptySnapshot => "it is a snapshot that stands for no entry",
+        Impossibility::EmptySnapshot => "it is a snapshot that covers no entries",
         Impossibility::NoState => "it is a snapshot that holds no key-value store",
         Impossibility::SecondLeader => "no term has two leaders",
         Impossibility::NotTheLeader => "the sender does not lead this term",
-        Impossibility::NeverSent => "it agrees to what was never sent",
-        Impossibility::ConflictsWithCommitted => "it has another entry in the place of one that is committed",
+        Impossibility::NeverSent => "it acknowledges something that was never sent",
+        Impossibility::ConflictsWithCommitted => "it would overwrite a committed entry",
     };
-    format!("{who} ignores a message of {from} that no replica by the rules could send: {why}")
+    format!("{who} ignores a message from {from} that no correct replica could send: {why}")
 }
 
 /// Describes an entry: "put x=3 at 8, term 4". Any replica's copy will do, because equal index and term mean equal

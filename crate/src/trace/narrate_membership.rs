@@ -20,10 +20,10 @@ pub(super) fn describe_membership(who: &str, event: &Event) -> String {
             format!("{who} refuses to change the configuration: {}", change_refusal(why))
         }
         Event::Configured { index: LogIndex::ZERO, configuration: first } => {
-            format!("{who} goes by the configuration of the start again: {}", configuration(first))
+            format!("{who} returns to the initial configuration: {}", configuration(first))
         }
         Event::Configured { index, configuration: next } => {
-            format!("{who} goes by the configuration of entry {index} from now on: {}", configuration(next))
+            format!("{who} uses the configuration in entry {index} from now on: {}", configuration(next))
         }
         Event::ConfigurationCommitted { index, configuration: done } => {
             format!("The configuration of entry {index} is committed: {}", configuration(done))
@@ -33,16 +33,16 @@ pub(super) fn describe_membership(who: &str, event: &Event) -> String {
                 "{who} no longer leads term {term}: it does not vote in the configuration of entry {index}"
             )
         }
-        Event::DoesNotStand => format!("{who} does not stand for election: it is no voter"),
+        Event::DoesNotStand => format!("{who} does not stand for election: it is not a voter"),
         _ => String::new(),
     }
 }
 
 fn change_refusal(why: ChangeRefusal) -> String {
     match why {
-        ChangeRefusal::Unfinished { index } => format!("the one of entry {index} is not finished"),
-        ChangeRefusal::NothingCommitted { term } => format!("nothing of its term {term} is committed yet"),
-        ChangeRefusal::Nothing => "the present one does not become another by it".into(),
+        ChangeRefusal::Unfinished { index } => format!("the change in entry {index} is not finished"),
+        ChangeRefusal::NothingCommitted { term } => format!("no entry from its term {term} is committed yet"),
+        ChangeRefusal::Nothing => "nothing would change".into(),
         ChangeRefusal::NoVoter => "nobody would be left to vote".into(),
         ChangeRefusal::NotLeader => "it does not lead".into(),
     }

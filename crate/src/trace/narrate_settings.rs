@@ -27,7 +27,7 @@ pub(super) fn describe_change([before, after]: &[Rc<Setup>; 2]) -> String {
         })
         .collect();
     told.extend(disks_of_their_own(before, after));
-    if told.is_empty() { "Settings stay as they were".into() } else { told.join("; ") }
+    if told.is_empty() { "No settings changed".into() } else { told.join("; ") }
 }
 
 /// A value without its unit.
@@ -64,10 +64,10 @@ fn disks_of_their_own(before: &Setup, after: &Setup) -> Vec<String> {
             if from != to {
                 Some(format!("A write is durable on {id} after: {} → {} ms", millis(from), millis(to)))
             } else if !was_own(id) {
-                Some(format!("The disk of {id} has a speed of its own: {} ms", millis(to)))
+                Some(format!("The disk of {id} has its own write time: {} ms", millis(to)))
             } else {
                 (!stays_own(id) && before.sync == after.sync)
-                    .then(|| format!("The disk of {id} has the speed of all others: {} ms", millis(to)))
+                    .then(|| format!("The disk of {id} has the default write time again: {} ms", millis(to)))
             }
         })
         .collect()

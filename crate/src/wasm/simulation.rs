@@ -339,7 +339,7 @@ pub(super) fn bad(place: &str, message: String) -> JsValue {
 
 /// Converts a view to a JavaScript object.
 pub(super) fn shown<T: Tsify + Serialize>(view: &T) -> Result<Ts<T>, JsValue> {
-    view.into_ts().map_err(|_| JsError::new("JavaScript takes no more objects").into())
+    view.into_ts().map_err(|_| JsError::new("JavaScript is out of memory").into())
 }
 
 /// What JavaScript catches: a plain object with `place` and `message`.

@@ -146,7 +146,7 @@ fn a_put_that_a_cut_off_leader_took_is_done_after_it_rejoins_if_the_client_looks
     assert_eq!(trial.answer(request), None, "{old} took it and cannot commit it");
     assert_eq!(trial.store(new), [("x".to_owned(), "1".to_owned())]);
     trial.heals().runs(1_000);
-    assert_eq!(trial.answer(request), Some(Reply::Ok(None)), "{old} sent the client on to {new}");
+    assert_eq!(trial.answer(request), Some(Reply::Ok(None)), "{old} redirected the client to {new}");
     assert_eq!(trial.gets("x"), "2");
 }
 

@@ -40,7 +40,7 @@ fn the_line_that_says_an_entry_is_not_committed_gives_way_when_it_is() {
     let mut run = Run::new(&Scenario::read(text).expect("it reads"), Line::default());
     run.run_until(Micros::from_millis(3_000));
     let said: Vec<&str> = run.watcher.0.iter().map(|(_, words)| words.as_str()).collect();
-    let held_back = "S1 does not commit entry 1 by counting: it is of the earlier term 1";
+    let held_back = "S1 does not commit entry 1 by counting copies: it is from the earlier term 1";
     let place = said.iter().position(|&words| words == held_back).expect("it is held back");
     assert_eq!(said[place + 1..], ["S1 commits up to entry 2"], "{said:#?}");
 }
@@ -121,29 +121,29 @@ fn told_of(changes: &[&str]) -> Vec<String> {
 #[test]
 fn a_change_of_a_setting_is_told_by_its_name_with_what_it_was_and_what_it_is() {
     for (change, told) in [
-        (r#""network": {"latency_ms": [80, 160.5]}"#, "Latency of a hop: 10–20 → 80–160.5 ms"),
-        (r#""network": {"latency_ms": [7, 7]}"#, "Latency of a hop: 10–20 → 7 ms"),
+        (r#""network": {"latency_ms": [80, 160.5]}"#, "One-way latency: 10–20 → 80–160.5 ms"),
+        (r#""network": {"latency_ms": [7, 7]}"#, "One-way latency: 10–20 → 7 ms"),
         (r#""network": {"loss": 0.07}"#, "Loss: 0% → 7%"),
         (r#""network": {"duplication": 0.125}"#, "Duplication: 0% → 12.5%"),
         (r#""raft": {"election_timeout_ms": [1000, 2000]}"#, "Election timeout: 150–300 → 1000–2000 ms"),
         (r#""raft": {"heartbeat_ms": 100}"#, "Heartbeat interval: 50 → 100 ms"),
-        (r#""raft": {"max_batch": 1}"#, "Entries in one AppendEntries, at most: 64 → 1"),
-        (r#""raft": {"window": 8}"#, "AppendEntries on their way to a follower, at most: 4 → 8"),
-        (r#""raft": {"resend_ms": 0.5}"#, "Send again without an answer after: a heartbeat → 0.5 ms"),
-        (r#""raft": {"thrifty": true}"#, "New entries to a quorum only, to the others later: off → on"),
-        (r#""raft": {"commit_at_once": true}"#, "Tell a new commit index at once: off → on"),
+        (r#""raft": {"max_batch": 1}"#, "Max entries per AppendEntries: 64 → 1"),
+        (r#""raft": {"window": 8}"#, "Max in-flight AppendEntries per follower: 4 → 8"),
+        (r#""raft": {"resend_ms": 0.5}"#, "Resend unanswered messages after: a heartbeat → 0.5 ms"),
+        (r#""raft": {"thrifty": true}"#, "Send new entries to a quorum first: off → on"),
+        (r#""raft": {"commit_at_once": true}"#, "Announce commits at once: off → on"),
         (r#""raft": {"no_op": false}"#, "A new leader writes a no-op: on → off"),
         (r#""disk": {"sync_ms": 5}"#, "A write is durable after: 0 → 5 ms"),
         (r#""disk": {"sync_ms_of": {"S1": 2000}}"#, "A write is durable on S1 after: 0 → 2000 ms"),
-        (r#""disk": {"sync_ms_of": {"S1": 0}}"#, "The disk of S1 has a speed of its own: 0 ms"),
+        (r#""disk": {"sync_ms_of": {"S1": 0}}"#, "The disk of S1 has its own write time: 0 ms"),
         (r#""disk": {"blocks": true}"#, "A replica waits for its disk: off → on"),
         (r#""raft": {"pre_vote": true}"#, "PreVote: off → on"),
         (r#""raft": {"check_quorum": true}"#, "CheckQuorum: off → on"),
         (r#""raft": {"reads": "lease"}"#, "A get is answered: through the log → by lease"),
-        (r#""asking": {"retry_ms": 400}"#, "Ask again after: never → 400 ms"),
+        (r#""asking": {"retry_ms": 400}"#, "Clients retry after: never → 400 ms"),
         (r#""asking": {"sessions": true}"#, "Sessions: off → on"),
-        (r#""raft": {"snapshot_threshold": 100}"#, "Entries behind the last snapshot: none → 100"),
-        (r#""raft": {"snapshot_chunk": 512}"#, "In one InstallSnapshot, at most: 4096 → 512 bytes"),
+        (r#""raft": {"snapshot_threshold": 100}"#, "Entries between snapshots: none → 100"),
+        (r#""raft": {"snapshot_chunk": 512}"#, "Snapshot chunk size: 4096 → 512 bytes"),
         (r#""workload": {"rate": 20}"#, "Requests: 0 → 20 per second"),
         (r#""workload": {"gets": 0.9}"#, "Share of gets: 50% → 90%"),
     ] {
@@ -162,7 +162,7 @@ fn settings_that_change_together_are_told_together_and_each_change_by_what_was_b
         [
             "Loss: 0% → 10%; Heartbeat interval: 50 → 20 ms; PreVote: off → on",
             "Heartbeat interval: 20 → 30 ms",
-            "Settings stay as they were",
+            "No settings changed",
         ]
     );
 }
@@ -173,8 +173,10 @@ fn a_disk_that_gets_the_speed_of_all_others_again_is_told() {
     let [first, again] =
         ["A write is durable on S2 after: 0 → 40 ms", "A write is durable on S2 after: 40 → 0 ms"];
     assert_eq!(told_of(&[&own("40"), &own("null")]), [first, again]);
-    let [first, again] =
-        ["The disk of S2 has a speed of its own: 0 ms", "The disk of S2 has the speed of all others: 0 ms"];
+    let [first, again] = [
+        "The disk of S2 has its own write time: 0 ms",
+        "The disk of S2 has the default write time again: 0 ms",
+    ];
     assert_eq!(told_of(&[&own("0"), &own("null")]), [first, again]);
 }
 

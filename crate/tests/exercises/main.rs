@@ -177,3 +177,21 @@ fn the_reference_lists_every_exercise() {
         assert!(reference.lines().any(listed), "{id}: {title}, {section}");
     }
 }
+
+#[test]
+fn rewording_an_event_does_not_change_a_stored_goal() {
+    // The winner's sentence changed from "with the votes of" to "with votes from".
+    let stored = exercise(
+        r#"{ "id": "quotes", "title": "Quotes", "section": "§5.2", "text": "Wait.", "kind": "schedule",
+        "scenario": { "replicas": 3, "seed": 1 }, "allowed": [{ "do": "crash" }],
+        "budget": { "actions": 1, "time_ms": 1000 },
+        "goal": [
+            { "says": "Earlier words match.", "holds": "ever(says \"the votes of\")" },
+            { "says": "They match nothing more.", "holds": "never(says \"from\")" },
+            { "says": "New words match.", "holds": "ever(says \"votes from\")" }
+        ] }"#,
+    );
+    let done = Json::parse(r#"{ "tag": "Ada", "actions": [], "until_ms": 1000 }"#).expect("it is JSON");
+    let judgement = judge(&|_| Some(stored.clone()), &handed_in(&stored, &done), &Salt::new(""));
+    assert_eq!(judgement.verdict, Verdict::Solved, "{}", judgement.reason);
+}

@@ -133,7 +133,7 @@ fn writes_that_are_lost_repeated_or_no_replicas_are_refused_by_their_place() {
             json!([{ "write": 1, "term": 3, "votedFor": null, "snapshot": {
                 "lastIncludedIndex": 5, "lastIncludedTerm": 2, "voters": ["0000"], "learners": [],
                 "outgoing": [], "data": "AQ==" } }]),
-            "options.durable[0].snapshot.data: these bytes are no store: only what a replica wrote is allowed",
+            "options.durable[0].snapshot.data: these bytes are not a store: only what a replica wrote is allowed",
         ),
         (json!([{ "write": 1, "vote": "0001" }]), "options.durable[0]: unknown key \"vote\""),
     ] {

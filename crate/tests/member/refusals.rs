@@ -41,7 +41,7 @@ fn append() -> Value {
 fn a_text_that_is_no_message_is_refused() {
     for (text, complaint) in [
         ("", "line 1, column 0: the text is empty"),
-        ("hello", "line 1, column 1: from here on this is no JSON"),
+        ("hello", "line 1, column 1: invalid JSON from here on"),
         ("{\"src\": \"0001\"", "line 1, column 14: the text ends in the middle of the JSON"),
         ("7", "message: 7 is not allowed: an object"),
         ("[]", "message: [] is not allowed: an object"),
@@ -59,7 +59,7 @@ fn a_wrong_field_is_refused_by_its_place() {
         (with(get(), "src", json!("001c")), "message.src: \"001c\" is not allowed: four upper-case".into()),
         (with(get(), "src", json!("+015")), "message.src: \"+015\" is not allowed: four upper-case".into()),
         (with(get(), "src", json!("FFFF")), "message.src: \"FFFF\" is not allowed: four upper-case".into()),
-        (with(get(), "src", json!("0000")), "message.src: \"0000\" is not allowed: the address of".into()),
+        (with(get(), "src", json!("0000")), "message.src: \"0000\" is not allowed: an address other".into()),
         (with(get(), "dst", json!("0001")), "message.dst: \"0001\" is not allowed: 0000, or FFFF".into()),
         (
             with(get(), "leader", json!("0015")),
@@ -131,8 +131,8 @@ fn options_that_are_wrong_are_refused_by_their_place() {
     let many: Vec<_> = (1..40).map(|number| format!("{number:04}")).collect();
     for (more, complaint) in [
         (json!({ "id": "S1" }), "options.id: \"S1\" is not allowed: four upper-case hex digits"),
-        (twice, "options.peers[1]: 0001 is named twice: once is allowed"),
-        (json!({ "peers": ["0000"] }), "options.peers[0]: 0000 is named twice: once is allowed"),
+        (twice, "options.peers[1]: 0001 is listed twice"),
+        (json!({ "peers": ["0000"] }), "options.peers[0]: 0000 is listed twice"),
         (json!({ "peers": many }), "options.peers: 39 peers are not allowed: at most 31"),
         (json!({ "voters": [] }), "options.voters: [] is not allowed: at least one replica"),
         (json!({ "raft": { "heartbeat_ms": 0 } }), "options.raft.heartbeat_ms: 0 is not allowed: 1 to"),
@@ -151,5 +151,5 @@ fn what_a_host_asks_wrongly_is_refused() {
     let refused = |output: raft_playground::course::Output| output.refused.expect("it is wrong").to_string();
     assert!(refused(replica.transfer("0009", 1.0)).starts_with("to: \"0009\" is not allowed: 0000, "));
     let said = refused(replica.configure(r#"{"voters": ["0001", "0001"]}"#, 1.0));
-    assert_eq!(said, "configuration.voters[1]: 0001 is named twice: once is allowed");
+    assert_eq!(said, "configuration.voters[1]: 0001 is listed twice");
 }

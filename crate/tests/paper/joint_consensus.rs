@@ -53,7 +53,7 @@ fn while_joint_a_leader_is_elected_by_a_majority_of_the_old_and_one_of_the_new()
         for &voter in by {
             rig.hears(voter, granted(2));
         }
-        assert_eq!(rig.role() == Role::Leader, wins, "S1 with the votes of {by:?}");
+        assert_eq!(rig.role() == Role::Leader, wins, "S1 with votes from {by:?}");
     }
 }
 

@@ -253,7 +253,7 @@ mod refused {
     #[test]
     fn a_leader_knows_whether_it_could_take_up_a_change() {
         let mut rig = cluster_of(3).among(6).leader();
-        assert!(!rig.takes_changes(), "nothing of its term is committed");
+        assert!(!rig.takes_changes(), "no entry from its term is committed");
         everyone_holds(&mut rig, 1);
         assert!(rig.takes_changes());
         rig.is_to(Change::AddLearner(s(4)));

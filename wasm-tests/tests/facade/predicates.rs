@@ -38,6 +38,6 @@ fn a_run_that_is_searched_tells_when_it_becomes_true_and_keeps_no_trace() {
             told.extend(page.get("ask", &["told".into(), "".into()]).as_string());
         }
     }
-    assert_eq!(told, ["S1 wins term 1 with the votes of S1, S2, S4"], "it becomes true once, and stays so");
+    assert_eq!(told, ["S1 wins term 1 with votes from S1, S2, S4"], "it becomes true once, and stays so");
     assert_eq!(get(&page.get("events", &[10.into()]), "length"), 0);
 }

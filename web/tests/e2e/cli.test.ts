@@ -71,7 +71,7 @@ test('a trace in words has one line for each event, whatever keys and values hol
 
 test('a broken invariant is exit status 1', () => {
   const { status, stdout } = run(['trace', `${scenarios}rules/majority-of-voters.json`]);
-  expect(stdout).toContain('CommittedOnQuorum is broken');
+  expect(stdout).toContain('Committed On Quorum is violated');
   expect(status).toBe(1);
 });
 

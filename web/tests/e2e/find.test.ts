@@ -72,7 +72,7 @@ test('words of events come first, and a predicate is one click away', async ({ v
   await field(she).fill('wins term 1');
   await field(she).press('Shift+Enter');
   await expect.poll(() => she.clock()).toBe(50);
-  await expect.poll(() => told(she)).toEqual(['50.000 ms S1 wins term 1 with the votes of S1, S2, S3']);
+  await expect.poll(() => told(she)).toEqual(['50.000 ms S1 wins term 1 with votes from S1, S2, S3']);
   await field(she).fill('not S3.up');
   await she.find.getByRole('button', { name: 'Read it as a predicate' }).click();
   await expect.poll(() => she.clock()).toBe(300);

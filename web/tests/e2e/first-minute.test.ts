@@ -143,12 +143,12 @@ test('a violation and a notice move nothing', async ({ visit }) => {
   const parts = () => boxes(she.page.locator('.scene, .panel, .logs-panel, .transport'));
   const before = await parts();
   await she.play();
-  await she.stage.getByText('is violated').waitFor();
+  await she.stage.getByRole('alert').getByText('is violated').waitFor();
   await she.page.keyboard.press('k');
   await she.seesNotice(/nothing to redo/);
   await expect.poll(parts).toEqual(before);
   await she.page.setViewportSize(PHONE);
-  await she.stage.getByText('is violated').click({ trial: true });
+  await she.stage.getByRole('alert').getByText('is violated').click({ trial: true });
   await she.seesNotice(/nothing to redo/);
 });
 

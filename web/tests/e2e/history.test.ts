@@ -124,7 +124,7 @@ test('a history that is not linearizable says why, and leads to the operation th
   await she.setSpeed('1');
   await she.opens(earlyRead);
   // A broken invariant stops the run; it goes on to where the answer has arrived.
-  await she.page.getByText('Read Fresh is violated').waitFor();
+  await she.page.getByRole('alert').getByText('Read Fresh is violated').waitFor();
   await she.standsStill();
   await she.play();
   await expect.poll(() => she.clock()).toBe(1200);

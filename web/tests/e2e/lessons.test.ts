@@ -90,7 +90,7 @@ test('a lesson tells what happened once it is done, and how far she is outlasts 
   await expect.poll(() => she.clock()).toBe(0);
   await she.play();
   await she.seesLeader();
-  await lesson(she).getByText('Terms number time').waitFor();
+  await lesson(she).getByText('Terms divide time').waitFor();
   await lesson(she).getByRole('button', { name: 'Close the lesson' }).click();
   await she.loadsAgain();
   await she.page.keyboard.press('j');
@@ -416,7 +416,7 @@ test('exercise 13: an invariant breaks, the rule that is missing is named, and a
   await worksAt(she, 'Find the bug', 'student-0'); // Both stand in the same term: nobody may vote for both.
   await does(she, 'S1', 't');
   await does(she, 'S3', 't');
-  await stepsUntil(she, () => she.page.getByText('Vote Once is violated').isVisible());
+  await stepsUntil(she, () => she.page.getByRole('alert').getByText('Vote Once is violated').isVisible());
   await expect.poll(() => met(she).count(), { message: 'it breaks, and not on a correct Raft' }).toBe(2);
   const rule = exercise(she).getByLabel('The missing rule');
   await rule.selectOption('KeepVoteInTerm');

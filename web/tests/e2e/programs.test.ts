@@ -74,7 +74,7 @@ test('a datagram that is no UTF-8 ends its replica, and an odd one is told', asy
   const { stdout } = grade('--', process.execPath, program);
   expect(stdout).toContain('died is 3: 0 is allowed');
   expect(stdout).toMatch(/incorrect, the first of 3 such: datagram: it is empty, or no UTF-8/);
-  expect(stdout).toMatch(/odd, the first of 3 such: line 1, column \d+: NaN and Infinity are no JSON/);
+  expect(stdout).toMatch(/odd, the first of 3 such: line 1, column \d+: NaN and Infinity are not JSON/);
 });
 
 test('a program that a script has started ends with the script', async () => {

@@ -18,7 +18,7 @@ test('the list of events is of the run on screen', async ({ visit }) => {
   await expect.poll(async () => (await rows(she)).at(-1)).toContain('120.000 S5 commits up to entry 1');
   await expect
     .poll(async () => (await rows(she))[0])
-    .toContain("10.000 S1's election timer is made to run out");
+    .toContain("10.000 S1's election timer is forced to expire");
 });
 
 test('events are filtered by kind and by replica', async ({ visit }) => {

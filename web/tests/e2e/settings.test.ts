@@ -20,7 +20,7 @@ test('the title of the settings and the way out of them stay in sight', async ({
     const she = await visit({ viewport, alone: true });
     await she.shows('settings');
     // The fields come once the core has told which there are.
-    await she.settings.getByLabel('In one InstallSnapshot, at most').waitFor();
+    await she.settings.getByLabel('Snapshot chunk size').waitFor();
     await she.settings.evaluate((sheet) => sheet.scrollTo(0, sheet.scrollHeight));
     await expect.poll(() => she.settings.evaluate((sheet) => sheet.scrollTop)).toBeGreaterThan(100);
     const top = (await she.settings.boundingBox())!.y;
@@ -61,10 +61,10 @@ test('another latency holds for the next message', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(60, ORDERLY);
   await she.shows('settings');
-  await she.settings.getByLabel('Latency of a hop, to').fill('44');
-  await she.settings.getByLabel('Latency of a hop, to').press('Enter');
-  await she.settings.getByLabel('Latency of a hop, from').fill('44');
-  await she.settings.getByLabel('Latency of a hop, from').press('Enter');
+  await she.settings.getByLabel('One-way latency, to').fill('44');
+  await she.settings.getByLabel('One-way latency, to').press('Enter');
+  await she.settings.getByLabel('One-way latency, from').fill('44');
+  await she.settings.getByLabel('One-way latency, from').press('Enter');
   await she.settings.getByRole('button', { name: 'Close' }).click();
   // The answers to the first entries leave as it arrives, at 70 ms.
   await she.step();

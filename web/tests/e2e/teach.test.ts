@@ -64,13 +64,13 @@ async function solves(she: Person, card: Locator): Promise<void> {
   await she.client.getByLabel('To').selectOption('S1');
   await she.asks('put', { Key: 'x', Value: '1' });
   await she.play();
-  await seesMet(card, 'The older leader has an entry then');
+  await seesMet(card, 'the older leader has an uncommitted entry');
   await she.pause();
   await she.picks('Network', 'Heal');
   await she.play();
-  await seesMet(card, 'In the end one leads');
+  await seesMet(card, 'In the end one replica leads');
   await she.pause();
-  await seesMet(card, 'In the end one leads');
+  await seesMet(card, 'In the end one replica leads');
 }
 
 test('a teacher makes a link, a student opens it and solves the exercise, and her hand-in is judged', async ({

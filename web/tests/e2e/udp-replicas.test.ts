@@ -64,7 +64,7 @@ class Course {
   /** Its clients ask nothing, so of an answer to ours it says no more than that. */
   #judge(datagram: string): void {
     const { incorrect } = this.#exam.receive(datagram, 0);
-    if (datagram.includes(`"dst":"${CLIENT}"`)) expect(incorrect?.message).toContain('has asked nothing');
+    if (datagram.includes(`"dst":"${CLIENT}"`)) expect(incorrect?.message).toContain('sent no request');
     else expect(incorrect).toBeUndefined();
   }
 

@@ -49,7 +49,7 @@ test('why there is no leader, and from when on there is one', async ({ visit }) 
   await says(she, /^S\d leads/);
   await she.pause();
   await says(she, /^S\d leads term \d+, since [\d.]+ ms\.$/);
-  const moment = she.inspector.getByRole('button', { name: /wins term \d+ with the votes of/ });
+  const moment = she.inspector.getByRole('button', { name: /wins term \d+ with votes from/ });
   const [panel, link] = [await she.inspector.boundingBox(), await moment.boundingBox()];
   expect(link!.x + link!.width, 'the end of a long line').toBeLessThan(panel!.x + panel!.width);
 });
@@ -67,7 +67,7 @@ test('why an entry on a majority is not committed, with the rule, and a link to 
   await she.page.keyboard.press('Home');
   await she.page.keyboard.press('Enter');
   await she.inspector.getByRole('button', { name: 'Why?' }).click();
-  await says(she, /is not committed: it is on 4 of 5, but of term 1, while the leader's is 3\.$/);
+  await says(she, /is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3\.$/);
   await she.inspector.getByText('only for entries of its own term (§5.4.2)').click();
   await she.inspector.getByText('CommitOnlyCurrentTerm').waitFor();
 
@@ -76,7 +76,7 @@ test('why an entry on a majority is not committed, with the rule, and a link to 
   });
   await link.click();
   await expect.poll(() => she.clock()).toBe(720);
-  await says(she, /while the leader's is 3\.$/);
+  await says(she, /and the leader is in term 3\.$/);
   await she.inspector.getByRole('button', { name: 'Go back there' }).click();
   await expect.poll(() => she.clock()).toBe(735);
 });
@@ -103,7 +103,7 @@ test('why a leader stepped down, by a click on the event, also where another ans
   const she = await visit();
   await asksWhyS1SteppedDown(she);
   await says(she, /^[\d.]+ ms: S1 steps down: term 2 has begun\.$/);
-  await she.inspector.getByText('Before, S1 led, and handed over to S3.').waitFor();
+  await she.inspector.getByText('Earlier, S1 led, and handed over to S3.').waitFor();
   await she.events.getByText('S3 wins term 2').click();
   await says(she, /^[\d.]+ ms: S3 wins term 2/);
   // Whom it is about is chosen with it.
@@ -138,7 +138,7 @@ test('why a client is not answered', async ({ visit }) => {
   await she.standsAt(450, FIGURE_8);
   await she.client.getByRole('button', { name: 'Why?' }).first().click();
   await says(she, /^C1's put x=1 will not be answered by S1\.$/);
-  await she.inspector.getByText('S1 crashes. It forgot who was waiting.').waitFor();
+  await she.inspector.getByText('S1 crashes. It lost its pending requests.').waitFor();
 });
 
 test('a replica is asked where it is, on the stage', async ({ visit }) => {

@@ -209,7 +209,16 @@ describe('what the browser keeps', () => {
     comesBack('teacher');
     const { setUp, salts } = await pageOfTeacher();
     expect(salts.saltOf(good(readCourseFile(stored('week-5.course.json'))))).toBe('between us');
-    expect(courseFileOf((await setUp.courseSetUp())!)).toBe(stored('week-5.course.json'));
+    // An exercise with a budget of her own is copied with today's wording. Its version, which hand-ins name, must stay.
+    const withVersions = (file: string): unknown =>
+      JSON.parse(file, (key, value: unknown) => {
+        if (key !== 'text') return value;
+        const answer = JSON.stringify(askExercise({ ask: 'open', exercise: value as string, tag: 'Ada' }));
+        return /"version":"(\w{16})"/.exec(answer)![1];
+      });
+    expect(withVersions(courseFileOf((await setUp.courseSetUp())!))).toEqual(
+      withVersions(stored('week-5.course.json')),
+    );
   });
 
   test('of test files is found again', async () => {

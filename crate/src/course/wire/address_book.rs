@@ -24,7 +24,7 @@ impl AddressBook {
         for item in peers.items()? {
             let address = WireAddress::read(item)?;
             if addresses.contains(&address) {
-                return Err(item.complaint(format!("{address} is named twice: once is allowed")));
+                return Err(item.complaint(format!("{address} is listed twice")));
             }
             addresses.push(address);
         }
@@ -82,7 +82,7 @@ impl AddressBook {
         for item in list.items()? {
             let id = self.read_replica(item)?;
             if !set.insert(id) {
-                return Err(item.complaint(format!("{} is named twice: once is allowed", self.address(id))));
+                return Err(item.complaint(format!("{} is listed twice", self.address(id))));
             }
         }
         Ok(set)

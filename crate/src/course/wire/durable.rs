@@ -168,7 +168,9 @@ fn read_snapshot(
     let data = object.need("data")?;
     let state = read_bytes(data)?.into();
     if Store::from_image(&state).is_err() {
-        return Err(data.complaint("these bytes are no store: only what a replica wrote is allowed".into()));
+        return Err(
+            data.complaint("these bytes are not a store: only what a replica wrote is allowed".into())
+        );
     }
     object.finish()?;
     Ok(Rc::new(Snapshot { last_index, last_term, configuration, state }))

@@ -55,7 +55,7 @@ pub fn read(json: &Json, book: &AddressBook) -> Result<Incoming, BadInput> {
     let src = object.need("src")?;
     let (from, sender) = (WireAddress::read(src)?, book.find(src)?);
     if sender == Some(book.me()) {
-        return Err(src.refused("the address of another, not that of this replica"));
+        return Err(src.refused("an address other than this replica's own"));
     }
     book.read_receiver(object.need("dst")?)?;
     let leader = book.read_leader(object.need("leader")?)?;

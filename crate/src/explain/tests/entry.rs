@@ -30,7 +30,7 @@ fn a_follower_that_does_not_know_of_a_commit_hears_of_it_with_the_next_message()
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is committed, but S3 does not know it yet.", "S3's commit index is 1; S1's is 2, and goes with its next message: it speaks to S3 at 420.000 ms at the latest. [CommitToLastNewEntry, Figure 2]", "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2", "It is on 5 of 5: S1, S2, S3, S4 and S5. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
+    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is committed, but S3 does not know it yet.", "S3's commit index is 1; S1's is 2, which it sends with its next message to S3 at 420.000 ms at the latest. [CommitToLastNewEntry, Figure 2]", "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2", "It is on 5 of 5: S1, S2, S3, S4 and S5. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
 }
 
 #[test]
@@ -48,7 +48,7 @@ fn an_entry_on_too_few_tells_of_each_voter_what_is_missing() {
             "S1 counts S1: 1 of 5. It needs 3. [MajorityOfVoters, §5.2]",
             "It is on its way to S2, and would arrive at 240.000 ms.",
             "It is on its way to S3, and would arrive at 240.000 ms.",
-            "S4 is down since 205.000 ms. <- 205.000 S4 crashes",
+            "S4 has been down since 205.000 ms. <- 205.000 S4 crashes",
             "The link from S1 to S5 is cut. <- 206.000 The link from S1 to S5 is cut",
         ],
     );
@@ -77,21 +77,21 @@ fn answers_on_their_way_are_told_with_their_arrival() {
 fn an_entry_of_an_earlier_term_waits_for_one_of_the_leaders_own() {
     // §5.4.2, Figure 8
     let run = after(735, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but of term 1, while the leader's is 3.", "S1 does not commit an entry of term 1 by counting: it commits with the next entry of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 720.000 S1 does not commit entry 1 by counting: it is of the earlier term 1", "S1 has no entry of term 3 yet: a client has to ask for something."]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.", "S1 does not commit an entry of term 1 by counting copies: it commits along with the next entry of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 720.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1", "S1 has no entry of term 3 yet: it needs a client request."]);
 }
 
 #[test]
 fn an_own_entry_that_is_under_way_is_named() {
     // §5.4.2, Figure 8 (e)
     let run = after(765, &figure_8_e());
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but of term 1, while the leader's is 3.", "S1 does not commit an entry of term 1 by counting: it commits with entry 2 of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 745.000 S1 does not commit entry 1 by counting: it is of the earlier term 1", "Entry 2 is on 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S2 has it, and its answer would arrive at S1 at 785.000 ms.", "S3 has it, and its answer would arrive at S1 at 785.000 ms.", "S4 has it, and its answer would arrive at S1 at 785.000 ms.", "S5 is down since 500.000 ms. <- 500.000 S5 crashes"]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.", "S1 does not commit an entry of term 1 by counting copies: it commits along with entry 2 of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 745.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1", "Entry 2 is on 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S2 has it, and its answer would arrive at S1 at 785.000 ms.", "S3 has it, and its answer would arrive at S1 at 785.000 ms.", "S4 has it, and its answer would arrive at S1 at 785.000 ms.", "S5 has been down since 500.000 ms. <- 500.000 S5 crashes"]);
 }
 
 #[test]
 fn an_entry_committed_by_a_later_leader_was_committed_with_one_of_that_term() {
     // §5.4.2, Figure 8 (e)
     let run = after(900, &figure_8_e());
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is committed.", "S1 committed it at 785.000 ms as leader of term 3: being of term 1, together with an entry of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 785.000 S1 commits up to entry 2", "It is on 4 of 5: S1, S2, S3 and S4. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is committed.", "S1 committed it at 785.000 ms as leader of term 3. It is from term 1, so it committed along with an entry from term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 785.000 S1 commits up to entry 2", "It is on 4 of 5: S1, S2, S3 and S4. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
 }
 
 #[test]
@@ -102,21 +102,21 @@ fn without_a_leader_nothing_is_committed() {
         400,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 235, "do": "crash", "replica": "S1" }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: nobody leads, and only a leader commits.", "It is on 3 of 3: S1, S2 and S3.", "S1 is down since 235.000 ms. <- 235.000 S1 crashes", "S3 stands for election at 2,420.341 ms, unless it hears from a leader or gives its vote before. [RandomizedTimeouts, §5.2]", "Before, S1 led: S1 crashes. <- 235.000 S1 crashes"]);
+    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: nobody leads, and only a leader commits.", "It is on 3 of 3: S1, S2 and S3.", "S1 has been down since 235.000 ms. <- 235.000 S1 crashes", "S3 stands for election at 2,420.341 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led: S1 crashes. <- 235.000 S1 crashes"]);
 }
 
 #[test]
 fn an_entry_that_the_leader_has_another_one_for_is_removed_by_its_followers() {
     // §5.3, Figure 8 (c)
     let run = after(450, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: the leader has another one there.", "S5 leads term 2, and its entry there is of term 2: whoever follows it removes this one. [TruncateOnlyOnConflict, §5.3] <- 430.000 S5 appends put x=2 at 1, term 2", "It is on 2 of 5: S1 and S2.", "S1 is down since 300.000 ms. <- 300.000 S1 crashes"]);
+    run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: the leader has a different entry there.", "S5 leads term 2, and its entry there is from term 2: its followers remove this one. [TruncateOnlyOnConflict, §5.3] <- 430.000 S5 appends put x=2 at 1, term 2", "It is on 2 of 5: S1 and S2.", "S1 has been down since 300.000 ms. <- 300.000 S1 crashes"]);
 }
 
 #[test]
 fn an_entry_that_the_leader_lacks_gives_way_once_it_writes_there() {
     // §5.3
     let run = after(350, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: the leader does not have it.", "S5 leads term 2, and its log ends at entry 0: once it writes one there, whoever follows it removes this one. [TruncateOnlyOnConflict, §5.3] <- 350.000 S5 wins term 2 with the votes of S3, S4, S5", "It is on 2 of 5: S1 and S2.", "S1 is down since 300.000 ms. <- 300.000 S1 crashes"]);
+    run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: the leader does not have it.", "S5 leads term 2, and its log ends at entry 0: once it writes one there, its followers remove this one. [TruncateOnlyOnConflict, §5.3] <- 350.000 S5 wins term 2 with votes from S3, S4, S5", "It is on 2 of 5: S1 and S2.", "S1 has been down since 300.000 ms. <- 300.000 S1 crashes"]);
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn a_replica_tells_why_it_does_not_hold_an_entry_that_it_removed() {
         1300,
         r#"{ "at_ms": 200, "do": "isolate", "replica": "S1" }, { "at_ms": 210, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 220, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "y", "value": "4" }, { "at_ms": 300, "do": "time_out", "replica": "S2" }, { "at_ms": 600, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "entry", "replica": "S1", "index": 3 }"#, &["S1 holds no entry 3: its log ends at entry 2.", "S1 removes entries 2 to 3, which conflict with the leader's. [TruncateOnlyOnConflict, §5.3] <- 760.000 S1 removes entries 2 to 3, which conflict with the leader's", "Nor does S2, which leads: its log ends at entry 2."]);
+    run.says(r#"{ "about": "entry", "replica": "S1", "index": 3 }"#, &["S1 holds no entry 3: its log ends at entry 2.", "S1 removes entries 2 to 3, which conflict with the leader's. [TruncateOnlyOnConflict, §5.3] <- 760.000 S1 removes entries 2 to 3, which conflict with the leader's", "Nor does the leader, S2: its log ends at entry 2."]);
 }
 
 #[test]
@@ -148,7 +148,7 @@ fn nobody_holds_an_entry_that_nobody_wrote() {
         r#"{ "about": "entry", "replica": "S2", "index": 9 }"#,
         &[
             "S2 holds no entry 9: its log ends at entry 1.",
-            "Nor does S1, which leads: its log ends at entry 1.",
+            "Nor does the leader, S1: its log ends at entry 1.",
         ],
     );
     run.says(r#"{ "about": "entry", "index": 9 }"#, &["S1 holds no entry 9: its log ends at entry 1."]);
@@ -162,7 +162,7 @@ fn a_compacted_entry_is_committed() {
         600,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 500, "do": "compact", "replica": "S1" }"#,
     );
-    run.says(r#"{ "about": "entry", "replica": "S1", "index": 2 }"#, &["Entry 2 is committed, and compacted at S1.", "S1's snapshot stands for all entries up to 2, which are committed. <- 500.000 S1 compacts its log up to entry 2 into a snapshot of 22 bytes"]);
+    run.says(r#"{ "about": "entry", "replica": "S1", "index": 2 }"#, &["Entry 2 is committed, and compacted at S1.", "S1's snapshot covers all entries up to 2, which are committed. <- 500.000 S1 compacts its log up to entry 2 into a snapshot of 22 bytes"]);
 }
 
 #[test]
@@ -182,7 +182,7 @@ fn a_follower_acknowledges_only_what_is_durable() {
         350,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "disk": { "sync_ms_of": { "S3": 40 } }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 301, "do": "crash", "replica": "S2" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.", "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]", "S2 is down since 301.000 ms. <- 301.000 S2 crashes", "S3 has it, and answers when it is on its disk: the next write is durable at 380.000 ms. [PersistBeforeReply, Figure 2]"]);
+    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.", "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]", "S2 has been down since 301.000 ms. <- 301.000 S2 crashes", "S3 has it, and answers when it is on its disk: the next write is durable at 380.000 ms. [PersistBeforeReply, Figure 2]"]);
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn a_joint_configuration_needs_a_majority_of_both_sets_of_voters() {
         305,
         r#"{ "replicas": 5, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "voters": ["S1", "S2", "S3"], "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 180, "do": "configure", "voters": ["S3", "S4", "S5"], "learners": [] }, { "at_ms": 265, "do": "crash", "replica": "S4" }, { "at_ms": 265, "do": "crash", "replica": "S5" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 3 }"#, &["Entry 3 of term 1, configuration S1, S2, S3 and S3, S4, S5 jointly, is not committed: as far as S1 knows it is on 3 of 3 old and 1 of 3 new voters.", "S1 counts S1, S2 and S3: 3 of 3 old and 1 of 3 new voters. It needs 2 old and 2 new ones. [MajorityOfVoters, §5.2]", "S4 is down since 265.000 ms. <- 265.000 S4 crashes", "S5 is down since 265.000 ms. <- 265.000 S5 crashes"]);
+    run.says(r#"{ "about": "entry", "index": 3 }"#, &["Entry 3 of term 1, configuration S1, S2, S3 and S3, S4, S5 jointly, is not committed: as far as S1 knows it is on 3 of 3 old and 1 of 3 new voters.", "S1 counts S1, S2 and S3: 3 of 3 old and 1 of 3 new voters. It needs 2 old and 2 new ones. [MajorityOfVoters, §5.2]", "S4 has been down since 265.000 ms. <- 265.000 S4 crashes", "S5 has been down since 265.000 ms. <- 265.000 S5 crashes"]);
 }
 
 #[test]
@@ -202,14 +202,14 @@ fn a_leader_that_is_no_voter_and_learners_do_not_count() {
         340,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "voters": ["S1", "S2"], "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 180, "do": "add", "replica": "S3", "as": "learner" }, { "at_ms": 290, "do": "remove", "replica": "S1" }, { "at_ms": 305, "do": "crash", "replica": "S2" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 3 }"#, &["Entry 3 of term 1, configuration S2; learning S3, is not committed: as far as S1 knows it is on 0 of 1.", "S1 counts nobody: 0 of 1. It needs 1. [MajorityOfVoters, §5.2]", "S2 is down since 305.000 ms. <- 305.000 S2 crashes", "S3 learns: its copy does not count.", "S1 is no voter of the configuration of entry 3. [RemovedLeaderDoesNotCount, dissertation §4.2.2]"]);
+    run.says(r#"{ "about": "entry", "index": 3 }"#, &["Entry 3 of term 1, configuration S2; learning S3, is not committed: as far as S1 knows it is on 0 of 1.", "S1 counts nobody: 0 of 1. It needs 1. [MajorityOfVoters, §5.2]", "S2 has been down since 305.000 ms. <- 305.000 S2 crashes", "S3 is a learner: its copy does not count.", "S1 is not a voter in the configuration of entry 3. [RemovedLeaderDoesNotCount, dissertation §4.2.2]"]);
 }
 
 #[test]
 fn a_follower_whose_log_differs_is_probed_first() {
     // §5.3: the consistency check.
     let run = after(900, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 2, put x=2, is not committed: as far as S5 knows it is on 1 of 5.", "S5 counts S5: 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S1 is down since 740.000 ms. <- 740.000 S1 crashes", "S5 is looking for where S2's log agrees with its own, at nextIndex 2, and asks again at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S2 refuses entries of S5: they follow entry 1 of term 2, and S2's is of term 1", "S5 is looking for where S3's log agrees with its own, at nextIndex 2, and asks again at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S3 refuses entries of S5: they follow entry 1 of term 2, and S3's is of term 1", "S5 is looking for where S4's log agrees with its own, at nextIndex 2, and asks again at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S4 refuses entries of S5: they follow entry 1 of term 2, and S4's is of term 1", "S5 does not commit an entry of term 2 by counting: it commits with the next entry of term 4. [CommitOnlyCurrentTerm, §5.4.2] <- 870.000 S5 wins term 4 with the votes of S2, S3, S5"]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 2, put x=2, is not committed: as far as S5 knows it is on 1 of 5.", "S5 counts S5: 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S1 has been down since 740.000 ms. <- 740.000 S1 crashes", "S5 is probing for where S2's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S2 rejects entries from S5: they follow entry 1 of term 2, and S2's is from term 1", "S5 is probing for where S3's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S3 rejects entries from S5: they follow entry 1 of term 2, and S3's is from term 1", "S5 is probing for where S4's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S4 rejects entries from S5: they follow entry 1 of term 2, and S4's is from term 1", "S5 does not commit an entry of term 2 by counting copies: it commits along with the next entry of term 4. [CommitOnlyCurrentTerm, §5.4.2] <- 870.000 S5 wins term 4 with votes from S2, S3, S5"]);
 }
 
 #[test]
@@ -219,7 +219,7 @@ fn a_follower_that_needs_a_snapshot_gets_that_first() {
         2145,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "snapshot_chunk": 8 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 150, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 2000, "do": "compact", "replica": "S1" }, { "at_ms": 2010, "do": "heal" }, { "at_ms": 2020, "do": "crash", "replica": "S2" }, { "at_ms": 2015, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 4 }"#, &["Entry 4 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.", "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]", "S2 is down since 2,020.000 ms. <- 2,020.000 S2 crashes", "S3 first needs S1's snapshot up to entry 3, and has 0 of its 22 bytes. <- 2,120.000 S1 sends S3 its snapshot up to entry 3: what S3 lacks is compacted"]);
+    run.says(r#"{ "about": "entry", "index": 4 }"#, &["Entry 4 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.", "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]", "S2 has been down since 2,020.000 ms. <- 2,020.000 S2 crashes", "S3 first needs S1's snapshot up to entry 3, and has 0 of its 22 bytes. <- 2,120.000 S1 sends S3 its snapshot up to entry 3: what S3 lacks is compacted"]);
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn an_entry_that_was_lost_is_sent_again() {
         270,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 221, "do": "cut", "links": [["S1", "S2"]] }, { "at_ms": 245, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 2.", "S1 counts S1: 1 of 2. It needs 2. [MajorityOfVoters, §5.2]", "S1 has sent it to S2, which does not hold it; S1 speaks to S2 again at 420.000 ms at the latest. <- 240.000 S1's AppendEntries to S2 meets a cut link"]);
+    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 2.", "S1 counts S1: 1 of 2. It needs 2. [MajorityOfVoters, §5.2]", "S1 has sent it to S2, which does not hold it; S1 contacts S2 again at 420.000 ms at the latest. <- 240.000 S1's AppendEntries to S2 is blocked by a cut link"]);
 }
 
 #[test]
@@ -241,7 +241,7 @@ fn an_answer_that_was_lost_is_asked_for_again() {
         290,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 241, "do": "cut", "links": [["S2", "S1"]] }, { "at_ms": 265, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 2.", "S1 counts S1: 1 of 2. It needs 2. [MajorityOfVoters, §5.2]", "S2 has it, but S1 has not heard so: it speaks to S2 again at 420.000 ms at the latest. <- 260.000 S2's AppendEntries answer to S1 meets a cut link"]);
+    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 2.", "S1 counts S1: 1 of 2. It needs 2. [MajorityOfVoters, §5.2]", "S2 has it, but S1 does not know that yet: it contacts S2 again at 420.000 ms at the latest. <- 260.000 S2's AppendEntries answer to S1 is blocked by a cut link"]);
 }
 
 #[test]
@@ -296,8 +296,8 @@ fn an_entry_that_the_leader_has_compacted_is_not_sent_any_more() {
         r#"{ "about": "entry", "replica": "S3", "index": 2 }"#,
         &[
             "S3 holds no entry 2: its log ends at entry 1.",
-            "S3 is down since 150.000 ms. <- 150.000 S3 crashes",
-            "S1, which leads, has compacted it, and has only its snapshot to send.",
+            "S3 has been down since 150.000 ms. <- 150.000 S3 crashes",
+            "The leader, S1, has compacted it and can only send its snapshot.",
         ],
     );
 }
@@ -325,7 +325,15 @@ fn an_entry_that_arrived_and_was_lost_in_a_crash_is_not_said_to_have_been_lost_o
         375,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "disk": { "sync_ms_of": { "S3": 40 } }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 310, "do": "crash", "replica": "S2" }, { "at_ms": 345, "do": "crash", "replica": "S3" }, { "at_ms": 360, "do": "restart", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.", "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]", "S2 is down since 310.000 ms. <- 310.000 S2 crashes", "S1 has sent it to S3, which does not hold it; S1 speaks to S3 again at 520.000 ms at the latest."]);
+    run.says(
+        r#"{ "about": "entry", "index": 2 }"#,
+        &[
+            "Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.",
+            "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]",
+            "S2 has been down since 310.000 ms. <- 310.000 S2 crashes",
+            "S1 has sent it to S3, which does not hold it; S1 contacts S3 again at 520.000 ms at the latest.",
+        ],
+    );
 }
 
 #[test]
@@ -336,5 +344,5 @@ fn a_leader_whose_next_message_is_on_its_way_hears_of_a_copy_by_the_answer() {
         430,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 241, "do": "cut", "links": [["S2", "S1"]] }, { "at_ms": 265, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 2.", "S1 counts S1: 1 of 2. It needs 2. [MajorityOfVoters, §5.2]", "S2 has it, but S1 has not heard so: its next message would arrive at S2 at 440.000 ms. <- 260.000 S2's AppendEntries answer to S1 meets a cut link"]);
+    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 2.", "S1 counts S1: 1 of 2. It needs 2. [MajorityOfVoters, §5.2]", "S2 has it, but S1 does not know that yet: its next message would arrive at S2 at 440.000 ms. <- 260.000 S2's AppendEntries answer to S1 is blocked by a cut link"]);
 }

@@ -23,19 +23,19 @@ impl Asked {
 #[test]
 fn a_leader_that_steps_down_tells_who_opened_the_later_term_and_why() {
     let run = after(1400, &of_the_menu("minority-leader"));
-    run.tells_why("S1 steps down", &["1,293.346 ms: S1 steps down: term 2 has begun.", "Before, S1 led, and S3 did not hear it: S1, S2 are cut off from the rest. <- 320.000 S1, S2 are cut off from the rest", "S3 had opened that term. [StepDownOnHigherTerm, §5.1] <- 485.134 S3 starts an election in term 2"]);
+    run.tells_why("S1 steps down", &["1,293.346 ms: S1 steps down: term 2 has begun.", "Earlier, S1 led, but S3 could not hear it: S1, S2 are cut off from the rest. <- 320.000 S1, S2 are cut off from the rest", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 485.134 S3 starts an election in term 2"]);
 }
 
 #[test]
 fn what_came_later_is_not_why_a_leader_stepped_down() {
     let run = after(2500, &of_the_menu("returning-replica"));
-    run.tells_why("S1 steps down", &["1,552.242 ms: S1 steps down: term 6 has begun.", "Before, S1 led, and S5 did not hear it: S5 is cut off from the rest. <- 400.000 S5 is cut off from the rest", "S5 had opened that term. [StepDownOnHigherTerm, §5.1] <- 1,443.453 S5 starts an election in term 6"]);
+    run.tells_why("S1 steps down", &["1,552.242 ms: S1 steps down: term 6 has begun.", "Earlier, S1 led, but S5 could not hear it: S5 is cut off from the rest. <- 400.000 S5 is cut off from the rest", "S5 had started that term. [StepDownOnHigherTerm, §5.1] <- 1,443.453 S5 starts an election in term 6"]);
 }
 
 #[test]
 fn a_leader_that_handed_over_steps_down_for_that() {
     let run = after(700, &of_the_menu("leadership-transfer"));
-    run.tells_why("S1 steps down", &["539.570 ms: S1 steps down: term 2 has begun.", "Before, S1 led, and handed over to S3. <- 500.000 S1 begins to hand over to S3", "S3 had opened that term. [StepDownOnHigherTerm, §5.1] <- 521.130 S3 starts an election in term 2"]);
+    run.tells_why("S1 steps down", &["539.570 ms: S1 steps down: term 2 has begun.", "Earlier, S1 led, and handed over to S3. <- 500.000 S1 begins to hand over to S3", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 521.130 S3 starts an election in term 2"]);
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn a_leader_without_its_majority_tells_what_kept_the_others_from_answering() {
     run.tells_why(
         "S1 steps down",
         &[
-            "574.378 ms: S1 steps down in term 1: no majority within an election timeout, only S1, S2.",
+            "574.378 ms: S1 steps down in term 1: no majority answered within an election timeout, only S1, S2.",
             "S1, S2 are cut off from the rest. <- 420.000 S1, S2 are cut off from the rest",
         ],
     );
@@ -57,14 +57,14 @@ fn an_election_tells_how_the_leadership_before_ended() {
         500,
         r#"{ "at_ms": 200, "do": "crash", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" }"#,
     );
-    run.tells_why("S2 wins term 2", &["340.000 ms: S2 wins term 2 with the votes of S2, S3.", "It won term 2 with the votes of S2 and S3: a majority of those who were voters then. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with the votes of S2, S3", "Before, S1 led: S1 crashes. <- 200.000 S1 crashes"]);
-    run.tells_why("S1 wins term 1", &["90.000 ms: S1 wins term 1 with the votes of S1, S2.", "It won term 1 with the votes of S1 and S2: a majority of those who were voters then. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with the votes of S1, S2"]);
+    run.tells_why("S2 wins term 2", &["340.000 ms: S2 wins term 2 with votes from S2, S3.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 led: S1 crashes. <- 200.000 S1 crashes"]);
+    run.tells_why("S1 wins term 1", &["90.000 ms: S1 wins term 1 with votes from S1, S2.", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2"]);
 }
 
 #[test]
 fn a_vote_is_explained_though_the_voter_has_voted_again_since() {
     let run = led(3, 500, r#"{ "at_ms": 300, "do": "time_out", "replica": "S2" }"#);
-    run.tells_why("S3 votes for S1", &["70.000 ms: S3 votes for S1 in term 1.", "S3 had given no one else its vote of term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S3 votes for S1 in term 1", "S1 ignores S3's late answer: its candidacy is over. [CountVotersOfThisTerm, §5.2] <- 90.000 S1 ignores S3's late answer: its candidacy is over"]);
+    run.tells_why("S3 votes for S1", &["70.000 ms: S3 votes for S1 in term 1.", "S3 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S3 votes for S1 in term 1", "S1 ignores S3's late answer: its candidacy is over. [CountVotersOfThisTerm, §5.2] <- 90.000 S1 ignores S3's late answer: its candidacy is over"]);
 }
 
 #[test]
@@ -77,9 +77,9 @@ fn a_commit_a_lost_message_and_a_request_are_explained_as_when_asked_about_them(
     );
     run.tells_why("S1 commits up to entry 2", &["Entry 2 of term 1, put x=3, is committed.", "S1 committed it at 300.000 ms. <- 300.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
     run.tells_why("S2 commits up to entry 2", &["Entry 2 of term 1, put x=3, is committed.", "S2 took its commit index from S1, which it followed in term 1. [CommitToLastNewEntry, Figure 2] <- 480.000 S2 commits up to entry 2", "S1 committed it at 300.000 ms. <- 300.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
-    run.tells_why("to S3 meets a cut link", &["470.000 ms: S1's heartbeat to S3 meets a cut link.", "A cut is met at sending and at arrival: nothing passed from S1 to S3. <- 290.000 The link from S1 to S3 is cut <- 470.000 S1's heartbeat to S3 meets a cut link"]);
-    run.tells_why("S2's answer reaches C1: redirect", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after it was asked.", "S1 led, and carried it out. <- 320.000 S1's answer reaches C1: ok", "S2 sent C1 on to S1, which it followed in term 1: only a leader carries out requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
-    run.tells_why("C1 asks S2", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after it was asked.", "S1 led, and carried it out. <- 320.000 S1's answer reaches C1: ok", "S2 sent C1 on to S1, which it followed in term 1: only a leader carries out requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
+    run.tells_why("to S3 is blocked by a cut link", &["470.000 ms: S1's heartbeat to S3 is blocked by a cut link.", "The link from S1 to S3 was cut when it was sent or when it was due. <- 290.000 The link from S1 to S3 is cut <- 470.000 S1's heartbeat to S3 is blocked by a cut link"]);
+    run.tells_why("S2's answer reaches C1: redirect", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 led, and carried it out. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader carries out requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
+    run.tells_why("C1 asks S2", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 led, and carried it out. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader carries out requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn what_a_record_says_in_full_has_no_answer_of_its_own() {
     let run = led(3, 500, r#"{ "at_ms": 200, "do": "crash", "replica": "S3" }"#);
     let crash = run.0.watcher.0.get(run.event("S3 crashes")).expect("it has happened");
     assert!(!has_cause(&crash));
-    run.says(r#"{ "about": "event", "event": 9999 }"#, &["At this moment it has not happened yet."]);
+    run.says(r#"{ "about": "event", "event": 9999 }"#, &["It has not happened yet."]);
 }
 
 #[test]
@@ -97,16 +97,16 @@ fn a_late_message_tells_what_it_speaks_of_and_how_things_stand_by_now() {
         "candidacy is over",
         &[
             "100.283 ms: S1 ignores S3's late answer: its candidacy is over.",
-            "S3 answers in term 1, and S1 stands for election no more. [CountVotersOfThisTerm, §5.2]",
+            "S3 answers in term 1, but S1 is no longer a candidate. [CountVotersOfThisTerm, §5.2]",
         ],
     );
-    after(2000, &of_the_menu("first-election")).tells_why("a newer one came before", &["1,752.732 ms: S3 ignores S1's late answer: a newer one came before.", "S1 acknowledges what is up to entry 6, and is known to hold all up to 7. [MatchNeverFalls, Figure 2]"]);
+    after(2000, &of_the_menu("first-election")).tells_why("a newer one came first", &["1,752.732 ms: S3 ignores S1's late answer: a newer one came first.", "S1 acknowledges entries up to 6, but has already confirmed those up to 7. [MatchNeverFalls, Figure 2]"]);
     let run = led(3, 500, r#"{ "at_ms": 295, "do": "time_out", "replica": "S2" }"#);
     run.tells_why(
         "that term is over",
         &[
             "330.000 ms: S1 ignores S3's late answer: that term is over.",
-            "S3 answers what was sent in term 1, and S1 is in term 2. [RefuseStaleTerm, §5.1]",
+            "S3 answers a message from term 1, but S1 is in term 2. [RefuseStaleTerm, §5.1]",
         ],
     );
 }

@@ -30,20 +30,20 @@ fn a_lost_message_tells_that_the_network_loses_some() {
         80,
         r#"{ "replicas": 2, "seed": 1, "network": { "latency_ms": [20, 20], "loss": 1 }, "raft": { "election_timeout_ms": [1500, 3000] }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "message", "message": 1 }"#, &["64.600 ms: S1's RequestVote to S2 is lost.", "The network loses some of the messages between replicas: which, is drawn from the seed when each is sent. <- 64.600 S1's RequestVote to S2 is lost"]);
+    run.says(r#"{ "about": "message", "message": 1 }"#, &["64.600 ms: S1's RequestVote to S2 is lost.", "The network loses some messages between replicas. The seed decides which. <- 64.600 S1's RequestVote to S2 is lost"]);
 }
 
 #[test]
 fn a_message_that_met_a_cut_tells_who_made_it() {
     let run =
         led(3, 80, r#"{ "at_ms": 55, "do": "isolate", "replica": "S2" }, { "at_ms": 75, "do": "heal" }"#);
-    run.says(r#"{ "about": "message", "message": 1 }"#, &["70.000 ms: S1's RequestVote to S2 meets a cut link.", "A cut is met at sending and at arrival: nothing passed from S1 to S2. <- 55.000 S2 is cut off from the rest <- 70.000 S1's RequestVote to S2 meets a cut link"]);
+    run.says(r#"{ "about": "message", "message": 1 }"#, &["70.000 ms: S1's RequestVote to S2 is blocked by a cut link.", "The link from S1 to S2 was cut when it was sent or when it was due. <- 55.000 S2 is cut off from the rest <- 70.000 S1's RequestVote to S2 is blocked by a cut link"]);
 }
 
 #[test]
 fn a_message_that_found_its_receiver_down_tells_of_the_crash() {
     let run = led(3, 80, r#"{ "at_ms": 55, "do": "crash", "replica": "S2" }"#);
-    run.says(r#"{ "about": "message", "message": 1 }"#, &["70.000 ms: S1's RequestVote finds S2 down.", "S2 was down when it arrived. Nobody keeps a message for a replica that is down. <- 55.000 S2 crashes <- 70.000 S1's RequestVote finds S2 down"]);
+    run.says(r#"{ "about": "message", "message": 1 }"#, &["70.000 ms: S1's RequestVote finds S2 down.", "S2 was down when it arrived. Messages to a crashed replica are dropped. <- 55.000 S2 crashes <- 70.000 S1's RequestVote finds S2 down"]);
 }
 
 #[test]
@@ -77,16 +77,13 @@ fn a_message_that_arrived_tells_what_came_of_it() {
 fn a_vote_that_is_counted_arrives_without_an_event_of_its_own() {
     // §5.2: S1 has S2's vote, and needs another.
     let run = led(5, 91, "");
-    run.says(
-        r#"{ "about": "message", "message": 5 }"#,
-        &["It arrived, and brought about no event of its own."],
-    );
+    run.says(r#"{ "about": "message", "message": 5 }"#, &["It arrived and caused no event."]);
 }
 
 #[test]
 fn a_message_that_was_not_sent_has_no_fate() {
     let run = led(3, 60, "");
-    run.says(r#"{ "about": "message", "message": 99 }"#, &["No message 99 was sent yet."]);
+    run.says(r#"{ "about": "message", "message": 99 }"#, &["Message 99 has not been sent yet."]);
 }
 
 /// §5.6: what arrives while a disk holds the replica up waits to be read.
@@ -94,15 +91,12 @@ fn a_message_that_was_not_sent_has_no_fate() {
 fn a_message_that_arrived_and_was_not_read_tells_what_its_receiver_waits_for() {
     let run = after(1000, &of_the_menu("slow-disk"));
     let message = (1..).find(|&id| run.0.cluster().is_unread(MessageId(id))).expect("S1 has some to read");
-    run.says(&format!(r#"{{ "about": "message", "message": {message} }}"#), &["S3's AppendEntries answer arrived at 733.991 ms, and S1 has not read it yet.", "S1 waits for its disk until 2,711.484 ms, hears nothing and sends nothing. <- 711.484 S1 waits for its disk until 2,711.484 ms, hears nothing and sends nothing"]);
+    run.says(&format!(r#"{{ "about": "message", "message": {message} }}"#), &["S3's AppendEntries answer arrived at 733.991 ms, and S1 has not read it yet.", "S1 waits for its disk until 2,711.484 ms and cannot send or receive. <- 711.484 S1 waits for its disk until 2,711.484 ms and cannot send or receive"]);
 }
 
 #[test]
 fn an_action_that_comes_too_late_for_a_message_is_none_of_its_fate() {
     // §5.2: S1 has S2's vote, and needs another.
     let run = led(5, 100, r#"{ "at_ms": 95, "do": "drop", "message": 5 }"#);
-    run.says(
-        r#"{ "about": "message", "message": 5 }"#,
-        &["It arrived, and brought about no event of its own."],
-    );
+    run.says(r#"{ "about": "message", "message": 5 }"#, &["It arrived and caused no event."]);
 }

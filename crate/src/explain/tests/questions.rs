@@ -24,15 +24,15 @@ fn a_question_names_what_it_is_about() {
 fn a_question_names_those_that_are_there() {
     assert_eq!(
         refused(r#"{ "about": "replica", "replica": "S4" }"#),
-        r#"question.replica: "S4" is no replica of this cluster: S1 to S3"#
+        r#"question.replica: "S4" is not a replica of this cluster: S1 to S3"#
     );
     assert_eq!(
         refused(r#"{ "about": "request", "client": "C3" }"#),
-        r#"question.client: "C3" is no client of this cluster: C1 to C2"#
+        r#"question.client: "C3" is not a client of this cluster: C1 to C2"#
     );
     assert_eq!(
         refused(r#"{ "about": "vote", "voter": "S1", "candidate": "C1" }"#),
-        r#"question.candidate: "C1" is no replica of this cluster: S1 to S3"#
+        r#"question.candidate: "C1" is not a replica of this cluster: S1 to S3"#
     );
 }
 

@@ -9,9 +9,9 @@ const DEAF_S3: &str = r#"{ "at_ms": 200, "do": "cut", "links": [["S1", "S3"], ["
 fn a_candidate_whose_requests_arrive_is_told_that_the_answers_are_cut() {
     // §5.2
     let run = led(3, 350, &format!(r#"{DEAF_S3}, {{ "at_ms": 300, "do": "time_out", "replica": "S3" }}"#));
-    run.says(r#"{ "about": "replica", "replica": "S3" }"#, &["S3 waits for votes in term 2.", "S3 stands in term 2 and has the votes of S3: 1 of 3. It needs 2; without them it tries again at 2,480.341 ms. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2", "S3's requests reach S1 and S2, but the answers are cut: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut", "S1's vote to S3 meets a cut link. <- 330.000 S1's vote to S3 meets a cut link", "S2's vote to S3 meets a cut link. <- 330.000 S2's vote to S3 meets a cut link"]);
-    run.says(r#"{ "about": "leader" }"#, &["Nobody leads yet: S3 stands in term 2 and has 1 of 3 votes.", "S3's requests reach S1 and S2, but the answers are cut: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut", "S3 stands in term 2 and has the votes of S3: 1 of 3. It needs 2; without them it tries again at 2,480.341 ms. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2", "S1's vote to S3 meets a cut link. <- 330.000 S1's vote to S3 meets a cut link", "S2's vote to S3 meets a cut link. <- 330.000 S2's vote to S3 meets a cut link", "S1 stands for election at 1,887.821 ms, unless it hears from a leader or gives its vote before. [RandomizedTimeouts, §5.2]", "Before, S1 led: S1 steps down: term 2 has begun. S3 had opened it. [StepDownOnHigherTerm, §5.1] <- 320.000 S1 steps down: term 2 has begun <- 300.000 S3 starts an election in term 2"]);
-    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S3" }"#, &["320.000 ms: S2 votes for S3 in term 2.", "S2 had given no one else its vote of term 2, and S3's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 320.000 S2 votes for S3 in term 2", "S2's vote to S3 meets a cut link. <- 330.000 S2's vote to S3 meets a cut link"]);
+    run.says(r#"{ "about": "replica", "replica": "S3" }"#, &["S3 waits for votes in term 2.", "S3 is a candidate in term 2 with votes from S3: 1 of 3. It needs 2; without them it tries again at 2,480.341 ms. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2", "S3's requests reach S1 and S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut", "S1's vote to S3 is blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link", "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link"]);
+    run.says(r#"{ "about": "leader" }"#, &["Nobody leads yet: S3 is a candidate in term 2 and has 1 of 3 votes.", "S3's requests reach S1 and S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut", "S3 is a candidate in term 2 with votes from S3: 1 of 3. It needs 2; without them it tries again at 2,480.341 ms. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2", "S1's vote to S3 is blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link", "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link", "S1 stands for election at 1,887.821 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led: S1 steps down: term 2 has begun. S3 had started it. [StepDownOnHigherTerm, §5.1] <- 320.000 S1 steps down: term 2 has begun <- 300.000 S3 starts an election in term 2"]);
+    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S3" }"#, &["320.000 ms: S2 votes for S3 in term 2.", "S2 had not voted for anyone else in term 2, and S3's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 320.000 S2 votes for S3 in term 2", "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link"]);
 }
 
 #[test]
@@ -23,7 +23,7 @@ fn a_candidate_that_nobody_hears_is_told_that_its_requests_are_cut() {
         r#"{ "at_ms": 200, "do": "cut", "links": [["S3", "S1"], ["S3", "S2"]] }, { "at_ms": 210, "do": "crash", "replica": "S1" },
             { "at_ms": 300, "do": "time_out", "replica": "S3" }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["Nobody can lead: no replica reaches and hears as many voters as it takes, 2.", "S1 is down since 210.000 ms. <- 210.000 S1 crashes", "S2's requests reach S3, but the answers are cut: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S2 is cut", "S3 hears S2, but the requests that it sends there are cut: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S2 is cut", "S3 stands in term 2 and has the votes of S3: 1 of 3. It needs 2; without them it tries again at 2,480.341 ms. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2", "S3's RequestVote to S2 meets a cut link. <- 310.000 S3's RequestVote to S2 meets a cut link", "S2 stands for election at 2,735.873 ms, unless it hears from a leader or gives its vote before. [RandomizedTimeouts, §5.2]", "Before, S1 led: S1 crashes. <- 210.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &["Nobody can lead: no replica reaches and hears enough voters; a majority is 2.", "S1 has been down since 210.000 ms. <- 210.000 S1 crashes", "S2's requests reach S3, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S2 is cut", "S3 hears S2, but its own requests are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S2 is cut", "S3 is a candidate in term 2 with votes from S3: 1 of 3. It needs 2; without them it tries again at 2,480.341 ms. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2", "S3's RequestVote to S2 is blocked by a cut link. <- 310.000 S3's RequestVote to S2 is blocked by a cut link", "S2 stands for election at 2,735.873 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led: S1 crashes. <- 210.000 S1 crashes"]);
 }
 
 /// S1 leads and hears nobody, while its heartbeats arrive.
@@ -45,8 +45,8 @@ fn deaf_leader(millis: u64, settings: &str) -> super::Asked {
 fn a_leader_whose_heartbeats_arrive_is_told_that_the_answers_are_cut() {
     // Dissertation §6.2
     let run = deaf_leader(400, r#", "check_quorum": true"#);
-    run.says(r#"{ "about": "leader" }"#, &["S1 leads term 1, since 90.000 ms, but hears no majority.", "S1's messages reach S2 and S3, but the answers are cut. It counts S1 only, 1 of 3, and needs 2 to commit anything; unless more answer it steps down at 3,090.000 ms (CheckQuorum). [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut", "It won term 1 with the votes of S1 and S2: a majority of those who were voters then. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with the votes of S1, S2"]);
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 waits until a quorum holds entries 2 to 3.", "S2 gets what S1 sends, but its answers are cut. <- 200.000 The link from S2 to S1 is cut", "S3 gets what S1 sends, but its answers are cut. <- 200.000 The link from S3 to S1 is cut", "S1's messages reach S2 and S3, but the answers are cut. It counts S1 only, 1 of 3, and needs 2 to commit anything; unless more answer it steps down at 3,090.000 ms (CheckQuorum). [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut"]);
+    run.says(r#"{ "about": "leader" }"#, &["S1 leads term 1, since 90.000 ms, but does not hear from a majority.", "S1's messages reach S2 and S3, but the answers are blocked. It counts S1 only, 1 of 3, and needs 2 to commit anything; unless more replicas answer, it steps down at 3,090.000 ms (CheckQuorum). [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2"]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 waits until a quorum holds entries 2 to 3.", "S2 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S2 to S1 is cut", "S3 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S3 to S1 is cut", "S1's messages reach S2 and S3, but the answers are blocked. It counts S1 only, 1 of 3, and needs 2 to commit anything; unless more replicas answer, it steps down at 3,090.000 ms (CheckQuorum). [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut"]);
 }
 
 #[test]
@@ -57,8 +57,8 @@ fn an_entry_whose_copies_are_not_acknowledged_since_the_answers_are_cut_says_so(
         &[
             "Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.",
             "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]",
-            "S2 gets what S1 sends, but its answers are cut. <- 200.000 The link from S2 to S1 is cut",
-            "S3 gets what S1 sends, but its answers are cut. <- 200.000 The link from S3 to S1 is cut",
+            "S2 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S2 to S1 is cut",
+            "S3 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S3 to S1 is cut",
         ],
     );
 }
@@ -67,7 +67,7 @@ fn an_entry_whose_copies_are_not_acknowledged_since_the_answers_are_cut_says_so(
 fn a_read_that_waits_for_answers_that_are_cut_says_so() {
     // Dissertation §6.4
     let run = deaf_leader(400, r#", "reads": "read_index""#);
-    run.says(r#"{ "about": "request", "client": "C2" }"#, &["C2's get x waits at S1 for S1 to be sure that it still leads.", "Read 1 waits until a quorum has answered the heartbeats of round 1: so far S1. Then the store is read as of entry 1 or later. [ReadAfterConfirmation, §8]", "S1's messages reach S2 and S3, but the answers are cut. It counts S1 only, 1 of 3, and needs 2 to commit anything; without CheckQuorum it leads on until it hears of a later term. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut", "C2 does not ask elsewhere: it wants to hear what this replica says."]);
+    run.says(r#"{ "about": "request", "client": "C2" }"#, &["C2's get x waits at S1 until S1 confirms that it still leads.", "Read 1 waits until a quorum has answered the heartbeats of round 1: so far S1. Then the store is read at entry 1 or later. [ReadAfterConfirmation, §8]", "S1's messages reach S2 and S3, but the answers are blocked. It counts S1 only, 1 of 3, and needs 2 to commit anything; without CheckQuorum it stays leader until it hears of a later term. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut", "C2 does not retry elsewhere: the request was for this replica only."]);
 }
 
 #[test]
@@ -78,9 +78,9 @@ fn a_request_that_waits_for_answers_that_are_cut_says_so() {
             "C1's put x=3 waits at S1 until its entry 2 of term 1 is committed there.",
             "Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.",
             "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]",
-            "S2 gets what S1 sends, but its answers are cut. <- 200.000 The link from S2 to S1 is cut",
-            "S3 gets what S1 sends, but its answers are cut. <- 200.000 The link from S3 to S1 is cut",
-            "C1 does not ask elsewhere: it wants to hear what this replica says.",
+            "S2 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S2 to S1 is cut",
+            "S3 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S3 to S1 is cut",
+            "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
 }

@@ -13,7 +13,7 @@ fn a_request_that_was_carried_out_tells_how_long_it_took() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "S1 answered C1's put x=3: ok, at 280.000 ms, 80.000 ms after it was asked.",
+            "S1 answered C1's put x=3: ok, at 280.000 ms, 80.000 ms after the request.",
             "S1 led, and carried it out. <- 280.000 S1's answer reaches C1: ok",
         ],
     );
@@ -23,7 +23,7 @@ fn a_request_that_was_carried_out_tells_how_long_it_took() {
 fn a_redirect_on_the_way_is_told_with_its_reason() {
     // §8
     let run = after(500, &of_the_menu("leadership-transfer"));
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=1: ok, at 354.318 ms, 104.318 ms after it was asked.", "S1 led, and carried it out. <- 354.318 S1's answer reaches C1: ok", "S3 sent C1 on to S1, which it followed in term 1: only a leader carries out requests. <- 113.025 S3 follows S1 in term 1 <- 286.073 S3's answer reaches C1: redirect"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=1: ok, at 354.318 ms, 104.318 ms after the request.", "S1 led, and carried it out. <- 354.318 S1's answer reaches C1: ok", "S3 redirected C1 to S1, which it followed in term 1: only a leader carries out requests. <- 113.025 S3 follows S1 in term 1 <- 286.073 S3's answer reaches C1: redirect"]);
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn a_follower_sends_on_whoever_asks_it() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S2", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S2 answered C1's put x=3: redirect, at 240.000 ms, 40.000 ms after it was asked.", "S2 sent C1 on to S1, which it followed in term 1: only a leader carries out requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S2 answered C1's put x=3: redirect, at 240.000 ms, 40.000 ms after the request.", "S2 redirected C1 to S1, which it followed in term 1: only a leader carries out requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn a_compare_and_set_that_failed_was_carried_out() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "compare_and_set", "key": "x", "expect": "1", "value": "2" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's compare-and-set x: 1→2: fail, at 280.000 ms, 80.000 ms after it was asked.", r#"S1 carried it out in the order of the log, and x was not "1" there. <- 280.000 S1's answer reaches C1: fail"#]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's compare-and-set x: 1→2: fail, at 280.000 ms, 80.000 ms after the request.", r#"S1 carried it out in log order, and x was not "1" there. <- 280.000 S1's answer reaches C1: fail"#]);
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn a_session_that_expired_says_so() {
         900,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "asking": { "sessions": true, "sessions_kept": 1 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "1" }, { "at_ms": 400, "do": "request", "client": "C2", "to": "leader", "op": "put", "key": "x", "value": "2" }, { "at_ms": 600, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "3" }] }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: expired, at 680.000 ms, 80.000 ms after it was asked.", "Its session is not among the 1 that are kept open, so nobody knows whether it was carried out before. [ApplyOnce, §8] <- 680.000 S1's answer reaches C1: session expired"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: expired, at 680.000 ms, 80.000 ms after the request.", "Its session is not among the 1 that are kept open, so nobody knows whether it was carried out before. [ApplyOnce, §8] <- 680.000 S1's answer reaches C1: session expired"]);
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn an_answer_on_its_way_is_told_with_its_arrival() {
     );
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
-        &["S1 has answered C1's put x=3: that would arrive at 280.000 ms."],
+        &["S1 has answered C1's put x=3: the answer would arrive at 280.000 ms."],
     );
 }
 
@@ -97,9 +97,9 @@ fn a_request_waits_for_its_entry() {
             "C1's put x=3 waits at S1 until its entry 2 of term 1 is committed there.",
             "Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.",
             "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]",
-            "S2 is down since 205.000 ms. <- 205.000 S2 crashes",
+            "S2 has been down since 205.000 ms. <- 205.000 S2 crashes",
             "S3 has it, and its answer would arrive at S1 at 260.000 ms.",
-            "C1 does not ask elsewhere: it wants to hear what this replica says.",
+            "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
 }
@@ -112,7 +112,7 @@ fn a_request_waits_where_no_leader_is_known() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S2", "op": "put", "key": "x", "value": "3" }, { "at_ms": 10, "do": "crash", "replica": "S1" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 waits at S2, which knows no leader to send it to.", "Nobody leads: the next election timer, S3's, runs out at 1,590.040 ms.", "S1 is down since 10.000 ms. <- 10.000 S1 crashes", "S3 stands for election at 1,590.040 ms, unless it hears from a leader or gives its vote before. [RandomizedTimeouts, §5.2]", "C1 does not ask elsewhere: it wants to hear what this replica says."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 waits at S2, which knows no leader to send it to.", "Nobody leads: the next election timer, S3's, runs out at 1,590.040 ms.", "S1 has been down since 10.000 ms. <- 10.000 S1 crashes", "S3 stands for election at 1,590.040 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "C1 does not retry elsewhere: the request was for this replica only."]);
 }
 
 #[test]
@@ -123,14 +123,14 @@ fn a_request_waits_while_the_leader_hands_over() {
         322,
         r#"{ "at_ms": 300, "do": "transfer", "replica": "S2" }, { "at_ms": 301, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 waits at S1, which takes nothing while it hands over to S2.", "S1 leads term 1, since 90.000 ms.", "S2 is in term 2: S1 steps down as soon as it hears of that. [StepDownOnHigherTerm, §5.1] <- 320.000 S2 starts an election in term 2", "It hands over to S2, and leads on if that has not taken over by 1,800.000 ms. <- 300.000 S1 begins to hand over to S2", "It won term 1 with the votes of S1 and S2: a majority of those who were voters then. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with the votes of S1, S2", "C1 does not ask elsewhere: it wants to hear what this replica says."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 waits at S1, which accepts no requests while it hands over to S2.", "S1 leads term 1, since 90.000 ms.", "S2 is in term 2: S1 steps down as soon as it hears of that. [StepDownOnHigherTerm, §5.1] <- 320.000 S2 starts an election in term 2", "It hands over to S2, but stays leader if the transfer is not done by 1,800.000 ms. <- 300.000 S1 begins to hand over to S2", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2", "C1 does not retry elsewhere: the request was for this replica only."]);
 }
 
 #[test]
 fn a_request_waits_where_the_leader_is_not_heard() {
     // Dissertation §6.2
     let run = after(1000, &of_the_menu("check-quorum"));
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put color=red waits at S1, which knows no leader to send it to.", "The link from S5 to S1 is cut. <- 420.000 S1, S2 are cut off from the rest", "S5 leads term 2, since 676.034 ms.", "It won term 2 with the votes of S3, S4 and S5: a majority of those who were voters then. [MajorityOfVoters, §5.2] <- 676.034 S5 wins term 2 with the votes of S3, S4, S5", "Before, S1 led, and S5 did not hear it: S1, S2 are cut off from the rest. <- 420.000 S1, S2 are cut off from the rest", "Before, S1 led: S1 steps down in term 1: no majority within an election timeout, only S1, S2. <- 574.378 S1 steps down in term 1: no majority within an election timeout, only S1, S2", "C1 asks once, as all clients of this run, and goes where it is sent on to."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put color=red waits at S1, which knows no leader to send it to.", "The link from S5 to S1 is cut. <- 420.000 S1, S2 are cut off from the rest", "S5 leads term 2, since 676.034 ms.", "It won term 2 with votes from S3, S4 and S5: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 676.034 S5 wins term 2 with votes from S3, S4, S5", "Earlier, S1 led, but S5 could not hear it: S1, S2 are cut off from the rest. <- 420.000 S1, S2 are cut off from the rest", "Earlier, S1 led: S1 steps down in term 1: no majority answered within an election timeout, only S1, S2. <- 574.378 S1 steps down in term 1: no majority answered within an election timeout, only S1, S2", "C1 sends each request once and follows redirects."]);
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn a_read_waits_for_its_round() {
         230,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "reads": "read_index" }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x" }] }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's get x waits at S1 for S1 to be sure that it still leads.", "Read 1 waits until a quorum has answered the heartbeats of round 1: so far S1. Then the store is read as of entry 1 or later. [ReadAfterConfirmation, §8]", "C1 does not ask elsewhere: it wants to hear what this replica says."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's get x waits at S1 until S1 confirms that it still leads.", "Read 1 waits until a quorum has answered the heartbeats of round 1: so far S1. Then the store is read at entry 1 or later. [ReadAfterConfirmation, §8]", "C1 does not retry elsewhere: the request was for this replica only."]);
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn a_read_waits_for_the_first_commit_of_the_term() {
         120,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "reads": "read_index" }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 95, "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x" }] }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's get x waits at S1 for S1 to be sure that it still leads.", "Read 1 waits until an entry of S1's own term 1 is committed. [ReadAfterOwnCommit, dissertation §6.4]", "C1 does not ask elsewhere: it wants to hear what this replica says."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's get x waits at S1 until S1 confirms that it still leads.", "Read 1 waits until an entry of S1's own term 1 is committed. [ReadAfterOwnCommit, dissertation §6.4]", "C1 does not retry elsewhere: the request was for this replica only."]);
 }
 
 #[test]
@@ -163,10 +163,10 @@ fn a_request_that_names_the_leader_waits_for_another() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "C1's get x waits at S3: its client had no answer from S1, whom S3 takes for the leader, too.",
-            "S1 is down since 300.000 ms. <- 300.000 S1 crashes",
-            "S3 sends it on when S1 is heard again, or when it is given up, at 2,460.341 ms at the earliest.",
-            "C1 asks once, as all clients of this run, and goes where it is sent on to.",
+            "C1's get x waits at S3: its client had no answer from S1, but S3 knows no other leader.",
+            "S1 has been down since 300.000 ms. <- 300.000 S1 crashes",
+            "S3 redirects it when it hears from S1 again or gives up on it, at 2,460.341 ms at the earliest.",
+            "C1 sends each request once and follows redirects.",
         ],
     );
 }
@@ -183,8 +183,8 @@ fn a_crash_forgets_who_was_waiting() {
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "C1's put x=3 will not be answered by S1.",
-            "S1 crashes. It forgot who was waiting. <- 230.000 S1 crashes",
-            "C1 does not ask elsewhere: it wants to hear what this replica says.",
+            "S1 crashes. It lost its pending requests. <- 230.000 S1 crashes",
+            "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
 }
@@ -202,7 +202,7 @@ fn a_request_that_finds_its_replica_down_is_lost() {
         &[
             "C1's put x=3 will not be answered by S1.",
             "C1's request finds S1 down. <- 220.000 C1's request finds S1 down",
-            "C1 does not ask elsewhere: it wants to hear what this replica says.",
+            "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
 }
@@ -219,8 +219,8 @@ fn an_impatient_client_asks_again() {
         &[
             "C1's put x=3 will not be answered by S2.",
             "C1's request finds S2 down. <- 270.000 C1's request finds S2 down",
-            "C1 asks again at 350.000 ms if no answer comes.",
-            "C1 has no answer and asks again. <- 250.000 C1 has no answer and asks again",
+            "C1 retries at 350.000 ms if no answer comes.",
+            "C1 gets no answer and retries. <- 250.000 C1 gets no answer and retries",
         ],
     );
 }
@@ -232,7 +232,13 @@ fn a_request_waits_for_its_session() {
         220,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "asking": { "sessions": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "1" }] }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1", "number": 0 }"#, &["C1's put x=1 has not left since it was asked at 200.000 ms: C1 waits for its session to be opened.", "S2 has answered C1's open a session: that would arrive at 240.000 ms. [ApplyOnce, §8]"]);
+    run.says(
+        r#"{ "about": "request", "client": "C1", "number": 0 }"#,
+        &[
+            "C1's put x=1 has been queued since 200.000 ms: C1 waits for its session to be opened.",
+            "S2 has answered C1's open a session: the answer would arrive at 240.000 ms. [ApplyOnce, §8]",
+        ],
+    );
 }
 
 #[test]
@@ -242,18 +248,15 @@ fn who_has_asked_nothing_waits_for_nothing() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C2" }"#, &["C2 has asked nothing yet."]);
-    run.says(
-        r#"{ "about": "request", "client": "C2", "number": 0 }"#,
-        &["Request 0 of the run is none of C2."],
-    );
+    run.says(r#"{ "about": "request", "client": "C2" }"#, &["C2 has not sent a request yet."]);
+    run.says(r#"{ "about": "request", "client": "C2", "number": 0 }"#, &["Request 0 did not come from C2."]);
 }
 
 /// §5.6: a replica that its disk holds up reads what has arrived when that is done.
 #[test]
 fn a_request_that_arrived_while_the_disk_is_busy_waits_to_be_read() {
     let run = after(800, BUSY_DISK);
-    run.says(r#"{ "about": "request", "client": "C2" }"#, &["C2's put b=2 has arrived at S1, which reads it when its disk is done, at 1,020.000 ms at the earliest.", "S1 waits for its disk until 1,020.000 ms, hears nothing and sends nothing. <- 620.000 S1 waits for its disk until 1,020.000 ms, hears nothing and sends nothing"]);
+    run.says(r#"{ "about": "request", "client": "C2" }"#, &["C2's put b=2 has arrived at S1, which reads it when its disk is done, at 1,020.000 ms at the earliest.", "S1 waits for its disk until 1,020.000 ms and cannot send or receive. <- 620.000 S1 waits for its disk until 1,020.000 ms and cannot send or receive"]);
 }
 
 #[test]
@@ -298,15 +301,15 @@ fn a_get_tells_which_put_it_found_and_which_came_later_in_the_log() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "S1 answered C1's get x: ok, at 250.000 ms, 80.000 ms after it was asked.",
+            "S1 answered C1's get x: ok, at 250.000 ms, 80.000 ms after the request.",
             "S1 led, and carried it out. <- 250.000 S1's answer reaches C1: ok",
-            "In the log it stands at 4, behind put x=3 at 2, which it found, and before put x=4 at 5.",
+            "It is in the log at index 4, after put x=3 at 2, which it read, and before put x=4 at 5.",
         ],
     );
     run.says(
         r#"{ "about": "request", "client": "C1", "number": 1 }"#,
         &[
-            "S1 answered C1's get y: ok, at 240.000 ms, 80.000 ms after it was asked.",
+            "S1 answered C1's get y: ok, at 240.000 ms, 80.000 ms after the request.",
             "S1 led, and carried it out. <- 240.000 S1's answer reaches C1: ok",
         ],
     );
@@ -322,7 +325,7 @@ fn a_leader_whose_entry_gave_way_to_another_took_the_request() {
            { "at_ms": 235, "do": "isolate", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" },
            { "at_ms": 400, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: redirect, at 580.000 ms, 380.000 ms after it was asked.", "S1 led, and wrote it to its log as entry 2 of term 1, but another one was committed there. <- 220.000 S1 appends put x=3 at 2, term 1", "S1 sent C1 on to S2, which it followed in term 2: only a leader carries out requests. <- 560.000 S1 follows S2 in term 2 <- 580.000 S1's answer reaches C1: redirect"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: redirect, at 580.000 ms, 380.000 ms after the request.", "S1 led, and wrote it to its log as entry 2 of term 1, but a different entry was committed there. <- 220.000 S1 appends put x=3 at 2, term 1", "S1 redirected C1 to S2, which it followed in term 2: only a leader carries out requests. <- 560.000 S1 follows S2 in term 2 <- 580.000 S1's answer reaches C1: redirect"]);
 }
 
 #[test]
@@ -339,8 +342,8 @@ fn the_end_of_another_request_of_the_same_client_is_no_reason() {
         r#"{ "about": "request", "client": "C1", "number": 0 }"#,
         &[
             "C1's put x=3 will not be answered by S1.",
-            "S1 crashes. It forgot who was waiting. <- 230.000 S1 crashes",
-            "C1 does not ask elsewhere: it wants to hear what this replica says.",
+            "S1 crashes. It lost its pending requests. <- 230.000 S1 crashes",
+            "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
     run.says(
@@ -348,7 +351,7 @@ fn the_end_of_another_request_of_the_same_client_is_no_reason() {
         &[
             "C1's get y will not be answered by S1.",
             "C1's request to S1 is dropped. <- 210.000 C1's request to S1 is dropped",
-            "C1 does not ask elsewhere: it wants to hear what this replica says.",
+            "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
 }
@@ -371,9 +374,9 @@ fn a_get_did_not_find_a_put_that_was_repeated() {
     run.says(
         r#"{ "about": "request", "client": "C2" }"#,
         &[
-            "S1 answered C2's get x: ok, at 800.000 ms, 80.000 ms after it was asked.",
+            "S1 answered C2's get x: ok, at 800.000 ms, 80.000 ms after the request.",
             "S1 led, and carried it out. <- 800.000 S1's answer reaches C2: ok",
-            "In the log it stands at 9, behind put x=4 at 7, which it found.",
+            "It is in the log at index 9, after put x=4 at 7, which it read.",
         ],
     );
 }
@@ -389,13 +392,13 @@ fn a_get_did_not_find_a_compare_and_set_that_failed() {
            { "at_ms": 215, "do": "request", "client": "C1", "to": "S1", "op": "compare_and_set", "key": "x", "expect": "3", "value": "5" },
            { "at_ms": 220, "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C2" }"#, &["S1 answered C2's get x: ok, at 290.000 ms, 80.000 ms after it was asked.", "S1 led, and carried it out. <- 290.000 S1's answer reaches C2: ok", "In the log it stands at 4, behind put x=3 at 2, which it found, and before compare-and-set x: 3→5 at 5."]);
+    run.says(r#"{ "about": "request", "client": "C2" }"#, &["S1 answered C2's get x: ok, at 290.000 ms, 80.000 ms after the request.", "S1 led, and carried it out. <- 290.000 S1's answer reaches C2: ok", "It is in the log at index 4, after put x=3 at 2, which it read, and before compare-and-set x: 3→5 at 5."]);
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "S1 answered C1's get x: ok, at 320.000 ms, 100.000 ms after it was asked.",
+            "S1 answered C1's get x: ok, at 320.000 ms, 100.000 ms after the request.",
             "S1 led, and carried it out. <- 320.000 S1's answer reaches C1: ok",
-            "In the log it stands at 6, behind compare-and-set x: 3→5 at 5, which it found.",
+            "It is in the log at index 6, after compare-and-set x: 3→5 at 5, which it read.",
         ],
     );
 }

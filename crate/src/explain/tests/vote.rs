@@ -10,21 +10,21 @@ fn a_leader_says_that_it_leads() {
         r#"{ "replicas": 3, "network": { "latency_ms": [20, 20] }, "raft": { "pre_vote": true }, "actions": [
             { "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 350, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S1", "candidate": "S3" }"#, &["370.000 ms: S1 would not vote for S3: S1 leads.", "S1 leads, and keeps to its own leadership (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with the votes of S1, S2 <- 370.000 S1 would not vote for S3: S1 leads"]);
+    run.says(r#"{ "about": "vote", "voter": "S1", "candidate": "S3" }"#, &["370.000 ms: S1 would not vote for S3: S1 leads.", "S1 is the leader, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 370.000 S1 would not vote for S3: S1 leads"]);
 }
 
 #[test]
 fn a_vote_tells_why_it_was_given() {
     // §5.2, §5.4.1
     let run = led(3, 300, "");
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had given no one else its vote of term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1"]);
 }
 
 #[test]
 fn a_vote_on_its_way_is_told_with_its_arrival() {
     // §5.2
     let run = led(3, 75, "");
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had given no one else its vote of term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "It is on its way, and would arrive at S1 at 90.000 ms."]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "It is on its way, and would arrive at S1 at 90.000 ms."]);
 }
 
 #[test]
@@ -34,14 +34,14 @@ fn a_vote_leaves_when_it_is_durable() {
         75,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "disk": { "sync_ms_of": { "S2": 40 } }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had given no one else its vote of term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "It leaves when it is durable: S2's disk is ready at 110.000 ms. [PersistBeforeReply, Figure 2]"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "It leaves when it is durable: S2's disk is ready at 110.000 ms. [PersistBeforeReply, Figure 2]"]);
 }
 
 #[test]
 fn a_vote_that_was_lost_is_told() {
     // §5.2
     let run = led(3, 110, r#"{ "at_ms": 75, "do": "cut", "links": [["S2", "S1"]] }"#);
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had given no one else its vote of term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "S2's vote to S1 meets a cut link. <- 90.000 S2's vote to S1 meets a cut link"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "S2's vote to S1 is blocked by a cut link. <- 90.000 S2's vote to S1 is blocked by a cut link"]);
 }
 
 #[test]
@@ -53,14 +53,14 @@ fn a_vote_that_came_before_is_not_counted() {
         r#"{ "at_ms": 55, "do": "crash", "replica": "S3" }, { "at_ms": 56, "do": "crash", "replica": "S4" },
         { "at_ms": 57, "do": "crash", "replica": "S5" }, { "at_ms": 80, "do": "duplicate", "message": 5 }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had given no one else its vote of term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "S1 does not count S2's vote of term 1, which is late or came before. [CountVotersOfThisTerm, §5.2] <- 90.000 S1 does not count S2's vote of term 1, which is late or came before"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "S1 does not count S2's vote of term 1, which is late or a duplicate. [CountVotersOfThisTerm, §5.2] <- 90.000 S1 does not count S2's vote of term 1, which is late or a duplicate"]);
 }
 
 #[test]
 fn a_candidate_votes_for_itself() {
     // §5.2
     let run = led(3, 60, "");
-    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &["50.000 ms: S1 votes for itself in term 1.", "A candidate votes for itself, and so for no one else in its term. [VoteOncePerTerm, §5.2] <- 50.000 S1 votes for itself in term 1"]);
+    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &["50.000 ms: S1 votes for itself in term 1.", "A candidate votes for itself, so it cannot vote for anyone else in that term. [VoteOncePerTerm, §5.2] <- 50.000 S1 votes for itself in term 1"]);
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn a_candidate_is_not_asked_for_its_own_vote() {
     let run = led(3, 60, "");
     run.says(
         r#"{ "about": "vote", "voter": "S1", "candidate": "S1" }"#,
-        &["S1 asks nobody but others for their votes."],
+        &["S1 does not send itself a vote request."],
     );
 }
 
@@ -88,7 +88,7 @@ fn a_candidate_whose_log_is_behind_is_refused() {
         560,
         r#"{ "at_ms": 150, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 500, "do": "heal" }, { "at_ms": 500, "do": "crash", "replica": "S1" }, { "at_ms": 501, "do": "time_out", "replica": "S3" }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["521.000 ms: S2 refuses its vote to S3: S3's log ends at entry 1, S2's at entry 2.", "S3's log ends with entry 1 of term 1, S2's with entry 2 of term 1: the later term, or in the same term the greater index, is more up to date. [CandidateLogUpToDate, §5.4.1] <- 240.000 S2 appends put x=3 at 2, term 1 <- 110.000 S3 appends no-op at 1, term 1 <- 521.000 S2 refuses its vote to S3: S3's log ends at entry 1, S2's at entry 2"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["521.000 ms: S2 refuses its vote to S3: S3's log ends at entry 1, S2's at entry 2.", "S3's log ends with entry 1 of term 1, S2's with entry 2 of term 1: the later term is more up to date, or the longer log if the terms are equal. [CandidateLogUpToDate, §5.4.1] <- 240.000 S2 appends put x=3 at 2, term 1 <- 110.000 S3 appends no-op at 1, term 1 <- 521.000 S2 refuses its vote to S3: S3's log ends at entry 1, S2's at entry 2"]);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn a_candidate_of_an_earlier_term_is_refused() {
         95,
         r#"{ "at_ms": 40, "do": "time_out", "replica": "S2" }, { "at_ms": 45, "do": "time_out", "replica": "S2" }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &["70.000 ms: S2 refuses its vote to S1: S1 is in term 1, S2 in term 2.", "S1 asked in term 1, which was over for S2: it was in term 2. [RefuseStaleTerm, §5.1] <- 45.000 S2 starts an election in term 2 <- 70.000 S2 refuses its vote to S1: S1 is in term 1, S2 in term 2"]);
+    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &["70.000 ms: S2 refuses its vote to S1: S1 is in term 1, S2 in term 2.", "S1 asked in term 1, but S2 was already in term 2. [RefuseStaleTerm, §5.1] <- 45.000 S2 starts an election in term 2 <- 70.000 S2 refuses its vote to S1: S1 is in term 1, S2 in term 2"]);
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn a_replica_that_hears_its_leader_keeps_to_it() {
         560,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true, "check_quorum": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["520.000 ms: S2 would not vote for S3: S2 has heard from S1 as leader.", "S2 may have heard S1 within the least election timeout, 1,500.000 ms, and keeps to it (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 520.000 S2 would not vote for S3: S2 has heard from S1 as leader"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["520.000 ms: S2 would not vote for S3: S2 has heard from S1 as leader.", "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 520.000 S2 would not vote for S3: S2 has heard from S1 as leader"]);
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn a_replica_votes_for_no_one_while_a_lease_may_last() {
         560,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "reads": "lease" }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S3" }"#, &["500.000 ms: S3 does not stand for election: until 1,810.000 ms a leader that it heard, or may have heard, can hold a lease.", "S3 has promised to vote for no one before 1,810.000 ms, since a leader may read by its lease. [LeaseShorterThanTimeout, dissertation §6.4.1] <- 110.000 S3 follows S1 in term 1 <- 500.000 S3 does not stand for election: until 1,810.000 ms a leader that it heard, or may have heard, can hold a lease"]);
+    run.says(r#"{ "about": "vote", "voter": "S3" }"#, &["500.000 ms: S3 does not stand for election: until 1,810.000 ms a recent leader may still hold a lease.", "S3 has promised not to vote before 1,810.000 ms, because a leader may be serving reads under its lease. [LeaseShorterThanTimeout, dissertation §6.4.1] <- 110.000 S3 follows S1 in term 1 <- 500.000 S3 does not stand for election: until 1,810.000 ms a recent leader may still hold a lease"]);
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn a_request_on_its_way_is_told_with_its_arrival() {
         r#"{ "about": "vote", "voter": "S2" }"#,
         &[
             "S2 has not decided on S1's request for its vote.",
-            "S2 is asked at 70.000 ms, when the request arrives.",
+            "S2 gets the request at 70.000 ms.",
             "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1",
         ],
     );
@@ -144,7 +144,7 @@ fn a_request_that_was_lost_left_the_voter_unasked() {
         r#"{ "about": "vote", "voter": "S2" }"#,
         &[
             "S2 has not decided on S1's request for its vote.",
-            "S1's RequestVote to S2 meets a cut link. <- 70.000 S1's RequestVote to S2 meets a cut link",
+            "S1's RequestVote to S2 is blocked by a cut link. <- 70.000 S1's RequestVote to S2 is blocked by a cut link",
             "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1",
         ],
     );
@@ -158,7 +158,7 @@ fn a_voter_that_is_down_does_not_vote() {
         r#"{ "about": "vote", "voter": "S2" }"#,
         &[
             "S2 has not decided on S1's request for its vote.",
-            "S2 is down since 20.000 ms. <- 20.000 S2 crashes",
+            "S2 has been down since 20.000 ms. <- 20.000 S2 crashes",
             "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1",
         ],
     );
@@ -171,7 +171,7 @@ fn whoever_is_no_voter_is_not_asked() {
         60,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "voters": ["S1", "S2"], "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S3" }"#, &["S3 has not decided on S1's request for its vote.", "S1 asks only the voters of the configuration of the start, and S3 is none. [MajorityOfVoters, §5.2]", "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1"]);
+    run.says(r#"{ "about": "vote", "voter": "S3" }"#, &["S3 has not decided on S1's request for its vote.", "S1 asks only the voters of the initial configuration, and S3 is not one of them. [MajorityOfVoters, §5.2]", "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1"]);
 }
 
 #[test]
@@ -192,14 +192,14 @@ fn a_pre_vote_binds_to_nothing() {
         75,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 would vote for S1 in term 1.", "S2 heard no leader, and S1's log is not behind its own. That binds S2 to nothing in term 1. <- 70.000 S2 would vote for S1 in term 1"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 would vote for S1 in term 1.", "S2 has not heard from a leader, and S1's log is not behind its own. A pre-vote does not bind S2 in term 1. <- 70.000 S2 would vote for S1 in term 1"]);
 }
 
 #[test]
 fn a_pre_vote_of_an_earlier_term_is_refused() {
     // Dissertation §9.6
     let run = after(700, &of_the_menu("check-quorum"));
-    run.says(r#"{ "about": "vote", "voter": "S4" }"#, &["657.148 ms: S4 would not vote for S3: S3 is in term 1, S4 in term 2.", "S3 asked in term 1, which was over for S4: it was in term 2. [AnswerStalePreVote, §5.1] <- 654.431 S4 enters term 2 <- 657.148 S4 would not vote for S3: S3 is in term 1, S4 in term 2"]);
+    run.says(r#"{ "about": "vote", "voter": "S4" }"#, &["657.148 ms: S4 would not vote for S3: S3 is in term 1, S4 in term 2.", "S3 asked in term 1, but S4 was already in term 2. [AnswerStalePreVote, §5.1] <- 654.431 S4 enters term 2 <- 657.148 S4 would not vote for S3: S3 is in term 1, S4 in term 2"]);
 }
 
 #[test]
@@ -210,7 +210,7 @@ fn a_request_that_is_still_on_its_way_when_the_election_is_over_was_sent() {
         r#"{ "about": "vote", "voter": "S3", "candidate": "S1" }"#,
         &[
             "S3 has not decided on S1's request for its vote.",
-            "S3 is asked at 370.000 ms, when the request arrives.",
+            "S3 gets the request at 370.000 ms.",
             "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1",
         ],
     );
@@ -225,7 +225,7 @@ fn a_voter_that_is_asked_again_gives_the_same_vote() {
             { "at_ms": 10, "do": "cut", "links": [["S2", "S1"], ["S3", "S1"], ["S4", "S1"], ["S5", "S1"]] },
             { "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["160.000 ms: S2 votes for S1 in term 1.", "S2 had given no one else its vote of term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 160.000 S2 votes for S1 in term 1", "S2's vote to S1 meets a cut link. <- 170.000 S2's vote to S1 meets a cut link"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["160.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 160.000 S2 votes for S1 in term 1", "S2's vote to S1 is blocked by a cut link. <- 170.000 S2's vote to S1 is blocked by a cut link"]);
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn a_leader_that_no_one_hears_keeps_to_its_leadership_all_the_same() {
             { "at_ms": 50, "do": "time_out", "replica": "S1" },
             { "at_ms": 500, "do": "cut", "links": [["S1", "S2"], ["S1", "S3"], ["S2", "S3"], ["S3", "S2"]] }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &["1,873.969 ms: S1 would not vote for S2: S1 leads.", "S1 leads, and keeps to its own leadership (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with the votes of S1, S2 <- 1,873.969 S1 would not vote for S2: S1 leads"]);
+    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &["1,873.969 ms: S1 would not vote for S2: S1 leads.", "S1 is the leader, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 1,873.969 S1 would not vote for S2: S1 leads"]);
 }
 
 #[test]
@@ -247,7 +247,7 @@ fn a_leader_that_restarts_and_asks_was_heard_as_leader() {
         545,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "crash", "replica": "S1" }, { "at_ms": 510, "do": "restart", "replica": "S1" }, { "at_ms": 520, "do": "time_out", "replica": "S1" }, { "at_ms": 542, "do": "tune", "raft": { "election_timeout_ms": [300, 600] } }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &["540.000 ms: S2 would not vote for S1: S2 has heard from S1 as leader.", "S2 may have heard S1 within the least election timeout, 1,500.000 ms, and keeps to it (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 540.000 S2 would not vote for S1: S2 has heard from S1 as leader"]);
+    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &["540.000 ms: S2 would not vote for S1: S2 has heard from S1 as leader.", "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 540.000 S2 would not vote for S1: S2 has heard from S1 as leader"]);
 }
 
 #[test]

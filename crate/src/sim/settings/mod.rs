@@ -54,16 +54,16 @@ declare! {
 
         /// the maximum number of entries in one AppendEntries; fewer if commands are long
         max_batch Always Whole(1, 10_000) at (raft.max_batch)
-            => max_batch: usize, "Entries in one AppendEntries, at most", TIMERS;
+            => max_batch: usize, "Max entries per AppendEntries", TIMERS;
 
         /// the maximum number of AppendEntries with entries in flight to each follower
         window Always Whole(1, 1_000) at (raft.window)
-            => window: usize, "AppendEntries on their way to a follower, at most", TIMERS;
+            => window: usize, "Max in-flight AppendEntries per follower", TIMERS;
 
         /// how long a leader waits for an answer before it sends entries again, and a candidate before it repeats its
         /// requests; 0: until the next heartbeat or election
         resend_ms Always Time(ms(0), ms(600_000)) at (raft.resend)
-            => resend: Micros, "Send again without an answer after", TIMERS.zero("a heartbeat");
+            => resend: Micros, "Resend unanswered messages after", TIMERS.zero("a heartbeat");
 
         /// whether a leader waits at least twice as long as a follower recently took to answer, if that is more than
         /// `resend_ms`
@@ -72,11 +72,11 @@ declare! {
         /// whether a leader sends new entries at once to only as many followers as a quorum needs; the others get
         /// them with heartbeats, or with `commit_at_once` once they are committed
         thrifty Always Flag at (raft.thrifty)
-            => thrifty: bool, "New entries to a quorum only, to the others later", TIMERS;
+            => thrifty: bool, "Send new entries to a quorum first", TIMERS;
 
         /// whether a leader sends a new commit index at once instead of with the next entries or heartbeat
         commit_at_once Always Flag at (raft.commit_at_once)
-            => commit_at_once: bool, "Tell a new commit index at once", TIMERS;
+            => commit_at_once: bool, "Announce commits at once", TIMERS;
 
         /// whether a new leader appends a no-op, which commits the entries of earlier terms (§5.4.2, §8)
         no_op Always Flag at (raft.no_op) => no_op: bool, "A new leader writes a no-op", TIMERS;
@@ -84,7 +84,7 @@ declare! {
         /// whether a replica asks if it would win before it starts a term (dissertation §9.6)
         pre_vote Always Flag at (raft.pre_vote)
             => pre_vote: bool, "PreVote", ELECTIONS.note(
-                "A replica asks whether it could win before it opens a term (dissertation §9.6)."
+                "A replica asks whether it could win before it starts a term (dissertation §9.6)."
             );
 
         /// whether a leader steps down if no quorum answers it (dissertation §6.2)
@@ -95,11 +95,11 @@ declare! {
 
         /// the number of applied entries after which a replica compacts its log (§7); 0: never
         snapshot_threshold Always Whole(0, 1_000_000) at (raft.snapshot_threshold)
-            => snapshot_threshold: u64, "Entries behind the last snapshot", SNAPSHOTS.zero("none");
+            => snapshot_threshold: u64, "Entries between snapshots", SNAPSHOTS.zero("none");
 
         /// the maximum number of bytes of a snapshot in one message
         snapshot_chunk Always Whole(1, 1_000_000) at (raft.snapshot_chunk)
-            => snapshot_chunk: usize, "In one InstallSnapshot, at most", SNAPSHOTS.unit("bytes");
+            => snapshot_chunk: usize, "Snapshot chunk size", SNAPSHOTS.unit("bytes");
 
         /// how gets are answered: through the log, by "read_index" or by "lease" (dissertation §6.4)
         reads Always Way at (raft.reads) => reads: ReadWay, "A get is answered", READS;
@@ -110,7 +110,7 @@ declare! {
         // A message takes at least a microsecond, so that time always advances.
         /// the shortest and the longest time that a message takes
         latency_ms Always Range(1, ms(60_000)) at (network.latency_least, network.latency_most)
-            => latency: (Micros, Micros), "Latency of a hop", NETWORK;
+            => latency: (Micros, Micros), "One-way latency", NETWORK;
 
         /// the share of messages between replicas that are lost, 0 to 1
         loss Always Share at (network.loss) => loss: f64, "Loss", NETWORK;
@@ -130,7 +130,7 @@ declare! {
         /// whether a replica does nothing else while it writes
         blocks IfChanged Flag at (sync_blocks)
             => sync_blocks: bool, "A replica waits for its disk", DISK.note(
-                "While it writes it hears nothing and sends no heartbeats, as servers with one loop for both (§5.6)."
+                "While it writes, it reads no messages and sends no heartbeats, like a single-threaded server (§5.6)."
             );
     }
 
@@ -139,12 +139,12 @@ declare! {
         /// how long a client waits for an answer before it asks again; the time doubles with each try; 0: it never
         /// asks again
         retry_ms Always Time(ms(0), ms(600_000)) at (asking.retry)
-            => retry: Micros, "Ask again after", READS.zero("never");
+            => retry: Micros, "Clients retry after", READS.zero("never");
 
         /// whether clients open sessions, in which a repeated command takes effect only once (§8)
         sessions Always Flag at (asking.sessions)
             => sessions: bool, "Sessions", READS.note(
-                "In a session a command that is sent again takes effect once (§8)."
+                "Within a session, a retried command takes effect only once (§8)."
             );
 
         /// the maximum number of open sessions in the store
