@@ -261,7 +261,10 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await worksAt(she, 'Two leaders at once');
   await stepsUntil(she, leads(she, 'S1'));
   await she.clicks('S2');
-  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
+  // A button that is greyed out still gives its reason when pressed.
+  await she.inspector
+    .getByRole('button', { name: 'Crash', exact: true, disabled: true })
+    .click({ force: true });
   await she.seesNotice(/"Two leaders at once" does not allow this. Allowed: isolate, partition, cut, heal/);
 
   await does(she, 'S1', 'i');
