@@ -1,3 +1,4 @@
+import { minify } from 'terser';
 import { defineConfig, type Plugin } from 'vite';
 import { contentSecurityPolicy } from './content-security-policy.ts';
 import { guestFiles } from './guest-files.ts';
@@ -36,12 +37,37 @@ function unusedClasses(): Plugin {
   };
 }
 
+/**
+ * Terser puts constants in the place of their names, and Oxc is better at what is left: after both, a script is 3 %
+ * smaller than after Oxc alone. Terser is slow, so only the scripts of the first load get it.
+ */
+function smallerFirstLoad(): Plugin {
+  return {
+    name: 'smaller-first-load',
+    apply: 'build',
+    renderChunk: {
+      order: 'post',
+      async handler(code, { name }) {
+        if (!['index', 'worker', 'painter_worker'].includes(name)) return null;
+        return (await minify(code, { module: true, ecma: 2020, compress: { passes: 2 } })).code ?? null;
+      },
+    },
+  };
+}
+
 export default defineConfig({
   // Relative addresses, so that the built page runs from any sub-path of any static host.
   base: './',
   // There are no routes: what does not exist is a 404 here too, as on a static host.
   appType: 'mpa',
-  plugins: [contentSecurityPolicy(), iconInPage(), bareImports(), guestFiles(), serviceWorker()],
+  plugins: [
+    contentSecurityPolicy(),
+    iconInPage(),
+    bareImports(),
+    guestFiles(),
+    smallerFirstLoad(),
+    serviceWorker(),
+  ],
   // Children as arguments are shorter than as a property, and Preact needs no second way to make elements.
   oxc: {
     jsx: { runtime: 'classic', pragma: 'createElement', pragmaFrag: 'Fragment' },
@@ -50,7 +76,7 @@ export default defineConfig({
   // The line above is put into every module, also where there is no JSX: no worker needs Preact for it.
   worker: {
     format: 'es',
-    plugins: () => [unusedClasses(), workerEntries()],
+    plugins: () => [unusedClasses(), workerEntries(), smallerFirstLoad()],
     rolldownOptions: {
       checks: { bundlerTimings: false },
       output: { minify: true },
@@ -63,10 +89,6 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false, resolveDependencies: () => [] },
     reportCompressedSize: false,
-    // Terser puts constants in the place of their names, Oxc is better at what is left: after both, the
-    // first load is 3 % smaller than after Oxc alone.
-    minify: 'terser',
-    terserOptions: { ecma: 2020, safari10: false, compress: { passes: 2 } },
     rolldownOptions: {
       checks: { bundlerTimings: false },
       output: {

@@ -2,11 +2,11 @@
 //!
 //! This text is for readers who know Rust and web pages, but not the format of WebAssembly.
 //!
-//! A visitor waits for the *first load*: the page, its scripts, and the core. The whole core is about 560 kB after
+//! A visitor waits for the *first load*: the page, its scripts, and the core. The whole core is about 620 kB after
 //! gzip, but a first visit runs only a fifth of its functions. So the build writes the core as two files:
 //!
 //! - `raft_playground_bg.wasm`, about 90 kB after gzip, has the functions that a first visit runs.
-//! - `raft_playground_rest.wasm`, about 470 kB, has all others. The page fetches it when one of them is first
+//! - `raft_playground_rest.wasm`, about 530 kB, has all others. The page fetches it when one of them is first
 //!   called, for example to read a course's test file.
 //!
 //! Rarely used code can therefore grow freely. What every visitor loads is held to a budget.
@@ -38,8 +38,8 @@
 //! 5. **Split** the functions ([`split`]) and the constants that they read ([`constants`], [`pointers`]). In the
 //!    first file, a stub replaces each function that moved. It loads the second file if necessary and calls the
 //!    function there. So a function that the profile missed costs a request, but the result is the same.
-//! 6. **Optimise each file** again, which saves 2 %, and sort its functions by name. After gzip, small and sorted
-//!    functions take 7 % less.
+//! 6. **Optimise the first file** again, which saves 2 %, and sort the functions of both by name. After gzip, small
+//!    and sorted functions take 7 % less.
 //! 7. **Add branch hints** ([`hints`]). The same script shows which way each branch usually goes. Engines that read
 //!    hints run a put an eighth faster.
 //!
@@ -78,8 +78,8 @@ pub fn split_core(linked: &Path, core: &Path, rest: &Path) -> Outcome {
     optimise::before_split(core)?;
     let used = split::functions_that_run(core, profile::first_use)?;
     split::in_two(core, &used, &pointers, rest)?;
-    optimise::after_split(core)?;
-    optimise::after_split(rest)?;
+    optimise::first_file(core)?;
+    optimise::second_file(rest)?;
     // Everything that runs for each message is in the first file.
     hints::add(core, profile::first_use)
 }

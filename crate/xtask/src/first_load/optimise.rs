@@ -38,7 +38,7 @@ const KEEP_SEGMENTS_AND_NAMES: [&str; 2] = ["--skip-pass=memory-packing", "-g"];
 /// small functions of [`OPTIMISE`] this saves 7 % after gzip.
 const FOR_GZIP: [&str; 2] = ["--reorder-functions-by-name", "--dealign"];
 
-/// Makes each of the two files another 4 % smaller, at the same speed.
+/// Makes the first file another 4 % smaller, at the same speed.
 ///
 /// `--low-memory-unused` lets wasm-opt fold additions into the offsets of loads and stores. It is safe because the
 /// lowest addresses are the far end of the stack. `--merge-similar-functions` joins functions that differ only in
@@ -57,6 +57,10 @@ const AFTER_SPLIT: [&str; 11] = [
     "--rereloop",
 ];
 
+/// Removes what the split has left unused or double.
+const TIDY: [&str; 3] =
+    ["--duplicate-function-elimination", "--remove-unused-module-elements", "--memory-packing"];
+
 const STRIP: [&str; 3] = ["--strip-debug", "--strip-producers", "--strip-target-features"];
 
 /// What rustc may emit for wasm32. wasm-opt rejects code with features that it was not told of.
@@ -73,8 +77,13 @@ pub fn before_split(wasm: &Path) -> Outcome {
     wasm_opt(wasm, &[&OPTIMISE[..], &KEEP_SEGMENTS_AND_NAMES].concat())
 }
 
-pub fn after_split(wasm: &Path) -> Outcome {
+pub fn first_file(wasm: &Path) -> Outcome {
     wasm_opt(wasm, &[&AFTER_SPLIT[..], &OPTIMISE, &FOR_GZIP, &STRIP].concat())
+}
+
+/// Nobody waits for the second file at the start, and optimising it again would take twice as long as all other steps.
+pub fn second_file(wasm: &Path) -> Outcome {
+    wasm_opt(wasm, &[&TIDY[..], &FOR_GZIP, &STRIP].concat())
 }
 
 pub fn without_split(wasm: &Path) -> Outcome {
