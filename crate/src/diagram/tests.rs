@@ -1,6 +1,6 @@
 //! What a stretch of a run shows is what happened in it: nothing is lost, told twice or told otherwise.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
 
@@ -14,7 +14,7 @@ const BY_HAND: &str = include_str!("../../tests/scenarios/message-actions.json")
 /// Crashes, restarts and cuts.
 const FAULTS: &str = include_str!("../../tests/scenarios/faults.json");
 
-/// A message, as whoever looks at each event by itself sees it.
+/// A message, as seen by following the run event by event.
 #[derive(Clone, Debug)]
 struct Seen {
     from: Address,
@@ -26,6 +26,7 @@ struct Seen {
 struct Beside {
     diagram: Diagram,
     messages: BTreeMap<MessageId, Seen>,
+    in_flight: BTreeSet<MessageId>,
     /// The states of the replicas after each event.
     states: Vec<(Micros, Vec<State>)>,
 }
@@ -34,16 +35,16 @@ impl Watcher for Beside {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         self.diagram.see(cluster, records);
         let now = cluster.now();
-        let on_their_way: Vec<MessageId> = cluster.post().in_flight().map(|envelope| envelope.id).collect();
-        for (id, seen) in self.messages.iter_mut().filter(|(_, seen)| seen.end.is_none()) {
-            if !on_their_way.contains(id) {
-                let told = records.iter().find_map(|record| match record.what {
-                    What::Ended { how, .. } if record.message == Some(*id) => Some(how),
-                    _ => None,
-                });
-                seen.end = Some((now, told.unwrap_or(Outcome::Delivered)));
-            }
+        let in_flight: BTreeSet<MessageId> = cluster.post().in_flight().map(|envelope| envelope.id).collect();
+        for id in self.in_flight.difference(&in_flight) {
+            let told = records.iter().find_map(|record| match record.what {
+                What::Ended { how, .. } if record.message == Some(*id) => Some(how),
+                _ => None,
+            });
+            let seen = self.messages.get_mut(id).expect("it was sent");
+            seen.end = Some((now, told.unwrap_or(Outcome::Delivered)));
         }
+        self.in_flight = in_flight;
         for (_, envelope) in cluster.post().fresh() {
             let seen = Seen { from: envelope.from, sent: envelope.sent, end: None };
             self.messages.insert(envelope.id, seen);
@@ -55,7 +56,8 @@ impl Watcher for Beside {
 fn run(text: &str, seed: u64) -> Run<Beside> {
     let scenario = Scenario { seed, ..Scenario::read(text).expect("the scenario is right") };
     let diagram = Diagram::new(&Cluster::new(&scenario), scenario.clients);
-    let beside = Beside { diagram, messages: BTreeMap::new(), states: Vec::new() };
+    let beside =
+        Beside { diagram, messages: BTreeMap::new(), in_flight: BTreeSet::new(), states: Vec::new() };
     let mut run = Run::new(&scenario, beside);
     while run.step() {}
     run

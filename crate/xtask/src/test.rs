@@ -101,8 +101,12 @@ fn set_up() -> Outcome {
 
 fn native() -> Outcome {
     // In one call with the others, cargo would compile the dependencies of xtask again, with more features.
-    run("cargo", &["test", "--quiet", "--package", "xtask"], &project::root())?;
-    run("cargo", &["test", "--quiet", "--workspace", "--exclude", "xtask"], &project::root())
+    let test = |what: &[&str]| run("cargo", &[&["test", "--quiet"], what].concat(), &project::root());
+    test(&["--package", "xtask"])?;
+    // The unit tests compile the core a second time. Optimising it would take a minute, to save ten seconds.
+    test(&["--lib", "--config", "profile.dev.package.raft-playground.opt-level=0"])?;
+    test(&["--test", "*"])?;
+    test(&["--doc"])
 }
 
 fn wasm() -> Outcome {
