@@ -1,4 +1,4 @@
-/* global VERSION, FILES -- written in front of this by the build: a digest of the files, and their names. */
+// The build writes VERSION and FILES in front of this: a digest of the files, and their names.
 
 /**
  * Keeps the files of one version of the page, so that it works without a network. A newer version is fetched beside it

@@ -160,7 +160,7 @@ fn defaults() -> impl Iterator<Item = Setting> {
     Scenario::default().values().into_iter()
 }
 
-/// A table as prettier lays it out.
+/// A table as oxfmt lays it out.
 fn table<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or_default();
     let widths: [usize; COLUMNS] = std::array::from_fn(width);
@@ -408,7 +408,7 @@ import type {{ ActionName }} from '../engine/pkg/raft_playground';
 export type {{ ActionName }};
 
 /** The actions that exercises can allow, in the order of the editor. */
-// prettier-ignore
+// oxfmt-ignore
 export const ACTIONS = {{\n{}}};
 
 export const ACTION_NAMES = Object.keys(ACTIONS) as ActionName[];

@@ -15,12 +15,11 @@ const OF_THE_CORE: [Check; 4] = [
     ("rustdoc", documentation),
 ];
 
-/// The core's package comes first, since TypeScript reads its types.
-const OF_THE_PAGE: [Check; 6] = [
+/// The core's package comes first, since Oxlint reads its types. Oxlint also reports the errors of the TypeScript compiler.
+const OF_THE_PAGE: [Check; 5] = [
     ("the core's package", build::engine),
-    ("tsc", || with_types("tsc", &["--noEmit"])),
-    ("eslint", || with_types("eslint", &["--max-warnings", "0", "."])),
-    ("prettier", || run("prettier", &["--check", "--cache", "--log-level", "warn", "."], &project::web())),
+    ("oxlint", || with_types("oxlint", &["--deny-warnings"])),
+    ("oxfmt", || run("oxfmt", &["--check"], &project::web())),
     ("ruff", || run("node", &["lint-python.mjs"], &project::web())),
     ("pyright", || {
         with_types(

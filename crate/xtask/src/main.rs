@@ -27,7 +27,7 @@ cargo xtask <command>
   build                write the static site to web/dist and check its size
   package              build, then write the site as a zip and as an npm package to target/package
   test [SUITE ...]     run all suites, or those named: lint native wasm web programs build e2e browsers install
-  lint                 check formatting, clippy, rustdoc, types and eslint
+  lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
                        run all benches, or those named: work length page grade linearizability.
                        Prints medians of N runs (default 5). --whole watches the heap for 10 minutes

@@ -1,5 +1,5 @@
 /** A text of someone else's must not move the cursor of the terminal, nor begin a line. */
-// eslint-disable-next-line no-control-regex
+// oxlint-disable-next-line no-control-regex
 export const plain = (text: string): string => text.replace(/[\x00-\x1f\x7f-\x9f]/g, '?');
 
 /** Prints, and waits while whoever reads is slower. */

@@ -71,6 +71,7 @@ function compile(source: string): Factory {
   }
   const scope = '{ Server, $turn, console, Math, Date, performance, setTimeout, setInterval, require }';
   // Unlike `new Function`, this adds no lines in front.
+  // oxlint-disable-next-line no-eval -- Running the student's code is the point, and this is the sandbox.
   return (0, eval)(
     `'use strict';(${scope}) => {{${text}\n;return Replica}}\n//# sourceURL=${SOURCE}`,
   ) as Factory;

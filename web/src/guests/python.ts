@@ -53,7 +53,7 @@ export class Python {
     this.#module = pyodide.pyimport('_playground.program') as never;
     const { STOP } = this.#module;
     const get = (): number => (++this.#looks === MOST_LOOKS ? STOP : 0);
-    pyodide.setInterruptBuffer(Object.defineProperty({}, 0, { get, set: () => undefined }) as Int32Array);
+    pyodide.setInterruptBuffer(Object.defineProperty({}, 0, { get, set() {} }) as Int32Array);
   }
 
   /** All copies of the guest before must have been killed. */

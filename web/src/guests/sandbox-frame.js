@@ -1,5 +1,3 @@
-/* global addEventListener, Blob, document, origin, parent, URL, Worker */
-
 // The script of sandbox.html. A program runs in a worker, in a sandboxed frame, in this page. The frame has no origin, and
 // so no storage. Frame and worker inherit this page's policy, and so have no network. This page itself is not sandboxed,
 // because the service worker would not serve it then.

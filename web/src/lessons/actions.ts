@@ -4,7 +4,7 @@ import type { ActionName } from '../engine/pkg/raft_playground';
 export type { ActionName };
 
 /** The actions that exercises can allow, in the order of the editor. */
-// prettier-ignore
+// oxfmt-ignore
 export const ACTIONS = {
   crash: { label: "Crash a replica", perReplica: true },
   restart: { label: "Restart a replica", perReplica: true },

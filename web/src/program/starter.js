@@ -1,4 +1,3 @@
-/* global Server, console */
 // A key-value store on Raft. Server gives it id, peers, leader,
 // send, now, random, setTimer, save, sync and load.
 

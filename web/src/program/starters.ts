@@ -25,7 +25,7 @@ export function starter(language: Language, which: Starter): Program {
     else if (mark === 'without') open.at(-1)!.isReplacement = true;
     else if (mark !== undefined)
       open.push({ isWanted: parts.some((part) => names.includes(part)), isReplacement: false });
-    else if (!line.startsWith('/* global') && open.every((part) => part.isWanted !== part.isReplacement)) {
+    else if (open.every((part) => part.isWanted !== part.isReplacement)) {
       return open.at(-1)?.isReplacement ? line.replace(/(#|\/\/) /, '') : line;
     }
     return [];

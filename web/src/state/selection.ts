@@ -28,7 +28,8 @@ export interface Entries {
  * `entries` are highlighted along with it.
  */
 export type Hover =
-  ((NonNullable<Pick> | { kind: 'operation'; name: string; asked: number }) & { entries?: Entries }) | null;
+  | ((NonNullable<Pick> | { kind: 'operation'; name: string; asked: number }) & { entries?: Entries })
+  | null;
 
 /**
  * What a person points at, highlighted on the stage, in the lists and in the pictures. Every view sets it, and

@@ -24,7 +24,7 @@ async function leader(she: Visitor): Promise<[name: string, term: number] | unde
 export function everyday<D extends Driver>(start: () => Promise<D>) {
   const test = base.extend<{ browser: D; she: Visitor }>({
     browser: [
-      // eslint-disable-next-line no-empty-pattern -- Vitest reads a fixture's needs from this pattern.
+      // oxlint-disable-next-line no-empty-pattern -- Vitest reads a fixture's needs from this pattern.
       async ({}, use) => {
         const browser = await start();
         await use(browser);

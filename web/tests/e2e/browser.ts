@@ -43,7 +43,7 @@ interface Fixtures {
 
 export const test = base.extend<Fixtures>({
   browser: [
-    // eslint-disable-next-line no-empty-pattern -- Vitest reads a fixture's needs from this pattern.
+    // oxlint-disable-next-line no-empty-pattern -- Vitest reads a fixture's needs from this pattern.
     async ({}, use) => {
       const browser = await chromium.launch({
         executablePath: process.env['CHROMIUM'] ?? '/usr/bin/chromium',
@@ -59,7 +59,7 @@ export const test = base.extend<Fixtures>({
     ({ browser }, use) => use(new Tabs(browser, inject('pageAddress'))),
     { scope: 'worker' },
   ],
-  // eslint-disable-next-line no-empty-pattern
+  // oxlint-disable-next-line no-empty-pattern
   problems: async ({}, use) => {
     const problems: string[] = [];
     await use(problems);

@@ -4,7 +4,7 @@ import type { Person } from './person';
 import { plainHost, type PlainHost } from './plain-host';
 
 const test = base.extend<{ host: PlainHost }>({
-  // eslint-disable-next-line no-empty-pattern -- Vitest reads a fixture's needs from this pattern.
+  // oxlint-disable-next-line no-empty-pattern -- Vitest reads a fixture's needs from this pattern.
   host: async ({}, use) => {
     const host = await plainHost();
     await use(host);

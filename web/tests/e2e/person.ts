@@ -16,7 +16,15 @@ export interface SeenMessage {
 }
 
 type Panel =
-  'inspector' | 'client' | 'events' | 'logs' | 'settings' | 'history' | 'find' | 'diagram' | 'grader';
+  | 'inspector'
+  | 'client'
+  | 'events'
+  | 'logs'
+  | 'settings'
+  | 'history'
+  | 'find'
+  | 'diagram'
+  | 'grader';
 
 const KEYS: Partial<Record<Panel, string>> = { history: 'y', find: 'f', diagram: '0', grader: 'v' };
 

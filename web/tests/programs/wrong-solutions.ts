@@ -14,7 +14,7 @@ export function edited(language: Language, ...[right, wrong]: Edit): Program {
   return { main, files: { [main]: text } };
 }
 
-// prettier-ignore
+// oxfmt-ignore
 export const WRONG: Record<string, Wrong[]> = {
   'write-vote': [
     ['votes for everyone', 'Two votes', 1, ' && isFree', ''],
@@ -78,7 +78,7 @@ export const WRONG: Record<string, Wrong[]> = {
   ],
 };
 
-// prettier-ignore
+// oxfmt-ignore
 export const WRONG_IN_PYTHON: Record<string, Wrong[]> = {
   'write-vote': [['compares the index first', 'Vote refused', 33, 'msg["lastLogTerm"], msg["lastLogIndex"]) >= mine', 'msg["lastLogIndex"], msg["lastLogTerm"]) >= mine[::-1]']],
   'write-append': [['overwrites no entry', 'Entries refused', 18, 'self.log[index:] = [entry]', 'self.log.append(entry)']],

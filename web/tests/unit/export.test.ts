@@ -135,7 +135,7 @@ describe('the journal of the run on screen', () => {
     const found = [...lines.join('\n').matchAll(new RegExp(`^${pattern}$`, 'gm'))];
     expect(found.length).toBe(lines.length / 2);
     const hosts = new Set(found.map(({ groups }) => groups!['host']));
-    expect([...hosts].sort()).toEqual(['C1', 'S1', 'S2', 'S3', 'S4', 'S5']);
+    expect(hosts).toEqual(new Set(['C1', 'S1', 'S2', 'S3', 'S4', 'S5']));
     for (const { groups } of found) {
       const clock = JSON.parse(groups!['clock']!) as Record<string, number>;
       expect(clock[groups!['host']!]).toBeGreaterThan(0);

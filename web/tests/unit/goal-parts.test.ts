@@ -35,7 +35,7 @@ async function opens(id: string): Promise<void> {
   expect(page.run.actions.value).toEqual([]);
 }
 
-const cut = { at_ms: 0, do: 'cut', links: [['S1', 'S3'], ['S3', 'S1']] }; // prettier-ignore
+const cut = { at_ms: 0, do: 'cut', links: [['S1', 'S3'], ['S3', 'S1']] }; // oxfmt-ignore
 const timesOut = (at_ms: number, replica: string) => ({ at_ms, do: 'time_out', replica });
 
 test('that a correct Raft does not break is a condition until her run breaks', async () => {

@@ -91,7 +91,7 @@ export function labelOf(before: string): string {
   return '';
 }
 
-// eslint-disable-next-line no-control-regex
+// oxlint-disable-next-line no-control-regex
 const COLOUR = /\x1b\[[\d;]*m/g;
 
 /** A line without colours and quotation marks, and out of the JSON of Docker or `journalctl -o json`. */

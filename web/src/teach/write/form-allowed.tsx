@@ -54,7 +54,7 @@ function Permitted({ name }: { name: ActionName }) {
 /** How often, and to whom. */
 function Bounds({ name, path }: { name: ActionName; path: Path }) {
   const given = at([...path, 'replicas']);
-  const only = Array.isArray(given) ? given : [];
+  const only = Array.isArray(given) ? given.filter((name) => typeof name === 'string') : [];
   const toggle = (replica: string): void => {
     const next = only.includes(replica) ? only.filter((other) => other !== replica) : [...only, replica];
     write([...path, 'replicas'], next.length > 0 ? next.sort() : undefined);
