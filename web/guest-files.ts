@@ -1,12 +1,13 @@
 import { createHash } from 'node:crypto';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { loadPyodide } from 'pyodide';
 import type { Plugin } from 'vite';
 import { PYTHON_FILES, PYTHON_FOLDER } from './src/guests/python-files.ts';
 
 /**
  * Writes the files that students' programs need: the sandbox, and Pyodide. Pyodide stays out of the bundle, or the
- * service worker would fetch its 13 MB for every visitor.
+ * service worker would fetch its 15 MB for every visitor.
  */
 export function guestFiles(): Plugin {
   return {
@@ -15,12 +16,29 @@ export function guestFiles(): Plugin {
     generateBundle() {
       this.emitFile({ type: 'asset', fileName: 'sandbox.html', source: sandboxPage() });
     },
-    writeBundle({ dir = 'dist' }) {
+    async writeBundle({ dir = 'dist' }) {
       for (const name of PYTHON_FILES) {
         cpSync(new URL(`node_modules/pyodide/${name}`, import.meta.url), join(dir, PYTHON_FOLDER, name));
       }
+      cpSync(await compiledLibrary(), join(dir, PYTHON_FOLDER, 'python_stdlib.zip'));
     },
   };
+}
+
+/** Python's standard library with bytecode. Making it takes seconds, so the file is kept for later builds. */
+async function compiledLibrary(): Promise<URL> {
+  const script = readFileSync(new URL('src/guests/precompile.py', import.meta.url), 'utf8');
+  const name = createHash('sha256')
+    .update(PYTHON_FOLDER + script)
+    .digest('hex');
+  const file = new URL(`node_modules/.cache/${name}.zip`, import.meta.url);
+  if (!existsSync(file)) {
+    const pyodide = await loadPyodide({ env: { PYTHONHASHSEED: '0' } });
+    pyodide.runPython(script);
+    mkdirSync(new URL('.', file), { recursive: true });
+    writeFileSync(file, pyodide.FS.readFile('/compiled.zip'));
+  }
+  return file;
 }
 
 /** The policy names no address at all, so nothing in the sandbox reaches the network. */

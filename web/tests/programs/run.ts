@@ -7,6 +7,7 @@ import type { Settings, Stamped } from '../../src/engine/protocol';
 import type { Program } from '../../src/guests/guest';
 import type { Setup } from '../../src/guests/host';
 import { Python } from '../../src/guests/python';
+import { PYTHON_FOLDER } from '../../src/guests/python-files';
 import { Service } from '../../src/guests/service';
 import { realCore } from '../unit/real-core';
 
@@ -15,7 +16,7 @@ const path = (name: string): string => fileURLToPath(new URL(`../../${name}`, im
 await realCore();
 
 export const service = new Service(() =>
-  Python.load(loadPyodide, { indexURL: path('node_modules/pyodide') }),
+  Python.load(loadPyodide, { indexURL: path(`dist/${PYTHON_FOLDER}`) }),
 );
 
 export const testFile = (keys: object = {}): string =>
