@@ -37,11 +37,13 @@ export class Replica extends Server {
   receive(msg) {
     // §5.1
     if (msg.term > this.term) {
+      const hasLed = this.role === 'leader';
       this.role = 'follower';
       this.term = msg.term;
       this.votedFor = this.leader = null;
       this.persist();
-      this.resetTimer();
+      // Others keep their timer, or a hopeless candidate could stall them.
+      if (hasLed) this.resetTimer();
     }
     if (msg.type === 'get' || msg.type === 'put') {
       // If a client comes back, the leader may be dead.

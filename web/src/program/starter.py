@@ -65,10 +65,13 @@ class Replica:
 
     def receive(self, msg: Message) -> None:
         if msg.get("term", 0) > self.term:  # §5.1
+            has_led = self.role == "leader"
             self.role, self.term = "follower", msg["term"]
             self.voted_for = self.leader = None
             self.save()
-            self.reset_timer()
+            # Others keep their timer, or a hopeless candidate could stall them.
+            if has_led:
+                self.reset_timer()
         is_current = msg.get("term") == self.term
         if msg["type"] in ("get", "put"):
             if self.role != "leader" and msg["src"] in self.redirected:

@@ -23,6 +23,8 @@ export type FoundSchedule = Schedule & Story;
 export interface Plan extends Pick<Schedule, 'amongOurs' | 'checks'> {
   faults: readonly FaultKind[];
   seeds: number;
+  /** The seed of the first schedule; 1 by default. */
+  from?: number;
 }
 
 const REPLICAS = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -95,6 +97,17 @@ export function scheduleOf(seed: number, { faults, amongOurs, checks }: Plan): S
     add(3000, { do: 'partition', groups: [REPLICAS.slice(0, 2), REPLICAS.slice(2)] });
     add(CALM, { do: 'heal' });
   }
+  // A new leader must have applied what it stored as a follower. So the program follows while the puts come, and then
+  // outlives the others, whose timeouts are the longer ones under this seed.
+  if (amongOurs && seed % 12 === 6 && faults.includes('restarts')) {
+    actions.length = 0;
+    add(START, { do: 'crash', replica: 'S1' });
+    add(2000, { do: 'restart', replica: 'S1' });
+    for (const replica of REPLICAS.slice(1)) {
+      add(CALM - 10, { do: 'crash', replica });
+      add(CALM, { do: 'restart', replica });
+    }
+  }
   add(CALM, { do: 'tune', network: { loss: 0, duplication: 0, latency_ms: [HOP, HOP] } });
   for (let nth = 1; nth <= 18; nth++) {
     const [at, to, key] = [600 + nth * 280 + below(280), pick('leader', 'leader', someone()), pick('x', 'y')];
@@ -161,7 +174,7 @@ export async function firstFailure(
 ): Promise<FoundSchedule | null> {
   const first = await firstOf(lanes, plan.seeds, async (lane, nth) => {
     onProgress?.({ tried: nth });
-    const schedule = scheduleOf(nth + 1, plan);
+    const schedule = scheduleOf((plan.from ?? 1) + nth, plan);
     const fault = await tried(lane, program, schedule);
     return fault && { ...schedule, fault };
   });
@@ -220,6 +233,7 @@ export async function searchProgram(
     await apply(withoutTail);
     for (let length = best.actions.length; length > 0; length >>= 1)
       await apply((now) => withoutActions(now, length));
+    await apply(withoutUndone);
     await apply(withFewerReplicas);
     await apply(withPlainerActions);
   }
@@ -236,6 +250,20 @@ const withoutActions = (now: Schedule, length: number): Schedule[] =>
     ...now,
     actions: now.actions.toSpliced(nth * length, length),
   }));
+
+/** Without a crash and its restart, or a cut and its healing: one alone can often not be left out. */
+function withoutUndone(now: Schedule): Schedule[] {
+  const undoes = (later: Action, action: Action): boolean =>
+    action.do === 'crash'
+      ? later.do === 'restart' && later.replica === action.replica
+      : later.do === 'heal' && ['cut', 'isolate', 'partition'].includes(action.do);
+  return now.actions.flatMap(({ action }, nth) => {
+    const end = now.actions.findIndex((later, place) => place > nth && undoes(later.action, action));
+    const actions = now.actions.filter((_, place) => place !== nth && place !== end);
+    // A restart draws new timeouts, so other replicas lead without it.
+    return end < 0 ? [] : [0, 3, 6, 9].map((more) => ({ ...now, actions, seed: now.seed + more }));
+  });
+}
 
 /** Programs for the course need not work with fewer. */
 const FEWEST = 3;

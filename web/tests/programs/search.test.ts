@@ -52,6 +52,12 @@ test('a cluster that never replaces its leader does not come to agree', async ()
   expect(await firstFailure([service], complete, { ...PLAN, seeds: 5 })).toBeNull();
 });
 
+test('a starter with the only complete log is not stalled by rivals that cannot win', async () => {
+  const schedule = scheduleOf(123_457_087, planOf(STEPS[0]!));
+  expect((await tried(service, edited('javascript', 'if (hasLed) ', ''), schedule))?.name).toBe('Agreement');
+  expect(await tried(service, complete, schedule)).toBeNull();
+});
+
 test('the stage shows the fault that the search found, at the same moment', async () => {
   const program = edited('javascript', 'e.MID === MID', 'false');
   const found = (await firstFailure([service], program, planOf(STEPS[6]!)))!;
@@ -76,11 +82,11 @@ for (const [language, wrong] of [
       const blank = starterOf(step, language, () => undefined);
       const found = await firstFailure([service], blank, planOf(step));
       expect(found?.fault.text).toMatch(/^(?!.*(Syntax|Indentation)Error)/);
-      for (const [mistake, name, seed, ...edit] of wrong[step.id] ?? []) {
+      for (const [mistake, name, seed, ...edit] of wrong[step.id]!) {
         const fault = await tried(service, edited(language, ...edit), scheduleOf(seed, planOf(step)));
         expect([fault?.name, seed <= step.schedules], mistake).toEqual([name, true]);
       }
-      expect(new Set(WRONG[step.id]!.map(([, name]) => name)).size).toBeGreaterThanOrEqual(4);
+      expect(new Set(wrong[step.id]!.map(([, name]) => name)).size).toBeGreaterThanOrEqual(4);
     },
   );
 

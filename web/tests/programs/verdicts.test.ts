@@ -6,8 +6,8 @@ import { judged, testFile } from './run';
 /** The tests that each starter passes with seed 1. */
 const PASSES: [Starter, RegExp][] = [
   ['store', /none/],
-  // A new leader has none of the keys, and the end of a partition brings one.
-  ['elections', /simple|unreliable|crash-[12]/],
+  // A new leader has none of the keys. The end of a partition brings one, unless the old leader happens to win again.
+  ['elections', /simple|unreliable|crash-[12]|partition-1/],
   // The course lets half of all requests go unanswered, so the only leader may die late.
   ['replication', /simple|unreliable|crash-[12]|partition|advanced-[14]/],
   ['complete', /./],
