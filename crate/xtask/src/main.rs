@@ -29,9 +29,9 @@ cargo xtask <command>
   test [SUITE ...]     run all suites, or those named: lint native wasm web programs build e2e browsers install
   lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
-                       run all benches, or those named: work length page grade linearizability.
+                       run all benches, or those named: work length page program search grade linearizability.
                        Prints medians of N runs (default 5). --whole watches the heap for 10 minutes
-                       instead of one. FOLDER is a checkout of RaftScope to compare the page with
+                       instead of 3. FOLDER is a checkout of RaftScope to compare the page with
   search --seeds A..B [--rule NAME] [--invariant NAME]
                        find a random run that breaks an invariant, with the rule NAME switched off,
                        and shrink it. Prints a scenario to stdout, progress to stderr

@@ -7,6 +7,7 @@ import { firstLeader } from './page-leader';
 import { longRun } from './page-long';
 import { peer } from './page-peer';
 import { program } from './page-program';
+import { search } from './page-search';
 
 // Measures the built page in Chromium, and prints a name and a number a line: `cargo xtask bench page` and
 // `cargo xtask bench grade` read them.
@@ -18,6 +19,7 @@ const MEASURES = {
   frames,
   peer,
   program,
+  search,
   heap,
   long: longRun,
 };

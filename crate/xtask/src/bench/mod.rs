@@ -6,6 +6,7 @@ mod linearizability;
 mod page;
 mod program;
 mod samples;
+mod search;
 mod work;
 
 use std::num::NonZeroUsize;
@@ -16,7 +17,7 @@ use crate::{Outcome, process, project};
 struct Options {
     /// How many runs each median is of.
     rounds: usize,
-    /// Whether to watch the heap for the ten minutes that the goal is about, not just one.
+    /// Whether to watch the heap for the ten minutes that the goal is about, not just three.
     whole: bool,
     /// A checkout of RaftScope, to compare the page with.
     peer: Option<String>,
@@ -24,11 +25,12 @@ struct Options {
 
 type Bench = (&'static str, fn(&Options) -> Outcome);
 
-const BENCHES: [Bench; 6] = [
+const BENCHES: [Bench; 7] = [
     ("work", work::run),
     ("length", length::run),
     ("page", page::run),
     ("program", program::run),
+    ("search", search::run),
     ("grade", grade::run),
     ("linearizability", linearizability::run),
 ];

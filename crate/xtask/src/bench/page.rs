@@ -8,8 +8,9 @@ use super::samples::at_most;
 use crate::process::{self, command};
 use crate::{Outcome, build, project, setup};
 
-/// How long the heap is watched, in seconds: enough to see a slope, and as long as the goal says.
-const SHORT: usize = 60;
+/// How long the heap is watched, in seconds: enough to see a slope, and as long as the goal says. A single minute
+/// would mostly show the 30 kB of code that the browser compiles once, after the speed has changed.
+const SHORT: usize = 180;
 const WHOLE: usize = 600;
 
 /// Growth of the heap that still counts as none, in kB a minute. Some code is compiled and cached late.
