@@ -48,6 +48,10 @@ pub fn answer(question: &str, kept: &mut Option<Kept>) -> Result<String, BadInpu
     match ask.word().unwrap_or_default() {
         "list" => Ok(listed()),
         "key" => Ok(written(&Salt::new(&text(&mut object, "salt")?).course_key().hex())),
+        "hidden_seed" => {
+            let salt = Salt::new(&text(&mut object, "salt")?);
+            Ok(written(&salt.hidden_seed(&text(&mut object, "id")?, 0)))
+        }
         "judge" => judged(&mut object),
         "open" => Asked::read(&mut object).map(|asked| written(&asked.opened())),
         "progress" => {
@@ -61,7 +65,7 @@ pub fn answer(question: &str, kept: &mut Option<Kept>) -> Result<String, BadInpu
         }
         "hand_in" => Asked::read(&mut object)?.handed_in(&json).map(|text| written(&text)),
         "complete" => completed(&mut object),
-        _ => Err(ask.refused("list, open, progress, permit, hand_in, judge, key or complete")),
+        _ => Err(ask.refused("list, open, progress, permit, hand_in, judge, key, hidden_seed or complete")),
     }
 }
 

@@ -25,7 +25,7 @@ export async function verifyJobs({ salt, own }: Extract<Task, { does: 'verify' }
   const judge = async ({ place, text }: Job): Promise<void> => {
     try {
       const judgement = isCode(text)
-        ? await judgeCode(text, { own, courseTests, enclose })
+        ? await judgeCode(text, { salt, own, courseTests, enclose })
         : askExercise({ ask: 'judge', hand_in: text, salt, own: exercises });
       port.postMessage({ place, judgement } satisfies Done);
     } catch (thrown) {

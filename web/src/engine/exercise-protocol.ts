@@ -67,6 +67,7 @@ export type ExerciseQuestion =
   | ({ ask: 'hand_in' } & ForWhom & Done)
   | ({ ask: 'judge' } & ToJudge)
   | { ask: 'key'; salt: string }
+  | { ask: 'hidden_seed'; salt: string; id: string }
   /** How an expression about a cluster may go on. */
   | { ask: 'complete'; text: string; replicas: number; clients: number };
 
@@ -81,6 +82,8 @@ export interface ExerciseAnswers {
   judge: Judgement;
   /** The key of a course: 64 hexadecimal digits. */
   key: string;
+  /** The first seed of an exercise that only the salt reveals. */
+  hidden_seed: number;
   complete: Core.SuggestionsView;
 }
 

@@ -8,10 +8,8 @@ export interface Result extends Omit<Judgement, 'verdict'> {
   verdict: HandInVerdict | 'unjudged';
 }
 
-export const unjudged = (file: string, reason: string): Result => ({
-  file,
-  verdict: 'unjudged',
-  reason,
+/** A result before anything is known of the hand-in. */
+export const BLANK: Omit<Result, 'file' | 'verdict' | 'reason'> = {
   exercise: '',
   kind: '',
   tag: '',
@@ -20,6 +18,13 @@ export const unjudged = (file: string, reason: string): Result => ({
   actions: 0,
   sequence: '',
   events: 0,
+};
+
+export const unjudged = (file: string, reason: string): Result => ({
+  file,
+  verdict: 'unjudged',
+  reason,
+  ...BLANK,
 });
 
 /** The result for a file without a text. `why` is null if the file is gone or access is denied. */

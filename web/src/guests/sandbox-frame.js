@@ -14,7 +14,10 @@ addEventListener('message', (event) => {
   if (source !== parent) return;
   if (origin === 'null') {
     globalThis.worker = new Worker(URL.createObjectURL(new Blob([START], { type: 'text/javascript' })));
-    globalThis.worker.postMessage(data, ports);
+    const [calls, pulse] = ports;
+    globalThis.worker.postMessage(data, [calls]);
+    // The worker may be busy for long. This frame always answers, unless the process of both has crashed.
+    pulse.onmessage = () => pulse.postMessage(null);
   } else if (event.origin === origin) {
     const frame = document.createElement('iframe');
     frame.setAttribute('sandbox', 'allow-scripts');

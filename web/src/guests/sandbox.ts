@@ -13,12 +13,17 @@ import type { Runner } from './service';
  */
 const PATIENCE = { start: 120_000, other: 30_000 };
 
+/** The sandbox is asked this often whether it lives, in real ms, and may miss so many answers. */
+const PULSE = { every: 1000, mostMissed: 10 };
+
 const NEEDS_SUSPENDING =
   'This browser cannot run Python programs, because it cannot suspend WebAssembly. Chrome and Edge 137, Firefox 153 and later versions can. JavaScript programs run here.';
 
 export class Sandbox implements Runner {
   readonly #frame = document.createElement('iframe');
   readonly #port: MessagePort;
+  #pulse: ReturnType<typeof setInterval> | undefined;
+  #hasCrashed = false;
   #hasPython = false;
   #turn: Promise<unknown>;
   #fail: ((why: Error) => void) | undefined;
@@ -33,7 +38,8 @@ export class Sandbox implements Runner {
     document.body.append(frame);
     const files = Promise.all([script, firstOfCore(), restOfCore()].map((address) => bytesOf(address)));
     this.#turn = Promise.all([files, loaded]).then(
-      ([[script, first, rest]]) => frame.contentWindow?.postMessage({ script, first, rest }, '/', [port2]),
+      ([[script, first, rest]]) =>
+        frame.contentWindow?.postMessage({ script, first, rest }, '/', [port2, this.#watchPulse()]),
       (failure: unknown) => this.close((failure as Error).message),
     );
   }
@@ -43,8 +49,28 @@ export class Sandbox implements Runner {
     return this.#closed === undefined;
   }
 
+  /** Whether it was closed by a crash, which may be the fault of another sandbox. */
+  get hasCrashed(): boolean {
+    return this.#hasCrashed;
+  }
+
+  /** No event tells of a crashed frame. Returns the port on which the frame answers. */
+  #watchPulse(): MessagePort {
+    const { port1, port2 } = new MessageChannel();
+    let missed = 0;
+    port1.onmessage = () => (missed = 0);
+    const ask = (): void => {
+      port1.postMessage(null);
+      this.#hasCrashed = ++missed > PULSE.mostMissed;
+      if (this.#hasCrashed) this.close('The program’s sandbox crashed, as it does when memory runs out.');
+    };
+    if (this.isOpen) this.#pulse = setInterval(ask, PULSE.every);
+    return port2;
+  }
+
   close(why = 'The program was stopped.'): void {
     this.#closed ??= new Error(why);
+    clearInterval(this.#pulse);
     this.#frame.remove();
     this.#fail?.(this.#closed);
   }

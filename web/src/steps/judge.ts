@@ -1,11 +1,13 @@
 /** Judges a hand-in of code by running it again, on the page and on the command line. The core must be loaded. */
 import type { Stamped } from '../engine/protocol';
-import type { Result } from '../engine/results';
+import { askExercise } from '../engine/exercising';
+import { BLANK, type Result } from '../engine/results';
 import { ownSeed } from '../engine/test-file';
 import type { Program } from '../guests/guest';
 import { Host, type Setup } from '../guests/host';
 import type { Runner } from '../guests/service';
-import { Overworked, replayed, Tampered } from '../guests/transcript';
+import { replayed, Tampered } from '../guests/transcript';
+import type { NamedFault } from '../guests/witness';
 import { firstFailure, type ProgramLane } from '../search/programs';
 import { readCodeHandIn } from '../share/shared-program';
 import { planOf, readStepFile, STEPS, type Step } from './steps';
@@ -16,6 +18,8 @@ export interface Enclosure extends Pick<Runner, 'transcribe'> {
 }
 
 export interface Bench {
+  /** The course's salt, which decides the hidden schedules. */
+  salt: string;
   /** The texts of the teacher's own files. Those of steps count. */
   own: readonly string[];
   courseTests: readonly { name: string; text: string }[];
@@ -28,25 +32,20 @@ type Outcome = Pick<Result, 'verdict' | 'reason'>;
 /** Work is counted in steps. This only ends a program whose single steps take very long, in real ms for a hand-in. */
 const PATIENCE = 600_000;
 
+/** The judge adds this many schedules for each that the student's own check runs. */
+const HIDDEN_SHARE = 1 / 3;
+
+const OUT_OF_MEMORY = /MemoryError|out of memory|allocation failed/i;
+
 /** How the attempt to reach beyond its own folder fails, in Python and in JavaScript. */
 const TRESPASS =
   /(No such file or directory|Permission denied): '(\.\.|\/(?!disks|tmp))|from 'js'|Node modules are not|without imports|has been restricted|has no network|\b(process|fetch|document|localStorage) is not defined|SecurityError/;
 
 export async function judgeCode(text: string, bench: Bench): Promise<Omit<Result, 'file'>> {
-  const blank = {
-    exercise: '',
-    kind: '' as const,
-    tag: '',
-    score: 0,
-    parts: [],
-    actions: 0,
-    sequence: '',
-    events: 0,
-  };
   const handIn = readCodeHandIn(text);
   if ('place' in handIn)
-    return { ...blank, verdict: 'unreadable', reason: `${handIn.place}: ${handIn.message}` };
-  const known = { ...blank, exercise: handIn.step, tag: handIn.tag };
+    return { ...BLANK, verdict: 'unreadable', reason: `${handIn.place}: ${handIn.message}` };
+  const known = { ...BLANK, exercise: handIn.step, tag: handIn.tag };
   const steps = [...bench.own.map(readStepFile).filter((one) => 'id' in one), ...STEPS];
   const step = steps.find(({ id }) => id === handIn.step);
   if (!step)
@@ -89,14 +88,15 @@ async function outcomeOf(program: Program, step: Step, enclosure: Enclosure, ben
     trial: (setup, actions, until) => hosted(setup, actions, (host) => host.trial(actions, until)),
   };
   const found = await firstFailure([lane], program, planOf(step));
-  if (found !== null) {
-    const { name, text } = found.fault;
-    if (name === 'Storm') throw new Overworked(`it floods: ${text}`);
-    if (text.includes('never gives control back')) throw new Overworked(`it loops: ${text}`);
-    if (TRESPASS.test(text))
-      return { verdict: 'not-allowed', reason: `it reaches for what is not its own: ${text}` };
-    return { verdict: 'unsolved', reason: `${name}, in schedule ${found.seed}: ${text}` };
-  }
+  if (found !== null) return outcomeOfFault(found.fault, `schedule ${found.seed}`);
+  // Even a correct Raft can be slow to elect a leader, and nobody may fail by luck that they could not see.
+  const lenient: ProgramLane = {
+    trial: (...call) => lane.trial(...call).then((fault) => (fault?.name === 'Agreement' ? null : fault)),
+  };
+  const from = askExercise({ ask: 'hidden_seed', salt: bench.salt, id: step.id }) % 2 ** 31;
+  const seeds = Math.ceil(step.schedules * HIDDEN_SHARE);
+  const hidden = await firstFailure([lenient], program, { ...planOf(step), from, seeds });
+  if (hidden !== null) return outcomeOfFault(hidden.fault, `hidden schedule ${hidden.seed - from + 1}`);
   for (const { name, text } of step.courseTests ? bench.courseTests : []) {
     const { report, fault } = await hosted(
       { program, test: text, seed: ownSeed(text) },
@@ -109,4 +109,14 @@ async function outcomeOf(program: Program, step: Step, enclosure: Enclosure, ben
     if (!report.passed) return { verdict: 'unsolved', reason: `Test ${name}: ${fault?.text ?? 'it fails'}` };
   }
   return { verdict: 'solved', reason: '' };
+}
+
+function outcomeOfFault({ name, text }: NamedFault, where: string): Outcome {
+  if (name === 'Storm') return { verdict: 'too-much-work', reason: `it floods: ${text}` };
+  if (text.includes('never gives control back'))
+    return { verdict: 'too-much-work', reason: `it loops: ${text}` };
+  if (OUT_OF_MEMORY.test(text)) return { verdict: 'too-much-work', reason: `it runs out of memory: ${text}` };
+  if (TRESPASS.test(text))
+    return { verdict: 'not-allowed', reason: `it reaches for what is not its own: ${text}` };
+  return { verdict: 'unsolved', reason: `${name}, in ${where}: ${text}` };
 }

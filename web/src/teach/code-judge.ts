@@ -6,7 +6,9 @@ import { Sandbox } from '../guests/sandbox';
 import { bundledTests, loadTests } from '../state/grader';
 import { bundledScenarios } from '../state/scenarios';
 import { judgeCode } from '../steps/judge';
+import { Turns } from './judges';
 
+const turns = new Turns();
 let ready: Promise<unknown> | undefined;
 
 async function prepare(): Promise<void> {
@@ -20,18 +22,20 @@ async function prepare(): Promise<void> {
 
 export async function judgeOnPage(
   text: string,
-  own: readonly string[],
-  cancel: AbortSignal,
+  { salt, own, cancel }: { salt: string; own: readonly string[]; cancel: AbortSignal },
 ): Promise<Omit<Result, 'file'>> {
   await (ready ??= prepare()).catch((failure: unknown) => {
     ready = undefined;
     throw failure;
   });
-  const enclose = (): Sandbox => {
-    cancel.throwIfAborted();
-    const sandbox = new Sandbox();
-    cancel.addEventListener('abort', () => sandbox.close());
-    return sandbox;
-  };
-  return judgeCode(text, { own, courseTests: bundledTests.peek(), enclose });
+  return turns.judge(async () => {
+    let sandbox: Sandbox | undefined;
+    const enclose = (): Sandbox => {
+      cancel.throwIfAborted();
+      cancel.addEventListener('abort', () => sandbox?.close());
+      return (sandbox = new Sandbox());
+    };
+    const result = await judgeCode(text, { salt, own, courseTests: bundledTests.peek(), enclose });
+    return { result, hasCrashed: sandbox?.hasCrashed ?? false };
+  });
 }

@@ -68,7 +68,9 @@ async function sit(
     }
     try {
       const asked = isCode(hand_in)
-        ? import('./code-judge').then(async (m) => ({ answer: await m.judgeOnPage(hand_in, own, cancel) }))
+        ? import('./code-judge').then(async (m) => ({
+            answer: await m.judgeOnPage(hand_in, { salt, own, cancel }),
+          }))
         : judge.ask<'judge'>({ ask: 'judge', hand_in, salt, own: exercises });
       const told = await Promise.race([asked, stopped]);
       // What is under way when it is cancelled may take long.
@@ -85,4 +87,23 @@ async function sit(
     }
   }
   judge.end();
+}
+
+/**
+ * Lets hand-ins of code run side by side. Chromium keeps all sandboxes of a page in one process, so a program that fills
+ * the memory takes the others down with it. After a crash, each runs again alone.
+ */
+export class Turns {
+  readonly #running = new Set<Promise<unknown>>();
+  #alone: Promise<unknown> = Promise.resolve();
+
+  async judge<T>(attempt: () => Promise<{ result: T; hasCrashed: boolean }>): Promise<T> {
+    const first = this.#alone.then(attempt);
+    this.#running.add(first);
+    const { result, hasCrashed } = await first.finally(() => this.#running.delete(first));
+    if (!hasCrashed) return result;
+    const again = Promise.allSettled([this.#alone, ...this.#running]).then(attempt);
+    this.#alone = Promise.allSettled([again]);
+    return (await again).result;
+  }
 }

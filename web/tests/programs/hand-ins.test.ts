@@ -56,6 +56,14 @@ test('verify tells programs apart that are right, wrong, loop, flood or read a f
   ]);
 });
 
+test('the salt decides hidden schedules, which catch what the student’s own check has missed', () => {
+  handIn('lucky', 'ada', edited('javascript', ' && isUpToDate', ''));
+  const verify = (salt: string): string =>
+    node(script, 'verify', 'lucky', '--exercise', 'step.json', '--salt', salt).stdout;
+  expect(verify('pepper')).toContain(': solved');
+  expect(verify('dill')).toContain('Vote for an older log, in hidden schedule 1');
+});
+
 test('the Gradescope bundle judges Python with nothing but its own files', () => {
   handIn('submission', 'ada', starter('python', 'complete'));
   expect(node(script, 'gradescope', 'source', '--exercise', 'step.json', '--expect', 'short').stderr).toBe(

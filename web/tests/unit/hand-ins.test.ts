@@ -4,7 +4,7 @@ import type { Told } from '../../src/engine/exercises';
 import { asCsv, unjudged, type Result } from '../../src/engine/results';
 import { letters, rowsOf } from '../../src/teach/hand-ins';
 import { sortedBy } from '../../src/teach/table';
-import { judgeAll, type HandIn, type SpawnJudge } from '../../src/teach/judges';
+import { judgeAll, Turns, type HandIn, type SpawnJudge } from '../../src/teach/judges';
 
 const result = (file: string, more: Partial<Result> = {}): Result => ({
   ...unjudged(file, ''),
@@ -186,4 +186,22 @@ describe('hand-ins are judged side by side', () => {
     expect(found.filter(Boolean)).toHaveLength(2);
     expect(counts.ended).toBe(counts.spawned);
   });
+});
+
+test('after a crash of the sandboxes each hand-in of code runs again alone, and only the culprit fails', async () => {
+  const [turns, running] = [new Turns(), new Set<string>()];
+  const runs: string[] = [];
+  const judge = (name: string) =>
+    turns.judge(async () => {
+      running.add(name);
+      for (let turn = 0; turn < 20; turn++) await Promise.resolve();
+      const hasCrashed = running.has('hog');
+      runs.push([...running].join('+'));
+      await Promise.resolve();
+      running.delete(name);
+      return { result: hasCrashed ? 'crashed' : 'solved', hasCrashed };
+    });
+  const results = await Promise.all([judge('hog'), judge('ada')]);
+  expect([...results, await judge('bob')]).toEqual(['crashed', 'solved', 'solved']);
+  expect(runs).toEqual(['hog+ada', 'hog+ada', 'hog', 'ada', 'bob']);
 });
