@@ -34,6 +34,8 @@ export function enclose(): Enclosure {
   const flags = [
     '--permission',
     '--max-old-space-size=400',
+    // The process lives for seconds, and V8 would spend a fifth of them inlining Python's interpreter.
+    '--no-wasm-inlining',
     ...readable.map((path) => `--allow-fs-read=${path}`),
   ];
   const shell = process.platform === 'win32' ? [] : ['/bin/sh', '-c', LIMITS, 'sh'];

@@ -38,7 +38,7 @@ export async function* inWorkers<Job extends Placed, Done extends Placed>(
     { length: runsPrograms ? Math.min(availableParallelism(), MOST_INTERPRETERS) : WORKERS },
     () => new Worker(new URL(import.meta.url), { workerData: task }),
   );
-  const free = workers.flatMap((worker) => Array.from({ length: runsPrograms ? 1 : AHEAD }, () => worker));
+  const free = Array.from({ length: runsPrograms ? 1 : AHEAD }, () => workers).flat();
   const send = (): void => {
     while (!exhausted && free.length > 0 && sent - given < SPREAD) {
       const job = jobs.next();
