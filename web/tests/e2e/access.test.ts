@@ -137,20 +137,20 @@ for (const [device, colorScheme] of [
 }
 
 for (const [device, [width, height]] of Object.entries(SIZES)) {
-  for (const colorScheme of ['light', 'dark'] as const) {
-    // Only the colours differ between the two, so that is what is looked at again.
-    const only = colorScheme === 'dark' ? 'color-contrast' : undefined;
-    test(`axe-core finds nothing on a ${device}, ${colorScheme}`, async ({ visit }) => {
-      const she = await visit({ viewport: { width, height }, colorScheme });
-      await she.seesLeader();
-      await she.pause();
-      await she.page.evaluate(axe.source);
-      const found: Record<string, string[]> = {};
-      for await (const part of parts(she, device === 'phone')) {
-        const here = await objections(she.page, only);
-        if (here.length > 0) found[part] = here;
-      }
-      expect(found).toEqual({});
-    });
-  }
+  test(`axe-core finds nothing on a ${device}, light and dark`, async ({ visit }) => {
+    const she = await visit({ viewport: { width, height }, colorScheme: 'light' });
+    await she.seesLeader();
+    await she.pause();
+    await she.page.evaluate(axe.source);
+    const found: Record<string, string[]> = {};
+    for await (const part of parts(she, device === 'phone')) {
+      const here = await objections(she.page);
+      // Only the colours differ in the dark.
+      await she.page.emulateMedia({ colorScheme: 'dark' });
+      here.push(...(await objections(she.page, 'color-contrast')));
+      await she.page.emulateMedia({ colorScheme: 'light' });
+      if (here.length > 0) found[part] = here;
+    }
+    expect(found).toEqual({});
+  });
 }
