@@ -164,7 +164,10 @@ impl<'a> Leadership<'a> {
         let by = by.map_or_else(String::new, |by| format!(" {by} had started it."));
         // One that could not hear of the next leader is no less its predecessor.
         let led = if end < self.next { "led" } else { "led, and found out only later" };
-        let text = format!("Earlier, {who} {led}: {}{by}", told.text);
+        let text = match case.trace.get(end)?.what {
+            What::Crashed { .. } if end < self.next => format!("Earlier, {who} led until it crashed."),
+            _ => format!("Earlier, {who} {led}: {}{by}", told.text),
+        };
         Some(Reason { text, ..told }.since(opened.and_then(|opened| case.moment(opened))))
     }
 

@@ -102,7 +102,7 @@ fn without_a_leader_nothing_is_committed() {
         400,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 235, "do": "crash", "replica": "S1" }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: nobody leads, and only a leader commits.", "It is on 3 of 3: S1, S2 and S3.", "S1 has been down since 235.000 ms. <- 235.000 S1 crashes", "S3 stands for election at 2,420.341 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led: S1 crashes. <- 235.000 S1 crashes"]);
+    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: nobody leads, and only a leader commits.", "It is on 3 of 3: S1, S2 and S3.", "S1 has been down since 235.000 ms. <- 235.000 S1 crashes", "S3 stands for election at 2,420.341 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led until it crashed. <- 235.000 S1 crashes"]);
 }
 
 #[test]

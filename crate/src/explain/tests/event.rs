@@ -57,7 +57,7 @@ fn an_election_tells_how_the_leadership_before_ended() {
         500,
         r#"{ "at_ms": 200, "do": "crash", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" }"#,
     );
-    run.tells_why("S2 wins term 2", &["340.000 ms: S2 wins term 2 with votes from S2, S3.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 led: S1 crashes. <- 200.000 S1 crashes"]);
+    run.tells_why("S2 wins term 2", &["340.000 ms: S2 wins term 2 with votes from S2, S3.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 led until it crashed. <- 200.000 S1 crashes"]);
     run.tells_why("S1 wins term 1", &["90.000 ms: S1 wins term 1 with votes from S1, S2.", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2"]);
 }
 

@@ -17,7 +17,7 @@ fn a_leader_tells_how_the_one_before_ended() {
         500,
         r#"{ "at_ms": 200, "do": "crash", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["S2 leads term 2, since 340.000 ms.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 led: S1 crashes. <- 200.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &["S2 leads term 2, since 340.000 ms.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 led until it crashed. <- 200.000 S1 crashes"]);
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn nobody_can_win_where_whoever_has_the_newest_log_reaches_too_few() {
            { "at_ms": 300, "do": "crash", "replica": "S1" }, { "at_ms": 400, "do": "heal" },
            { "at_ms": 410, "do": "cut", "links": [["S2", "S3"]] }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["Nobody leads: the next election timer, S4's, runs out at 1,665.411 ms.", "S1 has been down since 300.000 ms. <- 300.000 S1 crashes", "S2 hears S3, but its own requests are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 410.000 The link from S2 to S3 is cut", "S3's requests reach S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 410.000 The link from S2 to S3 is cut", "Of the replicas that reach a majority, nobody can win. S4 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S4 stands for election at 1,665.411 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led: S1 crashes. <- 300.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &["Nobody leads: the next election timer, S4's, runs out at 1,665.411 ms.", "S1 has been down since 300.000 ms. <- 300.000 S1 crashes", "S2 hears S3, but its own requests are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 410.000 The link from S2 to S3 is cut", "S3's requests reach S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 410.000 The link from S2 to S3 is cut", "Of the replicas that reach a majority, nobody can win. S4 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S4 stands for election at 1,665.411 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led until it crashed. <- 300.000 S1 crashes"]);
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn too_few_voters_are_up() {
         300,
         r#"{ "at_ms": 200, "do": "crash", "replica": "S1" }, { "at_ms": 250, "do": "crash", "replica": "S3" }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["Nobody can lead: 1 of 3 voters are up, and a majority is 2.", "S1 has been down since 200.000 ms. <- 200.000 S1 crashes", "S3 has been down since 250.000 ms. <- 250.000 S3 crashes", "S2 stands for election at 2,735.873 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led: S1 crashes. <- 200.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &["Nobody can lead: 1 of 3 voters are up, and a majority is 2.", "S1 has been down since 200.000 ms. <- 200.000 S1 crashes", "S3 has been down since 250.000 ms. <- 250.000 S3 crashes", "S2 stands for election at 2,735.873 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led until it crashed. <- 200.000 S1 crashes"]);
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn nobody_is_up() {
             "Nobody leads: every replica is down.",
             "S1 has been down since 200.000 ms. <- 200.000 S1 crashes",
             "S2 has been down since 250.000 ms. <- 250.000 S2 crashes",
-            "Earlier, S1 led: S1 crashes. <- 200.000 S1 crashes",
+            "Earlier, S1 led until it crashed. <- 200.000 S1 crashes",
         ],
     );
 }
@@ -187,7 +187,7 @@ fn only_those_whose_logs_are_up_to_date_can_win() {
         300,
         r#"{ "at_ms": 150, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 290, "do": "crash", "replica": "S1" }, { "at_ms": 291, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["Nobody leads: the next election timer, S4's, runs out at 1,837.878 ms.", "S1 has been down since 290.000 ms. <- 290.000 S1 crashes", "Of the replicas that reach a majority, only S2, S4 and S5 can win. S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S4 stands for election at 1,837.878 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led: S1 crashes. <- 290.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &["Nobody leads: the next election timer, S4's, runs out at 1,837.878 ms.", "S1 has been down since 290.000 ms. <- 290.000 S1 crashes", "Of the replicas that reach a majority, only S2, S4 and S5 can win. S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S4 stands for election at 1,837.878 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led until it crashed. <- 290.000 S1 crashes"]);
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn a_pre_candidate_tells_who_would_not_vote_for_it() {
         560,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 150, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 500, "do": "crash", "replica": "S1" }, { "at_ms": 500, "do": "heal" }, { "at_ms": 505, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["Nobody leads yet: S3 asks whether it would win term 2, and 1 of 3 would vote for it.", "S1 has been down since 500.000 ms. <- 500.000 S1 crashes", "S3 asks whether it would win term 2, and has a yes from S3: 1 of 3. It needs 2; without them it tries again at 3,049.599 ms. [MajorityOfVoters, §5.2] <- 505.000 S3 asks whether it would win term 2", "S2 would not vote for S3: S2 has heard from S1 as leader. <- 525.000 S2 would not vote for S3: S2 has heard from S1 as leader", "Of the replicas that reach a majority, only S2 can win. S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S2 asks for pre-votes at 2,968.345 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led: S1 crashes. <- 500.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &["Nobody leads yet: S3 asks whether it would win term 2, and 1 of 3 would vote for it.", "S1 has been down since 500.000 ms. <- 500.000 S1 crashes", "S3 asks whether it would win term 2, and has a yes from S3: 1 of 3. It needs 2; without them it tries again at 3,049.599 ms. [MajorityOfVoters, §5.2] <- 505.000 S3 asks whether it would win term 2", "S2 would not vote for S3: S2 has heard from S1 as leader. <- 525.000 S2 would not vote for S3: S2 has heard from S1 as leader", "Of the replicas that reach a majority, only S2 can win. S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S2 asks for pre-votes at 2,968.345 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led until it crashed. <- 500.000 S1 crashes"]);
 }
 
 #[test]

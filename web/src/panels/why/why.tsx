@@ -6,6 +6,7 @@ import { frame, playing } from '../../state/run';
 import { question, selected } from '../../state/selection';
 import { adopt } from '../../adopt';
 import { count, ms } from '../format';
+import { room, view } from '../view';
 import { answer, follow, held, keepAnswered, wanted } from './answer';
 import css from './why.css?inline';
 import { ruleSentence } from '../../state/rules';
@@ -57,13 +58,16 @@ function close(): void {
   question.value = null;
 }
 
-/** Whoever chooses something else wants to see that, unless she asks something else with it. */
+/** A new selection takes the place of the answer, unless it comes with a question of its own. */
 function closeWithAnotherChoice(): void {
   const before = useRef({ pick: selected.peek(), asked: question.peek() });
   useSignalEffect(() => {
     const { pick, asked } = before.current;
     before.current = { pick: selected.value, asked: question.value };
-    if (selected.value !== pick && question.value === asked) close();
+    if (selected.value === pick || question.value !== asked) return;
+    // If the panel closed, the stage would widen and the replica would jump away from the pointer.
+    if (selected.value !== null && room.peek() !== 'phone' && !embedded) view.value = 'inspector';
+    close();
   });
 }
 
@@ -113,7 +117,7 @@ function Because({ reason: { text, rule, section, reason, moments } }: { reason:
       ) : null}
       {moments.map(({ at, event, text: what }) => (
         <button key={event} class="go why-moment" onClick={() => follow(at)}>
-          <span class="mono">{ms(at)}</span> {what}
+          <span class="mono">{ms(at)}</span> {text.startsWith(what) ? 'ms' : what}
         </button>
       ))}
     </li>
