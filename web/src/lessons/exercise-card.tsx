@@ -9,6 +9,7 @@ import { playing } from '../state/run';
 import { comings } from './as-left';
 import type { ExerciseAtHand } from './at-hand';
 import {
+  actsOnRun,
   awaitsName,
   beginExercise,
   hasBegun,
@@ -115,12 +116,12 @@ export function ExerciseCard({ exercise }: { exercise: ExerciseAtHand }) {
   );
 }
 
-/** Marks tell what is met; of a condition there is more to say. */
+/** The marks, for screen readers. Visible words would move the text whenever a part changes. */
 const STANDINGS = {
   met: <span class="unseen">: met</span>,
   unmet: <span class="unseen">: not met yet</span>,
-  holds: <span class="condition">Must still hold at the end.</span>,
-  fails: <span class="condition">Does not hold now. It must hold at the end.</span>,
+  holds: <span class="unseen">: true for now</span>,
+  fails: <span class="unseen">: not true now</span>,
 };
 
 function Goal({ exercise }: { exercise: ExerciseAtHand }) {
@@ -129,12 +130,21 @@ function Goal({ exercise }: { exercise: ExerciseAtHand }) {
   if (goal.length === 0) return null;
   return (
     <>
-      <h3>Goal</h3>
+      <h3>
+        Goal
+        {goal.length > 1 && actsOnRun(exercise) ? (
+          <span class="condition"> · all true at the end</span>
+        ) : null}
+      </h3>
       <ul class="goal" aria-label="Goal">
         {partsOf(exercise).map((stands, nth) => {
           const measured = judgement.value?.parts[nth]?.measured;
           return (
-            <li key={goal[nth]} class={`guide-task ${stands === 'met' ? 'done' : ''}`}>
+            <li
+              key={goal[nth]}
+              class={`guide-task ${stands === 'met' ? 'done' : stands === 'holds' ? 'holds' : ''}`}
+              title={stands === 'holds' ? 'True for now. It has to stay true.' : undefined}
+            >
               <span>
                 {goal[nth]} {measured ? <b>{measured}</b> : null}
                 {stands && STANDINGS[stands]}

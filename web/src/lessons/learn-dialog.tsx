@@ -32,7 +32,8 @@ export function LearnDialog() {
     <Dialog title="Lessons and exercises">
       <CourseList />
       <p class="quiet-text">
-        Learn Raft from scratch on running clusters. Your progress is stored in this browser and nowhere else.
+        Learn Raft from scratch on running clusters. Sections (§5.2) and figures are those of the Raft paper,
+        “In Search of an Understandable Consensus Algorithm”. Your progress stays in this browser.
       </p>
       <div class="learn">
         <section>
@@ -48,6 +49,7 @@ export function LearnDialog() {
         </section>
         <section>
           <h3>Exercises</h3>
+          {exercises.value.length === 0 ? <p class="quiet-text">Loading…</p> : null}
           <ol class="lesson-list">
             {exercises.value.map(({ id, title, section, kind }, nth) => {
               const of = whose(id);

@@ -122,7 +122,7 @@ function Standing({ lesson, place, done }: Omit<TaskProps, 'step'>) {
   if (done && doneHere.value?.includes(place) !== false) {
     return (
       <p class="guide-task done" role="status">
-        Done
+        {doneIn(lesson.id).length === lesson.steps.length ? 'Done: you have finished this lesson' : 'Done'}
       </p>
     );
   }

@@ -107,7 +107,11 @@ export class Transport {
    * violation and the end pause the run.
    */
   follow(frame: Frame, before: Frame | null): void {
-    if (this.#ruled === OPENING_SPEED && isAnyone(frame, this.opensUntil)) this.#rule(SETTLED_SPEED);
+    if (this.#ruled !== null) {
+      if (isAnyone(frame, this.opensUntil)) this.#rule(SETTLED_SPEED);
+      // Where elections are to be watched, the wait for the next one is as short as that for the first.
+      else if (this.opensUntil === ROLE.CANDIDATE) this.leaveToRule();
+    }
     if (frame.violation !== null && !this.#violated) this.pause();
     // After going back to before the violation, the run may come to it again.
     this.#violated = frame.violation !== null;

@@ -196,6 +196,8 @@ describe('the opening rule', () => {
     expect(transport.speed.value).toBe(OPENING_SPEED);
     transport.follow(frameAt(1, ROLE.CANDIDATE), null);
     expect(transport.speed.value).toBe(SETTLED_SPEED);
+    transport.follow(frameAt(2, ROLE.FOLLOWER), null);
+    expect(transport.speed.value, 'while nobody leads or stands').toBe(OPENING_SPEED);
   });
 
   test('applies to the next run again', () => {
