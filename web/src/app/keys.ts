@@ -60,7 +60,11 @@ function healAll(): void {
 
 function choose(key: string): void {
   const name = replicaName(Number(key) - 1);
-  if (replicaIndex(frame.peek(), name) >= 0) selected.value = { kind: 'replica', name };
+  if (replicaIndex(frame.peek(), name) < 0) return;
+  selected.value = { kind: 'replica', name };
+  // Keys act on the replica that has the focus, which must not stay on the one before.
+  if (document.activeElement?.closest('.replica'))
+    document.querySelector<SVGElement>(`.replica[data-name="${name}"]`)?.focus();
 }
 
 /** Opens a dialog if the run supports it, or closes it again. */

@@ -15,7 +15,7 @@ import { messageOffers, replicaOffers } from '../state/offers';
 import { changedFrame } from '../state/paced-frame';
 import { selected, type Pick } from '../state/selection';
 import css from './near.css?inline';
-import { can } from '../state/run';
+import { can, shownName } from '../state/run';
 import { useSignal } from '@preact/signals';
 
 adopt(css);
@@ -67,6 +67,7 @@ export function NearSelection() {
   const { power, network, timeOut } = replicaOffers(now, name);
   return (
     <Near name={name} at={layout.replicas[nth]}>
+      <b aria-hidden="true">{shownName(name, 6)}</b>
       <Offers of={[power, network, timeOut]} clicked={() => (actedOn.value = pick)} />
       {details}
       {can('act') && (
@@ -124,6 +125,9 @@ const OBSTACLES = {
   '.scene-links > g:first-child': 0.1,
 };
 
+/** For each pixel that the bar stands further away than it has to. */
+const COST_OF_DISTANCE = 100;
+
 /** Puts the bar on the side of a point where it covers the least. */
 function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void {
   const room = bar.parentElement!.getBoundingClientRect();
@@ -142,19 +146,19 @@ function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void
     [x + gap, top],
     [x - gap - width, top],
   ]);
-  // A small ring has no gap for the bar, which then goes above or below the whole ring.
-  const rows = layout.replicas.map((spot) => room.top + spot.y * zoom);
-  const outside = layout.radius < 24 ? [Math.max(...rows) + gap, Math.min(...rows) - gap - height] : [];
-  const around = [y + gap, y - gap - height, ...outside].flatMap((top) =>
-    [x - width / 2, x - gap, x + gap - width].map((left) => [left, top]),
-  );
+  // Where its own replica has no room around it, the bar goes above or below another one.
+  const rows = [y, ...layout.replicas.map((spot) => room.top + spot.y * zoom)];
+  const around = rows
+    .flatMap((row) => [row + gap, row - gap - height])
+    .flatMap((top) => [x - width / 2, x - gap, x + gap - width].map((left) => [left, top]));
   const places = [...beside, ...around].map(([wantedLeft = 0, wantedTop = 0]) => {
     const left = clamp(wantedLeft, room.left + 4, room.right - width - 4);
     const top = clamp(wantedTop, room.top + 2, room.bottom - height - 2);
     const covered = (box: DOMRect): number =>
       Math.max(0, Math.min(left + width, box.right) - Math.max(left, box.left)) *
       Math.max(0, Math.min(top + height, box.bottom) - Math.max(top, box.top));
-    return { left, top, cost: obstacles.reduce((sum, { box, weight }) => sum + covered(box) * weight, 0) };
+    const away = Math.max(0, top - y - gap, y - gap - top - height) * COST_OF_DISTANCE;
+    return { left, top, cost: obstacles.reduce((sum, { box, weight }) => sum + covered(box) * weight, away) };
   });
   const best = places.reduce((least, other) => (other.cost < least.cost ? other : least));
   bar.style.translate = `${Math.round(best.left - room.left)}px ${Math.round(best.top - room.top)}px`;

@@ -8,7 +8,7 @@ import { openDialog } from '../panels/dialogs';
 import { read, replicaCount, replicaName } from '../panels/packed';
 import { feet, shown, view, workbench, settingsOpen } from '../panels/view';
 import { stageLayout } from '../scene/stage_view';
-import { act, frame, play, runsSeen, transport } from '../state/run';
+import { act, frame, play, runsSeen, tellOfRun, transport } from '../state/run';
 import { beatOf, CHAPTERS, type Beat } from './beats';
 import { Near, NearSelection } from './near';
 import { inStory } from './opening';
@@ -44,10 +44,10 @@ function direct(): () => void {
 async function finish(then?: () => unknown): Promise<void> {
   const now = frame.peek()!;
   leave();
-
   for (let row = 0; row < replicaCount(now); row++) {
     if (read(now, row, REPLICA.UP) === 0) await act({ do: 'restart', replica: replicaName(row) });
   }
+  tellOfRun('The crashed replicas have restarted. They will elect a leader and catch up.');
   then?.();
 }
 

@@ -1,6 +1,6 @@
 /** How the cluster stands: who leads, and whether a majority is up. */
 import { MEMBERSHIP, REPLICA, type Frame } from '../engine/protocol';
-import { isLeader, leaderRow, majority } from '../state/roles';
+import { isDeposed, isLeader, leaderRow, majority } from '../state/roles';
 import { replicaCount } from './packed';
 
 /** The place of "S3" in the packed records, −1 if there is no such replica. */
@@ -41,7 +41,9 @@ export function standingOf(replicas: Float64Array): string {
   if (lost)
     return `${lost.up} of ${lost.voters} ${are(lost.up)} up; ${lost.needed} ${are(lost.needed)} needed.`;
   const leader = leaderRow(replicas);
-  return leader < 0
-    ? 'Nobody leads.'
-    : `S${leader + 1} leads term ${replicas[leader * REPLICA.STRIDE + REPLICA.TERM]!}.`;
+  if (leader < 0) return 'Nobody leads.';
+  const leads = `S${leader + 1} leads term ${replicas[leader * REPLICA.STRIDE + REPLICA.TERM]!}.`;
+  for (let row = 0; row < replicas.length / REPLICA.STRIDE; row++)
+    if (isDeposed(replicas, row)) return `${leads} S${row + 1} thinks it still leads.`;
+  return leads;
 }

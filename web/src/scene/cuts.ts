@@ -18,15 +18,17 @@ const WORDS = 16;
 
 export function cutMarks(layout: Layout, isCut: (from: number, to: number) => boolean): Node[] {
   const count = layout.replicas.length;
+  const whole: Segment[] = [];
   const cuts: { from: number; to: number; both: boolean }[] = [];
   for (let a = 0; a < count; a++) {
     for (let b = a + 1; b < count; b++) {
       const [there, back] = [isCut(a, b), isCut(b, a)];
       if (there || back) cuts.push({ from: there ? a : b, to: there ? b : a, both: there && back });
+      else whole.push(linkBetween(layout, a, b));
     }
   }
   const directions = cuts.reduce((sum, { both }) => sum + (both ? 2 : 1), 0);
-  const words = directions <= WORDS ? new Words(layout) : null;
+  const words = directions <= WORDS ? new Words(layout, whole) : null;
   const signs = cuts.flatMap(({ from, to, both }) => {
     if (both) {
       const link = linkBetween(layout, from, to);
@@ -80,9 +82,12 @@ const SHARES = [0.3, 0.7, 0.2, 0.8, 0.42, 0.58];
 class Words {
   readonly written: SVGTextElement[] = [];
   readonly #layout: Layout;
+  /** The links that are not cut. A label on one of them would seem to mean it. */
+  readonly #whole: Segment[];
   readonly #taken: { x: number; y: number; half: number }[];
 
-  constructor(layout: Layout) {
+  constructor(layout: Layout, whole: Segment[]) {
+    this.#whole = whole;
     this.#layout = layout;
     this.#taken = layout.replicas.map(({ label: { x, y, anchor } }) =>
       taken({ x, y: y - 4, anchor }, HALF_ROLE),
@@ -92,7 +97,10 @@ class Words {
   write(text: string, placeAt: (share: number) => Place): void {
     const half = text.length * HALF_LETTER;
     const { replicas, timerRadius } = this.#layout;
-    const at = SHARES.map(placeAt).find((place) => {
+    const misleads = (place: Point): number =>
+      Number(this.#whole.some((link) => distance(place, link) < LINE / 2));
+    const places = SHARES.map(placeAt).sort((one, other) => misleads(one) - misleads(other));
+    const at = places.find((place) => {
       const { x, y } = taken(place, half);
       return (
         this.#taken.every(
@@ -110,6 +118,10 @@ class Words {
     this.written.push(element);
   }
 }
+
+/** From a point to the line through a link. */
+const distance = ({ x, y }: Point, { a, b }: Segment): number =>
+  Math.abs((b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)) / Math.hypot(b.x - a.x, b.y - a.y);
 
 /** The space that a label takes, by its centre. */
 const taken = ({ x, y, anchor }: Place, half: number) => ({

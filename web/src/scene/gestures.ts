@@ -12,7 +12,7 @@ import { FLIGHT, flightOf, type Frame } from '../engine/protocol';
 import { act, pause, play, playing } from '../state/run';
 import { fetched } from '../state/parts';
 import { pointedMessage, linkAt, messageAt, REACH, replicaAt } from './hit';
-import { question, hovered, samePick, selected, type Pick } from '../state/selection';
+import { hovered, samePick, selected, type Pick } from '../state/selection';
 import type { HeldCrown } from './crown';
 import { replicaName, zoomOf, type Layout, type Point } from './geometry';
 import type { Links } from './links';
@@ -355,7 +355,5 @@ const pickOf = (node: Element): Pick => ({
 });
 
 function choose(node: Element): void {
-  // Show the node again, in place of an answer about it.
-  question.value = null;
   selected.value = pickOf(node);
 }

@@ -170,10 +170,10 @@ class ReplicaNode {
     const time = downSince < 1e6 ? `${(downSince / 1e3).toFixed(1)} ms` : `${(downSince / 1e6).toFixed(1)} s`;
     const since = `since ${wallClock(downSince)?.slice(0, 8) ?? time}`;
     const note = heldUp ? 'waits for disk' : deposed ? 'deposed' : set && member;
-    // "Leader · deposed" takes too much room, and the crown already shows that it was leader.
-    const isShort = !this.#roomy && deposed && !heldUp;
-    const seen = isShort ? '' : heldUp && !this.#roomy ? 'waits' : note;
-    this.#word.textContent = up ? capital(isShort ? note : word) : 'Down';
+    // Where "Leader · deposed" has no room, the hollow crown tells.
+    this.#note.style.fontSize = !this.#roomy && deposed && !heldUp ? '0' : '';
+    const seen = heldUp && !this.#roomy ? 'waits' : note;
+    this.#word.textContent = up ? capital(word) : 'Down';
     this.#note.textContent = up ? seen && ` · ${seen}` : this.#roomy && downSince >= 0 ? ` ${since}` : '';
     // The accessible name contains the visible text, in the same order.
     const down = this.#roomy ? `down ${since}, crashed` : `down, crashed ${since}`;

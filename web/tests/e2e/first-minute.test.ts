@@ -37,6 +37,7 @@ test('the first visit is a story that Enter alone drives, and it hands over a wo
   );
   expect(violations).toEqual([]);
   await story(she).getByRole('button', { name: 'Play freely' }).click();
+  await she.seesNotice(/crashed replicas have restarted/);
   await she.seesLeader(2);
   await expect.poll(() => boxes(she.stage)).toEqual(stage);
 });
@@ -155,9 +156,15 @@ test('a violation and a notice move nothing', async ({ visit }) => {
 test('without a majority, the stage and a waiting replica say so', async ({ visit }) => {
   const she = await visit({ panels: '' });
   await she.standsAt(100, ORDERLY);
-  await she.page.keyboard.type('1c2c3c4w');
+  // The focus goes on from the replica that was clicked to the one whose number is pressed.
+  await she.clicks('S1');
+  await she.page.keyboard.type('c2c3c4w');
   await she.stage.getByRole('button', { name: '2 of 5 are up; 3 are needed.' }).waitFor();
   await she.inspector.getByText(/^S4 waits .* Nobody can lead/).waitFor();
+  const place = await she.placeOf('S5');
+  await she.clicks('S5');
+  await she.inspector.getByRole('heading', { name: 'S5', level: 2 }).waitFor();
+  await expect.poll(() => she.placeOf('S5'), { message: 'it stays under the pointer' }).toEqual(place);
 });
 
 test('a lesson and the long exercises need no scrolling on a laptop', async ({ visit }) => {

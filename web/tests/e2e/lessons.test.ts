@@ -270,10 +270,11 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await does(she, 'S1', 'i');
   await does(she, 'S3', 't');
   await stepsUntil(she, leads(she, 'S3'));
+  await she.stage.getByText('S3 leads term 2. S1 thinks it still leads.').waitFor();
   await puts(she, 'S1', '1');
   // That the older leader commits nothing is so without her, too: it is met with all the others.
   await stepsUntil(she, async () => (await met(she).count()) === 2);
-  await exercise(she).getByText('Must still hold at the end.').waitFor();
+  await exercise(she).getByText('true for now').waitFor();
   await she.picks('Network', 'Heal all');
   await she.standsStill();
   await stepsUntil(she, async () => (await met(she).count()) === 4);
