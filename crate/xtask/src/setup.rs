@@ -23,7 +23,7 @@ const CARGO_MUTANTS: &str = "27.1.0";
 const NODE_FOR_PYTHON: &str = "26.10.0";
 const HEADLESS: &str = "chromium-headless-shell";
 
-/// Whoever holds it sets up, or builds, what it is for.
+/// Locks a step of the set-up, even if another suite has panicked in it.
 pub fn alone(door: &'static Mutex<()>) -> MutexGuard<'static, ()> {
     door.lock().unwrap_or_else(PoisonError::into_inner)
 }
@@ -80,14 +80,14 @@ pub fn cargo_fuzz() -> Outcome {
     cargo_tool("cargo-fuzz", &["cargo", "fuzz"], CARGO_FUZZ, &[])
 }
 
-/// What breaks the code in one place after the other.
+/// The tool for mutation tests.
 pub fn cargo_mutants() -> Outcome {
     cargo_tool("cargo-mutants", &["cargo", "mutants"], CARGO_MUTANTS, &[])
 }
 
 /// The generator of the JavaScript around the wasm; its version must be the library's.
 pub fn wasm_bindgen() -> Outcome {
-    // It speaks to a driver on this machine: encryption would be a third of what there is to compile.
+    // It only talks to a local driver, and TLS would add half again to the compile time.
     let without = ["--no-default-features"];
     cargo_tool("wasm-bindgen-cli", &["wasm-bindgen"], &wasm_bindgen_version()?, &without)
 }
@@ -106,7 +106,7 @@ fn locked_version(lock: &str, package: &str) -> Option<String> {
     Some(version.trim_end_matches('"').to_owned())
 }
 
-/// A tool of that package, which is called so, and installed with these options.
+/// Installs a tool with `cargo install`, unless `call` already runs this version.
 fn cargo_tool(package: &str, call: &[&str], version: &str, options: &[&str]) -> Outcome {
     static DOOR: Mutex<()> = Mutex::new(());
     let _alone = alone(&DOOR);
@@ -115,7 +115,7 @@ fn cargo_tool(package: &str, call: &[&str], version: &str, options: &[&str]) -> 
     }
     println!("installing {package} {version} into the project's own tools (minutes, once)");
     let tools = project::tools();
-    // One place for all: they have a third of what they are made of in common.
+    // The tools share a build folder, since they share a third of their dependencies.
     let build = tools.join("build");
     let (tools, build) = (tools.to_string_lossy(), build.to_string_lossy());
     let install = |how: &[&str]| {
@@ -234,8 +234,7 @@ pub fn protoc() -> Outcome {
     on_path("protoc").map(|_| ()).ok_or_else(|| missing("protoc is", &packages))
 }
 
-/// Installs packages of Debian where that is ours to do: as root, on a machine that has them. Two calls of apt-get at once
-/// would fail.
+/// Installs Debian packages if we are root on Debian. Two calls of apt-get at once would fail.
 fn debian_packages(packages: &[&str]) -> Outcome {
     static DOOR: Mutex<()> = Mutex::new(());
     let _alone = alone(&DOOR);
