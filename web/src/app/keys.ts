@@ -22,6 +22,7 @@ import { copyLink } from '../panels/share/copy-link';
 import { toNextCaption } from '../state/tour';
 import { replicaIndex } from '../panels/standing';
 import { replicaOffers, take, type ReplicaOffer } from '../state/offers';
+import { makeWay } from './near';
 import { inStory } from './opening';
 
 const presenter = () => fetched(() => import('../panels/presenter/presenter'));
@@ -48,7 +49,10 @@ function chosenMessage(): number | null {
 function withReplica(which: ReplicaOffer): () => void {
   return () => {
     const [name, now] = [chosenReplica(), frame.peek()];
-    if (name && now) take(replicaOffers(now, name)[which]);
+    if (!name || !now) return;
+    take(replicaOffers(now, name)[which]);
+    // The bar must not go while it has the focus.
+    if (!document.activeElement?.closest('.near')) makeWay();
   };
 }
 

@@ -1,4 +1,5 @@
 /** The buttons that stand beside the selected replica, client or message. */
+import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
@@ -16,7 +17,6 @@ import { changedFrame } from '../state/paced-frame';
 import { selected, type Pick } from '../state/selection';
 import css from './near.css?inline';
 import { can, shownName } from '../state/run';
-import { useSignal } from '@preact/signals';
 
 adopt(css);
 
@@ -31,9 +31,12 @@ export function Beside() {
   );
 }
 
+/** After a click or a shortcut the bar makes way for the action's effect. Selecting the replica again brings it back. */
+const actedOn = signal<Pick>(null);
+
+export const makeWay = (): void => void (actedOn.value = selected.peek());
+
 export function NearSelection() {
-  // After a click on an action the bar makes way for its effect. Selecting the replica again brings it back.
-  const actedOn = useSignal<Pick>(null);
   const pick = selected.value;
   if (pick === null || pick === actedOn.value || pick.kind === 'entry' || tool.value === 'cut') return null;
   const [now, layout] = [changedFrame.value, stageLayout.value];
@@ -68,7 +71,7 @@ export function NearSelection() {
   return (
     <Near name={name} at={layout.replicas[nth]}>
       <b aria-hidden="true">{shownName(name, 6)}</b>
-      <Offers of={[power, network, timeOut]} clicked={() => (actedOn.value = pick)} />
+      <Offers of={[power, network, timeOut]} clicked={makeWay} />
       {details}
       {can('act') && (
         <button
@@ -119,7 +122,8 @@ export function Near({ name, at, reach, children }: NearProps) {
 /** What the buttons should leave free, and how much covering a pixel of it costs. */
 const OBSTACLES = {
   '.body, .toolbar > button': 20,
-  '.name, .term': 60,
+  '.name, .term, .notice, .story, [role="alert"]': 60,
+  '.say': 0.2,
   '.role': 6,
   '.scene-legend': 2,
   '.scene-links > g:first-child': 0.1,
@@ -135,6 +139,8 @@ function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void
   // The scene may be zoomed.
   const zoom = room.width / layout.width;
   const [x, y, gap] = [room.left + at.x * zoom, room.top + at.y * zoom, reach * zoom];
+  // Below a small ring, the caption's place is the only free one.
+  const floor = bar.closest('.stage')!.getBoundingClientRect().bottom;
   const obstacles = Object.entries(OBSTACLES).flatMap(([selector, weight]) =>
     [...bar.closest('.stage')!.querySelectorAll(selector)].map((one) => ({
       box: one.getBoundingClientRect(),
@@ -153,7 +159,7 @@ function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void
     .flatMap((top) => [x - width / 2, x - gap, x + gap - width].map((left) => [left, top]));
   const places = [...beside, ...around].map(([wantedLeft = 0, wantedTop = 0]) => {
     const left = clamp(wantedLeft, room.left + 4, room.right - width - 4);
-    const top = clamp(wantedTop, room.top + 2, room.bottom - height - 2);
+    const top = clamp(wantedTop, room.top + 2, floor - height - 2);
     const covered = (box: DOMRect): number =>
       Math.max(0, Math.min(left + width, box.right) - Math.max(left, box.left)) *
       Math.max(0, Math.min(top + height, box.bottom) - Math.max(top, box.top));

@@ -133,7 +133,7 @@ function Goal({ exercise }: { exercise: ExerciseAtHand }) {
       <h3>
         Goal
         {goal.length > 1 && actsOnRun(exercise) ? (
-          <span class="condition"> · all true at the end</span>
+          <span class="condition"> · a grey tick means “true for now”</span>
         ) : null}
       </h3>
       <ul class="goal" aria-label="Goal">
@@ -143,7 +143,6 @@ function Goal({ exercise }: { exercise: ExerciseAtHand }) {
             <li
               key={goal[nth]}
               class={`guide-task ${stands === 'met' ? 'done' : stands === 'holds' ? 'holds' : ''}`}
-              title={stands === 'holds' ? 'True for now. It has to stay true.' : undefined}
             >
               <span>
                 {goal[nth]} {measured ? <b>{measured}</b> : null}

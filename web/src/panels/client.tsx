@@ -14,7 +14,7 @@ import css from './client.css?inline';
 import { clientNames, replicaNames } from './packed';
 import { clients as clientCount, replicas as replicaCount } from '../state/paced-frame';
 import { tune, forbids } from '../state/offers';
-import { room, showFoot } from './view';
+import { showFoot } from './view';
 
 adopt(css);
 
@@ -94,11 +94,7 @@ function RequestForm() {
     const now = frame.peek()?.now ?? 0;
     const why = await act(action);
     refused.value = why ? `${why.place}: ${why.message}` : null;
-    if (why) return;
-    remember(client, now);
-    // On a phone the form fills the sheet.
-    if (room.peek() === 'phone')
-      keyField.current?.closest('.panel')?.querySelector('.answers-head')?.scrollIntoView();
+    if (!why) remember(client, now);
   };
 
   return (

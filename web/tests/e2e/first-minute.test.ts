@@ -135,6 +135,9 @@ test.for([LAPTOP, PHONE])(
     await near(she).getByRole('button', { name: 'Crash' }).press('Enter');
     await near(she).getByRole('button', { name: 'Restart' }).waitFor();
     await expect.poll(buttons).toEqual(before);
+    await she.clicks('S2');
+    await she.page.keyboard.press('c');
+    await near(she).waitFor({ state: 'detached' });
   },
 );
 
