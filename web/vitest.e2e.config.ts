@@ -6,8 +6,8 @@ export default defineConfig({
     include: ['tests/e2e/**/*.test.ts'],
     environment: 'node',
     globalSetup: ['tests/e2e/site.ts'],
-    // A page that plays needs a fifth of a processor: most of a test is waiting.
-    maxWorkers: 3,
+    // Each keeps a processor busy. A third would only make pages play for longer while they wait.
+    maxWorkers: 2,
     // So files share what they import, and the browser. What tests must not share are pages, and each has its own.
     isolate: false,
     // A whole exercise by mouse and keyboard takes a slow machine a minute.

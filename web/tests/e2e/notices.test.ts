@@ -18,7 +18,7 @@ test('a notice that comes or goes has only what makes room for it styled anew', 
   expect(Math.max(...styled)).toBeLessThan(60);
 });
 
-test('what goes wrong in a dialog is told in it, covers none of it, and can be dismissed', async ({
+test('what goes wrong in a dialog is told in it, covers and moves none of it, and can be dismissed', async ({
   visit,
 }) => {
   for (const [width, height] of [
@@ -29,6 +29,8 @@ test('what goes wrong in a dialog is told in it, covers none of it, and can be d
     const she = await visit({ viewport: { width, height }, at: '#teach', alone: true });
     const dialog = she.page.getByRole('dialog', { name: 'For teachers' });
     await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
+    const top = async () => (await dialog.boundingBox())!.y;
+    const before = await top();
     const picture = {
       name: 'photo.json',
       mimeType: 'application/json',
@@ -39,6 +41,7 @@ test('what goes wrong in a dialog is told in it, covers none of it, and can be d
     const told = dialog.getByRole('status').filter({ hasText: 'photo.json' });
     await told.waitFor();
     await expect.poll(() => isBelow(told, dialog), { message: `${width}` }).toBe(true);
+    await expect.poll(top, { message: `${width}` }).toBe(before);
     await dialog.press('Escape');
     await dialog.waitFor({ state: 'detached' });
     await she.seesNotice(/photo\.json/);
