@@ -274,7 +274,7 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await puts(she, 'S1', '1');
   // That the older leader commits nothing is so without her, too: it is met with all the others.
   await stepsUntil(she, async () => (await met(she).count()) === 2);
-  await exercise(she).getByText('true for now').waitFor();
+  await exercise(she).getByText(': true for now').waitFor();
   await she.picks('Network', 'Heal all');
   await she.standsStill();
   await stepsUntil(she, async () => (await met(she).count()) === 4);
