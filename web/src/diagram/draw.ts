@@ -97,11 +97,14 @@ function bandsSeen({ stretch: { bands, upTo }, rows, span, width }: Sight): Band
   return seen;
 }
 
+/** Requests are bold if each message has this many pixels. Without a graphics card, bold lines are slow to paint. */
+const BOLD = 10;
+
 function drawArrows(pen: Pen, drawing: Drawing): void {
   const seen = arrowsSeen(drawing);
   const { width, marks } = drawing;
   // The more there are, the less there is of each.
-  const look = seen.length < width / 1.5 ? 'heads' : 'lines';
+  const look = seen.length < width / BOLD ? 'bold' : seen.length < width / 1.5 ? 'heads' : 'lines';
   const marked = seen.filter((at) => isMarked(drawing, at));
   const faint = marked.length > 0 && marked.length < seen.length ? 0.35 : 1;
   for (const at of seen) drawArrow(pen, drawing, at, look, faint);
@@ -115,14 +118,20 @@ function drawArrows(pen: Pen, drawing: Drawing): void {
 
 const isMarked = ({ marks }: Drawing, at: number): boolean => marks.arrow(at);
 
-function drawArrow(pen: Pen, drawing: Drawing, at: number, look: 'heads' | 'lines', faint: number): void {
+function drawArrow(
+  pen: Pen,
+  drawing: Drawing,
+  at: number,
+  look: 'bold' | 'heads' | 'lines',
+  faint: number,
+): void {
   const { palette, stretch } = drawing;
   const kind = stretch.arrows[at + ARROW.KIND]!;
   const note = stretch.arrows[at + ARROW.NOTE]!;
   const colour = palette[colourOf(kind, note)];
   const line = lineOf(drawing, at);
   const alpha = faint * (look === 'lines' ? 0.45 : isAnswer(kind) ? 0.75 : 0.9);
-  const width = isAnswer(kind) ? 1 : 1.4;
+  const width = look === 'bold' && !isAnswer(kind) ? 1.4 : 1;
   pen.line([line.x1, line.y1, line.x, line.y], { stroke: colour, width, alpha });
   if (line.flying) {
     pen.line([line.x, line.y, line.x2, line.y2], {
