@@ -1,4 +1,4 @@
-import { parentPort } from 'node:worker_threads';
+import type { MessagePort } from 'node:worker_threads';
 import { isBadInput } from '../engine/core';
 import { gradeTest, type GradeReport } from '../engine/grading';
 import { loadCore } from './core';
@@ -16,9 +16,8 @@ export interface Job {
 export type Done = { place: number } & ({ report: GradeReport } | { refused: string });
 
 /** In a worker: does one job after the other, for as long as the main thread sends some. */
-export async function gradeJobs(): Promise<void> {
+export async function gradeJobs(port: MessagePort): Promise<void> {
   await loadCore();
-  const port = parentPort!;
   port.on('message', (job: Job) => port.postMessage(done(job)));
 }
 

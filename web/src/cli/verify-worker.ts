@@ -1,4 +1,4 @@
-import { parentPort } from 'node:worker_threads';
+import type { MessagePort } from 'node:worker_threads';
 import { askExercise } from '../engine/exercising';
 import type { Result } from '../engine/results';
 import { isCode, withoutSteps } from '../share/handed-in';
@@ -17,10 +17,12 @@ export interface Job extends Placed {
 export type Done = Placed & ({ judgement: Omit<Result, 'file'> } | { failed: string });
 
 /** In a worker: judges one hand-in after the other, for as long as the main thread sends some. */
-export async function verifyJobs({ salt, own }: Extract<Task, { does: 'verify' }>): Promise<void> {
+export async function verifyJobs(
+  port: MessagePort,
+  { salt, own }: Extract<Task, { does: 'verify' }>,
+): Promise<void> {
   const fresh = await loadCoreAgain();
   fresh();
-  const port = parentPort!;
   const exercises = withoutSteps(own);
   const judge = async ({ place, text }: Job): Promise<void> => {
     try {

@@ -1,0 +1,60 @@
+import { Unreadable } from '../sources/input';
+import { grade } from './grade';
+import { gradescope } from './gradescope';
+import { lin } from './lin';
+import { merge } from './merge';
+import { run } from './run';
+import { search } from './search';
+import { Failure, OK, WRONG } from './status';
+import { trace } from './trace';
+import { helpOf, usage, type Command } from './command';
+import { verify } from './verify';
+import { why } from './why';
+
+const commands: Record<string, Command> = { run, grade, search, lin, why, trace, verify, merge, gradescope };
+
+/** Does what the words after `node cli.mjs` ask for, and returns the exit status. */
+export async function main([name, ...args]: string[]): Promise<number> {
+  if (name === undefined) {
+    process.stderr.write(usage(commands));
+    return WRONG;
+  }
+  try {
+    if (name === 'help' || asksForHelp(name)) {
+      const [about] = args;
+      process.stdout.write(about === undefined ? usage(commands) : helpOf(called(about)));
+      return OK;
+    }
+    const command = called(name);
+    // Behind "--" stands the call of another program.
+    const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+    if (own.some(asksForHelp)) {
+      process.stdout.write(helpOf(command));
+      return OK;
+    }
+    return await command.run(args);
+  } catch (failure) {
+    // Whatever else is thrown is our mistake, and must not pass for something that was found.
+    process.stderr.write(
+      `${failure instanceof Failure || failure instanceof Unreadable ? failure.message : told(failure)}\n`,
+    );
+    return WRONG;
+  }
+}
+
+function called(name: string): Command {
+  const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
+  if (command === undefined) throw new Failure(`there is no command "${name}": help lists them`);
+  return command;
+}
+
+function told(failure: unknown): string {
+  if (failure instanceof RangeError && failure.message.includes('allocate Wasm memory')) {
+    return 'there is too little address space (ulimit -v): WebAssembly reserves 10 GB for each thread. Lift the limit, or call node --disable-wasm-trap-handler, which needs 2.5 GB in all';
+  }
+  return failure instanceof Error ? (failure.stack ?? failure.message) : JSON.stringify(failure);
+}
+
+function asksForHelp(word: string): boolean {
+  return word === '--help' || word === '-h';
+}
