@@ -10,8 +10,6 @@ mod arrows;
 mod density;
 mod operations;
 mod spans;
-#[cfg(test)]
-mod tests;
 mod waits;
 
 pub use arrows::Arrow;

@@ -4,10 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
 
-use crate::raft::{Micros, NodeId};
-use crate::sim::{Address, Cluster, MessageId, Outcome, Record, Run, Scenario, Watcher, What};
+use raft_playground::raft::{Micros, Node, NodeId, Role};
+use raft_playground::sim::{
+    Address, Cluster, MessageId, Outcome, Record, Replica, Run, Scenario, Watcher, What,
+};
 
-use super::{Arrow, Diagram, LOST, SHADES, Span, State, Wanted, Window};
+use raft_playground::diagram::{Arrow, Diagram, LOST, SHADES, Span, State, Wanted, Window};
 
 /// Loss, duplicates, and messages that are hastened, delayed, dropped and doubled by hand.
 const BY_HAND: &str = include_str!("../../tests/scenarios/message-actions.json");
@@ -49,7 +51,7 @@ impl Watcher for Beside {
             let seen = Seen { from: envelope.from, sent: envelope.sent, end: None };
             self.messages.insert(envelope.id, seen);
         }
-        self.states.push((now, cluster.replicas().iter().map(State::of).collect()));
+        self.states.push((now, cluster.replicas().iter().map(state_of).collect()));
     }
 }
 
@@ -76,6 +78,16 @@ fn sums(window: &Window) -> (usize, usize) {
         sum
     });
     (counts[..LOST].iter().sum(), counts[LOST])
+}
+
+fn state_of(replica: &Replica) -> State {
+    match replica.node().map(Node::role) {
+        None => State::Down,
+        Some(Role::Follower) => State::Follower,
+        Some(Role::PreCandidate) => State::PreCandidate,
+        Some(Role::Candidate) => State::Candidate,
+        Some(Role::Leader) => State::Leader,
+    }
 }
 
 proptest! {

@@ -8,6 +8,7 @@ mod churn;
 mod clients;
 mod course;
 mod crashes;
+mod diagram;
 mod disruption;
 mod elections;
 mod grading;

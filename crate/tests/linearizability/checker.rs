@@ -2,8 +2,9 @@
 
 use proptest::prelude::*;
 
-use super::*;
-use crate::raft::Micros;
+use raft_playground::check::linearizability::*;
+use raft_playground::kv::Text;
+use raft_playground::raft::Micros;
 
 fn history(operations: Vec<Operation>) -> History {
     History { operations }
@@ -287,21 +288,6 @@ fn a_budget_that_covers_all_keys_together_is_enough() {
     let keys = || [on("a", long(90)), on("b", long(1)), on("c", long(9))].concat();
     assert_eq!(check(&history(keys()), Model::Store, 100).verdict, Verdict::Linearizable);
     assert_eq!(check(&history(keys()), Model::Store, 99).verdict, Verdict::Unknown);
-}
-
-#[test]
-fn a_search_that_runs_out_of_memory_has_no_verdict() {
-    let keys = [on("a", hard(7)), on("b", vec![put("1", (0, 1)), get("2", (2, 3))])].concat();
-    let case = Case { history: history(keys), budget: Some(u64::MAX), ..Case::default() };
-    let findings = case.check_within(10_000_000);
-    let verdicts: Vec<Verdict> = findings.report.keys.iter().map(|key| key.verdict).collect();
-    assert_eq!(verdicts, [Verdict::Unknown, Verdict::NotLinearizable]);
-    assert_eq!(findings.lacks.into_iter().collect::<Vec<_>>(), [("a".into(), Lack::Memory)]);
-    // Recording which operations are pending takes memory, too.
-    let together = (0..3_000).map(|nth| append(&nth.to_string(), (nth, 3_000 + nth))).collect();
-    let case = Case { history: history(together), budget: Some(u64::MAX), ..Case::default() };
-    assert_eq!(case.check_within(10_000_000).lacks.into_values().collect::<Vec<_>>(), [Lack::Memory]);
-    assert_eq!(case.check_within(100_000_000).report.verdict, Verdict::Linearizable);
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! What the clients of the bundled scenarios were told is linearizable, and where a rule that protects them is off it
 //! is not.
 
+mod checker;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -100,6 +100,7 @@ impl Case {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::raft::Micros;
 
     fn findings(history: &str, options: &str) -> Findings {
         Case::read(history, options).expect("it reads").check()
@@ -192,6 +193,41 @@ mod tests {
         assert_eq!(unwritten(&appended), [("x".to_owned(), "a".to_owned())]);
         let turned = [write("append", "x", "b", 1), write("append", "x", "cc", 2), get("x", "ccb", 3)];
         assert_eq!(unwritten(&turned), []);
+    }
+
+    fn without_budget(operations: &[String]) -> Case {
+        Case { budget: Some(u64::MAX), ..Case::read(&history(operations), "{}").expect("it reads") }
+    }
+
+    #[test]
+    fn a_search_that_runs_out_of_memory_has_no_verdict() {
+        // Swaps between any two of seven values may have happened. None leads to "t", so every order is tried.
+        let swap = |from: &str, to: &str| {
+            let call = format!(r#""op": "compare_and_set", "expected": "{from}", "value": "{to}""#);
+            let open = r#""invoked": 1, "returned": null, "outcome": "unknown""#;
+            format!(r#"{{"client": "C", {call}, "key": "a", {open}}}"#)
+        };
+        let values = ["0", "1", "2", "3", "4", "5", "6"];
+        let mut hard = vec![write("put", "a", "0", 0), get("a", "1", 2), get("a", "t", 4)];
+        hard.extend([swap("s", "t"), swap("t", "s"), write("put", "b", "1", 0), get("b", "2", 2)]);
+        for from in values {
+            hard.extend(values.into_iter().filter(|to| *to != from).map(|to| swap(from, to)));
+        }
+        let findings = without_budget(&hard).check_within(10_000_000);
+        let verdicts: Vec<Verdict> = findings.report.keys.iter().map(|key| key.verdict).collect();
+        assert_eq!(verdicts, [Verdict::Unknown, Verdict::NotLinearizable]);
+        assert_eq!(findings.lacks.into_iter().collect::<Vec<_>>(), [("a".into(), Lack::Memory)]);
+    }
+
+    #[test]
+    fn pending_operations_take_memory_too() {
+        let appends: Vec<_> = (0..3_000).map(|nth| write("append", "x", &nth.to_string(), nth)).collect();
+        let mut case = without_budget(&appends);
+        for operation in &mut case.history.operations {
+            operation.returned = Some(Micros(operation.invoked.0 + 3_000_000));
+        }
+        assert_eq!(case.check_within(10_000_000).lacks.into_values().collect::<Vec<_>>(), [Lack::Memory]);
+        assert_eq!(case.check_within(100_000_000).report.verdict, Verdict::Linearizable);
     }
 
     #[test]

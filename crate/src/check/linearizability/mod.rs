@@ -27,8 +27,6 @@ mod report;
 mod search;
 mod slots;
 mod steps;
-#[cfg(test)]
-mod tests;
 mod timeline;
 mod unwritten;
 mod values;
