@@ -18,14 +18,33 @@ export default defineConfig({
     testTimeout: 120_000,
     // Starting a process takes longer than most files do, so those that can share one do.
     projects: [
-      { extends: true, test: { name: 'isolated', include: files.filter(mocks) } },
+      { extends: true, test: { name: 'unit-mocked', include: files.filter(mocks) } },
       {
         extends: true,
         test: {
-          name: 'shared',
+          name: 'unit',
           include: files.filter((file) => !mocks(file)),
           isolate: false,
           setupFiles: ['tests/unit/between-files.ts'],
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'page',
+          include: ['tests/page/*.test.ts'],
+          isolate: false,
+          // The page's time passes with each look at it, so there is nothing to wait for between two looks.
+          expect: { poll: { timeout: 15_000, interval: 0 } },
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'cli',
+          include: ['tests/cli/*.test.ts'],
+          isolate: false,
+          expect: { poll: { timeout: 15_000 } },
         },
       },
     ],

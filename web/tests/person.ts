@@ -111,6 +111,12 @@ export class Person {
     return Number((await text.innerText()).replaceAll(',', ''));
   }
 
+  /** The address, once the page has had a picture's time to write it. */
+  async address(): Promise<URL> {
+    await this.seesPictures(1);
+    return new URL(this.page.url());
+  }
+
   async scenario(): Promise<string> {
     return this.page.locator('.menu-button .title').innerText();
   }

@@ -26,7 +26,7 @@ cargo xtask <command>
   serve [--no-build]   build the page and serve it on http://localhost:8080
   build                write the static site to web/dist and check its size
   package              build, then write the site as a zip and as an npm package to target/package
-  test [SUITE ...]     run all suites, or those named: lint native wasm web programs build e2e browsers install
+  test [SUITE ...]     run all suites, or those named: lint native wasm web page cli programs build e2e browsers install
   lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
                        run all benches, or those named: work length page program search grade linearizability.

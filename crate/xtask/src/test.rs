@@ -23,8 +23,15 @@ fn lanes() -> [Lane; 3] {
             ("lint of the core", lint::core),
             ("wasm", wasm),
             ("install", package::test),
+            ("cli", cli),
         ],
-        vec![("set-up", set_up), ("lint of the page", lint::page), ("web", web), ("programs", programs)],
+        vec![
+            ("set-up", set_up),
+            ("lint of the page", lint::page),
+            ("web", web),
+            ("page", page),
+            ("programs", programs),
+        ],
     ]
 }
 
@@ -122,9 +129,22 @@ fn wasm() -> Outcome {
     run("wasm-pack", &[&test[..], &chromium, &build::wasm_options()].concat(), &project::root())
 }
 
+/// The unit tests of the page.
 fn web() -> Outcome {
     build::engine()?;
-    run("vitest", &["run"], &project::web())
+    run("vitest", &["run", "--project", "unit*"], &project::web())
+}
+
+/// The site in web/dist, in a simulated browser and in virtual time.
+fn page() -> Outcome {
+    build::page()?;
+    run("vitest", &["run", "--project", "page"], &project::web())
+}
+
+/// The command line and the module.
+fn cli() -> Outcome {
+    build::page()?;
+    run("vitest", &["run", "--project", "cli"], &project::web())
 }
 
 /// Students' programs, in virtual time.

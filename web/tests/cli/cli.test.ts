@@ -1,20 +1,13 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { History, LinearizabilityReport } from '../../src/engine/protocol';
+import { CLI, call } from '../command-line';
 
-const cli = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
-if (!existsSync(cli)) throw new Error('the command line is not built: run `cargo xtask build` first');
 const scenarios = fileURLToPath(new URL('../../../crate/scenarios/', import.meta.url));
 
-function run(args: string[], input = ''): { status: number | null; stdout: string; stderr: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [cli, ...args], { input, encoding: 'utf8' });
-  return { status, stdout, stderr };
-}
-
-test('a trace in JSON begins with every replica and tells an election in order', () => {
-  const { status, stdout } = run([
+test('a trace in JSON begins with every replica and tells an election in order', async () => {
+  const { status, stdout } = await call([
     'trace',
     `${scenarios}first-election.json`,
     '--format',
@@ -36,55 +29,57 @@ test('a trace in JSON begins with every replica and tells an election in order',
   expect(status).toBe(0);
 });
 
-test('a trace is in words unless told otherwise, and takes a scenario from standard input', () => {
+test('a trace is in words unless told otherwise, and takes a scenario from standard input', async () => {
   const text = '{"replicas": 1, "end_ms": 400}';
-  const { status, stdout } = run(['trace', '-'], text);
+  const { status, stdout } = await call(['trace', '-'], text);
   expect(stdout).toMatch(/S1 starts an election in term 1/);
   expect(status).toBe(0);
-  expect(run(['trace', '-', '--json'], text)).toEqual(run(['trace', '-', '--format', 'ndjson'], text));
+  expect(await call(['trace', '-', '--json'], text)).toEqual(
+    await call(['trace', '-', '--format', 'ndjson'], text),
+  );
 });
 
 test('whoever reads only the beginning of a trace ends it without a word', () => {
-  const call = `"${process.execPath}" "${cli}" trace - --until 1e9 | head -n 1`;
-  const { stdout, stderr } = spawnSync('sh', ['-c', call], { input: '{"replicas": 1}', encoding: 'utf8' });
+  const line = `"${process.execPath}" "${CLI}" trace - --until 1e9 | head -n 1`;
+  const { stdout, stderr } = spawnSync('sh', ['-c', line], { input: '{"replicas": 1}', encoding: 'utf8' });
   expect(stdout.trimEnd().split('\n')).toHaveLength(1);
   expect(stderr).toBe('');
 });
 
 test('a disk that is full is told, with exit status 2', () => {
   for (const command of ['run', 'trace']) {
-    const call = `"${process.execPath}" "${cli}" ${command} - > /dev/full`;
-    const { status, stderr } = spawnSync('sh', ['-c', call], { input: '{"replicas": 1}', encoding: 'utf8' });
+    const line = `"${process.execPath}" "${CLI}" ${command} - > /dev/full`;
+    const { status, stderr } = spawnSync('sh', ['-c', line], { input: '{"replicas": 1}', encoding: 'utf8' });
     expect(stderr).toBe('cannot write to standard output: no space left on device\n');
     expect(status).toBe(2);
   }
 });
 
-test('a trace in words has one line for each event, whatever keys and values hold', () => {
+test('a trace in words has one line for each event, whatever keys and values hold', async () => {
   const put = { at_ms: 500, do: 'request', client: 'C1', to: 'S1', op: 'put' };
   const scenario = { replicas: 1, actions: [{ ...put, key: 'a\nb', value: '\u001b[31m' }], end_ms: 600 };
-  const { stdout } = run(['trace', '-'], JSON.stringify(scenario));
+  const { stdout } = await call(['trace', '-'], JSON.stringify(scenario));
   expect(stdout).toContain('put a\\nb=\\u{1b}[31m');
   expect(stdout).not.toContain('\u001b');
   for (const line of stdout.trimEnd().split('\n')) expect(line).toMatch(/^[\d.]+ ms {2}/);
 });
 
-test('a broken invariant is exit status 1', () => {
-  const { status, stdout } = run(['trace', `${scenarios}rules/majority-of-voters.json`]);
+test('a broken invariant is exit status 1', async () => {
+  const { status, stdout } = await call(['trace', `${scenarios}rules/majority-of-voters.json`]);
   expect(stdout).toContain('Committed On Quorum is violated');
   expect(status).toBe(1);
 });
 
-test('what is wrong with the call or a file is said, with exit status 2', () => {
-  expect(run(['trace'])).toMatchObject({
+test('what is wrong with the call or a file is said, with exit status 2', async () => {
+  expect(await call(['trace'])).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('one scenario') as string,
   });
-  expect(run(['trace', '-', '--format', 'xml'])).toMatchObject({
+  expect(await call(['trace', '-', '--format', 'xml'])).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('ndjson, shiviz, playback and text are allowed') as string,
   });
-  expect(run(['trace', '-'], '{"replicas": 99}')).toMatchObject({
+  expect(await call(['trace', '-'], '{"replicas": 99}')).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('replicas: ') as string,
   });
@@ -102,30 +97,30 @@ test('what is wrong with the call or a file is said, with exit status 2', () => 
       'cannot read simple-9: no such file or directory; nor has the course a test of this name',
     ],
   ] as const) {
-    expect(run([...args])).toEqual({ status: 2, stdout: '', stderr: `${said}\n` });
+    expect(await call([...args])).toEqual({ status: 2, stdout: '', stderr: `${said}\n` });
   }
-  expect(run([])).toMatchObject({
+  expect(await call([])).toMatchObject({
     status: 2,
     stdout: '',
     stderr: expect.stringContaining('lin HISTORY') as string,
   });
-  expect(run(['help'])).toMatchObject({
+  expect(await call(['help'])).toMatchObject({
     status: 0,
     stdout: expect.stringContaining('trace SCENARIO') as string,
   });
 });
 
-test('a run is told by its figures, in words or as JSON', () => {
+test('a run is told by its figures, in words or as JSON', async () => {
   const file = `${scenarios}leader-crash.json`;
-  const { status, stdout } = run(['run', file, '--seed', '7', '--until', '2000', '--json']);
+  const { status, stdout } = await call(['run', file, '--seed', '7', '--until', '2000', '--json']);
   const outcome = JSON.parse(stdout) as Record<string, unknown>;
   expect(outcome).toMatchObject({ seed: 7, until_ms: 2000, violation: null, linearizable: 'linearizable' });
   expect(outcome['hash']).toMatch(/^[0-9a-f]{16}$/);
   expect(status).toBe(0);
-  const words = run(['run', file, '--seed', '7', '--until', '2000']).stdout;
+  const words = (await call(['run', file, '--seed', '7', '--until', '2000'])).stdout;
   expect(words).toContain('invariants  all held');
   expect(words).toContain(`hash        ${String(outcome['hash'])}`);
-  expect(run(['run', `${scenarios}rules/majority-of-voters.json`])).toMatchObject({ status: 1 });
+  expect(await call(['run', `${scenarios}rules/majority-of-voters.json`])).toMatchObject({ status: 1 });
 });
 
 /** C1 asks again, since S1 crashes before it answers; C2 hears meanwhile what came of the first time. */
@@ -150,30 +145,33 @@ const ASKED_TWICE = {
   ],
 };
 
-test('where a command without a session takes effect twice, a run names the answer that no order explains', () => {
-  const { status, stdout } = run(['run', '-'], JSON.stringify(ASKED_TWICE));
+test('where a command without a session takes effect twice, a run names the answer that no order explains', async () => {
+  const { status, stdout } = await call(['run', '-'], JSON.stringify(ASKED_TWICE));
   expect(stdout).toContain('invariants  all held');
   expect(stdout).toMatch(/history +not linearizable \(times in µs\)\n {2}key "x": in this order\n/);
   expect(stdout).toMatch(/there is no place for\n {4}#4 C2 at 1200000–\d+: get: "1"\nhash /);
   expect(status).toBe(1);
-  const { history } = JSON.parse(run(['run', '-', '--json'], JSON.stringify(ASKED_TWICE)).stdout) as {
+  const { history } = JSON.parse(
+    (await call(['run', '-', '--json'], JSON.stringify(ASKED_TWICE))).stdout,
+  ) as {
     history: LinearizabilityReport & History;
   };
   expect(history.keys[0]!.misplaced.map((number) => history.operations[number]!.result)).toEqual(['1']);
   const inSessions = { ...ASKED_TWICE, asking: { retry_ms: 400, sessions: true } };
-  expect(run(['run', '-'], JSON.stringify(inSessions)).stdout).toMatch(/history +linearizable\n/);
+  expect((await call(['run', '-'], JSON.stringify(inSessions))).stdout).toMatch(/history +linearizable\n/);
 });
 
-test('a test of the course is graded with its tiers and a second opinion', () => {
-  const { status, stdout } = run(['grade', 'simple-2', '--seeds', '3']);
+test('a test of the course is graded with its tiers and a second opinion', async () => {
+  const { status, stdout } = await call(['grade', 'simple-2', '--seeds', '3']);
   expect(stdout).toMatch(/simple-2: passed 3 of 3 seeds/);
   expect(stdout).toMatch(/total_msgs +\d+ +bonus +below 2200, 4000, 5000/);
   expect(stdout).toMatch(/linearizable, invariants held, no storm/);
   expect(status).toBe(0);
 });
 
-test('reports are JSON, one a line, in the order of tests and seeds', () => {
-  const { stdout } = run(['grade', 'simple-1', 'crash-1', '--seeds', '9', '--first', '4', '--json']);
+test('reports are JSON, one a line, in the order of tests and seeds, whichever thread is quicker', () => {
+  const args = ['grade', 'simple-1', 'crash-1', '--seeds', '9', '--first', '4', '--json'];
+  const stdout = execFileSync(process.execPath, [CLI, ...args], { encoding: 'utf8' });
   const lines = stdout.trim().split('\n');
   const reports = lines.map((line) => JSON.parse(line) as { test: string; seed: number; passed: boolean });
   const expected = ['simple-1', 'crash-1'].flatMap((name) =>
@@ -183,26 +181,26 @@ test('reports are JSON, one a line, in the order of tests and seeds', () => {
   expect(reports.every(({ passed }) => passed)).toBe(true);
 });
 
-test('a test that is failed is exit status 1, and what is wrong with a test file 2', () => {
+test('a test that is failed is exit status 1, and what is wrong with a test file 2', async () => {
   const hopeless = '{"lifetime": 5, "replicas": 5, "requests": 20, "drops": 1}';
-  const { status, stdout } = run(['grade', '-'], hopeless);
+  const { status, stdout } = await call(['grade', '-'], hopeless);
   expect(stdout).toContain('acknowledged puts are 0: at least 1 is required');
   expect(status).toBe(1);
   const wrong = '{"lifetime": 5, "replicas": 2, "requests": 20}';
   const said = 'test.replicas: 2 is not allowed: a whole number from 3 to 21';
-  expect(run(['grade', '-'], wrong)).toMatchObject({
+  expect(await call(['grade', '-'], wrong)).toMatchObject({
     status: 2,
     stderr: expect.stringContaining(said) as string,
   });
-  expect(run(['grade', '--seeds', '0'])).toMatchObject({ status: 2 });
-  expect(run(['grade', 'simple-1', '--profile', 'nowhere.json'])).toMatchObject({ status: 2 });
+  expect(await call(['grade', '--seeds', '0'])).toMatchObject({ status: 2 });
+  expect(await call(['grade', 'simple-1', '--profile', 'nowhere.json'])).toMatchObject({ status: 2 });
 });
 
-test('a table says of each figure below bonus why, and on how many seeds it was bonus all the same', () => {
+test('a table says of each figure below bonus why, and on how many seeds it was bonus all the same', async () => {
   // As unreliable-3, but that half of the seeds stay below the first bound.
   const work = { lifetime: 30, replicas: 5, requests: 500, mix: 0.2, drops: 0.15 };
   const lossy = JSON.stringify({ ...work, tests: { benchmarks: { total_msgs: [2070, 4500, 6000] } } });
-  const { stdout } = run(['grade', 'simple-2', '-', '--seeds', '40', '--markdown'], lossy);
+  const { stdout } = await call(['grade', 'simple-2', '-', '--seeds', '40', '--markdown'], lossy);
   const [head, , simple, unreliable] = stdout.split('\n');
   expect(head).toContain('below bonus, because');
   expect(simple).toMatch(/\| failures, duplicates: nothing is below 0 \|$/);
@@ -211,27 +209,36 @@ test('a table says of each figure below bonus why, and on how many seeds it was 
   );
 });
 
-test('each command has its help', () => {
+test('each command has its help', async () => {
   for (const command of ['run', 'grade', 'lin', 'trace']) {
-    const help = run([command, '--help']);
+    const help = await call([command, '--help']);
     expect(help).toMatchObject({
       status: 0,
       stdout: expect.stringContaining(`node cli.mjs ${command}`) as string,
     });
-    expect(run(['help', command])).toEqual(help);
+    expect(await call(['help', command])).toEqual(help);
   }
 });
 
-test('a run goes on until a predicate becomes true, and the exit status says whether it did', () => {
+test('a run goes on until a predicate becomes true, and the exit status says whether it did', async () => {
   const file = `${scenarios}first-election.json`;
-  const found = run(['run', file, '--until', 'leader != none', '--json']);
+  const found = await call(['run', file, '--until', 'leader != none', '--json']);
   const { until_ms, became_true } = JSON.parse(found.stdout) as { until_ms: number; became_true: boolean };
   expect([found.status, became_true]).toEqual([0, true]);
   expect(until_ms).toBeLessThan(1000);
-  const missed = run(['run', file, '--until', 'leaders = 4']);
+  const missed = await call(['run', file, '--until', 'leaders = 4']);
   expect(missed.status).toBe(1);
   expect(missed.stdout).toContain('the predicate did not become true');
-  const wrong = run(['run', file, '--until', 'S1.rol = leader']);
+  const wrong = await call(['run', file, '--until', 'S1.rol = leader']);
   expect(wrong.status).toBe(2);
   expect(wrong.stderr).toMatch(/^--until: column 4: a replica has no "rol"; its fields are up, role/);
+});
+
+test('why prints the cause of a lost leader, and tells by its exit status', async () => {
+  const logs = fileURLToPath(new URL('../logs/', import.meta.url));
+  const { status, stdout } = await call(['why', `${logs}zap-slow-disk`]);
+  expect(status).toBe(1);
+  expect(stdout).toContain('The disk of the leader m1 took 3.0 s for one write');
+  expect((await call(['why', `${logs}hashicorp-slow-disk`])).status).toBe(0);
+  expect((await call(['why', `${logs}zap-slow-disk/none`])).status).toBe(2);
 });

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import type * as Library from '../../src/library/index';
 import type { Output, Replica, ReplicaOptions } from '../../src/library/index';
-import { test } from './browser';
 
 const built = new URL('../../dist/raft-playground.mjs', import.meta.url);
 if (!existsSync(built)) throw new Error('the library is not built: run `cargo xtask build` first');
@@ -90,14 +89,4 @@ test('one replica alone leads and answers when its host lets time pass', () => {
   expect(ask('put', { value: '3' }).messages).toMatchObject([{ type: 'ok', dst: '0015', leader: '0000' }]);
   expect(ask('get', {}).messages).toMatchObject([{ type: 'ok', MID: 1, value: '3' }]);
   replica.free();
-});
-
-test('the same module runs in a browser', async ({ open }) => {
-  const page = await open();
-  const address = new URL('raft-playground.mjs', page.url()).href;
-  // As text: Vitest would put its own function in the place of `import`.
-  const hello = await page.evaluate(`
-    import(${JSON.stringify(address)}).then(({ Replica }) =>
-      new Replica({ id: '0000', peers: ['0001'] }, performance.now()).hello().messages)`);
-  expect(hello).toMatchObject([{ type: 'hello' }]);
 });

@@ -1,12 +1,11 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import type * as library from '../../src/library';
 import type { History, LinearizabilityReport } from '../../src/library';
-import { test } from './browser';
+import { call } from '../command-line';
 
 const dist = (name: string) => fileURLToPath(new URL(`../../dist/${name}`, import.meta.url));
 if (!existsSync(dist('cli.mjs'))) throw new Error('it is not built: run `cargo xtask build` first');
@@ -25,14 +24,10 @@ const read = (result: string | null, invoked = 2) =>
 const good: History = { operations: [put, read('1')] };
 const stale: History = { operations: [put, read('1'), read(null, 4)] };
 
-function lin(args: string[], input: string): { status: number | null; stdout: string; stderr: string } {
-  const call = [dist('cli.mjs'), 'lin', ...args];
-  const { status, stdout, stderr } = spawnSync(process.execPath, call, { input, encoding: 'utf8' });
-  return { status, stdout, stderr };
-}
+const lin = (args: string[], input: string) => call(['lin', ...args], input);
 
-test('a history of clients is linearizable, or is told with what cannot be placed', () => {
-  expect(lin(['-'], JSON.stringify(good))).toEqual({
+test('a history of clients is linearizable, or is told with what cannot be placed', async () => {
+  expect(await lin(['-'], JSON.stringify(good))).toEqual({
     status: 0,
     stdout: `linearizable: 2 operations on 1 key, 2 steps
   key "x": in this order
@@ -41,7 +36,7 @@ test('a history of clients is linearizable, or is told with what cannot be place
 `,
     stderr: '',
   });
-  const { status, stdout } = lin(['-'], JSON.stringify(stale));
+  const { status, stdout } = await lin(['-'], JSON.stringify(stale));
   expect(status).toBe(1);
   expect(stdout.split('\n')).toEqual([
     expect.stringMatching(/^not linearizable: 3 operations on 1 key, \d+ steps$/),
@@ -54,10 +49,10 @@ test('a history of clients is linearizable, or is told with what cannot be place
   ]);
 });
 
-test('of very many that cannot be placed a few are printed', () => {
+test('of very many that cannot be placed a few are printed', async () => {
   const stale = Array.from({ length: 30 }, (_, nth) => read('1', 4 + 2 * nth));
   const operations = [put, { ...put, value: '2', invoked: 2, returned: 3 }, ...stale];
-  const { stdout } = lin(['-'], JSON.stringify({ operations }));
+  const { stdout } = await lin(['-'], JSON.stringify({ operations }));
   expect(stdout.split('\n').slice(-3)).toEqual([
     '    #21 C2 at 42–43: get: "1"',
     '    and 10 others: --json names all',
@@ -65,14 +60,14 @@ test('of very many that cannot be placed a few are printed', () => {
   ]);
 });
 
-test('of a long order the beginning is printed, and all of it if one asks', () => {
+test('of a long order the beginning is printed, and all of it if one asks', async () => {
   const puts = Array.from({ length: 1_000 }, (_, nth) => ({
     ...put,
     key: nth < 30 ? 'a' : 'b',
     invoked: nth,
     returned: nth,
   }));
-  const some = lin(['-'], JSON.stringify({ operations: puts })).stdout.split('\n');
+  const some = (await lin(['-'], JSON.stringify({ operations: puts }))).stdout.split('\n');
   expect(some.slice(0, 3)).toEqual([
     expect.stringMatching(/^linearizable: 1,000 operations on 2 keys/),
     '  key "a": in this order',
@@ -84,11 +79,11 @@ test('of a long order the beginning is printed, and all of it if one asks', () =
     '  --all prints the whole order',
     '',
   ]);
-  const all = lin(['-', '--all'], JSON.stringify({ operations: puts })).stdout;
+  const all = (await lin(['-', '--all'], JSON.stringify({ operations: puts }))).stdout;
   expect(all.match(/: put/g)).toHaveLength(1_000);
 });
 
-test('as many operations as one likes are checked, or the verdict is unknown', () => {
+test('as many operations as one likes are checked, or the verdict is unknown', async () => {
   const clients = 20_000;
   const together = Array.from({ length: clients }, (_, nth) => ({
     ...put,
@@ -98,18 +93,18 @@ test('as many operations as one likes are checked, or the verdict is unknown', (
     invoked: nth,
     returned: clients + nth,
   }));
-  const { status, stdout } = lin(['-'], JSON.stringify({ operations: together }));
+  const { status, stdout } = await lin(['-'], JSON.stringify({ operations: together }));
   expect(status).toBe(2);
   expect(stdout).toMatch(/^unknown: 20,000 operations on 1 key, 1,000,000 steps/);
   const deep = `{"operations": ${'['.repeat(100_000)}${']'.repeat(100_000)}}`;
-  expect(lin(['-'], deep)).toMatchObject({
+  expect(await lin(['-'], deep)).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('line 1, column ') as string,
   });
 });
 
-test('in JSON the report comes with the operations that it names', () => {
-  const { status, stdout } = lin(['-', '--json'], JSON.stringify(stale));
+test('in JSON the report comes with the operations that it names', async () => {
+  const { status, stdout } = await lin(['-', '--json'], JSON.stringify(stale));
   expect(status).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({
     verdict: 'not linearizable',
@@ -118,19 +113,19 @@ test('in JSON the report comes with the operations that it names', () => {
   });
 });
 
-test('a register tells no value from an empty one, and steps that run out give no verdict', () => {
+test('a register tells no value from an empty one, and steps that run out give no verdict', async () => {
   const empty = JSON.stringify({ operations: [read('')] });
-  expect(lin(['-'], empty).status).toBe(0);
-  expect(lin(['-', '--model', 'register'], empty).status).toBe(1);
+  expect((await lin(['-'], empty)).status).toBe(0);
+  expect((await lin(['-', '--model', 'register'], empty)).status).toBe(1);
   const puts = [put, { ...put, invoked: 2, returned: 3 }];
-  const { status, stdout } = lin(['-', '--budget', '1'], JSON.stringify({ operations: puts }));
+  const { status, stdout } = await lin(['-', '--budget', '1'], JSON.stringify({ operations: puts }));
   expect(status).toBe(2);
   expect(stdout).toBe(
     'unknown: 2 operations on 1 key, 1 step\n  key "x": the steps ran out\nTry more steps: --budget 10\n',
   );
 });
 
-test('a history of Jepsen is read in each of its forms', () => {
+test('a history of Jepsen is read in each of its forms', async () => {
   const entries = [
     ['0', ':invoke', ':write', '1'],
     ['0', ':ok', ':write', '1'],
@@ -145,17 +140,17 @@ test('a history of Jepsen is read in each of its forms', () => {
   const text = (last: string) =>
     [...entries, ['1', ':ok', ':read', last]].map((entry) => entry.join('\t')).join('\n');
   for (const form of [edn, text]) {
-    expect(lin(['-'], form('1')).status).toBe(0);
-    expect(lin(['-'], form('nil')).status, 'of this read nothing is known').toBe(0);
-    expect(lin(['-'], form('2')).status).toBe(1);
+    expect((await lin(['-'], form('1'))).status).toBe(0);
+    expect((await lin(['-'], form('nil'))).status, 'of this read nothing is known').toBe(0);
+    expect((await lin(['-'], form('2'))).status).toBe(1);
   }
 });
 
-test('where nobody wrote what was found, it is said how to give it as an initial value', () => {
+test('where nobody wrote what was found, it is said how to give it as an initial value', async () => {
   const filled = JSON.stringify({
     operations: [read('7', 0), { ...read('8', 0), key: 'y' }, { ...put, key: 'y', invoked: 5, returned: 6 }],
   });
-  const { status, stdout } = lin(['-'], filled);
+  const { status, stdout } = await lin(['-'], filled);
   expect(status).toBe(1);
   expect(stdout.split('\n').slice(1)).toEqual([
     '  key "x": nobody had written "7" when it was found',
@@ -164,49 +159,49 @@ test('where nobody wrote what was found, it is said how to give it as an initial
     '  --initial x=7 --initial y=8',
     '',
   ]);
-  expect(lin(['-', '--initial', 'x=7', '--initial', 'y=8'], filled).status).toBe(0);
-  expect(lin(['-', '--initial', '7'], filled).status).toBe(1);
-  const { unwritten } = JSON.parse(lin(['-', '--json'], filled).stdout) as LinearizabilityReport;
+  expect((await lin(['-', '--initial', 'x=7', '--initial', 'y=8'], filled)).status).toBe(0);
+  expect((await lin(['-', '--initial', '7'], filled)).status).toBe(1);
+  const { unwritten } = JSON.parse((await lin(['-', '--json'], filled)).stdout) as LinearizabilityReport;
   expect(unwritten).toEqual({ x: '7', y: '8' });
   const folder = mkdtempSync(join(tmpdir(), 'lin-'));
   try {
     const file = join(folder, 'initial.json');
     writeFileSync(file, JSON.stringify(unwritten));
-    expect(lin(['-', '--initial', `@${file}`], filled).status).toBe(0);
+    expect((await lin(['-', '--initial', `@${file}`], filled)).status).toBe(0);
     writeFileSync(file, '[]');
-    expect(lin(['-', '--initial', `@${file}`], filled).stderr).toContain(
+    expect((await lin(['-', '--initial', `@${file}`], filled)).stderr).toContain(
       'a JSON object of keys and their values',
     );
   } finally {
     rmSync(folder, { recursive: true });
   }
-  expect(lin(['-', '--initial', '7', '--initial', 'y=8'], filled).stderr).toContain(
+  expect((await lin(['-', '--initial', '7', '--initial', 'y=8'], filled)).stderr).toContain(
     '--initial 7 is for every key',
   );
   const zero = JSON.stringify({ operations: [{ ...read('0', 0), key: '' }] });
-  expect(lin(['-', '--model', 'register'], zero).stdout).toContain('  --initial 0\n');
-  expect(lin(['-', '--model', 'register', '--initial', '0'], zero).status).toBe(0);
+  expect((await lin(['-', '--model', 'register'], zero)).stdout).toContain('  --initial 0\n');
+  expect((await lin(['-', '--model', 'register', '--initial', '0'], zero)).status).toBe(0);
 });
 
-test('what is wrong with a history or the call is said with its place', () => {
+test('what is wrong with a history or the call is said with its place', async () => {
   const broken = { operations: [{ ...put, returned: -1 }] };
-  expect(lin(['-'], JSON.stringify(broken))).toMatchObject({
+  expect(await lin(['-'], JSON.stringify(broken))).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('history.operations[0].returned: -1 is not allowed') as string,
   });
-  expect(lin(['-'], '{"operations": [')).toMatchObject({
+  expect(await lin(['-'], '{"operations": [')).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('line 1, column ') as string,
   });
-  expect(lin(['-'], JSON.stringify([put]))).toMatchObject({
+  expect(await lin(['-'], JSON.stringify([put]))).toMatchObject({
     status: 2,
     stderr: expect.stringMatching(/^-: history: .* is not allowed: an object\n$/) as string,
   });
-  expect(lin(['-'], '\n'), 'that of a program that failed').toMatchObject({
+  expect(await lin(['-'], '\n'), 'that of a program that failed').toMatchObject({
     status: 2,
     stderr: '-: there is nothing in it\n',
   });
-  expect(lin(['-', '--model', 'queue'], '{}')).toMatchObject({
+  expect(await lin(['-', '--model', 'queue'], '{}')).toMatchObject({
     status: 2,
     stderr: '--model is "queue": store and register are allowed\n',
   });
@@ -218,14 +213,4 @@ test('the module of the site checks a history in Node', async () => {
   const report: LinearizabilityReport = checkLinearizable(stale, { model: 'register' });
   expect(report.keys[0]?.misplaced).toEqual([2]);
   expect(() => checkLinearizable({} as History)).toThrow(/^history: /);
-});
-
-test('and in a browser, on the page itself', async ({ open }) => {
-  const page = await open();
-  // As text: what Vitest makes of an import is nothing to the page.
-  const verdict = await page.evaluate(`
-    import(new URL('raft-playground.mjs', document.baseURI).href)
-      .then(({ checkLinearizable }) => checkLinearizable(${JSON.stringify(stale)}))
-      .then((report) => report.verdict)`);
-  expect(verdict).toBe('not linearizable');
 });

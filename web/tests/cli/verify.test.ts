@@ -7,23 +7,20 @@ import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { TimedAction } from '../../src/engine/exercise-protocol';
 import type { Result } from '../../src/engine/results';
-import { realCore } from '../unit/real-core';
-
-const cli = new URL('../../dist/cli.mjs', import.meta.url).pathname;
-
-interface Ended {
-  status: number;
-  out: string;
-  error: string;
-}
+import { CLI, type Ended, call } from '../command-line';
+import { askExercise } from '../../src/engine/exercising';
 
 const ran = (program: string, args: string[], env = {}): Promise<Ended> =>
   new Promise((end) =>
-    execFile(program, args, { env: { ...process.env, ...env }, maxBuffer: 1 << 26 }, (failure, out, error) =>
-      end({ status: failure === null ? 0 : Number(failure.code), out, error }),
+    execFile(
+      program,
+      args,
+      { env: { ...process.env, ...env }, maxBuffer: 1 << 26 },
+      (failure, stdout, stderr) =>
+        end({ status: failure === null ? 0 : Number(failure.code), stdout, stderr }),
     ),
   );
-const called = (...args: string[]) => ran(process.execPath, [cli, ...args]);
+const called = (...args: string[]) => call(args);
 
 let folder: string;
 let handIns: string;
@@ -32,8 +29,6 @@ let solved: string;
 let solvedToo: string;
 
 beforeAll(async () => {
-  (await realCore())();
-  const { askExercise } = await import('../../src/engine/exercising');
   const solutionOf = async (nth: string, exercise: string): Promise<string> => {
     const file = new URL(`../../../crate/exercises/${nth}-${exercise}/solution.json`, import.meta.url);
     const done = JSON.parse(await readFile(file, 'utf8')) as {
@@ -69,17 +64,17 @@ async function ownExercise(id: string): Promise<string> {
   return (await readFile(file, 'utf8')).replace('"two-leaders"', `"${id}"`);
 }
 
-const results = (out: string) =>
-  out
+const results = (stdout: string) =>
+  stdout
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line) as Result);
 
 describe('verify', () => {
   test('judges every file of a folder, tells apart what is wrong with it, and survives all of them', async () => {
-    const { status, out, error } = await called('verify', handIns, '--json');
-    expect(error).toBe('1 file was passed over: hand-ins are files whose names end in .json\n');
-    const verdicts = results(out).map(({ file, verdict }) => [file.slice(handIns.length + 1), verdict]);
+    const { status, stdout, stderr } = await called('verify', handIns, '--json');
+    expect(stderr).toBe('1 file was passed over: hand-ins are files whose names end in .json\n');
+    const verdicts = results(stdout).map(({ file, verdict }) => [file.slice(handIns.length + 1), verdict]);
     expect(verdicts).toEqual([
       ['ada.json', 'solved'],
       ['bob.json', 'solved'],
@@ -98,12 +93,12 @@ describe('verify', () => {
 
   test('prints a line for each, writes a table without formulas, and never what moves a cursor', async () => {
     const table = join(folder, 'table.csv');
-    const { out } = await called('verify', handIns, '--csv', table);
-    expect(out).toContain('ada.json: solved, two-leaders of ada\n');
-    expect(out.trim().split('\n').at(-1)).toBe(
+    const { stdout } = await called('verify', handIns, '--csv', table);
+    expect(stdout).toContain('ada.json: solved, two-leaders of ada\n');
+    expect(stdout.trim().split('\n').at(-1)).toBe(
       '9 hand-ins: 4 unreadable, 2 solved, 1 truncated, 1 oversized, 1 tampered',
     );
-    expect(out).not.toContain('\u001b');
+    expect(stdout).not.toContain('\u001b');
     const [head, ada, bob] = (await readFile(table, 'utf8')).split('\r\n');
     expect(head).toBe('\ufefffile,tag,exercise,verdict,score,actions,rank,alike,sequence,reason');
     expect(ada).toContain(
@@ -115,11 +110,11 @@ describe('verify', () => {
 
   test('prints the results also where a file cannot be written, and looks before it judges', async () => {
     const ada = join(handIns, 'ada.json');
-    const printed = (await called('verify', ada, '--json')).out;
+    const printed = (await called('verify', ada, '--json')).stdout;
     // It can be opened, and has no room.
     const full = await called('verify', ada, '--json', '--csv', '/dev/full');
-    expect(full).toMatchObject({ status: 2, out: printed });
-    expect(full.error).toBe('cannot write /dev/full: no space left on device\n');
+    expect(full).toMatchObject({ status: 2, stdout: printed });
+    expect(full.stderr).toBe('cannot write /dev/full: no space left on device\n');
     await writeFile(join(folder, 'ada.ndjson'), printed);
     const merged = await called('merge', join(folder, 'ada.ndjson'), '--json', '--gradescope', '/dev/full');
     expect(merged).toEqual(full);
@@ -127,8 +122,8 @@ describe('verify', () => {
     const refused = await called('verify', ada, '--csv', nowhere);
     expect(refused).toEqual({
       status: 2,
-      out: '',
-      error: `cannot write ${nowhere}: no such file or directory\n`,
+      stdout: '',
+      stderr: `cannot write ${nowhere}: no such file or directory\n`,
     });
   });
 
@@ -136,15 +131,18 @@ describe('verify', () => {
     const odd = join(folder, 'odd');
     await mkdir(odd);
     const nothing = await called('verify', odd);
-    expect(nothing).toEqual({ status: 2, out: '', error: `there are no hand-ins in ${odd}\n` });
+    expect(nothing).toEqual({ status: 2, stdout: '', stderr: `there are no hand-ins in ${odd}\n` });
     const shard = await called('verify', odd, '--shard', '1/2');
     expect(shard.status).toBe(0);
     await writeFile(join(odd, 'ADA.JSON'), solved);
     await symlink(join(handIns, 'ada.json'), join(odd, 'linked.json'));
     await symlink(odd, join(odd, 'round.json'));
-    const { status, out, error } = await called('verify', odd, '--json');
-    expect(results(out).map(({ file }) => file.slice(odd.length + 1))).toEqual(['ADA.JSON', 'linked.json']);
-    expect(error).toContain('1 file was passed over');
+    const { status, stdout, stderr } = await called('verify', odd, '--json');
+    expect(results(stdout).map(({ file }) => file.slice(odd.length + 1))).toEqual([
+      'ADA.JSON',
+      'linked.json',
+    ]);
+    expect(stderr).toContain('1 file was passed over');
     expect(status).toBe(0);
   });
 
@@ -153,7 +151,6 @@ describe('verify', () => {
     await mkdir(week);
     const exercise = await ownExercise('of-ours');
     const course = { title: 'Week 5', lessons: [], exercises: [{ text: exercise }] };
-    const { askExercise } = await import('../../src/engine/exercising');
     const { actions, until_ms } = JSON.parse(solved) as {
       actions: TimedAction[];
       until_ms: number;
@@ -166,35 +163,34 @@ describe('verify', () => {
     ] as const) {
       await writeFile(join(week, name), text);
       const alone = await called('verify', week);
-      expect(alone.out).toContain('1 unknown-exercise');
-      expect(alone.error).toContain(`${name} is no hand-in; name it by --exercise`);
-      const { status, out, error } = await called('verify', week, '--exercise', join(week, name));
-      expect(error).not.toContain('no hand-in');
-      expect(out).toBe(`${join(week, 'ada.json')}: solved, of-ours of ada\n1 hand-in: 1 solved\n`);
+      expect(alone.stdout).toContain('1 unknown-exercise');
+      expect(alone.stderr).toContain(`${name} is no hand-in; name it by --exercise`);
+      const { status, stdout, stderr } = await called('verify', week, '--exercise', join(week, name));
+      expect(stderr).not.toContain('no hand-in');
+      expect(stdout).toBe(`${join(week, 'ada.json')}: solved, of-ours of ada\n1 hand-in: 1 solved\n`);
       expect(status).toBe(0);
       await rm(join(week, name));
     }
   });
 
   test('comes to the same by shards, which are merged', async () => {
-    const whole = results((await called('verify', handIns, '--json')).out);
+    const whole = results((await called('verify', handIns, '--json')).stdout);
     const shards = [];
     for (const shard of ['1/2', '2/2']) {
-      const { out } = await called('verify', handIns, '--json', '--shard', shard);
+      const { stdout } = await called('verify', handIns, '--json', '--shard', shard);
       const file = join(folder, `results-${shard[0]!}.ndjson`);
-      await writeFile(file, out);
+      await writeFile(file, stdout);
       shards.push(file);
     }
-    const { status, out } = await called('merge', ...shards, shards[0]!, '--json');
-    expect(results(out)).toEqual(whole);
+    const { status, stdout } = await called('merge', ...shards, shards[0]!, '--json');
+    expect(results(stdout)).toEqual(whole);
     expect(status).toBe(1);
     const broken = await called('merge', join(handIns, 'ada.json'));
     expect(broken).toMatchObject({ status: 2 });
-    expect(broken.error).toContain('ada.json: line 1: this is no result of verify --json');
+    expect(broken.stderr).toContain('ada.json: line 1: this is no result of verify --json');
   });
 
   test('says what is wrong with a call', async () => {
-    const { askExercise } = await import('../../src/engine/exercising');
     const key = askExercise({ ask: 'key', salt: 'between us' });
     const salted = join(folder, 'salted.course.json');
     const course = { title: 'Week 5', key, lessons: [], exercises: [{ id: 'two-leaders' }] };
@@ -219,9 +215,12 @@ describe('verify', () => {
       [['gradescope', join(folder, 'none', 'x.zip')], 'x.zip: no such file or directory'],
       [['gradescope', join(handIns, 'note.txt')], 'note.txt: file already exists'],
     ] as const) {
-      const { status, error } = await called(...args);
-      expect(error).toContain(said);
-      expect(error, 'no stack').not.toMatch(/^ +at /m);
+      // The bundle is made of the built files.
+      const { status, stderr } = await (args[0] === 'gradescope'
+        ? ran(process.execPath, [CLI, ...args])
+        : call(args));
+      expect(stderr).toContain(said);
+      expect(stderr, 'no stack').not.toMatch(/^ +at /m);
       expect(status).toBe(2);
     }
   });
@@ -230,8 +229,16 @@ describe('verify', () => {
 test('an autograder for Gradescope runs in a bare folder and writes results.json', async () => {
   const source = join(folder, 'autograder', 'source');
   const file = join(folder, 'autograder.zip');
-  const made = await called('gradescope', file, '--expect', 'two-leaders', '--expect', 'figure-8');
-  expect(made).toMatchObject({ status: 0, error: '' });
+  const made = await ran(process.execPath, [
+    CLI,
+    'gradescope',
+    file,
+    '--expect',
+    'two-leaders',
+    '--expect',
+    'figure-8',
+  ]);
+  expect(made).toMatchObject({ status: 0, stderr: '' });
   for (const [name, bytes] of Object.entries(unzipSync(await readFile(file)))) {
     await mkdir(join(source, name, '..'), { recursive: true });
     await writeFile(join(source, name), bytes);
@@ -248,7 +255,7 @@ test('an autograder for Gradescope runs in a bare folder and writes results.json
   const parsed = await ran('bash', ['-n', join(source, 'setup.sh')]);
   expect(parsed).toMatchObject({ status: 0 });
   const run = await ran(join(source, 'run_autograder'), [], bare);
-  expect(run).toMatchObject({ status: 0, error: '' });
+  expect(run).toMatchObject({ status: 0, stderr: '' });
   const graded = JSON.parse(
     await readFile(join(folder, 'autograder', 'results', 'results.json'), 'utf8'),
   ) as {

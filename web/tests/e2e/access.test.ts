@@ -1,33 +1,11 @@
-import axe from 'axe-core';
-import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { objections } from './axe';
 import { test } from './browser';
-import type { Person } from './person';
+import { DESKTOP, PHONE, TABLET } from './tabs';
+import type { Person } from '../person';
 
-const SIZES = { desktop: [1440, 900], tablet: [1024, 768], phone: [390, 844] } as const;
-
-/** What axe-core objects to, each with the first elements concerned. */
-async function objections(page: Page, only?: string): Promise<string[]> {
-  const found = await page.evaluate(async (rule) => {
-    if (getComputedStyle(document.documentElement).opacity === '0') throw new Error('axe needs `painted`');
-    const checker = (globalThis as unknown as { axe: typeof axe }).axe;
-    // What is on its way in or out has colours that nobody reads.
-    await Promise.all(document.getAnimations().map((animation) => animation.finished.catch(() => null)));
-    const run = rule === undefined ? {} : { runOnly: [rule] };
-    const { violations } = await checker.run(document, { resultTypes: ['violations'], ...run });
-    return violations.map(
-      ({ id, nodes }) =>
-        `${id}: ${nodes
-          .slice(0, 3)
-          .map((node) => node.html)
-          .join(' ')}`,
-    );
-  }, only);
-  return found;
-}
-
-/** Every part of the page that is not always there, opened one after the other. */
-async function* parts(she: Person, phone: boolean): AsyncGenerator<string> {
+/** The parts that are put together differently at each size, opened one after the other. */
+async function* panels(she: Person, phone: boolean): AsyncGenerator<string> {
   const { page } = she;
   yield 'the page';
   const { name } = await she.seesLeader();
@@ -56,6 +34,11 @@ async function* parts(she: Person, phone: boolean): AsyncGenerator<string> {
   yield 'the course tests';
   await page.keyboard.press('Escape');
   await page.getByRole('dialog', { name: 'Course tests' }).waitFor({ state: 'detached' });
+}
+
+/** The dialogs and menus, which are the same at each size. */
+async function* dialogs(she: Person): AsyncGenerator<string> {
+  const { page } = she;
   for (const [key, name] of Object.entries({ s: 'Settings', g: 'Cut groups', '?': 'Keyboard shortcuts' })) {
     await page.keyboard.press(key);
     await page.getByRole('dialog', { name }).waitFor();
@@ -73,6 +56,7 @@ async function* parts(she: Person, phone: boolean): AsyncGenerator<string> {
   await she.clicks('S1', 'right');
   await page.getByRole('menu', { name: 'S1' }).waitFor();
   yield 'the menu of a replica';
+  await page.keyboard.press('Escape');
 }
 
 /** A lesson, an exercise, and all that teachers have. */
@@ -117,40 +101,33 @@ async function* lessons({ page }: Person): AsyncGenerator<string> {
   yield 'the same as its text';
 }
 
-for (const [device, colorScheme] of [
-  ['desktop', 'light'],
-  ['phone', 'dark'],
-] as const) {
-  test(`axe-core finds nothing in lessons and for teachers on a ${device}, ${colorScheme}`, async ({
-    visit,
-  }) => {
-    const [width, height] = SIZES[device];
-    const she = await visit({ viewport: { width, height }, colorScheme });
-    await she.page.evaluate(axe.source);
-    const found: Record<string, string[]> = {};
-    for await (const part of lessons(she)) {
-      const here = await objections(she.page);
-      if (here.length > 0) found[part] = here;
-    }
-    expect(found).toEqual({});
-  });
+async function passes(she: Person, where: string, parts: AsyncGenerator<string>, alsoDark = false) {
+  const found: Record<string, string[]> = {};
+  for await (const part of parts) {
+    const here = await objections(she.page, alsoDark);
+    if (here.length > 0) found[part] = here;
+  }
+  expect(found, where).toEqual({});
 }
 
-for (const [device, [width, height]] of Object.entries(SIZES)) {
-  test(`axe-core finds nothing on a ${device}, light and dark`, async ({ visit }) => {
-    const she = await visit({ viewport: { width, height }, colorScheme: 'light' });
-    await she.seesLeader();
-    await she.pause();
-    await she.page.evaluate(axe.source);
-    const found: Record<string, string[]> = {};
-    for await (const part of parts(she, device === 'phone')) {
-      const here = await objections(she.page);
-      // Only the colours differ in the dark.
-      await she.page.emulateMedia({ colorScheme: 'dark' });
-      here.push(...(await objections(she.page, 'color-contrast')));
-      await she.page.emulateMedia({ colorScheme: 'light' });
-      if (here.length > 0) found[part] = here;
-    }
-    expect(found).toEqual({});
-  });
-}
+test('axe-core finds nothing on a desktop and a tablet, light and dark', async ({ visit }) => {
+  const she = await visit({ colorScheme: 'light' });
+  await she.seesLeader();
+  await she.pause();
+  await passes(she, 'desktop', panels(she, false), true);
+  await passes(she, 'dialogs', dialogs(she), true);
+  await she.page.setViewportSize(TABLET);
+  await passes(she, 'tablet', panels(she, false), true);
+  await she.page.setViewportSize(DESKTOP);
+  await passes(she, 'lessons', lessons(she));
+});
+
+test('axe-core finds nothing on a phone, light and dark', async ({ visit }) => {
+  const she = await visit({ viewport: PHONE, colorScheme: 'light' });
+  await she.seesLeader();
+  await she.pause();
+  await passes(she, 'panels', panels(she, true), true);
+  await passes(she, 'dialogs', dialogs(she));
+  await she.page.emulateMedia({ colorScheme: 'dark' });
+  await passes(she, 'lessons', lessons(she));
+});

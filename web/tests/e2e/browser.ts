@@ -1,6 +1,6 @@
 import { type Browser, type Page, chromium } from 'playwright-core';
 import { test as base, expect, inject } from 'vitest';
-import { Person } from './person';
+import { Person } from '../person';
 import { type TabOptions, Tabs } from './tabs';
 
 /** Chromium's own traffic (updates, sync) would be noise; as root it has no sandbox. */
@@ -19,8 +19,6 @@ export interface Opening extends TabOptions {
   site?: string;
   /** What follows the page's address, such as '#…' or '?…'. */
   at?: string;
-  /** Leaves the test's earlier pages first, which would otherwise play on: for loops over sizes. */
-  alone?: boolean;
   /** The panels that the last visit left open: by default all beside the stage. With null it is a first visit. */
   panels?: string | null;
 }
@@ -76,11 +74,9 @@ export const test = base.extend<Fixtures>({
       async ({
         site = inject('pageAddress'),
         at = '',
-        alone = false,
         panels = 'client inspector events time',
         ...options
       } = {}) => {
-        if (alone) await leave();
         const page = await tabs.take(site, options);
         if (panels !== null && site === inject('pageAddress') && !at.includes('embed')) {
           if (!page.url().startsWith(site)) await page.goto(`${site}favicon.svg`);

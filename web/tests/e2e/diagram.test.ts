@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from 'vitest';
 import { test } from './browser';
-import { ORDERLY } from './clusters';
-import type { Person } from './person';
+import { ORDERLY } from '../clusters';
+import type { Person } from '../person';
 
 /** C1 puts, S3 is down for a while, and S5 is cut off. */
 const EVENTFUL = {
@@ -38,26 +38,6 @@ async function seen(she: Person): Promise<[number, number]> {
 const times = (text: string): number[] =>
   [...text.matchAll(/at ([\d,.]+) ms/g)].map(([, time]) => Number(time!.replaceAll(',', '')));
 
-test('by keys: from message to message, to when it was sent, and to its end', async ({ visit }) => {
-  const she = await visit();
-  await standsOnDiagram(she, 600);
-  await chart(she).focus();
-  await she.page.keyboard.press('Home');
-  await she.page.keyboard.press('ArrowDown');
-  // What is seen now may still be under way.
-  await expect
-    .poll(async () => {
-      await she.page.keyboard.press('ArrowUp');
-      return told(she).innerText();
-    })
-    .toContain('RequestVote, S1 → S2');
-  const [sent = NaN, arrived = NaN] = times(await told(she).innerText());
-  await she.page.keyboard.press('Enter');
-  await expect.poll(() => she.clock()).toBe(sent);
-  await she.page.keyboard.press('Shift+Enter');
-  await expect.poll(() => she.clock()).toBe(arrived);
-});
-
 test('a click on an arrow goes there, and pointing at it marks what it is about elsewhere', async ({
   visit,
 }) => {
@@ -87,9 +67,19 @@ test('a click on an arrow goes there, and pointing at it marks what it is about 
     .not.toBe('rgba(0, 0, 0, 0)');
 });
 
-test('it is zoomed about the pointer, dragged, shown whole, and follows the run again', async ({ visit }) => {
+test('it is saved as an SVG that needs nothing else, zoomed, dragged, shown whole, and follows the run again', async ({
+  visit,
+}) => {
   const she = await visit();
   await standsOnDiagram(she, 600);
+  const saved = she.page.waitForEvent('download');
+  await she.diagram.getByRole('button', { name: 'SVG' }).click();
+  const file = await saved;
+  expect(file.suggestedFilename()).toMatch(/diagram\.svg$/);
+  const text = await readFile(await file.path(), 'utf8');
+  for (const word of ['Eventful', '>S5<', '>C1<', '>leader t1<']) expect(text).toContain(word);
+  expect(text).not.toMatch(/var\(|https?:\/\/(?!www\.w3\.org)/);
+
   await she.diagram.getByRole('button', { name: 'Fit' }).click();
   await expect.poll(async () => (await seen(she))[1]).toBeGreaterThan(600);
   const box = (await chart(she).boundingBox())!;
@@ -106,16 +96,4 @@ test('it is zoomed about the pointer, dragged, shown whole, and follows the run 
   await expect.poll(async () => (await seen(she))[1]).toBeGreaterThan(700);
   await she.page.keyboard.press('0');
   await she.logs.waitFor();
-});
-
-test('the picture is saved as an SVG that needs nothing else', async ({ visit }) => {
-  const she = await visit();
-  await standsOnDiagram(she, 600);
-  const saved = she.page.waitForEvent('download');
-  await she.diagram.getByRole('button', { name: 'SVG' }).click();
-  const file = await saved;
-  expect(file.suggestedFilename()).toMatch(/diagram\.svg$/);
-  const text = await readFile(await file.path(), 'utf8');
-  for (const word of ['Eventful', '>S5<', '>C1<', '>leader t1<']) expect(text).toContain(word);
-  expect(text).not.toMatch(/var\(|https?:\/\/(?!www\.w3\.org)/);
 });

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from 'playwright-core';
 import { expect, inject } from 'vitest';
 import { test as base } from './browser';
-import { Person } from './person';
+import { Person } from '../person';
 
 interface How {
   width?: number;
@@ -45,22 +45,6 @@ const test = base.extend<Fixtures>({
   },
 });
 
-const regions = (frame: Frame) =>
-  frame
-    .locator(':is(main, section, footer)[aria-label]')
-    .evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')));
-
-test('within a page of another origin it runs, with the panels that are named', async ({ embeds }) => {
-  const { frame } = await embeds('?embed');
-  const leader = frame.getByRole('button', { name: /leader, term/ });
-  await leader.waitFor();
-  await expect.poll(() => regions(frame)).toEqual(['Stage', 'Transport']);
-  await expect.poll(() => frame.locator('header.top').count()).toBe(0);
-  const { frame: other } = await embeds('?embed=logs,stage,events', { width: 900, height: 500 });
-  await other.getByRole('button', { name: /leader, term/ }).waitFor();
-  await expect.poll(() => regions(other)).toEqual(['Stage', 'Logs', 'Events']);
-});
-
 test('it stores nothing, registers nothing, and leaves the address of the page around it alone', async ({
   embeds,
 }) => {
@@ -90,7 +74,9 @@ test('it stores nothing, registers nothing, and leaves the address of the page a
   expect(page.url()).toBe(address);
 });
 
-test('its link opens the whole page at the same run', async ({ embeds }) => {
+test('within a page of another origin it runs, and its link opens the whole page at the same run', async ({
+  embeds,
+}) => {
   const { page, frame } = await embeds('?embed', { width: 320, height: 240 });
   await frame.getByRole('button', { name: /leader, term/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
@@ -106,53 +92,11 @@ test('its link opens the whole page at the same run', async ({ embeds }) => {
   await expect.poll(() => opened.evaluate(() => window.opener as unknown)).toBeNull();
 });
 
-test('a scenario with captions has them in a frame, too, and the way to the next one', async ({
-  visit,
-  embeds,
-}) => {
-  const she = await visit();
-  await she.chooses('Leader crash');
-  await she.pause();
-  await expect.poll(() => she.page.url()).toMatch(/#1\./);
-  const { frame } = await embeds(`?embed${new URL(she.page.url()).hash}`, { height: 440 });
-  const tour = frame.getByRole('region', { name: 'Tour' });
-  const before = await tour.locator('.tour-count').innerText();
-  await tour.getByRole('button', { name: 'Next caption' }).click();
-  await expect.poll(() => tour.locator('.tour-count').innerText()).not.toBe(before);
-});
-
-test('what is wrong in its address is told, with what is allowed, and the rest is done', async ({
-  embeds,
-}) => {
-  const { frame } = await embeds('?embed=stage,lgos&theme=blue');
-  await expect
-    .poll(() => frame.getByRole('alert').allInnerTexts())
-    .toEqual(
-      expect.arrayContaining([
-        'embed: "lgos" is not a panel; choose from stage, transport, logs, diagram, history, events, inspector, client',
-        'theme: "blue" is not a theme; the themes are light and dark',
-      ]),
-    );
-  await expect.poll(() => regions(frame)).toEqual(['Stage']);
-});
-
-test('the dialog gives the HTML for this run', async ({ visit }) => {
-  const she = await visit();
-  await she.page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await she.seesLeader();
-  await she.page.getByRole('button', { name: 'Share' }).click();
-  await she.page.getByRole('button', { name: 'Copy embed HTML' }).click();
-  await she.seesNotice(/The HTML for this run is copied/);
-  const html = await she.page.evaluate(() => navigator.clipboard.readText());
-  const site = she.page.url().split(/[?#]/)[0]!;
-  expect(html.startsWith(`<iframe src="${site}?embed#1.`)).toBe(true);
-});
-
-test('panels without a stage have the whole width of the frame', async ({ embeds }) => {
+test('panels without a stage have the whole width', async ({ open }) => {
   for (const panels of ['events', 'events,inspector,client']) {
-    const { frame } = await embeds(`?embed=${panels}`, { width: 900 });
+    const page = await open({ at: `?embed=${panels}`, viewport: { width: 900, height: 400 } });
     const widths = () =>
-      frame
+      page
         .locator('.embed-side > *')
         .evaluateAll((all) => all.reduce((sum, one) => sum + one.getBoundingClientRect().width, 0));
     await expect.poll(widths, { message: panels }).toBe(900);

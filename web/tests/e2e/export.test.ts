@@ -1,15 +1,9 @@
-import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { readFileSync } from 'node:fs';
 import type { Download, Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { test } from './browser';
-import { ORDERLY } from './clusters';
-import type { Person } from './person';
-
-const cli = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
+import { ORDERLY } from '../clusters';
+import type { Person } from '../person';
 
 const dialog = (she: Person): Locator => she.page.getByRole('dialog', { name: 'Export' });
 
@@ -31,13 +25,6 @@ async function saves(she: Person, row: string, button: string): Promise<Download
 }
 
 const textOf = async (download: Download): Promise<string> => readFileSync(await download.path(), 'utf8');
-
-/** What the command line prints of the scenario that the page saves. */
-function traced(scenario: string, format: string): string {
-  const file = join(tmpdir(), `export-${process.pid}.json`);
-  writeFileSync(file, scenario);
-  return spawnSync(process.execPath, [cli, 'trace', file, '--format', format], { encoding: 'utf8' }).stdout;
-}
 
 test('the stage is saved as an SVG that needs nothing else, and as a PNG of twice its size', async ({
   visit,
@@ -77,22 +64,9 @@ test('the stage is saved as an SVG that needs nothing else, and as a PNG of twic
   expect(found.words).toContainEqual(expect.stringMatching(/^AppendEntries 2$/));
 });
 
-test('scenario, trace and log for ShiViz are what the command line prints of the same run', async ({
+test('a span becomes a film, another film is stopped, and each time the run goes back to where it stood', async ({
   visit,
 }) => {
-  const she = await visit();
-  await opensExport(she);
-  const scenario = await textOf(await saves(she, 'Scenario', 'JSON'));
-  const trace = await textOf(await saves(she, 'Trace', 'NDJSON'));
-  expect(trace).toBe(traced(scenario, 'ndjson'));
-  const log = await saves(she, 'ShiViz', 'Log');
-  expect(log.suggestedFilename()).toBe('orderly-shiviz.log');
-  const text = await textOf(log);
-  expect(text).toBe(traced(scenario, 'shiviz'));
-  await expect.poll(() => dialog(she).locator('.pattern').innerText()).toBe(text.split('\n')[0]);
-});
-
-test('a span becomes a film, and the run goes back to where it stood', async ({ visit }) => {
   const she = await visit();
   await opensExport(she);
   const hash = await she.hash();
@@ -113,13 +87,7 @@ test('a span becomes a film, and the run goes back to where it stood', async ({ 
   expect(bytes.length).toBeGreaterThan(2000);
   await dialog(she).getByText('orderly-stage.webm is saved.').waitFor();
   await expect.poll(async () => [await she.hash(), await she.clock()]).toEqual([hash, 230]);
-});
 
-test('a film can be stopped, and the run goes back', async ({ visit }) => {
-  const she = await visit();
-  await opensExport(she);
-  const hash = await she.hash();
-  const film = dialog(she).getByRole('region', { name: 'Film' });
   await film.getByLabel('From').fill('0');
   await film.getByLabel('Speed').selectOption('1/100×');
   await film.getByRole('button', { name: 'Record' }).click();

@@ -1,11 +1,11 @@
-import axe from 'axe-core';
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import votesTwice from '../../../crate/scenarios/rules/vote-once-per-term.json';
+import { objections } from './axe';
 import { test } from './browser';
-import { HEARTBEATS_HALF_WAY, ORDERLY } from './clusters';
-import { chooses } from './learner';
-import type { Person } from './person';
+import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
+import { chooses } from '../learner';
+import type { Person } from '../person';
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };
@@ -18,7 +18,7 @@ const boxes = (of: Locator) =>
 test('the first visit is a story that Enter alone drives, and it hands over a working cluster', async ({
   visit,
 }) => {
-  const she = await visit({ panels: null, viewport: LAPTOP, painted: true });
+  const she = await visit({ panels: null, viewport: LAPTOP });
   const stage = await boxes(she.stage);
   for (const sentence of [
     'something to store',
@@ -31,27 +31,12 @@ test('the first visit is a story that Enter alone drives, and it hands over a wo
     await she.page.keyboard.press('Enter');
   }
   await story(she).getByText('2 of 5 are up; 3 are needed.').waitFor();
-  await she.page.evaluate(axe.source);
-  const { violations } = await she.page.evaluate(() =>
-    (globalThis as unknown as { axe: typeof axe }).axe.run(),
-  );
-  expect(violations).toEqual([]);
+  const found = await objections(she.page);
+  expect(found).toEqual([]);
   await story(she).getByRole('button', { name: 'Play freely' }).click();
   await she.seesNotice(/crashed replicas have restarted/);
   await she.seesLeader(2);
   await expect.poll(() => boxes(she.stage)).toEqual(stage);
-});
-
-test('Esc and a second visit skip the story, and More plays it again', async ({ visit }) => {
-  const she = await visit({ panels: null });
-  await story(she).waitFor();
-  await she.page.keyboard.press('Escape');
-  await story(she).waitFor({ state: 'detached' });
-  await she.page.goto(she.page.url().split('#')[0]!);
-  await she.seesRun('First election');
-  await expect.poll(() => story(she).count()).toBe(0);
-  await she.picks('More', 'Play the introduction');
-  await story(she).waitFor();
 });
 
 test('a link opens no other run first, even on a first visit', async ({ visit }) => {

@@ -1,8 +1,8 @@
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { test } from './browser';
-import { HEARTBEATS_HALF_WAY, ORDERLY } from './clusters';
-import { Person } from './person';
+import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
+import { Person } from '../person';
 
 const said = (she: Person, name: string) => she.replica(name).getAttribute('aria-label');
 
@@ -141,29 +141,9 @@ test('Tab reaches the replicas, the messages, the logs and the events, and each 
   expect(unmarked).toEqual([]);
 });
 
-test('single keys can be switched off, and stay off', async ({ visit }) => {
-  const she = await visit();
-  const sheet = she.page.getByRole('dialog', { name: 'Keyboard shortcuts' });
-  const flips = async () => {
-    await she.picks('More', 'Keyboard shortcuts');
-    await sheet.getByRole('switch', { name: /without Ctrl or Alt/ }).click();
-    await she.page.keyboard.press('Escape');
-    await sheet.waitFor({ state: 'detached' });
-  };
-  await flips();
-  await she.loadsAgain();
-  await she.page.keyboard.press('?');
-  await she.page.keyboard.press('F6');
-  await she.seesPictures(2);
-  await expect.poll(() => she.page.getByRole('dialog').count()).toBe(0);
-  await flips();
-  await she.page.keyboard.press('?');
-  await sheet.waitFor();
-});
-
 test('dialogs that are opened one right after the other all open', async ({ visit }) => {
   const she = await visit();
-  await she.seesLeader();
+  await she.pause();
   const names = { '?': 'Keyboard shortcuts', g: 'Cut groups', s: 'Settings' };
   for (let round = 0; round < 3; round++) {
     for (const [key, name] of Object.entries(names)) {
@@ -173,6 +153,21 @@ test('dialogs that are opened one right after the other all open', async ({ visi
       await she.page.getByRole('dialog').waitFor({ state: 'detached' });
     }
   }
+});
+
+test('what is typed while Find is on its way does nothing to the run', async ({ visit }) => {
+  const she = await visit();
+  await she.standsAt(700, ORDERLY);
+  const field = she.find.getByRole('combobox', { name: /Predicate|Words/ });
+  // The first time its part of the page is fetched.
+  await she.page.keyboard.press('f');
+  await she.page.keyboard.type('em some', { delay: 0 });
+  await field.waitFor();
+  await expect.poll(() => she.clock()).toBe(700);
+  await expect.poll(() => she.page.getByRole('dialog').count()).toBe(0);
+  await expect.poll(() => she.page.getByText('Election timers run out').count()).toBe(0);
+  await field.fill('not S3.up');
+  await expect.poll(() => field.inputValue()).toBe('not S3.up');
 });
 
 test('Space presses a button for who came to it by keyboard; after a click it plays and pauses', async ({

@@ -1,49 +1,55 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { test } from './browser';
-import { ORDERLY } from './clusters';
-import { worksAt } from './learner';
+import { DESKTOP, PHONE } from './tabs';
+import { ORDERLY } from '../clusters';
+import { worksAt } from '../learner';
 
 const SIZES = { '1440×900': [1440, 900], '1024×768': [1024, 768], '390×844': [390, 844] } as const;
 
-for (const [name, [width, height]] of Object.entries(SIZES)) {
-  test(`nothing needs scrolling sideways at ${name}`, async ({ visit }) => {
-    const she = await visit({ viewport: { width, height } });
-    await she.seesLeader();
-    await expect.poll(() => overflow(she.page)).toMatchObject({ x: 0 });
-    for (const key of ['s', '?', 'g', 'v']) {
-      await she.page.keyboard.press(key);
-      await she.page.getByRole('dialog').waitFor();
-      await expect.poll(() => overflow(she.page), { message: key }).toMatchObject({ x: 0 });
-      await expect.poll(() => beyondTheEdge(she.page), { message: key }).toEqual([]);
-      await she.page.keyboard.press('Escape');
-      await she.page.getByRole('dialog').waitFor({ state: 'detached' });
-    }
-    await she.page.keyboard.press('o');
-    await expect.poll(() => beyondTheEdge(she.page), { message: 'menu' }).toEqual([]);
-  });
-}
-
-test('at 1440×900 the whole page is in sight', async ({ visit }) => {
+test('at 1440×900 the whole page is in sight, and at no size anything needs scrolling sideways', async ({
+  visit,
+}) => {
   const she = await visit();
   await she.seesLeader();
+  await she.pause();
   await expect.poll(() => overflow(she.page)).toEqual({ x: 0, y: 0 });
+  const fitsAtEverySize = async (part: string) => {
+    for (const [name, [width, height]] of Object.entries(SIZES)) {
+      const message = `${part} at ${name}`;
+      await she.page.setViewportSize({ width, height });
+      await she.seesPictures(2);
+      await expect.poll(() => overflow(she.page), { message }).toMatchObject({ x: 0 });
+      await expect.poll(() => beyondTheEdge(she.page), { message }).toEqual([]);
+    }
+  };
+  await fitsAtEverySize('the page');
+  for (const key of ['s', '?', 'g', 'v', 'o']) {
+    await she.page.keyboard.press(key);
+    await she.page.getByRole('dialog').waitFor();
+    await fitsAtEverySize(key);
+    await she.page.keyboard.press('Escape');
+    await she.page.getByRole('dialog').waitFor({ state: 'detached' });
+  }
 });
 
 test('21 replicas have room at every size', async ({ visit }) => {
+  const she = await visit();
+  await she.standsAt(1, { title: 'A crowd', replicas: 21, clients: 3, seed: 1 });
+  await expect.poll(() => she.replicas()).toHaveLength(21);
   for (const [width, height] of Object.values(SIZES)) {
-    const she = await visit({ viewport: { width, height }, alone: true, painted: width === 390 });
-    await she.opens({ title: 'A crowd', replicas: 21, clients: 3, seed: 1 });
-    await expect.poll(() => she.replicas()).toHaveLength(21);
-    const outside = await she.stage.evaluate((stage) => {
-      const room = stage.getBoundingClientRect();
-      const circles = [...stage.querySelectorAll('.replica .body, .client .body')];
-      return circles.filter((circle) => {
-        const { left, right, top, bottom } = circle.getBoundingClientRect();
-        return left < room.left || right > room.right || top < room.top || bottom > room.bottom;
-      }).length;
-    });
-    expect(outside).toBe(0);
+    await she.page.setViewportSize({ width, height });
+    await she.seesPictures(3);
+    const outside = () =>
+      she.stage.evaluate((stage) => {
+        const room = stage.getBoundingClientRect();
+        const circles = [...stage.querySelectorAll('.replica .body, .client .body')];
+        return circles.filter((circle) => {
+          const { left, right, top, bottom } = circle.getBoundingClientRect();
+          return left < room.left || right > room.right || top < room.top || bottom > room.bottom;
+        }).length;
+      });
+    await expect.poll(outside, { message: `${width}` }).toBe(0);
   }
 });
 
@@ -52,7 +58,8 @@ test('nothing lies over a replica or its role', async ({ visit }) => {
   const covered = () =>
     overlaps(she.page, '.toolbar > *, .scene-legend li, .scene-caption, .hint', '.replica :is(.body, .role)');
   for (const replicas of [5, 9]) {
-    await she.opens({ title: `${replicas} replicas`, replicas, clients: 1, seed: 1 });
+    await she.page.setViewportSize({ width: 1440, height: 900 });
+    await she.standsAt(400, { title: `${replicas} replicas`, replicas, clients: 1, seed: 1 });
     for (const [width, height] of [
       ...Object.values(SIZES),
       [1280, 800],
@@ -99,7 +106,7 @@ test('no word of a cut link lies over a replica or another word', async ({ visit
   }
 });
 
-test('what the page tells covers nothing', async ({ visit }) => {
+test('what the page tells covers nothing, nor anything of an exercise', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(300, ORDERLY);
   const all = '.scene, .toolbar, .logs-panel, .transport, .top, .tabs, .panel';
@@ -120,10 +127,8 @@ test('what the page tells covers nothing', async ({ visit }) => {
     }
     await expect.poll(() => she.notices.count()).toBe(1);
   }
-});
 
-test('what the page tells covers nothing of an exercise', async ({ visit }) => {
-  const she = await visit();
+  await she.page.setViewportSize({ width: 1440, height: 900 });
   await worksAt(she, 'Stop the cluster');
   for (const [name, [width, height]] of Object.entries({ ...SIZES, '844×390': [844, 390] as const })) {
     await she.page.setViewportSize({ width, height });
@@ -175,8 +180,10 @@ test('the clock shows every digit of a long time', async ({ visit }) => {
 test('on a phone the whole ring is in sight above the diagram, and no tab claims to be it', async ({
   visit,
 }) => {
+  const she = await visit();
   for (const height of [844, 664]) {
-    const she = await visit({ viewport: { width: 390, height }, alone: true });
+    await she.page.setViewportSize({ width: 390, height });
+    await she.seesPictures(2);
     await she.page.keyboard.press('0');
     await she.diagram.waitFor();
     await expect.poll(() => overlaps(she.page, '.bottom-sheet', '.replica .body')).toEqual([]);
@@ -225,6 +232,33 @@ test('every mark of logs and diagram is explained beside them at every size', as
   }
 });
 
+test('the title of the settings and the way out of them stay in sight', async ({ visit }) => {
+  const she = await visit();
+  await she.pause();
+  for (const viewport of [DESKTOP, PHONE]) {
+    await she.page.setViewportSize(viewport);
+    await she.shows('settings');
+    // The fields come once the core has told which there are.
+    await she.settings.getByLabel('Snapshot chunk size').waitFor();
+    await she.settings.evaluate((sheet) => sheet.scrollTo(0, sheet.scrollHeight));
+    await expect.poll(() => she.settings.evaluate((sheet) => sheet.scrollTop)).toBeGreaterThan(100);
+    const top = (await she.settings.boundingBox())!.y;
+    const title = she.settings.getByRole('heading', { name: 'Settings' });
+    await expect.poll(async () => (await title.boundingBox())!.y).toBeGreaterThan(top);
+    await she.settings.getByRole('button', { name: 'Close' }).click();
+    await she.settings.waitFor({ state: 'detached' });
+  }
+});
+
+test('the end of a long line in an answer to “Why?” stays in its panel', async ({ visit }) => {
+  const she = await visit();
+  await she.standsAt(100, ORDERLY);
+  await she.page.keyboard.press('w');
+  const moment = she.inspector.getByRole('button', { name: /wins term \d+ with votes from/ });
+  const [panel, link] = [await she.inspector.boundingBox(), await moment.boundingBox()];
+  expect(link!.x + link!.width).toBeLessThan(panel!.x + panel!.width);
+});
+
 test('light and dark follow the system, and a choice outlasts a reload', async ({ visit }) => {
   const she = await visit({ colorScheme: 'light' });
   const background = () => she.page.evaluate(() => getComputedStyle(document.body).backgroundColor);
@@ -241,7 +275,7 @@ test('light and dark follow the system, and a choice outlasts a reload', async (
 });
 
 test('nothing is animated for those who ask for less motion', async ({ visit }) => {
-  const she = await visit({ reducedMotion: 'reduce' });
+  const she = await visit({ reducedMotion: 'reduce', painted: true });
   await she.seesLeader();
   await she.page.keyboard.press('s');
   await she.settings.waitFor();

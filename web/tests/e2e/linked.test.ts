@@ -1,7 +1,7 @@
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { test } from './browser';
-import { ORDERLY } from './clusters';
+import { ORDERLY } from '../clusters';
 
 /** At 230 ms the entry of C1's put, which is number 2, is half-way to all followers. */
 const PUT = {
@@ -45,11 +45,11 @@ test('pointing at a message marks the entries that it carries, and at an entry t
   await expect.poll(marked).toEqual(['S1 appends put x=1 at 2, term 1']);
 });
 
-test('logs and diagram stand side by side, and what is opened then takes the place of the second', async ({
+test('logs stand beside the diagram, then beside the history, and a request and its entry mark each other', async ({
   visit,
 }) => {
   const she = await visit();
-  await she.standsAt(230, PUT);
+  await she.standsAt(400, PUT);
   await she.page.keyboard.press(';');
   await she.diagram.waitFor();
   const [logs, diagram] = [await she.logs.boundingBox(), await she.diagram.boundingBox()];
@@ -59,17 +59,7 @@ test('logs and diagram stand side by side, and what is opened then takes the pla
   await she.page.keyboard.press('y');
   await she.history.waitFor();
   await expect.poll(async () => [await she.logs.count(), await she.diagram.count()]).toEqual([1, 0]);
-  await she.page.keyboard.press('y');
-  await she.history.waitFor({ state: 'detached' });
-  await expect.poll(() => she.logs.count()).toBe(1);
-});
 
-test('what a client asked and its entry in the logs mark each other', async ({ visit }) => {
-  const she = await visit();
-  await she.standsAt(400, PUT);
-  await she.page.keyboard.press(';');
-  await she.diagram.waitFor();
-  await she.page.keyboard.press('y');
   const bar = she.history.locator('.history-rows .h-bar').first();
   await bar.waitFor();
   const canvas = she.logs.locator('.logs-canvas');
@@ -87,4 +77,8 @@ test('what a client asked and its entry in the logs mark each other', async ({ v
   const box = (await canvas.boundingBox())!;
   await she.page.mouse.move(box.x + 110, box.y + 15);
   await linked.waitFor({ state: 'attached' });
+
+  await she.page.keyboard.press('y');
+  await she.history.waitFor({ state: 'detached' });
+  await expect.poll(() => she.logs.count()).toBe(1);
 });

@@ -10,13 +10,9 @@ const COURSE_TEST = readFileSync(
 /** Two of the longest election timeouts: whoever splits the first vote has time for a second one. */
 const TWO_TIMEOUTS = 600;
 
-test('the built page runs from below any path', async ({ open }) => {
-  const page = await open();
-  expect(new URL(page.url()).pathname).not.toBe('/');
-  await expect.poll(() => page.title()).toContain('Raft Playground');
-});
-
-test('five replicas elect a leader, without a click', async ({ visit }) => {
+test('below any path, five replicas elect a leader without a click, and time and messages are in sight', async ({
+  visit,
+}) => {
   const she = await visit({ painted: true });
   const leader = await she.seesLeader();
   await expect.poll(() => she.clock()).toBeLessThan(TWO_TIMEOUTS);
@@ -26,11 +22,10 @@ test('five replicas elect a leader, without a click', async ({ visit }) => {
       (await she.replicas()).filter((said) => said.includes(`follower, term ${leader.term}, up`)),
     )
     .toHaveLength(4);
-});
 
-test('the run moves by itself, with its time and its messages in sight', async ({ visit }) => {
-  const she = await visit({ painted: true });
-  await she.seesLeader();
+  expect(new URL(she.page.url()).pathname).not.toBe('/');
+  await expect.poll(() => she.page.title()).toContain('Raft Playground');
+
   const before = await she.clock();
   await she.untilClock(before + 5);
   await expect.poll(() => she.counter('Messages')).toBeGreaterThan(0);
@@ -50,4 +45,33 @@ test('the rest of the core is fetched when it is first needed', async ({ visit }
   await she.drops('crash-3.json', COURSE_TEST);
   await she.seesRun('crash-3');
   expect(rest()).toHaveLength(1);
+});
+
+test('the module runs a replica and checks a history in a browser, on the page itself', async ({ open }) => {
+  const page = await open();
+  const call = { client: 'C1', key: 'x', outcome: 'ok' };
+  const stale = [
+    { ...call, op: 'put', value: '1', invoked: 0, returned: 1 },
+    { ...call, op: 'get', result: null, invoked: 2, returned: 3 },
+  ];
+  // As text: Vitest would put its own function in the place of `import`.
+  const answers = await page.evaluate(`
+    import(new URL('raft-playground.mjs', document.baseURI).href).then(({ Replica, checkLinearizable }) => [
+      new Replica({ id: '0000', peers: ['0001'] }, performance.now()).hello().messages,
+      checkLinearizable({ operations: ${JSON.stringify(stale)} }).verdict,
+    ])`);
+  expect(answers).toMatchObject([[{ type: 'hello' }], 'not linearizable']);
+});
+
+test('the page can be installed: its manifest has a name, an address and icons that are there', async ({
+  visit,
+}) => {
+  const she = await visit();
+  const manifest = await she.page.evaluate(async () => {
+    const link = document.querySelector<HTMLLinkElement>('link[rel="manifest"]')!;
+    const read = (await (await fetch(link.href)).json()) as { name: string; icons: { src: string }[] };
+    const icons = await Promise.all(read.icons.map(({ src }) => fetch(new URL(src, link.href))));
+    return { name: read.name, icons: icons.map(({ ok }) => ok) };
+  });
+  expect(manifest).toEqual({ name: 'Raft Playground', icons: [true, true] });
 });

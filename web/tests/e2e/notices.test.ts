@@ -21,12 +21,16 @@ test('a notice that comes or goes has only what makes room for it styled anew', 
 test('what goes wrong in a dialog is told in it, covers and moves none of it, and can be dismissed', async ({
   visit,
 }) => {
+  const she = await visit();
+  await she.pause();
   for (const [width, height] of [
     [1440, 900],
     [1024, 768],
     [390, 844],
   ] as const) {
-    const she = await visit({ viewport: { width, height }, at: '#teach', alone: true });
+    await she.page.setViewportSize({ width, height });
+    await she.page.keyboard.press('j');
+    await she.page.getByRole('button', { name: 'For teachers…' }).click();
     const dialog = she.page.getByRole('dialog', { name: 'For teachers' });
     await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
     const top = async () => (await dialog.boundingBox())!.y;
@@ -52,6 +56,7 @@ test('what goes wrong in a dialog is told in it, covers and moves none of it, an
       .getByRole('button', { name: 'Dismiss' })
       .click();
     await expect.poll(() => she.notices.count()).toBe(0);
+    await she.page.keyboard.press('Escape');
   }
 });
 

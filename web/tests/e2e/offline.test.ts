@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { test as base } from './browser';
-import type { Person } from './person';
+import type { Person } from '../person';
 import { plainHost, type PlainHost } from './plain-host';
 
 const test = base.extend<{ host: PlainHost }>({
@@ -21,9 +21,12 @@ async function kept(she: Person): Promise<void> {
   });
 }
 
-test('after one visit everything works without a network', async ({ visit, host }) => {
+test('from a static host that knows nothing of wasm, after one visit everything works without a network', async ({
+  visit,
+  host,
+}) => {
   // The usual server lets the browser cache its files, which would hide one that the service worker missed.
-  const she = await visit({ site: host.address, serviceWorkers: 'allow', painted: true });
+  const she = await visit({ site: host.address, serviceWorkers: 'allow' });
   await she.seesLeader();
   await kept(she);
   await she.page.context().setOffline(true);
@@ -40,32 +43,9 @@ test('after one visit everything works without a network', async ({ visit, host 
   await she.page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
   await she.page.keyboard.press('Escape');
   await she.page.keyboard.press('v');
-  await she.grader.waitFor();
-  await expect.poll(() => she.notices.filter({ hasText: 'could not be loaded' }).count()).toBe(0);
-});
-
-test('the page can be installed: its manifest has a name, an address and icons that are there', async ({
-  visit,
-}) => {
-  const she = await visit();
-  const manifest = await she.page.evaluate(async () => {
-    const link = document.querySelector<HTMLLinkElement>('link[rel="manifest"]')!;
-    const read = (await (await fetch(link.href)).json()) as { name: string; icons: { src: string }[] };
-    const icons = await Promise.all(read.icons.map(({ src }) => fetch(new URL(src, link.href))));
-    return { name: read.name, icons: icons.map(({ ok }) => ok) };
-  });
-  expect(manifest).toEqual({ name: 'Raft Playground', icons: [true, true] });
-});
-
-test('its files work from any static host, also one that knows nothing of wasm', async ({ visit, host }) => {
-  const she = await visit({ site: host.address, serviceWorkers: 'allow' });
-  await she.seesLeader();
-  await kept(she);
-  await she.chooses('Joint consensus');
-  await she.seesLeader();
-  await she.page.keyboard.press('v');
   await she.grader.getByRole('button', { name: 'Run simple-1' }).click();
   await she.grader.getByText(/^(passed|failed)$/).waitFor();
+  await expect.poll(() => she.notices.filter({ hasText: 'could not be loaded' }).count()).toBe(0);
 });
 
 test('a newer version is told, and comes when she asks for it', async ({ visit, host }) => {

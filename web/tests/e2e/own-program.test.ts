@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { starter } from '../../src/program/starters';
 import { programFragment } from '../../src/share/shared-program';
 import { test } from './browser';
-import type { Person } from './person';
+import type { Person } from '../person';
 import { plainHost } from './plain-host';
 
 const presses = (she: Person, name: string) =>

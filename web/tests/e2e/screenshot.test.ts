@@ -17,7 +17,7 @@ const TOLERANCE = 24;
 const MOST_OTHER = 0.05;
 
 test('the picture in the README shows the page as it is', async ({ visit }) => {
-  const she = await visit({ panels: '', colorScheme: 'light' });
+  const she = await visit({ panels: '', colorScheme: 'light', painted: true });
   await she.standsAt(MOMENT, leaderCrash);
   await she.clicks((await she.seesLeader()).name);
   await she.stage.getByRole('button', { name: 'Crash', exact: true }).waitFor();

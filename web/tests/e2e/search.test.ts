@@ -1,22 +1,6 @@
 import { expect } from 'vitest';
 import { test } from './browser';
 
-test('a fault is found without a rule, is kept as a test, and is fixed with the rule', async ({ visit }) => {
-  const she = await visit();
-  await she.opens({ title: 'Broken', replicas: 3, rules_off: ['CandidateLogUpToDate'] });
-  await she.picks('More', 'Find a fault');
-  await she.seesRun('Found: LeaderCompleteness');
-  const press = (name: string) => she.page.getByRole('button', { name, exact: true }).click();
-  const kept = () => she.page.getByRole('region', { name: 'Kept tests' }).innerText();
-  await press('Keep as a test');
-  await press('Run again');
-  await expect.poll(kept).toContain('still fails');
-  await she.page.getByLabel('Rule that is off').selectOption('');
-  await expect.poll(kept).not.toContain('still fails');
-  await press('Run again');
-  await expect.poll(kept).toContain('fixed');
-});
-
 test('the check of a step shows the smallest schedule in which its starter fails', async ({ visit }) => {
   const she = await visit();
   for (const name of ['Write', 'Answer a vote in JavaScript', 'Check'])

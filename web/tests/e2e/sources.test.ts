@@ -1,15 +1,13 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect } from 'vitest';
+import { ORDERLY } from '../clusters';
 import { test } from './browser';
 
 const pathOf = (name: string) => fileURLToPath(new URL(name, import.meta.url));
 const FOLDER = pathOf('../logs/zap-slow-disk');
 const log = (member: string) => gunzipSync(readFileSync(`${FOLDER}/${member}.log.gz`)).toString();
-const cli = (...args: string[]) =>
-  spawnSync(process.execPath, [pathOf('../../dist/cli.mjs'), ...args], { encoding: 'utf8' });
 const WHY = 'The disk of the leader m1 took 3.0 s for one write';
 
 test('an engineer learns which log is missing, adds it, and rebuilds what happened', async ({ visit }) => {
@@ -39,19 +37,17 @@ test('a history is judged, and judged again with the value that it began with', 
   await expect.poll(() => history.innerText()).toContain('Linearizable');
 });
 
-test('the page plays what trace writes', async ({ visit }) => {
+test('a file is picked from the disk', async ({ visit }) => {
   const she = await visit();
-  await she.drops(
-    'run.jsonl',
-    cli('trace', pathOf('../../../crate/scenarios/figure-8.json'), '--format', 'playback').stdout,
-  );
-  await expect.poll(() => she.scenario()).toContain('Figure 8');
-});
-
-test('why prints the same answer, and tells by its exit status', () => {
-  const { status, stdout } = cli('why', FOLDER);
-  expect(status).toBe(1);
-  expect(stdout).toContain(WHY);
-  expect(cli('why', pathOf('../logs/hashicorp-slow-disk')).status).toBe(0);
-  expect(cli('why', `${FOLDER}/none`).status).toBe(2);
+  await she.page.getByRole('button', { name: /^Scenario: / }).click();
+  const [chooser] = await Promise.all([
+    she.page.waitForEvent('filechooser'),
+    she.page.getByRole('button', { name: 'Open file…' }).click(),
+  ]);
+  await chooser.setFiles({
+    name: 'picked.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify({ ...ORDERLY, title: 'Picked' })),
+  });
+  await she.seesRun('Picked');
 });

@@ -5,10 +5,7 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 
 export interface TabOptions extends BrowserContextOptions {
-  /**
-   * Paints the page, draws the messages on the stage and plays transitions. Screenshots and axe need this. It is the
-   * default with `colorScheme` or `reducedMotion`.
-   */
+  /** Paints the page, draws the messages on the stage and plays transitions, as screenshots need. */
   painted?: boolean;
   /** Prepares the tab before the page loads, with init scripts, routes or listeners. Such a tab is not reused. */
   before?: (page: Page) => Promise<unknown>;
@@ -20,7 +17,9 @@ interface Tab {
   reusable: boolean;
 }
 
-const DESKTOP = { width: 1440, height: 900 };
+export const DESKTOP = { width: 1440, height: 900 };
+export const TABLET = { width: 1024, height: 768 };
+export const PHONE = { width: 390, height: 844 };
 
 export class Tabs {
   readonly #browser: Browser;
@@ -36,7 +35,7 @@ export class Tabs {
   /** An empty tab with empty storage, which it shares with no other tab. */
   async take(site: string, options: TabOptions): Promise<Page> {
     const { viewport, colorScheme = null, reducedMotion = null, ...others } = options;
-    const { painted = (colorScheme ?? reducedMotion) !== null, before, ...fixed } = others;
+    const { painted = false, before, ...fixed } = others;
     const reusable = site === this.#site && before === undefined && Object.keys(fixed).length === 0;
     const idle = [...this.#idle].find((tab) => reusable && tab.painted === painted);
     const tab = idle ?? { page: await this.#create(painted, fixed), painted, reusable };
@@ -108,7 +107,9 @@ function quickFrames(): void {
 /** Chromium does not paint what is transparent. The worker that paints the stage never answers, so nothing misses it. */
 function noPaint(): void {
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(':root, dialog, ::backdrop { opacity: 0 !important } * { transition: none !important }');
+  sheet.replaceSync(
+    ':root:not([data-painted]) { &, dialog, ::backdrop { opacity: 0 !important } } * { transition: none !important }',
+  );
   document.adoptedStyleSheets.push(sheet);
   const idle = { postMessage: () => undefined, terminate: () => undefined };
   globalThis.Worker = new Proxy(Worker, {

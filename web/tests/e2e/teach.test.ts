@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { test } from './browser';
-import { Person } from './person';
+import { Person } from '../person';
 
 const cli = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const SALT = 'between us';
@@ -113,95 +113,6 @@ test('a teacher makes a link, a student opens it and solves the exercise, and he
   );
   expect(stdout).toMatch(/: solved, two-leaders of ada/);
   expect(status).toBe(0);
-});
-
-test('the page for teachers is open again when it is loaded again, until it is closed', async ({ open }) => {
-  const page = await open({ at: '#teach' });
-  const dialog = page.getByRole('dialog', { name: 'For teachers' });
-  await dialog.waitFor();
-  // The address is that of the run by now.
-  await expect.poll(() => page.url()).not.toContain('#teach');
-  await page.reload();
-  await dialog.getByRole('button', { name: 'Close' }).click();
-  await dialog.waitFor({ state: 'detached' });
-  await page.reload();
-  await page.getByRole('button', { name: 'Learn', exact: true }).click();
-  await page.getByRole('dialog', { name: 'Lessons' }).waitFor();
-  await expect.poll(() => dialog.count()).toBe(0);
-});
-
-test('a course is kept until it is left; a link to one that is damaged is told', async ({ open }) => {
-  const teacher = await open({ at: '#teach' });
-  const link = await linkOfTeacher(teacher);
-  const page = await open({ at: new URL(link).hash });
-  const list = page.getByRole('region', { name: 'Course' });
-  // The list is whole: nothing of it is still on its way.
-  await page.getByRole('button', { name: /Shrink it/ }).waitFor();
-  await new Person(page).loadsAgain();
-  await page.keyboard.press('j');
-  await list.getByRole('button', { name: 'Leave the course' }).click();
-  await expect.poll(() => list.count()).toBe(0);
-  await page.keyboard.press('Escape');
-  await page.evaluate((hash) => (location.hash = hash), new URL(link).hash.slice(0, -8));
-  await page.locator('.notice', { hasText: 'link: is damaged or was cut short on its way' }).waitFor();
-});
-
-test('an exercise of her own is put together from what she did on the stage, tried, and handed over as a link', async ({
-  visit,
-}) => {
-  const she = await visit();
-  const { page } = she;
-  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  const leader = await she.seesLeader();
-  await she.pause();
-  await page.keyboard.press(leader.name.slice(1));
-  await page.keyboard.press('c');
-  await she.standsStill();
-  await page.keyboard.press('j');
-  await page.getByRole('button', { name: 'For teachers…' }).click();
-  const dialog = await dialogOf(page);
-  await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
-  await dialog.getByRole('button', { name: 'New, from the run on the stage' }).click();
-  await dialog.getByText('Still to write: exercise.text').waitFor();
-
-  await dialog.getByLabel('Title').fill('Without a leader');
-  await expect.poll(() => dialog.getByLabel('Id, in links').inputValue()).toBe('without-a-leader');
-  await dialog
-    .getByLabel('Instructions, in Markdown')
-    .fill('Crash the leader.\n\nNothing is *committed* then (§5.3).');
-  await dialog.getByRole('radio', { name: 'for students to do' }).check();
-  await expect.poll(() => dialog.getByRole('checkbox', { name: 'Crash a replica' }).isChecked()).toBe(true);
-  await dialog.getByLabel('Part 1, as students read it').fill('The leader is down.');
-  await dialog.getByRole('combobox', { name: 'Whose' }).selectOption(leader.name);
-  await dialog.getByRole('combobox', { name: 'Field' }).selectOption('up');
-  await dialog.getByRole('combobox', { name: 'Value' }).selectOption('false');
-  await dialog.getByRole('button', { name: 'Put in' }).click();
-  await dialog.getByText('✓ What you did on the stage meets this.').waitFor();
-
-  // The same as its text, and back.
-  await dialog.getByRole('radio', { name: 'JSON' }).check();
-  const text = dialog.getByRole('textbox', { name: 'The exercise, as JSON' });
-  await expect.poll(() => text.innerText()).toContain(`"holds": "${leader.name}.up = false"`);
-  await dialog.getByRole('radio', { name: 'Form' }).check();
-  await expect
-    .poll(() => dialog.getByLabel('Instructions, in Markdown').inputValue())
-    .toMatch(/^Crash the leader\.\n\nNothing/);
-
-  await dialog.getByRole('button', { name: 'Copy link' }).click();
-  await dialog.getByText('The link is copied.').waitFor();
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  await dialog.getByRole('button', { name: 'Try it' }).click();
-  const card = page.getByRole('region', { name: 'Exercise' });
-  await card.getByRole('heading', { name: 'Without a leader' }).waitFor();
-  await card.getByRole('button', { name: 'Back to editing' }).click();
-  await dialog.getByText('can be used').waitFor();
-
-  const student = await visit({ at: new URL(link).hash });
-  await student.page
-    .getByRole('region', { name: 'Course' })
-    .getByRole('button', { name: /^Without/ })
-    .click();
-  await student.page.getByText('Crash the leader.').waitFor();
 });
 
 test('an exercise as its text: what is wrong is said with its place, mended, tried and added; it allows what it says', async ({

@@ -80,11 +80,14 @@ test('a thread that spins with a lock lets others have it', async () => {
 import threading
 lock = threading.Lock()
 def spin():
-  while True:
+  while spins:
     with lock: time.time()
+spins = True
 for _ in 'ab': threading.Thread(target=spin).start()
-time.sleep(1)
-with lock: print('got it')`);
+time.sleep(0.1)
+with lock: print('got it')
+spins = False
+time.sleep(60)`);
   expect(printed(player)).toEqual(['got it']);
 });
 

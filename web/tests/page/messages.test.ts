@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './browser';
-import { HEARTBEATS_HALF_WAY, ORDERLY } from './clusters';
-import type { Person } from './person';
+import { test } from './page';
+import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
+import type { Person } from '../person';
 
 /** The heartbeat from S1 to S3, chosen where it is drawn: half-way on the stage. */
 async function clicksHeartbeat(she: Person): Promise<void> {
@@ -10,17 +10,8 @@ async function clicksHeartbeat(she: Person): Promise<void> {
   await she.fact('sent').waitFor();
 }
 
-test('a message clicked on the stage shows its fields by the names of the paper', async ({ visit }) => {
-  const she = await visit({ painted: true });
-  await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
-  await clicksHeartbeat(she);
-  await expect.poll(() => she.message()).toMatchObject({ from: 'S1', to: 'S3', due: 120 });
-  const names = await she.inspector.locator('.facts dt').allInnerTexts();
-  expect(names).toEqual(expect.arrayContaining(['term', 'prevLogIndex', 'prevLogTerm', 'leaderCommit']));
-});
-
 test('a message that is dropped never arrives', async ({ visit }) => {
-  const she = await visit({ painted: true });
+  const she = await visit();
   await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
   await clicksHeartbeat(she);
   await she.inspector.getByRole('button', { name: 'Drop' }).click();
@@ -32,7 +23,7 @@ test('a message that is dropped never arrives', async ({ visit }) => {
 });
 
 test('a message that is delivered now is answered now', async ({ visit }) => {
-  const she = await visit({ painted: true });
+  const she = await visit();
   await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
   await clicksHeartbeat(she);
   await she.inspector.getByRole('button', { name: 'Deliver now' }).click();
@@ -41,7 +32,7 @@ test('a message that is delivered now is answered now', async ({ visit }) => {
 });
 
 test('a message that is duplicated is there twice', async ({ visit }) => {
-  const she = await visit({ painted: true });
+  const she = await visit();
   await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
   await clicksHeartbeat(she);
   await she.inspector.getByRole('button', { name: 'Duplicate' }).click();
@@ -50,24 +41,8 @@ test('a message that is duplicated is there twice', async ({ visit }) => {
     .toHaveLength(2);
 });
 
-test('a message dragged along its way goes on from where it was let go', async ({ visit }) => {
-  const she = await visit({ painted: true });
-  await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
-  await she.drags(await she.onTheWay('S1', 'S3', 0.5), await she.onTheWay('S1', 'S3', 0.25));
-  await expect.poll(async () => (await she.message()).due).toBeCloseTo(125, 0);
-  await she.drags(await she.onTheWay('S1', 'S3', 0.25), await she.onTheWay('S1', 'S3', 0.75));
-  await expect.poll(async () => (await she.message()).due).toBeCloseTo(115, 0);
-});
-
-test('a message let go over its receiver is delivered', async ({ visit }) => {
-  const she = await visit({ painted: true });
-  await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
-  await she.drags(await she.onTheWay('S1', 'S3', 0.5), await she.placeOf('S3'));
-  await expect.poll(async () => (await she.inFlight()).join()).toContain('S3 to S1, due in 20.0 ms');
-});
-
 test('messages are listed for the keyboard, which opens, delays and drops them', async ({ visit }) => {
-  const she = await visit({ painted: true });
+  const she = await visit();
   await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
   await expect.poll(() => she.inFlight()).toHaveLength(4);
   const { keyboard } = she.page;

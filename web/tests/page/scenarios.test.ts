@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import index from '../../../crate/scenarios/index.json';
 import { readLink } from '../../src/share/link';
-import { test } from './browser';
-import { ORDERLY } from './clusters';
-import type { Person } from './person';
+import { test } from './page';
+import { ORDERLY } from '../clusters';
+import type { Person } from '../person';
 
 const COURSE_TEST = readFileSync(
   new URL('../../../crate/scenarios/course/crash-3.json', import.meta.url),
@@ -15,7 +15,7 @@ const COURSE_TEST = readFileSync(
 async function linkOf(she: Person, name: string): Promise<string> {
   await she.pause();
   const held = async () => {
-    const run = await readLink(new URL(she.page.url()).hash);
+    const run = await readLink((await she.address()).hash);
     return 'scenario' in run && typeof run.scenario !== 'string' ? run.scenario.name : null;
   };
   await expect.poll(held).toBe(name);
@@ -181,29 +181,12 @@ test('a scenario opened late in another run begins at its beginning', async ({ v
   await expect.poll(() => she.clock()).toBe(300);
 });
 
-test('a file is picked from the disk', async ({ visit }) => {
-  const she = await visit();
-  await she.page.getByRole('button', { name: /^Scenario: / }).click();
-  const [chooser] = await Promise.all([
-    she.page.waitForEvent('filechooser'),
-    she.page.getByRole('button', { name: 'Open file…' }).click(),
-  ]);
-  await chooser.setFiles({
-    name: 'picked.json',
-    mimeType: 'application/json',
-    buffer: Buffer.from(JSON.stringify({ ...ORDERLY, title: 'Picked' })),
-  });
-  await she.seesRun('Picked');
-});
-
-// That all of them open, the unit tests hold: here each group of the menu is gone through at its ends.
-test('scenarios of every group of the menu open and run', { timeout: 240_000 }, async ({ visit }) => {
+// That all of them open, the unit tests hold: here the last one of each group is chosen from the menu.
+test('scenarios of every group of the menu open and run', async ({ visit }) => {
   const she = await visit();
   await she.setSpeed('1');
-  const ends = index.filter(
-    ({ group }, nth) => index[nth - 1]?.group !== group || index[nth + 1]?.group !== group,
-  );
-  for (const { title, group } of ends.filter(({ id }) => id !== 'first-election')) {
+  const ends = index.filter(({ group }, nth) => index[nth + 1]?.group !== group);
+  for (const { title, group } of ends) {
     await she.chooses(title);
     // Where a rule is broken there may never be a leader.
     if (group === 'Broken rules') await she.untilClock(50);

@@ -1,16 +1,6 @@
 import { expect } from 'vitest';
-import { test } from './browser';
-import { ORDERLY } from './clusters';
-
-test('the crown is dragged onto a replica, which leads the next term', async ({ visit }) => {
-  const she = await visit();
-  await she.setSpeed('1/4');
-  await she.opens(ORDERLY);
-  const first = await she.seesLeader();
-  await she.drags(await she.placeOf(first.name), await she.placeOf('S3'));
-  const second = await she.seesLeader(first.term);
-  expect(second).toEqual({ name: 'S3', term: first.term + 1 });
-});
+import { test } from './page';
+import { ORDERLY } from '../clusters';
 
 test('a rule that is switched off starts the run over, and what it protects breaks', async ({ visit }) => {
   const she = await visit();

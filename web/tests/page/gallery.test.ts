@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { test } from './browser';
+import { test } from './page';
 
 test('the gallery is opened, filtered and walked through by keys, and a scenario of it is a tour', async ({
   visit,

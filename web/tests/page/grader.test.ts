@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { test } from './browser';
-import type { Person } from './person';
+import { test } from './page';
+import type { Person } from '../person';
 
 const CRASH_3 = readFileSync(
   new URL('../../../crate/scenarios/course/crash-3.json', import.meta.url),
@@ -172,21 +172,19 @@ test('of several files those are named that are broken, and the others join the 
 });
 
 test('a worker that dies is told, and the rest goes on', async ({ visit }) => {
-  const she = await visit({
-    // The first worker that is given a test to run dies of it.
-    before: (page) =>
-      page.addInitScript(() => {
-        const Living = Worker;
-        let died = false;
-        globalThis.Worker = class extends Living {
-          override postMessage(message: object, ...rest: []): void {
-            if ('task' in message && !died) {
-              died = true;
-              this.dispatchEvent(new ErrorEvent('error', { message: 'out of memory' }));
-            } else super.postMessage(message, ...rest);
-          }
-        };
-      }),
+  const she = await visit();
+  // The first worker that is given a test to run dies of it.
+  await she.page.evaluate(() => {
+    const Living = Worker;
+    let died = false;
+    globalThis.Worker = class extends Living {
+      override postMessage(message: object, ...rest: []): void {
+        if ('task' in message && !died) {
+          died = true;
+          this.onerror?.(new ErrorEvent('error', { message: 'out of memory' }));
+        } else super.postMessage(message, ...rest);
+      }
+    };
   });
   await opensGrader(she);
   await she.grader.getByRole('button', { name: 'simple', exact: true }).click();
@@ -233,7 +231,7 @@ test('a test whose file has a key that the grader ignores is marked, in the tabl
     [1024, 'heading'],
     [390, 'heading'],
   ] as const) {
-    const she = await visit({ viewport: { width, height: 844 }, alone: true });
+    const she = await visit({ viewport: { width, height: 844 } });
     await she.seesLeader();
     await she.page.keyboard.press('v');
     await addsFile(she, 'mine.json', JSON.stringify(misplaced));

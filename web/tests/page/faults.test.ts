@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './browser';
+import { test } from './page';
 import minorityLeader from '../../../crate/scenarios/minority-leader.json';
-import { ORDERLY } from './clusters';
+import { ORDERLY } from '../clusters';
 
 test('a leader that is crashed is replaced by another in a higher term, and comes back as a follower', async ({
   visit,
@@ -48,46 +48,6 @@ test('a replica is crashed and restarted from the menu beside it', async ({ visi
   await she.clicks('S2', 'right');
   await she.page.getByRole('menuitem', { name: 'Restart' }).click();
   await expect.poll(() => she.replica('S2').getAttribute('aria-label')).toContain('up');
-});
-
-test('on a touch screen the menu opens to a long press, and stays when the finger is lifted', async ({
-  visit,
-}) => {
-  const she = await visit({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  const finger = await she.page.context().newCDPSession(she.page);
-  await finger.send('Input.dispatchTouchEvent', {
-    type: 'touchStart',
-    touchPoints: [await she.placeOf('S2')],
-  });
-  const menu = she.page.getByRole('menu', { name: 'S2' });
-  await menu.waitFor();
-  await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  await she.seesPictures(2);
-  await menu.getByRole('menuitem', { name: 'Crash', exact: true }).tap();
-  await expect.poll(() => she.replica('S2').getAttribute('aria-label')).toContain('crashed');
-  await expect.poll(() => menu.count()).toBe(0);
-});
-
-test('a line drawn across the stage cuts the links that it crosses, and the button heals them', async ({
-  visit,
-}) => {
-  const she = await visit();
-  const heal = she.item('Heal all');
-  await expect.poll(() => heal.isDisabled()).toBe(true);
-  await she.picks('Network', 'Cut links');
-  // Below S1, from the left to the right: its four links and no other.
-  const top = await she.placeOf('S1');
-  const beside = await she.placeOf('S2');
-  const y = top.y + (beside.y - top.y) * 0.6;
-  await she.drags({ x: top.x - 170, y }, { x: top.x, y: y + 6 }, { x: top.x + 170, y });
-  await expect.poll(() => she.cutWords()).toEqual(['cut', 'cut', 'cut', 'cut']);
-  await she.page.keyboard.press('Escape');
-  await she.clicks('S1');
-  await she.inspector.getByRole('button', { name: 'Rejoin' }).waitFor();
-
-  await she.picks('Network', 'Heal all');
-  await expect.poll(() => she.cutWords()).toEqual([]);
-  await expect.poll(() => heal.isDisabled()).toBe(true);
 });
 
 test('one direction of a link is cut, and the link healed', async ({ visit }) => {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './browser';
-import { ORDERLY } from './clusters';
-import type { Person } from './person';
+import { test } from './page';
+import { ORDERLY } from '../clusters';
+import type { Person } from '../person';
 
 /** S1 leads from 50 ms on, C1 puts, and S3 is down for a while. */
 const EVENTFUL = {
@@ -49,20 +49,6 @@ test('a predicate is found at the moments at which it becomes true, and the keys
   await expect.poll(() => she.clock()).toBe(500);
   await moments(she).first().click();
   await expect.poll(() => she.clock()).toBe(300);
-});
-
-test('what is typed while Find is on its way does nothing to the run', async ({ visit }) => {
-  const she = await visit();
-  await she.standsAt(700, EVENTFUL);
-  // The first time its part of the page is fetched.
-  await she.page.keyboard.press('f');
-  await she.page.keyboard.type('em some', { delay: 0 });
-  await field(she).waitFor();
-  await expect.poll(() => she.clock()).toBe(700);
-  await expect.poll(() => she.page.getByRole('dialog').count()).toBe(0);
-  await expect.poll(() => she.page.getByText('Election timers run out').count()).toBe(0);
-  await field(she).fill('not S3.up');
-  await expect.poll(() => field(she).inputValue()).toBe('not S3.up');
 });
 
 test('words of events come first, and a predicate is one click away', async ({ visit }) => {

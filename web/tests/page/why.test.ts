@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './browser';
-import { ORDERLY } from './clusters';
-import type { Person } from './person';
+import { test } from './page';
+import { ORDERLY } from '../clusters';
+import type { Person } from '../person';
 
 /** Figure 8 (c) of the paper: back in office, S1 has an entry of term 1 on a majority, and leads term 3. */
 const FIGURE_8 = {
@@ -49,9 +49,6 @@ test('why there is no leader, and from when on there is one', async ({ visit }) 
   await says(she, /^S\d leads/);
   await she.pause();
   await says(she, /^S\d leads term \d+, since [\d.]+ ms\.$/);
-  const moment = she.inspector.getByRole('button', { name: /wins term \d+ with votes from/ });
-  const [panel, link] = [await she.inspector.boundingBox(), await moment.boundingBox()];
-  expect(link!.x + link!.width, 'the end of a long line').toBeLessThan(panel!.x + panel!.width);
 });
 
 test('why an entry on a majority is not committed, with the rule, and a link to the moment', async ({

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { test } from './browser';
-import { ORDERLY } from './clusters';
+import { test } from './page';
+import { ORDERLY } from '../clusters';
 
 test('a cluster of seven replicas starts over and elects its leader', async ({ visit }) => {
   const she = await visit();
@@ -10,25 +10,6 @@ test('a cluster of seven replicas starts over and elects its leader', async ({ v
   await expect.poll(() => she.replicas()).toHaveLength(7);
   await she.setSpeed('1');
   await she.seesLeader();
-});
-
-test('the title of the settings and the way out of them stay in sight', async ({ visit }) => {
-  for (const viewport of [
-    { width: 1440, height: 900 },
-    { width: 390, height: 844 },
-  ]) {
-    const she = await visit({ viewport, alone: true });
-    await she.shows('settings');
-    // The fields come once the core has told which there are.
-    await she.settings.getByLabel('Snapshot chunk size').waitFor();
-    await she.settings.evaluate((sheet) => sheet.scrollTo(0, sheet.scrollHeight));
-    await expect.poll(() => she.settings.evaluate((sheet) => sheet.scrollTop)).toBeGreaterThan(100);
-    const top = (await she.settings.boundingBox())!.y;
-    const title = she.settings.getByRole('heading', { name: 'Settings' });
-    await expect.poll(async () => (await title.boundingBox())!.y).toBeGreaterThan(top);
-    await she.settings.getByRole('button', { name: 'Close' }).click();
-    await she.settings.waitFor({ state: 'detached' });
-  }
 });
 
 test('a number out of range is refused beside its field', async ({ visit }) => {
@@ -111,7 +92,7 @@ test('each setting that is changed is told among the events by its name', async 
   expect(numbers.length).toBeGreaterThan(10);
   for (const number of numbers) {
     const label = await number.evaluate(
-      (input: HTMLInputElement) => input.ariaLabel ?? input.labels![0]!.textContent,
+      (input: HTMLInputElement) => input.getAttribute('aria-label') ?? input.labels![0]!.textContent,
     );
     await number.fill(String(Number(await number.inputValue()) + 1));
     await number.press('Enter');

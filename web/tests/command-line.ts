@@ -1,0 +1,53 @@
+/**
+ * The command line within the test's own thread, since starting Node takes longer than most commands do. A test of what
+ * only a process has, such as pipes and threads, starts `CLI` instead.
+ */
+import { Readable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import type * as threads from 'node:worker_threads';
+import { vi } from 'vitest';
+import { main } from '../src/cli/commands';
+import { gradeJobs } from '../src/cli/grade-worker';
+import type { Task } from '../src/cli/pool';
+import { verifyJobs } from '../src/cli/verify-worker';
+
+export const CLI = fileURLToPath(new URL('../dist/cli.mjs', import.meta.url));
+
+export interface Ended {
+  status: number;
+  stdout: string;
+  stderr: string;
+}
+
+vi.mock('../src/cli/core', async () => {
+  const load = await (await import('./unit/real-core')).realCore();
+  return { loadCore: () => Promise.resolve(load()), loadCoreAgain: () => Promise.resolve(load) };
+});
+
+vi.mock('node:worker_threads', async (original) => ({
+  ...(await original<typeof threads>()),
+  Worker: function (_: URL, { workerData: task }: { workerData: Task }) {
+    const { port1: inside, port2: outside } = new MessageChannel() as unknown as threads.MessageChannel;
+    void (task.does === 'verify' ? verifyJobs(inside, task) : gradeJobs(inside));
+    return Object.assign(outside, { terminate: () => outside.close() });
+  },
+}));
+
+export async function call(args: readonly string[], input = ''): Promise<Ended> {
+  const written = { stdout: '', stderr: '' };
+  const stdin = Readable.from([Buffer.from(input)]) as unknown as typeof process.stdin;
+  const spies = [
+    vi.spyOn(process, 'stdin', 'get').mockReturnValue(stdin),
+    ...(['stdout', 'stderr'] as const).map((name) =>
+      vi.spyOn(process[name], 'write').mockImplementation((text) => {
+        written[name] += String(text);
+        return true;
+      }),
+    ),
+  ];
+  try {
+    return { status: await main([...args]), ...written };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+}

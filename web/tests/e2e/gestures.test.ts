@@ -1,0 +1,81 @@
+/** The stage under a real mouse and a real finger. */
+import { expect } from 'vitest';
+import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
+import { test } from './browser';
+import { PHONE, TABLET } from './tabs';
+
+test('a message is clicked for its fields, dragged along its way, and let go over its receiver', async ({
+  visit,
+}) => {
+  const she = await visit({ painted: true });
+  await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
+  const { x, y } = await she.onTheWay('S1', 'S3', 0.5);
+  await she.page.mouse.click(x, y);
+  await expect.poll(() => she.message()).toMatchObject({ from: 'S1', to: 'S3', due: 120 });
+  const names = await she.inspector.locator('.facts dt').allInnerTexts();
+  expect(names).toEqual(expect.arrayContaining(['term', 'prevLogIndex', 'prevLogTerm', 'leaderCommit']));
+
+  await she.drags(await she.onTheWay('S1', 'S3', 0.5), await she.onTheWay('S1', 'S3', 0.25));
+  await expect.poll(async () => (await she.message()).due).toBeCloseTo(125, 0);
+  await she.drags(await she.onTheWay('S1', 'S3', 0.25), await she.onTheWay('S1', 'S3', 0.75));
+  await expect.poll(async () => (await she.message()).due).toBeCloseTo(115, 0);
+
+  await she.drags(await she.onTheWay('S1', 'S3', 0.75), await she.placeOf('S3'));
+  await expect.poll(async () => (await she.inFlight()).join()).toContain('S3 to S1, due in 20.0 ms');
+});
+
+test('the crown is dragged onto a replica, which leads the next term', async ({ visit }) => {
+  const she = await visit();
+  await she.setSpeed('1/4');
+  await she.opens(ORDERLY);
+  const first = await she.seesLeader();
+  await she.drags(await she.placeOf(first.name), await she.placeOf('S3'));
+  const second = await she.seesLeader(first.term);
+  expect(second).toEqual({ name: 'S3', term: first.term + 1 });
+});
+
+test('a line drawn across the stage cuts the links that it crosses, and the button heals them', async ({
+  visit,
+}) => {
+  const she = await visit();
+  const heal = she.item('Heal all');
+  await expect.poll(() => heal.isDisabled()).toBe(true);
+  await she.picks('Network', 'Cut links');
+  // Below S1, from the left to the right: its four links and no other.
+  const top = await she.placeOf('S1');
+  const beside = await she.placeOf('S2');
+  const y = top.y + (beside.y - top.y) * 0.6;
+  await she.drags({ x: top.x - 170, y }, { x: top.x, y: y + 6 }, { x: top.x + 170, y });
+  await expect.poll(() => she.cutWords()).toEqual(['cut', 'cut', 'cut', 'cut']);
+  await she.page.keyboard.press('Escape');
+  await she.clicks('S1');
+  await she.inspector.getByRole('button', { name: 'Rejoin' }).waitFor();
+
+  await she.picks('Network', 'Heal all');
+  await expect.poll(() => she.cutWords()).toEqual([]);
+  await expect.poll(() => heal.isDisabled()).toBe(true);
+});
+
+test('on a touch screen a long press opens a menu that stays when the finger is lifted, and a tap chooses an entry', async ({
+  visit,
+}) => {
+  const she = await visit({ viewport: PHONE, hasTouch: true, isMobile: true });
+  const finger = await she.page.context().newCDPSession(she.page);
+  await finger.send('Input.dispatchTouchEvent', {
+    type: 'touchStart',
+    touchPoints: [await she.placeOf('S2')],
+  });
+  const menu = she.page.getByRole('menu', { name: 'S2' });
+  await menu.waitFor();
+  await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await she.seesPictures(2);
+  await menu.getByRole('menuitem', { name: 'Crash', exact: true }).tap();
+  await expect.poll(() => she.replica('S2').getAttribute('aria-label')).toContain('crashed');
+  await expect.poll(() => menu.count()).toBe(0);
+
+  await she.page.setViewportSize(TABLET);
+  await she.standsAt(300, ORDERLY);
+  const box = (await she.logs.locator('canvas').boundingBox())!;
+  await she.page.touchscreen.tap(box.x + 12, box.y + 12);
+  await expect.poll(() => she.inspector.getByRole('heading', { level: 2 }).innerText()).toMatch(/^no-op/);
+});

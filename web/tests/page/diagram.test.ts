@@ -1,0 +1,50 @@
+import { expect } from 'vitest';
+import { test } from './page';
+import { ORDERLY } from '../clusters';
+import type { Person } from '../person';
+
+/** C1 puts, S3 is down for a while, and S5 is cut off. */
+const EVENTFUL = {
+  ...ORDERLY,
+  title: 'Eventful',
+  clients: 1,
+  actions: [
+    ...ORDERLY.actions,
+    { at_ms: 200, do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' },
+    { at_ms: 250, do: 'crash', replica: 'S3' },
+    { at_ms: 400, do: 'isolate', replica: 'S5' },
+  ],
+};
+
+const chart = (she: Person) => she.diagram.getByRole('application');
+const told = (she: Person) => she.diagram.getByRole('status');
+
+async function standsOnDiagram(she: Person, ms: number): Promise<void> {
+  await she.standsAt(ms, EVENTFUL);
+  await she.page.keyboard.press('0');
+  await told(she).getByText('Click on an arrow').waitFor();
+}
+
+/** The times that a text names, in ms. */
+const times = (text: string): number[] =>
+  [...text.matchAll(/at ([\d,.]+) ms/g)].map(([, time]) => Number(time!.replaceAll(',', '')));
+
+test('by keys: from message to message, to when it was sent, and to its end', async ({ visit }) => {
+  const she = await visit();
+  await standsOnDiagram(she, 600);
+  await chart(she).focus();
+  await she.page.keyboard.press('Home');
+  await she.page.keyboard.press('ArrowDown');
+  // What is seen now may still be under way.
+  await expect
+    .poll(async () => {
+      await she.page.keyboard.press('ArrowUp');
+      return told(she).innerText();
+    })
+    .toContain('RequestVote, S1 → S2');
+  const [sent = NaN, arrived = NaN] = times(await told(she).innerText());
+  await she.page.keyboard.press('Enter');
+  await expect.poll(() => she.clock()).toBe(sent);
+  await she.page.keyboard.press('Shift+Enter');
+  await expect.poll(() => she.clock()).toBe(arrived);
+});

@@ -1,0 +1,58 @@
+import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
+import { test } from './page';
+
+test('an embed shows the stage and the transport, or else the panels that are named', async ({ open }) => {
+  for (const [at, shown] of Object.entries({
+    '?embed': ['Stage', 'Transport'],
+    '?embed=logs,stage,events': ['Stage', 'Logs', 'Events'],
+  })) {
+    const embed = await open({ at, panels: null });
+    await embed.getByRole('button', { name: /leader, term/ }).waitFor();
+    await expect.poll(() => regions(embed)).toEqual(shown);
+    await expect.poll(() => embed.locator('header.top').count()).toBe(0);
+  }
+});
+
+test('a scenario with captions has them in an embed, too, and the way to the next one', async ({
+  visit,
+  open,
+}) => {
+  const she = await visit();
+  await she.chooses('Leader crash');
+  await she.pause();
+  const embed = await open({ at: `?embed${(await she.address()).hash}`, panels: null });
+  const tour = embed.getByRole('region', { name: 'Tour' });
+  const before = await tour.locator('.tour-count').innerText();
+  await tour.getByRole('button', { name: 'Next caption' }).click();
+  await expect.poll(() => tour.locator('.tour-count').innerText()).not.toBe(before);
+});
+
+test('what is wrong in its address is told, with what is allowed, and the rest is done', async ({ open }) => {
+  const embed = await open({ at: '?embed=stage,lgos&theme=blue', panels: null });
+  await expect
+    .poll(() => embed.getByRole('alert').allInnerTexts())
+    .toEqual(
+      expect.arrayContaining([
+        'embed: "lgos" is not a panel; choose from stage, transport, logs, diagram, history, events, inspector, client',
+        'theme: "blue" is not a theme; the themes are light and dark',
+      ]),
+    );
+  await expect.poll(() => regions(embed)).toEqual(['Stage']);
+});
+
+test('the dialog gives the HTML for this run', async ({ visit }) => {
+  const she = await visit();
+  await she.seesLeader();
+  await she.page.getByRole('button', { name: 'Share' }).click();
+  await she.page.getByRole('button', { name: 'Copy embed HTML' }).click();
+  await she.seesNotice(/The HTML for this run is copied/);
+  const html = await she.page.evaluate(() => navigator.clipboard.readText());
+  const site = she.page.url().split(/[?#]/)[0]!;
+  expect(html.startsWith(`<iframe src="${site}?embed#1.`)).toBe(true);
+});
+
+const regions = (embed: Page) =>
+  embed
+    .locator(':is(main, section, footer)[aria-label]')
+    .evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')));

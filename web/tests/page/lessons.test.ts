@@ -1,0 +1,424 @@
+import { expect } from 'vitest';
+import { call } from '../command-line';
+import { test } from './page';
+import { chooses, exercise, lesson, signs, worksAt } from '../learner';
+import type { Person } from '../person';
+
+const met = (she: Person) => exercise(she).locator('.goal .done');
+
+/** Presses a replica's number, and what is to be done with it. */
+async function does(she: Person, name: string, key: string): Promise<void> {
+  await she.page.keyboard.press(name.slice(1));
+  await she.page.keyboard.press(key);
+  await she.standsStill();
+}
+
+async function looksAt(she: Person, name: string): Promise<void> {
+  await she.page.keyboard.press(name.slice(1));
+  await she.inspector.getByRole('heading', { name, level: 2 }).waitFor();
+  await she.standsStill();
+}
+
+async function stepsUntil(she: Person, seen: () => Promise<boolean>): Promise<void> {
+  for (let steps = 0; steps < 200; steps++) {
+    if (await seen()) return;
+    await she.page.keyboard.press('.');
+    await she.standsStill();
+  }
+  throw new Error('it does not come about within 200 events');
+}
+
+const leads = (she: Person, name: string) => async (): Promise<boolean> =>
+  (await she.leaders()).some((leader) => leader.name === name);
+
+const puts = async (she: Person, to: string, value: string): Promise<void> => {
+  await she.client.getByLabel('To', { exact: true }).selectOption(to);
+  await she.asks('put', { Key: 'x', Value: value });
+  await she.standsStill();
+};
+
+/** Saves the hand-in under a name, lets the command line judge it, and expects it to say so. */
+async function handsIn(she: Person, name: string, judged: RegExp): Promise<void> {
+  await exercise(she).getByLabel('Name or tag').fill(name);
+  const [download] = await Promise.all([
+    she.page.waitForEvent('download'),
+    exercise(she).getByRole('button', { name: 'Save hand-in' }).click(),
+  ]);
+  const { stdout } = await call(['verify', await download.path()]);
+  expect(stdout).toMatch(judged);
+}
+
+test('what is handed in is of the run of the exercise, and bears the name of whoever did it', async ({
+  visit,
+}) => {
+  const she = await visit();
+  await worksAt(she, 'Stop the cluster');
+  await exercise(she).getByLabel('Name or tag').fill('李娜');
+  await she.clicks('S4');
+  await she.page.keyboard.press('c');
+  await exercise(she)
+    .getByText(/^1 of 6 actions/)
+    .waitFor();
+  await she.chooses('Joint consensus');
+  await exercise(she).getByRole('button', { name: 'Save hand-in' }).click();
+  await she.seesNotice(/Another run is on the stage/);
+  await exercise(she).getByRole('button', { name: 'Return to the exercise’s run' }).click();
+  await she.seesRun('Stop the cluster');
+  // What she had done is still there.
+  await exercise(she)
+    .getByText(/^1 of 6 actions/)
+    .waitFor();
+  const [saved] = await Promise.all([
+    she.page.waitForEvent('download'),
+    exercise(she).getByRole('button', { name: 'Save hand-in' }).click(),
+  ]);
+  expect(saved.suggestedFilename()).toBe('stop-the-cluster-李娜.json');
+});
+
+test('a lesson tells what happened once it is done, and how far she is outlasts a reload', async ({
+  visit,
+}) => {
+  const she = await visit();
+  await chooses(she, 'The first election');
+  await lesson(she).getByRole('button', { name: 'S3', exact: true }).click();
+  await lesson(she).getByText('S3 drew the shortest').waitFor();
+  await lesson(she).getByRole('button', { name: 'Next' }).click();
+  await lesson(she).getByRole('heading', { name: 'Watch it win' }).waitFor();
+  // What she was to predict has waited for her.
+  await expect.poll(() => she.clock()).toBe(0);
+  await she.play();
+  await she.seesLeader();
+  await lesson(she).getByText('Terms divide time').waitFor();
+  await lesson(she).getByRole('button', { name: 'Close the lesson' }).click();
+  await she.loadsAgain();
+  await she.page.keyboard.press('j');
+  await she.page.getByRole('button', { name: 'The first election' }).getByText('2 of 6').waitFor();
+});
+
+test('a lesson stands where it stood when the page is loaded again, and a link to its run brings it to nobody', async ({
+  visit,
+}) => {
+  const she = await visit();
+  await chooses(she, 'One server');
+  await she.setSpeed('1');
+  await she.asks('put', { Key: 'x', Value: '1' });
+  await lesson(she).getByRole('button', { name: 'Next' }).click();
+  const second = lesson(she).getByRole('heading', { name: 'Before the crash' });
+  await second.waitFor();
+  await she.pause();
+  const hash = await she.hash();
+  await she.loadsAgain();
+  await second.waitFor();
+  await expect.poll(() => she.hash()).toBe(hash);
+
+  const other = await visit({ at: new URL(she.page.url()).hash });
+  await expect.poll(() => other.hash()).toBe(hash);
+  await expect.poll(() => lesson(other).count()).toBe(0);
+});
+
+test('an exercise is there again with all that was done in it, also where no link holds its run', async ({
+  visit,
+}) => {
+  const she = await visit();
+  for (const [title, name] of [['Two leaders at once'], ['Find the bug', 'ada']] as const) {
+    await worksAt(she, title, name);
+    await does(she, 'S3', 'i');
+    await exercise(she)
+      .getByRole('button', { name: /^Hint 1/ })
+      .click();
+    await exercise(she)
+      .getByText(/^1 of \d+ actions/)
+      .waitFor();
+    await she.standsStill();
+    const hash = await she.hash();
+    await she.loadsAgain();
+    await exercise(she).getByRole('heading', { name: title }).waitFor();
+    await exercise(she)
+      .getByText(/^1 of \d+ actions/)
+      .waitFor();
+    await exercise(she)
+      .getByRole('button', { name: /^Hint 2/ })
+      .waitFor();
+    await expect.poll(() => she.hash()).toBe(hash);
+  }
+});
+
+test('an exercise that needs her name first can be played when she has typed it', async ({ visit }) => {
+  const she = await visit();
+  await chooses(she, 'Find the bug');
+  await she.seesRun('Find the bug');
+  await she.standsStill();
+  await does(she, 'S3', 'i');
+  await she.seesNotice(/Type your name or tag first/);
+  await she.play();
+  await she.standsStill();
+  await expect.poll(() => she.clock()).toBe(0);
+  await signs(she, 'ada');
+  await she.play();
+  await she.untilClock(1);
+});
+
+test('a step of a lesson says which one before it the run lacks, since that was undone', async ({
+  visit,
+}) => {
+  const she = await visit();
+  const card = lesson(she);
+  const next = card.getByRole('button', { name: 'Next' });
+  const put = () => she.asks('put', { Key: 'x', Value: '1' });
+  await chooses(she, 'One server');
+  await she.setSpeed('1');
+  await put();
+  await next.click();
+  await card.getByRole('button', { name: 'Its term, its vote and its log' }).click();
+  await next.click();
+  await card.getByText('Not done yet').waitFor();
+
+  await she.page.keyboard.press('u');
+  await card.getByText('This run lacks step 1 so far').waitFor();
+  await card.getByRole('button', { name: 'Go back to it' }).click();
+  await card.getByText('Done before, but not yet in this run; the run is paused').waitFor();
+  await she.play();
+  await put();
+  await card.getByText('Done', { exact: true }).waitFor();
+  await she.pause();
+  await card.getByRole('button', { name: /^3: / }).click();
+  await does(she, 'S1', 'c');
+  await she.asks('get', { Key: 'x' });
+  await she.play();
+  await card.getByText('Nobody answers').waitFor();
+});
+
+test('exercise 3: votes are split as its text says, and not by all timers at once', async ({ visit }) => {
+  const she = await visit();
+  await worksAt(she, 'A split vote');
+  await she.page.keyboard.press('a');
+  await she.seesNotice(/"A split vote" does not allow this/);
+  await she.page.keyboard.press('g');
+  const groups = she.page.getByRole('dialog', { name: 'Cut groups' });
+  for (const [name, group] of [
+    ['S2', 'B'],
+    ['S3', 'A'],
+    ['S4', 'B'],
+  ] as const) {
+    await groups
+      .getByRole('group', { name: `Group of ${name}` })
+      .getByRole('radio', { name: group, exact: true })
+      .check();
+  }
+  await groups.getByRole('button', { name: /^Cut/ }).click();
+  await groups.waitFor({ state: 'detached' });
+  for (const name of ['S1', 'S2']) {
+    await she.clicks(name);
+    await she.inspector.getByRole('button', { name: 'Time out now' }).click();
+    await she.standsStill();
+  }
+  await stepsUntil(she, async () => (await met(she).count()) === 1);
+  await she.page.keyboard.press('h');
+  await does(she, 'S1', 't');
+  await stepsUntil(she, async () => (await met(she).count()) === 2);
+  await handsIn(she, 'Ada', /: solved, split-vote of Ada/);
+});
+
+test('exercise 4: two leaders, by mouse and keyboard, and the command line finds it solved', async ({
+  visit,
+}) => {
+  const she = await visit();
+  await worksAt(she, 'Two leaders at once');
+  await stepsUntil(she, leads(she, 'S1'));
+  await she.clicks('S2');
+  // A button that is greyed out still gives its reason when pressed.
+  await she.inspector
+    .getByRole('button', { name: 'Crash', exact: true, disabled: true })
+    .click({ force: true });
+  await she.seesNotice(/"Two leaders at once" does not allow this. Allowed: isolate, partition, cut, heal/);
+
+  await does(she, 'S1', 'i');
+  await does(she, 'S3', 't');
+  await stepsUntil(she, leads(she, 'S3'));
+  await she.stage.getByText('S3 leads term 2. S1 thinks it still leads.').waitFor();
+  await puts(she, 'S1', '1');
+  // That the older leader commits nothing is so without her, too: it is met with all the others.
+  await stepsUntil(she, async () => (await met(she).count()) === 2);
+  await exercise(she).getByText(': true for now').waitFor();
+  await she.picks('Network', 'Heal all');
+  await she.standsStill();
+  await stepsUntil(she, async () => (await met(she).count()) === 4);
+  await exercise(she).getByRole('button', { name: 'Check' }).click();
+  await exercise(she).getByText('Solved').waitFor();
+  await handsIn(she, 'Ada', /: solved, two-leaders of Ada/);
+});
+
+test('exercise 9: Figure 8 overwrites a committed entry', async ({ visit }) => {
+  const she = await visit();
+  await worksAt(she, 'Figure 8');
+  const holdsOne = async (): Promise<boolean> =>
+    (await she.fact('last entry').innerText()).startsWith('index 1');
+  await does(she, 'S1', 't');
+  await stepsUntil(she, leads(she, 'S1'));
+  for (const name of ['S3', 'S4', 'S5']) await does(she, name, 'i');
+  await puts(she, 'S1', '1');
+  await looksAt(she, 'S2');
+  await stepsUntil(she, holdsOne);
+  await does(she, 'S1', 'c');
+  await she.page.keyboard.press('h');
+  await does(she, 'S5', 't');
+  await stepsUntil(she, leads(she, 'S5'));
+  await does(she, 'S5', 'i');
+  await puts(she, 'S5', '2');
+  await looksAt(she, 'S5');
+  await stepsUntil(she, holdsOne);
+  await does(she, 'S5', 'c');
+  await she.page.keyboard.press('h');
+  await does(she, 'S1', 'c');
+  // Its first term is one in which the others have voted.
+  for (let nth = 0; nth < 2; nth++) await does(she, 'S1', 't');
+  await stepsUntil(she, leads(she, 'S1'));
+  await looksAt(she, 'S1');
+  await stepsUntil(she, async () => (await she.fact('commitIndex').innerText()).startsWith('1'));
+  await does(she, 'S1', 'c');
+  await does(she, 'S5', 'c');
+  for (let nth = 0; nth < 2; nth++) await does(she, 'S5', 't');
+  await stepsUntil(she, async () => (await met(she).count()) === 3);
+  await handsIn(she, 'Ada', /: solved, figure-8 of Ada/);
+  // It was never checked: that it was handed in is enough.
+  await she.page.keyboard.press('j');
+  const list = she.page.getByRole('dialog', { name: 'Lessons and exercises' });
+  await list.getByRole('button').filter({ hasText: 'Figure 8' }).getByText('Solved').waitFor();
+});
+
+test('exercise 1: a prediction is made before the run goes on, which then shows who was right', async ({
+  visit,
+}) => {
+  // The runs that the page draws by chance are here those with the numbers 0, 1, 2.
+  const she = await visit();
+  const card = exercise(she);
+  await chooses(she, 'Who wins?');
+  await signs(she, 'ada');
+  await she.setSpeed('1');
+  await expect.poll(() => she.clock(), { message: 'it stands where the questions begin' }).toBe(300);
+  await she.play();
+  await she.seesNotice(/Answer first/);
+  await she.standsStill();
+  await expect.poll(() => she.clock(), { message: 'nobody looks ahead' }).toBe(300);
+  const goOn = card.getByRole('button', { name: 'Continue the run' });
+  await card.getByLabel('Who leads at 4000 ms?').selectOption('S2');
+  await card.getByLabel('In which term?').fill('7');
+  await expect.poll(() => goOn.isDisabled(), { message: 'one question is open' }).toBe(true);
+  await card.getByLabel("last index of S5's log").fill('3');
+  await card.getByLabel('Name or tag').fill('ada l');
+  await card.getByLabel('Name or tag').press('Enter');
+  await card.getByRole('button', { name: 'Stay “ada”' }).click();
+  await goOn.click();
+  await she.setSpeed('100');
+  await expect.poll(() => card.getByText('Right.').count()).toBe(2);
+  await card.getByText('No. It is 4.').waitFor();
+  await expect.poll(() => she.clock()).toBe(4000);
+  await expect
+    .poll(() => card.getByLabel('In which term?').isEditable(), { message: 'what was said stays' })
+    .toBe(false);
+  await handsIn(she, 'ada', /: unsolved, who-wins of ada.*In which term/);
+
+  // Chosen again it is as she left it.
+  await chooses(she, 'Who wins?');
+  await card.getByText('No. It is 4.').waitFor();
+  await expect.poll(() => she.clock()).toBe(4000);
+  // What she knows now is of no use where it begins anew: it is another run.
+  await card.getByRole('button', { name: 'Start over' }).click();
+  await card.getByRole('button', { name: 'Clear what you did?' }).click();
+  await expect.poll(() => she.clock()).toBe(300);
+  await card.getByLabel('Who leads at 4000 ms?').selectOption('S3');
+  await card.getByLabel('In which term?').fill('3');
+  await card.getByLabel("last index of S5's log").fill('3');
+  const save = card.getByRole('button', { name: 'Save hand-in' });
+  await expect
+    .poll(() => save.isDisabled(), { message: 'what can still be changed is not handed in' })
+    .toBe(true);
+  await goOn.click();
+  await handsIn(she, 'ada', /: solved, who-wins of ada/);
+});
+
+test('exercise 5: settings are tried on seeds for practice until they keep the limits', async ({ visit }) => {
+  const she = await visit();
+  const card = exercise(she);
+  await chooses(she, 'Tune the timeouts');
+  const check = card.getByRole('button', { name: 'Check' });
+  await check.click();
+  await card.getByText('Not met: A run takes at most 1250 messages.').waitFor();
+  await expect.poll(() => met(she).count(), { message: 'the usual timeouts say too much' }).toBe(2);
+  const sets = async (label: string, ms: string): Promise<void> => {
+    await card.getByLabel(label).fill(ms);
+    await card.getByLabel(label).press('Enter');
+  };
+  await sets('and greatest', '600');
+  await sets('Election timeout, least', '200');
+  await sets('Heartbeat interval', '70');
+  await expect
+    .poll(() => card.getByText('Not met').count(), { message: 'what was said counts no more' })
+    .toBe(0);
+  await expect.poll(() => card.getByText('Another run is on the stage').count()).toBe(0);
+  await check.click();
+  await card.getByText('Solved, on practice seeds').waitFor();
+  await handsIn(she, 'Ada', /: solved, tune-timeouts of Ada/);
+
+  const interval = card.getByLabel('Heartbeat interval');
+  await interval.fill('abc');
+  await expect
+    .poll(() => card.locator('.verdict').count(), { message: 'it was on what stood there' })
+    .toBe(0);
+  await interval.press('Enter');
+  await card.getByText(/^Needs a number/).waitFor();
+  await check.click();
+  await expect.poll(() => interval.evaluate((field) => field === document.activeElement)).toBe(true);
+});
+
+test('exercise 13: an invariant breaks, the rule that is missing is named, and a guess is none', async ({
+  visit,
+}) => {
+  const she = await visit();
+  await worksAt(she, 'Find the bug', 'student-0'); // Both stand in the same term: nobody may vote for both.
+  await does(she, 'S1', 't');
+  await does(she, 'S3', 't');
+  await stepsUntil(she, () => she.page.getByRole('alert').getByText('Vote Once is violated').isVisible());
+  await expect.poll(() => met(she).count(), { message: 'it breaks, and not on a correct Raft' }).toBe(2);
+  const rule = exercise(she).getByLabel('The missing rule');
+  await rule.selectOption('KeepVoteInTerm');
+  await exercise(she).getByRole('button', { name: 'Check' }).click();
+  await exercise(she).getByText('Not met: You name the rule that is missing.').waitFor();
+  await rule.selectOption('VoteOncePerTerm');
+  await exercise(she).getByRole('button', { name: 'Check' }).click();
+  await exercise(she).getByText('Solved').waitFor();
+  await handsIn(she, 'student-0', /: solved, find-the-bug of student-0/);
+  // Its run gives the rule away nowhere, also when the exercise is closed.
+  await she.page.keyboard.press('l');
+  await she.seesNotice(/would give away/);
+  await exercise(she).getByRole('button', { name: 'Close' }).click();
+  await she.page.keyboard.press('s');
+  const hidden = she.settings.getByText('One rule is missing.');
+  await hidden.waitFor();
+  // Nor does the same Raft with another cluster.
+  await she.settings.getByLabel('Replicas', { exact: true }).fill('2');
+  await she.settings.getByRole('button', { name: 'Start over' }).click();
+  await expect.poll(async () => (await she.replicas()).length).toBe(2);
+  await hidden.waitFor();
+});
+
+test('exercise 14: what can be left out is left out, and whether the run still fails is seen at once', async ({
+  visit,
+}) => {
+  const she = await visit();
+  await worksAt(she, 'Shrink it');
+  const actions = exercise(she).getByRole('list', { name: 'Actions' }).getByRole('checkbox');
+  await exercise(she).getByText('17 of 17 actions are left').waitFor();
+  const needed = [0, 5, 6, 10, 11];
+  for (let nth = 16; nth >= 0; nth--) if (!needed.includes(nth)) await actions.nth(nth).uncheck();
+  await exercise(she).getByText('5 of 17 actions are left').waitFor();
+  await expect.poll(() => met(she).count(), { message: 'it still fails' }).toBe(1);
+  await actions.nth(11).uncheck();
+  await expect.poll(() => met(she).count(), { message: 'it fails no more' }).toBe(0);
+  await actions.nth(11).check();
+  await actions.nth(12).check();
+  await exercise(she).getByRole('button', { name: 'Check' }).click();
+  await exercise(she).getByText('Action 6 can be left out').waitFor();
+  await actions.nth(12).uncheck();
+  await handsIn(she, 'Ada', /: solved, shrink-it of Ada/);
+});

@@ -1,0 +1,57 @@
+import { expect } from 'vitest';
+import { test } from './page';
+import { ORDERLY } from '../clusters';
+import type { Person } from '../person';
+
+const list = (she: Person) => she.events.getByRole('listbox', { name: 'Events, newest last' });
+
+/** Rows of the list of events, as text in one line each. */
+async function rows(she: Person): Promise<string[]> {
+  const texts = await list(she).getByRole('option').allInnerTexts();
+  return texts.map((text) => text.replace(/\s+/g, ' '));
+}
+
+test('the list of events is of the run on screen', async ({ visit }) => {
+  const she = await visit();
+  await expect.poll(() => rows(she)).not.toEqual([]);
+  await she.standsAt(200, ORDERLY);
+  await expect.poll(async () => (await rows(she)).at(-1)).toContain('120.000 S5 commits up to entry 1');
+  await expect
+    .poll(async () => (await rows(she))[0])
+    .toContain("10.000 S1's election timer is forced to expire");
+});
+
+test('events are filtered by kind and by replica', async ({ visit }) => {
+  const she = await visit();
+  await she.standsAt(200, ORDERLY);
+  await expect.poll(async () => (await rows(she)).join('\n')).toMatch(/S3 follows S1 in term 1/);
+  await she.events.getByLabel('Kind').selectOption('Elections');
+  await expect.poll(async () => (await rows(she)).join('\n')).not.toMatch(/appends|commits/);
+  await she.events.getByLabel('Replica').selectOption('S3');
+  await expect
+    .poll(async () => (await rows(she)).every((row) => /^[\d,.]+ S3 /.test(row)) && rows(she))
+    .toContain('70.000 S3 follows S1 in term 1');
+  await she.events.getByLabel('Kind').selectOption('Violations');
+  await she.events.getByText('No event matches the filter yet.').waitFor();
+});
+
+test('an event names its rule and where it comes from: the paper or the dissertation', async ({ visit }) => {
+  const she = await visit();
+  const leaves = { at_ms: 200, do: 'remove', replica: 'S1' };
+  await she.standsAt(300, { ...ORDERLY, actions: [...ORDERLY.actions, leaves] });
+  await expect
+    .poll(async () => (await rows(she)).join('\n'))
+    .toMatch(/A removed leader does not count itself \(dissertation §4\.2\.2\)$/m);
+});
+
+test('an event that is pointed at marks its replica on the stage, and a click chooses it', async ({
+  visit,
+}) => {
+  const she = await visit();
+  await she.standsAt(200, ORDERLY);
+  const row = list(she).getByRole('option').filter({ hasText: 'S4 follows S1 in term 1' });
+  await row.hover();
+  await expect.poll(() => she.stage.locator('.replica.hovered').getAttribute('data-name')).toBe('S4');
+  await row.click();
+  await expect.poll(() => she.inspector.getByRole('heading', { level: 2 }).innerText()).toMatch(/^S4/);
+});

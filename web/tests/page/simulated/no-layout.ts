@@ -1,0 +1,91 @@
+/**
+ * What stands in for styles, layout and painting: every element has the same size, and a canvas swallows what is drawn on
+ * it. Popovers and modal dialogs, which happy-dom lacks, are kept as attributes.
+ */
+import { Document, HTMLCanvasElement, HTMLDialogElement, HTMLElement } from 'happy-dom';
+
+const SIZE = { clientWidth: 900, clientHeight: 520, offsetWidth: 900, offsetHeight: 520 };
+
+const BLOCKS =
+  /^(div|p|h\d|li|[uod]l|d[dt]|t[rdh]|table|section|header|footer|form|details|summary|br|pre|option)$/;
+
+export const isBlock = (element: { localName: string }): boolean => BLOCKS.test(element.localName);
+
+/** Hidden by HTML alone. What only a style sheet hides counts as shown here. */
+export function isHidden(element: Element): boolean {
+  for (let at: Element | null = element; at; at = at.parentElement) if (hidesItself(at)) return true;
+  return false;
+}
+
+export function hidesItself(element: Element): boolean {
+  const parent = element.parentElement;
+  if (parent?.localName === 'details' && !parent.hasAttribute('open')) return element.localName !== 'summary';
+  if (element.localName === 'dialog') return !element.hasAttribute('open');
+  if (element.hasAttribute('popover')) return !element.hasAttribute('popover-open');
+  return element.hasAttribute('hidden');
+}
+
+export const styleOf = () => {
+  const style: Record<string, string> = { display: 'block', color: '', fontFamily: '', fontSize: '12px' };
+  return { ...style, getPropertyValue: (name: string) => style[name] ?? '' } as CSSStyleDeclaration;
+};
+
+/** Has every method, and measures every text. */
+const swallowing: object = new Proxy({}, { get: () => () => ({ width: 10 }), set: () => true });
+
+const asAttributes = (selector: string) => selector.replace(/:(modal|popover-open)/g, '[$1]');
+
+// All windows of happy-dom share these classes.
+for (const [name, value] of Object.entries(SIZE))
+  Object.defineProperty(HTMLElement.prototype, name, { value });
+const querySelector = Reflect.get(Document.prototype, 'querySelector');
+Object.assign(Document.prototype, {
+  querySelector(this: Document, selector: string) {
+    return querySelector.call(this, asAttributes(selector));
+  },
+});
+Object.assign(HTMLCanvasElement.prototype, {
+  getContext: () => swallowing,
+  transferControlToOffscreen: () => ({}),
+});
+Object.assign(HTMLElement.prototype, {
+  showPopover(this: Element) {
+    this.setAttribute('popover-open', '');
+  },
+  hidePopover(this: Element) {
+    this.removeAttribute('popover-open');
+  },
+});
+Object.assign(HTMLDialogElement.prototype, {
+  showModal(this: HTMLDialogElement) {
+    this.setAttribute('modal', '');
+    this.show();
+  },
+});
+
+export function withoutLayout(window: typeof globalThis): void {
+  const { document } = window;
+  Object.assign(window, {
+    getComputedStyle: styleOf,
+    CSSStyleSheet: class {
+      replaceSync = () => undefined;
+      insertRule = () => undefined;
+    },
+    Path2D: function () {
+      return swallowing;
+    },
+    ResizeObserver: class {
+      readonly #tell: () => void;
+      constructor(tell: () => void) {
+        this.#tell = tell;
+      }
+      observe = () => window.requestAnimationFrame(this.#tell);
+      disconnect = () => undefined;
+    },
+  });
+  Object.defineProperty(document, 'adoptedStyleSheets', { value: [] });
+  document.addEventListener('click', ({ target }) => {
+    const id = (target as Element).closest('[popovertarget]')?.getAttribute('popovertarget');
+    if (id) document.getElementById(id)!.toggleAttribute('popover-open');
+  });
+}
