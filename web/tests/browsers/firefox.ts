@@ -21,7 +21,12 @@ export async function firefox(): Promise<Firefox> {
       MOZ_HEADLESS_WIDTH: String(WINDOW.width),
       MOZ_HEADLESS_HEIGHT: String(WINDOW.height),
     },
-    extraPrefsFirefox: { 'browser.download.folderList': 2, 'browser.download.dir': downloads },
+    extraPrefsFirefox: {
+      // The processor paints each frame.
+      'layout.frame_rate': 15,
+      'browser.download.folderList': 2,
+      'browser.download.dir': downloads,
+    },
   });
   // Nothing can have the focus in the page with which it starts.
   const page = await browser.newPage();

@@ -16,7 +16,13 @@ export async function webkit(): Promise<Driver> {
   const port = await freePort();
   const driver = spawn(process.env['WEBKIT_DRIVER'] ?? 'WebKitWebDriver', [`--port=${port}`], {
     stdio: 'ignore',
-    env: { ...process.env, DISPLAY: display },
+    // Without a graphics card, WebKit paints quicker by itself than through an emulated one.
+    env: {
+      ...process.env,
+      DISPLAY: display,
+      WEBKIT_DISABLE_DMABUF_RENDERER: '1',
+      WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
+    },
   });
   endsWithTests(driver);
   const call = async (method: string, path: string, parameters?: object): Promise<unknown> => {
