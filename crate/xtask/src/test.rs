@@ -1,8 +1,10 @@
 //! `cargo xtask test`: all suites, in three lanes side by side. While one lane waits, for a compiler on a single core or for a
 //! page to draw, the others use the processor.
 
-use std::thread;
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
+use std::{iter, thread};
 
 use crate::process::{command, finish, run};
 use crate::{Outcome, build, lint, package, project, setup};
@@ -13,8 +15,8 @@ type Suite = (&'static str, fn() -> Outcome);
 /// Suites that run one after the other.
 type Lane = Vec<Suite>;
 
-/// The first lane has the suites that open the built site. The second has those that cargo would run in turn anyway. The
-/// third downloads while the others compile.
+/// The first lane has the suites that need a browser. The second has those that cargo would run in turn anyway. The third
+/// downloads while the others compile.
 fn lanes() -> [Lane; 3] {
     [
         vec![(BUILD, build::site), ("browsers", browsers), ("e2e", end_to_end)],
@@ -23,16 +25,14 @@ fn lanes() -> [Lane; 3] {
             ("lint of the core", lint::core),
             ("wasm", wasm),
             ("install", package::test),
-            ("cli", cli),
         ],
-        vec![
-            ("set-up", set_up),
-            ("lint of the page", lint::page),
-            ("web", web),
-            ("page", page),
-            ("programs", programs),
-        ],
+        vec![("set-up", set_up), ("lint of the page", lint::page)],
     ]
+}
+
+/// Whichever lane is done takes the next of these. The short ones come last, so that the lanes end together.
+fn for_any_lane() -> Lane {
+    vec![("page", page), ("web", web), ("programs", programs), ("cli", cli)]
 }
 
 const BUILD: &str = "build";
@@ -46,10 +46,15 @@ struct Ended {
 
 /// Runs the named suites, or all of them. A failure does not stop the others, and a summary says how long each took.
 pub fn named_suites(names: &[&str]) -> Outcome {
-    let lanes = select(names)?;
+    check_known(names)?;
+    let wanted =
+        |lane: Lane| lane.into_iter().filter(|suite| names.is_empty() || names.contains(&name(suite)));
+    let shared = Mutex::new(wanted(for_any_lane()));
+    let next_shared = || shared.lock().unwrap_or_else(PoisonError::into_inner).next();
     let start = Instant::now();
     let ended: Vec<Ended> = thread::scope(|scope| {
-        let running = lanes.map(|lane| scope.spawn(|| run_lane(lane)));
+        let running =
+            lanes().map(|lane| scope.spawn(|| run_lane(wanted(lane).chain(iter::from_fn(next_shared)))));
         running.into_iter().flat_map(|lane| lane.join().expect("suites return their errors")).collect()
     });
     println!("── summary");
@@ -61,23 +66,20 @@ pub fn named_suites(names: &[&str]) -> Outcome {
     if failed.is_empty() { Ok(()) } else { Err(format!("failed: {}", failed.join(", "))) }
 }
 
-fn select(names: &[&str]) -> Outcome<[Lane; 3]> {
-    let name = |(title, _): &Suite| title.split(' ').next().unwrap_or_default();
-    let lanes = lanes();
-    if let Some(unknown) =
-        names.iter().find(|wanted| lanes.iter().flatten().all(|suite| name(suite) != **wanted))
-    {
-        let mut known: Vec<&str> = lanes.iter().flatten().map(name).collect();
-        known.sort_unstable();
-        known.dedup();
-        return Err(format!("there is no suite {unknown:?}: {}", known.join(" ")));
+fn name((title, _): &Suite) -> &'static str {
+    title.split(' ').next().unwrap_or_default()
+}
+
+fn check_known(names: &[&str]) -> Outcome {
+    let known: BTreeSet<&str> = lanes().iter().flatten().chain(&for_any_lane()).map(name).collect();
+    match names.iter().find(|wanted| !known.contains(*wanted)) {
+        Some(unknown) => Err(format!("there is no suite {unknown:?}: {}", Vec::from_iter(known).join(" "))),
+        None => Ok(()),
     }
-    let wanted = |suite: &Suite| names.is_empty() || names.contains(&name(suite));
-    Ok(lanes.map(|lane| lane.into_iter().filter(wanted).collect()))
 }
 
 /// Runs the suites of a lane, one after the other.
-fn run_lane(lane: Lane) -> Vec<Ended> {
+fn run_lane(lane: impl Iterator<Item = Suite>) -> Vec<Ended> {
     let mut ended = Vec::new();
     for (title, suite) in lane {
         println!("── {title}");

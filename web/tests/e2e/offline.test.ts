@@ -1,7 +1,9 @@
+import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { test as base } from './browser';
 import type { Person } from '../person';
 import { plainHost, type PlainHost } from './plain-host';
+import { withoutCalm } from './tabs';
 
 const test = base.extend<{ host: PlainHost }>({
   // oxlint-disable-next-line no-empty-pattern -- Vitest reads a fixture's needs from this pattern.
@@ -11,6 +13,8 @@ const test = base.extend<{ host: PlainHost }>({
     await host.close();
   },
 });
+
+const before = (page: Page) => page.addInitScript(withoutCalm);
 
 /** Waits until all files of the page are kept. */
 async function kept(she: Person): Promise<void> {
@@ -26,7 +30,7 @@ test('from a static host that knows nothing of wasm, after one visit everything 
   host,
 }) => {
   // The usual server lets the browser cache its files, which would hide one that the service worker missed.
-  const she = await visit({ site: host.address, serviceWorkers: 'allow' });
+  const she = await visit({ site: host.address, serviceWorkers: 'allow', before });
   await she.seesLeader();
   await kept(she);
   await she.page.context().setOffline(true);
@@ -49,7 +53,7 @@ test('from a static host that knows nothing of wasm, after one visit everything 
 });
 
 test('a newer version is told, and comes when she asks for it', async ({ visit, host }) => {
-  const she = await visit({ site: host.address, serviceWorkers: 'allow' });
+  const she = await visit({ site: host.address, serviceWorkers: 'allow', before });
   await she.seesLeader();
   await kept(she);
   const versions = () => she.page.evaluate(async () => (await caches.keys()).length);
@@ -60,8 +64,7 @@ test('a newer version is told, and comes when she asks for it', async ({ visit, 
   await she.seesNotice(/There is a new version of this page/);
   // What she has open goes on as it is: the run stands where she was, and plays on.
   await she.play();
-  const before = await she.clock();
-  await she.untilClock(before + 1);
+  await she.untilClock((await she.clock()) + 1);
   const loaded = she.page.waitForEvent('load');
   await she.notices.getByRole('button', { name: 'Reload' }).click();
   await loaded;

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { readLink } from '../../src/share/link';
 import { test } from './browser';
+import { withoutCalm } from './tabs';
 import type { Person } from '../person';
 
 /** The address, once it holds what is on screen: what the page says of it in the link is what it says of itself. */
@@ -40,12 +41,11 @@ test('the address bar holds the run: scenario, seed, actions, moment and view', 
 });
 
 test('while a run plays, the address follows it and nothing is fetched again for that', async ({ visit }) => {
-  const she = await visit();
-  await she.setSpeed('1/1000');
+  const she = await visit({ before: (page) => page.addInitScript(withoutCalm) });
   const hash = () => new URL(she.page.url()).hash;
-  for (let times = 0; times < 2; times++) {
+  for (let times = 0; times < 3; times++) {
     const before = hash();
-    await expect.poll(hash, { timeout: 10_000 }).not.toBe(before);
+    await expect.poll(hash).not.toBe(before);
   }
   const fetched = await she.page.evaluate(() =>
     performance.getEntriesByType('resource').map(({ name }) => name),

@@ -104,6 +104,13 @@ function quickFrames(): void {
   globalThis.cancelAnimationFrame = (id) => void waiting.delete(id);
 }
 
+/** The page waits two seconds before it writes its address again, and before it stores itself. With this it does not. */
+export function withoutCalm(): void {
+  const later = setTimeout;
+  globalThis.setTimeout = ((does: () => void, ms?: number) =>
+    later(does, ms === 2000 ? 0 : ms)) as typeof later;
+}
+
 /** Chromium does not paint what is transparent. The worker that paints the stage never answers, so nothing misses it. */
 function noPaint(): void {
   const sheet = new CSSStyleSheet();

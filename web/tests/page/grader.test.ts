@@ -171,21 +171,22 @@ test('of several files those are named that are broken, and the others join the 
     .toMatch(/^broken\.json: line 1.*; short\.json: /);
 });
 
+/** The first worker that is given a test to run dies of it. */
+function withDyingWorker(): void {
+  const Living = Worker;
+  let died = false;
+  globalThis.Worker = class extends Living {
+    override postMessage(message: object, ...rest: []): void {
+      if ('task' in message && !died) {
+        died = true;
+        this.onerror?.(new ErrorEvent('error', { message: 'out of memory' }));
+      } else super.postMessage(message, ...rest);
+    }
+  };
+}
+
 test('a worker that dies is told, and the rest goes on', async ({ visit }) => {
-  const she = await visit();
-  // The first worker that is given a test to run dies of it.
-  await she.page.evaluate(() => {
-    const Living = Worker;
-    let died = false;
-    globalThis.Worker = class extends Living {
-      override postMessage(message: object, ...rest: []): void {
-        if ('task' in message && !died) {
-          died = true;
-          this.onerror?.(new ErrorEvent('error', { message: 'out of memory' }));
-        } else super.postMessage(message, ...rest);
-      }
-    };
-  });
+  const she = await visit({ before: (page) => page.addInitScript(withDyingWorker) });
   await opensGrader(she);
   await she.grader.getByRole('button', { name: 'simple', exact: true }).click();
   await expect

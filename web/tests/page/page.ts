@@ -1,6 +1,6 @@
 /**
- * The built page in happy-dom and in virtual time, for what it knows and says. Such a test costs a tenth of one in
- * Chromium and is written the same way. There are no styles, no layout and no pixels: those are for `../e2e`.
+ * The built page in happy-dom and in virtual time, for what it knows and says. Such a test costs a fraction of one
+ * in Chromium and is written the same way. There are no styles, no layout and no pixels: those are for `../e2e`.
  */
 import type { Page } from 'playwright-core';
 import { test as base, expect } from 'vitest';
@@ -15,6 +15,8 @@ interface Opening {
   at?: string;
   /** The panels that the last visit left open: by default all beside the stage. With null it is a first visit. */
   panels?: string | null;
+  /** Prepares the tab before the page loads. */
+  before?: (page: Page) => Promise<unknown>;
 }
 
 interface Fixtures {
@@ -34,13 +36,16 @@ export const test = base.extend<Fixtures>({
         viewport = { width: 1440, height: 900 },
         at = '',
         panels = 'client inspector events time',
+        before,
       } = {}) => {
         const tab = new Tab(viewport, problems);
         tabs.push(tab);
         if (panels !== null) tab.profile.localStorage.setItem('raft-playground.panels', panels);
-        await tab.goto(SITE + at);
         // A test that calls what a tab lacks fails at that call.
-        return tab as unknown as Page;
+        const page = tab as unknown as Page;
+        await before?.(page);
+        await tab.goto(SITE + at);
+        return page;
       },
     );
     for (const tab of tabs) await tab.close();

@@ -24,8 +24,7 @@ async function crashes(she: Person, name: string): Promise<void> {
 
 test('a file that was just opened is there again when the page loads anew', async ({ visit }) => {
   // While a run plays the address follows it at a pace: what was opened must not wait for that.
-  const she = await visit();
-  await she.page.evaluate(withoutLongTimers);
+  const she = await visit({ before: (page) => page.addInitScript(withoutLongTimers) });
   await she.seesLeader();
   await she.drops('mine.json', JSON.stringify({ ...ORDERLY, title: 'Mine' }));
   await expect.poll(async () => titleIn(await she.address())).toBe('Mine');

@@ -1,7 +1,7 @@
 /** The scripts of the built site, each joined with all that it imports and compiled once for all pages of a process. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { Script } from 'node:vm';
+import { compileFunction } from 'node:vm';
 import { rolldown } from 'rolldown';
 
 export const SITE = 'http://localhost/any/sub-path/';
@@ -12,6 +12,9 @@ export const fileAt = (address: string | URL): URL => new URL(String(address).sl
 
 export const indexHtml = readFileSync(new URL('index.html', DIST), 'utf8');
 
+/** Runs with the properties of an object as its global variables. Those that it lacks are Node's. */
+type Script = (scope: object) => void;
+
 /** The page's own script and those of its workers, by their addresses. */
 export const scripts = new Map<string, Script>();
 for (const name of readdirSync(new URL('assets', DIST))) {
@@ -20,7 +23,10 @@ for (const name of readdirSync(new URL('assets', DIST))) {
   if (isWorker || /^index-.*\.js$/.test(name)) scripts.set(address, await compiled(address));
 }
 
-/** Node can load a module only once, and a script as often as a test opens the page. */
+/**
+ * Node loads a module only once. A function can be called for each load of the page, and unlike a script in a context of
+ * its own it stays optimised from one call to the next.
+ */
 async function compiled(address: string): Promise<Script> {
   const bundle = await rolldown({
     input: fileURLToPath(fileAt(address)),
@@ -34,7 +40,21 @@ async function compiled(address: string): Promise<Script> {
     strict: true,
     name: 'page',
   });
-  return new Script(output[0].code, { filename: address });
+  let names: string[];
+  let run: ReturnType<typeof compileFunction> | undefined;
+  return (scope) => {
+    if (!run) {
+      names = Object.getOwnPropertyNames(scope).filter(
+        (name) => /^[a-z]\w*$/i.test(name) && name !== 'undefined',
+      );
+      run = compileFunction(output[0].code, names, { filename: address });
+    }
+    Reflect.apply(
+      run,
+      scope,
+      names.map((name) => Reflect.get(scope, name) as unknown),
+    );
+  };
 }
 
 const modules = new Map<string, WebAssembly.Module>();

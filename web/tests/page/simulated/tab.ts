@@ -12,7 +12,7 @@ const PATIENCE = 600;
 
 export class Tab {
   readonly profile: Profile;
-  user!: UserEvent;
+  #user: UserEvent | undefined;
   #loaded: LoadedPage | undefined;
   readonly #root = new Locator(this);
 
@@ -23,6 +23,10 @@ export class Tab {
 
   get document(): Document {
     return this.#loaded!.window.document;
+  }
+
+  get user(): UserEvent {
+    return this.#user!;
   }
 
   // Addresses
@@ -37,7 +41,12 @@ export class Tab {
   }
 
   reload = () => this.#load(this.url(), 'reload');
-  close = () => this.#loaded?.close();
+
+  /** Lets go of the page: Vitest keeps a test's fixtures until its file ends. */
+  async close(): Promise<void> {
+    await this.#loaded?.close();
+    this.#loaded = this.#user = this.#edited = undefined;
+  }
 
   async #load(address: string, type: NavigationTimingType): Promise<void> {
     await this.close();
@@ -45,8 +54,9 @@ export class Tab {
     const { window } = this.#loaded;
     Object.assign(window.performance, { getEntriesByType: () => [{ type }] });
     const clipboard = Object.getOwnPropertyDescriptor(window.navigator, 'clipboard')!;
-    this.user = userEvent.setup({ document: this.document, delay: null, pointerEventsCheck: 0 });
+    this.#user = userEvent.setup({ document: this.document, delay: null, pointerEventsCheck: 0 });
     Object.defineProperty(window.navigator, 'clipboard', clipboard);
+    if (this.#initScript) this.run(this.#initScript);
     this.#loaded.start();
     await this.frame();
   }
@@ -77,6 +87,8 @@ export class Tab {
 
   // Scripts
 
+  #initScript: unknown;
+  addInitScript = (code: unknown) => (this.#initScript = code);
   run = (code: unknown, ...given: unknown[]) => this.#loaded!.run(code, ...given);
 
   /** Frames go on while the function waits. */
