@@ -18,7 +18,7 @@ export default defineConfig({
     testTimeout: 120_000,
     // Starting a process takes longer than most files do, so those that can share one do.
     projects: [
-      { extends: true, test: { name: 'unit-mocked', include: files.filter(mocks) } },
+      { extends: true, test: { name: 'unit-mocked', pool: 'threads', include: files.filter(mocks) } },
       {
         extends: true,
         test: {
@@ -32,6 +32,8 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'page',
+          // A page makes many short-lived nodes.
+          execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
           include: ['tests/page/*.test.ts'],
           isolate: false,
           // The page's time passes with each look at it, so there is nothing to wait for between two looks.

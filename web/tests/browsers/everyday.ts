@@ -74,20 +74,12 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     await expect.poll(async () => ((await leader(she)) ?? ['', 0])[1]).toBeGreaterThan(term);
   });
 
-  test('a link opens the same run at the same moment, and can be copied', async ({ she }) => {
+  test('a link opens the same run at the same moment; the diagram and Find answer, and the run goes on', async ({
+    she,
+  }) => {
     await she.opens(CRASH.link);
     await she.sees('.hash .mono', new RegExp(CRASH.hash));
     expect(await she.texts('.notice')).toEqual([]);
-    await she.types('l');
-    await she.sees('.notice', /The link to this moment is copied/);
-    await she.clicks('button', 'Share');
-    await she.clicks('dialog button', 'Copy embed HTML');
-    await she.sees('.notice', /The HTML for this run is copied/);
-  });
-
-  test('the diagram and Find answer, and the run goes on', async ({ she }) => {
-    await she.opens(CRASH.link);
-    await she.sees('.hash .mono', new RegExp(CRASH.hash));
     await she.types('0');
     await she.sees('.diagram [role="status"]', /Click on an arrow/);
     await she.types('f');
@@ -101,8 +93,16 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     await expect.poll(() => she.clock()).toBeGreaterThan(before);
   });
 
-  test('a test of the course is run and judged', async ({ she }) => {
+  test('a run is copied as a link and as HTML, and a test of the course is run and judged', async ({
+    she,
+  }) => {
     await she.opens();
+    await she.types('l');
+    await she.sees('.notice', /The link to this moment is copied/);
+    await she.clicks('button', 'Share');
+    await she.clicks('dialog button', 'Copy embed HTML');
+    await she.sees('.notice', /The HTML for this run is copied/);
+    await she.presses('Escape');
     await she.types('v');
     await she.clicks('dialog button', 'Run simple-1');
     await she.sees('dialog tr', /simple-1.*passed/s);

@@ -4,6 +4,9 @@ import { test } from './browser';
 import { DESKTOP, PHONE, TABLET } from './tabs';
 import type { Person } from '../person';
 
+/** axe reads styles, not pixels, so the fewer of those are painted the better. */
+const LIGHT = { colorScheme: 'light', deviceScaleFactor: 0.25 } as const;
+
 /** The parts that are put together differently at each size, opened one after the other. */
 async function* panels(she: Person, phone: boolean): AsyncGenerator<string> {
   const { page } = she;
@@ -111,7 +114,7 @@ async function passes(she: Person, where: string, parts: AsyncGenerator<string>,
 }
 
 test('axe-core finds nothing on a desktop and a tablet, light and dark', async ({ visit }) => {
-  const she = await visit({ colorScheme: 'light' });
+  const she = await visit(LIGHT);
   await she.seesLeader();
   await she.pause();
   await passes(she, 'desktop', panels(she, false), true);
@@ -120,10 +123,17 @@ test('axe-core finds nothing on a desktop and a tablet, light and dark', async (
   await passes(she, 'tablet', panels(she, false), true);
   await she.page.setViewportSize(DESKTOP);
   await passes(she, 'lessons', lessons(she));
+
+  // It would have seen a text that is too faint, also in the dark alone.
+  await she.page
+    .getByRole('heading', { name: 'For teachers' })
+    .evaluate((title) => (title.style.color = 'black'));
+  const faint = await objections(she.page, true);
+  expect(faint).toEqual([expect.stringMatching(/^color-contrast: <h2/)]);
 });
 
 test('axe-core finds nothing on a phone, light and dark', async ({ visit }) => {
-  const she = await visit({ viewport: PHONE, colorScheme: 'light' });
+  const she = await visit({ viewport: PHONE, ...LIGHT });
   await she.seesLeader();
   await she.pause();
   await passes(she, 'panels', panels(she, true), true);

@@ -39,32 +39,6 @@ test('the first visit is a story that Enter alone drives, and it hands over a wo
   await expect.poll(() => boxes(she.stage)).toEqual(stage);
 });
 
-test('a link opens no other run first, even on a first visit', async ({ visit }) => {
-  const she = await visit();
-  await she.standsAt(100, ORDERLY);
-  await she.page.keyboard.press('l');
-  await she.seesNotice(/copied/);
-  const link = await she.page.evaluate(() => navigator.clipboard.readText());
-  const opened: string[] = [];
-  const he = await visit({
-    panels: null,
-    at: new URL(link).hash,
-    before: (page) => {
-      page.on('console', (said) => opened.push(said.text()));
-      return page.addInitScript(() => {
-        const post = Worker.prototype.postMessage;
-        Worker.prototype.postMessage = function (...given: [{ body?: { text?: string } }]) {
-          if (given[0].body?.text) console.log(given[0].body.text);
-          post.apply(this, given);
-        };
-      });
-    },
-  });
-  await he.seesRun(ORDERLY.title);
-  expect(opened).toEqual([expect.stringContaining(ORDERLY.title)]);
-  await expect.poll(() => story(he).count()).toBe(0);
-});
-
 test('the calm page has at most 15 controls around the replicas, and remembers its panels', async ({
   visit,
 }) => {

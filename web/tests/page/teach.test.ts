@@ -1,8 +1,10 @@
 /** A course from the teacher's hands through a student's and back. */
+import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import type { Course } from '../../src/share/course';
 import { readCourseLink } from '../../src/share/course-link';
+import { call } from '../command-line';
 import { test } from './page';
 import { Person } from '../person';
 const SALT = 'between us';
@@ -26,6 +28,87 @@ async function linkOfTeacher(page: Page): Promise<string> {
   await dialog.getByText('The link is copied.').waitFor();
   return page.evaluate(() => navigator.clipboard.readText());
 }
+
+/** Downloads what a press makes, as a file that is given back. */
+async function saved(page: Page, press: () => Promise<void>): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), press()]);
+  return download.path();
+}
+
+const part = (card: Locator, says: string): Locator =>
+  card.getByRole('list', { name: 'Goal' }).getByRole('listitem').filter({ hasText: says });
+
+const seesMet = (card: Locator, says: string) =>
+  expect.poll(() => part(card, says).innerText(), { message: says }).toMatch(/: met$/);
+
+/** Isolates S1, which leads, lets S3 stand, asks S1 for a put, and heals: each while the run stands still. */
+async function solves(she: Person, card: Locator): Promise<void> {
+  await she.setSpeed('1/4');
+  await she.play();
+  await she.seesLeader();
+  await she.pause();
+  await she.clicks('S1');
+  await she.page.keyboard.press('i');
+  await expect.poll(() => she.cutWords()).not.toEqual([]);
+  await she.clicks('S3');
+  await she.page.keyboard.press('t');
+  await she.play();
+  await expect.poll(() => she.leaders()).toHaveLength(2);
+  await she.pause();
+  await she.client.getByLabel('To').selectOption('S1');
+  await she.asks('put', { Key: 'x', Value: '1' });
+  await she.play();
+  await seesMet(card, 'the older leader has an uncommitted entry');
+  await she.pause();
+  await she.picks('Network', 'Heal');
+  await she.play();
+  await seesMet(card, 'In the end one replica leads');
+  await she.pause();
+  await seesMet(card, 'In the end one replica leads');
+}
+
+test('a teacher makes a link, a student opens it and solves the exercise, and her hand-in is judged', async ({
+  visit,
+  open,
+}) => {
+  const teacher = await open({ at: '#teach' });
+  const link = await linkOfTeacher(teacher);
+  const dialog = await dialogOf(teacher);
+  const course = await saved(teacher, () => dialog.getByRole('button', { name: 'Save file' }).click());
+
+  const she = await visit({ at: new URL(link).hash });
+  const list = she.page.getByRole('region', { name: 'Course' });
+  await list.getByText('Due: Friday, 18:00').waitFor();
+  await list.getByRole('button', { name: /^Two leaders at once/ }).click();
+  const card = she.page.getByRole('region', { name: 'Exercise' });
+  await card.getByText(/of 5 actions/).waitFor();
+  await solves(she, card);
+  await card.getByLabel('Name or tag').fill('ada');
+  const handIn = await saved(she.page, () => card.getByRole('button', { name: 'Save hand-in' }).click());
+
+  const [ofCourse, whole] = [await readFile(course), await readFile(handIn)];
+  const files = { 'week.course.json': ofCourse, 'ada.json': whole, 'broken.json': whole.subarray(0, 100) };
+  await dialog.getByRole('radio', { name: 'Hand-ins' }).check();
+  await dialog
+    .getByLabel('Choose files…', { exact: true })
+    .last()
+    .setInputFiles(
+      Object.entries(files).map(([name, buffer]) => ({ name, buffer, mimeType: 'application/json' })),
+    );
+  const rows = dialog.getByRole('row');
+  await expect
+    .poll(() => rows.filter({ hasText: 'two-leaders' }).innerText())
+    .toMatch(/^ada.*solved\s+100 %\s+4/s);
+  await expect.poll(() => rows.filter({ hasText: 'truncated' }).count()).toBe(1);
+  await expect.poll(() => dialog.getByText('This is not the salt').count()).toBe(0);
+  const table = await saved(teacher, () => dialog.getByRole('button', { name: 'Export CSV' }).click());
+  const lines = await readFile(table, 'utf8');
+  expect(lines).toMatch(/,ada,two-leaders,solved,1,4,/);
+
+  const { status, stdout } = await call(['verify', handIn, '--exercise', course, '--salt', SALT]);
+  expect(stdout).toMatch(/: solved, two-leaders of ada/);
+  expect(status).toBe(0);
+});
 
 test('the page for teachers is open again when it is loaded again, until it is closed', async ({ open }) => {
   const page = await open({ at: '#teach' });

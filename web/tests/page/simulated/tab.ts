@@ -1,9 +1,10 @@
 /** The part of Playwright's `Page` that the tests use, over a page in happy-dom. */
-import { mkdtemp, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type UserEvent, userEvent } from '@testing-library/user-event';
 import { Storage } from 'happy-dom';
+import { onTestFinished } from 'vitest';
 import { Locator } from './locator';
 import { LoadedPage, type Profile } from './window';
 
@@ -79,10 +80,10 @@ export class Tab {
   /** A download is the only event there is. */
   async waitForEvent() {
     const file = await this.until('a download', () => this.profile.downloads.shift());
-    const saveAs = async (path: string) => writeFile(path, await file.text());
-    const path = join(await mkdtemp(join(tmpdir(), 'download-')), file.name);
-    await saveAs(path);
-    return { suggestedFilename: () => file.name, path: () => path, saveAs };
+    const folder = await mkdtemp(join(tmpdir(), 'download-'));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    await writeFile(join(folder, file.name), await file.text());
+    return { suggestedFilename: () => file.name, path: () => join(folder, file.name) };
   }
 
   // Scripts

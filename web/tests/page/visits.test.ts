@@ -1,5 +1,6 @@
-/** What the page remembers of a visitor. */
+/** How a visit begins, and what the page remembers of the last one. */
 import { expect } from 'vitest';
+import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
 import { test } from './page';
 
@@ -16,6 +17,33 @@ test('Esc and a second visit skip the story, and More plays it again', async ({ 
   await she.picks('More', 'Play the introduction');
   await story(she).waitFor();
 });
+
+test('a link opens no other run first, even on a first visit', async ({ visit }) => {
+  const she = await visit();
+  await she.standsAt(100, ORDERLY);
+  await she.page.keyboard.press('l');
+  await she.seesNotice(/copied/);
+  const link = await she.page.evaluate(() => navigator.clipboard.readText());
+  const he = await visit({
+    panels: null,
+    at: new URL(link).hash,
+    before: (page) => page.addInitScript(noteOpened),
+  });
+  await he.seesRun(ORDERLY.title);
+  const opened = await he.page.evaluate(() => sessionStorage.getItem('opened'));
+  expect(opened).toBe(JSON.stringify({ ...ORDERLY, end_ms: 100 }));
+  await expect.poll(() => story(he).count()).toBe(0);
+});
+
+/** Notes the texts of all scenarios that the page has its worker open, one after the other. */
+function noteOpened(): void {
+  globalThis.Worker = class extends Worker {
+    override postMessage(message: { body?: { text?: string } }): void {
+      sessionStorage.setItem('opened', (sessionStorage.getItem('opened') ?? '') + (message.body?.text ?? ''));
+      super.postMessage(message);
+    }
+  };
+}
 
 test('single keys can be switched off, and stay off', async ({ visit }) => {
   const she = await visit();
