@@ -10,7 +10,7 @@ export default defineConfig({
     maxWorkers: 2,
     // So files share what they import, and the browser. What tests must not share are pages, and each has its own.
     isolate: false,
-    // A whole exercise by mouse and keyboard takes a slow machine a minute.
+    // The longest test takes a slow machine a minute.
     testTimeout: 180_000,
     hookTimeout: 60_000,
     // The runs are the same each time; only how soon the machine draws them is not. What fails twice is wrong, and what

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { TimedAction } from '../../src/engine/exercise-protocol';
+import { askExercise } from '../../src/engine/exercising';
 import type { Result } from '../../src/engine/results';
 import { CLI, type Ended, call } from '../command-line';
-import { askExercise } from '../../src/engine/exercising';
 
 const ran = (program: string, args: string[], env = {}): Promise<Ended> =>
   new Promise((end) =>

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
+import type { Person } from '../person';
 import { objections } from './axe';
 import { test } from './browser';
 import { DESKTOP, PHONE, TABLET } from './tabs';
-import type { Person } from '../person';
 
 /** axe reads styles, not pixels, so the fewer of those are painted the better. */
 const LIGHT = { colorScheme: 'light', deviceScaleFactor: 0.25 } as const;

@@ -2,8 +2,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from 'playwright-core';
 import { expect, inject } from 'vitest';
-import { test as base } from './browser';
 import { Person } from '../person';
+import { test as base } from './browser';
 
 interface How {
   width?: number;

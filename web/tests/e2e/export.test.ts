@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { Download, Locator } from 'playwright-core';
 import { expect } from 'vitest';
-import { test } from './browser';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './browser';
 
 const dialog = (she: Person): Locator => she.page.getByRole('dialog', { name: 'Export' });
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { test } from './browser';
 import { ORDERLY } from '../clusters';
+import { test } from './browser';
 
 /** Runs in the worker before its own script: keeps the core's memory where this test can spoil it. */
 const KEEP_MEMORY = `

@@ -1,11 +1,11 @@
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import votesTwice from '../../../crate/scenarios/rules/vote-once-per-term.json';
-import { objections } from './axe';
-import { test } from './browser';
 import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
 import { chooses } from '../learner';
 import type { Person } from '../person';
+import { objections } from './axe';
+import { test } from './browser';
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };

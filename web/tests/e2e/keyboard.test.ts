@@ -1,8 +1,8 @@
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
-import { test } from './browser';
 import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
 import { Person } from '../person';
+import { test } from './browser';
 
 const said = (she: Person, name: string) => she.replica(name).getAttribute('aria-label');
 

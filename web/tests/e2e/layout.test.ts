@@ -1,9 +1,9 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { test } from './browser';
-import { DESKTOP, PHONE } from './tabs';
 import { ORDERLY } from '../clusters';
 import { worksAt } from '../learner';
+import { test } from './browser';
+import { DESKTOP, PHONE } from './tabs';
 
 const SIZES = { '1440×900': [1440, 900], '1024×768': [1024, 768], '390×844': [390, 844] } as const;
 

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './browser';
 import { chooses, exercise, lesson, worksAt } from '../learner';
 import type { Person } from '../person';
+import { test } from './browser';
 
 test('the way to what is for teachers is in sight as soon as the list of lessons is open', async ({
   visit,

@@ -1,7 +1,7 @@
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
-import { test } from './browser';
 import { ORDERLY } from '../clusters';
+import { test } from './browser';
 
 /** At 230 ms the entry of C1's put, which is number 2, is half-way to all followers. */
 const PUT = {

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { test as base } from './browser';
 import type { Person } from '../person';
+import { test as base } from './browser';
 import { plainHost, type PlainHost } from './plain-host';
 import { withoutCalm } from './tabs';
 

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { starter } from '../../src/program/starters';
 import { programFragment } from '../../src/share/shared-program';
-import { test } from './browser';
 import type { Person } from '../person';
+import { test } from './browser';
 import { plainHost } from './plain-host';
 
 const presses = (she: Person, name: string) =>

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './browser';
 import { ORDERLY } from '../clusters';
 import { chooses, lesson } from '../learner';
+import { test } from './browser';
 
 test('a presenter has a large stage, few controls, and directs it by one key each', async ({ visit }) => {
   const she = await visit({ viewport: { width: 1920, height: 1080 } });

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './browser';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './browser';
 
 test('logs of 10,000 entries draw only what is seen, from the newest to the first', async ({ visit }) => {
   const she = await visit();

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { readLink } from '../../src/share/link';
+import type { Person } from '../person';
 import { test } from './browser';
 import { withoutCalm } from './tabs';
-import type { Person } from '../person';
 
 /** The address, once it holds what is on screen: what the page says of it in the link is what it says of itself. */
 async function address(she: Person, view = {}): Promise<string> {

@@ -1,8 +1,8 @@
 /** The editor of exercises, which needs a real text cursor. */
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { test } from './browser';
 import { Person } from '../person';
+import { test } from './browser';
 
 async function dialogOf(page: Page): Promise<Locator> {
   const dialog = page.getByRole('dialog', { name: 'For teachers' });

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './browser';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './browser';
 
 const track = (she: Person) => she.transport.getByRole('slider', { name: 'Time' });
 

@@ -1,20 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './page';
-import { ORDERLY } from '../clusters';
+import { EVENTFUL } from '../clusters';
 import type { Person } from '../person';
-
-/** C1 puts, S3 is down for a while, and S5 is cut off. */
-const EVENTFUL = {
-  ...ORDERLY,
-  title: 'Eventful',
-  clients: 1,
-  actions: [
-    ...ORDERLY.actions,
-    { at_ms: 200, do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' },
-    { at_ms: 250, do: 'crash', replica: 'S3' },
-    { at_ms: 400, do: 'isolate', replica: 'S5' },
-  ],
-};
+import { test } from './page';
 
 const chart = (she: Person) => she.diagram.getByRole('application');
 const told = (she: Person) => she.diagram.getByRole('status');

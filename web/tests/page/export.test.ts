@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import type { Download, Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import figure8 from '../../../crate/scenarios/figure-8.json';
-import { call } from '../command-line';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
+import { call } from '../command-line';
 import type { Person } from '../person';
+import { test } from './page';
 
 const dialog = (she: Person): Locator => she.page.getByRole('dialog', { name: 'Export' });
 

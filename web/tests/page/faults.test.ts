@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import minorityLeader from '../../../crate/scenarios/minority-leader.json';
 import { ORDERLY } from '../clusters';
+import { test } from './page';
 
 test('a leader that is crashed is replaced by another in a higher term, and comes back as a follower', async ({
   visit,

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './page';
 
 /** S1 leads from 50 ms on, C1 puts, and S3 is down for a while. */
 const EVENTFUL = {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { test } from './page';
 import type { Person } from '../person';
+import { test } from './page';
 
 const CRASH_3 = readFileSync(
   new URL('../../../crate/scenarios/course/crash-3.json', import.meta.url),

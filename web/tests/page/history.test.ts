@@ -1,25 +1,8 @@
 import { expect } from 'vitest';
 import earlyRead from '../../../crate/scenarios/rules/read-after-own-commit.json';
-import { test } from './page';
-import { ORDERLY } from '../clusters';
+import { ASKED } from '../clusters';
 import type { Person } from '../person';
-
-/** C1 puts and gets, S3 is down for a while and S5 cut off. */
-const ASKED = {
-  ...ORDERLY,
-  title: 'Asked',
-  clients: 2,
-  actions: [
-    ...ORDERLY.actions,
-    { at_ms: 200, do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' },
-    { at_ms: 250, do: 'crash', replica: 'S3' },
-    { at_ms: 300, do: 'request', client: 'C2', to: 'leader', op: 'get', key: 'x' },
-    { at_ms: 400, do: 'isolate', replica: 'S5' },
-    { at_ms: 450, do: 'restart', replica: 'S3' },
-    { at_ms: 500, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'y', value: '2' },
-    { at_ms: 600, do: 'heal' },
-  ],
-};
+import { test } from './page';
 
 const verdict = (she: Person) => she.history.locator('.history-verdict');
 const told = (she: Person) => she.history.locator('.history-told');

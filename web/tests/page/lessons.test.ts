@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { call } from '../command-line';
-import { test } from './page';
 import { chooses, exercise, lesson, signs, worksAt } from '../learner';
 import type { Person } from '../person';
+import { test } from './page';
 
 const met = (she: Person) => exercise(she).locator('.goal .done');
 

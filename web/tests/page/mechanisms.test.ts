@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
+import { test } from './page';
 
 test('a rule that is switched off starts the run over, and what it protects breaks', async ({ visit }) => {
   const she = await visit();

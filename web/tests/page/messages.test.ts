@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './page';
 
 /** The heartbeat from S1 to S3, chosen where it is drawn: half-way on the stage. */
 async function clicksHeartbeat(she: Person): Promise<void> {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './page';
 
 const list = (she: Person) => she.events.getByRole('listbox', { name: 'Events, newest last' });
 

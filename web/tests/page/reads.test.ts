@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
+import { test } from './page';
 
 for (const [way, name] of [
   ['read_index', 'ReadIndex'],

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
+import { test } from './page';
 
 test('a person puts a key, is answered ok, and gets its value back', async ({ visit }) => {
   const she = await visit();

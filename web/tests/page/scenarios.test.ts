@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import index from '../../../crate/scenarios/index.json';
 import { readLink } from '../../src/share/link';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './page';
 
 const COURSE_TEST = readFileSync(
   new URL('../../../crate/scenarios/course/crash-3.json', import.meta.url),

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
+import { test } from './page';
 
 test('a cluster of seven replicas starts over and elects its leader', async ({ visit }) => {
   const she = await visit();

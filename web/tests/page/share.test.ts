@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { readLink } from '../../src/share/link';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './page';
 
 /** The address, once it holds what is on screen: what the page says of it in the link is what it says of itself. */
 async function address(she: Person, view = {}): Promise<string> {

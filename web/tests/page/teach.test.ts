@@ -5,8 +5,8 @@ import { expect } from 'vitest';
 import type { Course } from '../../src/share/course';
 import { readCourseLink } from '../../src/share/course-link';
 import { call } from '../command-line';
-import { test } from './page';
 import { Person } from '../person';
+import { test } from './page';
 const SALT = 'between us';
 
 async function dialogOf(page: Page): Promise<Locator> {

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
+import { test } from './page';
 
 test('a step processes one event and leaves the run paused', async ({ visit }) => {
   const she = await visit();

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './page';
 
 const track = (she: Person) => she.transport.getByRole('slider', { name: 'Time' });
 const branches = (she: Person) => she.page.getByRole('region', { name: 'Branches' });

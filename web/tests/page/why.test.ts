@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { test } from './page';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
+import { test } from './page';
 
 /** Figure 8 (c) of the paper: back in office, S1 has an entry of term 1 on a majority, and leads term 3. */
 const FIGURE_8 = {
