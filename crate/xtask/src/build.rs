@@ -57,6 +57,7 @@ fn write_engine() -> Outcome {
         return Ok(());
     }
     generate(&linked, &package)?;
+    declare_loader(&package)?;
     first_load::split_core(&linked, &package.join(CORE), &package.join(REST))?;
     let built = fingerprint(&linked, &package)?.unwrap_or_default();
     fs::write(&stamp, built).map_err(|error| format!("cannot write {}: {error}", stamp.display()))
@@ -80,6 +81,21 @@ pub fn generate(linked: &Path, package: &Path) -> Outcome {
     let (package, linked) = (package.to_string_lossy(), linked.to_string_lossy());
     let arguments = [&GENERATE[..], &["--out-dir", &package, &linked]].concat();
     run("wasm-bindgen", &arguments, &project::root())
+}
+
+/// The generated JavaScript calls `loadRestOfCore` as a global. Two copies of the core in one program would overwrite
+/// each other's, so it becomes a variable of the module, with a function to set it.
+fn declare_loader(package: &Path) -> Outcome {
+    let script = "let loadRestOfCore;\nexport function setRestLoader(load) { loadRestOfCore = load; }\n";
+    let types = "export function setRestLoader(load: () => void): void;\n";
+    [("raft_playground.js", script), ("raft_playground.d.ts", types)].into_iter().try_for_each(
+        |(name, added)| {
+            let file = package.join(name);
+            fs::read_to_string(&file)
+                .and_then(|text| fs::write(&file, text + "\n" + added))
+                .map_err(|error| format!("cannot extend {}: {error}", file.display()))
+        },
+    )
 }
 
 /// Identifies the package and everything that it is built from; nothing if there is no package.

@@ -1,12 +1,7 @@
-import { __wbg_reset_state, fresh_seed, initSync, Simulation } from './pkg/raft_playground.js';
+import { __wbg_reset_state, fresh_seed, initSync, setRestLoader, Simulation } from './pkg/raft_playground.js';
 import type { InitOutput } from './pkg/raft_playground.js';
 import type { Instance } from './core';
 import { fetchCompiled, firstOfCore, restOfCore } from './core-address';
-
-declare global {
-  /** The core calls this when it first needs a function that is not loaded yet. */
-  var loadRestOfCore: () => void;
-}
 
 /**
  * The two files of the core, for those who do not fetch them: Node, and workers that share a compiled core. `rest` is
@@ -27,11 +22,12 @@ let instances = 0;
  */
 export async function loadWasm(files?: CoreFiles): Promise<() => Instance> {
   let rest: WebAssembly.Module | undefined;
-  globalThis.loadRestOfCore = () => {
+  // The core calls this when it first needs a function that is not loaded yet.
+  setRestLoader(() => {
     rest ??= compiled(files?.rest() ?? fetchRest());
     // The second file adds its functions to the table of the current instance.
     new WebAssembly.Instance(rest, { core: { ...exportsInUse() } });
-  };
+  });
   initSync({ module: files === undefined ? await fetchCompiled(firstOfCore()) : compiled(files.first) });
   let fresh = true;
   return () => {

@@ -55,3 +55,16 @@ test('where the second file cannot be had, the run on screen goes on', async () 
   gone = false;
   expect(session.answer({ type: 'open', text: course })).toMatchObject({ type: 'opened' });
 });
+
+test('two copies of the core in one program each load their own second file', async () => {
+  const copy = async () => {
+    vi.resetModules();
+    const rest = vi.fn(secondFile);
+    await (await import('../../src/engine/wasm')).loadWasm({ first: firstFile(), rest });
+    return { rest, core: await import('../../src/engine/pkg/raft_playground.js') };
+  };
+  const [one, other] = [await copy(), await copy()];
+  expect(one.core.check_linearizable({ operations: [] }, {}).verdict).toBe('linearizable');
+  expect(one.rest).toHaveBeenCalledOnce();
+  expect(other.rest).not.toHaveBeenCalled();
+});

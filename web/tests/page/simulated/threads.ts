@@ -70,17 +70,10 @@ export class Threads {
         const postMessage = (message: unknown) => this.#send(message, (event) => this.dispatchEvent(event));
         // A worker breaks off long jobs by the clock, so its clock goes on a millisecond with each look.
         let looks = 0;
-        const inside = {
-          ...scope(),
-          postMessage,
-          performance: { now: () => looks++ },
-          // The core calls this by its bare name, after the worker has set it on its global object.
-          loadRestOfCore: () => global.loadRestOfCore(),
-        };
-        const global = { postMessage, loadRestOfCore: (): void => undefined };
-        this.#inside = global;
+        const inside = { ...scope(), postMessage, performance: { now: () => looks++ } };
+        this.#inside = inside;
         // The worker that paints the stage has no script here, and so never answers.
-        scripts.get(String(address))?.({ ...inside, globalThis: global, self: global });
+        scripts.get(String(address))?.({ ...inside, globalThis: inside, self: inside });
       }
 
       postMessage(message: unknown): void {
