@@ -316,6 +316,13 @@ export class Person {
     await this.page.mouse.click(x, y, { button });
   }
 
+  /** Crashes a replica by the button in the inspector. */
+  async crashes(name: string): Promise<void> {
+    await this.clicks(name);
+    await this.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
+    await expect.poll(() => this.replica(name).getAttribute('aria-label')).toContain('crashed');
+  }
+
   /** Drags the mouse through points of the page. */
   async drags(...points: Point[]): Promise<void> {
     const [first, ...rest] = points;

@@ -65,11 +65,6 @@ export const test = base.extend<Fixtures>({
   },
   open: async ({ tabs, problems, task }, use) => {
     const opened: Page[] = [];
-    const leave = (): Promise<void> => {
-      // A page that is left aborts what it was loading; that is no problem of the page.
-      for (const page of opened.splice(0)) for (const event of HEARD) page.removeAllListeners(event);
-      return tabs.release(task.result?.state === 'fail');
-    };
     await use(
       async ({
         site = inject('pageAddress'),
@@ -88,7 +83,9 @@ export const test = base.extend<Fixtures>({
         return page;
       },
     );
-    await leave();
+    // A page that is left aborts what it was loading; that is no problem of the page.
+    for (const page of opened) for (const event of HEARD) page.removeAllListeners(event);
+    await tabs.release(task.result?.state === 'fail');
   },
   visit: async ({ open }, use) => {
     await use(async (opening) => {

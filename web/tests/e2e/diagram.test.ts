@@ -1,18 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from 'vitest';
-import { EVENTFUL } from '../clusters';
+import { chart, standsOnDiagram, times } from '../parts/diagram';
 import type { Person } from '../person';
 import { test } from './browser';
 
-const chart = (she: Person) => she.diagram.getByRole('application');
-const told = (she: Person) => she.diagram.getByRole('status');
 const tip = (she: Person) => she.diagram.getByRole('tooltip');
-
-async function standsOnDiagram(she: Person, ms: number): Promise<void> {
-  await she.standsAt(ms, EVENTFUL);
-  await she.page.keyboard.press('0');
-  await told(she).getByText('Click on an arrow').waitFor();
-}
 
 /** From when to when it shows, in ms. */
 async function seen(she: Person): Promise<[number, number]> {
@@ -20,10 +12,6 @@ async function seen(she: Person): Promise<[number, number]> {
   const [from = NaN, to = NaN] = text.split(' to ').map((part) => parseFloat(part.replaceAll(',', '')));
   return [from, to];
 }
-
-/** The times that a text names, in ms. */
-const times = (text: string): number[] =>
-  [...text.matchAll(/at ([\d,.]+) ms/g)].map(([, time]) => Number(time!.replaceAll(',', '')));
 
 test('a click on an arrow goes there, and pointing at it marks what it is about elsewhere', async ({
   visit,

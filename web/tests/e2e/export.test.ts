@@ -1,30 +1,7 @@
 import { readFileSync } from 'node:fs';
-import type { Download, Locator } from 'playwright-core';
 import { expect } from 'vitest';
-import { ORDERLY } from '../clusters';
-import type { Person } from '../person';
+import { dialog, opensExport, saves, textOf } from '../parts/export';
 import { test } from './browser';
-
-const dialog = (she: Person): Locator => she.page.getByRole('dialog', { name: 'Export' });
-
-/** At a moment with a leader, messages on their way, and C1's put of what no reader of lines must stumble over. */
-async function opensExport(she: Person): Promise<void> {
-  const put = { at_ms: 200, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'a\nb', value: '<&"' };
-  await she.standsAt(230, { ...ORDERLY, actions: [...ORDERLY.actions, put] });
-  await she.page.getByRole('button', { name: 'Share' }).click();
-  await she.page.getByRole('button', { name: 'Export…' }).click();
-  await dialog(she).waitFor();
-}
-
-async function saves(she: Person, row: string, button: string): Promise<Download> {
-  const [download] = await Promise.all([
-    she.page.waitForEvent('download'),
-    dialog(she).getByRole('group', { name: row }).getByRole('button', { name: button }).click(),
-  ]);
-  return download;
-}
-
-const textOf = async (download: Download): Promise<string> => readFileSync(await download.path(), 'utf8');
 
 test('the stage is saved as an SVG that needs nothing else, and as a PNG of twice its size', async ({
   visit,

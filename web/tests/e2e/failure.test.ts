@@ -21,9 +21,7 @@ test('a core whose memory is spoilt fails aloud, and the run is put back', async
       }),
   });
   await she.standsAt(200, ORDERLY);
-  await she.clicks('S4');
-  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect.poll(() => she.replica('S4').getAttribute('aria-label')).toContain('crashed');
+  await she.crashes('S4');
   await she.standsStill();
   const hash = await she.hash();
   const clock = await she.clock();

@@ -1,18 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from 'vitest';
 import { ASKED } from '../clusters';
+import { chart, standsOnHistory, told } from '../parts/history';
 import type { Person } from '../person';
 import { test } from './browser';
-
-const verdict = (she: Person) => she.history.locator('.history-verdict');
-const told = (she: Person) => she.history.locator('.history-told');
-const chart = (she: Person) => she.history.getByRole('application');
-
-async function standsOnHistory(she: Person, ms: number, scenario: typeof ASKED): Promise<void> {
-  await she.standsAt(ms, scenario);
-  await she.page.keyboard.press('y');
-  await verdict(she).getByText('Linearizable', { exact: true }).waitFor();
-}
 
 /** The times that the axis names, in ms. */
 async function times(she: Person): Promise<number[]> {

@@ -1,31 +1,13 @@
 import { expect } from 'vitest';
-import { readLink } from '../../src/share/link';
-import type { Person } from '../person';
+import { address } from '../parts/share';
 import { test } from './browser';
 import { withoutCalm } from './tabs';
-
-/** The address, once it holds what is on screen: what the page says of it in the link is what it says of itself. */
-async function address(she: Person, view = {}): Promise<string> {
-  await she.standsStill();
-  const held = async () => {
-    const read = await readLink(new URL(she.page.url()).hash);
-    return 'place' in read ? read : { hash: read.moment.hash.slice(0, 8), view: read.view };
-  };
-  await expect.poll(held).toEqual({ hash: await she.hash(), view });
-  return she.page.url();
-}
-
-async function crashes(she: Person, name: string): Promise<void> {
-  await she.clicks(name);
-  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect.poll(() => she.replica(name).getAttribute('aria-label')).toContain('crashed');
-}
 
 test('the address bar holds the run: scenario, seed, actions, moment and view', async ({ visit }) => {
   const she = await visit();
   await she.seesLeader();
   await she.pause();
-  await crashes(she, 'S4');
+  await she.crashes('S4');
   await she.step();
   await she.standsStill();
   const [hash, clock, replicas] = [await she.hash(), await she.clock(), await she.replicas()];

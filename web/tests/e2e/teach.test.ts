@@ -1,14 +1,8 @@
 /** The editor of exercises, which needs a real text cursor. */
-import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { dialogOf } from '../parts/teach';
 import { Person } from '../person';
 import { test } from './browser';
-
-async function dialogOf(page: Page): Promise<Locator> {
-  const dialog = page.getByRole('dialog', { name: 'For teachers' });
-  await dialog.waitFor();
-  return dialog;
-}
 
 test('an exercise as its text: what is wrong is said with its place, mended, tried and added; it allows what it says', async ({
   open,

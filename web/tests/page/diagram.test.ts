@@ -1,20 +1,6 @@
 import { expect } from 'vitest';
-import { EVENTFUL } from '../clusters';
-import type { Person } from '../person';
+import { chart, standsOnDiagram, times, told } from '../parts/diagram';
 import { test } from './page';
-
-const chart = (she: Person) => she.diagram.getByRole('application');
-const told = (she: Person) => she.diagram.getByRole('status');
-
-async function standsOnDiagram(she: Person, ms: number): Promise<void> {
-  await she.standsAt(ms, EVENTFUL);
-  await she.page.keyboard.press('0');
-  await told(she).getByText('Click on an arrow').waitFor();
-}
-
-/** The times that a text names, in ms. */
-const times = (text: string): number[] =>
-  [...text.matchAll(/at ([\d,.]+) ms/g)].map(([, time]) => Number(time!.replaceAll(',', '')));
 
 test('by keys: from message to message, to when it was sent, and to its end', async ({ visit }) => {
   const she = await visit();

@@ -10,9 +10,7 @@ test('a leader that is crashed is replaced by another in a higher term, and come
   await she.setSpeed('1/2');
   await she.opens(ORDERLY);
   const first = await she.seesLeader();
-  await she.clicks(first.name);
-  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect.poll(() => she.replica(first.name).getAttribute('aria-label')).toContain('crashed');
+  await she.crashes(first.name);
 
   const second = await she.seesLeader(first.term);
   expect(second.name).not.toBe(first.name);

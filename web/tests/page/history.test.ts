@@ -1,18 +1,8 @@
 import { expect } from 'vitest';
 import earlyRead from '../../../crate/scenarios/rules/read-after-own-commit.json';
 import { ASKED } from '../clusters';
-import type { Person } from '../person';
+import { chart, standsOnHistory, told, verdict } from '../parts/history';
 import { test } from './page';
-
-const verdict = (she: Person) => she.history.locator('.history-verdict');
-const told = (she: Person) => she.history.locator('.history-told');
-const chart = (she: Person) => she.history.getByRole('application');
-
-async function standsOnHistory(she: Person, ms: number, scenario: typeof ASKED): Promise<void> {
-  await she.standsAt(ms, scenario);
-  await she.page.keyboard.press('y');
-  await verdict(she).getByText('Linearizable', { exact: true }).waitFor();
-}
 
 test('the history shows what clients did, and what was broken meanwhile', async ({ visit }) => {
   const she = await visit();
@@ -51,17 +41,13 @@ test('by keys: from operation to operation, and Enter goes to its moment', async
 test('what a person does after going back takes the place of what was done later', async ({ visit }) => {
   const she = await visit();
   await standsOnHistory(she, 800, ASKED);
-  await she.clicks('S2');
-  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect.poll(() => she.replica('S2').getAttribute('aria-label')).toContain('crashed');
+  await she.crashes('S2');
   await chart(she).focus();
   await she.page.keyboard.press('ArrowRight');
   await she.page.keyboard.press('Enter');
   await expect.poll(() => she.clock()).toBe(200);
   await expect.poll(() => she.replica('S2').getAttribute('aria-label')).toContain('up');
-  await she.clicks('S4');
-  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect.poll(() => she.replica('S4').getAttribute('aria-label')).toContain('crashed');
+  await she.crashes('S4');
   await she.setSpeed('1');
   await she.play();
   await expect.poll(() => she.clock()).toBe(800);

@@ -200,9 +200,7 @@ test('a run is saved with everything that was done to it, and opened again', asy
   await she.opens(ORDERLY);
   await she.seesLeader();
   await she.pause();
-  await she.clicks('S4');
-  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect.poll(() => she.replica('S4').getAttribute('aria-label')).toContain('crashed');
+  await she.crashes('S4');
   const crashed = await she.replica('S4').getAttribute('aria-label');
   await she.page.getByRole('button', { name: 'Share' }).click();
   const [download] = await Promise.all([

@@ -2,25 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { readLink } from '../../src/share/link';
 import { ORDERLY } from '../clusters';
-import type { Person } from '../person';
+import { address } from '../parts/share';
 import { test } from './page';
-
-/** The address, once it holds what is on screen: what the page says of it in the link is what it says of itself. */
-async function address(she: Person, view = {}): Promise<string> {
-  await she.standsStill();
-  const held = async () => {
-    const read = await readLink((await she.address()).hash);
-    return 'place' in read ? read : { hash: read.moment.hash.slice(0, 8), view: read.view };
-  };
-  await expect.poll(held).toEqual({ hash: await she.hash(), view });
-  return she.page.url();
-}
-
-async function crashes(she: Person, name: string): Promise<void> {
-  await she.clicks(name);
-  await she.inspector.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect.poll(() => she.replica(name).getAttribute('aria-label')).toContain('crashed');
-}
 
 test('a file that was just opened is there again when the page loads anew', async ({ visit }) => {
   // While a run plays the address follows it at a pace: what was opened must not wait for that.
@@ -91,7 +74,7 @@ test('a run too long for a link is a file, which opens by being dropped', async 
   await she.opens({ ...ORDERLY, actions: [...ORDERLY.actions, ...actions] });
   await she.seesLeader();
   await she.pause();
-  await crashes(she, 'S4');
+  await she.crashes('S4');
   const hash = await she.hash();
   await she.page.keyboard.press('l');
   await she.seesNotice(/The run is too long for a link: [\d,]+ characters/);

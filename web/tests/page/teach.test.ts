@@ -5,15 +5,10 @@ import { expect } from 'vitest';
 import type { Course } from '../../src/share/course';
 import { readCourseLink } from '../../src/share/course-link';
 import { call } from '../command-line';
+import { dialogOf } from '../parts/teach';
 import { Person } from '../person';
 import { test } from './page';
 const SALT = 'between us';
-
-async function dialogOf(page: Page): Promise<Locator> {
-  const dialog = page.getByRole('dialog', { name: 'For teachers' });
-  await dialog.waitFor();
-  return dialog;
-}
 
 /** Sets a course up, as a teacher who came by the address, and returns its link. */
 async function linkOfTeacher(page: Page): Promise<string> {

@@ -8,7 +8,7 @@ export const SITE = 'http://localhost/any/sub-path/';
 
 const DIST = new URL('../../../dist/', import.meta.url);
 
-export const fileAt = (address: string | URL): URL => new URL(String(address).slice(SITE.length), DIST);
+const fileAt = (address: string | URL): URL => new URL(String(address).slice(SITE.length), DIST);
 
 export const indexHtml = readFileSync(new URL('index.html', DIST), 'utf8');
 

@@ -1,0 +1,17 @@
+/** The space–time diagram. For tests in both `page` and `e2e`. */
+import { EVENTFUL } from '../clusters';
+import type { Person } from '../person';
+
+export const chart = (she: Person) => she.diagram.getByRole('application');
+
+export const told = (she: Person) => she.diagram.getByRole('status');
+
+export async function standsOnDiagram(she: Person, ms: number): Promise<void> {
+  await she.standsAt(ms, EVENTFUL);
+  await she.page.keyboard.press('0');
+  await told(she).getByText('Click on an arrow').waitFor();
+}
+
+/** The times that a text names, in ms. */
+export const times = (text: string): number[] =>
+  [...text.matchAll(/at ([\d,.]+) ms/g)].map(([, time]) => Number(time!.replaceAll(',', '')));
