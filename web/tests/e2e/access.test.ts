@@ -39,7 +39,7 @@ async function* panels(she: Person, phone: boolean): AsyncGenerator<string> {
   await page.getByRole('dialog', { name: 'Course tests' }).waitFor({ state: 'detached' });
 }
 
-/** The dialogs and menus, which are the same at each size. */
+/** The dialogs and menus. */
 async function* dialogs(she: Person): AsyncGenerator<string> {
   const { page } = she;
   for (const [key, name] of Object.entries({ s: 'Settings', g: 'Cut groups', '?': 'Keyboard shortcuts' })) {
@@ -121,6 +121,7 @@ test('axe-core finds nothing on a desktop and a tablet, light and dark', async (
   await passes(she, 'dialogs', dialogs(she), true);
   await she.page.setViewportSize(TABLET);
   await passes(she, 'tablet', panels(she, false), true);
+  await passes(she, 'dialogs on a tablet', dialogs(she), true);
   await she.page.setViewportSize(DESKTOP);
   await passes(she, 'lessons', lessons(she));
 
@@ -137,7 +138,7 @@ test('axe-core finds nothing on a phone, light and dark', async ({ visit }) => {
   await she.seesLeader();
   await she.pause();
   await passes(she, 'panels', panels(she, true), true);
-  await passes(she, 'dialogs', dialogs(she));
+  await passes(she, 'dialogs', dialogs(she), true);
   await she.page.emulateMedia({ colorScheme: 'dark' });
   await passes(she, 'lessons', lessons(she));
 });
