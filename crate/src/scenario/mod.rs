@@ -28,6 +28,7 @@ pub use bad_input::BadInput;
 pub use captions::{Caption, Cue};
 pub use json::Json;
 pub(crate) use read::grader_version;
+pub(crate) use read::sort_by_time;
 pub use read::{in_order, read_raft, read_timed};
 pub use read_action::{course_event, course_event_name, op, read_action};
 pub use read_limits::{

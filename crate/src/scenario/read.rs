@@ -160,8 +160,13 @@ pub fn read_timed(item: Item<'_>, cast: Cast) -> Result<Timed, BadInput> {
 
 /// Actions in the order of time; those of one moment stay in the order in which they were.
 pub fn in_order(mut script: Vec<Timed>) -> Vec<Timed> {
-    script.sort_by_key(|timed| timed.at);
+    sort_by_time(&mut script);
     script
+}
+
+/// The same as [`in_order`], in place.
+pub(crate) fn sort_by_time(script: &mut [Timed]) {
+    script.sort_by_key(|timed| timed.at);
 }
 
 fn slow_heartbeat(raft: &raft::Settings) -> Option<String> {

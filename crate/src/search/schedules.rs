@@ -6,6 +6,7 @@ use super::Search;
 
 use crate::kv::Op;
 use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Rules, Settings};
+use crate::scenario::sort_by_time;
 use crate::sim::{Action, Asking, ClientId, NetworkSettings, Scenario, Target, Timed, Tuning, Workload};
 
 /// When the last fault is over.
@@ -39,7 +40,7 @@ fn with_long_cuts(found: &mut Scenario) {
         let alone = Action::Isolate(NodeId(random.rand_range(0..3) as u8));
         found.script.extend([Action::HealAll, alone].map(|action| Timed { at, action }));
     }
-    found.script.sort_by_key(|timed| timed.at);
+    sort_by_time(&mut found.script);
 }
 
 /// A given cluster, with random faults among its own actions.
@@ -58,7 +59,7 @@ pub(super) fn of_cluster(seed: u64, own: &Scenario) -> Scenario {
         };
         script.push(Timed { at, action });
     }
-    script.sort_by_key(|timed| timed.at);
+    sort_by_time(&mut script);
     let workload = Workload::Steady { rate: f64::from(random.rand_range(1..40)) / pace as f64, gets: 0.4 };
     Scenario {
         seed,
@@ -134,13 +135,13 @@ pub fn scenario(seed: u64, rules: Rules) -> Scenario {
     let changes = changes(&mut of_members, replicas, CALM);
     let calm = calm(replicas, !changes.is_empty());
     script.extend(changes);
-    script.sort_by_key(|timed| timed.at);
+    sort_by_time(&mut script);
     script.extend(calm.map(|action| Timed { at: CALM, action }));
     // Drawn apart, so that reads and retries come on top of what a seed always was.
     let mut more = Rand32::new_inc(seed, 2);
     let clients = 1 + random.rand_range(0..3) as u8;
     script.extend((0..more.rand_range(0..100)).map(|_| read(&mut more, replicas, clients)));
-    script.sort_by_key(|timed| timed.at);
+    sort_by_time(&mut script);
     let mut raft = Settings { pre_vote, check_quorum, reads: way(&mut more), ..settings(&mut random) };
     let asking = asking(&mut more);
     if asking.sessions {
@@ -154,7 +155,7 @@ pub fn scenario(seed: u64, rules: Rules) -> Scenario {
     };
     if seed % 4 == 1 {
         script.extend([blocks(2, true), blocks(4, false), blocks(6, true), blocks(9, false)]);
-        script.sort_by_key(|timed| timed.at);
+        sort_by_time(&mut script);
     }
     Scenario {
         replicas,

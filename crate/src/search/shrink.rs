@@ -5,6 +5,7 @@
 
 use crate::kv::Op;
 use crate::raft::{Change, Micros, NodeId, NodeSet, Settings};
+use crate::scenario::sort_by_time;
 use crate::sim::{
     Action, ClientId, Cluster, NetworkSettings, Order, Record, Run, Scenario, Target, Timed, Watcher,
     Workload,
@@ -49,6 +50,8 @@ struct Small<'a> {
 }
 
 impl Small<'_> {
+    // Inlined at each of its uses, it would make the core 6 % larger.
+    #[inline(never)]
     fn keep_if_still(&mut self, candidate: Scenario) -> bool {
         let keep = candidate != self.scenario && (self.still)(&candidate).is_some();
         if keep {
@@ -103,7 +106,7 @@ impl Small<'_> {
         self.changed(|scenario| {
             scenario.workload = Workload::Steady { rate: 0.0, gets: 0.5 };
             scenario.script.extend(asked);
-            scenario.script.sort_by_key(|timed| timed.at);
+            sort_by_time(&mut scenario.script);
         });
     }
 
@@ -194,7 +197,7 @@ impl Small<'_> {
                 for round in [at.0 / unit * unit, at.0.div_ceil(unit) * unit] {
                     self.changed(|scenario| {
                         scenario.script[nth].at = Micros(round);
-                        scenario.script.sort_by_key(|timed| timed.at);
+                        sort_by_time(&mut scenario.script);
                     });
                 }
                 if self.scenario.script[nth].at.0.is_multiple_of(unit) {
