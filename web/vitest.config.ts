@@ -32,8 +32,8 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'page',
-          // A page makes many short-lived nodes.
-          execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
+          // With this much room, most of a page's nodes are garbage by the first collection.
+          execArgv: ['--min-semi-space-size=256', '--max-semi-space-size=256', '--single-threaded-gc'],
           include: ['tests/page/*.test.ts'],
           isolate: false,
           // The page's time passes with each look at it, so there is nothing to wait for between two looks.

@@ -70,6 +70,8 @@ interface State {
   events: number;
   violated: boolean;
   log: string[];
+  /** Of all lines of the log. */
+  hash: number;
 }
 
 const WORD = 8;
@@ -172,6 +174,7 @@ export class FakeCore implements Core {
       events: 0,
       violated: false,
       log: [],
+      hash: 0,
     };
     this.#begin();
     if (plan.quiet !== true) {
@@ -300,11 +303,7 @@ export class FakeCore implements Core {
     return new Float64Array(0);
   }
   hash(): string {
-    let hash = 0;
-    for (const character of this.#state.log.join('\n')) {
-      hash = (Math.imul(hash, 31) + character.charCodeAt(0)) >>> 0;
-    }
-    return hash.toString(16).padStart(16, '0');
+    return this.#state.hash.toString(16).padStart(16, '0');
   }
   log_terms(_first: number, count: number): Float64Array {
     return new Float64Array(count * this.#size);
@@ -481,7 +480,10 @@ export class FakeCore implements Core {
   }
 
   #note(what: string): void {
-    this.#state.log.push(`${this.#state.now} ${what}`);
+    const line = `${this.#state.now} ${what}`;
+    this.#state.log.push(line);
+    for (let at = 0; at < line.length; at++)
+      this.#state.hash = (Math.imul(this.#state.hash, 31) + line.charCodeAt(at)) >>> 0;
   }
 
   #send(now: number, due: number, arrives = due, spared = false): void {

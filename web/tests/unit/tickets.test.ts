@@ -1,3 +1,4 @@
+import { deepEqual, equal } from 'node:assert/strict';
 import { describe, expect, test } from 'vitest';
 import { Tickets } from '../../src/engine/tickets';
 import { seeds, randomBelow } from './random';
@@ -82,8 +83,12 @@ describe('the order of messages in flight', () => {
         expect(tickets.pop()).toBe(list.shift()?.slot);
       }
       list.sort((a, b) => a.due - b.due || a.id - b.id);
-      expect(tickets.least).toBe(list[0]?.due ?? Infinity);
-      expect(tickets.slots()).toEqual(list.map(({ slot }) => slot).sort((a, b) => a - b));
+      // 24,000 times `expect` would take longer than all else in this file.
+      equal(tickets.least, list[0]?.due ?? Infinity);
+      deepEqual(
+        tickets.slots(),
+        list.map(({ slot }) => slot).sort((a, b) => a - b),
+      );
     }
     expect(popAll(tickets)).toEqual(list.map(({ slot }) => slot));
   });

@@ -21,6 +21,20 @@ export interface Profile {
 /** The most time that the page lets one frame stand for, in ms. */
 const FRAME = 100;
 
+// happy-dom caches each query by a WeakRef, which V8 follows until a full collection: closed pages were copied again
+// and again. With plain references the cache goes with its page.
+define(globalThis, {
+  WeakRef: class {
+    readonly #target: object;
+    constructor(target: object) {
+      this.#target = target;
+    }
+    deref() {
+      return this.#target;
+    }
+  },
+});
+
 export class LoadedPage {
   readonly window: typeof globalThis;
   readonly #happyDom: GlobalWindow['happyDOM'];
