@@ -195,6 +195,36 @@ test('on a phone the whole ring is in sight above the diagram, and no tab claims
   }
 });
 
+test('above a sheet on a phone a long caption is read whole, and no line is cut through', async ({
+  visit,
+}) => {
+  const she = await visit();
+  const actions = [
+    ...ORDERLY.actions,
+    { at_ms: 80, do: 'isolate', replica: 'S2' },
+    { at_ms: 90, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'x', value: '1' },
+    { at_ms: 199, do: 'crash', replica: 'S1' },
+    { at_ms: 200, do: 'heal' },
+    { at_ms: 230, do: 'time_out', replica: 'S2' },
+  ];
+  await she.standsAt(260, { ...ORDERLY, actions });
+  await she.page.setViewportSize(PHONE);
+  await she.seesPictures(2);
+  await she.page.keyboard.press('0');
+  await she.diagram.waitFor();
+  const caption = she.page.locator('.scene-caption', { hasText: 'refuses its vote to S2' });
+  const parts = [she.page.locator('.say'), caption, caption.locator('.scene-rule')];
+  const [room, seen, rule] = await Promise.all(
+    parts.map((part) => part.evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect)),
+  );
+  expect(seen!.top).toBeGreaterThanOrEqual(room!.top);
+  expect(seen!.bottom).toBeLessThanOrEqual(room!.bottom);
+  expect(rule!.bottom).toBeLessThanOrEqual(seen!.bottom);
+  const lines =
+    seen!.height / (await caption.evaluate((one) => parseFloat(getComputedStyle(one).lineHeight)));
+  expect(lines).toBeCloseTo(Math.round(lines), 1);
+});
+
 test('every mark of logs and diagram is explained beside them at every size', async ({ visit }) => {
   const she = await visit();
   /** What a list says where nothing of it is cut off. */
