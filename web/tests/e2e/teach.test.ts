@@ -43,3 +43,15 @@ test('an exercise as its text: what is wrong is said with its place, mended, tri
   await student.asks('put', { Key: 'x', Value: '1' });
   await card.getByText('1 of 4 actions').waitFor();
 });
+
+test('a goal that is put together in the form is in the text of the exercise', async ({ open }) => {
+  const dialog = await dialogOf(await open({ at: '#teach' }));
+  await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
+  await dialog.getByRole('button', { name: 'New, from the run on the stage' }).click();
+  for (const [name, option] of Object.entries({ Whose: 'S2', Field: 'up', Value: 'false' }))
+    await dialog.getByRole('combobox', { name }).selectOption(option);
+  await dialog.getByRole('button', { name: 'Put in' }).click();
+  await dialog.getByRole('radio', { name: 'JSON' }).check();
+  const text = dialog.getByRole('textbox', { name: 'The exercise, as JSON' });
+  await expect.poll(() => text.innerText()).toContain('"holds": "S2.up = false"');
+});
