@@ -1,13 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 
-const files = readdirSync(new URL('tests/unit', import.meta.url), { recursive: true, encoding: 'utf8' })
-  .filter((name) => /\.test\.tsx?$/.test(name))
-  .map((name) => `tests/unit/${name}`);
+const UNIT = new URL('tests/unit/', import.meta.url);
 
-/** A mocked module stays mocked for the rest of its process. */
-const mocks = (file: string): boolean =>
-  /vi\.(mock|doMock)\(/.test(readFileSync(new URL(file, import.meta.url), 'utf8'));
+/** The modules that some unit test mocks, for `between-files.ts`. */
+const mocked = readdirSync(UNIT)
+  .filter((name) => /\.test\.tsx?$/.test(name))
+  .flatMap(
+    (name) => readFileSync(new URL(name, UNIT), 'utf8').match(/(?<=vi\.(mock|doMock)\(')[^']+/g) ?? [],
+  );
 
 export default defineConfig({
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
@@ -16,14 +17,14 @@ export default defineConfig({
     restoreMocks: true,
     // A slow machine is no reason to fail; what hangs still ends.
     testTimeout: 120_000,
-    // Starting a process takes longer than most files do, so those that can share one do.
+    // Starting a process takes longer than most files do, so they share one.
     projects: [
-      { extends: true, test: { name: 'unit-mocked', pool: 'threads', include: files.filter(mocks) } },
       {
         extends: true,
         test: {
           name: 'unit',
-          include: files.filter((file) => !mocks(file)),
+          include: ['tests/unit/*.test.{ts,tsx}'],
+          provide: { mocked: [...new Set(mocked)] },
           isolate: false,
           setupFiles: ['tests/unit/between-files.ts'],
         },

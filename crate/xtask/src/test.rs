@@ -134,7 +134,7 @@ fn wasm() -> Outcome {
 /// The unit tests of the page.
 fn web() -> Outcome {
     build::engine()?;
-    run("vitest", &["run", "--project", "unit*"], &project::web())
+    run("vitest", &["run", "--project", "unit"], &project::web())
 }
 
 /// The site in web/dist, in a simulated browser and in virtual time.
