@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 
 const UNIT = new URL('tests/unit/', import.meta.url);
 
-/** The modules that some unit test mocks, for `between-files.ts`. */
+/** The modules that the files directly in tests/unit mock, for `between-files.ts`. */
 const mocked = readdirSync(UNIT)
   .filter((name) => /\.test\.tsx?$/.test(name))
   .flatMap(
@@ -23,7 +23,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'unit',
-          include: ['tests/unit/*.test.{ts,tsx}'],
+          include: ['tests/unit/**/*.test.{ts,tsx}'],
           provide: { mocked: [...new Set(mocked)] },
           isolate: false,
           setupFiles: ['tests/unit/between-files.ts'],

@@ -70,7 +70,7 @@ interface State {
   events: number;
   violated: boolean;
   log: string[];
-  /** Of all lines of the log. */
+  /** A running hash of `log`, since every frame asks for it. */
   hash: number;
 }
 

@@ -83,7 +83,7 @@ describe('the order of messages in flight', () => {
         expect(tickets.pop()).toBe(list.shift()?.slot);
       }
       list.sort((a, b) => a.due - b.due || a.id - b.id);
-      // 24,000 times `expect` would take longer than all else in this file.
+      // These run 24,000 times, and Node's assertions are much faster than `expect`.
       equal(tickets.least, list[0]?.due ?? Infinity);
       deepEqual(
         tickets.slots(),

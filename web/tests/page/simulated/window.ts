@@ -21,8 +21,8 @@ export interface Profile {
 /** The most time that the page lets one frame stand for, in ms. */
 const FRAME = 100;
 
-// happy-dom caches each query by a WeakRef, which V8 follows until a full collection: closed pages were copied again
-// and again. With plain references the cache goes with its page.
+// happy-dom caches each query by a WeakRef, which keeps a closed page alive until the next full garbage collection.
+// With plain references, the cache is collected together with its page.
 define(globalThis, {
   WeakRef: class {
     readonly #target: object;
