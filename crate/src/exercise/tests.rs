@@ -1,4 +1,4 @@
-//! What is refused and how, what is told apart, and that nothing of it panics or runs without end.
+//! Reading exercises and judging hand-ins: bad input gets a reason, and never a panic.
 
 use proptest::prelude::*;
 
@@ -297,29 +297,6 @@ fn what_another_engine_made_is_judged_if_it_runs_the_same_and_told_apart_if_not(
     // A goal may go by the words of events, which other versions tell otherwise.
     let claims = judged(&honest.replace("[true]", "[false]"));
     assert_eq!(claims.verdict, Verdict::OtherVersion, "{}", claims.reason);
-}
-
-#[test]
-fn a_run_without_end_is_given_up() {
-    let storm = OWN
-        .replace("\"replicas\": 3,", "\"replicas\": 21, \"workload\": { \"rate\": 10000 },")
-        .replace("\"time_ms\": 1000", "\"time_ms\": 600000")
-        .replace("\"id\": \"own\"", "\"id\": \"storm\"");
-    let exercise = Exercise::read(&storm).expect("it is right");
-    let envelope = write_hand_in(
-        &exercise,
-        &ada(),
-        1,
-        &Json::parse(
-            r#"{ "until_ms": 600000, "actions": [{ "at_ms": 10, "do": "time_out", "replica": "S1" }] }"#,
-        )
-        .expect("JSON"),
-        None,
-        None,
-    );
-    let judgement = judge(&|_: &str| Some(exercise.clone()), &envelope, &Salt::new(""));
-    assert_eq!(judgement.verdict, Verdict::TooMuchWork, "{}", judgement.reason);
-    assert!(judgement.events <= 100_000);
 }
 
 #[test]

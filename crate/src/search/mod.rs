@@ -192,12 +192,4 @@ mod tests {
         assert_eq!(fault.broken, Broken::Agreement);
         assert_eq!((small.network, small.raft), (own.network, own.raft));
     }
-
-    #[test]
-    fn a_correct_cluster_has_no_fault() {
-        for seed in 0..40 {
-            assert_eq!(Search::Rules(Rules::default()).fault(seed), None, "seed {seed}");
-            assert_eq!(Search::Scenario(&Scenario::default()).fault(seed), None, "seed {seed}");
-        }
-    }
 }

@@ -195,3 +195,19 @@ fn rewording_an_event_does_not_change_a_stored_goal() {
     let judgement = judge(&|_| Some(stored.clone()), &handed_in(&stored, &done), &Salt::new(""));
     assert_eq!(judgement.verdict, Verdict::Solved, "{}", judgement.reason);
 }
+
+#[test]
+fn a_run_without_end_is_given_up() {
+    let storm = exercise(
+        r#"{ "id": "storm", "title": "Storm", "section": "§5.2", "text": "Lead.", "kind": "schedule",
+        "scenario": { "replicas": 21, "workload": { "rate": 10000 }, "network": { "latency_ms": [20, 20] } },
+        "allowed": [{ "do": "time_out" }], "budget": { "actions": 3, "time_ms": 600000 },
+        "goal": [{ "says": "S1 leads.", "holds": "ever(S1.role = leader)" }] }"#,
+    );
+    let work = r#"{ "until_ms": 600000, "actions": [{ "at_ms": 10, "do": "time_out", "replica": "S1" }] }"#;
+    let ada = Student { tag: "ada".into(), draw: String::new() };
+    let hand_in = write_hand_in(&storm, &ada, 1, &Json::parse(work).expect("it is JSON"), None, None);
+    let judgement = judge(&|_: &str| Some(storm.clone()), &hand_in, &Salt::new(""));
+    assert_eq!(judgement.verdict, Verdict::TooMuchWork, "{}", judgement.reason);
+    assert!(judgement.events <= 100_000);
+}

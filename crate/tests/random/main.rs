@@ -12,7 +12,7 @@ use std::ops::Range;
 use raft_playground::check::{Checker, Invariant};
 use raft_playground::kv;
 use raft_playground::raft::{Assurance, Event, LogIndex, Micros, Rule, Rules};
-use raft_playground::search::{CALM, PATIENCE, agrees, scenario};
+use raft_playground::search::{CALM, PATIENCE, Search, agrees, scenario};
 use raft_playground::sim::{Address, Cluster, Record, Replica, Run, Scenario, Watcher, What};
 
 fn seeds() -> Range<u64> {
@@ -192,71 +192,69 @@ fn once_the_faults_stop_every_client_that_asks_again_is_answered() {
     }
 }
 
-/// What a Raft without `rule` breaks, over many seeds.
-fn violated_without(rule: Rule) -> Vec<Invariant> {
-    let mut found = Vec::new();
-    for seed in 0..300 {
+#[test]
+fn the_search_finds_no_fault_in_a_correct_cluster() {
+    for seed in 0..40 {
+        assert_eq!(Search::Rules(Rules::default()).fault(seed), None, "seed {seed}");
+        assert_eq!(Search::Scenario(&Scenario::default()).fault(seed), None, "seed {seed}");
+    }
+}
+
+/// Asserts that one of the first 300 seeds makes a Raft without `rule` violate `invariant`.
+fn assert_caught(rule: Rule, invariant: Invariant) {
+    let violates = |seed| {
         let mut run = run(&scenario(seed, Rules::default().without(rule)));
         run.run_until(CALM);
-        found.extend(run.watcher.checker.violations().iter().map(|violation| violation.invariant));
-    }
-    Invariant::ALL.iter().copied().filter(|invariant| found.contains(invariant)).collect()
+        run.watcher.checker.violations().iter().any(|violation| violation.invariant == invariant)
+    };
+    assert!((0..300).any(violates), "no seed violates {invariant:?} without {rule:?}");
 }
 
 #[test]
 fn a_raft_that_votes_twice_a_term_is_caught() {
     // §5.2.
-    let found = violated_without(Rule::VoteOncePerTerm);
-    assert!(found.contains(&Invariant::VoteOnce), "found {found:?}");
+    assert_caught(Rule::VoteOncePerTerm, Invariant::VoteOnce);
 }
 
 #[test]
 fn a_raft_that_votes_for_anyone_is_caught() {
     // §5.4.1.
-    let found = violated_without(Rule::CandidateLogUpToDate);
-    assert!(found.contains(&Invariant::LeaderCompleteness), "found {found:?}");
+    assert_caught(Rule::CandidateLogUpToDate, Invariant::LeaderCompleteness);
 }
 
 #[test]
 fn a_raft_that_counts_votes_instead_of_voters_is_caught() {
     // §5.2.
-    let found = violated_without(Rule::CountVotersOfThisTerm);
-    assert!(found.contains(&Invariant::ElectionSafety), "found {found:?}");
+    assert_caught(Rule::CountVotersOfThisTerm, Invariant::ElectionSafety);
 }
 
 #[test]
 fn a_raft_that_skips_the_consistency_check_is_caught() {
     // §5.3.
-    let found = violated_without(Rule::ConsistencyCheck);
-    assert!(found.contains(&Invariant::LogMatching), "found {found:?}");
+    assert_caught(Rule::ConsistencyCheck, Invariant::LogMatching);
 }
 
 #[test]
 fn a_raft_that_changes_its_members_twice_at_a_time_is_caught() {
     // Dissertation §4.1.
-    let found = violated_without(Rule::OneChangeAtATime);
-    assert!(found.contains(&Invariant::ConfigSafety), "found {found:?}");
+    assert_caught(Rule::OneChangeAtATime, Invariant::ConfigSafety);
 }
 
 #[test]
 fn a_raft_that_reads_before_its_own_commit_is_caught() {
     // Dissertation §6.4.
-    let found = violated_without(Rule::ReadAfterOwnCommit);
-    assert!(found.contains(&Invariant::ReadFresh), "found {found:?}");
+    assert_caught(Rule::ReadAfterOwnCommit, Invariant::ReadFresh);
 }
 
 #[test]
 fn a_store_that_carries_out_a_command_twice_is_caught() {
     // §8.
-    let found = violated_without(Rule::ApplyOnce);
-    assert!(found.contains(&Invariant::ExactlyOnce), "found {found:?}");
+    assert_caught(Rule::ApplyOnce, Invariant::ExactlyOnce);
 }
 
 #[test]
 fn a_raft_that_answers_before_its_disk_is_caught() {
     // §5.1, Figure 2: persistent state is written before answering.
-    let found = violated_without(Rule::PersistBeforeReply);
-    for invariant in [Invariant::PersistBeforeSend, Invariant::VoteOnce] {
-        assert!(found.contains(&invariant), "found {found:?}");
-    }
+    assert_caught(Rule::PersistBeforeReply, Invariant::PersistBeforeSend);
+    assert_caught(Rule::PersistBeforeReply, Invariant::VoteOnce);
 }

@@ -213,7 +213,7 @@ mod tests {
         for from in values {
             hard.extend(values.into_iter().filter(|to| *to != from).map(|to| swap(from, to)));
         }
-        let findings = without_budget(&hard).check_within(10_000_000);
+        let findings = without_budget(&hard).check_within(1_000_000);
         let verdicts: Vec<Verdict> = findings.report.keys.iter().map(|key| key.verdict).collect();
         assert_eq!(verdicts, [Verdict::Unknown, Verdict::NotLinearizable]);
         assert_eq!(findings.lacks.into_iter().collect::<Vec<_>>(), [("a".into(), Lack::Memory)]);
@@ -221,13 +221,13 @@ mod tests {
 
     #[test]
     fn pending_operations_take_memory_too() {
-        let appends: Vec<_> = (0..3_000).map(|nth| write("append", "x", &nth.to_string(), nth)).collect();
+        let appends: Vec<_> = (0..1_000).map(|nth| write("append", "x", &nth.to_string(), nth)).collect();
         let mut case = without_budget(&appends);
         for operation in &mut case.history.operations {
             operation.returned = Some(Micros(operation.invoked.0 + 3_000_000));
         }
-        assert_eq!(case.check_within(10_000_000).lacks.into_values().collect::<Vec<_>>(), [Lack::Memory]);
-        assert_eq!(case.check_within(100_000_000).report.verdict, Verdict::Linearizable);
+        assert_eq!(case.check_within(1_000_000).lacks.into_values().collect::<Vec<_>>(), [Lack::Memory]);
+        assert_eq!(case.check_within(10_000_000).report.verdict, Verdict::Linearizable);
     }
 
     #[test]
