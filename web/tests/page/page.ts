@@ -13,11 +13,13 @@ interface Opening {
   viewport?: { width: number; height: number };
   /** What follows the page's address, such as '#…' or '?…'. */
   at?: string;
-  /** The panels that the last visit left open: by default all beside the stage. With null it is a first visit. */
+  /** The panels that the last visit left open: by default all but the events, which cost the most. With null it is a first visit. */
   panels?: string | null;
   /** Prepares the tab before the page loads. */
   before?: (page: Page) => Promise<unknown>;
 }
+
+export const WITH_EVENTS: Opening = { panels: 'client inspector events time' };
 
 interface Fixtures {
   /** Opens the page in a tab with storage of its own. An error on the page fails the test. */
@@ -35,7 +37,7 @@ export const test = base.extend<Fixtures>({
       async ({
         viewport = { width: 1440, height: 900 },
         at = '',
-        panels = 'client inspector events time',
+        panels = 'client inspector time',
         before,
       } = {}) => {
         const tab = new Tab(viewport, problems);

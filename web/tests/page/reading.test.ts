@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
-import { test } from './page';
+import { test, WITH_EVENTS } from './page';
 
 const list = (she: Person) => she.events.getByRole('listbox', { name: 'Events, newest last' });
 
@@ -12,7 +12,7 @@ async function rows(she: Person): Promise<string[]> {
 }
 
 test('the list of events is of the run on screen', async ({ visit }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   await expect.poll(() => rows(she)).not.toEqual([]);
   await she.standsAt(200, ORDERLY);
   await expect.poll(async () => (await rows(she)).at(-1)).toContain('120.000 S5 commits up to entry 1');
@@ -22,7 +22,7 @@ test('the list of events is of the run on screen', async ({ visit }) => {
 });
 
 test('events are filtered by kind and by replica', async ({ visit }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   await she.standsAt(200, ORDERLY);
   await expect.poll(async () => (await rows(she)).join('\n')).toMatch(/S3 follows S1 in term 1/);
   await she.events.getByLabel('Kind').selectOption('Elections');
@@ -36,7 +36,7 @@ test('events are filtered by kind and by replica', async ({ visit }) => {
 });
 
 test('an event names its rule and where it comes from: the paper or the dissertation', async ({ visit }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   const leaves = { at_ms: 200, do: 'remove', replica: 'S1' };
   await she.standsAt(300, { ...ORDERLY, actions: [...ORDERLY.actions, leaves] });
   await expect
@@ -47,7 +47,7 @@ test('an event names its rule and where it comes from: the paper or the disserta
 test('an event that is pointed at marks its replica on the stage, and a click chooses it', async ({
   visit,
 }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   await she.standsAt(200, ORDERLY);
   const row = list(she).getByRole('option').filter({ hasText: 'S4 follows S1 in term 1' });
   await row.hover();

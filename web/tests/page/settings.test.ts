@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { ORDERLY } from '../clusters';
-import { test } from './page';
+import { test, WITH_EVENTS } from './page';
 
 test('a cluster of seven replicas starts over and elects its leader', async ({ visit }) => {
   const she = await visit();
@@ -53,7 +53,7 @@ test('another latency holds for the next message', async ({ visit }) => {
 });
 
 test('the disk of one replica gets another speed, and that of all others again', async ({ visit }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   await she.standsAt(60, { ...ORDERLY, disk: { sync_ms: 3 } });
   await she.shows('settings');
   await she.settings.getByLabel('Set the disk speed of').selectOption('S2');
@@ -76,7 +76,7 @@ test('the disk of one replica gets another speed, and that of all others again',
 });
 
 test('each setting that is changed is told among the events by its name', async ({ visit }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   await she.standsAt(5, { ...ORDERLY, network: { latency_ms: [10, 20] }, actions: [] });
   await she.shows('settings');
   const newest = she.page.locator('.event .text').last();

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
-import { test } from './page';
+import { test, WITH_EVENTS } from './page';
 
 const track = (she: Person) => she.transport.getByRole('slider', { name: 'Time' });
 const branches = (she: Person) => she.page.getByRole('region', { name: 'Branches' });
@@ -90,7 +90,7 @@ test('she jumps to the election, from behind and from before it', async ({ visit
 });
 
 test('each branch has its own events, and Escape leaves its name as it was', async ({ visit }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   await she.standsAt(200, ORDERLY);
   await crashesS2(she);
   await she.page.keyboard.press('u');

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
-import { test } from './page';
+import { test, WITH_EVENTS } from './page';
 
 /** Figure 8 (c) of the paper: back in office, S1 has an entry of term 1 on a majority, and leads term 3. */
 const FIGURE_8 = {
@@ -97,7 +97,7 @@ async function asksWhyS1SteppedDown(she: Person): Promise<void> {
 test('why a leader stepped down, by a click on the event, also where another answer stands open', async ({
   visit,
 }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   await asksWhyS1SteppedDown(she);
   await says(she, /^[\d.]+ ms: S1 steps down: term 2 has begun\.$/);
   await she.inspector.getByText('Earlier, S1 led, and handed over to S3.').waitFor();
@@ -121,7 +121,7 @@ test('where the answer takes the place of the events, closing it leads back to t
 test('the answer about an event closes where the run goes another way, which has other events', async ({
   visit,
 }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   await asksWhyS1SteppedDown(she);
   await she.inspector.getByRole('button', { name: /S1 begins to hand over to S3$/ }).click();
   await expect.poll(() => she.clock()).toBe(120);

@@ -33,7 +33,14 @@ export const styleOf = () => {
 /** Has every method, and measures every text. */
 const swallowing: object = new Proxy({}, { get: () => () => ({ width: 10 }), set: () => true });
 
-const asAttributes = (selector: string) => selector.replace(/:(modal|popover-open)/g, '[$1]');
+/** The dialogs and popovers that a document has had open. Searching all of it for them at each key would be slow. */
+const opened = new WeakMap<object, Set<Element>>();
+
+function noteOpened(element: Element): void {
+  opened.get(element.ownerDocument)!.add(element);
+}
+
+const ON_TOP = /:(modal|popover-open)/g;
 
 // All windows of happy-dom share these classes.
 for (const [name, value] of Object.entries(SIZE))
@@ -41,7 +48,9 @@ for (const [name, value] of Object.entries(SIZE))
 const querySelector = Reflect.get(Document.prototype, 'querySelector');
 Object.assign(Document.prototype, {
   querySelector(this: Document, selector: string) {
-    return querySelector.call(this, asAttributes(selector));
+    const asAttributes = selector.replace(ON_TOP, '[$1]');
+    if (asAttributes === selector) return querySelector.call(this, selector);
+    return [...opened.get(this)!].find((one) => one.isConnected && one.matches(asAttributes)) ?? null;
   },
 });
 Object.assign(HTMLCanvasElement.prototype, {
@@ -50,6 +59,7 @@ Object.assign(HTMLCanvasElement.prototype, {
 });
 Object.assign(HTMLElement.prototype, {
   showPopover(this: Element) {
+    noteOpened(this);
     this.setAttribute('popover-open', '');
   },
   hidePopover(this: Element) {
@@ -57,7 +67,8 @@ Object.assign(HTMLElement.prototype, {
   },
 });
 Object.assign(HTMLDialogElement.prototype, {
-  showModal(this: HTMLDialogElement) {
+  showModal(this: globalThis.HTMLDialogElement) {
+    noteOpened(this);
     this.setAttribute('modal', '');
     this.show();
   },
@@ -83,9 +94,12 @@ export function withoutLayout(window: typeof globalThis): void {
       disconnect = () => undefined;
     },
   });
+  opened.set(document, new Set());
   Object.defineProperty(document, 'adoptedStyleSheets', { value: [] });
   document.addEventListener('click', ({ target }) => {
     const id = (target as Element).closest('[popovertarget]')?.getAttribute('popovertarget');
-    if (id) document.getElementById(id)!.toggleAttribute('popover-open');
+    const popover = id ? document.getElementById(id) : null;
+    if (popover?.hasAttribute('popover-open')) popover.hidePopover();
+    else popover?.showPopover();
   });
 }
