@@ -1,7 +1,11 @@
 // Runs Ruff on the Python files in src. Its WebAssembly build needs no Python, but has no command line.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
-import { PositionEncoding, Workspace } from '@astral-sh/ruff-wasm-nodejs';
+import { setFlagsFromString } from 'node:v8';
+
+// Node would optimise Ruff for ten times as long as the check takes.
+setFlagsFromString('--liftoff-only');
+const { PositionEncoding, Workspace } = await import('@astral-sh/ruff-wasm-nodejs');
 
 const settings = {
   'line-length': 120,

@@ -9,8 +9,10 @@ export async function objections(page: Page, alsoDark = false): Promise<string[]
   if (await page.evaluate(() => !('axe' in globalThis))) await page.evaluate(axe.source);
   return page.evaluate(async (dark) => {
     const checker = (globalThis as unknown as { axe: typeof axe }).axe;
+    // What lies behind a modal dialog is inert, and axe would only sort it out again.
+    const context = document.querySelector(':modal') ?? document;
     const check = async (rules: axe.RunOptions) =>
-      (await checker.run(document, { resultTypes: ['violations'], preload: false, ...rules })).violations;
+      (await checker.run(context, { resultTypes: ['violations'], preload: false, ...rules })).violations;
     // What is on its way in or out has colours that nobody reads.
     for (const animation of document.getAnimations()) animation.finish();
     const { dataset } = document.documentElement;

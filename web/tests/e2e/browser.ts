@@ -12,6 +12,8 @@ const FLAGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  // A test ends before V8's best compilers pay off. Node, Firefox and WebKit still run optimised code.
+  '--js-flags=--liftoff-only --no-turbofan',
 ];
 
 export interface Opening extends TabOptions {
