@@ -1,2 +1,2 @@
-//! Tests of the facade where it runs: `tests/node.rs` in Node, `tests/chromium.rs` in Chromium, both
-//! with the body in `tests/facade/`. This library is empty; wasm-pack asks for one.
+//! Tests of the facade. They belong in `tests/facade/`, which `tests/node.rs` runs in Node and `tests/chromium.rs` in
+//! Chromium; `cargo xtask test` runs only these two files. This library is empty; wasm-pack requires one.

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::process::Stdio;
 
 use crate::process::{command, finish, run};
-use crate::{Outcome, build, project, setup};
+use crate::{Outcome, build, project, setup, stamp};
 
 fn folder() -> PathBuf {
     project::target().join("package")
@@ -31,7 +31,7 @@ pub fn write() -> Outcome {
 /// Installs the project in every way and uses it.
 pub fn test() -> Outcome {
     build::page()?;
-    write()?;
+    stamp::unless_unchanged("package", &[project::web().join("tests")], Some(&folder()), write)?;
     // The server is linted here, since it does not compile without the site.
     let server = project::root().join("crate/cli");
     run("cargo", &["fmt", "--check"], &server)?;

@@ -125,8 +125,9 @@ fn wasm() -> Outcome {
     let driver = setup::chromium()?.driver;
     // `no-install`: wasm-pack takes the tools that we set up and fetches none itself.
     let test = ["test", "--mode", "no-install"];
-    let node = ["--node", "wasm-tests"];
-    let chromium = ["--headless", "--chrome", "--chromedriver", &driver, "wasm-tests"];
+    // Without `--test`, each call would also prepare the other one's file, only to skip it.
+    let node = ["--node", "wasm-tests", "--test", "node"];
+    let chromium = ["--headless", "--chrome", "--chromedriver", &driver, "wasm-tests", "--test", "chromium"];
     run("wasm-pack", &[&test[..], &node, &build::wasm_options()].concat(), &project::root())?;
     run("wasm-pack", &[&test[..], &chromium, &build::wasm_options()].concat(), &project::root())
 }
