@@ -1,11 +1,12 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { ORDERLY } from '../clusters';
 import { test } from './browser';
 
 test('a notice that comes or goes has only what makes room for it styled anew', async ({ visit }) => {
   const she = await visit();
-  await she.seesLeader();
-  await she.pause();
+  // The count grows with the run, so the run stands at a fixed moment.
+  await she.standsAt(100, ORDERLY);
   const styled = await styledIn(she.page, async () => {
     await she.transport.getByRole('button', { name: /^Run/ }).click();
     await she.seesNotice(/copied|hash/);
