@@ -2,6 +2,7 @@
 
 use super::effect::Effects;
 use super::event::{Event, Lateness, Role, VoteRefusal};
+use super::impossible::LAST_TERM;
 use super::log::Payload;
 use super::message::Message;
 use super::node::{Ballot, Node};
@@ -67,6 +68,11 @@ impl Node {
     pub(super) fn stand_as(&mut self, role: Role, now: Micros, effects: &mut impl Effects) -> bool {
         if !self.stands() {
             effects.tell(Event::DoesNotStand);
+            return false;
+        }
+        if self.term >= LAST_TERM {
+            // Only a faulty peer brings a node here. No replica would accept the next term, not even this one from its disk.
+            self.set_election_timer(now);
             return false;
         }
         self.role = role;

@@ -189,6 +189,9 @@ impl Node {
     }
 }
 
+/// The highest term that [`countable`] accepts.
+pub(super) const LAST_TERM: Term = Term((1 << 53) - 1);
+
 /// Terms, indexes, rounds and offsets stay below 2^53. No run gets that far, the sum of two does not
 /// overflow, and JavaScript numbers are exact. `bits` is the bitwise or of all numbers in a message.
 #[inline]

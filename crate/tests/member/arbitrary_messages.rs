@@ -233,6 +233,17 @@ fn a_snapshot_that_holds_no_store_is_not_taken_and_one_that_comes_after_it_is() 
     lives(&mut replica, 9_000.0).expect("what it wrote is good");
 }
 
+#[test]
+fn a_replica_in_the_last_term_starts_no_election_and_can_be_restarted() {
+    let last = (1_u64 << 53) - 1;
+    let mut replica = replica(false);
+    let response = json!({ "term": last, "voteGranted": false });
+    replica.receive(&letter("0002", "RequestVoteResponse", &response).to_string(), 1_000.0);
+    lives(&mut replica, 9_000.0).expect("what it wrote is good");
+    assert_eq!(status(&replica)["term"], last);
+    assert!(replica.deadline() > Some(9_000.0), "its host would tick it without end");
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 

@@ -92,7 +92,7 @@ fn the_greatest_number_that_counts_overflows_nothing() {
         for mut rig in in_every_role(&cluster_of(3).log(&[1])) {
             rig.hears(2, message.clone());
             rig.times_out();
-            assert!(rig.term() <= BEYOND + 1, "after {message:?} it stands for election twice at most");
+            assert!(rig.term() < BEYOND, "after {message:?} it is in a term that nobody accepts");
         }
     }
 }
