@@ -71,7 +71,7 @@ impl Node {
             return false;
         }
         if self.term >= LAST_TERM {
-            // Only a faulty peer brings a node here. No replica would accept the next term, not even this one from its disk.
+            // Only a faulty peer causes this. Peers would ignore the next term, and a restart would refuse it.
             self.set_election_timer(now);
             return false;
         }

@@ -189,14 +189,16 @@ impl Node {
     }
 }
 
-/// The highest term that [`countable`] accepts.
-pub(super) const LAST_TERM: Term = Term((1 << 53) - 1);
+/// Terms, indexes, rounds and offsets have at most this many bits. No run gets that far, the sum of two does not
+/// overflow, and JavaScript numbers are exact.
+const COUNTABLE_BITS: u32 = 53;
 
-/// Terms, indexes, rounds and offsets stay below 2^53. No run gets that far, the sum of two does not
-/// overflow, and JavaScript numbers are exact. `bits` is the bitwise or of all numbers in a message.
+pub(super) const LAST_TERM: Term = Term((1 << COUNTABLE_BITS) - 1);
+
+/// `bits` is the bitwise or of all numbers in a message.
 #[inline]
 const fn countable(bits: u64) -> Plausible {
-    if bits >> 53 == 0 { Ok(()) } else { Err(Impossibility::BeyondCounting) }
+    if bits >> COUNTABLE_BITS == 0 { Ok(()) } else { Err(Impossibility::BeyondCounting) }
 }
 
 /// Nobody leads or stands for election in term 0 (§5.1).
