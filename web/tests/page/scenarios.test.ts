@@ -4,7 +4,7 @@ import index from '../../../crate/scenarios/index.json';
 import { readLink } from '../../src/share/link';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
-import { test } from './page';
+import { test, WITH_EVENTS } from './page';
 
 const COURSE_TEST = readFileSync(
   new URL('../../../crate/scenarios/course/crash-3.json', import.meta.url),
@@ -183,7 +183,7 @@ test('a scenario opened late in another run begins at its beginning', async ({ v
 
 // That all of them open, the unit tests hold: here the last one of each group is chosen from the menu.
 test('scenarios of every group of the menu open and run', async ({ visit }) => {
-  const she = await visit();
+  const she = await visit(WITH_EVENTS);
   await she.setSpeed('1');
   const ends = index.filter(({ group }, nth) => index[nth + 1]?.group !== group);
   for (const { title, group } of ends) {
