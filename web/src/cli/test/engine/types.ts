@@ -1,0 +1,128 @@
+/** What the engine offers to the command, the recorder and the explanation. */
+import type { Instrumenter } from '../../go/instrumenter';
+import type { Toolchain } from '../../go/toolchain';
+
+/** A package that the tests are built from, outside Go's library and its module cache. */
+export interface SourcePackage {
+  importPath: string;
+  name: string;
+  folder: string;
+  /** Absolute paths. Only the package under test has its `_test.go` files here. */
+  files: string[];
+}
+
+/** The sources of one build, as the compiler will see them. Nothing here writes to the user's folder. */
+export interface Sources {
+  /** The folder of the package under test, with symbolic links resolved. */
+  folder: string;
+  packages: SourcePackage[];
+  go: Toolchain;
+  instrumenter: Instrumenter;
+  /** The file with all edits so far. No edit may change a line number. */
+  read(path: string): string;
+  /** Replaces a file, or adds one. */
+  write(path: string, text: string): void;
+}
+
+export interface BuildOptions {
+  /** Turns on constants such as `const Debug = false`. */
+  debug?: boolean;
+  /** Builds with Go's race detector, which needs a C compiler. */
+  race?: boolean;
+  /** Builds for WebAssembly even where the native build would work. */
+  wasm?: boolean;
+  /** The recorder's edits. They come after the engine's own, so the loops that they add do not count as work. */
+  extend?: (sources: Sources) => void | Promise<void>;
+}
+
+/** A missing or unsupported Go is thrown as a `Failure`, as in the search. */
+export type Built =
+  | { kind: 'built'; binary: TestBinary }
+  | { kind: 'not tried'; reason: string }
+  | { kind: 'compile error'; output: string };
+
+export interface TestBinary {
+  folder: string;
+  /** The top-level tests, in the order in which `go test` runs them. */
+  tests: string[];
+  /** Such as "go1.26.3". */
+  goVersion: string;
+  /** Such as "linux/amd64" or "wasip1/wasm". */
+  platform: string;
+  /** The debug constants that `debug` turned on, such as "util.go:6 Debug". */
+  debugSwitches: string[];
+  /** Runs one test in a process of its own. Any number of runs may go on at once. Rejects after an abort. */
+  run(request: RunRequest): Promise<TestRun>;
+}
+
+export interface Limits {
+  /** Like `go test -timeout`. A test that takes longer hangs, which is a verdict. */
+  virtualSeconds: number;
+  /** A run that reaches one of the other limits has no verdict. */
+  processorSeconds: number;
+  memoryMegabytes: number;
+  /** For the output, and separately for the recording. */
+  outputMegabytes: number;
+}
+
+export const DEFAULT_LIMITS: Limits = {
+  virtualSeconds: 600,
+  processorSeconds: 120,
+  memoryMegabytes: 2048,
+  outputMegabytes: 64,
+};
+
+export interface RunRequest {
+  /** One of `tests`. */
+  test: string;
+  /** What follows the first slash in a pattern of `go test -run`. */
+  subtests?: string;
+  /** A safe integer that is not negative. */
+  seed: number;
+  limits?: Partial<Limits>;
+  signal?: AbortSignal;
+  /** The file that receives what the program passes to `runtime.SimRecord`. The caller removes it. */
+  recording?: string;
+}
+
+export interface Frame {
+  /** Such as "6.5840/raft1.(*Raft).ticker". */
+  function: string;
+  file: string;
+  line: number;
+}
+
+export interface Goroutine {
+  /** The same as `runtime.SimGoroutine`. */
+  id: number;
+  /** Go's own words, such as "sync.Mutex.Lock", "chan send", "sleep" or "running". */
+  state: string;
+  /** For how long it has been waiting, in virtual time. */
+  waitedMs: number;
+  /** Innermost first, without the frames of Go's library. Never empty. */
+  frames: Frame[];
+}
+
+/** "deadlock": no goroutine can ever run again. "timeout": `virtualSeconds` have passed. "busy loop": a loop never ends. */
+export type HangCause = 'deadlock' | 'timeout' | 'busy loop';
+
+export type Outcome =
+  | { kind: 'passed' }
+  /** The test failed, panicked or exited, or the race detector reported a race. The output says which. */
+  | { kind: 'failed' }
+  | { kind: 'skipped' }
+  /** After a busy loop, the goroutine that loops comes first. */
+  | { kind: 'hang'; cause: HangCause; goroutines: Goroutine[] }
+  /** `goroutines` has the one that was running, where that is known. */
+  | { kind: 'limit reached'; limit: 'processor time' | 'memory' | 'output'; goroutines: Goroutine[] }
+  | { kind: 'not tried'; reason: string };
+
+export interface TestRun {
+  outcome: Outcome;
+  /** Standard output and standard error of `go test -v`, in order. It may contain control characters. */
+  output: string;
+  virtualMs: number;
+  processorMs: number;
+  /** Two runs with the same hash ran the same goroutines at the same virtual times. "" if the process was killed. */
+  traceHash: string;
+}
