@@ -4,7 +4,7 @@ import type { Place } from '../../engine/playback/events';
 import { followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
 import { MAY_FOLLOW, placeWithCallers } from '../../grading/report';
 import { plain } from '../output';
-import type { Colour, Terminal } from '../terminal';
+import { padded, widthOf, withoutTabs, type Colour, type Terminal } from '../terminal';
 import { manualLink } from './paths';
 
 export interface Printing {
@@ -67,7 +67,8 @@ function excerptText({ intro, place, lines, label, facts, sentAt }: Excerpt, pri
   const digits = String(lines.at(-1)?.number ?? '').length;
   const margin = (number: number | ''): string => `  ${String(number).padStart(digits)} |  `;
   const origin = sentAt ? [`The message was sent at ${placeText(sentAt, printing)}`] : [];
-  const rows = lines.map(({ number, text }, nth) => {
+  const rows = lines.map(({ number, text: source }, nth) => {
+    const text = plain(withoutTabs(source));
     const isMarked = number === place.line;
     const gap = followsGap(lines, nth) ? `${terminal.paint('blue', '…'.padStart(digits + 2))}\n` : '';
     const row = terminal.paint('blue', margin(number)) + terminal.paint(isMarked ? 'bold' : undefined, text);
@@ -83,11 +84,11 @@ function excerptText({ intro, place, lines, label, facts, sentAt }: Excerpt, pri
 
 /** The carets under a line, and what it did: beside them if that fits, and otherwise below. */
 function markText(margin: string, code: string, label: string | undefined, terminal: Terminal): string {
-  const indent = ' '.repeat(code.length - code.trimStart().length);
-  const carets = indent + '^'.repeat(code.trimStart().length);
+  const indent = ' '.repeat(widthOf(code) - widthOf(code.trimStart()));
+  const carets = indent + '^'.repeat(widthOf(code.trim()));
   const row = (text: string): string => `${terminal.paint('blue', margin)}${terminal.paint('red', text)}\n`;
   if (label === undefined) return row(carets);
-  const length = margin.length + carets.length + 1 + label.length;
+  const length = margin.length + carets.length + 1 + widthOf(label);
   if (length <= 120 && terminal.fits(length)) return row(`${carets} ${label}`);
   return (
     row(carets) + terminal.paragraph(label, { lead: margin + indent, leadColour: 'blue', colour: 'red' })
@@ -97,12 +98,12 @@ function markText(margin: string, code: string, label: string | undefined, termi
 function logsText(table: LogTable, terminal: Terminal): string {
   const { head, rows, marked } = table;
   const all = [head, ...rows].map((row) => row.map(plain));
-  const widths = head.map((_, column) => Math.max(...all.map((row) => row[column]?.length ?? 0)));
+  const widths = head.map((_, column) => Math.max(...all.map((row) => widthOf(row[column] ?? ''))));
   const rowText = (row: string[], nth: number): string => {
     const colourOf = (column: number) => (marked.includes(column) ? 'yellow' : nth === 0 ? 'dim' : undefined);
     const cells = row.map(
       (cell, column) =>
-        terminal.paint(colourOf(column), cell) + ' '.repeat(Math.max(0, (widths[column] ?? 0) - cell.length)),
+        terminal.paint(colourOf(column), cell) + padded(cell, widths[column] ?? 0).slice(cell.length),
     );
     return `    ${cells.join('  ').trimEnd()}\n`;
   };

@@ -5,6 +5,7 @@ import { BYTE_ORDER_MARK, csvOf } from '../../grading/results';
 import { placeWithCallers } from '../../grading/report';
 import { plain } from '../output';
 import { FOUND, OK, WRONG } from '../status';
+import { padded, widthOf } from '../terminal';
 
 export const STATUS: Record<SearchVerdict, number> = {
   'nothing broke': OK,
@@ -50,7 +51,7 @@ export class Table {
 
   constructor(folders: readonly string[], form: 'text' | 'csv') {
     this.#form = form;
-    this.#widths = [Math.max(6, ...folders.map((folder) => folder.length)), 16, 4, 9, 25, 40];
+    this.#widths = [Math.max(6, ...folders.map((folder) => widthOf(plain(folder)))), 16, 4, 9, 25, 40];
   }
 
   get head(): string {
@@ -76,8 +77,8 @@ export class Table {
     // The sentence of a bug is too long for a table, but a program that was not tried has nothing else to show.
     const last = fault === undefined ? [place, text].filter(Boolean).join(': ') : place;
     const cells = [folder, result, part, schedules, fault, last, bugs];
-    const padded = cells.map((cell, nth) => plain(String(cell ?? '')).padEnd(this.#widths[nth] ?? 0));
-    return `${padded.join('  ').trimEnd()}\n`;
+    const columns = cells.map((cell, nth) => padded(plain(String(cell ?? '')), this.#widths[nth] ?? 0));
+    return `${columns.join('  ').trimEnd()}\n`;
   }
 }
 
