@@ -1,10 +1,11 @@
 /** What a key-value service needs on top of `../lab/overlay.ts`. This does no I/O. */
+import { withHost } from '../host/overlay';
 import type { PreparedPackage } from '../instrument';
 import clerk from '../lab/kvtest1/clerk.go?raw';
 import tester from '../lab/tester1/kv_tester.go?raw';
 import type { Overlay } from '../library-patches';
 
-const PLAYGROUND = import.meta.glob<string>('../lab/playground/kv_*.go', {
+const PLAYGROUND = import.meta.glob<string>(['../lab/playground/kv_*.go', '!**/*_test.go'], {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -13,10 +14,11 @@ const PLAYGROUND = import.meta.glob<string>('../lab/playground/kv_*.go', {
 /** Our files, by their paths in the folder that holds `labrpc`. `prefix` comes before their names in an import. */
 export function filesForService(prefix: string): Overlay {
   const ours = (text: string): string => text.replaceAll('"lab/', `"${prefix}`);
+  const files = Object.entries(PLAYGROUND).map(
+    ([path, text]) => [path.replace('../lab/', ''), text] as const,
+  );
   return {
-    ...Object.fromEntries(
-      Object.entries(PLAYGROUND).map(([path, text]) => [path.replace('../lab/', ''), text]),
-    ),
+    ...withHost(Object.fromEntries(files), `${prefix}playground`),
     'tester1/playground_tester.go': ours(tester),
     'kvtest1/playground_clerk.go': ours(clerk).replace('//go:build ignore', '//go:build go1.21'),
   };

@@ -1,3 +1,7 @@
 module lab
 
 go 1.24
+
+require playground/host v0.0.0
+
+replace playground/host => ../host

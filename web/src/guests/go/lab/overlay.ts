@@ -1,4 +1,5 @@
 /** What to lay over a lab's sources to build its Raft as a guest. This does no I/O. */
+import { withHost } from '../host/overlay';
 import type { PreparedPackage } from '../instrument';
 import type { Overlay } from '../library-patches';
 import labrpc from './labrpc/labrpc.go?raw';
@@ -6,7 +7,7 @@ import annotations from './tester1/annotations.go?raw';
 import names from './tester1/names.go?raw';
 import persister from './tester1/persister.go?raw';
 
-const PLAYGROUND = import.meta.glob<string>(['./playground/*.go', '!./playground/kv_*.go'], {
+const PLAYGROUND = import.meta.glob<string>(['./playground/*.go', '!./playground/kv_*.go', '!**/*_test.go'], {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -18,8 +19,9 @@ export const MAIN = 'playground_main';
 /** Our packages, by their paths in the folder that holds `labrpc`. `prefix` comes before their names in an import. */
 export function overlayOfLab(prefix: string): Overlay {
   const ours = (text: string): string => text.replaceAll('"lab/playground"', `"${prefix}playground"`);
+  const files = Object.entries(PLAYGROUND).map(([path, text]) => [path.replace('./', ''), text] as const);
   return {
-    ...Object.fromEntries(Object.entries(PLAYGROUND).map(([path, text]) => [path.replace('./', ''), text])),
+    ...withHost(Object.fromEntries(files), `${prefix}playground`),
     'labrpc/playground_labrpc.go': ours(labrpc),
     'tester1/playground_annotations.go': annotations,
     'tester1/playground_names.go': names,

@@ -1,7 +1,8 @@
 /** What to lay over a module to build its Raft with a RawNode as a guest. This does no I/O. */
+import { withHost } from '../host/overlay';
 import type { Overlay } from '../library-patches';
 
-const SOURCES = import.meta.glob<string>(['./playground/*.go', './bindings/*.go'], {
+const SOURCES = import.meta.glob<string>(['./playground/*.go', './bindings/*.go', '!**/*_test.go'], {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -25,12 +26,12 @@ export function overlayOfRawNode(binding: Binding, imports: { raft: string; pb: 
     SOURCES[path]!.replace(/"library\/(raft|pb)"/g, (_, name: 'raft' | 'pb') =>
       JSON.stringify(imports[name]),
     );
-  const overlay: Overlay = {
+  const overlay: Record<string, string> = {
     'playground_calls.go': textOf('./bindings/calls.go'),
     'playground_library.go': textOf(`./bindings/${binding === 'tinykv' ? 'tinykv_peers' : 'etcd_logger'}.go`),
     [`${MAIN}/main.go`]: `package main\nimport _ "${imports.raft}/playground"\nfunc main() {}\n`,
   };
   for (const path of Object.keys(SOURCES)) if (path.startsWith('./playground/')) overlay[path] = textOf(path);
   for (const name of BINDINGS[binding]) overlay[`playground/${name}.go`] = textOf(`./bindings/${name}.go`);
-  return overlay;
+  return withHost(overlay, `${imports.raft}/playground`);
 }

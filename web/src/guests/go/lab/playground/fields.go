@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"unsafe"
+
+	"playground/host"
 )
 
 // The simple fields of the Raft are reported for the page. Every run does that, also one of the search, and the host
@@ -53,8 +55,8 @@ func showFields(atCaller bool) {
 	for nth := range shownFields {
 		one := &shownFields[nth]
 		if one.refresh() {
-			changes = append(appendJSON(append(changes, ",["...), one.name), ',')
-			changes = append(appendJSON(changes, one.text(one.in(watched.root))), ']')
+			changes = append(host.AppendValue(append(changes, ",["...), one.name), ',')
+			changes = append(host.AppendValue(changes, one.text(one.in(watched.root))), ']')
 		}
 	}
 	if changes == nil {
@@ -66,7 +68,7 @@ func showFields(atCaller bool) {
 	}
 	changes[0] = '['
 	reportsSinceCollection++
-	write(ofFields, append(appendObject([]byte(`{"fields":`), "changes", raw(append(changes, ']')), "place", at), '}'))
+	host.Write(host.Fields, append(host.AppendObject([]byte(`{"fields":`), "changes", host.Raw(append(changes, ']')), "place", at), '}'))
 }
 
 func (f *shownField) refresh() (hasChanged bool) {

@@ -5,6 +5,8 @@ package playground
 import (
 	"slices"
 	"strings"
+
+	"playground/host"
 )
 
 // This file remembers who has taken each of the Raft's locks, and where, to explain a deadlock.
@@ -85,9 +87,9 @@ func reportHolds(waiter hold, hasAllStacks bool) {
 		if lock := one.awaited(); lock != noLock {
 			awaits = lockNames[lock]
 		}
-		text := appendObject(nil, "lock", lockNames[one.lock], "isRead", one.isRead, "goroutine", int(one.goroutine),
+		text := host.AppendObject(nil, "lock", lockNames[one.lock], "isRead", one.isRead, "goroutine", int(one.goroutine),
 			"place", one.takenAt.place(0), "awaits", awaits)
 		seen, chain = append(seen, nth), append(chain, string(text))
 	}
-	report("held", "holds", raw("["+strings.Join(chain, ",")+"]"), "hasAllStacks", hasAllStacks)
+	report("held", "holds", host.Raw("["+strings.Join(chain, ",")+"]"), "hasAllStacks", hasAllStacks)
 }

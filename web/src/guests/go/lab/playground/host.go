@@ -13,30 +13,10 @@ import (
 	"runtime/debug"
 	"strconv"
 	"strings"
-	"unsafe"
+	_ "unsafe" // for go:linkname
+
+	"playground/host"
 )
-
-// What the host and the guest pass to each other.
-const (
-	ofDatagram = iota
-	ofState
-	ofSnapshot
-	ofStacks
-	ofFields
-	_ // ../../patches/os.go
-	ofWork
-	_ // ../../patches/net.go
-	ofFitOfName
-	ofTypes
-)
-
-//go:wasmimport playground write
-func hostWrite(kind int32, data unsafe.Pointer, size int32)
-
-// hostRead copies up to size bytes, and returns how many there are.
-//
-//go:wasmimport playground read
-func hostRead(kind int32, data unsafe.Pointer, size int32) int32
 
 //go:linkname awaitIdle runtime.playgroundAwaitIdle
 func awaitIdle() int64
@@ -44,74 +24,19 @@ func awaitIdle() int64
 //go:linkname stepBegins runtime.playgroundStepBegins
 func stepBegins()
 
-func write(kind int32, data []byte) {
-	hostWrite(kind, unsafe.Pointer(unsafe.SliceData(data)), int32(len(data)))
-}
-
-func read(kind int32) []byte {
-	data := make([]byte, hostRead(kind, nil, 0))
-	hostRead(kind, unsafe.Pointer(unsafe.SliceData(data)), int32(len(data)))
-	return data
-}
-
 // How well a name fits a meaning.
 const possible, usual = 1, 2
 
 // fitOf asks the core, which has the one list of names for all languages. It looks only at letters.
 func fitOf(meaning, name string) int32 {
-	question := meaning + " " + name
-	return hostRead(ofFitOfName, unsafe.Pointer(unsafe.StringData(question)), int32(len(question)))
+	return int32(host.Ask(host.FitOfName, []byte(meaning+" "+name)))
 }
 
-// raw is a text that is JSON already.
-type raw string
-
-func appendJSON(text []byte, value any) []byte {
-	switch value := value.(type) {
-	case int:
-		return strconv.AppendInt(text, int64(value), 10)
-	case bool:
-		return strconv.AppendBool(text, value)
-	case raw:
-		return append(text, value...)
-	case string:
-		text = append(text, '"')
-		from := len(text)
-		text = append(text, value...)
-		for at, letter := range text[from:] {
-			if letter < ' ' || letter == '"' || letter == '\\' {
-				text[from+at] = '?'
-			}
-		}
-		return append(text, '"')
-	}
-	return append(text, "null"...)
-}
-
-func appendObject(text []byte, keysAndValues ...any) []byte {
-	text = append(text, '{')
-	for nth := 0; nth < len(keysAndValues); nth += 2 {
-		if nth > 0 {
-			text = append(text, ',')
-		}
-		text = appendJSON(append(appendJSON(text, keysAndValues[nth]), ':'), keysAndValues[nth+1])
-	}
-	return append(text, '}')
-}
-
-var (
-	reportsSinceCollection int
-	spareText              []byte
-)
+var reportsSinceCollection int
 
 func report(kind string, keysAndValues ...any) {
 	reportsSinceCollection++
-	text := spareText[:0]
-	spareText = nil
-	text = append(appendJSON(append(text, '{'), kind), ':')
-	text = append(appendObject(text, keysAndValues...), '}')
-	write(ofDatagram, text)
-	spareText = text
+	host.Begin(kind).With(keysAndValues...).End()
 }
 
 // above is what stands above the Raft: the service of service.go, unless the files kv_*.go put a student's in its place.
@@ -160,7 +85,7 @@ func step(hasDatagram int32) float64 {
 		above.beforeStep()
 	}
 	if hasDatagram != 0 {
-		_, wire, _ := strings.Cut(string(read(ofDatagram)), `"wire":"`)
+		_, wire, _ := strings.Cut(string(host.Read(host.Datagram)), `"wire":"`)
 		receive(strings.Split(strings.TrimRight(wire, `"}`), " "))
 	}
 	next := awaitIdle()

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"unsafe"
+
+	"playground/host"
 )
 
 // The files kv_*.go are only built with a student's key-value service. Their reports have the form of ServiceReport in
@@ -164,7 +166,7 @@ func reportWaits() {
 	for _, one := range handlings {
 		open = append(open, "["+strconv.Itoa(one.call)+","+strconv.FormatUint(one.goroutine, 10)+"]")
 	}
-	report("waits", "handlers", raw("["+strings.Join(open, ",")+"]"), "applier", int(kv.applier),
+	report("waits", "handlers", host.Raw("["+strings.Join(open, ",")+"]"), "applier", int(kv.applier),
 		"hasUnread", len(senders) > 0 || kv.applyCh.IsValid() && kv.applyCh.Len() > 0)
 	if poll.isOpen || len(lockWaiters) == 0 {
 		reportStacks(poller)

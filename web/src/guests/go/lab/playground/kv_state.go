@@ -8,6 +8,8 @@ import (
 	"strings"
 	"sync"
 	"unsafe"
+
+	"playground/host"
 )
 
 // This file reads the service's own state, without knowing its types. That state explains a bug, and never accuses.
@@ -181,7 +183,7 @@ const mostItems = 40
 
 func (t table) items() (size int, items []string) {
 	add := func(key, value reflect.Value) {
-		item := appendJSON(append(appendJSON([]byte{'['}, textOfAll(key)), ','), textOfAll(value))
+		item := host.AppendValue(append(host.AppendValue([]byte{'['}, textOfAll(key)), ','), textOfAll(value))
 		items = append(items, string(append(item, ']')))
 	}
 	if t.value.Kind() != reflect.Map {
@@ -212,9 +214,9 @@ func reportTables() {
 	for _, one := range state.tables {
 		size, items := one.items()
 		list := "[" + strings.Join(items, ",") + "]"
-		if text := string(appendJSON([]byte(list), size)); text != state.items[one.name] {
+		if text := string(host.AppendValue([]byte(list), size)); text != state.items[one.name] {
 			state.items[one.name] = text
-			report("table", "name", one.name, "size", size, "items", raw(list))
+			report("table", "name", one.name, "size", size, "items", host.Raw(list))
 		}
 	}
 }

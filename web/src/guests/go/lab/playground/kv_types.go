@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"unsafe"
+
+	"playground/host"
 )
 
 // In the lab's one process, gob knows each type that any server or clerk has ever registered. Solutions rely on that: some
@@ -20,7 +22,7 @@ func watchRegistrations(hook func(name string, value any))
 var (
 	knownTypes = map[string]bool{}
 	// How many bytes of the host's list this process has read.
-	typesRead int32
+	typesRead int
 )
 
 // The first word of an interface is the address of its type.
@@ -31,17 +33,17 @@ func shareTypes() {
 		if !knownTypes[name] {
 			knownTypes[name] = true
 			address := (*interfaceWords)(unsafe.Pointer(&value)).typeAddress
-			write(ofTypes, []byte(strconv.Itoa(int(address))+" "+name+"\n"))
+			host.Write(host.Types, []byte(strconv.Itoa(int(address))+" "+name+"\n"))
 		}
 	})
 }
 
 func learnTypes() {
-	if hostRead(ofTypes, nil, 0) == typesRead {
+	if host.Ask(host.Types, nil) == typesRead {
 		return
 	}
-	list := read(ofTypes)
-	typesRead = int32(len(list))
+	list := host.Read(host.Types)
+	typesRead = len(list)
 	for _, line := range strings.Split(string(list), "\n") {
 		if address, name, is := strings.Cut(line, " "); is && !knownTypes[name] {
 			knownTypes[name] = true

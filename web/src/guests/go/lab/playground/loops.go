@@ -6,6 +6,8 @@ import (
 	"runtime"
 	"time"
 	_ "unsafe" // for go:linkname
+
+	"playground/host"
 )
 
 // Virtual time only passes while all goroutines wait. This file lets time pass for a loop that polls, and reports a
@@ -83,7 +85,7 @@ func Loop() {
 	}
 	if rounds++; rounds%64 == 0 {
 		bytes := allocated()
-		work += int(hostRead(ofWork, nil, 0)) + int((bytes-countedBytes)/bytesPerWork)
+		work += host.Ask(host.Work, nil) + int((bytes-countedBytes)/bytesPerWork)
 		countedBytes = bytes
 	}
 	if rounds%4096 == 0 && !holdsLock(own.id) {

@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"strings"
 	_ "unsafe" // for go:linkname
+
+	"playground/host"
 )
 
 const noPlace = -1
@@ -66,11 +68,11 @@ func placeOf(callers stack, breaks int) int {
 	id, lines := len(places), []string{}
 	places[callers] = id
 	for _, frame := range ownFrames(callers) {
-		line := appendObject(nil, "file", fileOf(frame), "line", frame.Line-breaks, "function", shortName(frame.Function))
+		line := host.AppendObject(nil, "file", fileOf(frame), "line", frame.Line-breaks, "function", shortName(frame.Function))
 		breaks = 0
 		lines = append(lines, string(line))
 	}
-	report("place", "id", id, "lines", raw("["+strings.Join(lines, ",")+"]"))
+	report("place", "id", id, "lines", host.Raw("["+strings.Join(lines, ",")+"]"))
 	return id
 }
 

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"playground/host"
 )
 
 // Peer is the lab's ClientEnd.
@@ -117,19 +119,19 @@ func handle(id, from int, called, text string) {
 		ahead[goroutine] = request{from, term, handler, asked}
 	}
 	handler.call.Call([]reflect.Value{args.Elem(), reply})
-	handled := append(appendJSON([]byte{'['}, observeBeforeMessage(noPlace)), ',')
-	handled = append(appendJSON(handled, watched.cuts != cuts), ']')
+	handled := append(host.AppendValue([]byte{'['}, observeBeforeMessage(noPlace)), ',')
+	handled = append(host.AppendValue(handled, watched.cuts != cuts), ']')
 	delete(ahead, goroutine)
 	checkSent(reply.Interface(), handler.firstLine())
 	wire := "reply " + strconv.Itoa(id) + " " + encode(reply.Interface())
 	report("reply", "to", from, "method", handler.name, "args", asked, "reply", summary(reply.Interface(), false, true), "place", handler.firstLine(),
-		"handled", raw(handled), "wire", wire)
+		"handled", host.Raw(handled), "wire", wire)
 }
 
 type request struct {
 	from, term int
 	handler    *handler
-	args       raw
+	args       host.Raw
 }
 
 // The open requests whose term was above the Raft's when they arrived, by the goroutine of their handler.
@@ -158,7 +160,7 @@ func termOfArgs(args reflect.Value) (term int, has bool) {
 //
 // A reply may qualify its yes in a string, a slice or an inner struct. Those go into one more number, so that such a reply
 // differs from a plain yes. That number is negative, and so is never taken for an index.
-func summary(message any, isPreVote, isReply bool) raw {
+func summary(message any, isPreVote, isReply bool) host.Raw {
 	var numbers, flags []any
 	var others []byte
 	var command any
@@ -193,7 +195,7 @@ func summary(message any, isPreVote, isReply bool) raw {
 	if isPreVote {
 		flags = append(flags, "prevote", true)
 	}
-	return raw(appendObject(nil, "numbers", raw(appendObject(nil, numbers...)), "flags", raw(appendObject(nil, flags...)), "command", command))
+	return host.Raw(host.AppendObject(nil, "numbers", host.Raw(host.AppendObject(nil, numbers...)), "flags", host.Raw(host.AppendObject(nil, flags...)), "command", command))
 }
 
 // appendContent appends a text that is the same for equal values. Of a map it has only the size.

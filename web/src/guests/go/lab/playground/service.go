@@ -11,6 +11,8 @@ import (
 	"slices"
 	"time"
 	_ "unsafe" // for go:linkname
+
+	"playground/host"
 )
 
 // Raft is what the service needs of the result of Make.
@@ -65,10 +67,10 @@ func peersOf(replicas int) []*Peer {
 
 // loadDisk returns a Persister with what an earlier process has saved, if Make takes one.
 func loadDisk() (persister reflect.Value) {
-	snapshot := fromDisk(ofSnapshot)
+	snapshot := fromDisk(host.Snapshot)
 	if takesPersister() {
 		persister = reflect.New(maker.Type().In(2).Elem())
-		persister.Interface().(interface{ PlaygroundRestore(state, snapshot []byte) }).PlaygroundRestore(fromDisk(ofState), snapshot)
+		persister.Interface().(interface{ PlaygroundRestore(state, snapshot []byte) }).PlaygroundRestore(fromDisk(host.State), snapshot)
 	}
 	saved.snapshot, saved.index = snapshot, indexOf(snapshot)
 	report("boots", "snapshot", saved.index)
@@ -202,15 +204,15 @@ var saved struct {
 }
 
 // The Persister of 2020 keeps nil apart from empty bytes. So on disk, one byte follows all that is not nil.
-func toDisk(kind int32, data []byte) {
+func toDisk(kind host.Kind, data []byte) {
 	if data != nil {
 		data = append(slices.Clip(data), 0)
 	}
-	write(kind, data)
+	host.Write(kind, data)
 }
 
-func fromDisk(kind int32) []byte {
-	if data := read(kind); len(data) > 0 {
+func fromDisk(kind host.Kind) []byte {
+	if data := host.Read(kind); len(data) > 0 {
 		return data[:len(data)-1]
 	}
 	return nil
@@ -222,8 +224,8 @@ func Save(state, snapshot []byte) {
 	if !takesPersister() {
 		return
 	}
-	toDisk(ofState, state)
-	toDisk(ofSnapshot, snapshot)
+	toDisk(host.State, state)
+	toDisk(host.Snapshot, snapshot)
 	saved.size = len(state)
 	isNew := !bytes.Equal(snapshot, saved.snapshot)
 	if isNew {
@@ -298,6 +300,6 @@ func reportStacks(waiter hold) { reportHolds(waiter, writeStacks()) }
 func writeStacks() (hasAll bool) {
 	stacks := make([]byte, 2<<20)
 	size := runtime.Stack(stacks, true)
-	write(ofStacks, stacks[:size])
+	host.Write(host.Stacks, stacks[:size])
 	return size < len(stacks)
 }

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"unsafe"
+
+	"playground/host"
 )
 
 // Raft's variables are guessed from their names. The simulator tests each guess in the baseline run.
@@ -463,16 +465,16 @@ func (v *variables) report(place int) {
 		if nth > 0 {
 			added = append(added, ',')
 		}
-		added = append(appendJSON(append(appendJSON(append(added, '['), one.term), ','), one.command), ']')
+		added = append(host.AppendValue(append(host.AppendValue(append(added, '['), one.term), ','), one.command), ']')
 	}
 	lines := []byte{'['}
 	for _, line := range v.lines {
-		lines = append(appendJSON(lines, line), ',')
+		lines = append(host.AppendValue(lines, line), ',')
 	}
 	lines[len(lines)-1] = ']'
 	v.reported.end = v.end.integerIn(v.root)
 	report("state", "term", v.values[0], "role", v.values[1], "vote", v.values[2], "commit", v.values[3],
-		"end", v.reported.end, "kept", v.kept, "added", raw(append(added, ']')), "place", place, "lines", raw(lines))
+		"end", v.reported.end, "kept", v.kept, "added", host.Raw(append(added, ']')), "place", place, "lines", host.Raw(lines))
 	v.reported.values, v.reported.snapshot, v.reported.length = v.values, saved.index, len(v.entries)
 	v.writer, v.wasWrittenUnlocked, v.hasUnreportedSave, v.uncut = nobody, false, false, nil
 	v.forgetLines()

@@ -2,6 +2,8 @@
 
 package playground
 
+import "playground/host"
+
 type entry struct {
 	index, term uint64
 	// The command, or the change in words.
@@ -69,7 +71,7 @@ func (d *disk) compact(index uint64) {
 	if index > d.base.index && index <= min(d.applied, d.last()) {
 		d.base, d.log = entry{index: index, term: d.termAt(index)}, d.log[index-d.base.index:]
 		if settings.traces {
-			begin("compacted").number("index", index).end()
+			host.Begin("compacted").Number("index", index).End()
 		}
 	}
 }

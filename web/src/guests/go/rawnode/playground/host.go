@@ -12,18 +12,9 @@ import (
 	"strconv"
 	"strings"
 	"unsafe"
+
+	"playground/host"
 )
-
-// The host's number for datagrams and reports.
-const ofDatagram = 0
-
-//go:wasmimport playground write
-func hostWrite(kind int32, data unsafe.Pointer, size int32)
-
-// hostRead copies up to size bytes, and returns how many there are.
-//
-//go:wasmimport playground read
-func hostRead(kind int32, data unsafe.Pointer, size int32) int32
 
 //go:linkname reseedRuntime runtime.playgroundReseed
 func reseedRuntime(seed uint64)
@@ -71,8 +62,7 @@ func boot(_, _, _ int32, _ uint32, _, _ int32) {}
 //
 //go:wasmexport step
 func step(int32) (ticks float64) {
-	input := make([]byte, hostRead(ofDatagram, nil, 0))
-	hostRead(ofDatagram, unsafe.Pointer(&input[0]), int32(len(input)))
+	input := host.Read(host.Datagram)
 	words := strings.Split(unsafe.String(&input[0], len(input)), " ")
 	id := number(words[0])
 	defer endLoop()
@@ -97,10 +87,10 @@ func start(id uint64, seed string, words []string) {
 		if settings.probes {
 			part := implementedPart()
 			settings.startsEmpty = settings.startsEmpty || part == "2A"
-			if report := begin("library").text("name", library); part == "" {
-				report.end()
+			if report := host.Begin("library").Text("name", library); part == "" {
+				report.End()
 			} else {
-				report.text("part", part).end()
+				report.Text("part", part).End()
 			}
 		}
 		found()

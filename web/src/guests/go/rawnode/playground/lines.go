@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	raft "library/raft"
+
+	"playground/host"
 )
 
 // This file finds the line behind each change and message, and what the page shows of a node. It reads private fields
@@ -133,7 +135,7 @@ func assigned(fields string, breaks int) {
 		for id := uint64(1); id < mostIDs; id++ {
 			if match, isKnown := n.raft.match(id); isKnown && match != n.lastMatches[id] {
 				n.lastMatches[id] = match
-				begin("matches").number("follower", id).number("index", match).json("place", here()).end()
+				host.Begin("matches").Number("follower", id).Number("index", match).JSON("place", here()).End()
 			}
 		}
 	}
@@ -157,8 +159,8 @@ func (n *node) takeLines() string {
 	}
 	l := n.lines
 	n.lines = lines{applied: l.applied, read: l.read, transferee: l.transferee}
-	all := object("{").json("term", l.term).json("role", l.role).json("vote", l.vote).json("commit", l.commit)
-	return all.json("cut", l.cut).json("written", l.written).json("snapshot", l.snapshot).json("unvoted", l.unvoted).closed()
+	all := host.NewObject().JSON("term", l.term).JSON("role", l.role).JSON("vote", l.vote).JSON("commit", l.commit)
+	return all.JSON("cut", l.cut).JSON("written", l.written).JSON("snapshot", l.snapshot).JSON("unvoted", l.unvoted).Closed()
 }
 
 // show reports the variables of a node, if they have changed.
@@ -166,32 +168,32 @@ func (n *node) show() {
 	if n.raft == nil {
 		return
 	}
-	now, d, progress := n.raft.status(), n.disk, object("{")
-	fields := object("{").text("Term", fmt.Sprint(now.term)).text("Vote", fmt.Sprint(now.vote))
-	fields = fields.text("Lead", fmt.Sprint(now.lead)).text("Commit", fmt.Sprint(now.commit))
-	fields = fields.text("Applied", fmt.Sprint(d.applied)).text("FirstIndex", fmt.Sprint(d.base.index+1))
-	fields = fields.text("LastIndex", fmt.Sprint(d.last())).text("Voters", fmt.Sprint(d.machine.voters.ids()))
+	now, d, progress := n.raft.status(), n.disk, host.NewObject()
+	fields := host.NewObject().Text("Term", fmt.Sprint(now.term)).Text("Vote", fmt.Sprint(now.vote))
+	fields = fields.Text("Lead", fmt.Sprint(now.lead)).Text("Commit", fmt.Sprint(now.commit))
+	fields = fields.Text("Applied", fmt.Sprint(d.applied)).Text("FirstIndex", fmt.Sprint(d.base.index+1))
+	fields = fields.Text("LastIndex", fmt.Sprint(d.last())).Text("Voters", fmt.Sprint(d.machine.voters.ids()))
 	if forwardsProposals {
-		fields = fields.text("VotersOutgoing", fmt.Sprint(d.machine.outgoing.ids()))
-		fields = fields.text("Learners", fmt.Sprint(d.machine.learners.ids()))
+		fields = fields.Text("VotersOutgoing", fmt.Sprint(d.machine.outgoing.ids()))
+		fields = fields.Text("Learners", fmt.Sprint(d.machine.learners.ids()))
 	}
 	transferee := numberIn(n.transferee)
-	fields = fields.text("leadTransferee", fmt.Sprint(transferee))
+	fields = fields.Text("leadTransferee", fmt.Sprint(transferee))
 	if now.role == leader {
 		all := n.raft.progress()
 		for id := uint64(1); id < mostIDs; id++ {
 			if text, has := all[id]; has {
-				progress = progress.text(fmt.Sprint(id), text)
+				progress = progress.Text(fmt.Sprint(id), text)
 			}
 		}
 	}
 	if shown := string(fields) + string(progress); shown != n.shown {
 		n.shown = shown
-		report := begin("shows").json("fields", fields.closed()).json("progress", progress.closed())
+		report := host.Begin("shows").JSON("fields", fields.Closed()).JSON("progress", progress.Closed())
 		if transferee != 0 {
-			report = report.number("transferee", transferee).json("place", n.lines.transferee)
+			report = report.Number("transferee", transferee).JSON("place", n.lines.transferee)
 		}
-		report.end()
+		report.End()
 	}
 }
 
@@ -208,7 +210,7 @@ func place(breaks int) string {
 	if known, is := places[callers]; is {
 		return known
 	}
-	var own []object
+	var own []host.Object
 	for frames, more := runtime.CallersFrames(callers[:]), true; more; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
@@ -219,7 +221,7 @@ func place(breaks int) string {
 		if file := path.Base(frame.File); isOwn && !strings.HasPrefix(file, "playground_") {
 			// All messages pass through send, so its caller says more.
 			if name != "send" || own != nil {
-				own = append(own, object("{").text("file", file).number("line", uint64(frame.Line-breaks)).text("function", name))
+				own = append(own, host.NewObject().Text("file", file).Number("line", uint64(frame.Line-breaks)).Text("function", name))
 			}
 			breaks = 0
 		}
@@ -227,9 +229,9 @@ func place(breaks int) string {
 	if own != nil {
 		var above []string
 		for _, caller := range own[1:] {
-			above = append(above, caller.closed())
+			above = append(above, caller.Closed())
 		}
-		places[callers] = own[0].json("callers", list(above)).closed()
+		places[callers] = own[0].JSON("callers", host.List(above)).Closed()
 	}
 	return places[callers]
 }
@@ -248,7 +250,7 @@ func watchRaft() {
 		}
 	}
 	raft.PlaygroundSpins = func() {
-		begin("spins").json("place", place(0)).end()
+		host.Begin("spins").JSON("place", place(0)).End()
 		spins = true
 		panic("the loop never ends")
 	}

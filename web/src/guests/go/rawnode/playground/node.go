@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"playground/host"
 )
 
 // What a message is for, whatever its library calls it.
@@ -115,20 +117,20 @@ func (n *node) receive(words []string) {
 }
 
 func (n *node) open() {
-	begin("opens").number("applied", n.disk.applied).end()
+	host.Begin("opens").Number("applied", n.disk.applied).End()
 	n.reportMembers()
 	n.raft = newRawNode(n.id, n.disk)
 	if settings.traces {
 		withoutDraws(n.watch)
 	}
 	n.reportState(&ready{})
-	begin("opened").end()
+	host.Begin("opened").End()
 	n.drain()
 }
 
 func (n *node) end() {
 	n.raft, n.hasEnded = nil, true
-	begin("ends").end()
+	host.Begin("ends").End()
 }
 
 func (n *node) step(nth uint64) {
@@ -188,7 +190,7 @@ func (n *node) propose(command string) {
 }
 
 func (n *node) refuse(command, why string) {
-	begin("refused").text("command", command).text("why", why).end()
+	host.Begin("refused").Text("command", command).Text("why", why).End()
 }
 
 // obey carries out what an operator asks for.
@@ -242,7 +244,7 @@ func (n *node) drain() {
 			n.send(m, request)
 		}
 		for _, read := range rd.reads {
-			begin("read").text("context", read.context).number("index", read.index).json("place", n.lines.read).end()
+			host.Begin("read").Text("context", read.context).Number("index", read.index).JSON("place", n.lines.read).End()
 		}
 		for _, e := range rd.committed {
 			if n.apply(e); n.raft == nil {
@@ -286,29 +288,29 @@ func (n *node) send(m message, request *message) {
 	if m.kind == ofSnapshot && reportsSnapshots {
 		n.sentSnapshots = append(n.sentSnapshots, m.to)
 	}
-	report := begin("sends").number("number", uint64(len(messages)+1)).number("to", m.to).text("name", m.name)
-	report = report.text("kind", m.kind).number("term", m.term).number("index", m.index).json("place", place)
+	report := host.Begin("sends").Number("number", uint64(len(messages)+1)).Number("to", m.to).Text("name", m.name)
+	report = report.Text("kind", m.kind).Number("term", m.term).Number("index", m.index).JSON("place", place)
 	if m.rejects {
-		report = report.flag("rejects", true)
+		report = report.Flag("rejects", true)
 	}
 	if m.command != "" {
-		report = report.text("command", m.command)
+		report = report.Text("command", m.command)
 	}
 	if request != nil && request.from == m.to && (m.kind == ofVoteResponse || m.kind == ofAppendResponse) {
-		asked := object("{").text("kind", request.kind).number("term", request.term).number("index", request.index)
-		report = report.json("request", asked.flag("hasEntries", request.hasEntries).text("command", request.command).closed())
+		asked := host.NewObject().Text("kind", request.kind).Number("term", request.term).Number("index", request.index)
+		report = report.JSON("request", asked.Flag("hasEntries", request.hasEntries).Text("command", request.command).Closed())
 	}
 	if settings.traces {
-		report = report.text("body", bodyOf(m.own))
+		report = report.Text("body", bodyOf(m.own))
 	}
-	report.end()
+	report.End()
 	m.from, m.own = n.id, nil
 	messages = append(messages, m)
 }
 
 func (n *node) apply(e entry) {
 	d := n.disk
-	begin("applies").json("entry", e.json()).json("place", n.lines.applied).end()
+	host.Begin("applies").JSON("entry", e.json()).JSON("place", n.lines.applied).End()
 	if e.index <= d.applied {
 		return
 	} else if e.index > d.applied+1 {
@@ -336,13 +338,13 @@ func (n *node) apply(e entry) {
 }
 
 func (e entry) json() string {
-	return object("{").number("index", e.index).number("term", e.term).text("text", e.text).closed()
+	return host.NewObject().Number("index", e.index).Number("term", e.term).Text("text", e.text).Closed()
 }
 
 func (n *node) reportMembers() {
 	m := n.disk.machine
-	report := begin("members").number("voters", uint64(m.voters)).number("outgoing", uint64(m.outgoing))
-	report.number("learners", uint64(m.learners)).number("removed", uint64(m.removed)).number("version", m.version).end()
+	report := host.Begin("members").Number("voters", uint64(m.voters)).Number("outgoing", uint64(m.outgoing))
+	report.Number("learners", uint64(m.learners)).Number("removed", uint64(m.removed)).Number("version", m.version).End()
 }
 
 // reportState tells what the Raft has in memory and what was just saved, if any of it is new.
@@ -353,20 +355,20 @@ func (n *node) reportState(rd *ready) {
 		return
 	}
 	n.reported, n.lastInRaft, n.hasReported = now, last, true
-	report := begin("state").number("term", now.term).number("vote", now.vote).number("commit", now.commit)
-	report = report.text("role", now.role).number("last", last)
+	report := host.Begin("state").Number("term", now.term).Number("vote", now.vote).Number("commit", now.commit)
+	report = report.Text("role", now.role).Number("last", last)
 	if hard := rd.hard; hard != (hardState{}) {
-		report = report.json("saved", object("{").number("term", hard.term).number("vote", hard.vote).number("commit", hard.commit).closed())
+		report = report.JSON("saved", host.NewObject().Number("term", hard.term).Number("vote", hard.vote).Number("commit", hard.commit).Closed())
 	}
 	if rd.snapshot.index > 0 {
-		report = report.json("snapshot", rd.snapshot.json())
+		report = report.JSON("snapshot", rd.snapshot.json())
 	}
 	if len(rd.entries) > 0 {
 		entries := make([]string, len(rd.entries))
 		for nth, e := range rd.entries {
 			entries[nth] = e.json()
 		}
-		report = report.json("entries", list(entries))
+		report = report.JSON("entries", host.List(entries))
 	}
-	report.json("lines", n.takeLines()).end()
+	report.JSON("lines", n.takeLines()).End()
 }
