@@ -1,11 +1,9 @@
 /** The parts of the workbench that only a Raft in Go has. */
 import { adopt } from '../../adopt';
-import type { Goroutine } from '../../engine/pkg/raft_playground.js';
 import { DEBUG_OFF } from '../../share/builds';
 import type { SharedProgram } from '../../share/shared-program';
 import { tab } from '../draft';
 import css from './go.css?inline';
-import { PlaceLink } from '../walk/place';
 import { build } from './served';
 
 adopt(css);
@@ -36,12 +34,4 @@ export function BuildState({ program: { files } }: { program: SharedProgram }) {
       )}
     </div>
   );
-}
-
-export function Goroutines({ all }: { all: readonly Goroutine[] }) {
-  return all.map(({ state, place }, nth) => (
-    <span key={nth} class="finding-place">
-      A goroutine waits in {state} at <PlaceLink place={place} />
-    </span>
-  ));
 }

@@ -1,0 +1,161 @@
+/** Draws the report of a bug, below its title. `cli/search/bug-text.ts` prints the same report. */
+import type { ComponentChildren } from 'preact';
+import { adopt } from '../../adopt';
+import type { Excerpt, LogTable } from '../../engine/pkg/raft_playground.js';
+import type { Place } from '../../engine/playback/events';
+import { followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
+import { MAY_FOLLOW } from '../../grading/report';
+import { count } from '../../ui/format';
+import css from './report-view.css?inline';
+
+adopt(css);
+
+/** Shows a place as a link to its code. */
+type LinkTo = (place: Place) => ComponentChildren;
+
+interface Props {
+  report: ShownReport;
+  /** The findings that came after this bug. */
+  later?: { name: string; text: string }[];
+  linkTo: LinkTo;
+  /** Shows this moment of the run, in µs. */
+  onGoTo(at: number): void;
+  /** Stands in for the source if the bug has no line. */
+  children?: ComponentChildren;
+}
+
+export function ReportView({ report, later = [], linkTo, onGoTo, children }: Props) {
+  const { title, headline, excerpts, facts, goroutines, rule, manual, cluster, events, logs, notes } = report;
+  return (
+    <div class="bug-report">
+      <p class="bug-headline">{headline}</p>
+      {excerpts.map((excerpt, nth) => (
+        <Source key={nth} excerpt={excerpt} linkTo={linkTo} />
+      ))}
+      <Facts all={facts} linkTo={linkTo} />
+      {excerpts.length === 0 ? children : null}
+      {goroutines.map(({ state, place }, nth) => (
+        <span key={nth} class="finding-place">
+          A goroutine waits in {state} at {linkTo(place)}
+        </span>
+      ))}
+      <p class="bug-rule">
+        {rule}{' '}
+        <a href={`manual/${manual}`} target="_blank">
+          More in the manual
+        </a>
+      </p>
+      <h4>
+        What happened <small>{cluster}</small>
+      </h4>
+      <ol>
+        {events.map(({ at, kind, text }, nth) => (
+          <li key={nth} class={kind === 'bug' ? 'broke' : kind === 'consequence' ? 'harm' : kind}>
+            <button class="go" title="Go to this moment" onClick={() => onGoTo(at)}>
+              {count(Math.round(at / 1000))} ms
+            </button>
+            {/* The headline has the bug's sentence. */}
+            <span>{kind === 'bug' ? title : text}</span>
+          </li>
+        ))}
+      </ol>
+      {logs ? <Logs table={logs} /> : null}
+      {notes.map((note) => (
+        <p key={note} class="quiet-text">
+          {note}
+        </p>
+      ))}
+      {later.length > 0 ? (
+        <details class="quiet-text finding-later">
+          <summary>Later findings: {later.map(({ name }) => name).join(', ')}</summary>
+          <p>{MAY_FOLLOW}</p>
+          {later.map(({ name, text }) => (
+            <p key={name}>
+              <b>{name}:</b> {text}
+            </p>
+          ))}
+        </details>
+      ) : null}
+    </div>
+  );
+}
+
+const Facts = ({ all, sentAt, linkTo }: { all: string[]; sentAt?: Place | undefined; linkTo: LinkTo }) =>
+  all.length === 0 ? null : (
+    <ul class="bug-facts">
+      {all.map((fact, nth) => (
+        <li key={nth}>{fact}</li>
+      ))}
+      {sentAt ? <li>The message was sent at {linkTo(sentAt)}</li> : null}
+    </ul>
+  );
+
+function Source({ excerpt, linkTo }: { excerpt: Excerpt; linkTo: LinkTo }) {
+  const { intro, place, lines, label, facts, sentAt } = excerpt;
+  return (
+    <>
+      {intro === undefined ? null : <p>{intro}</p>}
+      <figure class="bug-source">
+        <figcaption class="finding-place">{linkTo(place)}</figcaption>
+        {lines.length > 0 ? (
+          <pre tabIndex={0} role="group" aria-label={`The code around line ${place.line}`}>
+            {lines.map(({ number, text }, nth) => {
+              const Line = number === place.line ? 'mark' : 'span';
+              return (
+                <Line key={number} data-line={number} data-gap={followsGap(lines, nth) || undefined}>
+                  {`${text}\n`}
+                </Line>
+              );
+            })}
+          </pre>
+        ) : null}
+        {label === undefined ? null : (
+          <p>
+            <b>Line {place.line}:</b> {label}
+          </p>
+        )}
+      </figure>
+      <Facts all={facts} sentAt={sentAt} linkTo={linkTo} />
+    </>
+  );
+}
+
+function Logs({ table }: { table: LogTable }) {
+  const { head, rows, marked } = table;
+  const classOf = (column: number) => (marked.includes(column) ? 'marked' : undefined);
+  return (
+    <>
+      <h4>All replicas at the moment of the bug</h4>
+      <div class="bug-logs" tabIndex={0} role="group" aria-label="The state and the log of each replica">
+        <table>
+          <thead>
+            <tr>
+              {head.map((cell, column) =>
+                cell === '' ? (
+                  <td key={column} />
+                ) : (
+                  <th key={column} scope="col" class={classOf(column)}>
+                    {cell}
+                  </th>
+                ),
+              )}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(([name, ...cells]) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                {cells.map((cell, nth) => (
+                  <td key={nth} class={classOf(nth + 1)}>
+                    {cell}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {hasEntries(table) ? <p class="quiet-text">{LOGS_LEGEND}</p> : null}
+    </>
+  );
+}
