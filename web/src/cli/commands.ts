@@ -6,7 +6,7 @@ import { grade } from './grade/grade';
 import { gradescope } from './teach/gradescope';
 import { lin } from './lin/lin';
 import { merge } from './teach/merge';
-import { open } from './lab/open';
+import { open } from './go/open';
 import { puzzle } from './puzzle';
 import { run } from './runs/run';
 import { search } from './search/search';

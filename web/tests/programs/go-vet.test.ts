@@ -1,29 +1,81 @@
-/** Our Go around a RawNode only compiles inside a library, so `cargo xtask lint` cannot vet it. */
+/** Some of our Go only compiles inside a library or inside Go itself, so `cargo xtask lint` cannot check it. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { FOR_WASM } from '../../src/cli/go/build';
+import { overlayOfGo, type Overlay } from '../../src/guests/go/library-patches';
 import { overlayOfRawNode } from '../../src/guests/go/rawnode/overlay';
 import { writeRawNode } from './rawnode-folders';
 
 const top = mkdtempSync(join(tmpdir(), 'raft-vet-'));
 afterAll(() => rmSync(top, { recursive: true }));
 
+const ownGo = (path: string): string =>
+  readFileSync(new URL(`../../src/guests/go/${path}`, import.meta.url), 'utf8');
+
+function write(folder: string, files: Overlay): void {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text ?? '');
+  }
+}
+
+/** Returns what Go prints, and throws if it fails. */
+function go(args: string[], cwd: string, more: NodeJS.ProcessEnv = {}): string {
+  const env = { ...process.env, GOPROXY: 'off', CGO_ENABLED: '0', ...more };
+  const { stdout, stderr, status } = spawnSync('go', args, { cwd, env, encoding: 'utf8' });
+  if (status !== 0) throw new Error(stdout + stderr);
+  return stdout + stderr;
+}
+
 test.each([
   ['tinykv', 'tinykv', '/raft', '/proto/pkg/eraftpb'],
   ['etcd 3.6', 'etcd', '', '/raftpb'],
-] as const)('the application for %s passes go vet', (binding, library, raft, messages) => {
+] as const)('the application for %s passes go vet and its own tests', (binding, library, raft, messages) => {
   const [root, module] = [join(top, library), `example.com/${library}`];
   writeRawNode(root, library);
   const cwd = join(root, raft);
-  const ours = overlayOfRawNode(binding, { raft: module + raft, pb: module + messages });
-  for (const [path, text] of Object.entries(ours)) {
-    mkdirSync(dirname(join(cwd, path)), { recursive: true });
-    writeFileSync(join(cwd, path), text ?? '');
-  }
-  const env = { ...process.env, ...FOR_WASM, GOPROXY: 'off' };
-  const { stderr, status } = spawnSync('go', ['vet', '.', './playground'], { cwd, env, encoding: 'utf8' });
-  expect([stderr, status]).toEqual(['', 0]);
+  write(cwd, {
+    ...overlayOfRawNode(binding, { raft: module + raft, pb: module + messages }),
+    'playground/host/calls_native.go': ownGo('host/calls_native.go'),
+    'playground/disk_test.go': ownGo('rawnode/playground/disk_test.go'),
+  });
+  expect(go(['vet', '.', './playground'], cwd)).toBe('');
+  expect(go(['test', './playground'], cwd)).toMatch(/^ok /);
+});
+
+test('the file that etcd 3.7 needs beside those of 3.6 passes go vet', () => {
+  const cwd = join(top, 'pointers');
+  write(cwd, {
+    'go.mod':
+      'module library\ngo 1.24\nrequire google.golang.org/protobuf v1.0.0\nreplace google.golang.org/protobuf => ./protobuf\n',
+    'pointers.go': ownGo('rawnode/bindings/etcd_pointers.go'),
+    'must.go': 'package playground\nfunc must(error) {}\n',
+    'pb/pb.go': `package pb
+type (Entry struct{}; HardState struct{}; ConfState struct{}; Snapshot struct{}; ConfChangeType int32)
+type ConfChangeSingle struct { Type *ConfChangeType; NodeId *uint64 }
+func (s *ConfChangeSingle) GetNodeId() uint64 { return *s.NodeId }`,
+    'protobuf/go.mod': 'module google.golang.org/protobuf\ngo 1.24\n',
+    'protobuf/proto/proto.go': `package proto
+type Message any
+func Marshal(Message) ([]byte, error) { return nil, nil }
+func Unmarshal([]byte, Message) error { return nil }
+func Size(Message) int { return 0 }`,
+  });
+  expect(go(['vet', '.'], cwd)).toBe('');
+});
+
+test('our patches of Go’s library pass go vet', () => {
+  const library = join(go(['env', 'GOROOT'], top).trim(), 'src');
+  const overlay = overlayOfGo((path) => readFileSync(join(library, path), 'utf8'))!;
+  const copies = join(top, 'patched');
+  const paths = Object.keys(overlay);
+  const Replace = Object.fromEntries(paths.map((path) => [join(library, path), join(copies, path)]));
+  write(copies, { ...overlay, 'overlay.json': JSON.stringify({ Replace }) });
+  const packages = [...new Set(paths.map((path) => dirname(path)))];
+  // A patch returns early from a function of Go's, and Go does not check its own runtime for unsafe pointers.
+  const options = ['-unreachable=false', '-unsafeptr=false', '-overlay', join(copies, 'overlay.json')];
+  expect(go(['vet', ...options, ...packages], top, FOR_WASM)).toBe('');
 });

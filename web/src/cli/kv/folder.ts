@@ -2,7 +2,8 @@
 import { stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { reading } from '../files';
-import { besideLabrpc, raftNear, readLab, sourcesOf, type LabOnDisk, type Sources } from '../lab/folder';
+import { sourcesOf, type Sources } from '../go/sources';
+import { besideLabrpc, raftNear, readLab, type LabOnDisk } from '../lab/folder';
 import { Failure } from '../status';
 
 /** The lab's server without Raft has a function of this name too, but that takes no `maxraftstate`. */

@@ -4,61 +4,17 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isSource } from '../../guests/program-files';
 import { beginningOf, reading } from '../files';
+import { readFolder, sourcesOf, type Folder, type Sources } from '../go/sources';
 import { Failure } from '../status';
 
 /** How far below a repository's root the Raft may be. */
 const DEPTH = 4;
 /** How far below the Raft's parent folder a service may be, as `kvraft1/rsm` is. */
 const DEPTH_OF_SERVICE = 3;
-const SKIPPED = /^(\.|node_modules$|vendor$)/;
-/** Go ignores names that begin with a dot or an underscore. */
-const GO_SOURCE = /^[^._].*(?<!_test)\.go$/;
 const USUAL_NAME = /^raft1?$/;
 
 export const LOOKED_FOR =
   'The search runs the Go of MIT’s 6.824 or 6.5840, and looks for func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg), with or without the Persister.';
-
-export type Sources = Record<string, string>;
-
-interface Folder {
-  path: string;
-  /** The Go files without tests, by name. */
-  sources: Sources;
-  otherFiles: string[];
-  folders: string[];
-  /** Why the folder, or one of its Go files, cannot be read. */
-  failure?: Failure;
-}
-
-async function readFolder(path: string): Promise<Folder> {
-  const folder: Folder = { path, sources: {}, otherFiles: [], folders: [] };
-  const orNothing = <T>(name: string, work: () => Promise<T>): Promise<T | undefined> =>
-    reading(name, work).catch((failure: unknown) => void (folder.failure ??= failure as Failure));
-  const entries = (await orNothing(path, () => readdir(path, { withFileTypes: true }))) ?? [];
-  for (const entry of entries.sort((one, other) => (one.name < other.name ? -1 : 1))) {
-    const inner = join(path, entry.name);
-    const what = entry.isSymbolicLink() ? await stat(inner).catch(() => entry) : entry;
-    if (what.isDirectory()) {
-      if (!SKIPPED.test(entry.name)) folder.folders.push(inner);
-    } else if (GO_SOURCE.test(entry.name)) {
-      const text = await orNothing(inner, async () => {
-        // Reading a pipe would never end.
-        if (!(await stat(inner)).isFile()) throw new Error('it is not a file');
-        return readFile(inner, 'utf8');
-      });
-      if (text !== undefined) folder.sources[entry.name] = text;
-    } else if (what.isFile()) folder.otherFiles.push(inner);
-  }
-  return folder;
-}
-
-/** The Go files of a package without tests. A folder that does not exist has none. */
-export async function sourcesOf(path: string): Promise<Sources> {
-  if (!existsSync(path)) return {};
-  const { sources, failure } = await readFolder(path);
-  if (failure) throw failure;
-  return sources;
-}
 
 const textsOf = (folder: Folder): string[] => Object.values(folder.sources);
 

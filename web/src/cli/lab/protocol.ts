@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { DEBUG_OFF } from '../../share/builds';
 import { hereIf, type Project, type Protocol } from '../protocol';
 import { buildRaft } from './build';
-import { holdsGo, holdsLab, labInReach, readLab, sourcesOf, type LabOnDisk, type Sources } from './folder';
+import { sourcesOf, type Sources } from '../go/sources';
+import { holdsGo, holdsLab, labInReach, readLab, type LabOnDisk } from './folder';
 import { LAB_SEARCH } from './search';
 
 const open = async (path: string, variables: Record<string, string>): Promise<Project> =>

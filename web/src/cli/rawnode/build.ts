@@ -6,7 +6,7 @@ import type { Overlay } from '../../guests/go/library-patches';
 import { MAIN, overlayOfRawNode, type Binding } from '../../guests/go/rawnode/overlay';
 import type { Program } from '../../guests/guest';
 import { failureOf } from '../go/errors';
-import type { Sources } from '../lab/folder';
+import type { Sources } from '../go/sources';
 import { instrumenterOf } from '../go/instrumenter';
 import { findGo, misfit, printable, type Toolchain } from '../go/toolchain';
 import { Workspace, type Ended } from '../go/workspace';

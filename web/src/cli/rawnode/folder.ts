@@ -1,7 +1,7 @@
 /** Finds etcd's Raft or TinyKV's on disk. This needs no Go, so it only looks for texts. */
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { sourcesOf, type Sources } from '../lab/folder';
+import { sourcesOf, type Sources } from '../go/sources';
 import { reading } from '../files';
 import { Failure } from '../status';
 

@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Overlay } from '../../guests/go/library-patches';
-import { sourcesOf, type Sources } from '../lab/folder';
+import { sourcesOf, type Sources } from '../go/sources';
 
 export interface Module {
   folder: string;

@@ -1,6 +1,6 @@
 /** The instrumenter is a Go program that adds our calls to a package of a lab. These are its sources and its interface. */
 
-const SOURCES = import.meta.glob<string>('./instrumenter/*.go', {
+const SOURCES = import.meta.glob<string>(['./instrumenter/*.go', '!**/*_test.go'], {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -1,4 +1,4 @@
-/** Follows the builds of `raft-playground open`, which serves this page then. `cli/lab/open.ts` is the other side. */
+/** Follows the builds of `raft-playground open`, which serves this page then. `cli/go/open.ts` is the other side. */
 import { computed, signal } from '@preact/signals';
 import { codeIn } from '../../guests/guest';
 import { BUILDS, type BuildNews } from '../../share/builds';

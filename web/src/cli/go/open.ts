@@ -1,4 +1,4 @@
-/** `open FOLDER`: a Raft of MIT's lab on the page. `program/go/served.ts` is the other side. */
+/** `open FOLDER`: a Raft in Go on the page. `program/go/served.ts` is the other side. */
 import { createHash, randomBytes } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
@@ -11,7 +11,7 @@ import { VARIABLES_OPTION, variablesOf } from '../programs/read-program';
 import { protocolAt } from '../protocols';
 import { filesIn, openInBrowser, serveSite, SITE_OPTIONS } from '../site';
 import { Failure, WRONG } from '../status';
-import { LOOKED_FOR } from './folder';
+import { LOOKED_FOR } from '../lab/folder';
 import type { Project } from '../protocol';
 import { nextSave } from './saves';
 

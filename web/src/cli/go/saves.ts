@@ -5,7 +5,7 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { sourcesOf } from './folder';
+import { sourcesOf } from './sources';
 
 /** Between two reads, in ms. */
 const INTERVAL = 300;
