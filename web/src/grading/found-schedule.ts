@@ -72,8 +72,8 @@ export function isFoundSchedule(found: FoundSchedule): boolean {
 }
 
 /**
- * The parts of a program's link or file that replay a found schedule, up to just before its finding. `files` is the code
- * that it was found in.
+ * The parts of a program's link or file that replay a found schedule, up to just before the step that caused its
+ * bug. `files` is the code that it was found in.
  */
 export function replayOf(
   found: FoundSchedule,
@@ -90,7 +90,7 @@ export function replayOf(
     ...(evidence !== undefined && { evidence }),
     ...(files && { code: fingerprintOf(files) }),
   };
-  return { test, seed, amongOurs, actions, now: Math.max(0, fault.at - BEFORE) };
+  return { test, seed, amongOurs, actions, now: Math.max(0, (fault.causedAt ?? fault.at) - BEFORE) };
 }
 
 /** The reverse of `replayOf`; null for any other run. Only the core can tell whether its actions are valid. */
@@ -113,7 +113,8 @@ export function foundIn(program: SharedProgram): FoundSchedule | null {
 }
 
 function findingIn(json: string): FindingReport {
-  const { name, at, text, place, rule, also, goroutines, layer } = JSON.parse(json) as FindingReport;
+  const finding = JSON.parse(json) as FindingReport;
+  const { name, at, text, place, rule, also, blamesAlso, causedAt, goroutines, layer } = finding;
   const check = eventChecker({ title: '', members: [] });
   // A goroutine without a place gets null, which is refused.
   const waits = (goroutines ?? []).map((one) => ({ ...{ place: null }, ...(one as Partial<typeof one>) }));
@@ -129,6 +130,11 @@ function findingIn(json: string): FindingReport {
     ...(place && { place }),
     ...(rule && { rule }),
     ...(also && { also }),
+    ...(also && blamesAlso === true && { blamesAlso }),
+    ...(causedAt !== undefined &&
+      Number.isInteger(causedAt) &&
+      causedAt >= 0 &&
+      causedAt <= at && { causedAt }),
     ...(goroutines && { goroutines }),
     ...(layer && ['raft', 'service', 'clerk'].includes(layer) && { layer }),
   };

@@ -104,3 +104,7 @@ export function stoppedAfter(tried: number, total: number): string {
   if (total === 0) return 'Stopped before the end.';
   return `Stopped after ${tried.toLocaleString('en')} of ${total.toLocaleString('en')} schedule${total === 1 ? '' : 's'}.`;
 }
+
+/** The line to look at first: the one with the mistake, if the bug only surfaced at the finding's own line. */
+export const blamedPlace = ({ place, also, blamesAlso }: FindingReport): Place | undefined =>
+  blamesAlso === true && also ? also[1] : place;

@@ -9,6 +9,7 @@ use crate::sim::Address;
 
 use super::observation::{Claim, Observation, Tracked};
 use super::ready::Handed;
+use super::sight::{Need, Sight};
 use super::state::{Lines, State, common_prefix};
 
 pub struct Record {
@@ -47,6 +48,16 @@ pub enum Happening {
         snapshot: i64,
         place: Line,
     },
+    /// The replica has received the snapshot of this index, and has not saved it so far.
+    SkipsSnapshot {
+        index: i64,
+        has_saved_state: bool,
+        place: Line,
+    },
+    /// The replica has saved something since it last changed its term, vote or log.
+    Persists,
+    /// A new process has set up its variables.
+    Initializes,
     Crashes,
     /// The observer has kept its finding of this number.
     Found(usize),
@@ -57,6 +68,8 @@ pub struct Change {
     /// How many entries at the start of the log have stayed, and how many it had.
     pub kept: usize,
     pub length_before: usize,
+    /// False if the adapter cannot read the log, or no longer can. The log in `after` then means nothing.
+    pub sees_log: bool,
     /// The lines that may have changed each part.
     pub lines: Vec<(Part, Line)>,
 }
@@ -73,7 +86,7 @@ pub enum Part {
 impl Change {
     /// Whether it has written or removed this entry, counted from 1.
     pub fn touches(&self, entry: usize) -> bool {
-        entry > self.kept && entry <= self.length_before.max(self.after.log.len())
+        self.sees_log && entry > self.kept && entry <= self.length_before.max(self.after.log.len())
     }
 }
 
@@ -102,11 +115,21 @@ impl Journal {
     }
 
     /// Takes what the monitor is about to see. `before` is the replica's state until now.
-    pub fn observe(&mut self, at: Micros, id: NodeId, before: &State, observations: &[Observation]) {
+    pub fn observe(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        before: &State,
+        observations: &[Observation],
+        sight: &Sight,
+    ) {
         self.now = at;
         for observation in observations {
             if let Observation::StateChanged { state, lines } = observation {
-                self.add(id, Happening::Changes(Box::new(change(before, state, lines))));
+                self.add(
+                    id,
+                    Happening::Changes(Box::new(change(before, state, lines, sight.has(Need::LOG)))),
+                );
             }
         }
         for what in observations.iter().filter_map(happening) {
@@ -115,7 +138,7 @@ impl Journal {
     }
 }
 
-fn change(before: &State, after: &State, lines: &Lines) -> Change {
+fn change(before: &State, after: &State, lines: &Lines, sees_log: bool) -> Change {
     let Lines { term, role, vote, removal, log, commit } = lines;
     let single = [(Part::Term, term), (Part::Role, role), (Part::Vote, vote), (Part::Log, removal)];
     let lists = [(Part::Log, log), (Part::Commit, commit)];
@@ -126,6 +149,7 @@ fn change(before: &State, after: &State, lines: &Lines) -> Change {
         after: after.clone(),
         kept: common_prefix(&before.log, &after.log),
         length_before: before.log.len(),
+        sees_log,
         lines: single.into_iter().map(|(part, line)| (part, line.clone())).chain(listed).collect(),
     }
 }
@@ -133,7 +157,13 @@ fn change(before: &State, after: &State, lines: &Lines) -> Change {
 fn happening(observation: &Observation) -> Option<Happening> {
     Some(match *observation {
         Observation::Stands => Happening::Stands,
-        Observation::VoteGranted { candidate, term, .. } => Happening::Votes { candidate, term },
+        Observation::VoteGranted { candidate, term, .. }
+        | Observation::VoteGrantedAhead { candidate, term, .. } => Happening::Votes { candidate, term },
+        Observation::Persisted => Happening::Persists,
+        Observation::Initialized(_) => Happening::Initializes,
+        Observation::SnapshotNotSaved { index, has_saved_state, ref place } => {
+            Happening::SkipsSnapshot { index, has_saved_state, place: place.clone() }
+        }
         Observation::Leads { term, claim: Claim::Role, .. } => Happening::Leads(term),
         Observation::Tracks(ref tracked) => Happening::Tracks(tracked.clone()),
         Observation::Applied { index, ref command, value, ref place } => {

@@ -1,12 +1,14 @@
 //! What an adapter has seen one replica do. Each variant says how certain the adapter must be.
 
+use std::rc::Rc;
+
 use crate::guest::engine::message::Request;
 use crate::guest::engine::process::{Line, Place};
 use crate::raft::NodeId;
 
 use super::ready::Handed;
 use super::state::{Lines, State};
-use super::variables::PeerIndex;
+use super::variables::{Meaning, PeerIndex};
 
 /// Indexes of commands and snapshots count from 1. A snapshot's index is 0 for none, and −1 for bytes that are no snapshot.
 #[derive(Debug)]
@@ -32,6 +34,13 @@ pub enum Observation {
         /// The line that gave the replica a wrong idea of its last entry's term.
         wrong_last_term: Line,
     },
+    /// The replica has certainly granted its vote to a request of this term, which is above its own. Its variable for the
+    /// vote has just changed to the candidate, so this is no pre-vote.
+    VoteGrantedAhead {
+        candidate: NodeId,
+        term: i64,
+        place: Line,
+    },
     /// A vote may have been meant for this candidate and term. It counts for the candidate, and never against the voter.
     VoteCounted {
         voter: NodeId,
@@ -41,6 +50,12 @@ pub enum Observation {
     Leads {
         term: i64,
         claim: Claim,
+        place: Line,
+    },
+    /// Comes with a claim to lead. The replica has had the role of leader ever since the term `from`, and `place` has raised
+    /// its term meanwhile.
+    KeptRole {
+        from: i64,
         place: Line,
     },
     /// The replica has let others rely on its term.
@@ -54,6 +69,10 @@ pub enum Observation {
     /// The replica has changed its matchIndex or nextIndex. A guess is enough, since it accuses nobody.
     Tracks(Tracked),
     Hands(Handed),
+    /// The assignments to the term, the vote and the log that a new process has made while it started, in order.
+    Initialized(Vec<(Meaning, Rc<Place>)>),
+    /// Comes with a change of state. The replica has saved something since it last changed its term, vote or log.
+    Persisted,
     /// A new process has finished loading its state.
     Loaded,
     /// The replica has written an entry with the value of this number.
@@ -72,6 +91,13 @@ pub enum Observation {
     },
     Saved {
         snapshot: i64,
+        place: Line,
+    },
+    /// The replica has received the snapshot of this index, and its disk still has another one. That accuses nobody: the
+    /// snapshot may be stale, or be saved later. `place` has saved the state, or else is the handler.
+    SnapshotNotSaved {
+        index: i64,
+        has_saved_state: bool,
         place: Line,
     },
     /// The process waits, so it could crash now.

@@ -1,14 +1,46 @@
 //! What each rule asks for, in one sentence. It names the duty and leaves the code to its author.
 
-use crate::guest::rules::finding::Kind;
+use crate::guest::rules::finding::{Explanation, Finding, Kind};
 
-/// None if the finding's own text says it.
+/// The advice is about the line that holds the mistake. None if the finding's own text says it.
+pub fn of(finding: &Finding) -> Option<&'static str> {
+    let of_earlier = finding.earlier.as_ref().and_then(|earlier| of_cause(earlier.what));
+    of_earlier.or_else(|| of_kind(&finding.kind))
+}
+
 #[rustfmt::skip]
-pub const fn of(kind: &Kind) -> Option<&'static str> {
+const fn of_cause(explanation: Explanation) -> Option<&'static str> {
+    Some(match explanation {
+        Explanation::VoteCleared =>
+            "Clear the vote only when the term rises. Stepping down within a term, or restarting, must keep it (§5.2).",
+        Explanation::SentWithoutWinning => ONLY_THE_LEADER_SENDS,
+        Explanation::WrongLastTerm =>
+            "When a snapshot has replaced the whole log, the last log term is the term of the snapshot's last entry (§7).",
+        Explanation::MatchTooHigh { .. } =>
+            "Set matchIndex to the last entry of the request that succeeded, and only if that request is from your current term. Your log and nextIndex may have grown since you sent it, and a new leader starts from 0 (§5.3).",
+        Explanation::NextOutsideLog { .. } =>
+            "Keep nextIndex between your first entry and one past your last. Replies can arrive late or twice, so compute it from the request that a reply answers (§5.3).",
+        Explanation::FalseReply { .. } => ACKNOWLEDGE_ONLY_HELD,
+        Explanation::CommitPastLog { .. } => COMMIT_ONLY_WHAT_MATCHES,
+        Explanation::ResetAtStart { .. } =>
+            "Set the initial values first, and load the saved state after that, so that the saved values win (Figure 2).",
+        Explanation::SnapshotNotSaved { .. } =>
+            "When you install a snapshot, save its bytes together with the shortened log, and keep them for every later save (§7, Figure 13).",
+        _ => return None,
+    })
+}
+
+const ONLY_THE_LEADER_SENDS: &str = "Only the leader of a term sends entries in that term. Check that you still lead at the moment when you read the term for the message, including for a retry, and under the same lock if you use locks (§5.2).";
+const ACKNOWLEDGE_ONLY_HELD: &str = "Reply with success only once your log holds every entry of the message, since the leader counts the reply as a copy (§5.3).";
+const COMMIT_ONLY_WHAT_MATCHES: &str = "A follower commits no further than the last entry that this very message has shown to match the leader's log (Figure 2).";
+pub const CHECK_AND_REPLACE: &str = "Accept entries only if your entry at prevLogIndex has the term prevLogTerm, and replace every entry that conflicts with a new one (§5.3).";
+
+#[rustfmt::skip]
+const fn of_kind(kind: &Kind) -> Option<&'static str> {
     Some(match kind {
         Kind::TermFalls { .. } =>
             "Adopt the term of a request or a reply only if it is higher than your own (§5.1).",
-        Kind::TermNotAdopted { .. } | Kind::NoStepDown { .. } =>
+        Kind::TermNotAdopted { .. } | Kind::VoteWithoutTerm { .. } | Kind::NoStepDown { .. } =>
             "On any request or reply with a higher term, first adopt that term and become a follower (§5.1).",
         Kind::SecondVote { .. } =>
             "Vote for one candidate in a term: note each vote, also your own, and clear it only when the term rises (§5.2).",
@@ -18,22 +50,20 @@ pub const fn of(kind: &Kind) -> Option<&'static str> {
             "Lead only with the votes of more than half of all replicas, each granted for your current term and counted once (§5.2).",
         Kind::StaysLeader { .. } =>
             "Whenever a request or a reply has a higher term than yours, take that term and become a follower (§5.1).",
+        Kind::SendsWithoutWinning { .. } => ONLY_THE_LEADER_SENDS,
         Kind::RemovedWithoutConflict { .. } =>
             "Remove entries only from the first one whose term differs from that of the leader's entry with the same index, since a message may be older than your log (§5.3).",
-        Kind::AcceptedAfterConflict { .. } =>
-            "Accept entries only if your entry at prevLogIndex has the term prevLogTerm, and replace every entry that conflicts with a new one (§5.3).",
+        Kind::AcceptedAfterConflict { .. } => CHECK_AND_REPLACE,
         Kind::Misplaced { .. } =>
             "The entries of a message belong right after its prevLogIndex, whatever your log already holds there (§5.3).",
-        Kind::FalseAcknowledgement { .. } =>
-            "Reply with success only once your log holds every entry of the message, since the leader counts the reply as a copy (§5.3).",
+        Kind::FalseAcknowledgement { .. } => ACKNOWLEDGE_ONLY_HELD,
         Kind::LeaderOverwrites { .. } =>
-            "A leader only appends to its log: it refuses entries of an older term, and steps down before it takes those of a newer one (§5.3).",
+            "A leader only appends to its log: it rejects entries from an older term, and steps down before it accepts entries from a newer one (§5.3).",
         Kind::CommitWithoutMajority { .. } =>
             "Commit an entry only once more than half of all replicas hold it, and count for a follower only what it has acknowledged in this term (§5.3).",
         Kind::CommitOfOldTerm { .. } =>
             "Count copies only for an entry of your current term; older entries are committed with it (§5.4.2, Figure 8).",
-        Kind::CommitPastMatch { .. } =>
-            "A follower commits no further than the last entry that this very message has shown to match the leader's log (Figure 2).",
+        Kind::CommitPastMatch { .. } => COMMIT_ONLY_WHAT_MATCHES,
         Kind::EarlyAnswer { .. } =>
             "Answer a put only after its entry is committed (§5.3).",
         Kind::StaleRead(_) =>

@@ -37,12 +37,29 @@ pub struct FindingReport {
     /// A second line that matters: what happened, and where.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub also: Option<(String, Place)>,
+    /// Whether `also` holds the mistake, and `place` is only where the bug surfaced.
+    #[serde(default, rename = "blamesAlso", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(target_arch = "wasm32", tsify(optional))]
+    pub blames_also: bool,
+    /// When the step with that mistake ran, in µs. Only a run with a journal knows it.
+    #[serde(default, rename = "causedAt", skip_serializing_if = "Option::is_none")]
+    pub caused_at: Option<u64>,
     /// After a deadlock, where each goroutine waits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub goroutines: Option<Vec<Goroutine>>,
     /// Only in a program with a service above its Raft.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub layer: Option<Layer>,
+}
+
+impl FindingReport {
+    /// The line to look at first.
+    pub fn blamed(&self) -> Option<&Place> {
+        match &self.also {
+            Some((_, cause)) if self.blames_also => Some(cause),
+            _ => self.place.as_ref(),
+        }
+    }
 }
 
 /// A bug in words.
@@ -55,6 +72,10 @@ pub struct BugReport {
     /// The other later findings that this bug can explain. Their lines may well be correct.
     pub followers: Vec<FindingReport>,
     pub severity: Severity,
+    /// The titles under which a schedule that an earlier release has stored may hold this bug.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(target_arch = "wasm32", tsify(optional, type = "string[]"))]
+    pub formerly: Vec<Title>,
     /// What the run's journal shows about the bug, if it has kept one. Only [`super::full`] reads this text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub evidence: Option<String>,
@@ -83,6 +104,7 @@ impl Bug {
             finding: self.finding.report(names),
             consequence: consequence.map(|finding| finding.report(names)),
             followers: others.map(|finding| finding.report(names)).collect(),
+            formerly: self.former_titles(names),
             evidence: None,
             severity: match kind {
                 Kind::StaleRead(_) => Severity::StaleRead,
@@ -91,6 +113,34 @@ impl Bug {
                 _ => Severity::Visible,
             },
         }
+    }
+}
+
+impl Bug {
+    /// Earlier releases missed some first steps of a bug, and reported a later step, or the same step at another line.
+    fn former_titles(&self, names: &Names) -> Vec<Title> {
+        let first = &self.finding;
+        let was_first = |later: &&Finding| match first.kind {
+            Kind::VoteWithoutTerm { .. } | Kind::SendsWithoutWinning { .. } => true,
+            Kind::Misplaced { .. } | Kind::AcceptedAfterConflict { .. } => later.at == first.at,
+            _ => false,
+        };
+        let mut titles = Vec::new();
+        for finding in std::iter::once(first).chain(self.followers.iter().filter(was_first)) {
+            match finding.kind {
+                Kind::CommittedOverwritten { .. } => {
+                    titles.extend([
+                        Title::CommitPastMatch,
+                        Title::CommitWithoutMajority,
+                        Title::CommittedEntryDiffers,
+                    ]);
+                }
+                Kind::StaysLeader { .. } => titles.push(Title::NoMajority),
+                _ if finding != first => titles.push(finding.report(names).name),
+                _ => {}
+            }
+        }
+        titles
     }
 }
 
@@ -110,6 +160,8 @@ impl Finding {
                 .earlier
                 .as_ref()
                 .map(|earlier| (clause(earlier.what, names), Place::clone(&earlier.place))),
+            blames_also: self.earlier.as_ref().is_some_and(|earlier| earlier.what.is_cause()),
+            caused_at: None,
             goroutines: if let Kind::Deadlock { goroutines: all, .. }
             | Kind::ServiceDeadlock { goroutines: all, .. } = &self.kind
             {
@@ -123,9 +175,9 @@ impl Finding {
 }
 
 #[rustfmt::skip]
-fn clause(explanation: Explanation, names: &Names) -> String {
+pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
     match explanation {
-        Explanation::VoteCleared => "its first vote was cleared".into(),
+        Explanation::VoteCleared => "its vote was cleared, although its term stayed the same".into(),
         Explanation::SentWithoutWinning => "a replica that had not won the message's term sent it entries".into(),
         Explanation::WrongLastTerm => "the log slot that stands for its snapshot got a wrong term".into(),
         Explanation::SentSnapshot => "it sent a snapshot".into(),
@@ -138,6 +190,14 @@ fn clause(explanation: Explanation, names: &Names) -> String {
             format!("its matchIndex for {} became too high: it was set to {value}", names.of(follower)),
         Explanation::NextOutsideLog { follower, value } =>
             format!("its nextIndex for {} left its log: it was set to {value}", names.of(follower)),
+        Explanation::CommitPastLog { commit } =>
+            format!("its commitIndex was set to {commit}, past the end of its log"),
+        Explanation::ResetAtStart { variable, loaded_in } =>
+            format!("the restart loaded the saved state in line {loaded_in}, and then reset {}", variable.name()),
+        Explanation::SnapshotNotSaved { replica, index, on_disk } => {
+            let kept = if on_disk == 0 { "still had no snapshot".into() } else { format!("kept the one with index {on_disk}") };
+            format!("{} received the snapshot with index {index}, but its disk {kept}", names.of(replica))
+        }
         Explanation::FalseReply { follower, entry } =>
             format!("{} accepted an AppendEntries without holding entry {entry}", names.of(follower)),
     }
@@ -155,9 +215,11 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::TermFalls { from, to } =>
             (Title::TermFalls, format!("{who} goes back from term {from} to term {to}. A term only ever rises (§5.1).")),
         Kind::TermNotAdopted { leader, term, own } =>
-            (Title::TermNotAdopted, format!("{who} accepts a message that {} has sent as the leader of term {term}, but stays in term {own}. A replica first adopts a higher term and becomes a follower (§5.1).", names.of(*leader))),
+            (Title::TermNotAdopted, format!("{who} accepts a message that {} sent as the leader of term {term}, but stays in term {own}. A replica first adopts a higher term and becomes a follower (§5.1).", names.of(*leader))),
+        Kind::VoteWithoutTerm { candidate, term, own } =>
+            (Title::TermNotAdopted, format!("{who} votes for {} in term {term}, but stays in term {own}. It will still obey the leader of an older term. A replica adopts a higher term before it votes (§5.1).", names.of(*candidate))),
         Kind::NoStepDown { leader, term } =>
-            (Title::NoStepDown, format!("{who} has accepted a message of {}, the leader of term {term}, but still has the role of leader. A replica that adopts a higher term becomes a follower (§5.1).", names.of(*leader))),
+            (Title::NoStepDown, format!("{who} has accepted a message from {}, the leader of term {term}, but still has the role of leader. A replica that adopts a higher term becomes a follower (§5.1).", names.of(*leader))),
         Kind::FalseAcknowledgement { leader, entry } =>
             (Title::FalseAcknowledgement, format!("{who} tells {} that it has accepted entry {entry}, which is not in its log. The leader counts that reply as a copy (§5.3).", names.of(*leader))),
         Kind::AppliedWithoutMajority { index, holders } =>
@@ -201,9 +263,11 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::CommittedLost { entry, term } =>
             (Title::CommittedEntryLost, format!("{who} leads term {term} without entry {entry}, which was committed (§5.4).")),
         Kind::CommittedDiffers { entry, other } =>
-            (Title::CommittedEntryDiffers, format!("{who} commits another entry {entry} than {} did (§5.4.3).", names.of(*other))),
+            (Title::CommittedEntryDiffers, format!("{who} commits a different entry at index {entry} than {} did (§5.4.3).", names.of(*other))),
+        Kind::CommittedOverwritten { entry } =>
+            (Title::CommittedEntryDiffers, format!("{who} overwrites its entry {entry}, which it had already committed. A committed entry never changes (§5.4.3).")),
         Kind::SendsWithoutWinning { method, term } =>
-            (Title::NoMajority, format!("{who} sends {method} in term {term}, which it has not won. Only the leader of a term may (§5.2): check role and term while you hold the lock that fills the arguments.")),
+            (Title::NoMajority, format!("{who} sends {method} in term {term}, which it has not won. Only the leader of a term may send that (§5.2).")),
         Kind::ApplyOutOfOrder { index, last } =>
             (Title::ApplyOutOfOrder, format!("{who} sends index {index} on applyCh, but its service is at index {last} and needs {}. Commands come out in order, once each.", last.saturating_add(1))),
         Kind::ApplyDiffers { index, command, other, theirs } =>
@@ -221,7 +285,7 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
             (Title::WrongSnapshot, format!("{who} sends a snapshot with index {index} on applyCh, but its bytes {what} (§7)."))
         }
         Kind::BusyLoop =>
-            (Title::BusyLoop, format!("{who} goes round a loop without ever waiting. A loop that polls needs a sleep, a channel or a condition variable.")),
+            (Title::BusyLoop, format!("{who} loops without ever waiting. A loop that polls needs a sleep, a channel or a condition variable.")),
         Kind::Deadlock { holds, .. } =>
             (Title::Deadlock, format!("{who} is deadlocked: GetState never returns, although the network is whole.{}", who_holds("GetState", holds))),
         Kind::ServiceDeadlock { holds, .. } =>

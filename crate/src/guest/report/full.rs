@@ -9,7 +9,7 @@ use crate::guest::rules::finding::Goroutine;
 use crate::guest::rules::key_value::Layer;
 
 use super::actions::ActionLine;
-use super::evidence::{EventKind, Evidence, LogTable, Remarks, ReportEvent};
+use super::evidence::{EventKind, Evidence, LogTable, Remarks, ReportEvent, SURFACED};
 use super::source::{Source, SourceLine};
 
 /// What a found schedule holds about its bug. It may come from a file of any version.
@@ -34,6 +34,8 @@ pub struct StoredFinding {
     place: Option<Place>,
     #[serde(default)]
     also: Option<(String, Place)>,
+    #[serde(default, rename = "blamesAlso")]
+    blames_also: bool,
     #[serde(default)]
     goroutines: Vec<Goroutine>,
     #[serde(default)]
@@ -114,7 +116,7 @@ impl StoredBug {
     /// `actions` are those of its schedule.
     pub fn report(self, actions: Vec<ActionLine>) -> FullReport {
         let evidence = self.evidence.as_ref().and_then(|json| serde_json::from_str(json).ok());
-        let Evidence { own, mut earlier, events, logs, rule } = evidence.unwrap_or_default();
+        let Evidence { own, mut earlier, events, logs, rule, surfaced, .. } = evidence.unwrap_or_default();
         let (fault, mut facts, mut excerpts) = (&self.fault, Vec::new(), Vec::new());
         if earlier.facts == own.facts {
             (earlier.facts, earlier.sent_at) = Default::default();
@@ -123,10 +125,18 @@ impl StoredBug {
             Some(place) => excerpts = self.excerpts(place, own),
             None => facts = own.facts,
         }
+        if let Some(first) = excerpts.first_mut() {
+            first.intro = surfaced.or_else(|| fault.blames_also.then(|| SURFACED.into()));
+        }
         if let Some((what, place)) = &fault.also {
             let mut more = self.excerpts(place, earlier);
-            more[0].intro = Some(format!("Before that, {what}:"));
-            excerpts.append(&mut more);
+            if fault.blames_also {
+                more[0].intro = Some(format!("The likely cause: {what}."));
+                excerpts.splice(0..0, more);
+            } else {
+                more[0].intro = Some(format!("Before that, {what}:"));
+                excerpts.append(&mut more);
+            }
         }
         // The text of an error is the program's own.
         let (headline, rest) =

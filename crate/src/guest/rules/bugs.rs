@@ -22,7 +22,13 @@ enum Part {
 /// None for a process that fails or hangs, and for what a test asks beyond Raft.
 const fn part_of(kind: &Kind) -> Option<Part> {
     Some(match (kind, kind.rule()) {
-        (Kind::TermFalls { .. } | Kind::TermForgotten { .. } | Kind::TermNotAdopted { .. }, _) => Part::Terms,
+        (
+            Kind::TermFalls { .. }
+            | Kind::TermForgotten { .. }
+            | Kind::TermNotAdopted { .. }
+            | Kind::VoteWithoutTerm { .. },
+            _,
+        ) => Part::Terms,
         (Kind::TwoLeaders { .. } | Kind::VoteForgotten { .. } | Kind::NoStepDown { .. }, _)
         | (_, Some(MonitorRule::VoteOncePerTerm | MonitorRule::MajorityOfVoters)) => Part::Elections,
         (Kind::Ready(ReadyBug::VoteNotSaved { .. }), _) => Part::Terms,

@@ -17,8 +17,10 @@ pub struct Vote {
     pub candidate: NodeId,
     /// The line that gave the vote.
     pub place: Line,
-    /// The line that cleared the variable again in the same term.
+    /// Whether the variable was cleared again in the same term, and by which line.
+    was_cleared: bool,
     cleared: Line,
+    /// The last of the replica's processes that has known the vote.
     incarnation: u32,
 }
 
@@ -67,9 +69,22 @@ impl Elections {
                 Observation::VoteGranted { candidate, term, ref place, ref wrong_last_term } => {
                     findings.extend(self.grant(step, term, candidate, place, wrong_last_term));
                 }
+                Observation::VoteGrantedAhead { candidate, term, ref place } => {
+                    if let Some(own) = step.after.term.filter(|&own| own < term) {
+                        findings.push(
+                            step.finding(Kind::VoteWithoutTerm { candidate, term, own }, place.clone()),
+                        );
+                    }
+                }
                 Observation::Leads { term, ref claim, ref place } => {
-                    findings.extend(self.check_majority(step, term, claim, place));
-                    findings.extend(self.check_rival(step, term, claim, place));
+                    let unelected = self.check_majority(step, term, claim, place);
+                    // A replica that only sends like a leader is not a second leader, and does not say that it is.
+                    let only_sends =
+                        unelected.is_some() && matches!(claim, Claim::Rpc(_)) && step.sight.has(Need::Votes);
+                    findings.extend(unelected);
+                    if !only_sends {
+                        findings.extend(self.check_rival(step, term, claim, place));
+                    }
                 }
                 _ => {}
             }
@@ -81,10 +96,16 @@ impl Elections {
         // The log may have changed in the same step as the term, after the vote.
         let ends = self.ends.entry(key).or_insert_with(|| LogEnds { worst: step.before.end(), best: end });
         (ends.worst, ends.best) = (ends.worst.min(end), ends.best.max(end));
-        if let Some(vote) =
-            self.votes.get_mut(&key).filter(|_| step.before.vote.is_some() && step.after.vote.is_none())
-        {
-            vote.cleared.clone_from(&step.lines.vote);
+        if let Some(vote) = self.votes.get_mut(&key) {
+            if step.after.vote == Some(vote.candidate) {
+                vote.incarnation = step.incarnation;
+            } else if step.before.term == Some(term)
+                && step.before.vote.is_some()
+                && step.after.vote.is_none()
+            {
+                vote.was_cleared = true;
+                vote.cleared.clone_from(&step.lines.vote);
+            }
         }
         if step.before.term == Some(term)
             && step.before.vote == Some(step.replica)
@@ -119,7 +140,8 @@ impl Elections {
         if let Some(first) = self.votes.get(&(voter, term)) {
             // A request may arrive twice, and gets the same vote again.
             return (first.candidate != candidate).then(|| {
-                if first.incarnation == step.incarnation {
+                // A restart is only to blame if the vote was there before it, and was gone after it.
+                if first.incarnation == step.incarnation || first.was_cleared {
                     let cleared = first.cleared.clone().filter(|cleared| Some(cleared) != place.as_ref());
                     second_vote(first.candidate).after(Explanation::VoteCleared, cleared)
                 } else {
@@ -130,7 +152,13 @@ impl Elections {
                 }
             });
         }
-        let vote = Vote { candidate, place: place.clone(), cleared: None, incarnation: step.incarnation };
+        let vote = Vote {
+            candidate,
+            place: place.clone(),
+            was_cleared: false,
+            cleared: None,
+            incarnation: step.incarnation,
+        };
         self.votes.insert((voter, term), vote);
         match leader {
             // A candidate may give up its own vote, but not once it has won with it.
@@ -162,12 +190,12 @@ impl Elections {
             return None;
         }
         match claim {
-            Claim::Role if !tally.is_majority() => {
-                Some(match step.before.term.filter(|&from| step.before.leads && from < term) {
-                    Some(from) => step.finding(Kind::StaysLeader { from, term }, place.clone()),
-                    None => step.counted(tally, Kind::NoMajority { term, votes: tally.count }, place.clone()),
-                })
-            }
+            Claim::Role if !tally.is_majority() => Some(match kept_role(step, term) {
+                Some((from, raised_at)) => {
+                    step.finding(Kind::StaysLeader { from, term }, raised_at.or_else(|| place.clone()))
+                }
+                None => step.counted(tally, Kind::NoMajority { term, votes: tally.count }, place.clone()),
+            }),
             Claim::Rpc(method) if !tally.is_majority() => {
                 Some(step.finding(Kind::SendsWithoutWinning { method: method.clone(), term }, place.clone()))
             }
@@ -210,4 +238,16 @@ impl Elections {
             _ => None,
         })
     }
+}
+
+/// If a replica has the role of leader in `term` only because it never gave that role up: the term that it really led, and
+/// the line that raised its term.
+fn kept_role(step: &Transition<'_>, term: i64) -> Option<(i64, Line)> {
+    if let Some(from) = step.before.term.filter(|&from| step.before.leads && from < term) {
+        return Some((from, step.lines.term.clone()));
+    }
+    step.observations.iter().find_map(|observation| match *observation {
+        Observation::KeptRole { from, ref place } if from < term => Some((from, place.clone())),
+        _ => None,
+    })
 }

@@ -8,6 +8,7 @@ use crate::guest::engine::message::Request;
 use crate::guest::engine::process::{Cause, Failure, Line, Place};
 use crate::guest::engine::traffic::Busiest;
 use crate::guest::observe::state::LogEnd;
+use crate::guest::observe::variables::Meaning;
 use crate::raft::{Micros, NodeId};
 use crate::scenario::BadInput;
 use crate::sim::{Address, ClientId};
@@ -48,9 +49,51 @@ pub enum Explanation {
     Replied,
     TookSnapshot,
     StoredAgain,
-    MatchTooHigh { follower: NodeId, value: i64 },
-    NextOutsideLog { follower: NodeId, value: i64 },
-    FalseReply { follower: NodeId, entry: usize },
+    MatchTooHigh {
+        follower: NodeId,
+        value: i64,
+    },
+    NextOutsideLog {
+        follower: NodeId,
+        value: i64,
+    },
+    FalseReply {
+        follower: NodeId,
+        entry: usize,
+    },
+    CommitPastLog {
+        commit: usize,
+    },
+    /// A restart has loaded the saved state in the line `loaded_in`, and has then assigned to the variable.
+    ResetAtStart {
+        variable: Meaning,
+        loaded_in: u32,
+    },
+    /// `replica` has received the snapshot of `index`, and has kept that of `on_disk`, which is 0 for none.
+    SnapshotNotSaved {
+        replica: NodeId,
+        index: i64,
+        on_disk: i64,
+    },
+}
+
+impl Explanation {
+    /// Whether this line holds the mistake, so that the finding's own line is only where the bug surfaced. The other
+    /// explanations are context.
+    pub const fn is_cause(self) -> bool {
+        matches!(
+            self,
+            Self::VoteCleared
+                | Self::SentWithoutWinning
+                | Self::WrongLastTerm
+                | Self::MatchTooHigh { .. }
+                | Self::NextOutsideLog { .. }
+                | Self::FalseReply { .. }
+                | Self::CommitPastLog { .. }
+                | Self::ResetAtStart { .. }
+                | Self::SnapshotNotSaved { .. }
+        )
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -88,6 +131,7 @@ pub enum Kind {
     // Rules of one step.
     TermFalls { from: i64, to: i64 },
     TermNotAdopted { leader: NodeId, term: i64, own: i64 },
+    VoteWithoutTerm { candidate: NodeId, term: i64, own: i64 },
     NoStepDown { leader: NodeId, term: i64 },
     SecondVote { term: i64, first: NodeId, second: NodeId },
     VoteForOlderLog { candidate: NodeId, theirs: LogEnd, own: LogEnd },
@@ -115,6 +159,7 @@ pub enum Kind {
     TwoLeaders { other: NodeId, term: i64, message: Option<String> },
     CommittedLost { entry: usize, term: i64 },
     CommittedDiffers { entry: usize, other: NodeId },
+    CommittedOverwritten { entry: usize },
     ApplyOutOfOrder { index: i64, last: i64 },
     ApplyDiffers { index: i64, command: String, other: NodeId, theirs: String },
     WrongSnapshot { index: i64, holds: i64 },
@@ -169,7 +214,9 @@ impl Kind {
     pub const fn rule(&self) -> Option<MonitorRule> {
         Some(match self {
             Self::TermFalls { .. } => MonitorRule::TermNeverFalls,
-            Self::TermNotAdopted { .. } | Self::NoStepDown { .. } => MonitorRule::AdoptHigherTerm,
+            Self::TermNotAdopted { .. } | Self::VoteWithoutTerm { .. } | Self::NoStepDown { .. } => {
+                MonitorRule::AdoptHigherTerm
+            }
             Self::SecondVote { .. } => MonitorRule::VoteOncePerTerm,
             Self::VoteForOlderLog { .. } => MonitorRule::CandidateLogUpToDate,
             Self::NoMajority { .. } | Self::StaysLeader { .. } | Self::SendsWithoutWinning { .. } => {
@@ -207,6 +254,7 @@ impl Kind {
             Self::TwoLeaders { .. }
                 | Self::CommittedLost { .. }
                 | Self::CommittedDiffers { .. }
+                | Self::CommittedOverwritten { .. }
                 | Self::ApplyOutOfOrder { .. }
                 | Self::ApplyDiffers { .. }
                 | Self::WrongSnapshot { .. }

@@ -5,11 +5,12 @@
 
 use std::collections::BTreeMap;
 
+use crate::guest::engine::process::Line;
 use crate::guest::observe::observation::Observation;
 use crate::guest::observe::state::{Entry, common_prefix};
 use crate::raft::{NodeId, NodeSet};
 
-use super::finding::{Finding, Kind};
+use super::finding::{Explanation, Finding, Kind};
 use super::transition::Transition;
 
 struct Committed {
@@ -30,6 +31,8 @@ pub struct Logs {
     holders: Vec<Vec<(Entry, NodeSet)>>,
     led: BTreeMap<i64, Led>,
     committed: Vec<Committed>,
+    /// The line that has last set each replica's commit index past the end of its log.
+    commits_past_log: BTreeMap<NodeId, Line>,
 }
 
 impl Logs {
@@ -97,13 +100,42 @@ impl Logs {
             if *leader == step.replica {
                 log.clone_from(new);
             }
-        } else if !step.before.leads {
-            findings.extend((same..new.len()).find_map(|index| self.check_new_entry(step, index)));
+        } else {
+            // A leader may append entries of its own, and step down before we see its log again.
+            let is_own = |index: usize| step.before.leads && new[index].term == step.before.term;
+            let mut received = (same..new.len()).filter(|&index| !is_own(index));
+            findings.extend(received.find_map(|index| self.check_new_entry(step, index)));
         }
         for index in step.before.commit.min(same)..step.after.commit.min(new.len()) {
-            self.commit(step, index, &mut findings);
+            if index < step.before.commit.min(old.len()) {
+                findings.extend(self.check_overwrite(step, index));
+            } else {
+                self.commit(step, index, &mut findings);
+            }
+        }
+        if step.after.commit > step.before.commit.max(new.len()) {
+            self.commits_past_log.insert(step.replica, step.lines.of_commit(step.after.commit - 1));
         }
         findings
+    }
+
+    /// The replica had already committed its entry at this index, so this step commits nothing there.
+    fn check_overwrite(&self, step: &Transition<'_>, index: usize) -> Option<Finding> {
+        let (old, new) = (step.before.log[index], step.after.log[index]);
+        let is_repaired = self.committed.get(index).is_some_and(|known| known.entry.matches(new));
+        if new.matches(old) || is_repaired {
+            return None;
+        }
+        Some(step.finding(Kind::CommittedOverwritten { entry: index + 1 }, step.lines.of_entry(index)))
+    }
+
+    /// The line that made an entry count as committed, and the earlier line that had prepared that, if there is one.
+    fn lines_of_commit(&self, step: &Transition<'_>, index: usize) -> (Line, Line) {
+        if index < step.before.commit {
+            (step.lines.of_entry(index), self.commits_past_log.get(&step.replica).cloned().flatten())
+        } else {
+            (step.lines.of_commit(index), None)
+        }
     }
 
     fn check_removal(&self, step: &Transition<'_>, index: usize, acknowledged: usize) -> Option<Finding> {
@@ -153,7 +185,10 @@ impl Logs {
             return;
         }
         let tally = step.voters.tally(self.held_by(index, log[index]));
-        let mut report = |kind| findings.push(step.counted(tally, kind, step.lines.of_commit(index)));
+        let (place, earlier) = self.lines_of_commit(step, index);
+        let past_log = Explanation::CommitPastLog { commit: step.before.commit };
+        let mut report =
+            |kind| findings.push(step.counted(tally, kind, place.clone()).after(past_log, earlier.clone()));
         let holders = tally.count;
         let leader = step.after.term.and_then(|term| self.led.get(&term));
         if let Some(&Led { leader, .. }) =

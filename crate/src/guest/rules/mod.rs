@@ -16,7 +16,7 @@ pub mod key_value;
 pub mod list;
 mod logs;
 pub mod monitor;
-mod origins;
+pub mod origins;
 mod ready;
 pub mod ready_bug;
 mod restarts;

@@ -103,7 +103,9 @@ impl Monitor {
     pub fn observe(&mut self, at: Micros, id: NodeId, mut observations: Vec<Observation>) -> Vec<Finding> {
         let replicas = self.replicas.len();
         let Replica { state, incarnation, promises, beliefs } = &mut self.replicas[id.index()];
-        self.journal.iter_mut().for_each(|journal| journal.observe(at, id, state, &observations));
+        if let Some(journal) = &mut self.journal {
+            journal.observe(at, id, state, &observations, &self.sight);
+        }
         for observation in &observations {
             self.trail.take_observation(id, observation, state);
         }

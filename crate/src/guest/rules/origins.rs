@@ -21,6 +21,10 @@ use super::transition::Transition;
 /// How Go, Python, JavaScript and a program's own checks say that an index was not in a list.
 const OUT_OF_RANGE: [&str; 4] = ["out of range", "out of bound", "IndexError", "of undefined"];
 
+pub fn is_out_of_range(error: &str) -> bool {
+    OUT_OF_RANGE.iter().any(|words| error.contains(words))
+}
+
 /// What one process believes about each follower.
 #[derive(Default)]
 pub struct Beliefs {
@@ -88,7 +92,7 @@ impl Beliefs {
             &Kind::AppliedWithoutMajority { index, .. } => {
                 usize::try_from(index).ok().and_then(|entry| self.false_copy(leader, entry))
             }
-            Kind::Failed { text, .. } if OUT_OF_RANGE.iter().any(|words| text.contains(words)) => {
+            Kind::Failed { text, .. } if is_out_of_range(text) => {
                 self.bad_nexts.values().next().map(|&Tracked { follower, value, ref place, .. }| {
                     (Explanation::NextOutsideLog { follower, value }, place.clone())
                 })

@@ -1,12 +1,15 @@
 //! What a replica must still know after a restart (Figure 2). It may lose whatever no message has promised.
 
-use crate::guest::engine::process::Line;
+use std::rc::Rc;
+
+use crate::guest::engine::process::{Line, Place};
 use crate::guest::observe::observation::Observation;
 use crate::guest::observe::sight::Need;
 use crate::guest::observe::state::{Entry, State, common_prefix};
+use crate::guest::observe::variables::Meaning;
 
 use super::elections::Elections;
-use super::finding::{Finding, Kind};
+use super::finding::{Explanation, Finding, Kind};
 use super::transition::Transition;
 
 /// What one replica has told others, with the lines that wrote it.
@@ -23,6 +26,11 @@ pub struct Promises {
     /// The lines that last wrote the term and each entry, promised or not.
     term_set_at: Line,
     entries_set_at: Vec<Line>,
+    /// Whether a save has followed the last change of term, vote and log.
+    is_saved: bool,
+    /// What the first process assigned while it started with an empty disk, and what the latest process assigned.
+    first_start: Option<Vec<(Meaning, Rc<Place>)>>,
+    last_start: Vec<(Meaning, Rc<Place>)>,
     /// From a crash until the next process has loaded its state.
     pub is_loading: bool,
 }
@@ -39,6 +47,7 @@ impl Promises {
         }
         self.entries_set_at.truncate(step.kept);
         self.entries_set_at.extend((step.kept..log.len()).map(|index| step.lines.of_entry(index)));
+        self.note_start(step);
         if self.is_loading {
             if !step.observations.iter().any(|one| matches!(one, Observation::Loaded)) {
                 return;
@@ -47,6 +56,9 @@ impl Promises {
             // The process may have loaded its state in this very step, and the step may have changed that state.
             let forgotten = |state| self.forgotten(step, state, elections);
             findings.extend(forgotten(step.before).filter(|_| forgotten(step.after).is_some()));
+        }
+        if step.has_changed {
+            self.is_saved = step.observations.iter().any(|one| matches!(one, Observation::Persisted));
         }
         self.entries.truncate(step.kept);
         self.entry_lines.truncate(step.kept);
@@ -66,20 +78,53 @@ impl Promises {
         self.has_vote = step.after.vote.is_some() && step.after.term == self.term;
     }
 
+    fn note_start(&mut self, step: &Transition<'_>) {
+        for observation in step.observations {
+            let Observation::Initialized(assignments) = observation else { continue };
+            if step.incarnation == 0 {
+                self.first_start = Some(assignments.clone());
+            }
+            self.last_start.clone_from(assignments);
+        }
+    }
+
+    /// Adds the line that has thrown a saved value away again after the restart had loaded the state.
+    ///
+    /// We cannot see values while a process starts. But a line that also ran with an empty disk sets a default, and a line
+    /// that only runs after a restart loads something.
+    fn with_reset(&self, variable: Meaning, finding: Finding) -> Finding {
+        let Some(first_start) = self.first_start.as_ref().filter(|_| self.is_saved) else { return finding };
+        let Some(last) = self.last_start.iter().rposition(|(assigned, _)| *assigned == variable) else {
+            return finding;
+        };
+        let sets_default = first_start.contains(&self.last_start[last]);
+        let loads = self.last_start[..last].iter().filter(|assignment| !first_start.contains(assignment));
+        match loads.max_by_key(|(assigned, _)| *assigned == variable) {
+            Some((_, load)) if sets_default => {
+                let reset = Explanation::ResetAtStart { variable, loaded_in: load.line };
+                finding.after(reset, Some(Rc::clone(&self.last_start[last].1)))
+            }
+            _ => finding,
+        }
+    }
+
     fn forgotten(&self, step: &Transition<'_>, state: &State, elections: &Elections) -> Option<Finding> {
         let (term, now) = self.term.zip(state.term)?;
         if now < term {
-            return Some(step.finding(Kind::TermForgotten { term, now }, self.term_line.clone()));
+            let found = step.finding(Kind::TermForgotten { term, now }, self.term_line.clone());
+            return Some(self.with_reset(Meaning::Term, found));
         }
         // In a later term the old vote no longer matters.
         let lacks_vote = self.has_vote && now == term && state.vote.is_none();
         if let Some(vote) = elections.votes.get(&(step.replica, term)).filter(|_| lacks_vote) {
-            return Some(
-                step.finding(Kind::VoteForgotten { term, candidate: vote.candidate }, vote.place.clone()),
-            );
+            let found =
+                step.finding(Kind::VoteForgotten { term, candidate: vote.candidate }, vote.place.clone());
+            return Some(self.with_reset(Meaning::VotedFor, found));
         }
         let kept = common_prefix(&self.entries, &state.log);
         let place = self.entry_lines.get(kept).filter(|_| step.sight.has(Need::LOG))?;
-        Some(step.finding(Kind::LogForgotten { entry: kept + 1 }, place.clone()))
+        let found = step.finding(Kind::LogForgotten { entry: kept + 1 }, place.clone());
+        // A line that only adds to the log cannot have emptied it.
+        Some(if state.log.len() <= state.snapshot { self.with_reset(Meaning::Log, found) } else { found })
     }
 }

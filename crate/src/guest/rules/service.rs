@@ -17,6 +17,7 @@ pub struct Service {
     pub last: i64,
     /// The index of the snapshot on its disk.
     pub saved: i64,
+    has_applied: bool,
     /// The service ignores commands up to this index: a dummy entry, or those that a snapshot has covered.
     skips_up_to: i64,
     /// The line that sent a snapshot, if no command has followed it yet.
@@ -47,7 +48,24 @@ pub struct Applied {
     by: NodeId,
 }
 
+/// A snapshot that a replica has received, while its disk has kept an older one.
+struct UnsavedSnapshot {
+    replica: NodeId,
+    index: i64,
+    on_disk: i64,
+    place: Line,
+}
+
+impl UnsavedSnapshot {
+    fn explain(&self, finding: Finding) -> Finding {
+        let &Self { replica, index, on_disk, .. } = self;
+        finding.after(Explanation::SnapshotNotSaved { replica, index, on_disk }, self.place.clone())
+    }
+}
+
 pub struct Services {
+    /// These outlive a crash, as the disk does.
+    unsaved: Vec<UnsavedSnapshot>,
     pub of_replicas: Vec<Service>,
     /// The first command that was applied at each index.
     pub applied: BTreeMap<i64, Applied>,
@@ -55,7 +73,8 @@ pub struct Services {
 
 impl Services {
     pub(super) fn new(replicas: usize) -> Self {
-        Self { of_replicas: (0..replicas).map(|_| Service::default()).collect(), applied: BTreeMap::new() }
+        let of_replicas = (0..replicas).map(|_| Service::default()).collect();
+        Self { unsaved: Vec::new(), of_replicas, applied: BTreeMap::new() }
     }
 
     /// How many entries the service of a replica has applied.
@@ -75,9 +94,21 @@ impl Services {
                     *service = Service { last: snapshot.max(0), saved: snapshot, ..Service::default() };
                 }
                 Observation::Saved { snapshot, ref place } => {
+                    self.unsaved.retain(|one| one.replica != step.replica || one.index > snapshot);
                     let index = std::mem::replace(&mut service.saved, snapshot);
                     service.dropped = (snapshot == 0 && index > 0)
                         .then(|| step.finding(Kind::SnapshotLost { index }, place.clone()));
+                }
+                Observation::SnapshotNotSaved { index, has_saved_state, ref place }
+                    if index > service.saved =>
+                {
+                    let (replica, on_disk) = (step.replica, service.saved);
+                    let is_same = |one: &UnsavedSnapshot| (one.replica, one.index) == (replica, index);
+                    // A repeated request, which the replica ignores, says less than the save for the first one.
+                    if has_saved_state || !self.unsaved.iter().any(is_same) {
+                        self.unsaved.retain(|one| !is_same(one));
+                        self.unsaved.push(UnsavedSnapshot { replica, index, on_disk, place: place.clone() });
+                    }
                 }
                 Observation::Waits => {
                     findings.extend(service.dropped.take().map(|found| Finding { at: step.at, ..found }));
@@ -86,10 +117,9 @@ impl Services {
                 Observation::Installed { index, holds, skips_covered, ref place } => {
                     (service.last, service.installed_at) = (index, place.clone());
                     service.skips_up_to = if skips_covered { index.max(0) } else { 0 };
-                    let is_wrong = holds != index;
-                    findings.extend(
-                        is_wrong.then(|| step.finding(Kind::WrongSnapshot { index, holds }, place.clone())),
-                    );
+                    if holds != index {
+                        findings.push(self.wrong_snapshot(step, index, holds, place));
+                    }
                 }
                 Observation::Applied { index, ref command, ref place, .. } if index > service.skips_up_to => {
                     findings.extend(self.apply(step, index, command, place));
@@ -99,14 +129,34 @@ impl Services {
         }
     }
 
+    fn wrong_snapshot(&self, step: &Transition<'_>, index: i64, holds: i64, place: &Line) -> Finding {
+        let found = step.finding(Kind::WrongSnapshot { index, holds }, place.clone());
+        // The replica with the wrong pair of index and bytes may have become leader, and have sent that pair on.
+        let fitting = self.unsaved.iter().filter(|one| (one.index, one.on_disk) == (index, holds));
+        match fitting.max_by_key(|one| one.replica == step.replica) {
+            Some(unsaved) => unsaved.explain(found),
+            None => found,
+        }
+    }
+
     fn apply(&mut self, step: &Transition<'_>, index: i64, command: &str, place: &Line) -> Option<Finding> {
         let service = &mut self.of_replicas[step.replica.index()];
         let installed_at = service.installed_at.take();
+        let is_first = !std::mem::replace(&mut service.has_applied, true);
         if let Err(OutOfOrder { last }) = service.apply_next(index) {
             // Unlike the application of a `RawNode`, the lab's service goes on from there.
             service.last = index;
             let found = step.finding(Kind::ApplyOutOfOrder { index, last }, place.clone());
-            return Some(found.after(Explanation::SentSnapshot, installed_at));
+            // After a restart, Raft goes on after the snapshot that it has received, and the service after the one on disk.
+            let skips_to_it = |one: &&UnsavedSnapshot| {
+                (one.replica, one.on_disk, one.index) == (step.replica, last, index - 1)
+            };
+            return Some(
+                match self.unsaved.iter().find(skips_to_it).filter(|_| step.incarnation > 0 && is_first) {
+                    Some(unsaved) => unsaved.explain(found),
+                    None => found.after(Explanation::SentSnapshot, installed_at),
+                },
+            );
         }
         let first = self
             .applied

@@ -34,6 +34,9 @@ pub fn add_evidence(bugs: &mut [BugReport], late: &[Finding], adapter: &dyn Adap
     };
     for bug in bugs {
         let consequence = bug.consequence.as_ref().and_then(numbered);
-        bug.evidence = numbered(&bug.finding).map(|own| written(&Evidence::of(&past, own, consequence)));
+        let Some(own) = numbered(&bug.finding) else { continue };
+        let evidence = Evidence::of(&past, own, consequence);
+        bug.finding.caused_at = evidence.caused_at;
+        bug.evidence = Some(written(&evidence));
     }
 }

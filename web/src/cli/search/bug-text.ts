@@ -14,7 +14,12 @@ export interface Printing {
   isVerbose: boolean;
 }
 
-const COLOURS: Partial<Record<EventKind, Colour>> = { bug: 'red', consequence: 'yellow', action: 'bold' };
+const COLOURS: Partial<Record<EventKind, Colour>> = {
+  cause: 'red',
+  bug: 'red',
+  consequence: 'yellow',
+  action: 'bold',
+};
 
 const INDENTED = { lead: '  ' };
 

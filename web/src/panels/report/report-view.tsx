@@ -50,7 +50,10 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
       </h4>
       <ol>
         {events.map(({ at, kind, text }, nth) => (
-          <li key={nth} class={kind === 'bug' ? 'broke' : kind === 'consequence' ? 'harm' : kind}>
+          <li
+            key={nth}
+            class={kind === 'bug' || kind === 'cause' ? 'broke' : kind === 'consequence' ? 'harm' : kind}
+          >
             <button class="go" title="Go to this moment" onClick={() => onGoTo(at)}>
               {count(Math.round(at / 1000))} ms
             </button>

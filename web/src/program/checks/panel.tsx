@@ -5,7 +5,7 @@ import type { TrialJob } from '../../engine/pkg/raft_playground.js';
 import { variablesIn } from '../../engine/playback/variables';
 import { fingerprintOf, foundIn, replayOf, type FoundSchedule } from '../../grading/found-schedule';
 import { fullReportOf, spanOf } from '../../grading/full-report';
-import { headingOf } from '../../grading/report';
+import { blamedPlace, headingOf } from '../../grading/report';
 import {
   planFor,
   searchProgram,
@@ -53,11 +53,20 @@ export async function runSearch(pool: Pool<Sandbox>, plan: SearchPlan, hooks: Se
 export const runAgain = (pool: Pool<Sandbox>, again: FoundSchedule) =>
   runSearch(pool, planFor(again, variablesIn(draft.peek()!.meanings)), { again, rechecks: again.fault });
 
+/** The editor marks the line with the mistake, which need not be the line at which the bug surfaced. */
+function atCause(fault: FoundSchedule['fault']): FoundSchedule['fault'] {
+  const place = blamedPlace(fault);
+  return place ? { ...fault, place } : fault;
+}
+
 export const searchPanel = new SearchPanel<Sandbox, FoundSchedule>({
   name: 'program',
   spawn: () => new Sandbox(),
   show: (found) =>
-    openSchedule(replayOf(found, codeOf.get(found)?.files), isOfThisCode(found) ? found.fault : null),
+    openSchedule(
+      replayOf(found, codeOf.get(found)?.files),
+      isOfThisCode(found) ? atCause(found.fault) : null,
+    ),
   isShown: isOnStage,
   rerun: runAgain,
   version: () => files.value,

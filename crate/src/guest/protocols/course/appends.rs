@@ -29,6 +29,23 @@ impl Appends {
         message.name == self.request || message.rpc.is_request(RpcKind::InstallSnapshot)
     }
 
+    /// Whether a message certainly is an AppendEntries in its sender's own name. Some programs answer with the type of the
+    /// request, or pass the leader's message on.
+    pub fn is_own_request(&self, message: &Message, sender: NodeId) -> bool {
+        if message.name != self.request || self.accept.has_type(&self.request) || message.rpc.is_response {
+            return false;
+        }
+        let Json::Object(fields) = &message.fields else { return false };
+        let has_entries = fields.iter().any(|(_, field)| matches!(field, Json::List(_)));
+        has_entries
+            && message.sender == Some(sender.into())
+            && message.leader.is_none_or(|leader| leader == sender)
+    }
+
+    pub fn term_of(&self, request: &Message) -> Option<i64> {
+        integer(request.fields.get(&self.term)?)
+    }
+
     /// What a response says, if it accepts. `leads` is the role of its sender.
     pub fn read(
         &self,
@@ -43,7 +60,7 @@ impl Appends {
         let value = (request.name == self.request).then(|| last_value(&request.fields, values)).flatten();
         Some(Acceptance {
             leader,
-            term: integer(request.fields.get(&self.term)?)?,
+            term: self.term_of(request)?,
             has_role_of_leader: leads,
             receipt: value.map(|value| Receipt { value, reply: news_in(response, request), was_cut: false }),
             place: deciding_line(response),

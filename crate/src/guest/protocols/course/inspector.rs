@@ -84,6 +84,7 @@ impl Inspector {
         let mut seen = Vec::from_iter(reader.stored.drain(..).map(|value| Observation::Stored { value }));
         seen.extend(reader.tracked.drain(..).map(Observation::Tracks));
         self.observe_votes(id, step, lines.as_ref(), &mut seen);
+        seen.extend(self.voted_ahead(id, step, lines.as_ref(), observer.monitor.state(id)));
         seen.extend(self.accepted(id, step, values));
         let after = &self.readers[id.index()].state;
         let mut receivers = step.sent.iter().flat_map(|message| &message.receivers);
@@ -112,6 +113,7 @@ impl Inspector {
             seen.extend(step.received.and_then(|message| handled_entries(message)));
             seen.push(Observation::StateChanged { state, lines });
         }
+        seen.extend(self.sent_as_leader(id, step, &observer.monitor));
         self.passes_requests_on |=
             step.sent.iter().any(|message| matches!(message.sender, Some(Address::Client(_))));
         seen.extend(
@@ -189,6 +191,41 @@ impl Inspector {
                 }
             }
         }
+    }
+
+    /// A grant for a term above the voter's own. The request, the new vote and the grant must all be in this step.
+    fn voted_ahead(
+        &self,
+        id: NodeId,
+        step: &Stepped<'_>,
+        lines: Option<&Lines>,
+        before: &State,
+    ) -> Option<Observation> {
+        let (state, votes) = (&self.readers[id.index()].state, self.layout.votes.as_ref()?);
+        let candidate = state.vote.filter(|&vote| vote != id && before.vote != Some(vote))?;
+        let request = find(&self.requests, step.received?).filter(|request| request.sender == candidate)?;
+        // A thread may send a request of an earlier term than its replica has by then.
+        let term =
+            request.message.rpc.term.filter(|&term| term == request.term && Some(term) > state.term)?;
+        let grant = only_response(step.sent, candidate).filter(|response| votes.grant.matches(response))?;
+        let place = lines.and_then(|lines| lines.vote.clone()).or_else(|| deciding_line(grant));
+        Some(Observation::VoteGrantedAhead { candidate, term, place })
+    }
+
+    /// An AppendEntries from a replica that does not have the role of leader. It may be late, from a term that it has won.
+    fn sent_as_leader(&self, id: NodeId, step: &Stepped<'_>, monitor: &Monitor) -> Option<Observation> {
+        let appends = self.layout.appends.as_ref().filter(|_| !self.readers[id.index()].state.leads)?;
+        let message = step.sent.iter().find(|message| appends.is_own_request(message, id))?;
+        if !monitor.sight.has(Need::Leaders) || !monitor.sight.has(Need::Votes) {
+            return None;
+        }
+        // Nobody leads term 0, so such a message cannot disturb a follower.
+        let term = appends.term_of(message).filter(|&term| term > 0)?;
+        Some(Observation::Leads {
+            term,
+            claim: Claim::Rpc(message.name.clone()),
+            place: deciding_line(message),
+        })
     }
 
     fn accepted(&mut self, id: NodeId, step: &Stepped<'_>, values: &Values) -> Option<Observation> {

@@ -17,6 +17,10 @@ impl Signature {
         Self { name: message.name.clone(), flags: flags_in(&message.fields) }
     }
 
+    pub fn has_type(&self, name: &str) -> bool {
+        self.name == name
+    }
+
     pub fn matches(&self, message: &Message) -> bool {
         self.name == message.name && self.flags == flags_in(&message.fields)
     }

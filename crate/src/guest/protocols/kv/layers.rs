@@ -53,6 +53,7 @@ const fn reaches_service(kind: &Kind) -> bool {
         Kind::ApplyDiffers { .. }
             | Kind::CommittedLost { .. }
             | Kind::CommittedDiffers { .. }
+            | Kind::CommittedOverwritten { .. }
             | Kind::Failed { .. }
             | Kind::Stuck { .. }
             | Kind::BusyLoop

@@ -159,7 +159,7 @@ impl Protocol for Kv {
                 "This does not replace the lab's own tests, go test -race, or a search on the Raft alone.",
             ),
             note_on_stall: None,
-            lost_log: "could not be followed past a snapshot",
+            lost_log: "could not be followed: its indexes became unclear, as they can after a snapshot",
         }
     }
 

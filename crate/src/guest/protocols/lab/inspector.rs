@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::guest::engine::process::{Line, Place};
 use crate::guest::engine::rpc::RpcKind;
+use crate::guest::observe::naming::{names_last_index, names_previous_index};
 use crate::guest::observe::observation::{Acceptance, Claim, Observation, Receipt, Tracked};
 use crate::guest::observe::sight::Need;
 use crate::guest::observe::state::{Entry, LineAt, Lines, State};
@@ -13,7 +14,7 @@ use crate::guest::rules::monitor::Monitor;
 use crate::raft::NodeId;
 
 use super::deadlock::Blocked;
-use super::placement::{Placement, Snapshots};
+use super::placement::{Lengths, Placement, Snapshots};
 use super::profile::{BaselineRun, Profile, Variables};
 use super::report::{Assignments, PlaceId, Report, Summary, kind_of, number_of};
 
@@ -36,6 +37,11 @@ pub struct Incarnation {
     /// The saved snapshot that the last state goes with.
     snapshot: i64,
     role_set_at: Line,
+    /// If its term has risen while it had the role of leader: the term that it has won, and the line that raised it.
+    kept_role: Option<(i64, Line)>,
+    /// The line that has changed its vote, until a reply grants that vote or the term changes.
+    new_vote: Option<Line>,
+    lengths: Lengths,
     /// The last term in which `GetState` has said leader, or the process has sent what only a leader sends.
     claimed: Option<i64>,
     /// The line that gave the dummy slot another term than that of the snapshot's last entry. That is no bug as long as
@@ -48,6 +54,22 @@ pub struct Incarnation {
 impl Incarnation {
     pub fn line(&self, place: PlaceId) -> Line {
         self.places.get(&place).cloned()
+    }
+
+    /// Takes note of how the term, the role and the vote change. `has_led` is about the state before.
+    fn note_changes(&mut self, [term, role, vote]: [i64; 3], lines: &Lines, has_led: bool) {
+        let before = &self.variables;
+        if role != before.role {
+            self.role_set_at.clone_from(&lines.role);
+            self.kept_role = None;
+        } else if term > before.term && has_led {
+            self.kept_role = Some((before.term, lines.term.clone()));
+        }
+        if term != before.term {
+            self.new_vote = None;
+        } else if vote != before.vote {
+            self.new_vote = Some(lines.vote.clone());
+        }
     }
 
     /// Where no assignment is known, the line that has unlocked stands for it.
@@ -76,6 +98,8 @@ pub struct Inspector {
     pub labels: BTreeMap<usize, String>,
     /// The line at which the variables of a voter first showed a vote, by voter, term and candidate.
     noted_votes: BTreeMap<(NodeId, i64, i64), Line>,
+    /// Whether a replica has asked for votes in a term above its own, in a request that does not look like a pre-vote.
+    has_hidden_pre_votes: bool,
 }
 
 impl Inspector {
@@ -88,6 +112,7 @@ impl Inspector {
             profile: profile.unwrap_or_default(),
             labels: BTreeMap::new(),
             noted_votes: BTreeMap::new(),
+            has_hidden_pre_votes: false,
         }
     }
 
@@ -106,6 +131,8 @@ impl Inspector {
     pub fn observe(&mut self, id: NodeId, report: &Report, monitor: &mut Monitor) -> Vec<Observation> {
         let mut seen = self.read(id, report, monitor);
         seen.extend(self.take_claim(id, &seen, monitor));
+        seen.extend(self.kept_role(id, &seen));
+        self.compare_with_message(id, report, monitor.state(id));
         if let Some(baseline) = &mut self.baseline_run {
             baseline.take(id.0, report, &self.processes[id.index()].variables);
         }
@@ -113,6 +140,56 @@ impl Inspector {
             monitor.sight.lose(Need::LOG);
         }
         seen
+    }
+
+    /// Explains a claim to lead, if the replica has only kept its role from an earlier term.
+    fn kept_role(&self, id: NodeId, seen: &[Observation]) -> Option<Observation> {
+        let (from, place) = self.processes[id.index()].kept_role.clone()?;
+        let claims = seen.iter().any(|one| matches!(one, Observation::Leads { claim: Claim::Role, .. }));
+        (claims && self.profile.has(Meaning::Role)).then_some(Observation::KeptRole { from, place })
+    }
+
+    /// If a replica's own message disagrees with our reading of its log, we stop trusting that reading.
+    fn compare_with_message(&mut self, id: NodeId, report: &Report, state: &State) {
+        if !self.profile.has(Meaning::Log) || self.placement.is_lost {
+            return;
+        }
+        let process = &self.processes[id.index()];
+        match report {
+            Report::Call { method, args, .. } if args.term() == Some(process.lengths.term) => {
+                let kind = kind_of(method, args);
+                if kind == RpcKind::RequestVote
+                    && let Some(index) = args.number(names_last_index)
+                {
+                    self.placement.compare_last_index(index, process.lengths);
+                }
+                if kind == RpcKind::AppendEntries
+                    && self.placement.has_snapshots
+                    && let Some(index) = args.number(names_previous_index)
+                {
+                    self.placement.compare_held_index(index, process.lengths.longest);
+                }
+            }
+            // If the slice has entries, their commands prove our reading, and a false yes is for the rules to find.
+            Report::Reply { method, args, reply, handled, .. }
+                if self.placement.has_snapshots && state.log.len() == state.snapshot =>
+            {
+                let is_stale = handled.is_some_and(|handled| !handled.is_reported);
+                if is_stale || kind_of(method, args) != RpcKind::AppendEntries || reply.agrees() != Some(true)
+                {
+                    return;
+                }
+                let entries = state.log.len() as i64;
+                if let Some(index) = args.number(names_previous_index) {
+                    self.placement.compare_held_index(index, entries);
+                }
+                // It may say yes because a snapshot that we have not seen on its disk covers the entries.
+                let committed = process.variables.commit.saturating_sub(self.profile.no_commit);
+                let fits_snapshot = entries < committed && committed <= self.placement.compacted.len() as i64;
+                self.placement.is_lost |= fits_snapshot && self.profile.has(Meaning::CommitIndex);
+            }
+            _ => {}
+        }
     }
 
     /// Without a variable for the role, the state changes when a replica first claims its term.
@@ -158,18 +235,32 @@ impl Inspector {
                 };
                 process.places.extend(lines.split_first().map(|lines| (id, Rc::new(whole(lines)))));
             }
-            Report::State { term, role, vote, commit, end, kept, ref added, place, ref lines } => {
+            Report::State { term, role, vote, commit, end, kept, ref added, place, ref lines, is_saved } => {
                 let (lines, mut slots) =
                     (process.lines(place, lines.as_ref()), std::mem::take(&mut process.variables.slots));
-                if process.variables.role != role {
-                    process.role_set_at.clone_from(&lines.role);
-                }
+                process.note_changes([term, role, vote], &lines, monitor.state(id).leads);
                 slots.truncate(kept);
                 slots.extend(
                     added.iter().map(|slot| Entry { term: Some(slot.term), value: number_of(&slot.command) }),
                 );
                 process.variables = Variables { term, role, vote, commit, end, slots };
-                return vec![Observation::StateChanged { state: self.state_of(id, &lines, monitor), lines }];
+                let mut seen =
+                    vec![Observation::StateChanged { state: self.state_of(id, &lines, monitor), lines }];
+                seen.extend(is_saved.then_some(Observation::Persisted));
+                return seen;
+            }
+            Report::Made { ref assignments } => {
+                let known =
+                    assignments.iter().filter_map(|&(meaning, place)| Some((meaning, process.line(place)?)));
+                return vec![Observation::Initialized(known.collect())];
+            }
+            Report::Misread {} => self.placement.is_lost = true,
+            Report::Unsaved { snapshot: index, has_saved_state, place } => {
+                return vec![Observation::SnapshotNotSaved {
+                    index,
+                    has_saved_state,
+                    place: process.line(place),
+                }];
             }
             Report::Polled { term, leads, .. } => {
                 (process.polled, process.blocked) = (Some(Polled { term, leads }), None);
@@ -194,7 +285,11 @@ impl Inspector {
                 let place = place.and_then(|place| process.line(place));
                 let mut seen = match (kind_of(method, args), args.term()) {
                     (RpcKind::RequestVote, Some(term)) => {
-                        self.voted(id, NodeId(to), term, reply, monitor.state(id), &place)
+                        let mut seen = self.voted(id, NodeId(to), term, reply, monitor.state(id), &place);
+                        if reply.agrees() == Some(true) && handled.is_some_and(|one| one.is_reported) {
+                            seen.extend(self.voted_ahead(id, NodeId(to), term, place.clone()));
+                        }
+                        seen
                     }
                     (RpcKind::AppendEntries, Some(term)) if reply.agrees() == Some(true) => {
                         accepted(term, args, monitor.state(id))
@@ -310,6 +405,7 @@ impl Inspector {
         self.placement.is_lost |=
             log.take_if(|log| length.is_some_and(|length| length < log.len() as i64)).is_some();
         let (log, snapshot) = (log.unwrap_or_default(), usize::try_from(now).unwrap_or_default());
+        process.lengths.note(term, before.log.len(), log.len());
         let has_wrong_dummy = slots.len().saturating_add(snapshot) == log.len() + 1
             && log
                 .get(snapshot.wrapping_sub(1))
@@ -341,7 +437,10 @@ impl Inspector {
         // Nobody leads term 0, so such a call cannot disturb a follower.
         let term = match method {
             RpcKind::AppendEntries | RpcKind::InstallSnapshot => args.term().filter(|&term| term > 0)?,
-            RpcKind::RequestVote => return Some(Observation::Stands),
+            RpcKind::RequestVote => {
+                self.has_hidden_pre_votes |= args.term() > Some(process.variables.term);
+                return Some(Observation::Stands);
+            }
             RpcKind::PreVote | RpcKind::Heartbeat | RpcKind::Other => return None,
         };
         Some(
@@ -372,6 +471,27 @@ impl Inspector {
             has_role_of_leader: self.profile.has(Meaning::Role) && role == self.profile.leader,
             receipt: None,
             place,
+        })
+    }
+
+    /// The voter has said yes to a request of this term. A pre-vote leaves the vote alone, so only a new vote is certain.
+    fn voted_ahead(
+        &mut self,
+        voter: NodeId,
+        candidate: NodeId,
+        term: i64,
+        handler: Line,
+    ) -> Option<Observation> {
+        let process = &mut self.processes[voter.index()];
+        if process.variables.vote != i64::from(candidate.0) {
+            return None;
+        }
+        let voted_at = process.new_vote.take()?;
+        let is_certain = self.profile.has(Meaning::VotedFor) && !self.has_hidden_pre_votes;
+        (is_certain && process.variables.term < term).then(|| Observation::VoteGrantedAhead {
+            candidate,
+            term,
+            place: voted_at.or(handler),
         })
     }
 

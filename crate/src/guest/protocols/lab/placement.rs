@@ -1,7 +1,8 @@
 //! Makes a whole log of a slice that snapshots have cut, so that the rules of logs work across compaction.
 //!
 //! It assumes the usual form: the slice has a dummy slot or none, and then the entries after the saved snapshot. Every
-//! command is unique, so anything else soon shows. Then the rules of logs go off for the rest of the run.
+//! command is unique, so anything else soon shows. An empty slice has no command to show it, so the replica's own messages
+//! must agree with our reading too. Otherwise the rules of logs go off for the rest of the run.
 
 use std::collections::BTreeMap;
 
@@ -14,8 +15,32 @@ pub struct Snapshots {
     pub now: i64,
 }
 
+/// The fewest and the most entries that we have read in one replica's log during one term. A message of that term may have
+/// been filled in at any of those moments.
+#[derive(Clone, Copy, Default)]
+pub struct Lengths {
+    pub term: i64,
+    pub shortest: i64,
+    pub longest: i64,
+}
+
+impl Lengths {
+    /// The log has gone from `before` entries to `now`.
+    pub fn note(&mut self, term: i64, before: usize, now: usize) {
+        if term != self.term {
+            *self = Self { term, shortest: before as i64, longest: before as i64 };
+        }
+        self.shortest = self.shortest.min(now as i64);
+        self.longest = self.longest.max(now as i64);
+    }
+}
+
 #[derive(Default)]
 pub struct Placement {
+    /// By how much lastLogIndex has been below and above our count of entries before the first snapshot. Programs count
+    /// from 0 or from 1, with a dummy entry or without.
+    least_excess: i64,
+    most_excess: i64,
     pub is_lost: bool,
     /// Whether any service has called `Snapshot`.
     pub has_snapshots: bool,
@@ -45,6 +70,23 @@ impl Placement {
     pub fn started(&mut self, command: usize, index: i64) {
         self.is_lost |=
             self.has_snapshots && self.index_of(command).is_some_and(|known| known as i64 != index);
+    }
+
+    /// A candidate has sent this lastLogIndex. Until the first snapshot slots are indexes, so our reading is not in doubt.
+    pub fn compare_last_index(&mut self, index: i64, read: Lengths) {
+        let (above, below) = (index.saturating_sub(read.longest), index.saturating_sub(read.shortest));
+        if self.has_snapshots {
+            // The first election only shows how a program counts an empty log, which may differ by one.
+            self.is_lost |= above > self.most_excess || below < self.least_excess.saturating_sub(1);
+        } else if read.shortest == read.longest {
+            self.least_excess = self.least_excess.min(below);
+            self.most_excess = self.most_excess.max(above);
+        }
+    }
+
+    /// A replica has said that its log reaches this index, and we have read at most `entries` entries in it.
+    pub fn compare_held_index(&mut self, index: i64, entries: i64) {
+        self.is_lost |= self.has_snapshots && index.saturating_sub(entries) > self.most_excess;
     }
 
     /// `before` is the same replica's last whole log.

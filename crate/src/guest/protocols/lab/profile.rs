@@ -69,6 +69,15 @@ impl Profile {
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
+    /// Continues "In 3 of 24 schedules a log".
+    pub fn lost_log(&self) -> &'static str {
+        if self.part == Part::D {
+            "could not be followed: its indexes became unclear, as they can after a snapshot"
+        } else {
+            "could not be followed: its slice did not line up with its indexes"
+        }
+    }
+
     pub fn has(&self, meaning: Meaning) -> bool {
         self.variables.contains_key(&meaning)
     }
@@ -203,6 +212,9 @@ impl BaselineRun {
                     self.grants.insert((*to, term));
                     if now.term == term {
                         self.test(Meaning::VotedFor, is_noted);
+                    } else if now.term < term && is_noted && reply.agrees().is_some() {
+                        // A voter that never adopts the term shows its vote only here. A pre-vote refutes nothing.
+                        self.test(Meaning::VotedFor, true);
                     }
                 }
             }

@@ -49,7 +49,16 @@ pub enum Report {
         added: Vec<Slot>,
         place: PlaceId,
         lines: Option<Assignments>,
+        /// Whether a save has followed the last change of the term, the vote and the log.
+        #[serde(default)]
+        is_saved: bool,
     },
+    /// The assignments to the term, the vote and the log that ran before `Make` returned, in order.
+    Made {
+        assignments: Vec<(Meaning, PlaceId)>,
+    },
+    /// The next `State` has a log that is kept in two slices, and their lengths differ.
+    Misread {},
     /// The name and the new value of each simple field of `Raft` that has changed. Only runs that are shown get it.
     Fields {
         changes: Vec<(String, String)>,
@@ -99,6 +108,12 @@ pub enum Report {
     /// The first save of a process, and each one that changes the snapshot.
     Saved {
         snapshot: i64,
+        place: PlaceId,
+    },
+    /// A handler has received this snapshot, and the disk has another. `place` has saved the state, or else is the handler.
+    Unsaved {
+        snapshot: i64,
+        has_saved_state: bool,
         place: PlaceId,
     },
     /// How large the saved state is, without the snapshot. A process only says that when it is asked.
@@ -216,6 +231,11 @@ impl Summary {
             .iter()
             .find_map(|name| self.numbers.get(*name))
             .copied()
+    }
+
+    /// The first number whose name fits.
+    pub fn number(&self, fits: fn(&str) -> bool) -> Option<i64> {
+        self.numbers.iter().find(|(name, _)| fits(name)).map(|(_, &number)| number)
     }
 
     /// The fields of a reply that do not just repeat those of `args`.

@@ -162,12 +162,12 @@ impl Protocol for Lab {
             faults: schedules::faults_of(part),
             sight: Some(profile.sight(part, baseline_fails)),
             note: profile.note(why),
+            lost_log: profile.lost_log(),
             variables: profile.variables,
             part: Some(format!("{part:?}")),
             baseline_fails,
             note_on_pass: Some("This does not replace the lab's own tests, or go test -race."),
             note_on_stall: None,
-            lost_log: "could not be followed past a snapshot",
         }
     }
 

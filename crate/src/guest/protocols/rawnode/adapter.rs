@@ -120,11 +120,13 @@ impl RawNodeAdapter {
         })
     }
 
-    fn order(&self, to: NodeId, text: String, part: RawNodePart) -> Result<Routed, String> {
+    /// `call` is what a report calls the order.
+    fn order(&self, to: NodeId, call: &str, text: String, part: RawNodePart) -> Result<Routed, String> {
         if !self.settings.has(part) {
             return Err(format!("this needs part {} of TinyKV", written(&part).trim_matches('"')));
         }
-        Ok(Routed { notices: vec![Notice::new(to, text)], ..Routed::idle() })
+        let notice = Notice { to: to.into(), message: Rc::new(Message::new(call, text)) };
+        Ok(Routed { notices: vec![notice], ..Routed::idle() })
     }
 
     /// The voters and learners to add and the nodes to remove, from the configuration that the leader has applied.
@@ -155,7 +157,7 @@ impl RawNodeAdapter {
             }
             _ => {
                 let text = format!("change {} {} {}", sets[0].0, sets[1].0, sets[2].0);
-                return self.order(leader, text, RawNodePart::Members);
+                return self.order(leader, "ProposeConfChange", text, RawNodePart::Members);
             }
         };
         Err(why.into())
@@ -238,9 +240,10 @@ impl Adapter for RawNodeAdapter {
             }
             Action::Request { to, op: Op::Get { ref key }, .. } => self.request(to, None, &key.to_string()),
             Action::Crash(id) | Action::CrashTorn(id) => Ok(Routed { kill: vec![id], ..Routed::idle() }),
-            Action::Compact(id) => self.order(id, "compact".into(), RawNodePart::Snapshots),
+            Action::Compact(id) => self.order(id, "a compaction", "compact".into(), RawNodePart::Snapshots),
             Action::Transfer(to) => self.order(
                 self.target(Target::Leader)?,
+                "TransferLeader",
                 format!("transfer {}", to.0 + 1),
                 RawNodePart::Members,
             ),

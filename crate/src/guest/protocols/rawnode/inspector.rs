@@ -32,6 +32,8 @@ pub struct Node {
     log: Vec<Entry>,
     saved: HardState,
     vote_set_at: Line,
+    /// Whether its last change of state has changed its vote, and no response has granted that vote yet.
+    has_new_vote: bool,
     /// The line that has replaced its vote in each term.
     unvoted_at: BTreeMap<i64, Line>,
     /// The index of the snapshot in its last `Ready`, if it has kept the entry after that.
@@ -259,6 +261,7 @@ impl Inspector {
             node.unvoted_at.entry(term).or_insert_with(|| line(&at.unvoted));
         }
         (node.role, node.vote_set_at) = (Some(now.role), line(&at.vote).or_else(|| node.vote_set_at.take()));
+        node.has_new_vote = before.term.is_some() && before.vote != state.vote;
         let for_all = |index, line: Line| Vec::from_iter(line.map(|place| LineAt { index, place }));
         let lines = Lines {
             term: line(&at.term),
@@ -313,15 +316,24 @@ impl Inspector {
     }
 
     /// Some solutions grant a vote with the term that they had before, so the term is that of the request.
-    fn voted(&self, watch: &Watch<'_>, sent: &Sent, asked: &Asked, candidate: NodeId) -> Vec<Observation> {
+    fn voted(
+        &mut self,
+        watch: &Watch<'_>,
+        sent: &Sent,
+        asked: &Asked,
+        candidate: NodeId,
+    ) -> Vec<Observation> {
         let (voter, state, term) = (watch.id, watch.state(), term_of(asked.term));
         let counted = |term| Observation::VoteCounted { voter, candidate, term };
         let mut seen = vec![counted(term)];
         // A pre-vote that we do not recognise changes no variable.
         if state.vote == Some(candidate) {
             seen.extend(state.term.filter(|&own| own == term_of(sent.term)).map(counted));
-            if state.term == Some(term) {
-                let place = self.nodes[voter.index()].vote_set_at.clone().or_else(|| line(&sent.place));
+            let is_new = std::mem::take(&mut self.nodes[voter.index()].has_new_vote);
+            let place = self.nodes[voter.index()].vote_set_at.clone().or_else(|| line(&sent.place));
+            if is_new && state.term < Some(term) {
+                seen.push(Observation::VoteGrantedAhead { candidate, term, place });
+            } else if state.term == Some(term) {
                 let granted = Observation::VoteGranted { candidate, term, place, wrong_last_term: None };
                 seen.extend([self.vote_leaves(voter, sent), Observation::TermPromised(term), granted]);
             }

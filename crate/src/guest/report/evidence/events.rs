@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use crate::guest::engine::process::Place;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::journal::{Change, Happening, Record};
+use crate::guest::report::findings::clause;
 use crate::guest::report::words::list;
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::sim::Address;
@@ -40,6 +42,8 @@ pub enum EventKind {
     Election,
     Entry,
     Message,
+    /// The step that holds the mistake, if the bug surfaced later.
+    Cause,
     Bug,
     Consequence,
 }
@@ -51,15 +55,23 @@ fn last<T>(most: usize, mut all: Vec<T>) -> Vec<T> {
     all.split_off(all.len().saturating_sub(most))
 }
 
-/// `end` is the position of the finding, and `until` that of its consequence.
-pub fn about(
-    past: &Past<'_>,
-    finding: &Finding,
-    subject: &Subject,
-    end: usize,
-    until: usize,
-) -> Vec<ReportEvent> {
+/// The positions in the journal that matter for one bug.
+#[derive(Clone, Copy)]
+pub struct Moments {
+    /// Where the finding's own line ran, and where the earlier line that holds the mistake ran.
+    pub own: Option<usize>,
+    pub cause: Option<usize>,
+    /// The finding, and its consequence.
+    pub end: usize,
+    pub until: usize,
+}
+
+pub fn about(past: &Past<'_>, finding: &Finding, subject: &Subject, moments: Moments) -> Vec<ReportEvent> {
+    let Moments { end, until, .. } = moments;
     let mut all = elections(past, end, until);
+    if !subject.is_stall {
+        all.extend(triggers(past, finding, moments));
+    }
     for &entry in &subject.entries {
         all.extend(of_entry(past, entry, end, until));
     }
@@ -68,7 +80,10 @@ pub fn about(
     }
     match (finding.process, &finding.kind) {
         (Some(process), Kind::NoMajority { .. }) => all.extend(counted(past, process, end)),
-        (Some(process), _) if subject.is_about_service => all.extend(applies(past, process, end)),
+        (Some(process), _) if subject.is_about_service => {
+            all.extend(applies(past, process, end));
+            all.extend(last_snapshot(past, process, end));
+        }
         _ if subject.is_stall => all.extend(last_messages(past, subject, end)),
         _ => {}
     }
@@ -76,6 +91,40 @@ pub fn about(
     all.dedup();
     let event = |(position, kind, text): Placed| ReportEvent { at: past.records[position].at.0, kind, text };
     all.into_iter().map(event).collect()
+}
+
+/// The step that holds the mistake, and the messages that set the bug off.
+fn triggers(past: &Past<'_>, finding: &Finding, moments: Moments) -> Vec<Placed> {
+    let handled = |moment: usize, place: Option<&Place>| {
+        let (receipt, certainty) = messages::behind(past, moment, place)?;
+        (certainty != Certainty::LastReceived).then_some(receipt)
+    };
+    let mut all = Vec::new();
+    if let (Some(moment), Some(earlier)) = (moments.cause, &finding.earlier) {
+        all.extend(handled(moment, Some(&earlier.place)).map(|receipt| received(past, receipt)));
+        let what = clause(earlier.what, past.names);
+        all.push((moment, EventKind::Cause, format!("The likely cause, on {}: {what}.", past.who(moment))));
+    }
+    // A message that comes late or twice is only harmful because of when it was sent.
+    let receipt = moments.own.and_then(|moment| handled(moment, finding.place.as_deref()));
+    if let Some(receipt) = receipt.filter(|&receipt| messages::is_odd(past, receipt))
+        && let Some(sent) = past.sending_of(receipt)
+    {
+        let (sender, message, receiver) = (past.who(sent), messages::text(past, sent), past.who(receipt));
+        let text =
+            format!("{sender} sends {message} to {receiver}, which will handle it at {}.", past.ms(receipt));
+        all.push((sent, EventKind::Message, text));
+    }
+    all
+}
+
+/// The last snapshot that a replica has received, even if it has crashed since.
+fn last_snapshot(past: &Past<'_>, process: Address, end: usize) -> Option<Placed> {
+    let is_it = |(_, record): &(usize, &Record)| {
+        record.process == process
+            && matches!(&record.what, Happening::Receives(message) if message.rpc.is_request(RpcKind::InstallSnapshot))
+    };
+    past.back(end).find(is_it).map(|(nth, _)| received(past, nth))
 }
 
 fn elections(past: &Past<'_>, end: usize, until: usize) -> Vec<Placed> {
@@ -98,7 +147,7 @@ fn elections(past: &Past<'_>, end: usize, until: usize) -> Vec<Placed> {
     let left_out = before.len().saturating_sub(MOST_ELECTIONS);
     let mut all = last(MOST_ELECTIONS, before);
     if let Some((_, _, text)) = all.first_mut().filter(|_| left_out > 0) {
-        *text = format!("{text} Earlier elections, which are left out: {left_out}.");
+        *text = format!("{text} Earlier elections not shown: {left_out}.");
     }
     all.extend(last(MOST_ELECTIONS / 2, after));
     all
@@ -148,6 +197,9 @@ fn of_entry(past: &Past<'_>, entry: usize, end: usize, until: usize) -> Vec<Plac
     let (mut deeds, mut committed) = (Vec::<Deed>::new(), Vec::new());
     for (position, record) in past.records[..until].iter().enumerate() {
         let Happening::Changes(change) = &record.what else { continue };
+        if !change.sees_log {
+            continue;
+        }
         let (who, held) = (past.who(position).to_owned(), change.after.log.get(entry - 1));
         if let Some((verb, rest)) =
             change.touches(entry).then(|| deed(past, position, change, entry)).flatten()
@@ -200,7 +252,7 @@ fn deed(past: &Past<'_>, position: usize, change: &Change, entry: usize) -> Opti
     Some(match (old, new) {
         (None, Some(new)) if change.after.leads => ("append", format!("entry {entry} ({new}) as the leader")),
         (None, Some(new)) => ("store", format!("entry {entry} ({new}){cause}")),
-        (Some(old), Some(new)) => ("replace", format!("entry {entry} ({old}) by {new}{cause}")),
+        (Some(old), Some(new)) => ("replace", format!("entry {entry} ({old}) with {new}{cause}")),
         (old, None) => ("remove", format!("entry {entry} ({}){cause}", old?)),
     })
 }

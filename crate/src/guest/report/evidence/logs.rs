@@ -30,7 +30,7 @@ impl LogTable {
         let states = Vec::from_iter(past.names.all().iter().map(|id| (id, past.state(id, moment(id)))));
         states.iter().find(|(_, state)| state.term.is_some())?;
         let lengths = states.iter().map(|(_, state)| state.log.len());
-        let longest = lengths.max().filter(|_| past.sight.has(Need::LOG)).unwrap_or_default();
+        let longest = lengths.max().filter(|_| past.sees_logs(end)).unwrap_or_default();
         let agreed = states.iter().map(|(_, state)| common_prefix(&state.log, &states[0].1.log)).min()?;
         let focus = subject.entries.iter().copied().min().unwrap_or(agreed + 1);
         let first = focus.saturating_sub(2).min((longest + 1).saturating_sub(MOST_COLUMNS)).max(1);

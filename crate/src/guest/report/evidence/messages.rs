@@ -6,7 +6,7 @@ use crate::guest::engine::process::Place;
 use crate::guest::observe::journal::{Happening, Record};
 use crate::sim::Address;
 
-use super::past::Past;
+use super::past::{Past, is_receipt};
 use super::subject::Subject;
 use super::values;
 
@@ -26,10 +26,6 @@ fn call(past: &Past<'_>, position: usize) -> Option<u64> {
 
 fn is_response(past: &Past<'_>, position: usize) -> bool {
     past.message(position).is_some_and(|message| message.rpc.is_response)
-}
-
-const fn is_receipt(record: &Record) -> bool {
-    matches!(record.what, Happening::Receives(_))
 }
 
 fn goes_to(record: &Record, to: Address) -> bool {
@@ -144,6 +140,11 @@ fn answered(past: &Past<'_>, request: usize, receipt: usize) -> String {
         format!(", which {} sent at {}{change}", past.who(sent), past.ms(sent))
     });
     format!("That is the reply to {}{when}.", text(past, request))
+}
+
+/// Whether the message came twice or late.
+pub fn is_odd(past: &Past<'_>, receipt: usize) -> bool {
+    past.sending_of(receipt).is_some_and(|sent| oddity(past, sent, receipt, &Subject::default()).is_some())
 }
 
 /// Whether the message came twice, or a later one of its sender came first.

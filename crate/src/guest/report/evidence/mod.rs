@@ -1,5 +1,6 @@
 //! What a run's journal shows about one bug, as sentences. Nothing here accuses: the rules have done that.
 
+mod doubts;
 mod events;
 mod logs;
 mod messages;
@@ -14,6 +15,8 @@ use crate::guest::engine::process::Place;
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::sim::Address;
 
+pub use doubts::SURFACED;
+use events::Moments;
 pub use events::{EventKind, ReportEvent};
 pub use logs::LogTable;
 pub use past::{Past, Reader};
@@ -30,6 +33,11 @@ pub struct Evidence {
     pub logs: Option<LogTable>,
     /// What the rule asks for. It takes the place of all but the first sentence of the finding.
     pub rule: Option<String>,
+    /// Why the finding's own line may well be correct, if the run shows that. It introduces that line.
+    pub surfaced: Option<String>,
+    /// When the earlier line ran, in µs, if it holds the mistake.
+    #[serde(skip)]
+    pub caused_at: Option<u64>,
 }
 
 /// What a replica did at one line.
@@ -61,15 +69,24 @@ impl Evidence {
         let moment = moment::of_finding(past, finding, &subject, end);
         let own = moment.map(|moment| moment::remarks(past, moment, finding.place.as_deref(), &subject, end));
         subject.add_changed_entry(past, moment);
-        let earlier = finding.earlier.as_ref().and_then(|earlier| {
-            let moment = moment::of_earlier(past, finding, earlier, &subject, end)?;
-            Some(moment::remarks(past, moment, Some(&earlier.place), &subject, end))
-        });
+        let earlier_moment = finding
+            .earlier
+            .as_ref()
+            .and_then(|earlier| moment::of_earlier(past, finding, earlier, &subject, end));
+        let earlier = finding
+            .earlier
+            .as_ref()
+            .zip(earlier_moment)
+            .map(|(earlier, moment)| moment::remarks(past, moment, Some(&earlier.place), &subject, end));
+        let cause =
+            earlier_moment.filter(|_| finding.earlier.as_ref().is_some_and(|one| one.what.is_cause()));
+        let doubt = doubts::about(past, finding, moment, end);
         let mut own = own.unwrap_or_default();
         if let (Some(Address::Replica(id)), true) = (finding.process, subject.is_restart) {
             own.facts.extend(moment::around_restart(past, id, end));
             own.sent_at = None;
         }
+        own.facts.extend(moment::compacted_entries(past, finding, end));
         own.shows_rest = subject.is_restart || subject.is_stall;
         if subject.is_stall {
             own.facts.extend(moment::last_tracked(past, &subject, end));
@@ -78,11 +95,17 @@ impl Evidence {
         Self {
             own,
             earlier: earlier.unwrap_or_default(),
-            events: events::about(past, finding, &subject, end, last),
+            events: events::about(past, finding, &subject, Moments { own: moment, cause, end, until: last }),
             logs: (!matches!(finding.kind, Kind::Deadlock { .. } | Kind::BusyLoop))
                 .then(|| LogTable::at(past, &subject, end))
                 .flatten(),
-            rule: super::advice::of(&finding.kind).map(String::from),
+            rule: doubt
+                .as_ref()
+                .and_then(|doubt| doubt.advice)
+                .or_else(|| super::advice::of(finding))
+                .map(String::from),
+            surfaced: doubt.map(|doubt| doubt.why),
+            caused_at: cause.map(|position| past.records[position].at.0),
         }
     }
 }

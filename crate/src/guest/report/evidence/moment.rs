@@ -11,6 +11,7 @@ use crate::guest::observe::state::{State, common_prefix};
 use crate::guest::observe::variables::PeerIndex;
 use crate::guest::report::words::list;
 use crate::guest::rules::finding::{Earlier, Explanation, Finding, Kind};
+use crate::guest::rules::origins::is_out_of_range;
 use crate::raft::NodeId;
 use crate::sim::Address;
 
@@ -111,7 +112,14 @@ pub fn of_earlier(
             (one.follower, one.value, Some(record.process)) == (follower, value, finding.process)
                 && one.place.as_ref() == Some(&earlier.place)
         }
-        (Explanation::VoteCleared | Explanation::WrongLastTerm, _)
+        (Explanation::SnapshotNotSaved { replica, index, .. }, what) => {
+            let Happening::SkipsSnapshot { index: skipped, place, .. } = what else { return false };
+            (record.process, *skipped) == (replica.into(), index) && place.as_ref() == Some(&earlier.place)
+        }
+        (Explanation::ResetAtStart { .. }, what) => {
+            matches!(what, Happening::Initializes) && Some(record.process) == finding.process
+        }
+        (Explanation::VoteCleared | Explanation::WrongLastTerm | Explanation::CommitPastLog { .. }, _)
             if Some(record.process) != finding.process =>
         {
             false
@@ -145,6 +153,13 @@ pub fn remarks(
     let (who, mut facts) = (past.who(moment), Vec::new());
     if past.records.get(end).is_none_or(|last| last.at != record.at) && !subject.is_stall {
         facts.push(format!("This line ran at {}.", past.ms(moment)));
+    }
+    if matches!(record.what, Happening::Initializes) {
+        return Remarks {
+            label: Some("runs after the saved state is loaded".into()),
+            facts,
+            ..Remarks::default()
+        };
     }
     let is_sending = matches!(record.what, Happening::Sends(_)) && place.is_some();
     let received = messages::behind(past, moment, place).filter(|&(_, how)| match how {
@@ -210,6 +225,12 @@ fn label(past: &Past<'_>, moment: usize, place: &Place, subject: &Subject) -> Op
                 one.value
             ))
         }
+        Happening::SkipsSnapshot { index, has_saved_state: true, .. } => {
+            Some(format!("saves the state without the snapshot with index {index}"))
+        }
+        Happening::SkipsSnapshot { index, .. } => {
+            Some(format!("returns without saving the snapshot with index {index}"))
+        }
         _ if !ran_at(past, moment, place, subject) => None,
         Happening::Sends(message) => {
             let to = |&to: &Address| if let Address::Client(_) = to { "a client" } else { past.names.of(to) };
@@ -254,7 +275,7 @@ fn value_of(past: &Past<'_>, part: Part, state: &State, kept: usize) -> String {
             Some(id) => id.0.to_string(),
             None => "nobody".into(),
         },
-        Part::Log => values::log(past, &state.log, kept),
+        Part::Log => values::log(past, state, kept),
         Part::Commit => state.commit.to_string(),
     }
 }
@@ -278,10 +299,13 @@ fn state_between(past: &Past<'_>, process: Address, start: usize, end: usize) ->
         let name = if part == Part::Role { String::new() } else { format!("{} ", name_of(part)) };
         name + &changed(&was, &is)
     };
-    let snapshot = (after.snapshot > 0 || before.snapshot > 0).then(|| {
+    let sees_log = past.sees_logs(end);
+    // A log that is shown names its snapshot itself.
+    let snapshot = (!sees_log && (after.snapshot > 0 || before.snapshot > 0)).then(|| {
         format!("saved snapshot up to {}", changed(&before.snapshot.to_string(), &after.snapshot.to_string()))
     });
-    let seen = parts.iter().filter(|(_, need)| past.sight.has(*need) && after.term.is_some());
+    let is_seen = |need: Need| if need == Need::LOG { sees_log } else { past.sight.has(need) };
+    let seen = parts.iter().filter(|(_, need)| is_seen(*need) && after.term.is_some());
     Vec::from_iter(seen.map(told).chain(snapshot)).join(", ")
 }
 
@@ -364,6 +388,24 @@ pub fn last_tracked(past: &Past<'_>, subject: &Subject, end: usize) -> Vec<Strin
         ))
     };
     [PeerIndex::Next, PeerIndex::Match].into_iter().filter_map(told).collect()
+}
+
+/// For an index that was out of range: which entries the log in memory still held.
+pub fn compacted_entries(past: &Past<'_>, finding: &Finding, end: usize) -> Option<String> {
+    let Kind::Failed { text, .. } = &finding.kind else { return None };
+    let state = past.state(finding.process?, end);
+    let (snapshot, last) = (state.snapshot, state.log.len());
+    if snapshot == 0 || !is_out_of_range(text) || !past.sees_logs(end) {
+        return None;
+    }
+    let held = match last.checked_sub(snapshot)? {
+        0 => "no entries (a dummy entry aside)".into(),
+        1 => format!("only entry {last}"),
+        _ => format!("only entries {} to {last}", snapshot + 1),
+    };
+    Some(format!(
+        "Its snapshot has replaced the entries up to index {snapshot}, so its log slice holds {held}. Positions in that slice differ from log indexes."
+    ))
 }
 
 /// What a replica had when it crashed, and what it had once it had loaded its state.

@@ -27,6 +27,11 @@ pub struct Past<'a> {
     pub reader: &'a dyn Reader,
 }
 
+/// A message without a name is for our own code inside the process, so the program has not received it.
+pub(super) fn is_receipt(record: &Record) -> bool {
+    matches!(&record.what, Happening::Receives(message) if !message.name.is_empty())
+}
+
 static UNKNOWN: State =
     State { term: None, leads: false, vote: None, log: Vec::new(), commit: 0, snapshot: 0 };
 
@@ -72,6 +77,15 @@ impl<'a> Past<'a> {
         self.back_in(process.into(), end).find_map(says).unwrap_or_default()
     }
 
+    /// Whether the logs could still be read at this position.
+    pub(super) fn sees_logs(&self, end: usize) -> bool {
+        let sees = |(_, record): (usize, &Record)| match &record.what {
+            Happening::Changes(change) => Some(change.sees_log),
+            _ => None,
+        };
+        self.back(end).find_map(sees).unwrap_or_default()
+    }
+
     pub(super) fn last_crash(&self, id: NodeId, end: usize) -> Option<usize> {
         let is_it =
             |record: &Record| record.process == id.into() && matches!(record.what, Happening::Crashes);
@@ -98,8 +112,7 @@ impl<'a> Past<'a> {
 
     /// The position at which the message of this step was received.
     pub(super) fn receipt_in_step(&self, position: usize) -> Option<usize> {
-        Some(self.step_around(position).start)
-            .filter(|&start| matches!(self.records[start].what, Happening::Receives(_)))
+        Some(self.step_around(position).start).filter(|&start| is_receipt(&self.records[start]))
     }
 
     /// Where a received message was sent; none if the protocol plays its sender.

@@ -46,6 +46,7 @@ impl Subject {
             | Kind::CommitWithoutMajority { entry, .. }
             | Kind::CommitOfOldTerm { entry, .. }
             | Kind::CommitPastMatch { entry, .. }
+            | Kind::CommittedOverwritten { entry }
             | Kind::CommittedDiffers { entry, .. }) => entries(&[entry]),
             &(Kind::AcceptedAfterConflict { entry, conflict: other }
             | Kind::Misplaced { entry, at: other }) => entries(&[other, entry]),
@@ -54,6 +55,7 @@ impl Subject {
             &(Kind::SecondVote { term, .. }
             | Kind::NoMajority { term, .. }
             | Kind::StaysLeader { term, .. }
+            | Kind::VoteWithoutTerm { term, .. }
             | Kind::SendsWithoutWinning { term, .. }
             | Kind::TwoLeaders { term, .. }
             | Kind::Ready(ReadyBug::VoteNotSaved { term })) => election(term),

@@ -1,7 +1,7 @@
 //! How a report writes messages, entries and logs. A program may put anything into them, so all are cut.
 
 use crate::guest::engine::message::Message;
-use crate::guest::observe::state::Entry;
+use crate::guest::observe::state::{Entry, State};
 use crate::scenario::{Json, written};
 
 use super::past::Past;
@@ -67,8 +67,14 @@ pub fn applied(past: &Past<'_>, command: &str, value: Option<usize>) -> String {
     cut(&value.map_or_else(|| command.into(), |value| past.reader.command(value)), 24)
 }
 
-/// "[t1 v1, t3 v3]". A long log is shown from just before the index `from`.
-pub fn log(past: &Past<'_>, log: &[Entry], from: usize) -> String {
+/// "[t1 v1, t3 v3]", or "[t3 v5] after the snapshot up to 4". A long log is shown from just before the index `from`.
+pub fn log(past: &Past<'_>, state: &State, from: usize) -> String {
+    let compacted = state.snapshot.min(state.log.len());
+    let rest = entries(past, &state.log[compacted..], from.saturating_sub(compacted));
+    if compacted == 0 { rest } else { format!("{rest} after the snapshot up to {compacted}") }
+}
+
+fn entries(past: &Past<'_>, log: &[Entry], from: usize) -> String {
     let first = if from < MOST_ENTRIES - 1 { 0 } else { from.min(log.len()).saturating_sub(2) };
     let shown = log.iter().skip(first).take(MOST_ENTRIES).map(|&one| entry(past, one));
     let (head, tail) =

@@ -74,6 +74,10 @@ func noteSave() {
 	if watched.refresh() {
 		watched.hasUnreportedSave, watched.uncut = true, nil
 	}
+	if watched != nil {
+		watched.hasUnsavedChange = false
+		noteSaveDuringInstall()
+	}
 }
 
 func observeAtUnlock() {

@@ -118,7 +118,9 @@ func handle(id, from int, called, text string) {
 	if term, has := termOfArgs(args); has && term > watched.values[ofTerm] {
 		ahead[goroutine] = request{from, term, handler, asked}
 	}
+	beginInstall(handler, args)
 	handler.call.Call([]reflect.Value{args.Elem(), reply})
+	endInstall(handler)
 	handled := append(host.AppendValue([]byte{'['}, observeBeforeMessage(noPlace)), ',')
 	handled = append(host.AppendValue(handled, watched.cuts != cuts), ']')
 	delete(ahead, goroutine)

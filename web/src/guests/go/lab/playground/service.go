@@ -97,6 +97,7 @@ func watchRaft(made Raft, replicas int) {
 	watchLocks(onLock)
 	watched.refresh()
 	watched.report(noPlace)
+	reportAssignmentsInMake()
 	findShownFields(watched.root)
 	showFields(false)
 }

@@ -22,7 +22,7 @@ var (
 )
 
 // Places among the scalars.
-const ofTerm, ofRole, ofCommit = 0, 1, 3
+const ofTerm, ofRole, ofVote, ofCommit = 0, 1, 2, 3
 
 func plainName(name string) string { return strings.ToLower(strings.ReplaceAll(name, "_", "")) }
 
@@ -32,6 +32,8 @@ type field struct {
 	kind reflect.Type
 	// The last part of its name between dots, as Assigned gets it.
 	selector string
+	// The same for each struct around it. An assignment to such a struct as a whole changes the field too.
+	outerSelectors []string
 	// Its value, if no pointer lies on the way to it. Otherwise it is found anew each time, since that pointer may change.
 	fixed reflect.Value
 	// The same for a field that is an int. Reading it by reflection takes ten times as long.
@@ -76,6 +78,9 @@ func fieldsOf(root reflect.Value) (all []field) {
 			name := value.Type().Field(nth).Name
 			one := field{name: strings.TrimPrefix(outer.name+"."+name, "."), path: append(slices.Clone(outer.path), nth), selector: "." + name + "."}
 			one.kind = value.Field(nth).Type()
+			if outer.path != nil {
+				one.outerSelectors = append(slices.Clone(outer.outerSelectors), outer.selector)
+			}
 			if root.CanAddr() && (outer.path == nil || outer.fixed.Kind() == reflect.Struct) {
 				if one.fixed = value.Field(nth); one.fixed.Kind() == reflect.Int {
 					one.word = (*int)(one.fixed.Addr().UnsafePointer())
@@ -108,9 +113,8 @@ func find(root reflect.Value, all []field, meaning string, fits func(reflect.Val
 		}
 		return findNamed(root, all, meaning, possible, fits)
 	}
-	// The name may leave out an embedded struct.
 	for _, one := range all {
-		if strings.HasSuffix("."+one.name, "."+name) && fits(one.in(root)) {
+		if one.hasName(name) && fits(one.in(root)) {
 			return one
 		}
 	}
@@ -119,6 +123,9 @@ func find(root reflect.Value, all []field, meaning string, fits func(reflect.Val
 	}
 	return field{}
 }
+
+// hasName accepts a name that leaves out an embedded struct.
+func (f *field) hasName(name string) bool { return strings.HasSuffix("."+f.name, "."+name) }
 
 // findNamed takes the shallowest field whose name has this fit, and among those the shortest name.
 func findNamed(root reflect.Value, all []field, meaning string, fit int32, fits func(reflect.Value) bool) (best field) {
@@ -258,6 +265,8 @@ type variables struct {
 	scalars   [len(scalarMeanings)]field
 	log, end  field
 	entryTerm int
+	// Only if the log is kept in two slices. Then log is the slice of terms.
+	split *splitLog
 	// The size of the log's items, and whether they are pointers to entries.
 	entrySize   int
 	hasPointers bool
@@ -282,6 +291,8 @@ type variables struct {
 	logWriter uint64
 	// How often the log has lost entries.
 	cuts int
+	// Whether the term, the vote or the log has changed since the last Save.
+	hasUnsavedChange bool
 	// Whether unreported changes have reached the disk.
 	hasUnreportedSave bool
 	// The log before it lost its tail, as long as that is all that has happened to it since.
@@ -307,8 +318,19 @@ func findVariables(raft reflect.Value) *variables {
 	}
 	v.end = findEnd(v.root, all)
 	isLog := func(value reflect.Value) bool { return termIn(value) >= 0 && !isPreallocated(value) }
-	v.log = find(v.root, all, "log", isLog)
-	_, isChosen := Chosen["log"]
+	chosenLog, isChosen := Chosen["log"]
+	// A slice of entries goes first, unless a person has pointed at one of the two slices.
+	isMeant := func(terms, commands field) bool {
+		if isChosen {
+			return terms.hasName(chosenLog) || commands.hasName(chosenLog)
+		}
+		return !slices.ContainsFunc(all, func(one field) bool { return isLog(one.in(v.root)) })
+	}
+	if terms, commands := findSplitLog(v.root, all); terms.path != nil && isMeant(terms, commands) {
+		v.log, v.split = terms, &splitLog{commands: commands}
+	} else {
+		v.log = find(v.root, all, "log", isLog)
+	}
 	for _, one := range all {
 		if v.log.path == nil && !isChosen && isLog(one.in(v.root)) {
 			v.log = one
@@ -344,6 +366,7 @@ func Assigning() { watched.refresh() }
 func Assigned(selectors string, breaks int) {
 	v := watched
 	if v == nil {
+		noteAssignmentInMake(selectors, breaks)
 		return
 	}
 	at := noPlace
@@ -363,7 +386,7 @@ func Assigned(selectors string, breaks int) {
 			blame(nth)
 		}
 	}
-	if v.log.isAmong(selectors) {
+	if v.log.isAmong(selectors) || v.split != nil && v.split.commands.isAmong(selectors) {
 		hasCut, hasAdded := v.refreshLog()
 		if hasCut {
 			blame(cutLine)
@@ -376,7 +399,18 @@ func Assigned(selectors string, breaks int) {
 }
 
 func (f *field) isAmong(selectors string) bool {
-	return f.path != nil && (selectors == "*" || strings.Contains(selectors, f.selector))
+	if f.path == nil {
+		return false
+	}
+	if selectors == "*" || strings.Contains(selectors, f.selector) {
+		return true
+	}
+	for _, outer := range f.outerSelectors {
+		if strings.Contains(selectors, outer) {
+			return true
+		}
+	}
+	return false
 }
 
 // refresh reads the variables, and returns whether they have changed since the last report.
@@ -400,6 +434,7 @@ func (v *variables) refreshScalar(nth int) (hasChanged bool) {
 	v.values[nth] = v.scalars[nth].integerIn(v.root)
 	if hasChanged = v.values[nth] != before; hasChanged {
 		v.version++
+		v.hasUnsavedChange = v.hasUnsavedChange || nth == ofTerm || nth == ofVote
 	}
 	return hasChanged
 }
@@ -408,6 +443,9 @@ func (v *variables) refreshLog() (hasCut, hasAdded bool) {
 	log := v.log.in(v.root)
 	if !log.IsValid() {
 		return
+	}
+	if v.split != nil {
+		return v.takeEntries(v.split.read(log, v.split.commands.in(v.root), v.entries))
 	}
 	memory := unsafe.Slice((*byte)(log.UnsafePointer()), log.Len()*v.entrySize)
 	// Reading the log takes time too, which counts for a loop that appends for ever.
@@ -430,6 +468,11 @@ func (v *variables) refreshLog() (hasCut, hasAdded bool) {
 			}
 		}
 	}
+	return v.takeEntries(entries, same)
+}
+
+// takeEntries compares the log as it is now with what it was. The first entries, up to same, are known to be unchanged.
+func (v *variables) takeEntries(entries []entry, same int) (hasCut, hasAdded bool) {
 	for same < min(len(entries), len(v.entries)) && entries[same] == v.entries[same] {
 		same++
 	}
@@ -439,6 +482,7 @@ func (v *variables) refreshLog() (hasCut, hasAdded bool) {
 	}
 	if hasCut || hasAdded {
 		v.version++
+		v.hasUnsavedChange = true
 		v.noteCut(entries)
 	}
 	v.entries, v.kept = entries, min(v.kept, same)
@@ -460,6 +504,9 @@ func beginsWith(all, head []byte) bool {
 func (v *variables) report(place int) {
 	reportObeying(v.logWriter, v.values[ofTerm])
 	v.logWriter = nobody
+	if v.split != nil && v.split.isUneven {
+		report("misread")
+	}
 	added := []byte{'['}
 	for nth, one := range v.entries[v.kept:] {
 		if nth > 0 {
@@ -474,7 +521,8 @@ func (v *variables) report(place int) {
 	lines[len(lines)-1] = ']'
 	v.reported.end = v.end.integerIn(v.root)
 	report("state", "term", v.values[0], "role", v.values[1], "vote", v.values[2], "commit", v.values[3],
-		"end", v.reported.end, "kept", v.kept, "added", host.Raw(append(added, ']')), "place", place, "lines", host.Raw(lines))
+		"end", v.reported.end, "kept", v.kept, "added", host.Raw(append(added, ']')), "place", place, "lines", host.Raw(lines),
+		"isSaved", !v.hasUnsavedChange)
 	v.reported.values, v.reported.snapshot, v.reported.length = v.values, saved.index, len(v.entries)
 	v.writer, v.wasWrittenUnlocked, v.hasUnreportedSave, v.uncut = nobody, false, false, nil
 	v.forgetLines()
