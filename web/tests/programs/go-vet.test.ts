@@ -77,5 +77,5 @@ test('our patches of Go’s library pass go vet', () => {
   const packages = [...new Set(paths.map((path) => dirname(path)))];
   // A patch returns early from a function of Go's, and Go does not check its own runtime for unsafe pointers.
   const options = ['-unreachable=false', '-unsafeptr=false', '-overlay', join(copies, 'overlay.json')];
-  expect(go(['vet', ...options, ...packages], top, FOR_WASM)).toBe('');
+  expect(go(['vet', '-trimpath', ...options, ...packages], top, FOR_WASM)).toBe('');
 });

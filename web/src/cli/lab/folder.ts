@@ -1,10 +1,10 @@
 /** Finds the Raft of MIT's lab on disk. This needs no Go, so it only looks for texts; the build then parses them. */
 import { existsSync, realpathSync } from 'node:fs';
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isSource } from '../../guests/program-files';
 import { beginningOf, reading } from '../files';
-import { readFolder, sourcesOf, type Folder, type Sources } from '../go/sources';
+import { readFolder, type Folder, type Sources } from '../go/sources';
 import { Failure } from '../status';
 
 /** How far below a repository's root the Raft may be. */
