@@ -59,20 +59,20 @@ fn with_types(linter: &str, arguments: &[&str]) -> Outcome {
     stamp::unless_unchanged(linter, &[], None, || run(linter, arguments, &project::web()))
 }
 
-/// The Go around a Raft of MIT's lab. Its patches of Go's own packages only compile there, which the tests do.
+/// Patches of Go's own packages, and the Go around a RawNode, only compile in their place. The tests vet them there.
 fn go() -> Outcome {
     setup::go()?;
-    let (guest, rafts) = (project::web().join("src/guests/go"), project::web().join("tests/programs/rafts"));
-    let unformatted = output("gofmt", &["-l", &guest.to_string_lossy(), &rafts.to_string_lossy()]);
+    let (guest, tests) = (project::web().join("src/guests/go"), project::web().join("tests/programs"));
+    let unformatted = output("gofmt", &["-l", &guest.to_string_lossy(), &tests.to_string_lossy()]);
     if unformatted.as_deref() != Some("") {
         return Err(format!("gofmt would change or cannot read: {}", unformatted.unwrap_or_default()));
     }
-    finish(command("go", &guest.join("instrumenter")).args(["vet", "./..."]))?;
-    finish(
-        command("go", &guest.join("lab"))
-            .args(["vet", "./..."])
-            .envs([("GOOS", "wasip1"), ("GOARCH", "wasm")]),
-    )
+    for module in project::go_modules()? {
+        finish(command("go", &module).args(["vet", "./..."]))?;
+    }
+    // This package has a file that only WebAssembly compiles.
+    let for_wasm = [("GOOS", "wasip1"), ("GOARCH", "wasm")];
+    finish(command("go", &guest.join("host")).args(["vet", "./..."]).envs(for_wasm))
 }
 
 /// The benches and the fuzz targets are workspaces of their own, which are rarely built. With each new dependency

@@ -27,7 +27,7 @@ cargo xtask <command>
   build [--dev]        write the static site to web/dist and check its size. --dev is much quicker
                        after an edit: it skips wasm-opt, profiling, splitting and the check
   package              build, then write the site as a zip and as an npm package to target/package
-  test [SUITE ...]     run all suites, or those named: lint native wasm web page cli programs build e2e browsers install
+  test [SUITE ...]     run all suites, or those named: lint native wasm go web page cli programs build e2e browsers install
   lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
                        run all benches, or those named: work length page program search explore grade linearizability.

@@ -1,6 +1,9 @@
 //! The project's folders.
 
+use std::fs;
 use std::path::PathBuf;
+
+use crate::Outcome;
 
 pub fn root() -> PathBuf {
     let xtask = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
@@ -28,4 +31,14 @@ pub fn target() -> PathBuf {
 /// The project's own copies of command-line tools.
 pub fn tools() -> PathBuf {
     target().join("tools")
+}
+
+/// The folders of web/src/guests/go that are Go modules.
+pub fn go_modules() -> Outcome<Vec<PathBuf>> {
+    let top = web().join("src/guests/go");
+    let entries = fs::read_dir(&top).map_err(|error| format!("cannot read {}: {error}", top.display()))?;
+    let folders = entries.flatten().map(|entry| entry.path());
+    let mut modules = Vec::from_iter(folders.filter(|folder| folder.join("go.mod").exists()));
+    modules.sort();
+    Ok(modules)
 }

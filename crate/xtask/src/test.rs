@@ -27,7 +27,7 @@ fn lanes() -> [Lane; 3] {
             ("wasm", wasm),
             ("install", package::test),
         ],
-        vec![("set-up", set_up), ("lint of the page", lint::page)],
+        vec![("set-up", set_up), ("go", go), ("lint of the page", lint::page)],
     ]
 }
 
@@ -148,6 +148,12 @@ fn wasm() -> Outcome {
     let chromium = ["--headless", "--chrome", "--chromedriver", &driver, "wasm-tests", "--test", "chromium"];
     run("wasm-pack", &[&test[..], &node, &build::wasm_options()].concat(), &project::root())?;
     run("wasm-pack", &[&test[..], &chromium, &build::wasm_options()].concat(), &project::root())
+}
+
+/// The unit tests of our own Go.
+fn go() -> Outcome {
+    setup::go()?;
+    project::go_modules()?.iter().try_for_each(|module| run("go", &["test", "./..."], module))
 }
 
 /// The unit tests of the page.

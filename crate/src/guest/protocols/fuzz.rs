@@ -2,18 +2,22 @@
 
 use crate::guest::engine::random::Bytes;
 
+use super::{course, kv, lab, rawnode};
+
 /// The first byte chooses the protocol.
 ///
 /// # Panics
 /// Only if the run does.
 pub fn program(bytes: &[u8]) {
     let mut bytes = Bytes(bytes.iter());
-    bytes.pick(&[super::course::fuzz::program as fn(Bytes<'_>), super::lab::fuzz::program])(bytes);
+    let protocols: [fn(Bytes<'_>); 4] =
+        [course::fuzz::program, lab::fuzz::program, kv::fuzz::program, rawnode::fuzz::program];
+    bytes.pick(&protocols)(bytes);
 }
 
 #[cfg(test)]
 proptest::proptest! {
-    #![proptest_config(proptest::prelude::ProptestConfig::with_cases(100))]
+    #![proptest_config(proptest::prelude::ProptestConfig::with_cases(200))]
 
     #[test]
     fn nothing_that_a_program_sends_makes_a_run_panic(bytes in proptest::collection::vec(0..=u8::MAX, 0..6_000)) {

@@ -270,7 +270,7 @@ impl<'a> Evidence<'a> {
         };
         let last_of = |id: NodeId| self.servers.processes[id.index()].last;
         let differs = |other: NodeId| {
-            let index = last_of(server).min(last_of(other)) - 1;
+            let index = last_of(server).min(last_of(other)).saturating_sub(1);
             let (one, other) = ((server, stored_at(server, index)), (other, stored_at(other, index)));
             (index > 0 && one.1 != other.1).then_some(Hint::StoresDiffer { index, one, other })
         };

@@ -14,6 +14,8 @@ mod adapter;
 mod cases;
 mod clerks;
 mod explain;
+#[cfg(any(test, fuzzing))]
+pub mod fuzz;
 mod history;
 mod layers;
 mod like;

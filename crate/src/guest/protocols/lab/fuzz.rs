@@ -35,7 +35,7 @@ fn wire(bytes: &mut Bytes<'_>) -> String {
     format!("call 1 0 X {}", STANDARD.encode(gob))
 }
 
-fn report(bytes: &mut Bytes<'_>) -> Value {
+pub fn report(bytes: &mut Bytes<'_>) -> Value {
     let [one, two, three, four] = [(); 4].map(|()| bytes.pick(&NUMBERS));
     let (to, place, flag) = (bytes.below(4), bytes.below(3), bytes.below(4) > 0);
     let (method, command) = (bytes.pick(&METHODS), bytes.pick(&COMMANDS));
@@ -74,20 +74,25 @@ fn report(bytes: &mut Bytes<'_>) -> Value {
     }
 }
 
-/// Plays a recorded run in which the bytes decide every report, and some restarts.
-///
-/// # Panics
-/// Only if the run does.
-pub fn program(mut bytes: Bytes<'_>) {
+/// What a baseline run could have found.
+pub fn profile(bytes: &mut Bytes<'_>) -> Profile {
     let variables = Meaning::ALL.map(|meaning| (meaning, meaning.name().into())).into();
-    let profile = Profile {
+    Profile {
         variables,
         sees_votes: bytes.below(2) == 0,
         sees_acceptances: Some(true),
         leader: 2,
         dummies: bytes.below(2),
         ..Profile::default()
-    };
+    }
+}
+
+/// Plays a recorded run in which the bytes decide every report, and some restarts.
+///
+/// # Panics
+/// Only if the run does.
+pub fn program(mut bytes: Bytes<'_>) {
+    let profile = profile(&mut bytes);
     let baseline = (bytes.below(4) > 0).then(|| Baseline::of(&profile));
     let setup = RunSetup { test: empty_test(3), baseline, ..RunSetup::default() };
     let mut run =

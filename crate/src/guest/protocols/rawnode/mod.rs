@@ -9,6 +9,8 @@
 //! - [`shown`]: what the stage shows of a run.
 
 mod adapter;
+#[cfg(any(test, fuzzing))]
+pub mod fuzz;
 mod inspector;
 mod recovery;
 mod report;
