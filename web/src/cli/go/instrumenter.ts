@@ -1,6 +1,6 @@
 /** Builds the instrumenter with the user's Go, keeps it in the user's cache, and runs it. */
 import { createHash } from 'node:crypto';
-import { copyFileSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import { INSTRUMENTER, type PackageRequest, type PreparedPackage } from '../../guests/go/instrument';
@@ -41,14 +41,13 @@ export async function instrumenterOf(go: Toolchain, workspace: Workspace): Promi
       () => false,
     );
   if (await works(cached)) return running(cached);
-  const built = await build(go, join(workspace.folder, 'instrumenter'));
+  const built = await build(go, mkdtempSync(join(workspace.folder, 'instrumenter-')));
   keep(built, cached);
   // Either folder may be on a disk from which no program runs.
   return running((await works(cached)) ? cached : built);
 }
 
 async function build(go: Toolchain, folder: string): Promise<string> {
-  mkdirSync(folder);
   for (const [name, text] of Object.entries(INSTRUMENTER)) writeFileSync(join(folder, name), text);
   const program = join(folder, `instrumenter${EXTENSION}`);
   const { isOk, output } = await go.run(['build', '-ldflags=-s -w', '-o', program], {

@@ -1,6 +1,6 @@
 /** The Go that builds a Raft: the user's own, or a supported one that it switches to. */
 import { existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
-import { delimiter, join, sep } from 'node:path';
+import { basename, delimiter, join, sep } from 'node:path';
 import { overlayOfGo, type Overlay } from '../../guests/go/library-patches';
 import { why } from '../files';
 import { chooseGo, GET_GO, isSupported, isTooOld, NEWEST, OLDEST } from './versions';
@@ -137,8 +137,12 @@ export async function findGo(folder: string, workspace: Workspace): Promise<Tool
   const overlay = overlayOfGo((path) => textOf(join(installed, 'src', path)));
   if (overlay === null) throw misfit(version);
   // Go refuses overlays beneath its module cache, where downloaded toolchains live. It judges by the path alone.
-  const root = cache !== '' && installed.startsWith(cache + sep) ? join(workspace.folder, 'go') : installed;
-  if (root !== installed) symlinkSync(installed, root, 'junction');
+  const root =
+    cache !== '' && installed.startsWith(cache + sep)
+      ? join(workspace.folder, basename(installed))
+      : installed;
+  // Several builds may share the workspace.
+  if (!existsSync(root)) symlinkSync(installed, root, 'junction');
   const run: Toolchain['run'] = (args, options) =>
     workspace.run(join(root, 'bin', 'go'), args, {
       ...options,

@@ -29,6 +29,8 @@ export interface PackageRequest {
   isBelowService?: boolean;
   /** A package of such a service loses the lab's tester too, and reports its assignments and its clerk's returns. */
   isService?: boolean;
+  /** Prepares the package for a run of its own tests. `sources` then includes them, and only `simulated` is returned. */
+  simulation?: { debug: boolean };
 }
 
 export interface TypeName {
@@ -59,6 +61,23 @@ export interface PreparedFile {
   isOwn: boolean;
 }
 
+export interface PlacedName {
+  /** The file's name, without its folder. */
+  file: string;
+  line: number;
+  name: string;
+}
+
+export interface SimulatedPackage {
+  /** The files that have changed, by name. */
+  edited: Record<string, string>;
+  tests: PlacedName[];
+  /** The switches that were turned on. */
+  debugSwitches: PlacedName[];
+  /** The assignments to package-level variables outside `init` and the tests. */
+  writtenGlobals: PlacedName[];
+}
+
 export interface PreparedPackage {
   name: string;
   /** The parser's first error in each file, or an import that `Make` lacks. The other keys then do not count. */
@@ -81,4 +100,5 @@ export interface PreparedPackage {
   castsCommandToInt: boolean;
   /** Whether a Raft below a service has the lab's `Snapshot(index, snapshot)`. */
   hasSnapshot: boolean;
+  simulated?: SimulatedPackage;
 }

@@ -1,12 +1,117 @@
 /** Builds the tests of one Go package so that they run from a seed, in virtual time. */
+import { realpath } from 'node:fs/promises';
+import type { PlacedName } from '../../../guests/go/instrument';
+import { reading } from '../../files';
+import { FOR_WASM } from '../../go/build';
+import { instrumenterOf } from '../../go/instrumenter';
+import { findGo, printable } from '../../go/toolchain';
+import { GET_GO } from '../../go/versions';
 import type { Workspace } from '../../go/workspace';
+import { NoCompiler } from '../../status';
+import { compile, type Compilation, type Compiled } from './compile';
+import { listPackages, type Listing } from './packages';
+import { runTest, type Executable } from './run';
+import { daemonTesterOf, inlineDaemons, instrument, OverlaidSources } from './sources';
 import type { BuildOptions, Built } from './types';
 
+const NOT_DOWNLOADED = /: (Get "|reading https?:)|disabled by GOPROXY/;
+const NO_C_COMPILER = /C compiler .* not found|-race requires cgo|^# runtime\/cgo/m;
+const NO_RACE_DETECTOR = /-race is not supported on \S+/;
+
+const notTried = (reason: string): Built => ({ kind: 'not tried', reason: printable(reason) });
+const compileError = (output: string): Built => ({ kind: 'compile error', output: printable(output) });
+const placeOf = ({ file, line }: PlacedName): string => `${file}:${line}`;
+
 /** The binary lives in the workspace. */
-export function buildTests(
-  _folder: string,
-  _workspace: Workspace,
-  _options: BuildOptions = {},
+export async function buildTests(
+  path: string,
+  workspace: Workspace,
+  options: BuildOptions = {},
 ): Promise<Built> {
-  return Promise.resolve({ kind: 'not tried', reason: 'this version cannot build tests yet' });
+  const { debug = false, race = false, wasm = false, extend } = options;
+  const folder = await reading(path, () => realpath(path));
+  const go = await findGo(folder, workspace);
+  const instrumenter = await instrumenterOf(go, workspace);
+
+  const listing = await listPackages(go, folder);
+  if (NOT_DOWNLOADED.test(listing.errors))
+    return notTried(`Go cannot download a module that the tests need:\n${listing.errors}`);
+  if (listing.errors !== '') return compileError(listing.errors);
+  const ownCgo = listing.withCgo.find(({ isOwn }) => isOwn);
+  if (ownCgo) return usesCgo(ownCgo.importPath);
+
+  const sources = new OverlaidSources(folder, listing.packages, go, instrumenter);
+  const findings = await instrument(sources, debug);
+  if (findings.tests.length === 0) return notTried('the package has no tests');
+  const tester = daemonTesterOf(sources);
+  const obstacle = tester ? inlineDaemons(sources, tester) : null;
+  if (obstacle !== null) return notTried(obstacle);
+  await extend?.(sources);
+
+  const target = wasm ? FOR_WASM : go.host;
+  let compilation: Compilation = { go, folder, work: workspace.folder, target, race, env: listing.env };
+  let compiled = await compile(compilation, sources.edited);
+  if (compiled.kind === 'misfit' && !wasm && !race) {
+    compilation = { ...compilation, target: FOR_WASM };
+    compiled = await compile(compilation, sources.edited);
+  }
+  if (compiled.kind !== 'compiled') return whyNotBuilt(compiled, compilation, listing);
+
+  const shared = tester ? findings.writtenGlobals[0] : undefined;
+  const executable: Executable = {
+    path: compiled.path,
+    isWasm: compilation.target === FOR_WASM,
+    folder,
+    work: workspace.folder,
+    doubt: shared ? sharesVariable(shared) : null,
+  };
+  return {
+    kind: 'built',
+    binary: {
+      folder,
+      tests: findings.tests,
+      goVersion: go.version,
+      platform: `${compilation.target.GOOS}/${compilation.target.GOARCH}`,
+      debugSwitches: findings.debugSwitches.map((one) => `${placeOf(one)} ${one.name}`),
+      run: (request) => runTest(executable, request),
+    },
+  };
+}
+
+function usesCgo(importPath: string): Built {
+  return notTried(`${importPath} uses cgo, and C code cannot run in virtual time`);
+}
+
+function sharesVariable(variable: PlacedName): string {
+  return (
+    `the test did not pass, but the simulation may be the cause: ${placeOf(variable)} assigns to the ` +
+    `package-level variable ${variable.name}. Each real server process has its own copy, and here all servers ` +
+    'share one. Move the variable into a struct, or set it in init()'
+  );
+}
+
+async function whyNotBuilt(
+  { kind, output }: Exclude<Compiled, { kind: 'compiled' }>,
+  compilation: Compilation,
+  listing: Listing,
+): Promise<Built> {
+  const { go, race } = compilation;
+  if (race && NO_C_COMPILER.test(output))
+    throw new NoCompiler(
+      '--race needs a C compiler, as go test -race does. Install gcc or clang, or leave out --race.',
+    );
+  if (race && NO_RACE_DETECTOR.test(output))
+    throw new NoCompiler(
+      `Go has no race detector for ${compilation.target.GOOS}/${compilation.target.GOARCH}`,
+    );
+  if (kind === 'misfit')
+    throw new NoCompiler(printable(`cannot patch the runtime of ${go.version}. ${GET_GO}\n${output}`));
+
+  // Without our edits the errors have the right columns, and are certainly not ours.
+  const unedited = await compile(compilation, {});
+  if (unedited.kind === 'compiled')
+    return notTried(`the package compiles, but not with our edits:\n${output}`);
+  const cgo = listing.withCgo[0];
+  if (cgo && unedited.output.includes(cgo.importPath)) return usesCgo(cgo.importPath);
+  return compileError(unedited.output);
 }

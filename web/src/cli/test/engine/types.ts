@@ -68,7 +68,7 @@ export interface Limits {
 export const DEFAULT_LIMITS: Limits = {
   virtualSeconds: 600,
   processorSeconds: 120,
-  memoryMegabytes: 2048,
+  memoryMegabytes: 1024,
   outputMegabytes: 64,
 };
 

@@ -24,6 +24,9 @@ type request struct {
 	IsService      bool `json:"isService"`
 
 	HasRawNode bool `json:"hasRawNode"`
+
+	// A request for a simulation only needs Sources besides.
+	Simulation *simulationRequest `json:"simulation"`
 }
 
 type builtFile struct {
@@ -46,6 +49,8 @@ type response struct {
 	CallsCondInstall  bool                 `json:"callsCondInstall"`
 	CastsCommandToInt bool                 `json:"castsCommandToInt"`
 	HasSnapshot       bool                 `json:"hasSnapshot"`
+
+	Simulated *simulatedPackage `json:"simulated,omitempty"`
 }
 
 func main() {
@@ -61,6 +66,9 @@ func main() {
 }
 
 func prepare(asked request) response {
+	if asked.Simulation != nil {
+		return response{Simulated: simulate(asked.Sources, *asked.Simulation)}
+	}
 	answer := response{
 		SyntaxErrors: map[string]string{},
 		Files:        map[string]builtFile{},

@@ -1,0 +1,256 @@
+package main
+
+// This file prepares a package whose own tests run in virtual time. The calls that it adds go to ../sim/runtime.
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+type simulationRequest struct {
+	// Debug turns on the package's debug switches.
+	Debug bool `json:"debug"`
+}
+
+// A placedName is a name with its place.
+type placedName struct {
+	File string `json:"file"`
+	Line int    `json:"line"`
+	Name string `json:"name"`
+}
+
+type simulatedPackage struct {
+	// Edited has the files that have changed, by name.
+	Edited        map[string]string `json:"edited"`
+	Tests         []placedName      `json:"tests"`
+	DebugSwitches []placedName      `json:"debugSwitches"`
+	// WrittenGlobals has the assignments to package-level variables outside init and the tests.
+	WrittenGlobals []placedName `json:"writtenGlobals"`
+}
+
+const simRuntime = "simruntime"
+
+// simulate skips a file with a syntax error, which the compiler will report.
+func simulate(sources map[string]string, asked simulationRequest) *simulatedPackage {
+	answer := &simulatedPackage{
+		Edited:         map[string]string{},
+		Tests:          []placedName{},
+		DebugSwitches:  []placedName{},
+		WrittenGlobals: []placedName{},
+	}
+	var files []*file
+	globals := map[string]bool{}
+	for _, name := range slices.Sorted(maps.Keys(sources)) {
+		if parsed, err := parse(name, sources[name]); err == nil {
+			files = append(files, parsed)
+			for name, object := range parsed.tree.Scope.Objects {
+				globals[name] = object.Kind == ast.Var
+			}
+		}
+	}
+	for _, f := range files {
+		if strings.HasSuffix(f.name, "_test.go") {
+			answer.Tests = append(answer.Tests, f.testFunctions()...)
+		} else {
+			answer.WrittenGlobals = append(answer.WrittenGlobals, f.writesTo(globals)...)
+		}
+		f.addSimulationCalls()
+		if len(f.edits) > 0 {
+			f.insert(f.tree.Name.End(), fmt.Sprintf("; import %s %q", simRuntime, "runtime"))
+		}
+		if asked.Debug {
+			answer.DebugSwitches = append(answer.DebugSwitches, f.turnOnDebugSwitches()...)
+		}
+		if len(f.edits) > 0 {
+			answer.Edited[f.name] = f.edited()
+		}
+	}
+	return answer
+}
+
+func (f *file) placeOfName(name *ast.Ident) placedName {
+	return placedName{File: f.name, Line: f.line(name.Pos()), Name: name.Name}
+}
+
+// testFunctions follows the rule of go test: "Test", and then anything but a lowercase letter.
+func (f *file) testFunctions() (tests []placedName) {
+	for _, decl := range f.tree.Decls {
+		function, is := decl.(*ast.FuncDecl)
+		if !is || function.Recv != nil || function.Type.Params.NumFields() != 1 {
+			continue
+		}
+		rest, isTest := strings.CutPrefix(function.Name.Name, "Test")
+		next, _ := utf8.DecodeRuneInString(rest)
+		isMain := rest == "Main" && mentions(function.Type.Params.List[0].Type, "M")
+		if isTest && !unicode.IsLower(next) && !isMain {
+			tests = append(tests, f.placeOfName(function.Name))
+		}
+	}
+	return tests
+}
+
+// writesTo finds assignments to the variables and to their fields and elements.
+func (f *file) writesTo(globals map[string]bool) (writes []placedName) {
+	for _, decl := range f.tree.Decls {
+		function, is := decl.(*ast.FuncDecl)
+		if !is || function.Recv == nil && function.Name.Name == "init" {
+			continue
+		}
+		for node := range ast.Preorder(function) {
+			var targets []ast.Expr
+			switch statement := node.(type) {
+			case *ast.AssignStmt:
+				targets = statement.Lhs
+			case *ast.IncDecStmt:
+				targets = []ast.Expr{statement.X}
+			}
+			for _, target := range targets {
+				name := variableOf(target)
+				// The parser only resolves the names that are declared in the same file.
+				if name != nil && globals[name.Name] && (name.Obj == nil || name.Obj == f.tree.Scope.Lookup(name.Name)) {
+					writes = append(writes, f.placeOfName(name))
+				}
+			}
+		}
+	}
+	return writes
+}
+
+// variableOf returns the a of a.b[c], or nil.
+func variableOf(target ast.Expr) *ast.Ident {
+	switch target := ast.Unparen(target).(type) {
+	case *ast.Ident:
+		return target
+	case *ast.SelectorExpr:
+		return variableOf(target.X)
+	case *ast.IndexExpr:
+		return variableOf(target.X)
+	case *ast.StarExpr:
+		return variableOf(target.X)
+	}
+	return nil
+}
+
+func (f *file) callAtStart(block *ast.BlockStmt, call string) {
+	f.insert(block.Lbrace+1, " "+simRuntime+"."+call+";")
+}
+
+func (f *file) addSimulationCalls() {
+	for node := range ast.Preorder(f.tree) {
+		switch node := node.(type) {
+		case *ast.ForStmt:
+			if mayPoll(node) {
+				f.callAtStart(node.Body, "SimPoll()")
+			} else {
+				f.callAtStart(node.Body, "SimLoop()")
+			}
+		case *ast.BranchStmt:
+			if node.Tok == token.GOTO {
+				f.insert(node.Pos(), simRuntime+".SimLoop(); ")
+			}
+		case *ast.CallExpr:
+			if f.isNowInNanoseconds(node) {
+				f.insert(node.Pos(), simRuntime+".SimUnixNano(")
+				f.insert(node.End(), ")")
+			}
+		case *ast.CompositeLit:
+			f.chargeForModelSteps(node)
+		case *ast.IfStmt:
+			f.quietDebugBlock(node)
+		case *ast.FuncDecl:
+			f.quietDebugFunction(node)
+		}
+	}
+	if f.tree.Name.Name == "labrpc" {
+		f.slowDownLabRPC()
+	}
+}
+
+// mayPoll tells a loop that could be waiting for another goroutine or for the clock from one that computes.
+func mayPoll(loop *ast.ForStmt) bool {
+	if loop.Cond == nil {
+		return len(loop.Body.List) == 0 || looksOutside(loop.Body)
+	}
+	isCounted := loop.Post != nil
+	return !isCounted && (len(loop.Body.List) == 0 || looksOutside(loop.Cond))
+}
+
+// looksOutside reports whether code has a select, a receive, or a call of something that is not built in.
+func looksOutside(code ast.Node) bool {
+	for node := range ast.Preorder(code) {
+		switch node := node.(type) {
+		case *ast.SelectStmt:
+			return true
+		case *ast.UnaryExpr:
+			if node.Op == token.ARROW {
+				return true
+			}
+		case *ast.CallExpr:
+			name, isName := node.Fun.(*ast.Ident)
+			if !isName || !slices.Contains([]string{"len", "cap", "min", "max", "append", "int", "int64"}, name.Name) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isNowInNanoseconds matches time.Now().UnixNano().
+func (f *file) isNowInNanoseconds(call *ast.CallExpr) bool {
+	method, is := call.Fun.(*ast.SelectorExpr)
+	if !is || method.Sel.Name != "UnixNano" {
+		return false
+	}
+	inner, is := method.X.(*ast.CallExpr)
+	if !is {
+		return false
+	}
+	now, is := inner.Fun.(*ast.SelectorExpr)
+	if !is || now.Sel.Name != "Now" {
+		return false
+	}
+	spec := f.importOf(now.X)
+	return spec != nil && importPath(spec) == "time"
+}
+
+// chargeForModelSteps lets time pass while Porcupine checks a history, so that its timeout can fire. Porcupine's own
+// loops cannot be instrumented in Go's module cache, but each of their iterations calls the model's Step.
+func (f *file) chargeForModelSteps(literal *ast.CompositeLit) {
+	if literal.Type == nil || f.source(literal.Type.Pos(), literal.Type.End()) != "porcupine.Model" {
+		return
+	}
+	for _, element := range literal.Elts {
+		if field, is := element.(*ast.KeyValueExpr); is && mentions(field.Key, "Step") {
+			if step, is := field.Value.(*ast.FuncLit); is {
+				f.callAtStart(step.Body, "SimWork(1000)")
+			}
+		}
+	}
+}
+
+// slowDownLabRPC makes the RPCs of MIT's labrpc take virtual time.
+func (f *file) slowDownLabRPC() {
+	for _, decl := range f.tree.Decls {
+		function, is := decl.(*ast.FuncDecl)
+		if !is || function.Body == nil {
+			continue
+		}
+		switch receiverType(function) + "." + function.Name.Name {
+		case "Network.processReq", "Network.ProcessReq":
+			f.callAtStart(function.Body, "SimDeliverRPC()")
+		case "ClientEnd.Call":
+			fields := f.structs()["ClientEnd"]
+			receiver, parameters := fieldNames(function.Recv), fieldNames(function.Type.Params)
+			if fields != nil && receiver[0] != "" && len(parameters) == 3 && parameters[0] != "" {
+				f.insert(fields.Opening+1, " simLastCall int64;")
+				f.callAtStart(function.Body, fmt.Sprintf("SimPaceClient(%s, &%s.simLastCall)", parameters[0], receiver[0]))
+			}
+		}
+	}
+}

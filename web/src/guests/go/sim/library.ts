@@ -1,0 +1,286 @@
+/**
+ * What to lay over Go's library so that a test binary runs from a seed, in virtual time. This does no I/O.
+ *
+ * The result depends only on Go's version and the system, so Go's build cache keeps the compiled library.
+ */
+import { addImports, applyPatches, begin, replace, type Patch } from './patch';
+
+/** Patches by the paths of their files in Go's `src`. */
+type Patches = Record<string, Patch[]>;
+
+const ADDED_FILES = import.meta.glob<string>(['./runtime/*.go', './os/*.go', './net/*.go', './gob/*.go'], {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+const cannot = (reason: string, call = 'simCannot'): string => `${call}("${reason}")`;
+
+const RUNTIME: Patches = {
+  'runtime/runtime2.go': [replace('\tgoid ', '\tsim simGoroutine; goid ')],
+  'runtime/proc.go': [
+    // The system monitor preempts goroutines by real time.
+    replace('const haveSysmon = GOARCH != "wasm"', 'const haveSysmon = false'),
+    // The tester's GOMAXPROCS(4) must not add a processor.
+    begin('procresize', 'nprocs = 1'),
+    replace('\tgcenable()', '$&; simStart()'),
+    replace('newg.startpc = fn.fn', '$&; simCreated(newg, callergp)'),
+    replace('\t// Poll network.\n', '\tif gp := simPick(pp); gp != nil { return gp, false, false }\n'),
+    begin('runqput', 'if gp.sim.id != 0 { simEnqueue(gp, next); return }'),
+    begin('gopark', 'simParks(reason)'),
+    begin('Gosched', 'if getg().sim.id != 0 { simGosched(); return }'),
+    begin('os_beforeExit', 'simExits(exitCode)'),
+  ],
+  'runtime/panic.go': [begin('fatalpanic', 'simFinish("panic")'), begin('fatal', 'simFinish("panic")')],
+  'runtime/debug.go': [begin('NumCPU', 'return 4')],
+  'runtime/mgc.go': [
+    begin('GC', 'defer simThaw(simFreeze())'),
+    begin('gcStart', 'if trigger.kind == gcTriggerHeap { simLimits.collect(); return }'),
+    replace('case gcTriggerHeap:', '$& return simHeapIsFull();'),
+  ],
+  // The scavenger would set timers.
+  'runtime/mgcscavenge.go': [begin('(s *scavengerState) wake', 'return')],
+  'runtime/mstats.go': [begin('ReadMemStats', 'simMeasuresMemory()')],
+  'runtime/time.go': [
+    begin('time_runtimeNow', 'return simWallClock()'),
+    begin('(ts *timers) check', 'if !simScheduler.runsTimers { return simClock.now, 0, false }'),
+    begin('timeSleep', 'simSleeps()'),
+    replace('gp.sleepWhen = when', 'gp.sleepWhen = simLate(when)'),
+    begin('newTimer', 'when = simLate(when)'),
+    begin('resetTimer', 'when = simLate(when)'),
+    // The goroutine of an AfterFunc belongs to the process that set the timer.
+    replace('type timer struct {', '$& sim simInherited;'),
+    replace('t := new(timeTimer)', '$&; t.sim = getg().sim.simInherited'),
+    replace('\tf(arg, seq, delay)', '\tgetg().sim.simInherited = t.sim; f(arg, seq, delay)'),
+  ],
+  'runtime/time_nofake.go': [replace('return nanotime1()', 'return simClock.now')],
+  'runtime/rand.go': [
+    begin('bootstrapRand', 'return simBootstrap.next()'),
+    begin('rand', 'return simMapOrder()'),
+  ],
+  'runtime/select.go': [
+    replace('cheaprandn(', 'simSelectOrder('),
+    replace('return casi, recvOK', 'if recvOK { simReceived(scases[casi].c, scases[casi].elem, true) }; $&'),
+  ],
+  'runtime/chan.go': [
+    begin('chansend1', 'simSends(c, elem)'),
+    replace(
+      '\tchanrecv(c, elem, true)',
+      '\t_, received := chanrecv(c, elem, true); simReceived(c, elem, received)',
+    ),
+    replace('_, received = chanrecv(c, elem, true)', '$&; simReceived(c, elem, received)'),
+    replace(
+      'return chanrecv(c, elem, false)',
+      'selected, received = chanrecv(c, elem, false); simReceived(c, elem, received); return',
+    ),
+  ],
+  'runtime/netpoll.go': [begin('netpollblock', cannot('waits for a pipe or a device', 'SimCannot'))],
+  'runtime/synctest.go': [
+    begin('synctestRun', cannot('uses testing/synctest, which has a clock of its own', 'SimCannot')),
+  ],
+};
+
+const SYNC_IMPORTS = addImports(
+  'simruntime "runtime"',
+  'simsys "internal/runtime/sys"',
+  'simunsafe "unsafe"',
+);
+
+/** A deferred call runs after the method's own statements, whichever way it returns. */
+function locks(receiver: string, event: string): string {
+  const mutex = `simunsafe.Pointer(${receiver})`;
+  const after = `defer simruntime.SimAfterLock(simruntime.${event}, ${mutex}, caller)`;
+  return `if caller := simsys.GetCallerPC(); simruntime.SimBeforeLock(${mutex}, caller) { ${after} }`;
+}
+
+function unlocks(receiver: string, event: string): string {
+  const mutex = `simunsafe.Pointer(${receiver})`;
+  const counts = `simruntime.SimBeforeUnlock(simruntime.${event}, ${mutex}, simsys.GetCallerPC())`;
+  return `if ${counts} { defer simruntime.SimAfterUnlock(${mutex}) }`;
+}
+
+const SYNC: Patches = {
+  'sync/mutex.go': [
+    SYNC_IMPORTS,
+    begin('(m *Mutex) Lock', locks('m', 'SimLocked')),
+    begin('(m *Mutex) Unlock', unlocks('m', 'SimUnlocking')),
+  ],
+  'sync/rwmutex.go': [
+    SYNC_IMPORTS,
+    begin('(rw *RWMutex) Lock', locks('rw', 'SimLocked')),
+    begin('(rw *RWMutex) Unlock', unlocks('rw', 'SimUnlocking')),
+    begin('(rw *RWMutex) RLock', locks('rw', 'SimRLocked')),
+    begin('(rw *RWMutex) RUnlock', unlocks('rw', 'SimRUnlocking')),
+  ],
+};
+
+const TESTING: Patches = { 'testing/testing.go': [begin('(c *common) Fail', 'runtime.SimTestFails()')] };
+
+const RANDOM: Patches = {
+  'math/rand/rand.go': [replace('runtime_rand runtime.rand', 'runtime_rand runtime.SimRandom')],
+  'math/rand/v2/rand.go': [replace('runtime_rand runtime.rand', 'runtime_rand runtime.SimRandom')],
+  'crypto/internal/fips140/drbg/rand.go': [
+    addImports('simruntime "runtime"'),
+    begin('Read', 'for i := range b { b[i] = byte(simruntime.SimRandom()) }; return'),
+  ],
+};
+
+const GOB: Patches = {
+  'encoding/gob/decoder.go': [
+    replace('type Decoder struct {', '$& simHistory *simHistory;'),
+    replace('dec := new(Decoder)', '$&; dec.simHistory = simNewHistory()'),
+    replace('wire := new(wireType)', 'wire := dec.simDecodeDefinition(id)'),
+    replace('dec.decodeValue(tWireType, reflect.ValueOf(wire))', ''),
+  ],
+  'encoding/gob/decode.go': [
+    replace('dec.err = dec.getDecEnginePtr(wireId, ut)', 'dec.err = dec.simEngine(wireId, ut)'),
+    // A shared engine must not use the decoder that compiled it.
+    replace('\tdec.decodeStruct(*enginePtr, value)', '\tstate.dec.decodeStruct(*enginePtr, value)'),
+  ],
+  'encoding/gob/encoder.go': [
+    replace(
+      'enc.encode(state.b, reflect.ValueOf(info.wire), wireTypeUserInfo)',
+      'enc.simEncodeDefinition(state.b, info)',
+    ),
+  ],
+};
+
+const STARTS_PROGRAM = 'starts another program';
+const OPENS_PIPE = begin('Pipe', cannot('opens a pipe of the operating system'));
+
+function osPatches(system: string): Patches {
+  const pipes: Record<string, string> = { darwin: 'pipe_unix', wasip1: 'pipe_wasm', windows: 'file_windows' };
+  const files = system === 'windows' ? 'os/file_windows.go' : 'os/file_unix.go';
+  const pipe = `os/${pipes[system] ?? 'pipe2_unix'}.go`;
+  const ofFiles = [
+    begin('Remove', 'if simRemovesSocket(name) { return nil }'),
+    begin('Link', 'simRejectSocket(oldname)'),
+  ];
+  return {
+    'os/file.go': [
+      begin('OpenFile', 'name = simPathToOpen(name, flag)'),
+      begin('openDir', 'name = simPathToRead(name)'),
+      begin('Mkdir', 'simMirrorParent(name)'),
+      begin('Chdir', 'simMirrorFolder(dir)'),
+      begin('Rename', 'simRejectSocket(oldpath); simMirrorParent(newpath)'),
+      begin('(f *File) Write', 'simWrites(f, b)'),
+    ],
+    'os/stat.go': [
+      begin('Stat', 'simRejectSocket(name); name = simPathToRead(name)'),
+      begin('Lstat', 'simRejectSocket(name); name = simPathToRead(name)'),
+    ],
+    ...(pipe === files ? { [files]: [...ofFiles, OPENS_PIPE] } : { [files]: ofFiles, [pipe]: [OPENS_PIPE] }),
+    'os/tempfile.go': [replace('(runtime_rand())', '(simTemporaryName())')],
+    'os/proc.go': [begin('Exit', 'simExit()')],
+    'os/exec.go': [
+      begin('StartProcess', cannot(STARTS_PROGRAM)),
+      begin('(p *Process) Signal', cannot('sends a signal')),
+      begin('(p *Process) Kill', cannot('sends a signal')),
+    ],
+    'os/exec/exec.go': [
+      addImports('simruntime "runtime"'),
+      begin('(c *Cmd) Start', `simruntime.SimCannot("${STARTS_PROGRAM}, " + c.Path)`),
+    ],
+    // Waiting for a signal would take a thread. Ctrl+C ends the run without the program's handler.
+    'os/signal/signal.go': [begin('Notify', 'return')],
+  };
+}
+
+const USES_DESCRIPTOR = cannot('uses the file descriptor of a socket');
+const ASKS_DNS = cannot('sends a DNS query');
+
+/** Points the calls of netFD's methods at the simulated socket. */
+const simulated = (fd: string, ...methods: string[]): Patch[] =>
+  methods.map((method) => replace(`${fd}.${method}(`, `${fd}.sim.${method}(`));
+
+const beginAll = (receiver: string, methods: string[], statements: string): Patch[] =>
+  methods.map((method) => begin(`${receiver} ${method}`, statements));
+
+function netPatches(system: string): Patches {
+  const isWasm = system === 'wasip1';
+  return {
+    [isWasm ? 'net/fd_fake.go' : 'net/fd_posix.go']: [replace('type netFD struct {', '$& sim *simSocket;')],
+    [isWasm ? 'net/net_fake.go' : 'net/sock_posix.go']: [
+      begin('socket', 'return simOpen(ctx, net, family, sotype, laddr, raddr)'),
+    ],
+    'net/net.go': [
+      ...simulated('c.fd', 'Read', 'Write', 'Close', 'SetDeadline', 'SetReadDeadline', 'SetWriteDeadline'),
+      ...beginAll('(c *conn)', ['SetReadBuffer', 'SetWriteBuffer'], 'return nil'),
+      begin('(c *conn) File', USES_DESCRIPTOR),
+      replace('w.(buffersWriter); ok {', 'w.(buffersWriter); ok && false {'),
+    ],
+    'net/tcpsock.go': [
+      ...simulated('c.fd', 'closeRead', 'closeWrite'),
+      ...simulated('l.fd', 'SetDeadline'),
+      ...beginAll(
+        '(c *TCPConn)',
+        ['SetLinger', 'SetKeepAlive', 'SetKeepAlivePeriod', 'SetNoDelay'],
+        'return nil',
+      ),
+      begin('newTCPConn', 'return &TCPConn{conn{fd}}'),
+    ],
+    [system === 'windows' ? 'net/tcpsock_windows.go' : 'net/tcpsock_unix.go']: [
+      begin('(c *TCPConn) SetKeepAliveConfig', 'return nil'),
+    ],
+    'net/tcpsock_posix.go': [
+      ...simulated('ln.fd', 'accept', 'Close'),
+      begin('(c *TCPConn) readFrom', 'return genericReadFrom(c, r)'),
+      begin('(c *TCPConn) writeTo', 'return genericWriteTo(c, w)'),
+      begin('(ln *TCPListener) file', USES_DESCRIPTOR),
+    ],
+    'net/unixsock.go': [...simulated('c.fd', 'closeRead', 'closeWrite'), ...simulated('l.fd', 'SetDeadline')],
+    'net/unixsock_posix.go': [
+      ...simulated('ln.fd', 'accept'),
+      begin('(ln *UnixListener) close', 'return ln.fd.sim.Close()'),
+      begin('(ln *UnixListener) file', USES_DESCRIPTOR),
+      ...beginAll(
+        '(c *UnixConn)',
+        ['readFrom', 'readMsg', 'writeTo', 'writeMsg'],
+        cannot('sends messages over a Unix socket'),
+      ),
+    ],
+    'net/rawconn.go': [begin('newRawConn', USES_DESCRIPTOR), begin('newRawListener', USES_DESCRIPTOR)],
+    'net/file.go': ['FileConn', 'FileListener', 'FilePacketConn'].map((name) => begin(name, USES_DESCRIPTOR)),
+    'net/ipsock_posix.go': [
+      begin(
+        '(p *ipStackCapabilities) probe',
+        'p.ipv4Enabled, p.ipv6Enabled, p.ipv4MappedIPv6Enabled = true, true, true; return',
+      ),
+    ],
+    'net/lookup.go': [
+      replace('trace, _ := ctx.Value(nettrace.TraceKey{})', 'return simLookUp(host), nil; $&'),
+      begin('(r *Resolver) LookupHost', 'return simLookUpHost(host), nil'),
+      ...beginAll(
+        '(r *Resolver)',
+        ['LookupCNAME', 'LookupSRV', 'LookupMX', 'LookupNS', 'LookupTXT', 'LookupAddr'],
+        ASKS_DNS,
+      ),
+    ],
+  };
+}
+
+/** Texts by their paths in Go's `src`, or the first file that differs where it has to be patched. */
+export type LibraryOverlay = { files: Record<string, string> } | { misfit: string };
+
+/** `system` is a GOOS. `textOf` reads a file of Go's `src`, and returns "" if it is missing. */
+export function simulatedLibrary(system: string, textOf: (path: string) => string): LibraryOverlay {
+  const files: Record<string, string> = {};
+  for (const [path, text] of Object.entries(ADDED_FILES))
+    files[path.replace('./gob/', 'encoding/gob/').replace('./', '')] = text;
+
+  const all = {
+    ...RUNTIME,
+    ...SYNC,
+    ...TESTING,
+    ...RANDOM,
+    ...GOB,
+    ...osPatches(system),
+    ...netPatches(system),
+  };
+  for (const [path, patches] of Object.entries(all)) {
+    const patched = applyPatches(textOf(path), patches);
+    if (patched === null) return { misfit: path };
+    files[path] = patched;
+  }
+  return { files };
+}

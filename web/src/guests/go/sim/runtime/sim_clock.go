@@ -1,0 +1,93 @@
+package runtime
+
+// Virtual time. Reading the clock costs nothing, since debug prints do that.
+
+const (
+	simMicrosecond = 1000
+	simMillisecond = 1000 * simMicrosecond
+	simSecond      = 1000 * simMillisecond
+
+	// The runtime takes a clock that shows 0 for a broken one.
+	simStartTime = simSecond
+
+	// What things cost on average, in nanoseconds.
+	simCostOfSwitch = 200
+	simCostOfLock   = 50
+	simCostOfWait   = 5 * simMicrosecond
+	simCostOfRPC    = 100 * simMicrosecond
+)
+
+var simClock = struct {
+	now int64
+	// epoch is the Unix time at which now was 0.
+	epoch int64
+	// lastWait is when a goroutine last waited for something other than a lock.
+	lastWait int64
+}{now: simStartTime}
+
+// simStartClock picks a date in the winter of 2023, since programs seed their generators with it.
+func simStartClock() {
+	simClock.epoch = 1_700_000_000*simSecond + simSchedule.below(10_000_000*simSecond)
+}
+
+func simElapsed() int64 { return simClock.now - simStartTime }
+
+func simWallClock() (seconds int64, nanoseconds int32, monotonic int64) {
+	wall := simClock.epoch + simClock.now
+	return wall / simSecond, int32(wall % simSecond), simClock.now
+}
+
+// simJumpTo wakes up a little late, as a real machine does. That lets several timers fire together.
+func simJumpTo(timer int64) {
+	justAfterTimeout := simStartTime + simLimits.virtualTime + 1
+	simClock.now = max(simClock.now, min(timer, justAfterTimeout)) + simSchedule.below(500*simMicrosecond)
+}
+
+// simLate delays each timer on its own, by up to 2% and 2 ms. Otherwise two peers with equal timeouts would stay in
+// step forever, which they never do on a real machine.
+func simLate(when int64) int64 {
+	duration := when - simClock.now
+	if duration <= 0 || when > maxWhen/2 || simIsQuiet() {
+		return when
+	}
+	return when + simSchedule.below(min(duration/50, 2*simMillisecond)+1)
+}
+
+// SimUnixNano wraps each time.Now().UnixNano(). Programs use that as a seed or an ID, so no two may be equal.
+func SimUnixNano(reading int64) int64 {
+	if !simIsQuiet() {
+		simClock.now += 1 + simSchedule.below(100)
+	}
+	return reading
+}
+
+// SimDeliverRPC is called for each request in MIT's labrpc. It stands for the time that encoding takes.
+func SimDeliverRPC() { timeSleep(simCostOfRPC) }
+
+// simClientPause is the least time between two requests of a key-value client to one server.
+var simClientPause int64
+
+// SimPaceClient is called at the start of labrpc's Call, with a field that we add to ClientEnd.
+//
+// The key-value tests run their clients flat out for a fixed time. Each operation costs real processor time but hardly
+// any virtual time, so these tests would be slower here than in plain Go. A slower client is always legal, and the
+// pause does not add to an operation that takes longer anyway, so the tests of speed keep their verdicts.
+func SimPaceClient(method string, lastCall *int64) {
+	switch simServiceOf(method) {
+	case "KVServer", "RaftKV":
+		timeSleep(*lastCall + simClientPause - simClock.now)
+		*lastCall = simClock.now
+	case "ShardKV":
+		// Up to 2024 these clients make a new ClientEnd for each call. That lab has no test of speed.
+		timeSleep(simClientPause)
+	}
+}
+
+func simServiceOf(method string) string {
+	for i := range len(method) {
+		if method[i] == '.' {
+			return method[:i]
+		}
+	}
+	return ""
+}
