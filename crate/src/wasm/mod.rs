@@ -18,6 +18,7 @@ pub mod exam;
 pub mod exercises;
 mod explanation;
 mod explore;
+mod failure_rates;
 mod faults;
 pub mod grading;
 mod guest;
