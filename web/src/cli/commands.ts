@@ -11,6 +11,7 @@ import { puzzle } from './puzzle';
 import { run } from './runs/run';
 import { search } from './search/search';
 import { Failure, OK, WRONG } from './status';
+import { test } from './test/test';
 import { trace } from './runs/trace';
 import { parse, type Command } from './command';
 import { print, warn } from './output';
@@ -22,6 +23,7 @@ import { why } from './why';
 /** In the order of the help. */
 export const COMMANDS: readonly Command[] = [
   search,
+  test,
   open,
   grade,
   serve,

@@ -14,7 +14,7 @@ export type Instrumenter = (request: PackageRequest) => Promise<PreparedPackage>
 const EXTENSION = process.platform === 'win32' ? '.exe' : '';
 
 /** The folder that Go's `os.UserCacheDir` names. */
-function userCache(): string {
+export function userCache(): string {
   const { XDG_CACHE_HOME = '', LOCALAPPDATA } = process.env;
   if (process.platform === 'win32') return LOCALAPPDATA ?? join(homedir(), 'AppData', 'Local');
   if (process.platform === 'darwin') return join(homedir(), 'Library', 'Caches');

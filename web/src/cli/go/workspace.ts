@@ -25,25 +25,33 @@ const HAS_GROUPS = process.platform !== 'win32';
 export class Workspace {
   readonly folder: string;
   readonly #running = new Set<ChildProcess>();
+  readonly #interrupt: AbortSignal | undefined;
 
-  /** Runs `work`. Neither the folder nor a process outlives it, also after Ctrl+C. */
-  static async with<T>(work: (workspace: Workspace) => Promise<T>): Promise<T> {
+  /**
+   * Runs `work`. Neither the folder nor a process outlives it, also after Ctrl+C. A caller that handles Ctrl+C itself
+   * passes the signal that it aborts then. That ends the workspace's processes, but not this one.
+   */
+  static async with<T>(work: (workspace: Workspace) => Promise<T>, interrupt?: AbortSignal): Promise<T> {
     let workspace: Workspace | undefined;
     const remove = (): void => workspace && workspace.#remove();
     const stop = (_: string, signal: number): never => process.exit(128 + signal);
+    const kill = (): void => workspace && workspace.#kill();
     process.on('exit', remove);
-    for (const signal of STOP_SIGNALS) process.on(signal, stop);
+    for (const signal of STOP_SIGNALS) if (!interrupt || signal !== 'SIGINT') process.on(signal, stop);
+    interrupt?.addEventListener('abort', kill);
     try {
-      workspace = new Workspace();
+      workspace = new Workspace(interrupt);
       return await work(workspace);
     } finally {
       remove();
       process.off('exit', remove);
+      interrupt?.removeEventListener('abort', kill);
       for (const signal of STOP_SIGNALS) process.off(signal, stop);
     }
   }
 
-  private constructor() {
+  private constructor(interrupt: AbortSignal | undefined) {
+    this.#interrupt = interrupt;
     try {
       this.folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
     } catch (failure) {
@@ -56,6 +64,7 @@ export class Workspace {
     // Go takes its working directory from PWD, and overlays go by that path.
     const ours = { PWD: cwd, GOTMPDIR: this.folder };
     return new Promise((resolve, reject) => {
+      this.#interrupt?.throwIfAborted();
       const child = spawn(program, args, {
         cwd,
         env: { ...process.env, ...ours, ...env },
@@ -74,7 +83,7 @@ export class Workspace {
     });
   }
 
-  #remove(): void {
+  #kill(): void {
     for (const { pid } of this.#running) {
       try {
         if (pid !== undefined) process.kill(HAS_GROUPS ? -pid : pid, 'SIGKILL');
@@ -82,6 +91,10 @@ export class Workspace {
         // The process has already exited.
       }
     }
+  }
+
+  #remove(): void {
+    this.#kill();
     // A compiler that is being killed may still add a file.
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 10, retryDelay: 20 });
   }

@@ -2,10 +2,14 @@ import { decoded } from '../../engine/decoded';
 import type { Result } from '../../grading/results';
 import { command } from '../command';
 import { readText } from '../files';
+import { output } from '../options';
 import { plain, warn } from '../output';
 import { isSearched, outputSearched } from '../search/merge';
 import { pathKey } from '../search/paths';
 import type { Searched } from '../search/table';
+import { outputTested, type Part } from '../test/merge';
+import { isFolderResult } from '../test/read';
+import type { FolderResult } from '../test/results';
 import { checkFiles, outputResults, resultOptions } from './results';
 import { Failure, OK, WRONG } from '../status';
 
@@ -14,22 +18,25 @@ export const merge = command({
   summary: 'Join the results of several machines',
   usage: 'SHARD... [options]',
   description:
-    'Joins what verify --json or search --json printed, and prints or writes it as that command does. If a submission has several results, the last one counts. A line that was cut off is skipped with a warning.',
+    'Joins what verify, search or test printed with --json, and prints or writes it as that command does. If a submission has several results, the last one counts. A line that was cut off is skipped with a warning.',
   operands: { SHARD: 'a file with results, or - for standard input' },
-  options: resultOptions,
+  options: { ...resultOptions, junit: output('other', 'write the results of test as JUnit XML') },
   examples: [['Join all shards into one table', 'merge shard-*.jsonl --csv class.csv']],
-  exitStatus: 'that of verify or search on all results, or 2 if results are missing.',
+  exitStatus: 'that of verify, search or test on all results, or 2 if results are missing.',
   async run({ values, positionals }) {
     if (positionals.length === 0)
       throw new Failure('merge needs files that verify --json or search --json has printed');
     await checkFiles(values);
     const results = new Map<string, Result | Searched>();
+    const tested: Part[] = [];
     const cutOff: (string | undefined)[] = [];
     for (const name of positionals) {
       const shard = await readShard(name);
       cutOff.push(...shard.cutOff);
       // An empty file may come from an empty shard, or from one that was killed.
-      if (shard.results.length === 0) warn(`${name} has no results: was its shard ended early?`);
+      if (shard.results.length + shard.tested.length === 0)
+        warn(`${name} has no results: was its shard ended early?`);
+      for (const result of shard.tested) tested.push({ file: name, result });
       for (const result of shard.results) {
         const key = pathKey(nameOf(result));
         const before = results.get(key);
@@ -38,7 +45,11 @@ export const merge = command({
         results.set(key, result);
       }
     }
+    if (tested.length > 0 && results.size > 0)
+      throw new Failure('merge cannot join results of test with those of verify or search');
+    if (tested.length > 0) return outputTested(tested, values, cutOff.length > 0);
     if (results.size === 0) throw new Failure('there are no results');
+    if (values.junit !== undefined) throw new Failure('--junit takes results of test');
     const sorted = [...results.keys()].sort().map((key) => results.get(key)!);
     const isLost = cutOff.some((name) => name === undefined || !results.has(pathKey(name)));
     if (sorted.every(isResult)) return Math.max(await outputResults(sorted, values), isLost ? WRONG : OK);
@@ -55,6 +66,7 @@ const withoutPaths = (result: Result | Searched): string =>
 
 interface Shard {
   results: (Result | Searched)[];
+  tested: FolderResult[];
   /** For each line that was cut off, the submission that it names, if it got that far. */
   cutOff: (string | undefined)[];
 }
@@ -64,7 +76,7 @@ const LINE_STARTS = ['{"folder":"', '{"file":"'];
 /** A shard that was killed, or whose disk was full, can end in the middle of a line or of a character. */
 async function readShard(name: string): Promise<Shard> {
   const text = await readText(name, undefined, (bytes) => decoded(bytes, true));
-  const shard: Shard = { results: [], cutOff: [] };
+  const shard: Shard = { results: [], tested: [], cutOff: [] };
   const lines = text.split(/\r\n?|\n/);
   for (const [nth, line] of lines.entries()) {
     if (line.trim() === '') continue;
@@ -73,7 +85,11 @@ async function readShard(name: string): Promise<Shard> {
     const beginsAsResult = LINE_STARTS.some(
       (start) => line.startsWith(start) || (isLast && start.startsWith(line)),
     );
-    if (isResult(result) || isSearched(result)) shard.results.push(result);
+    // A damaged result of `test` could pass for one of `search`.
+    const isOfTest = (result as Partial<FolderResult> | null | undefined)?.command === 'test';
+    if (isFolderResult(result)) shard.tested.push(result);
+    else if (isOfTest) throw new Failure(`${name}: line ${nth + 1}: this result of test --json is damaged`);
+    else if (isResult(result) || isSearched(result)) shard.results.push(result);
     else if (result === undefined && beginsAsResult) {
       warn(`${name}: line ${nth + 1} was cut off or damaged, so it is skipped. Run that shard again`);
       const quotedName = /^\{"\w+":("(?:[^"\\]|\\.)*")/.exec(line)?.[1];

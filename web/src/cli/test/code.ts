@@ -1,0 +1,41 @@
+/** The Go files that a test binary was built from, as they are on disk. */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, relative } from 'node:path';
+
+const slashed = (path: string): string => path.replaceAll('\\', '/');
+
+export class Code {
+  /** By absolute path. The files of the package under test come first. */
+  readonly #texts = new Map<string, string>();
+  /** The same on every machine, wherever the folder lies and whichever line ends Git has given it. */
+  readonly hash: string;
+
+  constructor(folder: string, texts: Record<string, string>) {
+    const files = Object.entries(texts)
+      .map(([path, text]) => ({ path, name: slashed(relative(folder, path)), text }))
+      .sort((one, other) => (one.name < other.name ? -1 : 1));
+    const hash = createHash('sha256');
+    for (const { name, text } of files) hash.update(JSON.stringify([name, text.replaceAll('\r\n', '\n')]));
+    this.hash = hash.digest('hex').slice(0, 16);
+    files.sort((one, other) => Number(one.name.includes('/')) - Number(other.name.includes('/')));
+    for (const { path, text } of files) this.#texts.set(slashed(path), text);
+  }
+
+  static read(folder: string, files: readonly string[]): Code {
+    const onDisk = files.filter((file) => existsSync(file));
+    return new Code(folder, Object.fromEntries(onDisk.map((file) => [file, readFileSync(file, 'utf8')])));
+  }
+
+  /** Whether a path in a stack trace is one of these files, and not part of Go or of a downloaded module. */
+  has(path: string): boolean {
+    return this.#texts.has(slashed(path));
+  }
+
+  /** Go's `testing` prints only the name of a file, so several files may have the line. */
+  linesAt(name: string, line: number): string[] {
+    return [...this.#texts]
+      .filter(([path]) => basename(path) === name)
+      .flatMap(([, text]) => text.split('\n')[line - 1] ?? []);
+  }
+}

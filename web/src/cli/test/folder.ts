@@ -1,0 +1,128 @@
+/** Builds and runs the tests of one folder. Whatever is wrong with the folder becomes its result. */
+import type { Workspace } from '../go/workspace';
+import { programCall, quoted } from '../shell';
+import { CompileError, Failure, NoCompiler } from '../status';
+import { Code } from './code';
+import { buildTests } from './engine/build';
+import type { Built } from './engine/types';
+import type { Target } from './folders';
+import type { Live } from './live';
+import type { Settings } from './options';
+import { patternFor } from './pattern';
+import { verdictOfTests, type FolderResult, type Shard, type Verdict } from './results';
+import { runTests, type Work } from './runs';
+import { Logs } from './store';
+
+export interface Call {
+  settings: Settings;
+  seeds: number[];
+  shard: Shard | undefined;
+  live: Live;
+}
+
+export interface Hooks {
+  onBuilt?: (work: Work) => Promise<void>;
+  onRun?: Work['onRun'];
+}
+
+export interface Tested {
+  result: FolderResult;
+  /** Absent if no test ran. Its binary lasts as long as the workspace. */
+  work?: Work;
+}
+
+export async function testFolder(
+  target: Target,
+  workspace: Workspace,
+  call: Call,
+  hooks: Hooks = {},
+): Promise<Tested> {
+  const { settings, seeds, shard, live } = call;
+  const { folder } = target;
+  const resultOf = (result: Verdict, rest: Partial<FolderResult>): FolderResult => ({
+    folder,
+    command: 'test',
+    result,
+    plan: settings.plan,
+    ...(shard && { shard }),
+    tests: [],
+    ...rest,
+  });
+  const untested = (result: Verdict, error: string): Tested => ({ result: resultOf(result, { error }) });
+  if (target.error !== undefined) return untested('not tried', target.error);
+
+  live.set(`Building ${folder} (the first build can take a minute)`);
+  const { built, code } = await build(folder, workspace, call);
+  if (built.kind === 'compile error') return untested('does not compile', built.output.trimEnd());
+  if (built.kind === 'not tried') return untested('not tried', built.reason);
+  const { binary } = built;
+  const tests = settings.select(binary.tests);
+  if (binary.tests.length === 0) return untested('not tried', `${folder} has no tests`);
+  if (tests.length === 0)
+    return untested(
+      'not tried',
+      `no test matches --run. ${folder} has these:\n  ${binary.tests.join('\n  ')}`,
+    );
+
+  const start = `${programCall()} test ${quoted(folder.startsWith('-') ? `./${folder}` : folder)}`;
+  const work: Work = {
+    binary,
+    code,
+    tests,
+    seeds,
+    settings,
+    logs: new Logs(folder, settings.logs),
+    interrupt: live.interrupt,
+    replayOf: (test, seed) =>
+      [
+        start,
+        '--run',
+        quoted(patternFor(test, binary.tests)),
+        '--seed',
+        seed,
+        ...settings.replayOptions,
+      ].join(' '),
+    onRun(test, seed, run, problem) {
+      live.ran(problem);
+      hooks.onRun?.(test, seed, run, problem);
+    },
+  };
+  await hooks.onBuilt?.(work);
+  live.beginRuns(tests.length * seeds.length);
+  const results = await runTests(work);
+  const about = { code: code.hash, go: `${binary.goVersion} ${binary.platform}`, tests: results };
+  return { result: resultOf(verdictOfTests(results), about), work };
+}
+
+async function build(
+  folder: string,
+  workspace: Workspace,
+  { settings, live }: Call,
+): Promise<{ built: Built; code: Code }> {
+  let code = new Code(folder, {});
+  let built: Built;
+  try {
+    built = await buildTests(folder, workspace, {
+      debug: settings.debug,
+      race: settings.plan.race,
+      // This edits nothing. It reads the files now, since the user may go on editing while the tests run.
+      extend(sources) {
+        code = Code.read(
+          sources.folder,
+          sources.packages.flatMap(({ files }) => files),
+        );
+      },
+    });
+  } catch (failure) {
+    // Without Go, every folder would say the same.
+    if (failure instanceof NoCompiler && !live.interrupt.aborted) throw failure;
+    const message = failure instanceof Failure ? failure.message : `the build has failed: ${String(failure)}`;
+    built =
+      failure instanceof CompileError
+        ? { kind: 'compile error', output: message }
+        : { kind: 'not tried', reason: message };
+  }
+  // Ctrl+C also ends the compiler, which then looks like an error in the code.
+  if (live.interrupt.aborted) built = { kind: 'not tried', reason: 'Ctrl+C stopped the build' };
+  return { built, code };
+}

@@ -1,0 +1,73 @@
+/** `test` on a single folder, which gets the full report. */
+import { Workspace } from '../go/workspace';
+import { print, printColored, warn } from '../output';
+import { Terminal } from '../terminal';
+import { earlierResult } from './compare';
+import { testFolder, type Call, type Hooks } from './folder';
+import type { Target } from './folders';
+import { caveatsOf, compareAgainst, compareWithHistory } from './notes';
+import type { TestValues } from './options';
+import { isFailure, type FolderResult } from './results';
+import type { Work } from './runs';
+import { counted, groupsText, labeled, rowsText, summaryText } from './text';
+
+/** `save` writes the files of results. It comes before the report, because a closed pipe ends the program. */
+export async function inOneFolder(
+  target: Target,
+  call: Call,
+  values: TestValues,
+  save: (result: FolderResult) => Promise<void>,
+): Promise<FolderResult> {
+  const { settings, live, shard } = call;
+  const { json = false, verbose = false, against } = values;
+  const terminal = new Terminal();
+  const wantsEarlier = against !== undefined && target.error === undefined;
+  const earlier = wantsEarlier ? await earlierResult(against, target.folder, settings.plan) : undefined;
+  let began = 0;
+  const outputs = new Map<string, string>();
+  const hooks: Hooks = {
+    async onBuilt(work) {
+      if (settings.debug) warn(debugText(work.binary.debugSwitches));
+      if (!json)
+        await printColored(labeled(terminal, 'Starting', 'green', startingText(target.folder, work)));
+      began = performance.now();
+    },
+    onRun({ name }, seed, { output }, problem) {
+      if (settings.plan.count === 1 && (settings.debug || verbose)) outputs.set(name, output);
+      if (settings.plan.count > 1 && problem && isFailure(problem)) live.announce(name, seed, problem);
+    },
+  };
+
+  return Workspace.with(async (workspace) => {
+    const { result, work } = await testFolder(target, workspace, call, hooks);
+    const seconds = (performance.now() - began) / 1000;
+    live.set('');
+    // A shard has only some of the seeds, and several shards may share the cache.
+    let notes = work && !shard ? compareWithHistory(result, work) : [];
+    if (work && earlier) notes = compareAgainst(earlier, result, work);
+    await save(result);
+
+    if (json) await print(`${JSON.stringify(result)}\n`);
+    else if (work === undefined)
+      await print(result.result === 'not tried' ? 'Not tried.\n' : 'Does not compile.\n');
+    else {
+      for (const { name } of result.tests) await print(outputs.get(name) ?? '');
+      await printColored(rowsText(result.tests, terminal) + groupsText(result.tests, terminal, verbose));
+      await printColored(summaryText(result, seconds, terminal));
+      await printColored(terminal.paragraphs([...notes, ...caveatsOf(result, work, notes.length > 0)]));
+    }
+    if (result.error !== undefined) warn(result.error);
+    return result;
+  }, live.interrupt);
+}
+
+const debugText = (switches: readonly string[]): string =>
+  switches.length > 0
+    ? `--debug turned on ${switches.join(', ')}.`
+    : '--debug found no constant such as Debug = false to turn on.';
+
+function startingText(folder: string, { tests, seeds, binary }: Work): string {
+  const which = seeds.length === 1 ? `seed ${seeds[0]!}` : `${seeds.length} seeds each`;
+  const where = folder === '.' ? 'the current folder' : folder;
+  return `${counted(tests.length, 'test')} in ${where}, ${which} (${binary.goVersion} ${binary.platform})`;
+}

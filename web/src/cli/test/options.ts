@@ -1,0 +1,122 @@
+/** The options of `test`, and the settings that they add up to. */
+import { availableParallelism } from 'node:os';
+import { version } from '../../../package.json';
+import { whole } from '../arguments';
+import { flag, grouped, input, output, value, type Values } from '../options';
+import { quoted } from '../shell';
+import { Failure } from '../status';
+import { DEFAULT_LIMITS, type Limits } from './engine/types';
+import { selectorOf, type Selector } from './pattern';
+import type { Plan } from './results';
+
+const DEFAULT_COUNT = 10;
+export const MOST_RUNS = 1_000_000;
+const LAST_SEED = Number.MAX_SAFE_INTEGER - MOST_RUNS;
+const FEWEST_FOR_A_RATE = 100;
+const MOST_JOBS = 1024;
+const SECONDS_IN_A_DAY = 86_400;
+
+export const TEST_OPTIONS = {
+  run: value('PATTERN', 'run only the tests and subtests that match, as go test -run does'),
+  count: value('N', `run each test with N seeds (default: ${DEFAULT_COUNT}, or 1 with --seed)`),
+  seed: value('N', 'start with this seed (default: 1); without --count, replay just this seed'),
+  race: flag("use Go's race detector, which needs a C compiler"),
+  debug: flag('turn on constants such as Debug = false; a replay then prints its output'),
+  verbose: flag('print the output of a replay, and every kind of failure'),
+  against: input('compare the failure rates with those that --json saved earlier'),
+  ...grouped('Limits', {
+    jobs: value('N', 'run N tests at once (default: one per core)'),
+    timeout: value('TIME', 'a test hangs after this much virtual time, such as 90s (default: 10m)'),
+    'cpu-limit': value(
+      'SECONDS',
+      `give up on a run after this much processor time (default: ${DEFAULT_LIMITS.processorSeconds})`,
+    ),
+    'memory-limit': value(
+      'MB',
+      `give up on a run that needs more memory (default: ${DEFAULT_LIMITS.memoryMegabytes})`,
+    ),
+  }),
+  ...grouped('For CI and for a class', {
+    json: flag('print one JSON object per folder'),
+    junit: output('other', 'also write the results as JUnit XML'),
+    'csv-file': output('table', 'also write a row per folder and test as CSV for Excel'),
+    logs: value('FOLDER', "save the logs of failures here (default: in your user's cache)"),
+    shard: value('I/N', 'run only part I of N of the folders, or of the seeds of one; merge joins the parts'),
+  }),
+};
+
+export type TestValues = Values<typeof TEST_OPTIONS>;
+
+export interface Settings {
+  plan: Plan;
+  select: Selector;
+  limits: Limits;
+  jobs: number;
+  debug: boolean;
+  /** A few runs from a seed that the user chose, probably because it fails. They give no failure rate. */
+  isReplay: boolean;
+  logs: string | undefined;
+  /** The options that a replay needs besides the test and the seed. */
+  replayOptions: string[];
+}
+
+/** Rewrites `-run X`, `-count=5`, `-race`, `-timeout 30s` and `-v` as our options. */
+export function withOurSpellings(args: readonly string[]): string[] {
+  const dashes = args.includes('--') ? args.indexOf('--') : args.length;
+  const options = args.slice(0, dashes).flatMap((word) => {
+    if (/^-(run|count|timeout)(=|$)/.test(word)) return [`-${word}`];
+    const [, name, isOn = 'true'] = /^--?(race|v)(?:=(true|false))?$/.exec(word) ?? [];
+    if (name === undefined) return [word];
+    if (isOn === 'false') return [];
+    return [name === 'v' ? '--verbose' : '--race'];
+  });
+  return [...options, ...args.slice(dashes)];
+}
+
+const SECONDS_IN = { ms: 0.001, s: 1, m: 60, h: 3600 };
+
+/** Reads a duration as Go writes it, such as 1m30s. */
+function secondsOf(text: string): number {
+  const parts = [...text.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/gy)];
+  let seconds = 0;
+  for (const [, amount, unit] of parts)
+    seconds += Number(amount) * SECONDS_IN[unit as keyof typeof SECONDS_IN];
+  const isWhollyRead = parts.map(([part]) => part).join('') === text;
+  if (isWhollyRead && seconds >= 1 && seconds <= SECONDS_IN_A_DAY) return Math.ceil(seconds);
+  throw new Failure(`--timeout is "${text}": a time from 1s to 24h is allowed, such as 90s or 10m`);
+}
+
+export function settingsOf(values: TestValues): Settings {
+  const number = (
+    name: 'seed' | 'count' | 'jobs' | 'cpu-limit' | 'memory-limit',
+    least: number,
+    most: number,
+  ) => (values[name] === undefined ? undefined : whole(name, values[name], least, most));
+  const limits: Limits = {
+    ...DEFAULT_LIMITS,
+    virtualSeconds: values.timeout === undefined ? DEFAULT_LIMITS.virtualSeconds : secondsOf(values.timeout),
+    processorSeconds: number('cpu-limit', 1, SECONDS_IN_A_DAY) ?? DEFAULT_LIMITS.processorSeconds,
+    memoryMegabytes: number('memory-limit', 64, 1_000_000) ?? DEFAULT_LIMITS.memoryMegabytes,
+  };
+  const plan: Plan = {
+    version,
+    run: values.run ?? '',
+    seed: number('seed', 0, LAST_SEED) ?? 1,
+    count: number('count', 1, MOST_RUNS) ?? (values.seed === undefined ? DEFAULT_COUNT : 1),
+    race: values.race === true,
+    timeout: limits.virtualSeconds,
+  };
+  const replayOptions = plan.race ? ['--race'] : [];
+  for (const name of ['timeout', 'cpu-limit', 'memory-limit'] as const)
+    if (values[name] !== undefined) replayOptions.push(`--${name}`, quoted(values[name]));
+  return {
+    plan,
+    select: selectorOf(plan.run),
+    limits,
+    jobs: number('jobs', 1, MOST_JOBS) ?? availableParallelism(),
+    debug: values.debug === true,
+    isReplay: values.seed !== undefined && plan.count < FEWEST_FOR_A_RATE,
+    logs: values.logs,
+    replayOptions,
+  };
+}

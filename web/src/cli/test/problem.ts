@@ -1,0 +1,259 @@
+/** Says why a run did not pass, from its outcome and the output of `go test -v`. */
+import type { Code } from './code';
+import type { Frame, Goroutine, Limits, Outcome, TestRun } from './engine/types';
+import type { Problem } from './results';
+
+const LONGEST_MESSAGE = 300;
+const WORDS_IN_KEY = 12;
+const MOST_DETAILS = 8;
+
+/** Returns nothing for a run that passed or was skipped. */
+export function problemOf({ outcome, output }: TestRun, code: Code, limits: Limits): Problem | undefined {
+  switch (outcome.kind) {
+    case 'passed':
+      // Go counts a test as passed if the pattern matches none of its subtests.
+      return /^testing: warning: no tests to run\r?$/m.test(output)
+        ? problem('not tried', 'no subtest matches --run')
+        : undefined;
+    case 'skipped':
+      return undefined;
+    case 'failed':
+      return failureIn(output.split(/\r?\n/), code);
+    case 'hang':
+      return hangOf(outcome, output, code, limits);
+    case 'limit reached':
+      return problem(
+        'no verdict',
+        limitText(outcome.limit, limits),
+        undefined,
+        blockedLines(outcome.goroutines),
+      );
+    case 'not tried':
+      return problem('not tried', outcome.reason);
+  }
+}
+
+function problem(kind: Problem['kind'], text: string, place?: string, details: string[] = []): Problem {
+  const trimmed = text.trim().replaceAll('\t', ' ') || '(no message)';
+  const message = trimmed.length > LONGEST_MESSAGE ? `${trimmed.slice(0, LONGEST_MESSAGE)}…` : trimmed;
+  const key = [kind, place ?? '', withoutValues(message)].join(' | ');
+  return { kind, message, ...(place !== undefined && { place }), key, details: shortened(details) };
+}
+
+const shortened = (lines: string[]): string[] =>
+  lines.length > MOST_DETAILS
+    ? [...lines.slice(0, MOST_DETAILS - 1), `… and ${lines.length - MOST_DETAILS + 1} more lines in the log`]
+    : lines;
+
+/** Testers print indexes, commands, random strings and whole logs, none of which make a failure a different one. */
+function withoutValues(message: string): string {
+  return message
+    .replace(/"[^"]*("|$)|[[{].*([\]}]|…$)|<nil>/g, '0')
+    .replace(/[\w+/-]*\d[\w+/.-]*|[\w+/-]{20,}/g, 'N')
+    .replace(/(x N N y ?)+.*/, 'N')
+    .replace(/N( N)+/g, 'N')
+    .split(/\s+/, WORDS_IN_KEY)
+    .join(' ');
+}
+
+function limitText(limit: 'processor time' | 'memory' | 'output', limits: Limits): string {
+  switch (limit) {
+    case 'processor time':
+      return `the run needed over ${limits.processorSeconds} s of processor time; --cpu-limit allows more`;
+    case 'memory':
+      return `the run needed over ${limits.memoryMegabytes} MB of memory; --memory-limit allows more`;
+    case 'output':
+      return `the run printed over ${limits.outputMegabytes} MB`;
+  }
+}
+
+const nameOf = (path: string): string => path.split(/[/\\]/).at(-1)!;
+
+const placeOf = ({ file, line }: Frame): string => `${nameOf(file)}:${line}`;
+
+/** Such as "raft.go:12 in (*Raft).ticker". */
+const frameText = (frame: Frame): string =>
+  `${placeOf(frame)} in ${nameOf(frame.function).replace(/^[^.]*\./, '')}`;
+
+function hangOf(
+  hang: Extract<Outcome, { kind: 'hang' }>,
+  output: string,
+  code: Code,
+  limits: Limits,
+): Problem {
+  const details = blockedLines(hang.goroutines);
+  // A test that has failed may then hang in its cleanup, and its message says more than the hang does.
+  const earlier = reportedIn(output.split(/\r?\n/), code).find(({ isCertain }) => isCertain)?.problem;
+  if (earlier) return { ...earlier, details: shortened(['After this failure, the test hung:', ...details]) };
+  switch (hang.cause) {
+    case 'deadlock':
+      return problem('hang', 'deadlock: every goroutine is blocked', undefined, details);
+    case 'timeout':
+      return problem(
+        'hang',
+        `the test did not end in ${limits.virtualSeconds} s of virtual time`,
+        undefined,
+        details,
+      );
+    case 'busy loop': {
+      const frame = hang.goroutines[0]?.frames[0];
+      return problem('hang', 'a loop runs on and on without waiting', frame && placeOf(frame), details);
+    }
+  }
+}
+
+const WAITS_FOR_LOCK = /Mutex|semacquire/;
+
+/**
+ * A line for each place where goroutines are. Running ones come first, then those that wait for a lock. The goroutine
+ * that holds that lock has waited about as long, so the rest are ordered by their wait.
+ */
+function blockedLines(goroutines: readonly Goroutine[]): string[] {
+  const places = new Map<string, { count: number; first: Goroutine }>();
+  const rank = ({ state }: Goroutine): number => {
+    if (state === 'running') return 0;
+    return WAITS_FOR_LOCK.test(state) ? 1 : 2;
+  };
+  for (const one of goroutines.toSorted((a, b) => rank(a) - rank(b) || b.waitedMs - a.waitedMs)) {
+    const key = `${one.state} at ${frameText(one.frames[0]!)}`;
+    const place = places.get(key) ?? { count: 0, first: one };
+    place.count++;
+    places.set(key, place);
+  }
+  const lines = [...places].map(([where, { count, first }]) => {
+    const who = count === 1 ? '1 goroutine' : `${count} goroutines`;
+    const wait =
+      first.waitedMs < 1000 ? '' : `, for ${count > 1 ? 'up to ' : ''}${Math.round(first.waitedMs / 1000)} s`;
+    return { text: `${who}: ${where}${wait}`, isAtLock: rank(first) === 1 };
+  });
+  // A held lock soon blocks every handler, and those lines must leave room for the holder's.
+  const surplus = lines.filter(({ isAtLock }) => isAtLock).slice(2);
+  return [...lines.filter((line) => !surplus.includes(line)), ...surplus].map(({ text }) => text);
+}
+
+/** The output, and after it every goroutine of a hang with its stack. */
+export function logOf({ outcome, output }: TestRun): string {
+  if (!('goroutines' in outcome)) return output;
+  const stacks = outcome.goroutines.map(({ id, state, waitedMs, frames }) => {
+    const lines = frames.map((frame) => `${frame.function}\n\t${frame.file}:${frame.line}\n`);
+    return `\ngoroutine ${id} [${state}, ${Math.round(waitedMs)} ms]:\n${lines.join('')}`;
+  });
+  return output + stacks.join('');
+}
+
+/** A line of the output that may be the reason for the failure. */
+interface Candidate {
+  problem: Problem;
+  /** False for a line that may just be a `t.Log`. */
+  isCertain: boolean;
+}
+
+/** The first thing that went wrong, since whatever follows it may be its consequence. */
+function failureIn(lines: string[], code: Code): Problem {
+  const candidates = reportedIn(lines, code);
+  const certain = candidates.find(({ isCertain }) => isCertain);
+  const hasEnded = lines.some((line) => line.includes('--- FAIL: '));
+  const hasCrashed = candidates.some(({ problem: { kind } }) => kind === 'panic');
+  // The test has run to its end, so a line that a helper function reported is as good as any.
+  const first = hasEnded && !hasCrashed ? candidates[0] : certain;
+  if (first) return first.problem;
+  if (hasEnded) return problem('failure', 'the test failed without a message');
+  return exitIn(lines);
+}
+
+const LOG_PREFIX = /^(\d{4}\/\d\d\/\d\d )?(\d\d:\d\d:\d\d(\.\d+)? )?/;
+
+/** `log.Fatal` prints its message and exits. MIT's testers report an apply error that way. */
+function exitIn(lines: string[]): Problem {
+  const last = lines.filter((line) => line.trim() !== '' && !line.startsWith('=== ')).slice(-10);
+  // A message may have several lines, and then only the first has a time.
+  const message = last.findLast((line) => /^(\d{4}\/\d\d\/\d\d |\d\d:\d\d:\d\d)/.test(line)) ?? last.at(-1);
+  if (message === undefined) return problem('failure', 'the test exited without a message');
+  const text = message.replace(LOG_PREFIX, '');
+  const note = text.includes('apply error') ? [] : ['The process exited after it printed this.'];
+  return problem('failure', text, undefined, note);
+}
+
+/** What `t.Log`, `t.Error` and `t.Fatal` print. A print of the program's without a line end may come before it. */
+const FROM_TESTING = / {4}([^\s:/\\]+\.go):(\d+): ?(.*)/;
+const LOG_CALL = /\.(Logf?|Skipf?)\(/;
+const FAILING_CALL = /\b(t|tb|ts|tt)\.(Fatal|Error)f?\(|\b(assert|require)\.\w+\(/;
+const LOG_LEVEL = /\[(TRACE|DEBUG|INFO|WARN|ERROR|ERR)\]|\blevel=|\t(DEBUG|INFO|WARN)\t/;
+
+function reportedIn(lines: string[], code: Code): Candidate[] {
+  const candidates: Candidate[] = [];
+  for (let at = 0; at < lines.length; at++) {
+    const certain = raceAt(lines, at, code) ?? panicAt(lines, at, code) ?? fatalAt(lines, at);
+    const candidate = certain ? { problem: certain, isCertain: true } : testingAt(lines, at, code);
+    // One uncertain line is enough, and a test may log millions.
+    if (candidate && (candidate.isCertain || candidates.length === 0)) candidates.push(candidate);
+    if (certain?.kind === 'panic' || candidates.length > 100) break;
+  }
+  return candidates;
+}
+
+function testingAt(lines: string[], at: number, code: Code): Candidate | undefined {
+  const [, file, line, text] = FROM_TESTING.exec(lines[at]!) ?? [];
+  if (file === undefined || text === undefined) return undefined;
+  const sources = code.linesAt(file, Number(line));
+  const isCertain = sources.some((source) => FAILING_CALL.test(source));
+  if (!isCertain && (LOG_LEVEL.test(text) || sources.some((source) => LOG_CALL.test(source))))
+    return undefined;
+  const more: string[] = [];
+  while (more.length < 100 && lines[at + 1 + more.length]?.startsWith(' '.repeat(8)))
+    more.push(lines[at + 1 + more.length]!.trim().replace(/\s+/g, ' ').slice(0, LONGEST_MESSAGE));
+  // Testify leaves the first line empty.
+  const message = text.trim() || more.find((one) => one.startsWith('Error:')) || 'the test failed';
+  const details = more.filter((one) => one !== '' && one !== message);
+  return { problem: problem('failure', message, `${file}:${line}`, details), isCertain };
+}
+
+/** Since 2025, MIT's tester prints "Fatal: ", the message, and the lines of the test that led there. */
+function fatalAt(lines: string[], at: number): Problem | undefined {
+  const start = lines[at]!.indexOf('Fatal: ');
+  if (start < 0) return undefined;
+  const places = lines.slice(at + 1, at + 20).flatMap((line) => /^ {8}(\S.*\.go:\d+)$/.exec(line)?.[1] ?? []);
+  const [place, ...callers] = places.map(nameOf);
+  if (place === undefined) return undefined;
+  const details = callers.map((caller) => `called from ${caller}`);
+  return problem('failure', lines[at]!.slice(start + 'Fatal: '.length), place, details);
+}
+
+/** The frames of the stack that starts after this line, in the user's own files. */
+function framesAfter(lines: string[], at: number, code: Code): Frame[] {
+  const frames: Frame[] = [];
+  for (let next = at + 1; next < lines.length && lines[next]!.trim() !== ''; next++) {
+    const [, file, line] = /^\s+(\S.*\.go):(\d+)( |$)/.exec(lines[next]!) ?? [];
+    if (file === undefined || !code.has(file)) continue;
+    const name = lines[next - 1]!.trim().replace(/^created by | in goroutine \d+$|\([^()]*\)$/g, '');
+    frames.push({ function: name, file, line: Number(line) });
+  }
+  return frames;
+}
+
+function panicAt(lines: string[], at: number, code: Code): Problem | undefined {
+  const message = /(?:panic|fatal error): .*/.exec(lines[at]!)?.[0];
+  if (message === undefined) return undefined;
+  // Without a stack, the program has only printed that word.
+  const stack = lines.slice(at, at + 30).findIndex((line) => /^goroutine \d+ .*\]:$/.test(line));
+  const isLast = !lines.slice(at + 1, at + stack).some((line) => /^(panic|fatal error): /.test(line));
+  if (stack < 0 || !isLast) return undefined;
+  const frames = framesAfter(lines, at + stack, code);
+  const text = message.replace(/ \[recovered(, repanicked)?\]$/, '');
+  return problem('panic', text, frames[0] && placeOf(frames[0]), frames.slice(0, 3).map(frameText));
+}
+
+function raceAt(lines: string[], at: number, code: Code): Problem | undefined {
+  if (lines[at] !== 'WARNING: DATA RACE') return undefined;
+  const accesses: { place: string; text: string }[] = [];
+  for (let next = at + 1; next < lines.length && !lines[next]!.startsWith('====='); next++) {
+    const access = /^(?:Previous )?((?:atomic )?(?:read|write)) at /i.exec(lines[next]!)?.[1];
+    const frame = access === undefined ? undefined : framesAfter(lines, next, code)[0];
+    if (frame)
+      accesses.push({ place: placeOf(frame), text: `${access!.toLowerCase()} at ${frameText(frame)}` });
+  }
+  // Either access may come first.
+  const places = [...new Set(accesses.map(({ place }) => place))].sort().join(' and ');
+  const details = accesses.map(({ text }) => text);
+  return problem('race', 'data race', places || undefined, details);
+}

@@ -1,0 +1,119 @@
+/** Runs the tests of one binary with many seeds on all cores. The results do not depend on the order in which runs end. */
+import type { Code } from './code';
+import type { RunRequest, TestBinary, TestRun } from './engine/types';
+import type { Settings } from './options';
+import type { SelectedTest } from './pattern';
+import { logOf, problemOf } from './problem';
+import {
+  byImportance,
+  emptyTally,
+  ENDING_OF_KIND,
+  firstSeed,
+  isFailure,
+  joined,
+  type Group,
+  type Problem,
+  type TestResult,
+} from './results';
+import type { Logs } from './store';
+
+export interface Work {
+  binary: TestBinary;
+  code: Code;
+  tests: SelectedTest[];
+  seeds: number[];
+  settings: Settings;
+  logs: Logs;
+  /** Aborted by Ctrl+C. */
+  interrupt: AbortSignal;
+  replayOf(test: SelectedTest, seed: number): string;
+  onRun(test: SelectedTest, seed: number, run: TestRun, problem: Problem | undefined): void;
+}
+
+interface Progress {
+  test: SelectedTest;
+  result: TestResult;
+  groups: Map<string, Group>;
+  /** The trace of each group's first seed, by the group's key. */
+  traces: Map<string, string>;
+}
+
+export const requestOf = ({ settings, interrupt }: Work, test: SelectedTest, seed: number): RunRequest => ({
+  test: test.name,
+  ...(test.subtests !== undefined && { subtests: test.subtests }),
+  seed,
+  limits: settings.limits,
+  signal: interrupt,
+});
+
+/** After Ctrl+C, this returns the runs that had ended by then. */
+export async function runTests(work: Work): Promise<TestResult[]> {
+  const all: Progress[] = work.tests.map((test) => ({
+    test,
+    result: { name: test.name, planned: work.seeds.length, runs: emptyTally(), processorMs: 0, groups: [] },
+    groups: new Map(),
+    traces: new Map(),
+  }));
+  // Every test gets a seed before any gets the next one, so that Ctrl+C leaves results for all of them.
+  await inParallel(work, all.length * work.seeds.length, async (nth) => {
+    const progress = all[nth % all.length]!;
+    const seed = work.seeds[Math.floor(nth / all.length)]!;
+    const run = await runOnce(work, progress.test, seed);
+    if (run) count(work, progress, seed, run);
+  });
+
+  const failures = all.flatMap((progress) =>
+    [...progress.groups.values()].filter(isFailure).map((group) => ({ progress, group })),
+  );
+  await inParallel(work, failures.length, async (nth) => {
+    const { progress, group } = failures[nth]!;
+    const again = await runOnce(work, progress.test, firstSeed(group));
+    if (!again) return;
+    const key = problemOf(again, work.code, work.settings.limits)?.key;
+    group.isReplayable = key === group.key && again.traceHash === progress.traces.get(group.key);
+  });
+  return all.map(({ result, groups }) => ({ ...result, groups: [...groups.values()].sort(byImportance) }));
+}
+
+async function inParallel(work: Work, total: number, job: (nth: number) => Promise<void>): Promise<void> {
+  let next = 0;
+  const worker = async (): Promise<void> => {
+    while (next < total && !work.interrupt.aborted) await job(next++);
+  };
+  await Promise.all(Array.from({ length: Math.min(work.settings.jobs, total) }, worker));
+}
+
+/** Returns nothing after Ctrl+C, since a process that was killed says nothing about the test. */
+export async function runOnce(work: Work, test: SelectedTest, seed: number): Promise<TestRun | undefined> {
+  const run = await work.binary.run(requestOf(work, test, seed)).catch(notStarted);
+  return work.interrupt.aborted ? undefined : run;
+}
+
+/** The machine may be out of processes or disk space, which is neither a pass nor a failure. */
+function notStarted(failure: unknown): TestRun {
+  const reason = `the test could not be run: ${failure instanceof Error ? failure.message : String(failure)}`;
+  return { outcome: { kind: 'not tried', reason }, output: '', virtualMs: 0, processorMs: 0, traceHash: '' };
+}
+
+function count(work: Work, { test, result, groups, traces }: Progress, seed: number, run: TestRun): void {
+  const problem = problemOf(run, work.code, work.settings.limits);
+  result.processorMs += Math.round(run.processorMs);
+  work.onRun(test, seed, run, problem);
+  if (problem === undefined) {
+    result.runs[run.outcome.kind === 'skipped' ? 'skipped' : 'passed']++;
+    return;
+  }
+  result.runs[ENDING_OF_KIND[problem.kind]]++;
+  const group: Group = { ...problem, count: 1, seeds: [seed], replay: work.replayOf(test, seed) };
+  const known = groups.get(problem.key);
+  if (known === undefined || seed < firstSeed(known)) {
+    // The log is saved now, because a rerun of a failure that does not replay would not have it.
+    work.logs.delete(known?.log);
+    const variant = `${work.settings.plan.race ? '-race' : ''}${work.settings.debug ? '-debug' : ''}`;
+    const text = logOf(run);
+    const log = text === '' ? undefined : work.logs.save(`${test.name}-${seed}${variant}`, text);
+    if (log !== undefined) group.log = log;
+    traces.set(problem.key, run.traceHash);
+  }
+  groups.set(problem.key, known ? joined(known, group) : group);
+}

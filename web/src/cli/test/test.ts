@@ -1,0 +1,135 @@
+import { command, type Command } from '../command';
+import { loadCore } from '../core';
+import { writeText } from '../files';
+import { Workspace } from '../go/workspace';
+import { print, warn } from '../output';
+import { pathKey } from '../search/paths';
+import { Failure, INTERRUPTED } from '../status';
+import { shardOf } from '../teach/hand-ins';
+import { testFolder, type Call } from './folder';
+import { targetsOf, type Target } from './folders';
+import { asJunit } from './junit';
+import { Live } from './live';
+import { inOneFolder } from './one-folder';
+import { settingsOf, TEST_OPTIONS, withOurSpellings, type Settings, type TestValues } from './options';
+import { statusOf, type FolderResult, type Shard } from './results';
+import { asCsvFile, Table, tableSummary } from './table';
+
+const declared = command({
+  name: 'test',
+  summary: 'Run your own Go tests from seeds, and replay a failure',
+  usage: '[FOLDER...] [options]',
+  description:
+    "Runs the tests that go test would run, in virtual time and on all cores. A seed decides every random choice, so the same seed fails the same way again. Ctrl+C prints the results so far. Several folders give a table.\n\nGo's spellings -run, -count, -race, -timeout and -v work too. Like go test, this runs the code on your machine without a sandbox.",
+  operands: {
+    FOLDER:
+      "a Go package with tests, a lab's repository, or FOLDER/... for all packages below it (default: the current folder)",
+  },
+  options: TEST_OPTIONS,
+  examples: [
+    ['Look for a rare failure', 'test src/raft1 --run Figure8Unreliable --count 500'],
+    ['Replay it with your debug prints', 'test src/raft1 --run Figure8Unreliable --seed 212 --debug'],
+    ['Test a whole class', 'test submissions/* --run 3A --csv-file class.csv'],
+  ],
+  exitStatus:
+    '0 if all runs passed, 1 if a test failed, 2 if a folder does not compile, was not tried or has no verdict, 130 after Ctrl+C.',
+  async run({ values, positionals }) {
+    const settings = settingsOf(values);
+    const all = await allTargets(positionals, settings);
+    checkOptions(values, all.length);
+    const { targets, seeds, shard } = shareOf(all, settings, values.shard);
+    await loadCore();
+    const live = new Live();
+    try {
+      const call: Call = { settings, seeds, shard, live };
+      const results =
+        all.length === 1
+          ? [await inOneFolder(all[0]!, call, values, (result) => writeFiles([result], 1, values))]
+          : await inFolders(targets, call, values);
+      if (!live.interrupt.aborted) return statusOf(results);
+      warn('Stopped by Ctrl+C.');
+      return INTERRUPTED;
+    } finally {
+      live.end();
+    }
+  },
+});
+
+export const test: Command = { about: declared.about, run: (args) => declared.run(withOurSpellings(args)) };
+
+/** Each package once, in the order of the operands. */
+async function allTargets(paths: readonly string[], { select }: Settings): Promise<Target[]> {
+  const targets = new Map<string, Target>();
+  for (const path of paths.length > 0 ? paths : ['.'])
+    for (const target of await targetsOf(path, select)) targets.set(pathKey(target.folder), target);
+  return [...targets.values()];
+}
+
+function checkOptions(values: TestValues, folders: number): void {
+  for (const name of ['junit', 'csv-file'] as const)
+    if (values[name] === '-') throw new Failure(`--${name} takes the name of a file`);
+  for (const name of ['against'] as const) {
+    if (values[name] === undefined) continue;
+    if (folders > 1) throw new Failure(`--${name} takes only one folder`);
+    if (values.shard !== undefined) throw new Failure(`test takes --${name} or --shard, not both`);
+  }
+}
+
+/** Several folders are split by folder, so that each is built only once. A single one is split by seed. */
+function shareOf(
+  all: Target[],
+  { plan }: Settings,
+  option: string | undefined,
+): { targets: Target[]; seeds: number[]; shard: Shard | undefined } {
+  const seeds = Array.from({ length: plan.count }, (_, nth) => plan.seed + nth);
+  if (option === undefined) return { targets: all, seeds, shard: undefined };
+  // Shells sort the names of a pattern by the locale, which may differ between machines.
+  const ours = new Set(shardOf(all.map(({ folder }) => pathKey(folder)).sort(), option));
+  const [index, of] = option.split('/').map(Number) as [number, number];
+  const shard = { index, of, folders: all.length };
+  if (all.length > 1) return { targets: all.filter(({ folder }) => ours.has(pathKey(folder))), seeds, shard };
+  if (of > plan.count) throw new Failure(`${of} shards cannot share ${plan.count} seeds. Raise --count`);
+  return { targets: all, seeds: seeds.filter((_, nth) => nth % of === index - 1), shard };
+}
+
+/** A folder that cannot be tested does not stop the others. */
+async function inFolders(
+  targets: readonly Target[],
+  call: Call,
+  values: TestValues,
+): Promise<FolderResult[]> {
+  const { live } = call;
+  const table = new Table(targets.map(({ folder }) => folder));
+  const results: FolderResult[] = [];
+  await writeFiles(results, targets.length, values);
+  if (!values.json) await print(table.head);
+  for (const [nth, target] of targets.entries()) {
+    if (live.interrupt.aborted) break;
+    live.prefix = `[${nth + 1}/${targets.length}] `;
+    const { result } = await Workspace.with(
+      (workspace) => testFolder(target, workspace, call),
+      live.interrupt,
+    );
+    live.set('');
+    results.push(result);
+    // After each folder, so that a call that is killed keeps its rows.
+    await writeFiles(results, targets.length, values);
+    await print(values.json ? `${JSON.stringify(result)}\n` : table.row(result));
+  }
+  if (values.json) return results;
+  await print(tableSummary(results));
+  if (results.some(({ result }) => result !== 'passed'))
+    await print("For a folder's full report, logs and replay commands, run test on that folder alone.\n");
+  return results;
+}
+
+async function writeFiles(
+  results: readonly FolderResult[],
+  planned: number,
+  values: TestValues,
+): Promise<void> {
+  const untested = planned - results.length;
+  const missing = untested > 0 ? `${untested} of ${planned} folders were not tested.` : undefined;
+  if (values.junit !== undefined) await writeText(values.junit, asJunit(results, missing));
+  if (values['csv-file'] !== undefined) await writeText(values['csv-file'], asCsvFile(results));
+}
