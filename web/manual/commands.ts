@@ -1,8 +1,14 @@
-/** Puts this site's own address into the commands that run its npm package, and adds a button that copies them. */
-import { isOffered, PACKAGE_FILE, packageAddress } from '../src/share/npm-package.ts';
-
-/** As the Markdown has it. */
-const PLACEHOLDER = `SITE/${PACKAGE_FILE}`;
+/**
+ * The Markdown runs the npm package from a downloaded file. If this site offers the package, this rewrites such
+ * commands to use the site's address, so that nothing has to be downloaded first.
+ */
+import {
+  FROM_DOWNLOAD,
+  fromAddress,
+  isOffered,
+  PACKAGE_FILE,
+  packageAddress,
+} from '../src/share/npm-package.ts';
 
 function copyButton(code: HTMLElement): HTMLElement {
   const button = document.createElement('button');
@@ -23,36 +29,43 @@ function copyButton(code: HTMLElement): HTMLElement {
   return button;
 }
 
-function noteOn(address: string | null): HTMLElement {
+function noteOf(...parts: (Node | string)[]): HTMLElement {
   const note = document.createElement('p');
   note.className = 'command-note';
-  if (address === null)
-    note.append(
-      'This site does not offer the package, or you are offline. For SITE, put the address of one that does.',
-    );
-  else {
-    const link = Object.assign(document.createElement('a'), { href: address, download: PACKAGE_FILE });
-    link.append(`Download ${PACKAGE_FILE}`);
-    note.append(link);
-  }
+  note.append(...parts);
   return note;
+}
+
+function downloadNote(address: string, command: string): HTMLElement {
+  const link = Object.assign(document.createElement('a'), { href: address, download: PACKAGE_FILE });
+  link.append(`download ${PACKAGE_FILE}`);
+  const code = Object.assign(document.createElement('code'), { textContent: command });
+  return noteOf('If npm rejects the address, or this site needs a login, ', link, ' and run ', code);
+}
+
+const NOT_OFFERED = `This site does not offer ${PACKAGE_FILE}, or you are offline. Ask your teacher for the file, or `;
+
+function buildNote(): HTMLElement {
+  const link = Object.assign(document.createElement('a'), { href: 'install.html#build-from-a-checkout' });
+  link.append('build it yourself');
+  return noteOf(NOT_OFFERED, link, '.');
 }
 
 export async function completeCommands(): Promise<void> {
   const commands = [...document.querySelectorAll<HTMLElement>('pre > code')].filter((code) =>
-    code.textContent.includes(PLACEHOLDER),
+    code.textContent.startsWith(FROM_DOWNLOAD),
   );
   if (commands.length === 0) return;
   const address = packageAddress(new URL('..', location.href).href);
-  const offered = (await isOffered(address)) ? address : null;
+  const isAvailable = await isOffered(address);
   for (const code of commands) {
-    const [block, row] = [code.parentElement!, document.createElement('div')];
+    const block = code.parentElement!;
+    const row = document.createElement('div');
     row.className = 'command';
     block.replaceWith(row);
-    row.append(block);
-    if (code === commands[0]) row.after(noteOn(offered));
-    if (offered === null) continue;
-    code.textContent = code.textContent.replaceAll(PLACEHOLDER, offered);
-    row.append(copyButton(code));
+    row.append(block, copyButton(code));
+    const original = code.textContent.trim();
+    if (code === commands[0]) row.after(isAvailable ? downloadNote(address, original) : buildNote());
+    if (isAvailable) code.textContent = fromAddress(address) + original.slice(FROM_DOWNLOAD.length);
   }
 }

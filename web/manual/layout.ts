@@ -1,6 +1,7 @@
 /** The HTML around a page of the manual: the header with the search, the list of pages, and the page's contents. */
 import { POLICY } from '../content-security-policy.ts';
 import { escaped, htmlName, type Page } from './markdown.ts';
+import { movedFrom } from './moved.ts';
 
 export const HOME = 'index.html';
 
@@ -41,6 +42,14 @@ function contents({ file, sections }: Page): string {
   return `<nav class="contents" aria-label="On this page"><h2>On this page</h2><ul>${items.join('')}</ul></nav>`;
 }
 
+/** The style sheet shows only the notice that the address names, and the script follows its link. */
+function movedNotices({ file }: Page): string {
+  const notices = [...movedFrom(file)].map(
+    ([id, target]) => `<p class="moved" id="${id}">This section <a href="${target}">has moved</a>.</p>\n`,
+  );
+  return notices.join('');
+}
+
 export function documentOf(page: Page, groups: Group[]): string {
   return `<!doctype html>
 <html lang="en">
@@ -66,7 +75,7 @@ export function documentOf(page: Page, groups: Group[]): string {
 <a class="open" href="../index.html">Open the playground</a>
 </header>
 <main id="text-of-the-page"${page.file === HOME ? ' class="home"' : ''}>
-${page.sections.map(({ html }) => html).join('')}</main>
+${page.sections.map(({ html }) => html).join('')}${movedNotices(page)}</main>
 ${contents(page)}
 ${pageList(groups, page)}
 </body>

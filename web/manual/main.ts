@@ -8,7 +8,15 @@ import './manual.css';
 const theme = kept(KEPT_THEME);
 if (theme !== null) document.documentElement.dataset['theme'] = theme;
 
+function followMovedSection(): void {
+  const notice = document.getElementById(location.hash.slice(1));
+  if (notice?.className === 'moved') location.replace(notice.querySelector('a')!.href);
+}
+
+addEventListener('hashchange', followMovedSection);
+
 addEventListener('DOMContentLoaded', () => {
+  followMovedSection();
   startSearch(document.querySelector('.search')!);
   void completeCommands();
 });

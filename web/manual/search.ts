@@ -24,9 +24,9 @@ const WORD = /\b[Ff]ig(?:ure|\.)? ?\d+|[\p{L}\p{N}]+/gu;
 /** Words that people search for, and the words of the manual that they stand for. "Go" is not the verb "go". */
 const SYNONYMS = new Map([
   ['golang', ['Go']],
-  ['grading', ['grade', 'grader', 'judge', 'Judge', 'judging', 'Judging', 'Gradescope']],
+  ['grading', ['grade', 'Grade', 'grader', 'Gradescope']],
   ['autograder', ['Gradescope', 'grader']],
-  ['homework', ['exercise', 'exercises', 'Exercises']],
+  ['homework', ['assignment', 'exercise', 'exercises', 'Exercise']],
   ['js', ['JavaScript']],
 ]);
 

@@ -34,7 +34,7 @@ const README = `\
 ${MANIFEST.description}.
 
 - \`raft-playground\` serves [the page](docs/page.md) on localhost and opens it. "Help" there opens [the manual](docs/index.md).
-- \`raft-playground help\` lists [the commands](docs/command-line.md). Where the manual says \`node web/dist/cli.mjs\`, type \`raft-playground\`.
+- \`raft-playground help\` lists [the commands](docs/commands.md).
 - \`import { Replica, checkLinearizable } from 'raft-playground'\` is [the module](docs/library.md). Install the package without \`-g\` for this.
 
 Licensed under ${license}. [THIRD-PARTY-LICENSES.txt](THIRD-PARTY-LICENSES.txt) lists the third-party software that it contains.

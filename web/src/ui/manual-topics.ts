@@ -11,7 +11,7 @@ export const MANUAL_TOPICS = {
   diagram: 'page.html#look-closer',
   learn: 'learn.html',
   share: 'page.html#keep-and-share-a-run',
-  history: 'command-line.html#linearizability',
+  history: 'histories.html',
   predicates: 'predicates.html',
   scenarios: 'scenarios.html',
   settings: 'scenarios.html#settings',

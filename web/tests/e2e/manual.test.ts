@@ -8,13 +8,20 @@ test('Help opens the manual, whose search works by keyboard', async ({ visit }) 
   const help = await page.getByRole('link', { name: 'Help' }).getAttribute('href');
   await page.goto(new URL(help!, page.url()).href);
   await page.getByRole('searchbox').fill('what is a salt');
-  await page.getByRole('link', { name: /^The salt Teaching/ }).waitFor();
+  await page.getByRole('link', { name: /^The salt Assign/ }).waitFor();
   await expect.poll(() => violations(page, true)).toEqual([]);
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await page.waitForURL(/#the-salt$/);
   await expect.poll(() => page.locator(':target').textContent()).toBe('The salt');
   await expect.poll(() => violations(page, true)).toEqual([]);
+});
+
+test('an old link leads to the page that now has its section', async ({ visit }) => {
+  const { page } = await visit({ panels: '' });
+  await page.goto(new URL('manual/search.html#several-bugs', page.url()).href, { waitUntil: 'commit' });
+  await page.waitForURL(/reports\.html#several-bugs$/);
+  await expect.poll(() => page.locator(':target').textContent()).toBe('Several bugs');
 });
 
 test('the page and the manual show the command for Go with the address of their site', async ({ visit }) => {

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { groupsOf } from '../../manual/layout';
 import { isSource, pageOf } from '../../manual/markdown';
+import { movedFrom } from '../../manual/moved';
 import { manualFiles } from '../../manual/pages';
 import { searchIn, type Entry } from '../../manual/search';
 import { OLDEST_BROWSERS } from '../../oldest-browsers';
@@ -23,7 +24,10 @@ const ELSEWHERE =
 function resolves(target: string, from = ''): boolean {
   const [name, anchor] = target.split('#') as [string, string?];
   const file = name || from;
-  return files.has(file) && (anchor === undefined || textOf(file).includes(` id="${anchor}"`));
+  if (!files.has(file)) return false;
+  if (anchor === undefined) return true;
+  // Our own links must name the current place, because the Markdown files have no redirects.
+  return textOf(file).includes(` id="${anchor}"`) && !movedFrom(file).has(anchor);
 }
 
 test('every Markdown file is a page that the home page links to', () => {
@@ -37,6 +41,31 @@ test('every link and anchor in the manual resolves', () => {
   );
   expect(links.length).toBeGreaterThan(pages.length ** 2);
   expect(links.filter(({ page, target }) => !ELSEWHERE.test(target) && !resolves(target, page))).toEqual([]);
+});
+
+test('every address that a release has had is still there, or leads to its new place', () => {
+  const released = readFileSync(new URL('../stored/manual-addresses.txt', import.meta.url), 'utf8');
+  const addresses = released.trim().split(/\s+/);
+  expect(addresses.length).toBeGreaterThan(300);
+  const broken = addresses.filter((address) => {
+    const [file, anchor] = address.split('#') as [string, string];
+    const target = movedFrom(file).get(anchor);
+    if (target === undefined) return !resolves(address);
+    const notice = `<p class="moved" id="${anchor}">This section <a href="${target}">`;
+    return !textOf(file).includes(notice) || !resolves(target, file);
+  });
+  expect(broken).toEqual([]);
+});
+
+test('no page has an anchor twice', () => {
+  for (const page of pages) {
+    const ids = textOf(page).match(/ id="[^"]*"/g) ?? [];
+    expect(ids, page).toEqual([...new Set(ids)]);
+  }
+});
+
+test('every page calls the command by its installed name, and has no placeholder for the site', () => {
+  expect(pages.filter((page) => /cli\.mjs|SITE\//.test(textOf(page)))).toEqual([]);
 });
 
 test('the links of the panels and the README into the manual resolve', () => {
@@ -85,11 +114,16 @@ test.for(['salt', 'SALT', 'What is a salt?', 'sallt'])('a search for "%s" leads 
   expect(first!.excerpt.join('')).toContain('secret');
 });
 
+test('a search for "consensus" leads with its definition in the glossary', () => {
+  expect(search('consensus')[0]!.id).toBe('../glossary.html#consensus');
+  expect(textOf('search.html')).toContain('<a href="../glossary.html">Glossary</a>');
+});
+
 test.for([
-  ['grading', /^((teaching|exercises|course-tests|steps)\.html|commands\.html#grade$)/, /grad|judg/i],
+  ['grading', /^((teaching|exercises|course-tests|steps)\.html|commands\.html#grade$)/, /grad/i],
   ['golang', /^(go\.html|debug\.html#with-go)/, /Go/],
-  ['figure 8', /^(rules|search)\.html/, /Figure 8/],
-  ['Fig. 8', /^(rules|search)\.html/, /Figure 8/],
+  ['figure 8', /^(rules|checks)\.html/, /Figure 8/],
+  ['Fig. 8', /^(rules|checks)\.html/, /Figure 8/],
 ] as const)('a search for "%s" leads to its subject', ([query, page, words]) => {
   const [first] = search(query);
   expect(first!.id).toMatch(page);
