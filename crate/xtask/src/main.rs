@@ -30,7 +30,7 @@ cargo xtask <command>
   test [SUITE ...]     run all suites, or those named: lint native wasm go web page cli programs build e2e browsers install
   lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
-                       run all benches, or those named: work length page program search explore grade linearizability.
+                       run all benches, or those named: work length page program search go-test explore grade linearizability.
                        Prints medians of N runs (default 5). --whole watches the heap for 10 minutes
                        instead of 3. FOLDER is a checkout of RaftScope to compare the page with
   search --seeds A..B [--rule NAME] [--invariant NAME]

@@ -1,6 +1,7 @@
 //! `cargo xtask bench`: measures speed and memory, and prints each figure beside its goal.
 
 mod explore;
+mod go_test;
 mod grade;
 mod length;
 mod linearizability;
@@ -27,12 +28,13 @@ struct Options {
 
 type Bench = (&'static str, fn(&Options) -> Outcome);
 
-const BENCHES: [Bench; 9] = [
+const BENCHES: [Bench; 10] = [
     ("work", work::run),
     ("length", length::run),
     ("page", page::run),
     ("program", program::run),
     ("search", search::run),
+    ("go-test", go_test::run),
     ("explore", explore::run),
     ("puzzles", puzzles::run),
     ("grade", grade::run),

@@ -127,7 +127,7 @@ fn mutants(language: &str) -> Outcome {
 }
 
 /// Runs a script in `web`, and returns what it prints.
-fn script(name: &str, arguments: &[&str]) -> Outcome<String> {
+pub(super) fn script(name: &str, arguments: &[&str]) -> Outcome<String> {
     let output = process::command(&setup::node_for_python()?.to_string_lossy(), &project::web())
         .arg(project::web().join(name))
         .args(arguments)
@@ -141,7 +141,7 @@ fn script(name: &str, arguments: &[&str]) -> Outcome<String> {
 }
 
 /// The name and the number of each line that begins with `kind`.
-fn of_kind<'a>(lines: &'a str, kind: &'a str) -> impl Iterator<Item = (&'a str, f64)> {
+pub(super) fn of_kind<'a>(lines: &'a str, kind: &'a str) -> impl Iterator<Item = (&'a str, f64)> {
     lines.lines().filter_map(move |line| {
         let (name, number) = line.strip_prefix(kind)?.rsplit_once(' ')?;
         Some((name, number.parse().ok()?))
