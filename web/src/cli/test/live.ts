@@ -1,4 +1,5 @@
 /** What `test` shows on standard error while it runs, and its handling of Ctrl+C. */
+import { setMaxListeners } from 'node:events';
 import { plain, Progress, warn } from '../output';
 import { isFailure, withPlace, type Problem } from './results';
 
@@ -15,6 +16,8 @@ export class Live {
   /** From now on Ctrl+C aborts `interrupt` instead of ending the process. */
   constructor() {
     process.on('SIGINT', this.#stop);
+    // Each running test listens for the abort, and Node would warn of a leak from the eleventh on.
+    setMaxListeners(0, this.interrupt);
   }
 
   get interrupt(): AbortSignal {

@@ -1,0 +1,98 @@
+/** `test` from end to end: the built command line, the real engine, and our own lab. */
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import type { FolderResult } from '../../src/cli/test/results';
+import { BUGS } from './lab-folders';
+import { writeTestedLab } from './tested-lab';
+
+const CLI = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
+const top = mkdtempSync(join(tmpdir(), 'raft-go-test-'));
+const temporary = join(top, 'tmp');
+mkdirSync(temporary);
+afterAll(() => rmSync(top, { recursive: true }));
+
+// Our cache is a fresh one, but Go's stays, so that its library is not compiled again.
+const GOCACHE = execFileSync('go', ['env', 'GOCACHE'], { encoding: 'utf8' }).trim();
+const env = { ...process.env, TMPDIR: temporary, XDG_CACHE_HOME: join(top, 'cache'), GOCACHE };
+
+/** With `stopsAt`, presses Ctrl+C as soon as standard error has that text. */
+async function run(args: string[], stopsAt?: string) {
+  const child = spawn(process.execPath, [CLI, 'test', ...args], { cwd: top, env });
+  const printed = { stdout: '', stderr: '' };
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (printed.stdout += text));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+    printed.stderr += text;
+    if (stopsAt !== undefined && !child.killed && printed.stderr.includes(stopsAt)) child.kill('SIGINT');
+  });
+  const [status] = (await once(child, 'close')) as [number];
+  return { status, ...printed };
+}
+
+const OTHER_TESTS = `package raft
+
+import (
+	"sync"
+	"testing"
+)
+
+func TestOtherDeadlock(t *testing.T) {
+	var mu sync.Mutex
+	mu.Lock()
+	mu.Lock()
+}
+
+func TestOtherPanic(t *testing.T) {
+	var votes map[int]bool
+	votes[1] = true
+}
+
+func TestOtherParts(t *testing.T) {
+	t.Run("good one", func(t *testing.T) {})
+	t.Run("bad one", func(t *testing.T) {
+		t.Log("about to fail")
+		t.Errorf("got %d", 5)
+	})
+}
+`;
+
+const raft = writeTestedLab(join(top, 'my 实验'), BUGS.longerLogWins.edit);
+writeFileSync(join(raft, 'other_test.go'), OTHER_TESTS);
+
+test('each kind of failure gets its message, and a rare one replays with debug prints on', async () => {
+  const files = readdirSync(join(top, 'my 实验'), { recursive: true });
+  const { stdout, status } = await run(['my 实验', '-run', 'Agree|Figure8|Other', '-count=8', '--json']);
+  const { tests } = JSON.parse(stdout) as FolderResult;
+  const [deadlock, panic, parts, agree, figure8] = tests;
+  expect(status).toBe(1);
+  expect(agree!.runs).toMatchObject({ passed: 8, failed: 0 });
+  expect(deadlock!.groups).toMatchObject([
+    { kind: 'hang', count: 8, details: [expect.stringContaining('other_test.go:11 in TestOtherDeadlock')] },
+  ]);
+  expect(panic!.groups).toMatchObject([{ kind: 'panic', place: 'other_test.go:16', isReplayable: true }]);
+  expect(parts!.groups).toMatchObject([{ message: 'got 5', place: 'other_test.go:23' }]);
+  expect(figure8!.runs.passed).toBeGreaterThan(0);
+  const { message, seeds, log, isReplayable } = figure8!.groups[0]!;
+  expect([message, isReplayable]).toEqual([expect.stringMatching(/^apply error: commit index=/), true]);
+  expect(readFileSync(log!, 'utf8')).toContain(message);
+
+  const replay = await run([raft, '--run', 'Figure8|Parts/good one', '--seed', String(seeds[0]), '--debug']);
+  expect(replay.stdout).toContain('starts an election in term');
+  expect(replay.stdout).toContain(`failure: ${message}\n`);
+  expect(replay.stdout).toMatch(/PASS .* TestOtherParts/);
+  expect(readdirSync(join(top, 'my 实验'), { recursive: true })).toEqual(files);
+});
+
+test('Ctrl+C prints the results so far, and leaves nothing behind', async () => {
+  const { stdout, status } = await run(
+    [raft, '--run', 'Panic|Busy', '--count', '100000'],
+    'A test has failed',
+  );
+  expect(status).toBe(130);
+  expect(stdout).toMatch(/FAIL .* TestOtherPanic .* not run\n +UNFINISHED .* TestBusyClients3D /);
+  expect(readdirSync(temporary)).toEqual([]);
+});
