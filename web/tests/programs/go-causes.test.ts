@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { buildRaft } from '../../src/cli/lab/build';
 import { readLab } from '../../src/cli/lab/folder';
+import { replayOf } from '../../src/grading/found-schedule';
+import { fullReportOf } from '../../src/grading/full-report';
 import type { Program } from '../../src/guests/guest';
 import { BUGS, writeLab, type Edit } from './lab-folders';
 import { inVariant, VARIANT } from './lab-variants';
@@ -49,6 +51,12 @@ beforeAll(async () => {
     ),
     before('\t\t\trf.role, rf.next, rf.match = leader', 'winner clears its vote', 'rf.votedFor = -1'),
     before('\t\trf.persist()\n\t\trf.wait()\n\t}\n\treply.Term', 'never notes its vote', 'rf.votedFor = -1'),
+    before('\trf.wait()\n\tgo rf.tick()', 'resets its vote', 'rf.votedFor = -1'),
+    before(
+      'rf.log, rf.base, rf.commitIndex, rf.snapshot = log',
+      'keeps its old snapshot',
+      'rf.log, rf.base, rf.commitIndex = log, args.Index, args.Index; rf.persist(); rf.changed.Signal(); return',
+    ),
     // Only a follower that is many snapshots ahead of its leader gets such a request.
     before(
       'for nth, entry := range',
@@ -98,6 +106,22 @@ test('a second vote names the line that cleared the vote for itself', async () =
   });
 });
 
+test.each([
+  ['resets its vote', 'Vote forgotten', /loaded the saved state.*reset votedFor/],
+  ['keeps its old snapshot', 'Wrong snapshot', /received the snapshot with index \d+, but its disk/],
+])('the report on a Raft that %s begins with that line', async (variant, title, cause) => {
+  const found = (await search(variant)).found!;
+  const { excerpts, events } = fullReportOf(found, program.files)!;
+  expect(found.fault.name).toBe(title);
+  expect(excerpts[0]).toMatchObject({
+    intro: expect.stringMatching(cause) as unknown,
+    place: { line: lineOf(variant) },
+  });
+  expect(excerpts.findLast(({ intro }) => intro !== undefined)!.intro).toContain('may well be correct');
+  expect(events.find(({ kind }) => kind === 'cause')!.at).toBe(found.fault.causedAt);
+  expect(replayOf(found).now).toBeLessThan(found.fault.causedAt!);
+});
+
 test('a second vote that no field shows is named in its handler', async () => {
   const { fault } = (await search('never notes its vote')).found!;
   expect(fault).toMatchObject({ name: 'Two votes', place: { function: 'RequestVote' } });
@@ -134,6 +158,54 @@ test('the log is found behind an interface, and its terms by any name', async ()
     rulesOff: [],
     variables: { log: 'log.entries' },
   });
+}, 600_000);
+
+test('a log in two slices is read, even if the struct around them is assigned as a whole', async () => {
+  const columns = `type columns struct { terms []int; commands []any }
+
+func split(entries []Entry) (log columns) {
+	for _, entry := range entries { log.terms, log.commands = append(log.terms, entry.Term), append(log.commands, entry.Command) }
+	return log
+}
+
+func (rf *Raft) all() (entries []Entry) {
+	for nth, term := range rf.stored.terms { entries = append(entries, Entry{term, rf.stored.commands[nth]}) }
+	return entries
+}
+
+$&`;
+  const cut = 'rf.stored = split(rf.all()[:max(args.Index-rf.base, 0)+1])';
+  const split = await built([
+    ['type disk struct', columns],
+    ['\tlog                        []Entry', '\tstored columns'],
+    ['log: []Entry{{}}', 'stored: split([]Entry{{}})'],
+    [
+      'rf.log = saved.Term, saved.Vote, saved.Base, saved.Log',
+      'rf.stored = saved.Term, saved.Vote, saved.Base, split(saved.Log)',
+    ],
+    [
+      'rf.log = append(rf.log, Entry{rf.term, command})',
+      'rf.stored = split(append(rf.log, Entry{rf.term, command}))',
+    ],
+    [
+      'rf.log, rf.base, rf.snapshot = rf.log[index-rf.base:]',
+      'rf.stored, rf.base, rf.snapshot = split(rf.log[index-rf.base:])',
+    ],
+    [
+      'rf.log = append(rf.log[:index-rf.base], args.Entries[nth:]...)',
+      'rf.stored = split(append(rf.log[:index-rf.base], args.Entries[nth:]...))',
+    ],
+    [
+      'rf.log, rf.base, rf.commitIndex, rf.snapshot = log',
+      'rf.stored, rf.base, rf.commitIndex, rf.snapshot = split(log)',
+    ],
+    ['rf.log', 'rf.all()'],
+    ['for nth, entry := range args.Entries', `${cut}\n$&`],
+  ]);
+  const { found, rulesOff } = await searched(split, planForLab(40));
+  const line = split.files[split.main]!.split('\n').findIndex((text) => text.includes(cut)) + 1;
+  expect(rulesOff).toEqual([]);
+  expect(found?.fault).toMatchObject({ name: 'Entry removed', place: { line } });
 }, 600_000);
 
 test('a GetState that lags switches no rule off', async () => {

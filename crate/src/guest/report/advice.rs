@@ -18,6 +18,10 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
             "When a snapshot has replaced the whole log, the last log term is the term of the snapshot's last entry (§7).",
         Explanation::MatchTooHigh { .. } =>
             "Set matchIndex to the last entry of the request that succeeded, and only if that request is from your current term. Your log and nextIndex may have grown since you sent it, and a new leader starts from 0 (§5.3).",
+        Explanation::MatchNotReset { .. } =>
+            "Reset matchIndex for every follower each time you win an election. Other leaders may have changed their logs in the meantime (Figure 2).",
+        Explanation::SentSnapshot =>
+            "After a snapshot, the next command on applyCh is the one after the snapshot's index. Send both from one goroutine, update lastApplied, and drop any entries that you copied before the snapshot (§7).",
         Explanation::NextOutsideLog { .. } =>
             "Keep nextIndex between your first entry and one past your last. Replies can arrive late or twice, so compute it from the request that a reply answers (§5.3).",
         Explanation::FalseReply { .. } => ACKNOWLEDGE_ONLY_HELD,
@@ -49,7 +53,7 @@ const fn of_kind(kind: &Kind) -> Option<&'static str> {
         Kind::NoMajority { .. } =>
             "Lead only with the votes of more than half of all replicas, each granted for your current term and counted once (§5.2).",
         Kind::StaysLeader { .. } =>
-            "Whenever a request or a reply has a higher term than yours, take that term and become a follower (§5.1).",
+            "Stop being leader whenever your term rises, for example because a request or a reply has a higher term. Only a new election makes you leader again (§5.1).",
         Kind::SendsWithoutWinning { .. } => ONLY_THE_LEADER_SENDS,
         Kind::RemovedWithoutConflict { .. } =>
             "Remove entries only from the first one whose term differs from that of the leader's entry with the same index, since a message may be older than your log (§5.3).",

@@ -187,9 +187,11 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         Explanation::StoredAgain => "a server stored the write again".into(),
         Explanation::AnsweredRepeat => "the follower answered such a request".into(),
         Explanation::MatchTooHigh { follower, value } =>
-            format!("its matchIndex for {} became too high: it was set to {value}", names.of(follower)),
+            format!("its matchIndex for {} was set to {value}, which is too high", names.of(follower)),
+        Explanation::MatchNotReset { follower, value, term } =>
+            format!("when it became leader again, its matchIndex for {} kept the value {value} from term {term}", names.of(follower)),
         Explanation::NextOutsideLog { follower, value } =>
-            format!("its nextIndex for {} left its log: it was set to {value}", names.of(follower)),
+            format!("its nextIndex for {} was set to {value}, which is outside its log", names.of(follower)),
         Explanation::CommitPastLog { commit } =>
             format!("its commitIndex was set to {commit}, past the end of its log"),
         Explanation::ResetAtStart { variable, loaded_in } =>

@@ -196,7 +196,8 @@ impl Elections {
                 }
                 None => step.counted(tally, Kind::NoMajority { term, votes: tally.count }, place.clone()),
             }),
-            Claim::Rpc(method) if !tally.is_majority() => {
+            // A first leader that was agreed beforehand has no votes, and its message may leave late.
+            Claim::Rpc(method) if !tally.is_majority() && self.leaders.get(&term) != Some(&replica) => {
                 Some(step.finding(Kind::SendsWithoutWinning { method: method.clone(), term }, place.clone()))
             }
             // A candidate that has voted for another has not voted twice unless it needs its own vote to win. Without the

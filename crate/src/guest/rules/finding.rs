@@ -53,6 +53,12 @@ pub enum Explanation {
         follower: NodeId,
         value: i64,
     },
+    /// The leader was elected at this line, and still has the matchIndex that it set in the earlier `term`.
+    MatchNotReset {
+        follower: NodeId,
+        value: i64,
+        term: i64,
+    },
     NextOutsideLog {
         follower: NodeId,
         value: i64,
@@ -87,6 +93,7 @@ impl Explanation {
                 | Self::SentWithoutWinning
                 | Self::WrongLastTerm
                 | Self::MatchTooHigh { .. }
+                | Self::MatchNotReset { .. }
                 | Self::NextOutsideLog { .. }
                 | Self::FalseReply { .. }
                 | Self::CommitPastLog { .. }

@@ -28,7 +28,10 @@ pub fn is_out_of_range(error: &str) -> bool {
 /// What one process believes about each follower.
 #[derive(Default)]
 pub struct Beliefs {
-    matches: BTreeMap<NodeId, Tracked>,
+    /// Each matchIndex, with the term in which it was set.
+    matches: BTreeMap<NodeId, (Tracked, Option<i64>)>,
+    /// The line that has last made the process a leader.
+    elected_at: Line,
     /// Each nextIndex that is outside the log, with the line that first put it there.
     bad_nexts: BTreeMap<NodeId, Tracked>,
     has_led: bool,
@@ -41,15 +44,32 @@ fn is_outside(next: &Tracked, entries: usize) -> bool {
     usize::try_from(next.entry).ok().is_none_or(|entry| entry == 0 || entry - 1 > entries)
 }
 
+/// Whether an index that was out of range may have come from this nextIndex. Go names the index in brackets, as in "[7]" or
+/// "[7:5]". An error without such a number fits any.
+fn fits_error(next: &Tracked, state: &State, error: &str) -> bool {
+    let bracketed =
+        error.split_once('[').and_then(|(_, rest)| rest.split_once(']')).map_or("", |(inner, _)| inner);
+    let indexes = Vec::from_iter(bracketed.split(':').filter_map(|number| number.parse::<i64>().ok()));
+    // The code may subtract its snapshot's index, one for the previous entry, and one more if it has no dummy entry.
+    let positions = [next.value, next.value.saturating_sub(state.snapshot as i64)];
+    let is_near = |&index: &i64| positions.iter().any(|position| position.abs_diff(index) <= 2);
+    indexes.is_empty() || indexes.iter().any(is_near)
+}
+
 impl Beliefs {
     pub(super) fn take(&mut self, step: &Transition<'_>) {
         self.has_led |= step.after.leads;
+        if step.begins_to_lead() {
+            self.elected_at.clone_from(&step.lines.role);
+        }
         for observation in step.observations.iter().filter(|_| step.sight.has(Need::LOG)) {
             let Observation::Tracks(tracked) = observation else { continue };
             let entries = step.after.log.len().saturating_add(tracked.unseen_entries);
             match tracked.index {
                 _ if tracked.follower == step.replica => {}
-                PeerIndex::Match => drop(self.matches.insert(tracked.follower, tracked.clone())),
+                PeerIndex::Match => {
+                    drop(self.matches.insert(tracked.follower, (tracked.clone(), step.after.term)))
+                }
                 PeerIndex::Next if is_outside(tracked, entries) => {
                     let first = self.bad_nexts.entry(tracked.follower).or_insert_with(|| tracked.clone());
                     first.entry = tracked.entry;
@@ -70,7 +90,7 @@ impl Beliefs {
         let holders = leader.logs.held_by(index, *leader.state.log.get(index)?);
         let origin = |follower: NodeId| {
             let matched = self.matches.get(&follower);
-            if matched.is_some_and(|matched| matched.entry < entry as i64) {
+            if matched.is_some_and(|(matched, _)| matched.entry < entry as i64) {
                 return None;
             }
             let reply = leader.followers.unheld.get(&(leader.id, follower));
@@ -78,7 +98,12 @@ impl Beliefs {
             {
                 return Some((Explanation::FalseReply { follower, entry }, reply.place.clone()));
             }
-            matched.map(|one| (Explanation::MatchTooHigh { follower, value: one.value }, one.place.clone()))
+            let &(Tracked { value, ref place, .. }, set_in) = matched?;
+            // The line that set the value in an earlier term was right at that time.
+            Some(match set_in.filter(|&term| Some(term) < leader.state.term) {
+                Some(term) => (Explanation::MatchNotReset { follower, value, term }, self.elected_at.clone()),
+                None => (Explanation::MatchTooHigh { follower, value }, place.clone()),
+            })
         };
         let others = leader.voters.all().without(holders);
         let counted: NodeSet = others.iter().filter(|&id| origin(id).is_some()).collect();
@@ -93,7 +118,8 @@ impl Beliefs {
                 usize::try_from(index).ok().and_then(|entry| self.false_copy(leader, entry))
             }
             Kind::Failed { text, .. } if is_out_of_range(text) => {
-                self.bad_nexts.values().next().map(|&Tracked { follower, value, ref place, .. }| {
+                let mut fitting = self.bad_nexts.values().filter(|next| fits_error(next, leader.state, text));
+                fitting.next().map(|&Tracked { follower, value, ref place, .. }| {
                     (Explanation::NextOutsideLog { follower, value }, place.clone())
                 })
             }

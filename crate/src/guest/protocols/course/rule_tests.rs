@@ -84,6 +84,17 @@ impl Cluster {
                 r#"{{"src": "000{replica}", "dst": "{dst}", "type": "{name}", "MID": "m"{flag}}}"#
             )))
         });
+        self.take(replica, received, changes, sent.as_slice());
+        sent
+    }
+
+    fn take(
+        &mut self,
+        replica: u8,
+        received: Option<&Rc<Message>>,
+        changes: Vec<VariableChange>,
+        sent: &[Rc<Message>],
+    ) {
         self.steps += 1;
         let place = Place { file: String::new(), line: self.steps, function: None, callers: Vec::new() };
         let output = [Output::Variables { changes, place: Some(place) }];
@@ -91,7 +102,7 @@ impl Cluster {
             at: Micros::ZERO,
             process: NodeId(replica).into(),
             received,
-            sent: sent.as_slice(),
+            sent,
             output: &output,
             sent_before_sync: None,
         };
@@ -105,7 +116,14 @@ impl Cluster {
             self.earlier_lines.extend(finding.earlier.as_ref().map(|earlier| earlier.place.line));
             self.findings.push(format!("{} at {line}", finding.report(&self.course.names).name.text()));
         }
-        sent
+    }
+
+    /// The replica changes its state, and then sends a message with these fields.
+    fn sends(&mut self, replica: u8, state: &str, fields: &str) -> Rc<Message> {
+        self.set(replica, state);
+        let message = Rc::new(self.course.read(&format!(r#"{{"src": "000{replica}", {fields}}}"#)));
+        self.take(replica, None, Vec::new(), std::slice::from_ref(&message));
+        message
     }
 
     fn set(&mut self, replica: u8, state: &str) {
@@ -449,5 +467,29 @@ fn a_log_that_is_damaged_by_another_than_the_leader_names_the_line_of_the_sender
         let message = cluster.as_leader(sender, "append");
         cluster.step(1, Some(&message), "log=1a", None);
         assert_eq!((cluster.found(), cluster.earlier_lines), (vec!["Entry removed".into()], earlier_lines));
+    }
+}
+
+#[test]
+fn a_vote_for_a_higher_term_needs_that_term() {
+    for (own_term, found) in [(1, vec!["Term not adopted"]), (2, vec![])] {
+        let mut cluster = Cluster::new();
+        let request = cluster.sends(0, "term=2 role=C", r#""dst": "FFFF", "type": "ask", "term": 2"#);
+        cluster.vote(1, &request, 0, own_term);
+        assert_eq!(cluster.found(), found);
+    }
+}
+
+#[test]
+fn a_replica_sends_entries_only_in_a_term_that_it_has_won() {
+    for (fields, found) in [
+        (r#""term": 9, "entries": []"#, vec!["No majority"]),
+        (r#""term": 9, "entries": [], "leader": "0003""#, vec![]),
+        (r#""term": 9, "entries": [], "success": false"#, vec![]),
+        (r#""term": 1, "entries": []"#, vec![]),
+    ] {
+        let mut cluster = Cluster::replicated();
+        cluster.sends(0, "term=9 role=F", &format!(r#""dst": "0001", "type": "entries", {fields}"#));
+        assert_eq!(cluster.found(), found, "{fields}");
     }
 }

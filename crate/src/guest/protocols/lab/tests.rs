@@ -267,6 +267,8 @@ fn a_panic_names_the_line_at_which_next_index_left_the_log() {
     assert_eq!(earlier_line(&[4, 5, 6], range), Some(2));
     assert_eq!(earlier_line(&[1, 0], range), Some(2));
     assert_eq!(earlier_line(&[5, 4], range), None);
+    assert_eq!(earlier_line(&[9], "panics: index out of range [7] with length 3"), Some(1));
+    assert_eq!(earlier_line(&[9], "panics: index out of range [-1]"), None, "that is another index");
     assert_eq!(earlier_line(&[5], "panics: close of closed channel"), None);
 }
 
@@ -457,4 +459,68 @@ fn a_storm_ends_a_schedule_but_not_free_play() {
         let line = run.observer.first_finding().and_then(|finding| Some(finding.place.as_ref()?.line));
         assert_eq!(line, ends.then_some(7));
     }
+}
+
+fn asks_for_votes(id: u8, term: i64, last_index: i64) -> Reports {
+    let mut reports = stands(id, term);
+    reports[0].1["call"]["args"]["numbers"]["lastlogindex"] = last_index.into();
+    reports
+}
+
+#[test]
+fn a_log_is_not_held_against_a_voter_if_the_candidate_says_that_it_is_longer() {
+    // Peer 2 has the snapshot of index 1 on its disk and an empty slice, so we read one entry.
+    let with_last_index = |last_index| {
+        findings(&[
+            replicated(),
+            saved(2, 1),
+            state(2, [1, 0, -1, 1], &[]),
+            state(2, [2, 1, 2, 1], &[]),
+            asks_for_votes(2, 2, last_index),
+            state(1, [2, 0, 2, 0], &LOG),
+            says_yes(1, 2, "RequestVote", 2, None),
+        ])
+    };
+    assert_eq!(with_last_index(1), [Title::VoteForOlderLog]);
+    assert_eq!(with_last_index(3), []);
+}
+
+#[test]
+fn without_snapshots_a_candidate_that_overstates_its_log_is_still_found() {
+    let reports = [
+        state(1, [1, 0, -1, 0], &LOG),
+        state(2, [2, 1, 2, 0], &[]),
+        asks_for_votes(2, 2, 3),
+        state(1, [2, 0, 2, 0], &LOG),
+        says_yes(1, 2, "RequestVote", 2, None),
+    ];
+    assert_eq!(findings(&reports), [Title::VoteForOlderLog]);
+}
+
+#[test]
+fn a_new_vote_for_a_higher_term_needs_that_term() {
+    let grant = |handled| {
+        let mut reports = accepts(1, 2, None, 0, handled);
+        reports[0].1["reply"]["method"] = "RequestVote".into();
+        reports
+    };
+    let found = |candidate_term, voter: [i64; 4], handled| {
+        let asks = [state(0, [candidate_term, 1, 0, 0], &[]), stands(0, 2)].concat();
+        findings(&[asks, state(1, [1, 0, -1, 0], &[]), state(1, voter, &[]), grant(handled)])
+    };
+    assert_eq!(found(2, [1, 0, 0, 0], REPORTED), [Title::TermNotAdopted]);
+    assert_eq!(found(2, [2, 0, 0, 0], REPORTED), []);
+    assert_eq!(found(2, [1, 0, -1, 0], REPORTED), [], "a pre-vote leaves the vote alone");
+    assert_eq!(found(1, [1, 0, 0, 0], REPORTED), [], "the candidate is not in that term yet");
+    assert_eq!(found(2, [1, 0, 0, 0], [false, false]), [], "the state is stale");
+}
+
+#[test]
+fn a_leader_whose_term_rises_is_named_at_the_line_that_raised_it() {
+    let mut rises = state(0, [2, LEADER, 0, 1], &LOG[1..]);
+    rises[0].1["state"]["lines"] = json!([4, -1, -1, -1, -1, -1]);
+    let place = vec![(0, json!({"place": {"id": 4, "lines": [{"file": "raft.go", "line": 44}]}}))];
+    let bug = reported(&[stands(0, 1), replicated(), place, rises, polled(0, 2, true)], None).remove(0);
+    assert!(bug.text.contains("stays leader when its term rises from 1 to 2"), "{}", bug.text);
+    assert_eq!(bug.place.map(|place| place.line), Some(44));
 }

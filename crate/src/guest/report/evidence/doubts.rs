@@ -5,6 +5,7 @@ use crate::guest::engine::message::Message;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::journal::Happening;
 use crate::guest::observe::naming::{names_last_index, names_last_term, names_previous_index};
+use crate::guest::observe::sight::Need;
 use crate::guest::observe::state::LogEnd;
 use crate::guest::report::advice::CHECK_AND_REPLACE;
 use crate::guest::rules::finding::{Finding, Kind};
@@ -15,8 +16,8 @@ use super::messages::{self, Certainty};
 use super::past::Past;
 
 pub struct Doubt {
-    /// Why the line may well be correct.
-    pub why: String,
+    /// Why the line may well be correct. None if only the usual advice does not fit.
+    pub why: Option<String>,
     /// Takes the place of the rule's usual advice.
     pub advice: Option<&'static str>,
 }
@@ -36,17 +37,72 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
         Kind::VoteForOlderLog { candidate, theirs, own } => {
             misleading_request(past, finding, moment?, candidate, [theirs, own])
         }
+        Kind::CommitWithoutMajority { .. } if is_follower(past, finding, end) => Some(Doubt {
+            why: None,
+            advice: Some(
+                "A follower commits no further than the leaderCommit of a request that it has accepted (Figure 2).",
+            ),
+        }),
+        Kind::ApplyOutOfOrder { last, .. } => first_apply_after_restart(past, finding, moment?, last),
+        Kind::WrongSnapshot { .. } => Some(Doubt {
+            why: Some(format!("{SURFACED} The index and the bytes may have come apart earlier.")),
+            advice: Some(
+                "Wherever you store, send, save or load a snapshot, handle its index and its bytes together, under one lock (§7).",
+            ),
+        }),
+        Kind::AppliedWithoutMajority { .. } if !past.sight.has(Need::COMMIT) => Some(surfaced(
+            "The search cannot read your commit index, so it does not know which line committed the entry.",
+        )),
+        Kind::ApplyDiffers { .. } if !past.sees_logs(end) => Some(surfaced(
+            "The search could not read the logs in this run, so they may have differed already.",
+        )),
         Kind::TwoLeaders { .. }
         | Kind::CommittedLost { .. }
         | Kind::CommittedDiffers { .. }
         | Kind::CommittedOverwritten { .. }
         | Kind::LostPut(_)
-        | Kind::NotLinearizable { .. } => Some(Doubt {
-            why: format!("{SURFACED} The search did not find the step that caused it."),
-            advice: None,
-        }),
+        | Kind::NotLinearizable { .. } => Some(surfaced("The search did not find the step that caused it.")),
         _ => None,
     }
+}
+
+fn surfaced(reason: &str) -> Doubt {
+    Doubt { why: Some(format!("{SURFACED} {reason}")), advice: None }
+}
+
+fn is_follower(past: &Past<'_>, finding: &Finding, end: usize) -> bool {
+    // A leader may commit and step down in one step, so this goes by the state before that step too.
+    let Some(process) = finding.process.filter(|_| past.sight.has(Need::ROLE) && end > 0) else {
+        return false;
+    };
+    !past.leads(process, end) && !past.leads(process, past.step_around(end - 1).start)
+}
+
+/// The first command of a new process depends on how the restart has set lastApplied.
+fn first_apply_after_restart(past: &Past<'_>, finding: &Finding, moment: usize, last: i64) -> Option<Doubt> {
+    let Some(Address::Replica(id)) = finding.process else { return None };
+    past.last_crash(id, moment)?;
+    let mut since_restart = past.back_in(id.into(), moment);
+    if since_restart
+        .any(|(_, record)| matches!(record.what, Happening::Applies { .. } | Happening::Installs { .. }))
+    {
+        return None;
+    }
+    let start = if last > 0 {
+        format!("from the saved snapshot with index {last}")
+    } else {
+        "without a snapshot".into()
+    };
+    let reason = format!(
+        "This is the first command since {} restarted, and its service restarted {start}.",
+        past.names.of(id)
+    );
+    Some(Doubt {
+        advice: Some(
+            "After a restart, apply from the entry after the saved snapshot, or from index 1 if there is none. Set lastApplied accordingly, and do not restore its old value (Figure 2, §7).",
+        ),
+        ..surfaced(&reason)
+    })
 }
 
 /// The request that the replica was certainly handling, with the position of its receipt.
@@ -78,16 +134,16 @@ fn saved_but_forgotten(
     let mut own = until_crash.iter().filter(|record| record.process == id.into());
     if has_cause {
         return Some(Doubt {
-            why: "This line set the value that was lost, and may well be correct.".into(),
+            why: Some("This line set the value that was lost, and may well be correct.".into()),
             advice: None,
         });
     }
     own.find(|record| matches!(record.what, Happening::Persists))?;
     Some(Doubt {
-        why: format!(
+        why: Some(format!(
             "This line set the value that was lost, and may well be correct: {} saved its state afterward, before it crashed.",
             past.names.of(id)
-        ),
+        )),
         advice: Some(
             "Check that the save includes term, vote and log, that a restart loads all three in the same order, and that nothing resets them afterward (Figure 2).",
         ),
@@ -107,10 +163,10 @@ fn commit_within_request(past: &Past<'_>, finding: &Finding, moment: usize, entr
     let follows_entry =
         number_in(request, names_previous_index).is_some_and(|previous| previous >= entry as i64);
     (carries_entry || follows_entry).then(|| Doubt {
-        why: format!(
+        why: Some(format!(
             "{SURFACED} The request covers entry {entry}, and {} accepted it although its own entry {entry} still differs from the leader's.",
             past.who(receipt)
-        ),
+        )),
         advice: Some(CHECK_AND_REPLACE),
     })
 }
@@ -130,10 +186,10 @@ fn misleading_request(
     // Some programs send the length of a log that begins with a dummy entry.
     let overstates = term > theirs.term.unwrap_or_default() || index > theirs.length as i64 + 1;
     (deserves_vote && overstates).then(|| Doubt {
-        why: format!(
+        why: Some(format!(
             "{SURFACED} The request says that {}'s log ends at index {index} with term {term}, which would deserve the vote. That is not the log that its variables show.",
             past.names.of(candidate)
-        ),
+        )),
         advice: Some(
             "A candidate sends the index and the term of its last log entry, or those of its snapshot if no entry follows it (§5.4.1).",
         ),

@@ -68,7 +68,7 @@ pub struct Moments {
 
 pub fn about(past: &Past<'_>, finding: &Finding, subject: &Subject, moments: Moments) -> Vec<ReportEvent> {
     let Moments { end, until, .. } = moments;
-    let mut all = elections(past, end, until);
+    let mut all = elections(past, finding, end, until);
     if !subject.is_stall {
         all.extend(triggers(past, finding, moments));
     }
@@ -103,7 +103,9 @@ fn triggers(past: &Past<'_>, finding: &Finding, moments: Moments) -> Vec<Placed>
     if let (Some(moment), Some(earlier)) = (moments.cause, &finding.earlier) {
         all.extend(handled(moment, Some(&earlier.place)).map(|receipt| received(past, receipt)));
         let what = clause(earlier.what, past.names);
-        all.push((moment, EventKind::Cause, format!("The likely cause, on {}: {what}.", past.who(moment))));
+        let who = past.who(moment);
+        let on_whom = if what.starts_with(who) { String::new() } else { format!(", on {who}") };
+        all.push((moment, EventKind::Cause, format!("The likely cause{on_whom}: {what}.")));
     }
     // A message that comes late or twice is only harmful because of when it was sent.
     let receipt = moments.own.and_then(|moment| handled(moment, finding.place.as_deref()));
@@ -127,7 +129,7 @@ fn last_snapshot(past: &Past<'_>, process: Address, end: usize) -> Option<Placed
     past.back(end).find(is_it).map(|(nth, _)| received(past, nth))
 }
 
-fn elections(past: &Past<'_>, end: usize, until: usize) -> Vec<Placed> {
+fn elections(past: &Past<'_>, finding: &Finding, end: usize, until: usize) -> Vec<Placed> {
     let (mut known, mut all) = (BTreeSet::new(), Vec::new());
     for (nth, record) in past.records[..until].iter().enumerate() {
         let term = match &record.what {
@@ -135,6 +137,12 @@ fn elections(past: &Past<'_>, end: usize, until: usize) -> Vec<Placed> {
             &Happening::Leads(term) => Some(term),
             _ => None,
         };
+        // A leader that only keeps its role has not become the leader of that term.
+        if let Kind::StaysLeader { term: unwon, .. } = finding.kind
+            && (term, finding.process) == (Some(unwon), Some(record.process))
+        {
+            continue;
+        }
         if let Some(term) = term.filter(|&term| known.insert((past.who(nth), term))) {
             all.push((
                 nth,

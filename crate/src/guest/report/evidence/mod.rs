@@ -104,7 +104,7 @@ impl Evidence {
                 .and_then(|doubt| doubt.advice)
                 .or_else(|| super::advice::of(finding))
                 .map(String::from),
-            surfaced: doubt.map(|doubt| doubt.why),
+            surfaced: doubt.and_then(|doubt| doubt.why),
             caused_at: cause.map(|position| past.records[position].at.0),
         }
     }

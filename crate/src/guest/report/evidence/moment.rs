@@ -119,11 +119,13 @@ pub fn of_earlier(
         (Explanation::ResetAtStart { .. }, what) => {
             matches!(what, Happening::Initializes) && Some(record.process) == finding.process
         }
-        (Explanation::VoteCleared | Explanation::WrongLastTerm | Explanation::CommitPastLog { .. }, _)
-            if Some(record.process) != finding.process =>
-        {
-            false
-        }
+        (
+            Explanation::VoteCleared
+            | Explanation::WrongLastTerm
+            | Explanation::MatchNotReset { .. }
+            | Explanation::CommitPastLog { .. },
+            _,
+        ) if Some(record.process) != finding.process => false,
         (Explanation::AnsweredRepeat, _) if Some(record.process) != subject.follower.map(Address::from) => {
             false
         }
@@ -171,7 +173,10 @@ pub fn remarks(
     );
     let until = if step.contains(&end) && !subject.is_restart { end.max(moment + 1) } else { step.end };
     let state = state_between(past, record.process, step.start, until);
-    facts.extend((!state.is_empty()).then(|| format!("State of {who}: {state}.")));
+    // We read a log by the snapshot on the disk, so that reading is wrong once a snapshot is left unsaved.
+    if !state.is_empty() && !matches!(record.what, Happening::SkipsSnapshot { .. }) {
+        facts.push(format!("State of {who}: {state}."));
+    }
     let fields = fields_between(past, record.process, step.start, step.end);
     facts.extend((!fields.is_empty()).then(|| format!("Its other variables: {fields}.")));
     // A reply's line says less than that of its request.
@@ -399,7 +404,7 @@ pub fn compacted_entries(past: &Past<'_>, finding: &Finding, end: usize) -> Opti
         return None;
     }
     let held = match last.checked_sub(snapshot)? {
-        0 => "no entries (a dummy entry aside)".into(),
+        0 => "no entries, apart from any dummy entry".into(),
         1 => format!("only entry {last}"),
         _ => format!("only entries {} to {last}", snapshot + 1),
     };

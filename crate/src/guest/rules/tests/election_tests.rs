@@ -9,12 +9,12 @@ fn a_leader_needs_a_majority_in_which_its_own_vote_counts_once() {
     let mut cluster = Cluster::of(3);
     cluster.see(A, Observation::VoteCounted { voter: A, candidate: A, term: 1 });
     assert_eq!(cluster.monitor.elections.count(A, 1), 1);
-    assert_eq!(cluster.claim(A, 1, Claim::Role), [Kind::NoMajority { term: 1, votes: 1 }]);
     let sends = || Claim::Rpc("AppendEntries".into());
     assert_eq!(
         cluster.claim(A, 1, sends()),
         [Kind::SendsWithoutWinning { method: "AppendEntries".into(), term: 1 }]
     );
+    assert_eq!(cluster.claim(A, 1, Claim::Role), [Kind::NoMajority { term: 1, votes: 1 }]);
     cluster.grant(B, A, 2);
     assert_eq!([cluster.claim(A, 2, Claim::Role), cluster.claim(A, 2, sends())], [[], []]);
 }
@@ -81,4 +81,33 @@ fn a_damaged_log_names_a_sender_that_has_not_won_only_if_leaders_are_seen() {
     };
     assert_eq!(blamed(&[]), Some((Explanation::SentWithoutWinning, 90)));
     assert_eq!(blamed(&[Need::Leaders]), None);
+}
+
+#[test]
+fn a_second_vote_after_a_restart_is_not_blamed_on_a_restart_that_kept_the_first() {
+    for clears_before_crash in [true, false] {
+        let mut cluster = Cluster::of(3).given([(C, voted(1, A))]);
+        cluster.grant(C, A, 1);
+        let loaded = if clears_before_crash { follower(1, "") } else { voted(1, A) };
+        let mut cluster = cluster.given([(C, loaded.clone())]);
+        cluster.monitor.crashed(C);
+        let mut cluster = cluster.given([(C, loaded)]);
+        assert_eq!(kinds(cluster.grant(C, B, 1)), [Kind::SecondVote { term: 1, first: A, second: B }]);
+    }
+}
+
+#[test]
+fn a_replica_that_only_sends_like_a_leader_does_not_take_the_term_from_its_winner() {
+    let mut cluster = Cluster::of(3);
+    cluster.grant(C, B, 2);
+    let sends = cluster.claim(A, 2, Claim::Rpc("append".into()));
+    assert_eq!(sends, [Kind::SendsWithoutWinning { method: "append".into(), term: 2 }]);
+    assert_eq!(cluster.claim(B, 2, Claim::Role), []);
+}
+
+#[test]
+fn a_first_leader_that_was_agreed_beforehand_may_send_late() {
+    let mut cluster = Cluster::of(3);
+    assert_eq!(cluster.see(A, Observation::Leads { term: 1, claim: Claim::Role, place: None }), []);
+    assert_eq!(cluster.claim(A, 1, Claim::Rpc("append".into())), []);
 }

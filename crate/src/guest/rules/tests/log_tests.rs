@@ -113,3 +113,49 @@ fn a_match_index_explains_a_count_only_if_it_completes_the_majority() {
     assert_eq!(explained(3, Kind::AppliedWithoutMajority { index: 1, holders: 1 }), too_high);
     assert_eq!(explained(5, Kind::CommitWithoutMajority { entry: 1, holders: 1 }), None);
 }
+
+#[test]
+fn a_leader_that_steps_down_is_checked_for_the_entries_of_that_same_step() {
+    let found = |own| {
+        let mut cluster = Cluster::of(3).given([(C, leader(1, "1a")), (A, leader(2, "2b"))]);
+        cluster.set(C, follower(2, own))
+    };
+    assert_eq!(found("1a 2b"), [Kind::Misplaced { entry: 1, at: 2 }]);
+    assert_eq!([found("2b"), found("1a 1c")], [[], []]);
+}
+
+#[test]
+fn an_entry_that_is_replaced_below_the_commit_index_is_overwritten_and_not_committed() {
+    let mut cluster = Cluster::of(3).given([
+        (A, leader(1, "1a")),
+        (B, follower(1, "1a")),
+        (B, committed(1, follower(1, "1a"))),
+    ]);
+    assert_eq!(cluster.set(B, committed(1, follower(2, "2b"))), [Kind::CommittedOverwritten { entry: 1 }]);
+}
+
+#[test]
+fn an_entry_that_arrives_below_the_commit_index_names_the_line_that_set_that_index() {
+    let mut cluster = Cluster::of(5).given([(A, leader(1, "1a")), (B, committed(3, follower(1, "")))]);
+    let found = cluster.step(B, Some(committed(3, follower(1, "1a"))), Vec::new());
+    assert_eq!(explanation(&found[0]), Some((Explanation::CommitPastLog { commit: 3 }, 2)));
+    assert_eq!(kinds(found), [Kind::CommitWithoutMajority { entry: 1, holders: 2 }]);
+}
+
+#[test]
+fn a_match_index_from_an_earlier_term_names_the_election_that_kept_it() {
+    let mut cluster = Cluster::of(3).given([(A, leader(1, "1a"))]);
+    let tracked = Tracked {
+        index: PeerIndex::Match,
+        follower: B,
+        value: 1,
+        entry: 1,
+        unseen_entries: 0,
+        place: line(90),
+    };
+    cluster.see(A, Observation::Tracks(tracked));
+    let cluster = cluster.given([(A, follower(2, "")), (A, leader(3, "")), (A, leader(3, "3b"))]);
+    let finding = Finding::new(Micros::ZERO, A, Kind::CommitWithoutMajority { entry: 1, holders: 1 }, None);
+    let kept = Explanation::MatchNotReset { follower: B, value: 1, term: 1 };
+    assert_eq!(explanation(&cluster.monitor.explain(finding)), Some((kept, 4)));
+}

@@ -34,3 +34,24 @@ fn a_restart_must_keep_the_entries_that_were_acknowledged() {
     // A number beyond the log may mean something else.
     assert_eq!(restart(acknowledged(4), follower(1, "")), []);
 }
+
+#[test]
+fn a_default_that_follows_the_load_is_blamed_only_if_the_value_was_saved() {
+    let started = |lines: &[u32]| {
+        Observation::Initialized(lines.iter().map(|&number| (Meaning::Term, line(number).unwrap())).collect())
+    };
+    let blamed = |is_saved: bool, at_restart: &[u32]| {
+        let mut cluster = Cluster::of(3);
+        cluster.see(B, started(&[70]));
+        cluster.step(B, Some(follower(2, "")), Vec::from_iter(is_saved.then_some(Observation::Persisted)));
+        cluster.see(B, Observation::TermPromised(2));
+        cluster.monitor.crashed(B);
+        cluster.step(B, Some(follower(0, "")), vec![started(at_restart)]);
+        explanation(&cluster.see(B, Observation::Loaded)[0])
+    };
+    let reset = Explanation::ResetAtStart { variable: Meaning::Term, loaded_in: 60 };
+    assert_eq!(blamed(true, &[60, 70]), Some((reset, 70)));
+    assert_eq!(blamed(false, &[60, 70]), None);
+    assert_eq!(blamed(true, &[70, 80]), None, "the load comes last");
+    assert_eq!(blamed(true, &[70]), None, "no load is seen");
+}

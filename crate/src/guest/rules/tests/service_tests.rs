@@ -44,3 +44,29 @@ fn a_snapshot_is_lost_once_the_process_waits_without_it() {
     assert_eq!(found(vec![saved(4), saved(6), Observation::Waits]), []);
     assert_eq!(found(vec![saved(0), Observation::Waits]), []);
 }
+
+fn not_saved(index: i64, has_saved_state: bool, at: u32) -> Observation {
+    Observation::SnapshotNotSaved { index, has_saved_state, place: line(at) }
+}
+
+const NOT_SAVED: Explanation = Explanation::SnapshotNotSaved { replica: A, index: 6, on_disk: 3 };
+
+#[test]
+fn a_wrong_snapshot_names_the_save_that_kept_those_bytes() {
+    let blamed = |meanwhile: Observation, holds| {
+        explanation(&found(vec![saved(3), not_saved(6, true, 50), meanwhile, installed(6, holds, false)])[0])
+    };
+    assert_eq!(blamed(not_saved(6, false, 40), 3), Some((NOT_SAVED, 50)));
+    assert_eq!(blamed(Observation::Waits, 2), None, "the bytes come from elsewhere");
+    assert_eq!(blamed(saved(6), 3), None, "a second save has the snapshot");
+    assert_eq!(found(vec![saved(3), not_saved(6, true, 50), Observation::Waits]), []);
+}
+
+#[test]
+fn a_gap_after_a_restart_names_the_save_that_left_the_snapshot_out() {
+    let mut cluster = Cluster::of(3);
+    cluster.step(A, None, vec![saved(3), not_saved(6, true, 50)]);
+    cluster.monitor.crashed(A);
+    let found = cluster.step(A, None, vec![Observation::ServiceStarted { snapshot: 3 }, applied(7)]);
+    assert_eq!(explanation(&found[0]), Some((NOT_SAVED, 50)));
+}
