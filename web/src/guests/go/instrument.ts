@@ -31,6 +31,8 @@ export interface PackageRequest {
   isService?: boolean;
   /** Prepares the package for a run of its own tests. `sources` then includes them, and only `simulated` is returned. */
   simulation?: { debug: boolean };
+  /** Adds the recorder's calls. `sources` has no tests, and only `recorded` is returned. */
+  isRecording?: boolean;
 }
 
 export interface TypeName {
@@ -78,6 +80,22 @@ export interface SimulatedPackage {
   writtenGlobals: PlacedName[];
 }
 
+export interface RecordedPackage {
+  /** Why the package cannot be recorded, or "". The other keys then do not count. */
+  problem: string;
+  /** The files that have changed, by name. */
+  edited: Record<string, string>;
+  /** What the recorder needs the package to declare besides. */
+  declarations: string[];
+  /** The names of the files that are neither the lab's tester nor its Persister. */
+  ownFiles: string[];
+  /** Those of all its structs. */
+  fieldNames: string[];
+  isRaft: boolean;
+  /** Whether a tester or a service in it calls `CondInstallSnapshot`. */
+  callsCondInstall: boolean;
+}
+
 export interface PreparedPackage {
   name: string;
   /** The parser's first error in each file, or an import that `Make` lacks. The other keys then do not count. */
@@ -101,4 +119,5 @@ export interface PreparedPackage {
   /** Whether a Raft below a service has the lab's `Snapshot(index, snapshot)`. */
   hasSnapshot: boolean;
   simulated?: SimulatedPackage;
+  recorded?: RecordedPackage;
 }

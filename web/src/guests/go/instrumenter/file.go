@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -117,3 +118,21 @@ func receiverType(function *ast.FuncDecl) string {
 	}
 	return ""
 }
+
+// functions lists the functions and methods that have a body.
+func (f *file) functions() (all []*ast.FuncDecl) {
+	for _, decl := range f.tree.Decls {
+		if function, is := decl.(*ast.FuncDecl); is && function.Body != nil {
+			all = append(all, function)
+		}
+	}
+	return all
+}
+
+// begin makes a statement the first of a function.
+func (f *file) begin(function *ast.FuncDecl, format string, args ...any) {
+	f.insert(function.Body.Lbrace+1, " "+fmt.Sprintf(format, args...)+";")
+}
+
+// receiver names the receiver of a method, and gives it a name if it has none.
+func (f *file) receiver(method *ast.FuncDecl) string { return f.names(method.Recv, "Self")[0] }

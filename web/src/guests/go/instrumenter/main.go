@@ -27,6 +27,8 @@ type request struct {
 
 	// A request for a simulation only needs Sources besides.
 	Simulation *simulationRequest `json:"simulation"`
+	// So does one for the recorder.
+	IsRecording bool `json:"isRecording"`
 }
 
 type builtFile struct {
@@ -51,6 +53,7 @@ type response struct {
 	HasSnapshot       bool                 `json:"hasSnapshot"`
 
 	Simulated *simulatedPackage `json:"simulated,omitempty"`
+	Recorded  *recordedPackage  `json:"recorded,omitempty"`
 }
 
 func main() {
@@ -68,6 +71,9 @@ func main() {
 func prepare(asked request) response {
 	if asked.Simulation != nil {
 		return response{Simulated: simulate(asked.Sources, *asked.Simulation)}
+	}
+	if asked.IsRecording {
+		return response{Recorded: prepareRecording(asked.Sources)}
 	}
 	answer := response{
 		SyntaxErrors: map[string]string{},

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"go/ast"
 	"slices"
 	"strings"
@@ -37,25 +36,31 @@ func findPersister(files []*file, name string) *persisterFields {
 
 // saveToDisk makes each method that changes the Persister wait for the simulator's disk, and write to it.
 func (f *file) saveToDisk(persister string, fields persisterFields) {
-	for _, decl := range f.tree.Decls {
-		method, is := decl.(*ast.FuncDecl)
-		if !is || receiverType(method) != persister || method.Body == nil || len(method.Recv.List[0].Names) == 0 {
-			continue
-		}
-		receiver := method.Recv.List[0].Names[0]
-		isSaved := func(left ast.Expr) bool {
-			field, is := left.(*ast.SelectorExpr)
-			if !is || field.Sel.Name != fields.State && field.Sel.Name != fields.Snapshot {
-				return false
-			}
-			owner, is := field.X.(*ast.Ident)
-			return is && owner.Obj == receiver.Obj
-		}
-		for node := range ast.Preorder(method.Body) {
-			if assignment, is := node.(*ast.AssignStmt); is && slices.ContainsFunc(assignment.Lhs, isSaved) {
-				f.insert(method.Body.Lbrace+1, fmt.Sprintf(" %[1]s.playgroundAwaitDisk(); defer %[1]s.playgroundSave();", receiver.Name))
-				break
-			}
+	for _, method := range f.functions() {
+		if receiverType(method) == persister && changesPersister(method, fields) {
+			f.begin(method, "%[1]s.playgroundAwaitDisk(); defer %[1]s.playgroundSave()", f.receiver(method))
 		}
 	}
+}
+
+// changesPersister says whether a method assigns to the state or the snapshot of its receiver.
+func changesPersister(method *ast.FuncDecl, fields persisterFields) bool {
+	if len(method.Recv.List[0].Names) == 0 {
+		return false
+	}
+	receiver := method.Recv.List[0].Names[0]
+	isSaved := func(left ast.Expr) bool {
+		field, is := left.(*ast.SelectorExpr)
+		if !is || field.Sel.Name != fields.State && field.Sel.Name != fields.Snapshot {
+			return false
+		}
+		owner, is := field.X.(*ast.Ident)
+		return is && owner.Obj == receiver.Obj
+	}
+	for node := range ast.Preorder(method.Body) {
+		if assignment, is := node.(*ast.AssignStmt); is && slices.ContainsFunc(assignment.Lhs, isSaved) {
+			return true
+		}
+	}
+	return false
 }

@@ -1,5 +1,5 @@
 /** What a key-value service needs on top of `../lab/overlay.ts`. This does no I/O. */
-import { withHost } from '../host/overlay';
+import { withInspect } from '../inspect/overlay';
 import type { PreparedPackage } from '../instrument';
 import clerk from '../lab/kvtest1/clerk.go?raw';
 import tester from '../lab/tester1/kv_tester.go?raw';
@@ -18,7 +18,7 @@ export function filesForService(prefix: string): Overlay {
     ([path, text]) => [path.replace('../lab/', ''), text] as const,
   );
   return {
-    ...withHost(Object.fromEntries(files), `${prefix}playground`),
+    ...withInspect(Object.fromEntries(files), `${prefix}playground`, true),
     'tester1/playground_tester.go': ours(tester),
     'kvtest1/playground_clerk.go': ours(clerk).replace('//go:build ignore', '//go:build go1.21'),
   };

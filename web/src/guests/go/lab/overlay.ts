@@ -1,5 +1,5 @@
 /** What to lay over a lab's sources to build its Raft as a guest. This does no I/O. */
-import { withHost } from '../host/overlay';
+import { withInspect } from '../inspect/overlay';
 import type { PreparedPackage } from '../instrument';
 import type { Overlay } from '../library-patches';
 import labrpc from './labrpc/labrpc.go?raw';
@@ -21,7 +21,7 @@ export function overlayOfLab(prefix: string): Overlay {
   const ours = (text: string): string => text.replaceAll('"lab/playground"', `"${prefix}playground"`);
   const files = Object.entries(PLAYGROUND).map(([path, text]) => [path.replace('./', ''), text] as const);
   return {
-    ...withHost(Object.fromEntries(files), `${prefix}playground`),
+    ...withInspect(Object.fromEntries(files), `${prefix}playground`, false),
     'labrpc/playground_labrpc.go': ours(labrpc),
     'tester1/playground_annotations.go': annotations,
     'tester1/playground_names.go': names,

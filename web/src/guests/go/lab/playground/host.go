@@ -16,6 +16,7 @@ import (
 	_ "unsafe" // for go:linkname
 
 	"playground/host"
+	"playground/inspect"
 )
 
 //go:linkname awaitIdle runtime.playgroundAwaitIdle
@@ -24,12 +25,8 @@ func awaitIdle() int64
 //go:linkname stepBegins runtime.playgroundStepBegins
 func stepBegins()
 
-// How well a name fits a meaning.
-const possible, usual = 1, 2
-
-// fitOf asks the core, which has the one list of names for all languages. It looks only at letters.
-func fitOf(meaning, name string) int32 {
-	return int32(host.Ask(host.FitOfName, []byte(meaning+" "+name)))
+func init() {
+	inspect.FitOf = func(meaning, name string) int { return host.Ask(host.FitOfName, []byte(meaning+" "+name)) }
 }
 
 var reportsSinceCollection int

@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"strconv"
 	"time"
+
+	"playground/inspect"
 )
 
 // All clerks share one process, as in the lab. Apart, a counter in their package would give them all the same id.
@@ -29,7 +31,7 @@ func ClerkEnd(clerk, server int) *Peer {
 		id, replies := lastCall, make(chan string, 1)
 		waiting[id] = replies
 		wire := "request " + strconv.Itoa(id) + " " + called + " " + encode(args)
-		report("request", "clerk", clerk, "call", id, "to", server, "method", methodIn(called), "args", textOf(reflect.ValueOf(args)),
+		report("request", "clerk", clerk, "call", id, "to", server, "method", methodIn(called), "args", inspect.TextOf(reflect.ValueOf(args)),
 			"place", place(), "wire", wire)
 		return awaitReply(id, replies, forever, reply)
 	}}
@@ -70,9 +72,9 @@ func operate(id int, name, key, value string, version int) {
 		read = results[0].String()
 	}
 	if hasVersions() {
-		err = textOf(results[len(results)-1])
+		err = inspect.TextOf(results[len(results)-1])
 		if name == "Get" {
-			readVersion = integer(results[1])
+			readVersion = inspect.Integer(results[1])
 		}
 	}
 	report("returned", "clerk", id, "value", read, "version", readVersion, "err", err, "place", own.returnedAt)

@@ -12,6 +12,7 @@ import (
 	"unsafe"
 
 	"playground/host"
+	"playground/inspect"
 )
 
 // The files kv_*.go are only built with a student's key-value service. Their reports have the form of ServiceReport in
@@ -150,14 +151,14 @@ func handleRequest(call int, called, text string) {
 	<-isReady
 	handler := handlerOf(called)
 	args, reply := handler.arguments(text)
-	own := &handling{call, self().id, reply, textOf(reply), handler.firstLine()}
+	own := &handling{call, self().id, reply, inspect.TextOf(reply), handler.firstLine()}
 	handlings = append(handlings, own)
 	handler.call.Call([]reflect.Value{args.Elem(), reply})
 	handlings = slices.DeleteFunc(handlings, func(one *handling) bool { return one == own })
 	reportStore(false, 0)
 	checkSent(reply.Interface(), handler.firstLine())
 	wire := "reply " + strconv.Itoa(call) + " " + encode(reply.Interface())
-	report("response", "call", call, "reply", textOf(reply), "place", own.place, "wire", wire)
+	report("response", "call", call, "reply", inspect.TextOf(reply), "place", own.place, "wire", wire)
 }
 
 // reportWaits says where the handlers and the reader of applyCh wait.
@@ -195,7 +196,7 @@ func Making(applyCh any) func(made any) {
 
 // Starting is called at the start of Start, and its result at the end.
 func Starting(command any) func(index *int, leads *bool) {
-	text := textOf(reflect.ValueOf(command))
+	text := inspect.TextOf(reflect.ValueOf(command))
 	name, call, at := nameOfText(text), 0, place()
 	if own := ownHandling(); own != nil {
 		call = own.call
@@ -229,13 +230,13 @@ func delivered(message reflect.Value) {
 	observeBeforeMessage(at)
 	reportStore(false, 0)
 	reportTables()
-	if isSet(field("SnapshotValid")) && field("Snapshot").IsValid() {
-		report("deliveredSnapshot", "index", integer(field("SnapshotIndex")), "sum", checksum(field("Snapshot").Bytes()), "place", at)
+	if index, data, isSnapshot := inspect.SnapshotIn(message); isSnapshot {
+		report("deliveredSnapshot", "index", index, "sum", checksum(data), "place", at)
 		report("reads", "place", place())
 		kv.isRestoring, kv.restoresAt = true, noPlace
-	} else if index, isCommand := commandIndex(message); isCommand {
+	} else if index, isCommand := inspect.CommandIndex(message); isCommand {
 		kv.isRestoring = false
-		report("delivered", "index", index, "command", nameOfText(textOf(field("Command"))), "place", at)
+		report("delivered", "index", index, "command", nameOfText(inspect.TextOf(field("Command"))), "place", at)
 	}
 	giveWay()
 }

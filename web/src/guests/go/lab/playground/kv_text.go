@@ -5,79 +5,11 @@ package playground
 import (
 	"hash/fnv"
 	"reflect"
-	"slices"
 	"strconv"
-	"strings"
 	"unsafe"
+
+	"playground/inspect"
 )
-
-// textOf writes what gob would send of a value, so a command has the same text on every server: {Key:x Seq:3}.
-func textOf(value reflect.Value) string { return string(appendText(nil, value, true, 0)) }
-
-// textOfAll also writes the fields that are not exported.
-func textOfAll(value reflect.Value) string { return string(appendText(nil, value, false, 0)) }
-
-func appendText(text []byte, value reflect.Value, onlySent bool, depth int) []byte {
-	switch value = dereferenced(value); {
-	case !value.IsValid() || depth > 6:
-		return text
-	case value.CanInt():
-		return strconv.AppendInt(text, value.Int(), 10)
-	case value.CanUint():
-		return strconv.AppendUint(text, value.Uint(), 10)
-	case value.Kind() == reflect.Bool:
-		return strconv.AppendBool(text, value.Bool())
-	case value.Kind() == reflect.String:
-		return append(text, value.String()...)
-	case value.Kind() == reflect.Slice && value.Type().Elem().Kind() == reflect.Uint8:
-		return append(text, value.Bytes()...)
-	}
-	start := len(text) + 1
-	text = append(text, '{')
-	separate := func() {
-		if len(text) > start {
-			text = append(text, ' ')
-		}
-	}
-	switch value.Kind() {
-	case reflect.Slice, reflect.Array:
-		for nth := 0; nth < value.Len(); nth++ {
-			separate()
-			text = appendText(text, value.Index(nth), onlySent, depth+1)
-		}
-	case reflect.Map:
-		var items []string
-		for each := value.MapRange(); each.Next(); {
-			key := append(appendText(nil, each.Key(), onlySent, depth+1), ':')
-			items = append(items, string(appendText(key, each.Value(), onlySent, depth+1)))
-		}
-		slices.Sort(items)
-		text = append(text, strings.Join(items, " ")...)
-	case reflect.Struct:
-		for nth, name := range fieldNames(value.Type()) {
-			field := value.Field(nth)
-			isSent := exportedNames(value.Type())[nth] != "" && field.Kind() != reflect.Chan && field.Kind() != reflect.Func
-			// Gob turns a pointer to a zero value into nil.
-			isLost := field.Kind() == reflect.Pointer && (field.IsNil() || field.Elem().IsZero())
-			if isSent && !isLost || !onlySent {
-				separate()
-				text = appendText(append(append(text, name...), ':'), field, onlySent, depth+1)
-			}
-		}
-	}
-	return append(text, '}')
-}
-
-var fieldNamesOfType = map[reflect.Type][]string{}
-
-func fieldNames(of reflect.Type) []string {
-	names, known := fieldNamesOfType[of]
-	for nth := 0; !known && nth < of.NumField(); nth++ {
-		names = append(names, of.Field(nth).Name)
-		fieldNamesOfType[of] = names
-	}
-	return names
-}
 
 // nameOfText is a short name for a command.
 func nameOfText(text string) string {
@@ -89,32 +21,21 @@ func nameOfText(text string) string {
 // The log is read after each change, so the names of its commands are kept, by the two words of their interface.
 var commandNames = map[[2]unsafe.Pointer]string{}
 
-// commandOfEntry names the first interface in an entry of the log. It is empty if there is none, or if that is nil.
+// commandOfEntry names the command in an entry of the log. It is empty if there is none, or if that is nil.
 func commandOfEntry(entry reflect.Value) string {
-	if entry = dereferenced(entry); entry.Kind() != reflect.Struct {
+	command := inspect.CommandOf(entry)
+	if !command.IsValid() {
 		return ""
 	}
-	for nth := 0; nth < entry.NumField(); nth++ {
-		field := entry.Field(nth)
-		if field.Kind() == reflect.Struct {
-			if name := commandOfEntry(field); name != "" {
-				return name
-			}
-		}
-		if field.Kind() != reflect.Interface || field.IsNil() {
-			continue
-		}
-		if !field.CanAddr() {
-			return nameOfText(textOf(field))
-		}
-		words := *(*[2]unsafe.Pointer)(field.Addr().UnsafePointer())
-		if _, known := commandNames[words]; !known {
-			if len(commandNames) > 10_000 {
-				clear(commandNames)
-			}
-			commandNames[words] = nameOfText(textOf(field))
-		}
-		return commandNames[words]
+	if !command.CanAddr() {
+		return nameOfText(inspect.TextOf(command))
 	}
-	return ""
+	words := *(*[2]unsafe.Pointer)(command.Addr().UnsafePointer())
+	if _, known := commandNames[words]; !known {
+		if len(commandNames) > 10_000 {
+			clear(commandNames)
+		}
+		commandNames[words] = nameOfText(inspect.TextOf(command))
+	}
+	return commandNames[words]
 }

@@ -5,6 +5,8 @@ package playground
 import (
 	"slices"
 	"time"
+
+	"playground/inspect"
 )
 
 // This file decides when the Raft's variables are reported. A correct Raft is accused if we get either of these wrong:
@@ -67,7 +69,7 @@ func isBeingChanged() bool {
 // isSafeBeforeSave says whether the variables fit together before their Save. A Raft can restart from the term, vote and
 // log that it saves. But a cut log may need the snapshot of this Save, and the commit index is not saved.
 func (v *variables) isSafeBeforeSave() bool {
-	return v.kept == v.reported.length && v.values[ofCommit] == v.reported.values[ofCommit]
+	return v.kept == v.reported.length && v.values[inspect.Commit] == v.reported.values[inspect.Commit]
 }
 
 func noteSave() {

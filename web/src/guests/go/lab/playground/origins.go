@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"playground/host"
+	"playground/inspect"
 )
 
 // This file reports the lines behind a value that only turns out to be wrong after a restart. These reports accuse nobody.
@@ -40,15 +41,11 @@ func noteAssignmentInMake(selectors string, breaks int) {
 
 // reportAssignmentsInMake lists those that name the term, the vote or the log.
 func reportAssignmentsInMake() {
-	meanings := []string{"term", "votedFor", "log"}
-	fields := []*field{&watched.scalars[ofTerm], &watched.scalars[ofVote], &watched.log}
 	var items []string
 	for _, assignment := range assignmentsInMake {
-		for nth, variable := range fields {
-			if variable.path != nil && strings.Contains(assignment.selectors, variable.selector) {
-				at := assignment.stack.place(assignment.breaks)
-				items = append(items, host.List([]string{strconv.Quote(meanings[nth]), strconv.Itoa(at)}))
-			}
+		for _, meaning := range watched.SavedIn(assignment.selectors) {
+			at := assignment.stack.place(assignment.breaks)
+			items = append(items, host.List([]string{strconv.Quote(meaning), strconv.Itoa(at)}))
 		}
 	}
 	assignmentsInMake = nil
@@ -69,7 +66,7 @@ func beginInstall(called *handler, args reflect.Value) {
 	if !strings.Contains(called.name, "Snapshot") || above.indexOf != nil {
 		return
 	}
-	args = dereferenced(args)
+	args = inspect.Dereferenced(args)
 	for nth := 0; args.Kind() == reflect.Struct && nth < args.NumField(); nth++ {
 		if data := args.Field(nth); data.Type() == reflect.TypeOf([]byte(nil)) && data.Len() > 0 {
 			installs[self().id] = &install{snapshot: data.Bytes()}
@@ -83,7 +80,7 @@ func noteSaveDuringInstall() {
 		return
 	}
 	// A handler saves a higher term before it looks at the snapshot.
-	onlySavesTerm := watched.values[ofTerm] != watched.reported.values[ofTerm] && watched.logWriter == nobody
+	onlySavesTerm := watched.values[inspect.Term] != watched.reported.values[inspect.Term] && watched.logWriter == nobody
 	if !onlySavesTerm {
 		open.hasSavedState = true
 		report("unsaved", "snapshot", indexOf(open.snapshot), "hasSavedState", true, "place", place())

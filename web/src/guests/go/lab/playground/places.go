@@ -9,6 +9,7 @@ import (
 	_ "unsafe" // for go:linkname
 
 	"playground/host"
+	"playground/inspect"
 )
 
 const noPlace = -1
@@ -68,7 +69,7 @@ func placeOf(callers stack, breaks int) int {
 	id, lines := len(places), []string{}
 	places[callers] = id
 	for _, frame := range ownFrames(callers) {
-		line := host.AppendObject(nil, "file", fileOf(frame), "line", frame.Line-breaks, "function", shortName(frame.Function))
+		line := host.AppendObject(nil, "file", fileOf(frame), "line", frame.Line-breaks, "function", inspect.ShortName(frame.Function))
 		breaks = 0
 		lines = append(lines, string(line))
 	}
@@ -99,13 +100,4 @@ func fileOf(frame runtime.Frame) string {
 		}
 	}
 	return ""
-}
-
-// shortName turns "6.5840/raft1.(*Raft).ticker.func1" into "ticker.func1".
-func shortName(function string) string {
-	_, name, _ := strings.Cut(path.Base(function), ".")
-	if _, method, is := strings.Cut(name, ")."); is {
-		return method
-	}
-	return name
 }

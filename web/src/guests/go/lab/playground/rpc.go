@@ -3,14 +3,13 @@
 package playground
 
 import (
-	"hash/crc32"
 	"reflect"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"playground/host"
+	"playground/inspect"
 )
 
 // Peer is the lab's ClientEnd.
@@ -101,9 +100,9 @@ func asksAhead(method string, args any) bool {
 	if watched == nil || isBeingChanged() || !strings.Contains(method, "Vote") {
 		return false
 	}
-	own := watched.scalars[ofTerm].in(watched.root)
-	term, has := termOfArgs(reflect.ValueOf(args))
-	return own.IsValid() && has && term == integer(own)+1
+	own := watched.Scalars[inspect.Term].In(watched.Root)
+	term, has := inspect.TermOfArgs(reflect.ValueOf(args))
+	return own.IsValid() && has && term == inspect.Integer(own)+1
 }
 
 func handle(id, from int, called, text string) {
@@ -115,7 +114,7 @@ func handle(id, from int, called, text string) {
 	// The handler may change its arguments.
 	asked := summary(args.Interface(), isPreVote, false)
 	cuts, goroutine := watched.cuts, self().id
-	if term, has := termOfArgs(args); has && term > watched.values[ofTerm] {
+	if term, has := inspect.TermOfArgs(args); has && term > watched.values[inspect.Term] {
 		ahead[goroutine] = request{from, term, handler, asked}
 	}
 	beginInstall(handler, args)
@@ -147,96 +146,8 @@ func reportObeying(goroutine uint64, term int) {
 	}
 }
 
-func termOfArgs(args reflect.Value) (term int, has bool) {
-	if args = dereferenced(args); args.Kind() != reflect.Struct {
-		return 0, false
-	}
-	nth := slices.Index(exportedNames(args.Type()), "term")
-	if nth < 0 {
-		return 0, false
-	}
-	return integer(args.Field(nth)), true
-}
-
 // summary has the numbers and flags of a message, and the last of the simulator's commands in it.
-//
-// A reply may qualify its yes in a string, a slice or an inner struct. Those go into one more number, so that such a reply
-// differs from a plain yes. That number is negative, and so is never taken for an index.
 func summary(message any, isPreVote, isReply bool) host.Raw {
-	var numbers, flags []any
-	var others []byte
-	var command any
-	var add func(value reflect.Value, depth int)
-	add = func(value reflect.Value, depth int) {
-		if value = dereferenced(value); value.Kind() != reflect.Struct || depth > 2 {
-			return
-		}
-		for nth, name := range exportedNames(value.Type()) {
-			switch field := value.Field(nth); {
-			case name == "":
-			case field.Kind() == reflect.Bool:
-				flags = append(flags, name, field.Bool())
-			case isInteger(field):
-				numbers = append(numbers, name, integer(field))
-			case isReply && !value.Type().Field(nth).Anonymous:
-				others = appendContent(others, field, 0)
-			case field.Kind() == reflect.Slice && field.Len() > 0:
-				if last := commandIn(field.Index(field.Len()-1), 0); last != "" {
-					command = last
-				}
-			// Another struct in it, such as a snapshot, may have a term of its own.
-			case value.Type().Field(nth).Anonymous:
-				add(field, depth+1)
-			}
-		}
-	}
-	add(reflect.ValueOf(message), 0)
-	if len(others) > 0 {
-		numbers = append(numbers, "(others)", -2-int(crc32.ChecksumIEEE(others)))
-	}
-	if isPreVote {
-		flags = append(flags, "prevote", true)
-	}
-	return host.Raw(host.AppendObject(nil, "numbers", host.Raw(host.AppendObject(nil, numbers...)), "flags", host.Raw(host.AppendObject(nil, flags...)), "command", command))
-}
-
-// appendContent appends a text that is the same for equal values. Of a map it has only the size.
-func appendContent(text []byte, value reflect.Value, depth int) []byte {
-	switch value = dereferenced(value); {
-	case !value.IsValid() || depth > 4:
-	case value.Kind() == reflect.Struct:
-		for nth := 0; nth < value.NumField(); nth++ {
-			text = appendContent(text, value.Field(nth), depth+1)
-		}
-	case value.Kind() == reflect.Slice || value.Kind() == reflect.Array:
-		for nth := 0; nth < value.Len(); nth++ {
-			text = appendContent(text, value.Index(nth), depth+1)
-		}
-	case value.Kind() == reflect.Map:
-		text = strconv.AppendInt(text, int64(value.Len()), 10)
-	case value.Kind() == reflect.Bool:
-		text = strconv.AppendBool(text, value.Bool())
-	case value.Kind() == reflect.String:
-		text = append(text, value.String()...)
-	case isInteger(value):
-		text = strconv.AppendInt(text, int64(integer(value)), 10)
-	}
-	return append(text, ';')
-}
-
-var namesOfType = map[reflect.Type][]string{}
-
-// exportedNames has the name of each field in lower case, and "" for one that gob does not send.
-func exportedNames(of reflect.Type) []string {
-	names, known := namesOfType[of]
-	if !known {
-		names = make([]string, of.NumField())
-		for nth := range names {
-			if field := of.Field(nth); field.IsExported() {
-				names[nth] = plainName(field.Name)
-			}
-		}
-		namesOfType[of] = names
-	}
-	return names
+	ours := func(item reflect.Value) string { return commandIn(item, 0) }
+	return inspect.Summary{IsPreVote: isPreVote, IsReply: isReply, CommandIn: ours}.Of(reflect.ValueOf(message))
 }

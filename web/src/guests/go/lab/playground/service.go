@@ -13,6 +13,7 @@ import (
 	_ "unsafe" // for go:linkname
 
 	"playground/host"
+	"playground/inspect"
 )
 
 // Raft is what the service needs of the result of Make.
@@ -93,12 +94,12 @@ func nextSender() (at int) {
 func watchRaft(made Raft, replicas int) {
 	raft = made
 	watched = findVariables(reflect.ValueOf(raft))
-	findPeerIndexes(watched.root, replicas)
+	peerIndexes = inspect.FindPeerIndexes(watched.Root, replicas)
 	watchLocks(onLock)
 	watched.refresh()
 	watched.report(noPlace)
 	reportAssignmentsInMake()
-	findShownFields(watched.root)
+	shownFields = inspect.FindShownFields(watched.Root)
 	showFields(false)
 }
 
@@ -135,17 +136,16 @@ func start(command string) {
 func apply(message reflect.Value, at, snapshotEvery int) {
 	field := message.FieldByName
 	observeBeforeMessage(at)
-	if isSet(field("SnapshotValid")) && field("Snapshot").IsValid() {
-		index, data := integer(field("SnapshotIndex")), field("Snapshot").Bytes()
+	if index, data, isSnapshot := inspect.SnapshotIn(message); isSnapshot {
 		if older, can := raft.(interface{ CondInstallSnapshot(int, int, []byte) bool }); can && asksBeforeInstall {
 			delayService()
 			giveWay()
-			if !older.CondInstallSnapshot(integer(field("SnapshotTerm")), index, data) {
+			if !older.CondInstallSnapshot(inspect.Integer(field("SnapshotTerm")), index, data) {
 				return
 			}
 		}
 		report("installed", "index", index, "holds", indexOf(data), "wasAsked", asksBeforeInstall, "place", at)
-	} else if index, isCommand := commandIndex(message); isCommand {
+	} else if index, isCommand := inspect.CommandIndex(message); isCommand {
 		command := fmt.Sprint(field("Command"))
 		report("applied", "index", index, "command", command, "place", at)
 		if started[command] {
@@ -162,20 +162,6 @@ func apply(message reflect.Value, at, snapshotEvery int) {
 		}
 	}
 }
-
-// commandIndex also reads the ApplyMsg{Index, Command, UseSnapshot} of the years up to 2017.
-func commandIndex(message reflect.Value) (index int, isCommand bool) {
-	field := message.FieldByName
-	if valid := field("CommandValid"); valid.IsValid() && !isSet(valid) || isSet(field("UseSnapshot")) {
-		return 0, false
-	}
-	if field("CommandIndex").IsValid() {
-		return integer(field("CommandIndex")), true
-	}
-	return integer(field("Index")), true
-}
-
-func isSet(flag reflect.Value) bool { return flag.Kind() == reflect.Bool && flag.Bool() }
 
 // A snapshot only holds its index, since the simulator knows what was applied up to there.
 func snapshotUpTo(index int) []byte {

@@ -4,42 +4,17 @@ package playground
 
 import (
 	"reflect"
-	"slices"
-	"strings"
-	"unsafe"
+
+	"playground/inspect"
 )
 
 // A splitLog is a log that is kept in two slices of the same length: one has the terms, and the other has the commands.
 type splitLog struct {
-	commands field
 	// Whether the lengths differed at the last reading. Then we cannot tell which term goes with which command.
 	isUneven bool
 	// Copies of both slices' bytes, and the commands, so that the collector does not reuse their addresses.
 	termBytes, commandBytes []byte
 	pinned                  []reflect.Value
-}
-
-// findSplitLog returns two fields of the same struct, or two empty fields. The baseline run tests the guess.
-func findSplitLog(root reflect.Value, all []field) (terms, commands field) {
-	for _, terms := range all {
-		numbers := terms.in(root)
-		if numbers.Kind() != reflect.Slice || !isInteger(reflect.Zero(numbers.Type().Elem())) ||
-			!strings.Contains(plainName(terms.selector), "term") || isPreallocated(numbers) {
-			continue
-		}
-		for _, commands := range all {
-			values := commands.in(root)
-			if values.Kind() == reflect.Slice && values.Type().Elem().Kind() == reflect.Interface &&
-				values.Len() == numbers.Len() && slices.Equal(terms.outerSelectors, commands.outerSelectors) {
-				return terms, commands
-			}
-		}
-	}
-	return field{}, field{}
-}
-
-func bytesOf(slice reflect.Value, items int) []byte {
-	return unsafe.Slice((*byte)(slice.UnsafePointer()), items*int(slice.Type().Elem().Size()))
 }
 
 // read returns the entries, and how many of the known ones it has kept without reading them again.
@@ -50,7 +25,7 @@ func (s *splitLog) read(terms, commands reflect.Value, known []entry) (entries [
 	}
 	s.isUneven = terms.Len() != commands.Len()
 	length := min(terms.Len(), commands.Len())
-	termBytes, commandBytes := bytesOf(terms, length), bytesOf(commands, length)
+	termBytes, commandBytes := inspect.BytesOf(terms, length), inspect.BytesOf(commands, length)
 	// Reading the log takes time too, which counts for a loop that appends forever.
 	work += (len(termBytes) + len(commandBytes)) / 128
 	entries = known
@@ -64,7 +39,7 @@ func (s *splitLog) read(terms, commands reflect.Value, known []entry) (entries [
 	s.commandBytes = append(s.commandBytes, commandBytes[len(s.commandBytes):]...)
 	for nth := same; nth < length; nth++ {
 		command := commands.Index(nth)
-		entries = append(entries, entry{integer(terms.Index(nth)), commandIn(command, 0)})
+		entries = append(entries, entry{inspect.Integer(terms.Index(nth)), commandIn(command, 0)})
 		s.pinned = append(s.pinned, command.Elem())
 	}
 	return entries, same

@@ -1,0 +1,125 @@
+//go:build go1.21
+
+package recorder
+
+import (
+	"slices"
+	"time"
+
+	"playground/inspect"
+)
+
+// This file decides when the variables are reported. As ../lab/playground/observing.go explains, a state must be neither
+// stale when a message leaves, nor half-made. So it is reported where a goroutine releases its last lock, and before each
+// message. If another goroutine is then in the middle of a change, the state goes into a gap before that message.
+
+const nobody = 0
+
+// A goroutine may wait as long as it likes while it holds a lock, so a gap stays open only this long.
+const longestGap = int64(50 * time.Millisecond)
+
+type lock struct {
+	inspect.Lock
+	life    *life
+	holder  uint64
+	since   int64
+	takenAt *place
+	waiters []uint64
+}
+
+func (s *state) holdsLock(id uint64) bool {
+	return slices.ContainsFunc(s.locks, func(one *lock) bool { return one.holder == id })
+}
+
+// isBeingChangedByOthers says whether another goroutine has stopped in the middle of a change. One that waits of its own
+// accord and without a lock has finished its job.
+func (l *life) isBeingChangedByOthers() bool {
+	s, self := l.state, goroutine()
+	if len(s.writers) == 0 {
+		return slices.ContainsFunc(s.locks, func(one *lock) bool { return one.holder != nobody && one.holder != self })
+	}
+	return slices.ContainsFunc(s.writers, func(writer uint64) bool {
+		return writer != self && (s.holdsLock(writer) || rec.isPaused[writer] || rec.waitsForLock[writer])
+	})
+}
+
+// Assigning is called before an assignment through a pointer or a slice, which may change any field.
+func (Calls) Assigning() {
+	record(func() {
+		for _, l := range writtenLives() {
+			if l.state != nil {
+				l.state.refresh()
+			}
+		}
+	})
+}
+
+// Assigned is called after each assignment to a field, with the names on its left: ".term.votedFor.", or "*" for any.
+// The statement begins that many line breaks above the call.
+func (Calls) Assigned(selectors string, breaks int) {
+	record(func() {
+		for _, l := range writtenLives() {
+			if l.state != nil {
+				l.assigned(selectors, breaks)
+			} else if !l.isKilled && l == ownLife() {
+				l.noteAssignmentInMake(selectors, breaks)
+			}
+		}
+	})
+}
+
+// writtenLives has those that the running goroutine may have written to. A timer's goroutine does not know its life.
+func writtenLives() []*life {
+	if id := *tag(); id != 0 {
+		return rec.lives[id-1 : id]
+	}
+	return rec.living
+}
+
+func (l *life) observeAtUnlock() {
+	s := l.state
+	// An event loop may take a lock for a detail in the middle of a job. That lock does not end the job's changes.
+	if slices.Contains(s.unlockedWriters, goroutine()) || l.isBeingChangedByOthers() {
+		return
+	}
+	if !s.refresh() {
+		l.forgetChanges()
+	} else if !s.isOnlyCut {
+		l.reportState(here())
+	}
+	l.reportFields(here)
+}
+
+// observeBeforeMessage comes before each call, each reply, and each message on applyCh.
+func (l *life) observeBeforeMessage(at *place) {
+	observeFinishedJobs()
+	switch {
+	case l.state == nil || !l.state.refresh():
+	case l.isBeingChangedByOthers():
+		l.openGap()
+	default:
+		l.reportState(at)
+		l.reportFields(nil)
+	}
+}
+
+// observeFinishedJobs reports what other goroutines have changed without a lock, and fills the gaps that are overdue.
+func observeFinishedJobs() {
+	for nth := len(rec.changed) - 1; nth >= 0; nth-- {
+		if l := rec.changed[nth]; !slices.Contains(l.state.writers, goroutine()) && !l.isBeingChangedByOthers() {
+			l.observeNow()
+		}
+	}
+	for len(rec.gaps) > 0 && now() > rec.gaps[0].at+longestGap {
+		rec.gaps[0].life.observeNow()
+	}
+}
+
+func (l *life) observeNow() {
+	if l.state.refresh() {
+		l.reportState(nil)
+		l.reportFields(nil)
+	} else {
+		l.forgetChanges()
+	}
+}

@@ -1,0 +1,344 @@
+//go:build go1.21
+
+package recorder
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"playground/host"
+	"playground/inspect"
+)
+
+// This file follows each RPC through labrpc. Within one process, a request is known by the channel for its reply. From 2026
+// it also crosses a socket before and after the network. There it is known by its bytes.
+
+type rpcs struct {
+	lastCall int
+	// The calls that have not returned, by the goroutine that waits for them and by their channel.
+	callOfGoroutine map[uint64]*call
+	callOfChannel   map[any]*call
+	// The calls that are in a socket, oldest first.
+	inSocket map[socketKey][]*call
+	// A number for each goroutine that has sent a request of a service.
+	clients map[uint64]int
+}
+
+func newRPCs() rpcs {
+	return rpcs{
+		callOfGoroutine: map[uint64]*call{},
+		callOfChannel:   map[any]*call{},
+		inSocket:        map[socketKey][]*call{},
+		clients:         map[uint64]int{},
+	}
+}
+
+// A socketKey has the end for the way to the network, and nil for the way from there to a server.
+type socketKey struct {
+	end    *end
+	method string
+	args   checksum
+}
+
+type call struct {
+	id  int
+	end *end
+	// The sender may be nil, unless one Raft calls another.
+	sender              *life
+	isOfRaft, isPreVote bool
+	// method includes the service: "Raft.AppendEntries".
+	method           string
+	channel          any
+	socket           socketKey
+	hasReply, isOver bool
+}
+
+func (c *call) shortMethod() string { return c.method[strings.LastIndexByte(c.method, '.')+1:] }
+
+// Calling is called at the start of ClientEnd.Call, and its result at the end.
+func (Calls) Calling(endName any, method string, args any) func(ok *bool) {
+	var c *call
+	record(func() {
+		via := rec.ends[endName]
+		if via == nil || via.server == nil {
+			return
+		}
+		isOfRaft := via.owner != nil && strings.HasPrefix(method, "Raft.")
+		if isOfRaft && via.owner.isKilled {
+			return
+		}
+		rec.lastCall++
+		c = &call{id: rec.lastCall, end: via, sender: ownLife(), isOfRaft: isOfRaft, method: method}
+		rec.callOfGoroutine[goroutine()] = c
+		if isOfRaft {
+			c.sender = via.owner
+			c.reportCall(reflect.ValueOf(args))
+		} else {
+			c.tellRequest(reflect.ValueOf(args))
+		}
+	})
+	return func(ok *bool) {
+		if c != nil {
+			record(func() { c.finish(*ok) })
+		}
+	}
+}
+
+func (c *call) reportCall(args reflect.Value) {
+	l, at := c.sender, here()
+	l.observeBeforeMessage(at)
+	// A pre-vote asks for votes in the term after the sender's own, whatever its fields are called.
+	if term, has := inspect.TermOfArgs(args); has && strings.Contains(c.method, "Vote") && l.state != nil && l.gap == nil {
+		c.isPreVote = l.state.Scalars[inspect.Term].IsFound() && term == l.state.values[inspect.Term]+1
+	}
+	l.reportMessage("call", bodyOf(args), "to", c.end.server.peer, "method", c.shortMethod(), "args", c.summary(args),
+		"place", l.number(at), "wire", "call "+strconv.Itoa(c.id))
+}
+
+func (c *call) summary(args reflect.Value) host.Raw {
+	lastCommand := func(item reflect.Value) string {
+		return c.sender.group.nameOfLastEntry(inspect.Dereferenced(args), item)
+	}
+	return inspect.Summary{IsPreVote: c.isPreVote, CommandIn: lastCommand}.Of(args)
+}
+
+// nameOfLastEntry is empty unless the name is certain.
+func (g *group) nameOfLastEntry(args, item reflect.Value) string {
+	held := inspect.CommandOf(item)
+	if !held.IsValid() || item.Kind() == reflect.Interface {
+		return ""
+	}
+	termField := inspect.TermInEntry(item.Type())
+	if termField < 0 {
+		return ""
+	}
+	last := entry{inspect.Integer(reflect.Indirect(item).Field(termField)), commandIn(held)}
+	if known := g.ofEntry[last]; len(known) == 1 {
+		return known[0].text
+	}
+	index, has := numberNamed(args, "prevlogind", "prevlogidx", "previndex", "prelogind")
+	for nth := 0; nth < args.NumField(); nth++ {
+		if entries := args.Field(nth); entries.Kind() == reflect.Slice && entries.Type().Elem() == item.Type() {
+			index += entries.Len()
+		}
+	}
+	if known := g.nearestName(last, index); has && known != nil && known.index == index {
+		return known.text
+	}
+	return ""
+}
+
+func (c *call) tellRequest(args reflect.Value) {
+	observeFinishedJobs()
+	self, target := goroutine(), c.end.server
+	if rec.clients[self] == 0 {
+		rec.clients[self] = len(rec.clients) + 1
+	}
+	fields := []any{"call", c.id, "method", c.method, "server", target.name, "client", rec.clients[self], "args", bodyOf(args)}
+	if target.group != nil {
+		fields = append(fields, "group", target.group.id, "peer", target.peer)
+	}
+	if at := here(); at != nil {
+		fields = append(fields, "line", host.Raw(at.lines[0]))
+	}
+	tell(c.sender, "request", fields...)
+}
+
+// Sending is called once a request has the channel for its reply.
+func (Calls) Sending(channel any) {
+	record(func() {
+		if c := rec.callOfGoroutine[goroutine()]; c != nil {
+			c.channel, rec.callOfChannel[channel] = channel, c
+		}
+	})
+}
+
+// Forwarding gets the bytes that a server's process sends to the tester, and returns them.
+func (Calls) Forwarding(args []byte) []byte {
+	record(func() {
+		if c := rec.callOfGoroutine[goroutine()]; c != nil {
+			c.enterSocket(socketKey{c.end, c.method, checksumOf(args)})
+		}
+	})
+	return args
+}
+
+func (c *call) enterSocket(key socketKey) {
+	c.socket, rec.inSocket[key] = key, append(rec.inSocket[key], c)
+}
+
+func (c *call) leaveSocket() {
+	rest := slices.DeleteFunc(rec.inSocket[c.socket], func(one *call) bool { return one == c })
+	if len(rest) == 0 {
+		delete(rec.inSocket, c.socket)
+	} else {
+		rec.inSocket[c.socket] = rest
+	}
+}
+
+// takeFromSocket returns the oldest such call that is for this server, or nil. A nil server stands for any.
+func takeFromSocket(key socketKey, target *server) *call {
+	for _, c := range rec.inSocket[key] {
+		if target == nil || c.end.server == target {
+			c.leaveSocket()
+			return c
+		}
+	}
+	return nil
+}
+
+// Routing is called when the network has looked up where a request goes.
+func (Calls) Routing(channel, endName any, method string, args []byte, isEnabled, hasServer bool) {
+	record(func() {
+		c := rec.callOfChannel[channel]
+		if via := rec.ends[endName]; c == nil && via != nil && len(rec.inSocket) > 0 {
+			if c = takeFromSocket(socketKey{via, method, checksumOf(args)}, nil); c != nil {
+				c.channel, rec.callOfChannel[channel] = channel, c
+			}
+		}
+		switch {
+		case c == nil:
+		case !hasServer:
+			c.lose("down")
+		case !isEnabled:
+			c.lose("disconnected")
+		}
+	})
+}
+
+// Delivering is called before the tester passes a request to a server's process, and its result afterward.
+func (Calls) Delivering(channel any, args []byte) func() {
+	var c *call
+	record(func() {
+		if c = rec.callOfChannel[channel]; c != nil {
+			c.enterSocket(socketKey{nil, c.method, checksumOf(args)})
+		}
+	})
+	return func() {
+		if c != nil {
+			record(c.leaveSocket)
+		}
+	}
+}
+
+func (c *call) lose(why string) {
+	what := "request"
+	if c.hasReply {
+		what = "reply"
+	}
+	if !c.isOver {
+		c.isOver = true
+		tell(c.sender, "lost", "call", c.id, "what", what, "why", why)
+	}
+}
+
+func (c *call) finish(ok bool) {
+	observeFinishedJobs()
+	delete(rec.callOfGoroutine, goroutine())
+	delete(rec.callOfChannel, c.channel)
+	c.leaveSocket()
+	switch {
+	case c.isOver:
+	case ok:
+		c.isOver = true
+		tell(c.sender, "returned", "call", c.id)
+	case c.end.server.isDeleted:
+		c.lose("down")
+	case !c.end.isEnabled:
+		c.lose("disconnected")
+	default:
+		c.lose("dropped")
+	}
+}
+
+// A Handler stands in for the function that labrpc calls by reflection.
+type Handler struct {
+	function reflect.Value
+	channel  any
+	method   string
+	args     []byte
+}
+
+func (Calls) Handler(function reflect.Value, channel any, method string, args []byte) Handler {
+	return Handler{function, channel, method, args}
+}
+
+// Call takes the receiver, the arguments and the reply.
+func (h Handler) Call(values []reflect.Value) []reflect.Value {
+	var open handling
+	record(func() { open.begin(h, values[0], values[1]) })
+	results := h.function.Call(values)
+	record(func() { open.finish(values[2]) })
+	return results
+}
+
+// A handling is one run of a handler. Its life is nil if no Raft is below the service, and its call is nil for the tester's
+// own RPCs.
+type handling struct {
+	visit
+	call      *call
+	firstLine *place
+	// For a Raft's RPC: the arguments before the handler could change them, their term, and the cuts of the log until then.
+	args       host.Raw
+	term, cuts int
+}
+
+func (h *handling) begin(handler Handler, receiver, args reflect.Value) {
+	observeFinishedJobs()
+	l := rec.byReceiver[addressOf(receiver)]
+	var target *server
+	if l != nil {
+		h.visit, target = l.beginVisit(), l.group.servers[l.peer]
+	}
+	if h.call = rec.callOfChannel[handler.channel]; h.call == nil && len(rec.inSocket) > 0 {
+		h.call = takeFromSocket(socketKey{nil, handler.method, checksumOf(handler.args)}, target)
+	}
+	if h.call == nil || h.call.isOfRaft && (l == nil || l.state == nil) {
+		h.call = nil
+		return
+	}
+	tell(l, "handle", "call", h.call.id)
+	if !h.call.isOfRaft {
+		return
+	}
+	// A stack holds the addresses after its calls.
+	h.firstLine = placeOfCallers([]uintptr{handler.function.Pointer() + 1})
+	h.args, h.cuts = h.call.summary(args), l.state.cuts
+	if received := l.noteSnapshotIn(args); received.index > 0 {
+		l.installs[goroutine()] = &install{snapshot: received}
+	}
+	if term, has := inspect.TermOfArgs(args); has && term > l.state.values[inspect.Term] {
+		h.term, l.ahead[goroutine()] = term, h
+	}
+}
+
+func (h *handling) finish(reply reflect.Value) {
+	isAlive := h.end()
+	c, l := h.call, h.life
+	switch {
+	case c == nil:
+	case !c.isOfRaft:
+		observeFinishedJobs()
+		c.hasReply = true
+		tell(l, "response", "call", c.id, "reply", bodyOf(reply))
+	case isAlive:
+		l.endInstall(h.firstLine)
+		l.observeBeforeMessage(nil)
+		delete(l.ahead, goroutine())
+		c.hasReply = true
+		summary := inspect.Summary{IsReply: true, CommandIn: func(reflect.Value) string { return "" }}.Of(reply)
+		l.reportMessage("reply", bodyOf(reply), "to", c.sender.peer, "method", c.shortMethod(), "args", h.args, "reply", summary,
+			"place", l.number(h.firstLine), "handled", list([]string{"true", strconv.FormatBool(l.state.cuts != h.cuts)}),
+			"wire", "reply "+strconv.Itoa(c.id))
+	}
+}
+
+// reportObeying comes before a state in which a handler has changed the log or the commit index, and left the term below
+// that of its request. The reply would come too late to explain what is wrong with that state.
+func (l *life) reportObeying() {
+	if h := l.ahead[l.state.logWriter]; h != nil && h.term > l.state.values[inspect.Term] {
+		l.reportEarly("obeys", "from", h.call.sender.peer, "method", h.call.shortMethod(), "args", h.args, "place", l.number(h.firstLine))
+	}
+}
