@@ -30,6 +30,7 @@ mod observer;
 mod packed;
 pub mod predicates;
 mod puzzle;
+mod recorded;
 mod replica;
 mod rest;
 mod room;

@@ -15,6 +15,8 @@ export interface ShownReport extends FullReport {
   cluster: string;
   /** What the bug has led to, and how the course's tests would show it. */
   notes: string[];
+  /** For a recorded test: whether the run links this bug to the test's failure. */
+  link?: string;
 }
 
 /** `files` must be the code in which the bug was found. Null if the schedule or its finding is damaged. */

@@ -8,6 +8,7 @@ mod in_tests_tests;
 pub mod kv;
 pub mod lab;
 pub mod rawnode;
+pub mod recorded;
 
 use std::ops::{Deref, DerefMut};
 

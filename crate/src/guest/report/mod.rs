@@ -9,6 +9,6 @@ pub mod full;
 pub mod key_value;
 mod ready;
 mod source;
-mod stalls;
+pub mod stalls;
 pub mod title;
 pub mod words;

@@ -50,11 +50,12 @@ export function bugText(
       leadColour: 'red',
       colour: 'bold',
     }) +
+      (report.link === undefined ? '' : terminal.paragraph(report.link, INDENTED)) +
       excerpts.map((excerpt) => excerptText(excerpt, printing)).join('') +
       terminal.paragraphs([...facts, ...waits], INDENTED),
     (rule === undefined ? '' : terminal.paragraph(rule, { ...INDENTED, colour: 'green' })) +
       terminal.paragraph(`More in the manual: ${manualLink(manual)}`, INDENTED),
-    terminal.paragraph(`What happened, with ${cluster}`, INDENTED) + told.join(''),
+    told.length > 0 ? terminal.paragraph(`What happened, with ${cluster}`, INDENTED) + told.join('') : '',
     logs ? logsText(logs, terminal) : '',
     terminal.paragraphs([...notes, ...(later.length > 0 ? followers : [])], INDENTED),
   ]

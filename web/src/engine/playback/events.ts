@@ -28,6 +28,8 @@ export interface Header {
   skips?: [at: number, length: number][];
   /** What keys hold before the first request: one value for all, or one for each. */
   initial?: InitialValues;
+  /** The explanation of a recorded `go test`. `share/recorded-test.ts` checks and reads it. */
+  test?: unknown;
 }
 
 /** "14:03:07.250": the wall clock at a time of the playback, if it has one. */

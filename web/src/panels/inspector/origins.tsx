@@ -4,10 +4,13 @@ import type { Player } from '../../engine/playback/player';
 import { rowOf } from '../../engine/playback/views';
 import { actions, playback } from '../../state/run';
 import { ms, placeName } from '../../ui/format';
+import { CodeLink } from '../recorded-test/code-link';
+import { shownTest } from '../recorded-test/shown';
 import { placeLink } from '../view';
 
-/** A link if the program is on the stage. A playback from a file has no code to open. */
+/** A link if the program is on the stage. Among playback files, only a recorded test has code to open. */
 export function OriginLink({ origin, alone = false }: { origin: Origin; alone?: boolean }) {
+  if (shownTest.value?.player === playback.value) return <CodeLink place={origin.place} alone={alone} />;
   const Link = playback.value?.can('act') === true ? placeLink.value : null;
   return Link ? <Link {...origin} alone={alone} /> : <span>{placeName(origin.place)}</span>;
 }

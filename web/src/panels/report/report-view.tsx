@@ -29,6 +29,7 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
   return (
     <div class="bug-report">
       <p class="bug-headline">{headline}</p>
+      {report.link === undefined ? null : <p class="bug-link">{report.link}</p>}
       {excerpts.map((excerpt, nth) => (
         <Source key={nth} excerpt={excerpt} linkTo={linkTo} />
       ))}
@@ -45,7 +46,7 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
           More in the manual
         </a>
       </p>
-      <h4>
+      <h4 hidden={events.length === 0}>
         What happened <small>{cluster}</small>
       </h4>
       <ol>

@@ -61,6 +61,10 @@ async function openAddress(isNew = true): Promise<void> {
   else if (isProgram(written)) await (await programs())?.openProgramLink(written);
   else if (isPuzzle(written)) openPuzzles({ show: 'link', fragment: written });
   else if (isServed(written)) (await programs())?.openServed(written.slice('#go.'.length));
+  else if (isServedTest(written))
+    await (
+      await fetched(() => import('../recorded-test/served'))
+    )?.openServedTest(written.slice('#test.'.length));
   else if (isLesson(written)) wantLesson(written.slice('#lesson.'.length));
   else if (isBundled(written))
     await (await fetched(() => import('./bundled-link')))?.openBundled(written.slice('#scenario.'.length));
@@ -95,6 +99,9 @@ const isProgram = (fragment: string): boolean => fragment.startsWith('#program.'
 /** `raft-playground open` makes such an address. */
 const isServed = (fragment: string): boolean => fragment.startsWith('#go.');
 
+/** So does `raft-playground test --open`. */
+const isServedTest = (fragment: string): boolean => fragment.startsWith('#test.');
+
 const isBundled = (fragment: string): boolean => fragment.startsWith('#scenario.');
 
 const isLesson = (fragment: string): boolean => fragment.startsWith('#lesson.');
@@ -109,7 +116,9 @@ function hasUnopenedLink(): boolean {
     hash !== written &&
     (isLink(hash) ||
       (!embedded &&
-        ([isCourse, isProgram, isPuzzle, isServed, isBundled, isLesson].some((is) => is(hash)) ||
+        ([isCourse, isProgram, isPuzzle, isServed, isServedTest, isBundled, isLesson].some((is) =>
+          is(hash),
+        ) ||
           PARTS.has(hash))))
   );
 }

@@ -8,6 +8,7 @@ import type { Opened } from '../../sources/sources';
 import type { Job, Outcome, SourceCalls } from '../../sources/worker';
 import { goTo } from '../../state/moment';
 import { tell } from '../../state/notices';
+import { fetched } from '../../state/parts';
 import { showPlayback } from '../../state/playback';
 import { playback, runsSeen, tellOfMoment, tellOfRun, transport } from '../../state/run';
 import { onDemand } from '../../ui/on-demand';
@@ -87,7 +88,9 @@ export async function openElsewhere(files: readonly File[]): Promise<void> {
 
 /** Shows a history, or a playback file. */
 export async function showOther(read: Playback, notes: string[] = []): Promise<void> {
-  await showPlayback(read);
+  const recorded =
+    read.header.test === undefined ? null : await fetched(() => import('../recorded-test/open'));
+  if (!(await recorded?.openRecordedTest(read))) await showPlayback(read);
   if (notes.length > 0) tellOfRun(notes.join(' '));
   if (read.header.members.length > 0) return;
   showBottomPanel('history');

@@ -36,11 +36,12 @@ mod tests;
 
 pub use settings::Lab;
 
-// The key-value service stands above the same Raft.
+// The key-value service stands above the same Raft, and a recorded test has the same reports.
 pub(super) use adapter::LabAdapter;
 pub(super) use deadlock::Blocked;
 pub(super) use gob::read_wire;
 pub(super) use profile::{Part, Profile};
 pub(super) use recovery::lack_of_progress;
-pub(super) use report::{PlaceId, Report, Slot};
+pub(super) use report::{PlaceId, Report, Slot, kind_of, number_of};
 pub(super) use schedules::{BRIEF_FAULTS_END_MS, FAULTS_END_MS, random};
+pub(super) use slowness::{Evidence as SlownessEvidence, Slowness};

@@ -1,0 +1,150 @@
+//! Reads a recording three times, so that it never has to be in memory.
+//!
+//! 1. The survey learns the variables of this Raft, and the period in which the test was waiting.
+//! 2. The check shows everything to the monitor, and chooses the findings to report.
+//! 3. The last pass keeps a journal for those findings, and makes the playback.
+
+use std::collections::BTreeMap;
+
+use crate::guest::protocols::lab::Profile;
+
+use super::culprits::{self, Culprit};
+use super::entries::EntryReader;
+use super::explanation::TestExplanation;
+use super::failure::{Symptom, TestFailure};
+use super::group::{Group, GroupSurvey, Wanted};
+use super::replay::{Plan, Replay};
+use super::waiting::{LONGEST_WAIT, Period};
+use crate::raft::Micros;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pass {
+    Survey,
+    Check,
+    Evidence,
+    Done,
+}
+
+pub struct Explainer {
+    /// None for a test that has passed.
+    failure: Option<TestFailure>,
+    makes_playback: bool,
+    pass: Pass,
+    plan: Plan,
+    reader: EntryReader,
+    replay: Replay,
+    culprits: Vec<Culprit>,
+}
+
+fn symptom_of(failure: Option<&TestFailure>) -> Symptom {
+    failure.map_or(Symptom::Other, TestFailure::symptom)
+}
+
+fn replay_for(plan: &Plan, failure: Option<&TestFailure>) -> Replay {
+    Replay::new(plan.clone(), symptom_of(failure), failure.and_then(TestFailure::topic))
+}
+
+/// All groups run the same code, so the one that has shown the most speaks for all.
+fn best_profile(replay: &Replay) -> Profile {
+    let at_end = |group: &Group| {
+        let baseline = group.lab.inspector.baseline_run.as_ref();
+        baseline.map(|baseline| baseline.profile()).or_else(|| group.learned_profile.clone())
+    };
+    let all = replay.early_profiles.values().cloned().chain(replay.groups.values().filter_map(at_end));
+    let worth = |profile: &Profile| {
+        profile.variables.len()
+            + usize::from(profile.sees_votes)
+            + usize::from(profile.sees_acceptances.is_some())
+    };
+    all.max_by_key(worth).unwrap_or_default()
+}
+
+impl Explainer {
+    pub fn new(failure: Option<TestFailure>, makes_playback: bool) -> Self {
+        let plan = Plan::default();
+        let replay = replay_for(&plan, failure.as_ref());
+        let reader = EntryReader::default();
+        Self { failure, makes_playback, pass: Pass::Survey, plan, reader, replay, culprits: Vec::new() }
+    }
+
+    /// Takes the next piece of the recording. Returns false if this pass needs no more.
+    pub fn read(&mut self, piece: &[u8]) -> bool {
+        let replay = &mut self.replay;
+        if self.pass == Pass::Done || replay.is_over() {
+            return false;
+        }
+        let read = self.reader.read(piece, |entry| {
+            replay.take(entry);
+            !replay.is_over()
+        });
+        if let Err(why) = read {
+            replay.stopped = Some(why);
+        }
+        !replay.is_over()
+    }
+
+    /// Returns whether the recording has to be read again from its start.
+    pub fn end_pass(&mut self) -> bool {
+        if self.pass == Pass::Done {
+            return false;
+        }
+        self.replay.end();
+        self.pass = match self.pass {
+            Pass::Survey => {
+                self.plan_check();
+                Pass::Check
+            }
+            Pass::Check => {
+                self.plan_evidence();
+                let has_work = self.makes_playback || !self.plan.wanted.is_empty();
+                if has_work { Pass::Evidence } else { Pass::Done }
+            }
+            Pass::Evidence | Pass::Done => Pass::Done,
+        };
+        if self.pass != Pass::Done {
+            self.reader = EntryReader::default();
+            self.replay = replay_for(&self.plan, self.failure.as_ref());
+        }
+        self.pass != Pass::Done
+    }
+
+    fn plan_check(&mut self) {
+        let (symptom, end) = (symptom_of(self.failure.as_ref()), self.replay.now);
+        self.plan.profile = Some(best_profile(&self.replay));
+        for (&id, group) in &self.replay.groups {
+            let from = group.waiting.start_of_wait(&symptom, end);
+            let quiet_from = from.max(group.disturbed).max(Micros(end.0.saturating_sub(LONGEST_WAIT.0)));
+            let period = Period { from, quiet_from, to: end, connected: group.connected };
+            let period = self.replay.has_failed.then_some(period);
+            self.plan.surveys.insert(id, GroupSurvey { period, ..group.survey });
+        }
+    }
+
+    fn plan_evidence(&mut self) {
+        self.culprits = culprits::choose(&self.replay, self.failure.as_ref());
+        let mut important_lines = vec![self.replay.line];
+        for Culprit { group, finding, consequence, .. } in &self.culprits {
+            let Some((id, group)) = group.and_then(|id| self.replay.groups.get_key_value(&id)) else {
+                continue;
+            };
+            let seen = group.findings.all.iter().find(|seen| seen.finding == *finding);
+            important_lines.extend(seen.map(|seen| seen.line));
+            let (finding, consequence) = (finding.clone(), consequence.clone());
+            let wanted = Wanted { finding, consequence, is_found: false, evidence: None };
+            self.plan.wanted.entry(*id).or_default().push(wanted);
+        }
+        if self.makes_playback {
+            self.plan.important_lines = important_lines;
+        }
+    }
+
+    /// Call this once, after the last pass. `files` has the code by the names in the recording's places.
+    pub fn explanation(&mut self, files: &BTreeMap<String, String>) -> TestExplanation {
+        TestExplanation::new(&mut self.replay, &self.culprits, self.failure.as_ref(), files)
+    }
+
+    /// The events of the nth group as JSON lines. Each can be taken once, after [`Self::explanation`].
+    pub fn take_playback(&mut self, nth: usize) -> String {
+        self.replay.groups.values_mut().nth(nth).and_then(|group| group.playback.take()).unwrap_or_default()
+    }
+}

@@ -1,0 +1,350 @@
+//! The explanation of one recorded test, as the command line and the page show it.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use crate::guest::engine::message::Names;
+use crate::guest::engine::playback::ProgramEvent;
+use crate::guest::observe::sight::Need;
+use crate::guest::report::actions::ActionLine;
+use crate::guest::report::findings::FindingReport;
+use crate::guest::report::full::{FullReport, StoredBug};
+use crate::guest::report::words::{list, seconds};
+use crate::guest::rules::list::RULES;
+use crate::raft::Micros;
+use crate::scenario::written;
+
+use super::culprits::Culprit;
+use super::failure::{FailureKind, Symptom, TestFailure};
+use super::group::Group;
+use super::replay::Replay;
+use super::service_calls::ServiceCallList;
+
+/// A report lists this many of the tester's actions before the bug, and this many before its consequence.
+const MOST_ACTIONS: usize = 8;
+const MOST_LATER_ACTIONS: usize = 4;
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct TestExplanation {
+    /// The most likely cause comes first.
+    pub reports: Vec<TestReport>,
+    /// Whether Raft kept its rules, and where the time went.
+    pub summary: Vec<String>,
+    pub groups: Vec<GroupResult>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub service_calls: Option<ServiceCallList>,
+    pub not_checked: Vec<String>,
+    /// When the test failed or the recording ended, in µs.
+    pub end: u64,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct TestReport {
+    /// An index into `groups`, if the group is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<usize>,
+    /// In µs.
+    pub at: u64,
+    /// Whether the run shows that this has led to the failure.
+    pub is_linked: bool,
+    /// Why we think so, or that we do not know.
+    pub link: String,
+    pub report: FullReport,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct GroupResult {
+    /// Such as "group 100".
+    pub name: String,
+    pub members: Vec<String>,
+    pub clients: Vec<String>,
+    /// The first finding of each kind.
+    pub findings: Vec<FindingReport>,
+}
+
+/// What [`StoredBug`] reads.
+#[derive(Serialize)]
+struct Stored<'a> {
+    fault: Worded,
+    harm: Option<FindingReport>,
+    evidence: Option<&'a str>,
+    files: &'a BTreeMap<String, String>,
+}
+
+/// A finding whose title need not be one of the search's.
+struct Worded {
+    finding: FindingReport,
+    title: &'static str,
+}
+
+impl Serialize for Worded {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut fields = serde_json::to_value(&self.finding).map_err(serde::ser::Error::custom)?;
+        fields["name"] = self.title.into();
+        fields.serialize(serializer)
+    }
+}
+
+fn worded(culprit: &Culprit, failure: Option<&TestFailure>, names: &Names) -> Worded {
+    let mut finding = culprit.finding.report(names);
+    let mut title = finding.name.text();
+    if let Some((own_title, text)) = &culprit.words {
+        (title, finding.text) = (own_title, text.clone());
+    }
+    if let Some(race) = failure.filter(|failure| failure.kind == FailureKind::Race && culprit.group.is_none())
+    {
+        finding.also.clone_from(&race.also);
+    }
+    Worded { finding, title }
+}
+
+/// The last actions before the bug, and the last ones before its consequence.
+fn actions_around(culprit: &Culprit, all: &[ActionLine]) -> Vec<ActionLine> {
+    let count_until = |at: Micros| all.iter().take_while(|action| action.at <= at.0).count();
+    let before = count_until(culprit.finding.at);
+    let end = culprit.consequence.as_ref().map_or(before, |later| count_until(later.at).max(before));
+    let first = before.saturating_sub(MOST_ACTIONS);
+    let resumed = end.saturating_sub(MOST_LATER_ACTIONS).max(before);
+    let line = |nth: usize| {
+        let left_out = match nth {
+            _ if nth == first && nth < before => first,
+            _ if nth == resumed => resumed - before,
+            _ => 0,
+        };
+        let ActionLine { at, text } = &all[nth];
+        let text = match left_out {
+            0 => text.clone(),
+            1 => format!("{text} (One earlier action of the test is left out.)"),
+            _ => format!("{text} ({left_out} earlier actions of the test are left out.)"),
+        };
+        ActionLine { at: *at, text }
+    };
+    (first..before).chain(resumed..end).map(line).collect()
+}
+
+fn report(
+    culprit: &Culprit,
+    replay: &mut Replay,
+    failure: Option<&TestFailure>,
+    files: &BTreeMap<String, String>,
+) -> Option<TestReport> {
+    let position = replay.groups.keys().position(|id| Some(*id) == culprit.group);
+    let mut group = culprit.group.and_then(|id| replay.groups.get_mut(&id));
+    let no_names = Names { replicas: Vec::new(), clients: Vec::new() };
+    let names = group.as_ref().map_or(no_names, |group| group.observer.names.clone());
+    let fault = worded(culprit, failure, &names);
+    let harm = culprit.consequence.as_ref().map(|finding| finding.report(&names));
+
+    if let Some(group) = &mut group {
+        let violation = |title: &str, finding: &FindingReport| ProgramEvent::Violation {
+            at: finding.at,
+            name: title.into(),
+            members: finding.replica.iter().cloned().collect(),
+            text: finding.text.clone(),
+            place: finding.place.clone(),
+        };
+        group.show(|_| violation(fault.title, &fault.finding));
+        harm.iter().for_each(|harm| group.show(|_| violation(harm.name.text(), harm)));
+    }
+    let has_own_title = fault.title != fault.finding.name.text();
+    let wanted =
+        group.as_ref().and_then(|group| group.wanted.iter().find(|one| one.finding == culprit.finding));
+    let stored = Stored { fault, harm, evidence: wanted.and_then(|one| one.evidence.as_deref()), files };
+    let bug: StoredBug = serde_json::from_str(&written(&stored)).ok()?;
+    let actions = group.as_ref().map(|group| actions_around(culprit, &group.actions));
+    let mut report = bug.report(actions.unwrap_or_default());
+    if culprit.group.is_none() && !replay.has_failed {
+        // Not even the time of this failure is known.
+        report.events.clear();
+    }
+    if has_own_title {
+        report.manual = "go-test.html#why-did-it-fail".into();
+    }
+    let (at, link) = (culprit.finding.at.0, culprit.link.clone());
+    Some(TestReport { group: position, at, is_linked: culprit.is_linked, link, report })
+}
+
+fn rules_sentence(replay: &Replay) -> Option<String> {
+    let all = Vec::from_iter(replay.groups.values());
+    let broken =
+        Vec::from_iter(all.iter().filter(|group| !group.findings.all.is_empty()).map(|group| group.name()));
+    let advice =
+        if replay.has_service && replay.has_failed { " Look at your service and clerk first." } else { "" };
+    Some(match (all.len(), broken.len()) {
+        (0, _) => return None,
+        (1, 0) => format!("Raft kept all the rules that were checked.{advice}"),
+        (groups, 0) => format!("Raft kept all the rules that were checked, in all {groups} groups.{advice}"),
+        (1, _) if replay.has_service => {
+            "Raft broke its rules, so fix Raft before you look at the service.".into()
+        }
+        (1, _) => return None,
+        (groups, _) => format!(
+            "Raft broke its rules in {}, out of {groups} groups. Fix Raft before you look at the service.",
+            list(broken)
+        ),
+    })
+}
+
+fn summary(replay: &Replay, failure: Option<&TestFailure>, culprits: &[Culprit]) -> Vec<String> {
+    let mut all = Vec::from_iter(rules_sentence(replay));
+    let Some(failure) = failure.filter(|_| replay.has_failed) else { return all };
+    let symptom = failure.symptom();
+    let waits = matches!(
+        symptom,
+        Symptom::NoAgreement { .. } | Symptom::NoLeader | Symptom::TooSlow | Symptom::Unfinished
+    );
+    for group in replay.groups.values() {
+        let of_group = |text: String| {
+            if replay.groups.len() > 1 { format!("In {}: {text}", group.name()) } else { text }
+        };
+        if waits {
+            all.extend(group.waiting.sentence().map(of_group));
+        }
+        if let Symptom::NoAgreement { command: Some(_) } = symptom {
+            all.extend(group.waiting.sentence_about_command(&group.observer).map(of_group));
+        }
+        if let (FailureKind::Panic, Some((peer, index))) = (failure.kind, group.in_snapshot) {
+            let saved = group.observer.monitor.services.of_replicas[peer.index()].saved;
+            let peer = group.observer.names.of(peer);
+            all.push(of_group(format!(
+                "The service had called Snapshot({index}) on {peer}, whose last saved snapshot had index {saved}."
+            )));
+        }
+    }
+    if let (Symptom::CommandsDiffer { index } | Symptom::OutOfOrder { index, .. }, Some((at, peer, applied))) =
+        (&symptom, replay.late_apply)
+        && *index == applied
+    {
+        all.push(format!(
+            "An instance of Peer {} sent index {index} on applyCh at {}, after the test had killed it. This tester still checks such messages.",
+            peer.0,
+            seconds(at)
+        ));
+    }
+    if culprits.is_empty() {
+        all.push("Nothing that was checked explains the test's message.".into());
+    }
+    all
+}
+
+fn unchecked_rules(group: &Group) -> Vec<String> {
+    let sight = &group.observer.monitor.sight;
+    let mut by_reason = BTreeMap::<&str, Vec<&str>>::new();
+    for rule in RULES.iter().filter(|rule| rule.applies(sight)) {
+        if let Some(why) = rule.why_off(sight) {
+            by_reason.entry(why).or_default().push(rule.title);
+        }
+    }
+    // The search learns the variables from a run of its own, but here the test's run has to do.
+    let sentence = |(why, titles): (&str, Vec<&str>)| {
+        format!(
+            "These rules, because {}: {}.",
+            why.replace("the baseline run", "this run"),
+            titles.join("; ")
+        )
+    };
+    by_reason.into_iter().map(sentence).collect()
+}
+
+fn not_checked(replay: &Replay, failure: Option<&TestFailure>) -> Vec<String> {
+    let Some(first) = replay.groups.values().next() else {
+        return vec![match (failure.map(|failure| failure.kind), &replay.stopped) {
+            (Some(FailureKind::Race), _) => {
+                "Raft's rules, because the run could not be recorded without the race detector.".into()
+            }
+            (_, Some(why)) => format!("Raft's rules, because the recording cannot be read: {why}."),
+            _ => "Raft's rules, because the recording has no Raft.".into(),
+        }];
+    };
+    let mut all = Vec::new();
+    let end = seconds(replay.now);
+    if let Some(why) = &replay.stopped {
+        all.push(format!("Everything after {end}, where the recording ends ({why})."));
+    } else if !replay.has_failed && failure.is_some_and(|failure| failure.kind != FailureKind::Race) {
+        all.push(format!("Everything after {end}: the recording ends before the failure."));
+    }
+    all.extend(unchecked_rules(first));
+    let groups = || replay.groups.values();
+    if let Some(at) = replay.logs_given_up {
+        all.push(format!(
+            "The rules of logs and commits after {}, because the logs became too long.",
+            seconds(at)
+        ));
+    } else if groups().any(|group| group.survey.has_unknown_snapshots) {
+        all.push(
+            "The rules of logs, commits and snapshots, because the index of a snapshot could not be told."
+                .into(),
+        );
+    } else if groups().any(|group| group.observer.monitor.sight.has_lost(Need::LOG)) {
+        all.push(
+            "The rules of logs and commits after a snapshot, because the log could not be followed past it."
+                .into(),
+        );
+    }
+    if groups().any(|group| group.is_journal_cut) {
+        all.push(
+            "The report lists only recent events, because the run is long. The rules saw all of it.".into(),
+        );
+    }
+    if replay.has_service {
+        all.push("The logic of your service and clerk. Only the test's own checks cover that.".into());
+    }
+    if groups().any(|group| group.has_crashed) {
+        all.push("What an instance did after the test had killed it.".into());
+    }
+    all
+}
+
+impl TestExplanation {
+    /// Also adds the reports and the test's message to the playbacks.
+    pub(super) fn new(
+        replay: &mut Replay,
+        culprits: &[Culprit],
+        failure: Option<&TestFailure>,
+        files: &BTreeMap<String, String>,
+    ) -> Self {
+        let reports = culprits.iter().filter_map(|culprit| report(culprit, replay, failure, files)).collect();
+        let end = replay.now.0;
+        if let Some(failure) = failure.filter(|_| replay.has_failed) {
+            for group in replay.groups.values_mut() {
+                let (name, text) = ("The test fails".into(), failure.message.clone());
+                group.show(|_| ProgramEvent::Violation {
+                    at: end,
+                    name,
+                    members: Vec::new(),
+                    text,
+                    place: None,
+                });
+            }
+        }
+        let result = |group: &Group| {
+            let names = &group.observer.names;
+            let firsts = group.findings.first_of_each_kind();
+            GroupResult {
+                name: group.name(),
+                members: names.replicas.clone(),
+                clients: if replay.has_service { names.clients.clone() } else { Vec::new() },
+                findings: firsts.iter().map(|seen| seen.finding.report(names)).collect(),
+            }
+        };
+        Self {
+            reports,
+            summary: summary(replay, failure, culprits),
+            groups: replay.groups.values().map(result).collect(),
+            service_calls: replay
+                .service_calls
+                .as_ref()
+                .filter(|_| replay.has_service)
+                .map(|calls| calls.list()),
+            not_checked: not_checked(replay, failure),
+            end,
+        }
+    }
+}

@@ -1,0 +1,231 @@
+//! The findings of one group, and the link between a broken rule and the test's message.
+//!
+//! A link takes three things. The monitor has seen what the test reports, at the same index or term. The rule broke before
+//! that. And a chain of findings leads from one to the other, in which neighbors share an entry or an election.
+
+use std::mem::discriminant;
+use std::ops::RangeInclusive;
+
+use crate::guest::engine::message::Names;
+use crate::guest::rules::bugs::{self, Bug};
+use crate::guest::rules::finding::{Finding, Kind};
+use crate::guest::rules::monitor::Monitor;
+use crate::raft::NodeId;
+use crate::sim::Address;
+
+use super::failure::Symptom;
+
+/// Of each kind, we keep the first findings and the latest ones.
+const FIRST_KEPT: usize = 50;
+const MOST_KEPT: usize = 200;
+
+pub struct Seen {
+    pub finding: Finding,
+    /// The number of the recording's line.
+    pub line: u64,
+    /// The log indexes that it affects.
+    pub entries: Option<RangeInclusive<usize>>,
+    /// The terms whose elections it affects.
+    elections: Option<RangeInclusive<i64>>,
+    /// The term that the peer was in.
+    pub term: Option<i64>,
+    /// The terms of all entries that stood at its first index at that time.
+    terms_of_entries: Vec<i64>,
+}
+
+/// What two findings have in common.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shared {
+    Entry(usize),
+    Election(i64),
+    Peer(NodeId),
+}
+
+impl Shared {
+    pub fn words(self, names: &Names) -> String {
+        match self {
+            Self::Entry(entry) => format!("entry {entry}"),
+            Self::Election(term) => format!("the election of term {term}"),
+            Self::Peer(peer) => format!("the snapshot of {}", names.of(peer)),
+        }
+    }
+}
+
+/// `length` is the longest that the peer's log was just before or after the finding.
+fn entries_of(kind: &Kind, length: usize, length_now: usize) -> Option<RangeInclusive<usize>> {
+    Some(match *kind {
+        Kind::RemovedWithoutConflict { entry }
+        | Kind::LogForgotten { entry }
+        | Kind::LeaderOverwrites { entry, .. }
+        | Kind::CommittedLost { entry, .. }
+        | Kind::CommittedOverwritten { entry }
+        | Kind::KeptAfterConflict { index: entry } => entry..=length.max(entry),
+        Kind::AcceptedAfterConflict { entry, conflict } => conflict..=length.max(entry),
+        Kind::Misplaced { entry, at } => entry.min(at)..=length.max(entry),
+        Kind::FalseAcknowledgement { entry, .. } => entry.min(length_now + 1)..=entry,
+        Kind::CommitWithoutMajority { entry, .. }
+        | Kind::CommitOfOldTerm { entry, .. }
+        | Kind::CommitPastMatch { entry, .. }
+        | Kind::CommittedDiffers { entry, .. } => entry..=entry,
+        Kind::AppliedWithoutMajority { index, .. } | Kind::ApplyDiffers { index, .. } => {
+            let entry = usize::try_from(index).ok()?;
+            entry..=entry
+        }
+        _ => return None,
+    })
+}
+
+fn elections_of(kind: &Kind, own_term: Option<i64>) -> Option<RangeInclusive<i64>> {
+    Some(match *kind {
+        Kind::SecondVote { term, .. }
+        | Kind::NoMajority { term, .. }
+        | Kind::StaysLeader { term, .. }
+        | Kind::SendsWithoutWinning { term, .. }
+        | Kind::NoStepDown { term, .. }
+        | Kind::TermNotAdopted { term, .. }
+        | Kind::VoteWithoutTerm { term, .. }
+        | Kind::VoteForgotten { term, .. }
+        | Kind::TwoLeaders { term, .. } => term..=term,
+        Kind::TermForgotten { term: from, now: to } | Kind::TermFalls { from, to } => {
+            to.saturating_add(1)..=from
+        }
+        Kind::VoteForOlderLog { .. } => own_term?..=own_term?,
+        _ => return None,
+    })
+}
+
+impl Seen {
+    /// `length_before` is the length of the peer's log before the finding's step, or at its last crash.
+    pub fn new(finding: Finding, line: u64, length_before: usize, monitor: &Monitor, names: &Names) -> Self {
+        let own = match finding.process {
+            Some(Address::Replica(peer)) => Some(monitor.state(peer)),
+            _ => None,
+        };
+        let (term, length_now) = own.map_or((None, 0), |state| (state.term, state.log.len()));
+        let states = || names.all().iter().map(|peer| monitor.state(peer));
+        let length = match finding.kind {
+            // The new leader lacks every committed entry from this one on.
+            Kind::CommittedLost { .. } => states().map(|state| state.commit).max().unwrap_or_default(),
+            _ => length_before.max(length_now),
+        };
+        let entries = entries_of(&finding.kind, length, length_now);
+        let first = entries.as_ref().and_then(|entries| entries.start().checked_sub(1));
+        let terms_of_entries = states().filter_map(|state| state.log.get(first?)?.term).collect();
+        Self { elections: elections_of(&finding.kind, term), finding, line, entries, term, terms_of_entries }
+    }
+
+    /// What this finding has in common with a later one that it can have led to.
+    fn shares_with(&self, later: &Self) -> Option<Shared> {
+        if let Kind::ApplyOutOfOrder { .. } | Kind::WrongSnapshot { .. } = later.finding.kind {
+            // Even a damaged log is applied in order, so only a lost snapshot excuses the applier.
+            let Some(Address::Replica(peer)) = later.finding.process else { return None };
+            let is_lost = matches!(self.finding.kind, Kind::SnapshotLost { .. });
+            return (is_lost && self.finding.process == later.finding.process).then_some(Shared::Peer(peer));
+        }
+        if let (Some(own), Some(other)) = (&self.entries, &later.entries) {
+            let first = *own.start().max(other.start());
+            if own.contains(&first) && other.contains(&first) {
+                return Some(Shared::Entry(first));
+            }
+        }
+        let elections = self.elections.as_ref()?;
+        let terms = match &later.elections {
+            Some(terms) => vec![*terms.start(), *terms.end()],
+            None => later.term.into_iter().chain(later.terms_of_entries.iter().copied()).collect(),
+        };
+        terms.into_iter().find(|term| elections.contains(term)).map(Shared::Election)
+    }
+
+    /// Whether this is what the test has reported.
+    pub fn matches(&self, symptom: &Symptom) -> bool {
+        match (symptom, &self.finding.kind) {
+            (Symptom::TwoLeaders { term }, Kind::TwoLeaders { term: own, .. }) => term == own,
+            (Symptom::CommandsDiffer { index }, Kind::ApplyDiffers { index: own, .. }) => index == own,
+            (Symptom::OutOfOrder { server, index }, Kind::ApplyOutOfOrder { index: own, .. }) => {
+                let is_server = |peer: NodeId| i64::from(peer.0) == *server;
+                index == own
+                    && matches!(self.finding.process, Some(Address::Replica(peer)) if is_server(peer))
+            }
+            (Symptom::BadSnapshot, Kind::WrongSnapshot { .. })
+            | (Symptom::CommitWithoutMajority, Kind::AppliedWithoutMajority { .. }) => true,
+            _ => false,
+        }
+    }
+}
+
+#[derive(Default)]
+pub struct Findings {
+    /// In the order of time.
+    pub all: Vec<Seen>,
+}
+
+impl Findings {
+    pub fn add(&mut self, seen: Seen, symptom: &Symptom) {
+        let is_alike = |known: &Seen| discriminant(&known.finding.kind) == discriminant(&seen.finding.kind);
+        let alike = Vec::from_iter((0..self.all.len()).filter(|&nth| is_alike(&self.all[nth])));
+        // A false leader breaks its rule again with every heartbeat.
+        let is_same =
+            |known: &Finding| known.process == seen.finding.process && known.kind == seen.finding.kind;
+        if !seen.matches(symptom) && alike.iter().any(|&nth| is_same(&self.all[nth].finding)) {
+            return;
+        }
+        if alike.len() >= MOST_KEPT {
+            let failing_entry = match *symptom {
+                Symptom::CommandsDiffer { index } => usize::try_from(index).ok(),
+                _ => None,
+            };
+            let matters = |known: &Seen| {
+                known.entries.as_ref().zip(failing_entry).is_some_and(|(all, entry)| all.contains(&entry))
+            };
+            let unneeded = alike[FIRST_KEPT..].iter().find(|&&nth| !matters(&self.all[nth]));
+            self.all.remove(*unneeded.unwrap_or(&alike[FIRST_KEPT]));
+        }
+        self.all.push(seen);
+    }
+
+    /// The position of the finding that the test has reported too.
+    pub fn reported(&self, symptom: &Symptom) -> Option<usize> {
+        match symptom {
+            // Two leaders last until the test looks. Any other symptom ends the test at once.
+            Symptom::TwoLeaders { .. } => self.all.iter().position(|seen| seen.matches(symptom)),
+            _ => self.all.iter().rposition(|seen| seen.matches(symptom)),
+        }
+    }
+
+    /// The earliest broken rule from which a chain leads to the finding at this position.
+    pub fn cause_of(&self, position: usize) -> Option<(&Seen, Shared)> {
+        let mut chain = vec![&self.all[position]];
+        let mut cause = None;
+        for earlier in self.all[..position].iter().rev() {
+            let Some(shared) = chain.iter().find_map(|later| earlier.shares_with(later)) else { continue };
+            chain.push(earlier);
+            if earlier.finding.kind.is_cause() {
+                cause = Some((earlier, shared));
+            }
+        }
+        cause
+    }
+
+    /// The first finding of each kind.
+    pub fn first_of_each_kind(&self) -> Vec<&Seen> {
+        let mut firsts: Vec<&Seen> = Vec::new();
+        for seen in &self.all {
+            if firsts
+                .iter()
+                .all(|first| discriminant(&first.finding.kind) != discriminant(&seen.finding.kind))
+            {
+                firsts.push(seen);
+            }
+        }
+        firsts
+    }
+
+    /// The bugs as the search sorts them: a finding that an earlier one can explain is no bug of its own.
+    pub fn bugs(&self) -> Vec<Bug> {
+        let mut all = Vec::new();
+        for seen in self.first_of_each_kind() {
+            bugs::add(&mut all, seen.finding.clone());
+        }
+        all
+    }
+}

@@ -1,0 +1,34 @@
+//! Explains why a test of MIT's lab has failed, from a recording of that run. `web/src/guests/go/recorder` writes it.
+//!
+//! The student's own tester made the faults, so there is no `Run` and no schedule. The recording has the lab's reports,
+//! and each Raft group gets its own inspector and monitor.
+//!
+//! - [`entries`]: the recording's format, read in pieces.
+//! - [`failure`]: what the test's message says.
+//! - [`replay`], [`group`], [`network`]: one pass over the recording.
+//! - [`findings`]: the rules that broke, and which of them led to the test's message.
+//! - [`waiting`], [`locks`]: what the peers did while the test waited, and the locks that were never released.
+//! - [`service_calls`]: the RPCs on the key or shard that the message names.
+//! - [`culprits`], [`explanation`]: what is reported, in which order, and what was not checked.
+//! - [`window`]: keeps the journal and the playback within their limits.
+//! - [`explainer`]: the three passes.
+
+mod culprits;
+mod entries;
+mod explainer;
+mod explanation;
+mod failure;
+mod findings;
+mod group;
+mod locks;
+mod network;
+mod replay;
+mod service_calls;
+#[cfg(test)]
+mod tests;
+mod waiting;
+mod window;
+
+pub use explainer::Explainer;
+pub use explanation::TestExplanation;
+pub use failure::TestFailure;

@@ -1,0 +1,46 @@
+//! Explains a recorded `go test`. `web/src/cli/test/explain` reads the file.
+
+use std::collections::BTreeMap;
+
+use tsify::Ts;
+use wasm_bindgen::prelude::*;
+
+use crate::guest::protocols::recorded::{Explainer, TestExplanation, TestFailure};
+
+use super::convert::{bad, internal, shown};
+
+/// Takes a recording in pieces, in several passes.
+#[wasm_bindgen]
+pub struct RecordedTest(Explainer);
+
+#[wasm_bindgen]
+impl RecordedTest {
+    /// Without a failure, the test has passed.
+    #[wasm_bindgen(constructor)]
+    pub fn new(failure: Option<Ts<TestFailure>>, makes_playback: bool) -> Result<Self, JsValue> {
+        let failure = failure.map(|failure| internal(&failure)).transpose()?;
+        Ok(Self(Explainer::new(failure, makes_playback)))
+    }
+
+    /// Returns false if this pass needs no more pieces.
+    pub fn read(&mut self, piece: &[u8]) -> bool {
+        self.0.read(piece)
+    }
+
+    /// Returns whether the recording has to be read again from its start.
+    pub fn end_pass(&mut self) -> bool {
+        self.0.end_pass()
+    }
+
+    /// `files` is a JSON object with the text of each source file.
+    pub fn explanation(&mut self, files: &str) -> Result<Ts<TestExplanation>, JsValue> {
+        let files: BTreeMap<String, String> =
+            serde_json::from_str(files).map_err(|why| bad("files", why.to_string()))?;
+        shown(&self.0.explanation(&files))
+    }
+
+    /// The playback events of the nth group, as JSON lines.
+    pub fn take_playback(&mut self, nth: usize) -> String {
+        self.0.take_playback(nth)
+    }
+}

@@ -1,0 +1,141 @@
+/** Records one run of a test of MIT's lab, and says why it has failed. */
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join, normalize } from 'node:path';
+import type { TestExplanation, TestFailure } from '../../../engine/pkg/raft_playground.js';
+import { linesOfRecordedTest, type RecordedTest } from '../../../share/recorded-test';
+import { loadCore } from '../../core';
+import { reading, writeText } from '../../files';
+import type { Workspace } from '../../go/workspace';
+import { shortPath } from '../../search/paths';
+import type { Terminal } from '../../terminal';
+import type { BuildOptions, RunRequest, TestBinary, TestRun } from '../engine/types';
+import { buildRecorded } from '../record';
+import { analyze, type Analysis } from './analyze';
+import { failureOf } from './failure';
+import { serveRun, type SiteValues } from './open';
+import { explanationText } from './text';
+
+export interface ExplainRequest {
+  folder: string;
+  workspace: Workspace;
+  build: Pick<BuildOptions, 'debug' | 'race' | 'wasm'>;
+  request: RunRequest;
+  /** The run as it was without the recorder. */
+  run: TestRun;
+  /** The test's own message, which the caller prints. Empty if the test has passed. */
+  message: string;
+  terminal: Terminal;
+  /** The file for the page. */
+  out?: string | undefined;
+  open: boolean;
+  site?: SiteValues;
+}
+
+/** What `--json` has under "explanation". */
+export type ExplanationJson = { test: string; seed: number } & (
+  | ({ result: 'explained' } & TestExplanation)
+  | { result: 'not explained'; reason: string }
+);
+
+export interface Explained {
+  /** Empty for a package that is not one of MIT's labs, unless its run was to be shown. */
+  text: string;
+  json?: ExplanationJson;
+  /** Shows the run on the page. It does not need the workspace. */
+  serve?: () => Promise<void>;
+}
+
+export async function explainFailure(explain: ExplainRequest): Promise<Explained> {
+  const { folder, workspace, build, request, run, message, terminal, out, open } = explain;
+  const { test, seed } = request;
+  const wantsPlayback = open || out !== undefined;
+  const notExplained = (reason: string): Explained => {
+    const text = `${test}, seed ${seed}, cannot be explained${wantsPlayback ? ' or shown' : ''}: ${reason}.`;
+    return { text: terminal.paragraph(text), json: { test, seed, result: 'not explained', reason } };
+  };
+
+  await loadCore();
+  const built = await buildRecorded(folder, workspace, {
+    debug: build.debug ?? false,
+    wasm: build.wasm ?? false,
+  });
+  if (built.kind !== 'built') {
+    const refusal = notExplained(built.reason.replace(/\.$/, ''));
+    return wantsPlayback || !built.reason.includes('do not use labrpc') ? refusal : { ...refusal, text: '' };
+  }
+  const names = new Map(Object.entries(built.files).map(([name, path]) => [normalize(path), name]));
+  const failure = failureOf(run, message, (path) => names.get(normalize(path)));
+  const path = join(workspace.folder, 'recording.jsonl');
+  const difference = await record(built.binary, request, run, path);
+  // A data race has its own lines, whatever the recorded run has done.
+  if (difference !== undefined && failure?.kind !== 'race') return notExplained(difference);
+
+  const files = await textsOf(built.files);
+  const recording = difference === undefined ? path : undefined;
+  const analysis = await analyze({ recording, failure, files, wantsPlayback, signal: request.signal });
+  const pathOf = (name: string): string =>
+    Object.hasOwn(built.files, name) ? shortPath(built.files[name]!) : name;
+  const heading = failure ? `Why ${test} failed with seed ${seed}` : `${test} did not fail with seed ${seed}`;
+  const explained: Explained = {
+    text: `${terminal.paragraph(heading, { colour: 'bold' })}${explanationText(analysis.explanation, seed, { terminal, pathOf, isVerbose: false })}`,
+    json: { test, seed, result: 'explained', ...analysis.explanation },
+  };
+  if (!wantsPlayback) return explained;
+  if (analysis.explanation.groups.length === 0) {
+    explained.text += terminal.paragraph(
+      'The page cannot show this run, because no Raft was recorded in it.',
+    );
+    return explained;
+  }
+  const file = fileOf(analysis, request, failure && message, files);
+  if (out !== undefined) {
+    await writeText(out, file);
+    explained.text += `\n${terminal.paragraph(`Saved the run to ${out}. Drop that file on the page to watch it. It includes your code.`)}`;
+  }
+  if (open) explained.serve = () => serveRun(file, explain.site ?? {});
+  return explained;
+}
+
+/** Returns why the recording cannot be trusted, if it cannot. */
+async function record(
+  binary: TestBinary,
+  request: RunRequest,
+  plain: TestRun,
+  path: string,
+): Promise<string | undefined> {
+  const { outcome, traceHash } = await binary.run({ ...request, recording: path });
+  if (outcome.kind === 'limit reached') return `the recorded run reached its limit of ${outcome.limit}`;
+  if (traceHash === '' || traceHash !== plain.traceHash)
+    return 'recording changed the run, so the recording may not show this failure';
+  return existsSync(path) ? undefined : 'the test wrote no recording';
+}
+
+async function textsOf(paths: Record<string, string>): Promise<Record<string, string>> {
+  const texts: Record<string, string> = {};
+  for (const [name, path] of Object.entries(paths))
+    texts[name] = await reading(path, () => readFile(path, 'utf8'));
+  return texts;
+}
+
+function fileOf(
+  { explanation, events }: Analysis,
+  { test: name, seed }: RunRequest,
+  message: TestFailure['message'] | undefined,
+  allFiles: Record<string, string>,
+): string {
+  // Students share this file, so it has only the code that it refers to.
+  const texts = [JSON.stringify(explanation), ...events];
+  const isUsed = (file: string): boolean =>
+    texts.some((text) => text.includes(`"file":${JSON.stringify(file)}`));
+  const files = Object.fromEntries(Object.entries(allFiles).filter(([file]) => isUsed(file)));
+  const firstGroup = explanation.reports[0]?.group ?? 0;
+  const test: RecordedTest = {
+    ...explanation,
+    name,
+    ...(message !== undefined && { message }),
+    firstGroup,
+    files,
+  };
+  return [...linesOfRecordedTest(test, seed, events)].join('');
+}

@@ -1,0 +1,39 @@
+/** The explanation of a recorded test, for a terminal or a pipe. */
+import type { TestExplanation } from '../../../engine/pkg/raft_playground.js';
+import {
+  callText,
+  headingOfCalls,
+  labelOf,
+  OTHER_FINDINGS,
+  otherFindings,
+  shownReport,
+} from '../../../grading/test-explanation';
+import { bugText, type Printing } from '../../search/bug-text';
+
+const INDENTED = { lead: '  ' };
+
+export function explanationText(explanation: TestExplanation, seed: number, printing: Printing): string {
+  const { terminal } = printing;
+  const { reports, summary, groups, serviceCalls, notChecked } = explanation;
+  const timed = (at: number, text: string): string =>
+    terminal.paragraph(text, { lead: `${(at / 1000).toFixed(3).padStart(11)} ms  `, leadColour: 'dim' });
+
+  const parts = [terminal.paragraphs(summary, INDENTED)];
+  for (const one of reports)
+    parts.push(bugText(labelOf(one), shownReport(one, explanation, seed), [], printing));
+  if (serviceCalls) {
+    const calls = serviceCalls.calls.map((call) => timed(call.at, callText(call)));
+    parts.push(terminal.paragraph(headingOfCalls(serviceCalls), INDENTED) + calls.join(''));
+  }
+  const others = otherFindings(explanation).map(({ at, name, text, group, place }) => {
+    const where = groups.length > 1 ? ` in ${groups[group]!.name}` : '';
+    const line = place ? ` See ${printing.pathOf(place.file)}:${place.line}.` : '';
+    return timed(at, `${name}${where}: ${text}${line}`);
+  });
+  if (others.length > 0) parts.push(terminal.paragraph(OTHER_FINDINGS, INDENTED) + others.join(''));
+  if (notChecked.length > 0)
+    parts.push(
+      terminal.paragraph('Not checked:', INDENTED) + terminal.paragraphs(notChecked, { lead: '  - ' }),
+    );
+  return parts.filter((part) => part !== '').join('\n');
+}

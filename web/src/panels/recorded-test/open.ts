@@ -1,0 +1,32 @@
+/** Opens a recorded `go test`. `cli/test/explain` writes and serves it. */
+import { batch } from '@preact/signals';
+import type { Playback } from '../../engine/playback/events';
+import { readRecordedTest } from '../../share/recorded-test';
+import { tell } from '../../state/notices';
+import { room, showBottomPanel, workbench } from '../view';
+import { showGroup } from './groups';
+import { TestPanel } from './panel';
+import { shownLine, tab } from './shown';
+
+const BENCH = { name: 'Your test', Panel: TestPanel };
+
+const openPanel = (): void => void (workbench.value = BENCH);
+
+/** Returns false if the explanation is damaged. The file is still an ordinary playback of its first group then. */
+export async function openRecordedTest(file: Playback): Promise<boolean> {
+  const read = readRecordedTest(file);
+  if (typeof read === 'string') {
+    tell(`The explanation in this file is damaged (${read}), so only the run is shown.`, 'bad');
+    return false;
+  }
+  const { reports, firstGroup, end } = read.test;
+  const first = reports.find(({ group }) => group === firstGroup);
+  await showGroup({ ...read, openPanel }, firstGroup, first?.at ?? end, first);
+  batch(() => {
+    tab.value = 'Report';
+    shownLine.value = reports[0]?.report.excerpts[0]?.place ?? null;
+    openPanel();
+    if (room.peek() !== 'phone') showBottomPanel('diagram');
+  });
+  return true;
+}
