@@ -193,8 +193,8 @@ func (f *file) deferLast(function *ast.FuncDecl, call string) {
 
 // The functions of labrpc without which a recording would mislead.
 var neededOfLabrpc = []string{
-	"ClientEnd.Call", "Network.processReq", "Network.Connect", "Network.Enable", "Network.AddServer", "Network.DeleteServer",
-	"Service.dispatch", ".MakeService",
+	"ClientEnd.Call", "Network.Connect", "Network.Enable", "Network.AddServer", "Network.DeleteServer", "Service.dispatch",
+	".MakeService",
 }
 
 // recordLabrpc returns why this labrpc cannot be recorded, or "".
@@ -209,7 +209,12 @@ func recordLabrpc(files []*file) string {
 			isRecorded[name] = f.recordInLabrpc(name, function)
 		}
 	}
-	for _, name := range neededOfLabrpc {
+	needed := neededOfLabrpc
+	// Only a request that has crossed a socket must be recognized in the network. Of others, we would just see a loss later.
+	if slices.ContainsFunc(files, func(f *file) bool { return mentions(f.tree, "callf") }) {
+		needed = append(slices.Clone(needed), "Network.processReq")
+	}
+	for _, name := range needed {
 		if !isRecorded[name] {
 			return "its labrpc differs from the lab's in " + strings.TrimPrefix(name, ".")
 		}
