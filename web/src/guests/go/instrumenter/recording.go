@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"go/ast"
-	"go/token"
 	"maps"
 	"slices"
 	"strings"
@@ -58,6 +57,9 @@ func (answer *recordedPackage) recordPackage(files []*file) {
 			answer.Problem = "its Make is not the lab's: " + found.Signature
 		}
 	}
+	if files[0].tree.Name.Name == "tester" && !recordForwarding(files) {
+		answer.Problem = "its tester differs from the lab's in how it forwards RPCs"
+	}
 	persister := findPersister(files, "Persister")
 	if persister != nil {
 		snapshot := "nil"
@@ -81,6 +83,7 @@ func (answer *recordedPackage) recordPackage(files []*file) {
 		for node := range ast.Preorder(f.tree) {
 			if answer.IsRaft && !isOfLab {
 				f.watchAssignments(node)
+				f.recordSelects(node)
 			}
 			answer.FieldNames = append(answer.FieldNames, namesInStruct(node)...)
 			// A Raft may call the method itself, and that is not the service asking.
@@ -164,6 +167,35 @@ func (f *file) recordRaft() {
 	}
 }
 
+// recordSelects tells the line of each send in a select, which the runtime cannot.
+func (f *file) recordSelects(node ast.Node) {
+	block, isBlock := node.(*ast.BlockStmt)
+	if !isBlock {
+		return
+	}
+	for _, statement := range block.List {
+		choice, isSelect := statement.(*ast.SelectStmt)
+		if !isSelect {
+			continue
+		}
+		for _, clause := range choice.Body.List {
+			if send, isSend := clause.(*ast.CommClause).Comm.(*ast.SendStmt); isSend && isPlainName(send.Chan) {
+				channel, breaks := f.source(send.Chan.Pos(), send.Chan.End()), f.line(choice.Pos())-f.line(send.Pos())
+				f.insert(choice.Pos(), fmt.Sprintf("playgroundRecorder.Selecting(%s, %d); ", strings.Join(strings.Fields(channel), ""), breaks))
+			}
+		}
+	}
+}
+
+// isPlainName is true of `a` and `a.b.c`, which can be evaluated twice.
+func isPlainName(expression ast.Expr) bool {
+	if field, isField := expression.(*ast.SelectorExpr); isField {
+		return isPlainName(field.X)
+	}
+	_, isName := expression.(*ast.Ident)
+	return isName
+}
+
 func (f *file) recordPersister(fields persisterFields) {
 	for _, method := range f.functions() {
 		if receiverType(method) != "Persister" {
@@ -189,147 +221,4 @@ func (f *file) deferLast(function *ast.FuncDecl, call string) {
 		}
 	}
 	f.begin(function, "defer %s", call)
-}
-
-// The functions of labrpc without which a recording would mislead.
-var neededOfLabrpc = []string{
-	"ClientEnd.Call", "Network.Connect", "Network.Enable", "Network.AddServer", "Network.DeleteServer", "Service.dispatch",
-	".MakeService",
-}
-
-// recordLabrpc returns why this labrpc cannot be recorded, or "".
-func recordLabrpc(files []*file) string {
-	isRecorded := map[string]bool{}
-	for _, f := range files {
-		for _, function := range f.functions() {
-			name := receiverType(function) + "." + function.Name.Name
-			if name == "Network.ProcessReq" {
-				name = "Network.processReq"
-			}
-			isRecorded[name] = f.recordInLabrpc(name, function)
-		}
-	}
-	needed := neededOfLabrpc
-	// Only a request that has crossed a socket must be recognized in the network. Of others, we would just see a loss later.
-	if slices.ContainsFunc(files, func(f *file) bool { return mentions(f.tree, "callf") }) {
-		needed = append(slices.Clone(needed), "Network.processReq")
-	}
-	for _, name := range needed {
-		if !isRecorded[name] {
-			return "its labrpc differs from the lab's in " + strings.TrimPrefix(name, ".")
-		}
-	}
-	return ""
-}
-
-// recordInLabrpc returns whether the function is one that we watch, and has the form that we know.
-func (f *file) recordInLabrpc(name string, function *ast.FuncDecl) bool {
-	params := function.Type.Params
-	// The format has the receiver first, and then the parameters.
-	watch := func(count int, format string) bool {
-		if params.NumFields() != count {
-			return false
-		}
-		args := []any{""}
-		if function.Recv != nil {
-			args[0] = f.receiver(function)
-		}
-		for _, param := range f.names(params, "In") {
-			args = append(args, param)
-		}
-		f.begin(function, format, args...)
-		return true
-	}
-	switch name {
-	case "Network.Connect":
-		return watch(2, "defer playgroundRecorder.Connected(%[1]s, %[2]s, %[3]s)")
-	case "Network.Enable":
-		return watch(2, "defer playgroundRecorder.Enabled(%[2]s, %[3]s)")
-	case "Network.AddServer":
-		return watch(2, "playgroundRecorder.AddingServer(%[1]s, %[2]s)")
-	case "Network.DeleteServer":
-		return watch(1, "defer playgroundRecorder.DeletedServer(%[1]s, %[2]s)")
-	case "Network.Reliable", "Network.LongDelays", "Network.LongReordering":
-		return watch(1, "defer playgroundRecorder.Set"+function.Name.Name+"(%[2]s)")
-	case ".MakeService":
-		return watch(1, "playgroundRecorder.MakingService(%[2]s)")
-	case "ClientEnd.Call":
-		if f.typesOf(function.Type.Results) != "bool" || !f.recordSending(function) {
-			return false
-		}
-		return watch(3, "defer playgroundRecorder.Calling(%[1]s.endname, %[2]s, %[3]s)(&"+f.names(function.Type.Results, "Out")[0]+")")
-	case "Network.processReq":
-		return f.recordRouting(function)
-	case "Server.dispatch":
-		if request := requestOf(function); request != "" && mentions(function, "dispatchf") {
-			f.begin(function, "defer playgroundRecorder.Delivering(%[1]s.replyCh, %[1]s.args)()", request)
-		}
-	case "Service.dispatch":
-		return f.recordHandling(function)
-	}
-	return false
-}
-
-// requestOf names the parameter of type reqMsg, or is "".
-func requestOf(function *ast.FuncDecl) string {
-	for _, param := range function.Type.Params.List {
-		if name, is := param.Type.(*ast.Ident); is && name.Name == "reqMsg" && len(param.Names) == 1 {
-			return param.Names[0].Name
-		}
-	}
-	return ""
-}
-
-// recordSending watches `req.replyCh = …`, and from 2026 also the bytes in `e.callf(end, method, bytes)`.
-func (f *file) recordSending(call *ast.FuncDecl) (isFound bool) {
-	for node := range ast.Preorder(call.Body) {
-		if forward, is := methodCall(node, "callf"); is && len(forward.Args) == 3 {
-			f.insert(forward.Args[2].Pos(), "playgroundRecorder.Forwarding(")
-			f.insert(forward.Args[2].End(), ")")
-		}
-		assignment, is := node.(*ast.AssignStmt)
-		if !is {
-			continue
-		}
-		if field, is := assignment.Lhs[0].(*ast.SelectorExpr); is && field.Sel.Name == "replyCh" {
-			f.insert(assignment.End(), fmt.Sprintf("; playgroundRecorder.Sending(%s)", f.source(field.Pos(), field.End())))
-			isFound = true
-		}
-	}
-	return isFound
-}
-
-// recordRouting watches `enabled, servername, server, … := rn.readEndnameInfo(req.endname)`.
-func (f *file) recordRouting(function *ast.FuncDecl) bool {
-	request := requestOf(function)
-	for _, statement := range function.Body.List {
-		assignment, is := statement.(*ast.AssignStmt)
-		if !is || assignment.Tok != token.DEFINE || len(assignment.Lhs) < 3 || request == "" {
-			continue
-		}
-		if _, reads := methodCall(assignment.Rhs[0], "readEndnameInfo"); reads {
-			const call = "; playgroundRecorder.Routing(%[1]s.replyCh, %[1]s.endname, %[1]s.svcMeth, %[1]s.args, %[2]s, %[3]s != nil)"
-			f.insert(assignment.End(), fmt.Sprintf(call, request, assignment.Lhs[0], assignment.Lhs[2]))
-			return true
-		}
-	}
-	return false
-}
-
-// recordHandling watches `function.Call([]reflect.Value{receiver, args, reply})`.
-func (f *file) recordHandling(function *ast.FuncDecl) bool {
-	request := requestOf(function)
-	for node := range ast.Preorder(function.Body) {
-		call, is := methodCall(node, "Call")
-		if !is || len(call.Args) != 1 || request == "" {
-			continue
-		}
-		if values, is := call.Args[0].(*ast.CompositeLit); is && len(values.Elts) == 3 {
-			handler := call.Fun.(*ast.SelectorExpr).X
-			f.insert(handler.Pos(), "playgroundRecorder.Handler(")
-			f.insert(handler.End(), fmt.Sprintf(", %[1]s.replyCh, %[1]s.svcMeth, %[1]s.args)", request))
-			return true
-		}
-	}
-	return false
 }

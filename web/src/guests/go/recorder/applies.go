@@ -16,6 +16,8 @@ type applies struct {
 	messageType reflect.Type
 	// The sends that were not received yet. Those in a select are missing.
 	sends []send
+	// The last select that had a send.
+	selectAt *place
 	// The send of the last snapshot that the service has received.
 	snapshotSentAt *place
 }
@@ -58,12 +60,21 @@ func onSend(channel, element unsafe.Pointer) {
 	l.observeBeforeMessage(at)
 }
 
+// Selecting is called before a select with a send, which is that many lines further up.
+func (Calls) Selecting(channel any, breaks int) {
+	record(func() {
+		if l := rec.byApplyCh[addressOf(reflect.ValueOf(channel))]; l != nil && !l.isKilled {
+			l.selectAt = above(breaks)
+		}
+	})
+}
+
 // takeSend returns the place that has sent a message, or nil.
 func (l *life) takeSend(message reflect.Value) *place {
 	index, isSnapshot := indexIn(message)
 	nth := slices.IndexFunc(l.sends, func(one send) bool { return one.index == index && one.isSnapshot == isSnapshot })
 	if nth < 0 {
-		return nil
+		return l.selectAt
 	}
 	at := l.sends[nth].at
 	l.sends = slices.Delete(l.sends, nth, nth+1)

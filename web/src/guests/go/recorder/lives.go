@@ -11,10 +11,12 @@ import (
 
 // A life is one result of Make. The lab cannot stop a Raft, so one that was killed goes on running, and is left out.
 type life struct {
-	id       int
-	group    *group
-	peer     int
-	isKilled bool
+	id    int
+	group *group
+	peer  int
+	// The tester has taken its server off the network, which is the first step of a crash.
+	isOffNetwork bool
+	isKilled     bool
 	// state is nil until Make has returned, and after the life was killed.
 	state       *state
 	gap         *gap

@@ -126,7 +126,13 @@ func (Calls) AddingServer(network, serverName any) {
 }
 
 func (Calls) DeletedServer(network, serverName any) {
-	record(func() { serverOf(network, serverName).isDeleted = true })
+	record(func() {
+		deleted := serverOf(network, serverName)
+		deleted.isDeleted = true
+		if deleted.group != nil && deleted.group.lives[deleted.peer] != nil {
+			deleted.group.lives[deleted.peer].isOffNetwork = true
+		}
+	})
 }
 
 // MakingService notes which Raft is below the receiver of RPCs. The tester makes the service right after the Raft.

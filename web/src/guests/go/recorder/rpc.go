@@ -13,7 +13,7 @@ import (
 )
 
 // This file follows each RPC through labrpc. Within one process, a request is known by the channel for its reply. From 2026
-// it also crosses a socket before and after the network. There it is known by its bytes.
+// it also crosses a socket before and after the network. There it is known by its number, and then by its bytes.
 
 type rpcs struct {
 	lastCall int
@@ -35,9 +35,10 @@ func newRPCs() rpcs {
 	}
 }
 
-// A socketKey has the end for the way to the network, and nil for the way from there to a server.
+// A socketKey has the end and the number on the way to the network, and the method and the bytes on the way to a server.
 type socketKey struct {
 	end    *end
+	number int64
 	method string
 	args   checksum
 }
@@ -155,14 +156,24 @@ func (Calls) Sending(channel any) {
 	})
 }
 
-// Forwarding gets the bytes that a server's process sends to the tester, and returns them.
-func (Calls) Forwarding(args []byte) []byte {
+// Numbered gets the number with which a server's process sends a request to the tester, and returns it.
+func (Calls) Numbered(number int64) int64 {
 	record(func() {
 		if c := rec.callOfGoroutine[goroutine()]; c != nil {
-			c.enterSocket(socketKey{c.end, c.method, checksumOf(args)})
+			c.enterSocket(socketKey{end: c.end, number: number})
 		}
 	})
-	return args
+	return number
+}
+
+// Forwarding is called before the tester passes such a request to the network, and its result afterward.
+func (Calls) Forwarding(endName any, number int64) func() {
+	record(func() {
+		if c := takeFromSocket(socketKey{end: rec.ends[endName], number: number}, nil); c != nil {
+			rec.callOfGoroutine[goroutine()] = c
+		}
+	})
+	return func() { record(func() { delete(rec.callOfGoroutine, goroutine()) }) }
 }
 
 func (c *call) enterSocket(key socketKey) {
@@ -190,14 +201,9 @@ func takeFromSocket(key socketKey, target *server) *call {
 }
 
 // Routing is called when the network has looked up where a request goes.
-func (Calls) Routing(channel, endName any, method string, args []byte, isEnabled, hasServer bool) {
+func (Calls) Routing(channel any, isEnabled, hasServer bool) {
 	record(func() {
 		c := rec.callOfChannel[channel]
-		if via := rec.ends[endName]; c == nil && via != nil && len(rec.inSocket) > 0 {
-			if c = takeFromSocket(socketKey{via, method, checksumOf(args)}, nil); c != nil {
-				c.channel, rec.callOfChannel[channel] = channel, c
-			}
-		}
 		switch {
 		case c == nil:
 		case !hasServer:
@@ -213,7 +219,7 @@ func (Calls) Delivering(channel any, args []byte) func() {
 	var c *call
 	record(func() {
 		if c = rec.callOfChannel[channel]; c != nil {
-			c.enterSocket(socketKey{nil, c.method, checksumOf(args)})
+			c.enterSocket(socketKey{method: c.method, args: checksumOf(args)})
 		}
 	})
 	return func() {
@@ -293,7 +299,7 @@ func (h *handling) begin(handler Handler, receiver, args reflect.Value) {
 		h.visit, target = l.beginVisit(), l.group.servers[l.peer]
 	}
 	if h.call = rec.callOfChannel[handler.channel]; h.call == nil && len(rec.inSocket) > 0 {
-		h.call = takeFromSocket(socketKey{nil, handler.method, checksumOf(handler.args)}, target)
+		h.call = takeFromSocket(socketKey{method: handler.method, args: checksumOf(handler.args)}, target)
 	}
 	if h.call == nil || h.call.isOfRaft && (l == nil || l.state == nil) {
 		h.call = nil

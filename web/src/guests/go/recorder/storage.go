@@ -130,7 +130,7 @@ func (Calls) Saved(given any) {
 // network, and then copying its Persister. Nothing that the Raft does afterward reaches its next life.
 func (Calls) Copied(given any) {
 	record(func() {
-		if l := rec.byStorage[given]; l != nil && l.group.servers[l.peer].isDeleted {
+		if l := rec.byStorage[given]; l != nil && l.isOffNetwork {
 			l.kill()
 		}
 	})
