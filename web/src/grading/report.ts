@@ -5,6 +5,7 @@ import type {
   InTests,
   ObstacleReport,
   SearchVerdict,
+  Trigger,
 } from '../engine/pkg/raft_playground.js';
 import type { Place } from '../engine/playback/events';
 import type { Stamped } from '../engine/protocol';
@@ -28,6 +29,10 @@ export interface Bug<Found> {
   /** The other findings that came after it in any schedule, without their lines. */
   later: FindingReport[];
   isShrunk: boolean;
+  /** What it takes to happen. A bug from a link or a file has none. */
+  trigger?: Trigger;
+  /** Other lines with the same mistake. */
+  otherPlaces?: Place[];
 }
 
 export interface SearchResult<Found> {
@@ -36,7 +41,7 @@ export interface SearchResult<Found> {
   obstacle?: ObstacleReport;
   /** The top bug. */
   found: Found | null;
-  /** All bugs, the worst first. The search on our replicas ends at its first, and has no list. */
+  /** All bugs, the most likely first. The search on our replicas ends at its first, and has no list. */
   bugs?: Bug<Found>[];
   /** Whether a stored schedule still fails, but no longer with its own bug. */
   isAnotherBug?: boolean;
@@ -78,6 +83,8 @@ export function linesOf(
 export const MAY_BE_HIDDEN = 'A change of timing alone can hide a bug from a schedule, so search again.';
 
 export const NO_CONSEQUENCE = 'This run lost no committed entry, but another one can.';
+
+export const ALSO_AT = 'Another run shows the same bug at';
 
 export const MAY_FOLLOW =
   'These also came after this bug, in this schedule or another. They may be only its consequences, so fix the bug first:';

@@ -26,7 +26,7 @@ export const DEFAULT_SCHEDULES = 300;
 export type ProgramBug = Bug<FoundSchedule>;
 
 export type ProgramResult = SearchResult<FoundSchedule> &
-  SearchState & { bugs: ProgramBug[]; recheck?: Recheck };
+  SearchState & { bugs: ProgramBug[]; recheck?: Recheck; wasStopped: boolean };
 
 export interface SearchHooks {
   onProgress?: OnProgress;
@@ -51,6 +51,7 @@ export async function searchProgram<Worker extends Closable>(
   const list = new BugList(onBugs);
   // After one worker has failed, the others must not touch the search.
   let hasEnded = false;
+  let wasStopped = false;
   const isOver = (): boolean => hasEnded || signal?.aborted === true;
   const aborted = new Promise<void>((resolve) => signal?.addEventListener('abort', () => resolve()));
   const attempt = async (worker: Worker, nth: number) => {
@@ -71,6 +72,7 @@ export async function searchProgram<Worker extends Closable>(
       }
     } catch (failure) {
       if (list.bugs.length === 0) throw failure;
+      wasStopped = true;
       search.stop(`The reason: ${reasonOf(failure).replace(/\.$/, '')}.`);
     }
     const state = search.state();
@@ -78,7 +80,13 @@ export async function searchProgram<Worker extends Closable>(
       state.notes.unshift(MAY_BE_HIDDEN);
     const recheck =
       rechecks && search.recheck({ at: rechecks.at, ...(rechecks.rule && { rule: rechecks.rule }) });
-    return { ...state, found: list.bugs[0]?.found ?? null, bugs: list.bugs, ...(recheck && { recheck }) };
+    return {
+      ...state,
+      found: list.bugs[0]?.found ?? null,
+      bugs: list.bugs,
+      wasStopped,
+      ...(recheck && { recheck }),
+    };
   } finally {
     hasEnded = true;
     search.free();
@@ -96,17 +104,15 @@ class BugList {
 
   update(findings: SearchFinding[]): void {
     const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
-    const bugs = findings.map(
-      ({ schedule: { protocol, seed, ...schedule }, bug, later, isShrunk, inTests }) => {
-        const found = {
-          ...{ seed, ...protocolNamed(protocol.name).fromCore(protocol), ...schedule },
-          ...{ fault: bug.finding, ...(bug.consequence && { harm: bug.consequence }) },
-          ...(inTests && { inTests }),
-          ...(bug.evidence !== undefined && { evidence: bug.evidence }),
-        };
-        return { found: this.bugs.find((old) => isSame(old.found, found))?.found ?? found, later, isShrunk };
-      },
-    );
+    const bugs = findings.map(({ schedule: { protocol, seed, ...schedule }, bug, inTests, ...listed }) => {
+      const found = {
+        ...{ seed, ...protocolNamed(protocol.name).fromCore(protocol), ...schedule },
+        ...{ fault: bug.finding, ...(bug.consequence && { harm: bug.consequence }) },
+        ...(inTests && { inTests }),
+        ...(bug.evidence !== undefined && { evidence: bug.evidence }),
+      };
+      return { found: this.bugs.find((old) => isSame(old.found, found))?.found ?? found, ...listed };
+    });
     if (isSame(bugs, this.bugs)) return;
     this.bugs = bugs;
     this.#onChange?.(bugs);

@@ -63,7 +63,7 @@ async function looksAtTheVote(she: Person): Promise<void> {
 test('each bug is checked again after an edit, and gets a verdict of its own', async ({ visit }) => {
   const she = await visit({ panels: '', painted: true });
   await searches(she, BOTH);
-  await reads(she, '.bug-list', /2 bugs the worst first.*Vote for an older log.*Stale read/s);
+  await reads(she, '.bug-list', /2 bugs the most likely first.*Vote for an older log.*Stale read/s);
   // The search meets the stale read first.
   await reads(she, '.bug-list [aria-current="true"]', 'Vote for an older log');
   const found = await violations(she.page, true);
@@ -88,7 +88,7 @@ test('each bug is checked again after an edit, and gets a verdict of its own', a
   await verdicts(she, '.kept-tests').toEqual(['Not known']);
 
   await she.drops('replica.js', CORRECT);
-  await reads(she, '.bugs', 'All 2 known bugs are fixed');
+  await reads(she, '.bugs', 'Both known bugs are fixed');
   await verdicts(she, '.kept-tests').toEqual(['Fixed']);
   await presses(she, 'Search options');
   await she.page.getByLabel('Schedules').fill('2');

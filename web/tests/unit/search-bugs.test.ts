@@ -35,8 +35,13 @@ interface Planted {
   in: string;
   rule?: FindingReport['rule'];
   harm?: string;
+  harmIn?: string;
   followers?: string[];
   severity?: BugReport['severity'];
+  /** The line of the finding, and the earlier line that explains it. */
+  line?: number;
+  after?: number;
+  stall?: BugReport['stall'];
 }
 
 const REMOVED: Planted = { title: 'Entry removed', in: 'append', rule: 'TruncateOnlyOnConflict' };
@@ -48,13 +53,18 @@ type Script = (nth: number, job: TrialJob) => Planted[] | undefined;
 
 function outcomeOf({ plan }: TrialJob, planted: Planted[]): TrialOutcome {
   // As in Python, only a traced run has lines.
-  const finding = (name: string, where: string): FindingReport => ({
+  const finding = (name: string, where: string, line = 1): FindingReport => ({
     ...{ name, at: 9_000_000, text: `${name}.` },
-    ...(plan.traces && { place: { file: 'raft.py', line: 1, function: where } }),
+    ...(plan.traces && { place: { file: 'raft.py', line, function: where } }),
   });
   const bugs = planted.slice(0, plan.goesOn ? undefined : 1).map((bug): BugReport => ({
-    finding: { ...finding(bug.title, bug.in), ...(bug.rule && { rule: bug.rule }) },
-    ...(bug.harm !== undefined && { consequence: finding(bug.harm, 'correct') }),
+    finding: {
+      ...finding(bug.title, bug.in, bug.line),
+      ...(bug.rule && { rule: bug.rule }),
+      ...(bug.after !== undefined && { also: ['it was sent', { file: 'raft.py', line: bug.after }] }),
+    },
+    ...(bug.stall && { stall: bug.stall }),
+    ...(bug.harm !== undefined && { consequence: finding(bug.harm, bug.harmIn ?? 'correct') }),
     followers: (bug.followers ?? []).map((name) => finding(name, 'correct')),
     severity: bug.severity ?? (bug.harm === undefined ? 'latent' : 'visible'),
   }));
@@ -91,7 +101,7 @@ const listOf = ({ bugs }: ProgramResult): string[] =>
 const THREE: Script = (nth) =>
   ({ 1: [REMOVED], 2: [STALE], 5: [REMOVED, VOTES], 6: [STALE], 9: [VOTES] })[nth];
 
-test('each bug is reported once and shrunk, the worst first', async () => {
+test('each bug is reported once and shrunk, the most visible first', async () => {
   const counts = new Set<number>();
   const result = await searched(THREE, {}, { onBugs: (bugs) => counts.add(bugs.length) });
   expect(listOf(result)).toEqual(['Two votes in vote', 'Stale read in get', 'Entry removed in append']);
@@ -149,6 +159,64 @@ test('what comes after a bug in any schedule is listed under it, without a line'
   expect(listOf(await searched((nth) => ({ 0: [REMOVED], 4: [lost] })[nth]))).toContain(
     'Lost put in correct',
   );
+});
+
+test('no fault comes first, then the faults of the tests, and then ours, however bad the bug is', async () => {
+  const plan: SearchPlan = { ...PLAN, protocol: { name: 'course' }, faults: ['crashes', 'restarts'] };
+  const trial = (_: unknown, job: TrialJob) => {
+    const does = (name: string) => job.plan.actions.some(({ action }) => action.do === name);
+    const planted = does('restart') ? VOTES : does('crash') ? STALE : REMOVED;
+    return Promise.resolve(outcomeOf(job, planted === REMOVED ? [REMOVED] : [planted, REMOVED]));
+  };
+  const { bugs } = await searchProgram(new Pool(() => ({ isOpen: true, close() {} }), 1, 1), trial, plan);
+  expect(bugs.map(({ found, trigger }) => [found.fault.name, trigger?.text])).toEqual([
+    ['Entry removed', 'Happens without any fault; no consequence seen.'],
+    ['Stale read', "Happens with a crash, as in the course's tests."],
+    ['Two votes', "Happens with a restart, in a way that the course's tests don't try."],
+  ]);
+});
+
+test('of two bugs that are alike, the one that more schedules hit comes first', async () => {
+  const other: Planted = { title: 'Term falls', in: 'step', rule: 'TermNeverFalls' };
+  const result = await searched((nth) => (nth === 0 ? [REMOVED] : nth < 6 ? [other] : []));
+  expect(result.bugs.map(({ found, trigger }) => [found.fault.name, trigger?.schedules])).toEqual([
+    ['Term falls', 5],
+    ['Entry removed', 1],
+  ]);
+});
+
+test.each([0, 9])('a bug does not claim the symptom of one that schedule %i shows alone', async (alone) => {
+  const order: Planted = { title: 'Applied out of order', in: 'apply', severity: 'consequence-only' };
+  const borrows = { ...REMOVED, harm: order.title, harmIn: order.in };
+  const result = await searched((nth) => ({ [alone]: [order], 4: [borrows] })[nth]);
+  expect(listOf(result)).toEqual(['Applied out of order in apply', 'Entry removed in append']);
+  expect(result.bugs[1]!.found).not.toHaveProperty('harm');
+  expect(result.bugs[1]!.found.inTests?.noticed).toBe(false);
+});
+
+test('a bug that is traced back to the line of another is listed under that one', async () => {
+  const sends: Planted = { title: 'No majority', in: 'retry', rule: 'MajorityOfVoters', line: 40 };
+  const obeys = { ...REMOVED, harm: 'Committed entry lost', after: 40 };
+  const result = await searched((nth) => ({ 0: [obeys], 3: [sends] })[nth]);
+  expect(listOf(result)).toEqual(['No majority in retry']);
+  expect(result.bugs[0]!.later.map(({ name }) => name)).toEqual(['Entry removed', 'Committed entry lost']);
+  expect((await searched((nth) => ({ 0: [{ ...obeys, after: 41 }], 3: [sends] })[nth])).bugs).toHaveLength(2);
+});
+
+test('the same mistake in Get and Put, or two stalls with one cause, are one bug with both lines', async () => {
+  const functionsOf = async (first: Planted, second: Planted) => {
+    const { bugs } = await searched((nth) => [nth < 3 ? first : second]);
+    return bugs.map(({ found, otherPlaces = [] }) =>
+      [found.fault.place, ...otherPlaces].map((place) => place?.function ?? '?').sort(),
+    );
+  };
+  const early: Planted = { title: 'Early answer', in: 'KVServer.Get' };
+  expect(await functionsOf(early, { ...early, in: 'KVServer.Put' })).toEqual([
+    ['KVServer.Get', 'KVServer.Put'],
+  ]);
+  const stall: Planted = { title: 'No progress', in: 'send', severity: 'visible', stall: 'Rejected' };
+  expect(await functionsOf(stall, { ...stall, in: 'reply' })).toEqual([['reply', 'send']]);
+  expect(await functionsOf(stall, { ...stall, in: 'apply', stall: 'NotApplied' })).toHaveLength(2);
 });
 
 test.each(['VoteOncePerTerm', 'two votes', 'vote'])('ignoring "%s" skips that bug only', async (word) => {
@@ -230,6 +298,9 @@ test('a known bug gets a verdict of its own, and another bug does not pass for i
   expect(await recheck(() => [{ ...VOTES, followers: ['Entry removed'] }])).toMatch(/only after "Two votes"/);
   expect(await recheck(() => [{ ...REMOVED, in: 'install' }])).toMatch(/in another function/);
   expect(await recheck(() => [], { isLimited: true })).toMatch(/limit/);
+  const stall: Planted = { title: 'No progress', in: 'tick', rule: 'Progress', severity: 'visible' };
+  expect(await recheck(() => [stall])).toMatch(/^The cluster now stops making progress/);
+  expect(await recheck((seed) => (seed === 3 ? [stall] : []))).toBe('fixed');
   // Among our replicas, the rule of this bug is off.
   expect(await recheck(() => [], {}, again.fault)).toMatch(/^Its rule is off/);
 });

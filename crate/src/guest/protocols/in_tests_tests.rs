@@ -6,11 +6,14 @@ use crate::guest::rules::finding::{Finding, Kind};
 use crate::guest::schedules::in_tests::{Difference, InTests};
 use crate::guest::schedules::protocol::Protocol;
 use crate::guest::schedules::schedule::Schedule;
+use crate::guest::schedules::trigger::{Faults, Likelihood};
 use crate::raft::{Micros, NodeId};
 use crate::sim::{self, Tuning};
 
 use super::course::Course;
+use super::kv::Kv;
 use super::lab::Lab;
+use super::rawnode::RawNode;
 
 /// The first kind is the bug, and the others follow it. Times are in ms.
 fn told(protocol: &dyn Protocol, kinds: &[Kind], actions: &[(u64, Action)]) -> InTests {
@@ -75,5 +78,45 @@ fn a_test_shows_the_consequence_and_not_the_rule() {
     assert_eq!(
         (in_course.noticed, in_course.messages),
         (false, vec![">0 incorrect responses to get()".into()])
+    );
+}
+
+#[test]
+fn only_the_faults_before_a_bug_count_and_each_course_has_its_own() {
+    use Likelihood::{NoFault, OtherFaults, TestFaults};
+    let actions =
+        [sim::Action::Crash(NodeId(0)), sim::Action::Restart(NodeId(0)), sim::Action::Isolate(NodeId(1))];
+    let mut script =
+        Vec::from_iter((1..).zip(actions).map(|(at, one)| Timed { at: Micros(at), action: one.into() }));
+    script.push(Timed { at: Micros(4), action: Action::Hold(Vec::new()) });
+    let schedule = Schedule::new(1, 5, script);
+    let until =
+        |at, protocol: &dyn Protocol| Faults::until(Micros(at), &schedule, &protocol.conditions(&schedule));
+    let tinykv: RawNode = serde_json::from_str(r#"{"library":"tinykv"}"#).unwrap();
+    let like_lab = [NoFault, TestFaults, TestFaults, TestFaults, OtherFaults];
+    for (protocol, expected) in [
+        (&Lab::default() as &dyn Protocol, like_lab),
+        (&Kv::default(), like_lab),
+        (&tinykv, like_lab),
+        (&Course::default(), [NoFault, TestFaults, OtherFaults, OtherFaults, OtherFaults]),
+        (&RawNode::default(), [NoFault, OtherFaults, OtherFaults, OtherFaults, OtherFaults]),
+    ] {
+        assert_eq!([0, 1, 2, 3, 4].map(|at| until(at, protocol).likelihood), expected);
+    }
+    let lab = Lab::default();
+    assert_eq!(
+        until(2, &lab).sentence(TestFaults),
+        "Happens with a crash and a restart, as in the lab's tests"
+    );
+    assert!(
+        until(4, &lab)
+            .sentence(TestFaults)
+            .ends_with("messages, and also with faults like those in the lab's tests")
+    );
+    assert_eq!(until(1, &RawNode::default()).sentence(OtherFaults), "Happens with a crash");
+    let slow = Lab { service_delay_ms: Some(300), ..lab };
+    assert_eq!(
+        until(0, &slow).sentence(OtherFaults),
+        "Happens with a slow service, in a way that the lab's tests don't try"
     );
 }

@@ -6,7 +6,7 @@ use crate::guest::engine::message::Names;
 use crate::guest::engine::process::{Cause, Place};
 use crate::guest::engine::traffic::STORM;
 use crate::guest::observe::state::LogEnd;
-use crate::guest::rules::bugs::Bug;
+use crate::guest::rules::bugs::{Bug, StallKind};
 use crate::guest::rules::finding::{Explanation, Finding, Goroutine, Kind, MissedPut};
 use crate::guest::rules::key_value::Layer;
 use crate::guest::rules::list::MonitorRule;
@@ -76,6 +76,9 @@ pub struct BugReport {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(target_arch = "wasm32", tsify(optional, type = "string[]"))]
     pub formerly: Vec<Title>,
+    /// Why the cluster stalls, if the bug is a stall with a known cause.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stall: Option<StallKind>,
     /// What the run's journal shows about the bug, if it has kept one. Only [`super::full`] reads this text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub evidence: Option<String>,
@@ -106,6 +109,7 @@ impl Bug {
             followers: others.map(|finding| finding.report(names)).collect(),
             formerly: self.former_titles(names),
             evidence: None,
+            stall: self.stall(),
             severity: match kind {
                 Kind::StaleRead(_) => Severity::StaleRead,
                 _ if kind.is_consequence() => Severity::ConsequenceOnly,

@@ -1,9 +1,12 @@
 //! Sorts the findings of one run into bugs. After one broken rule, correct code breaks others, so a later finding is only a
 //! bug of its own if no earlier one can explain it.
 
+use serde::{Deserialize, Serialize};
+
 use super::finding::{Finding, Kind};
 use super::list::MonitorRule;
-use super::ready_bug::ReadyBug;
+use super::ready_bug::{ReadyBug, Stall};
+use super::stalls::{Pattern, Stage};
 
 /// Each part of Raft relies on those before it, and on nothing after it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,12 +51,46 @@ fn explains(earlier: &Kind, later: &Kind) -> bool {
     if matches!(later, Kind::TermFalls { .. } | Kind::SnapshotLost { .. } | Kind::Deadlock { .. }) {
         return false;
     }
+    // The code that applies entries decides their order and a snapshot's bytes. A wrong term or vote can only reach it
+    // through a damaged log, and that is a finding too.
+    let is_of_applier = matches!(later, Kind::ApplyOutOfOrder { .. } | Kind::WrongSnapshot { .. });
+    if is_of_applier && earlier.is_cause() && part_of(earlier) < Some(Part::Logs) {
+        return false;
+    }
     // A rule that was broken without a consequence leaves a cluster that can still be timed.
     if matches!(later, Kind::TooSlow { .. }) && earlier.is_cause() {
         return false;
     }
     // A damaged log can make a process fail, and a process that has failed can have left anything undone.
     part_of(earlier).unwrap_or(Part::Terms) <= part_of(later).unwrap_or(Part::Progress)
+}
+
+/// The cause of a stall without its numbers and replicas, so that the stalls of two runs can be compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum StallKind {
+    NoElection,
+    FailedElections,
+    Rejected,
+    NotReplicated,
+    NotCommitted,
+    NotApplied,
+}
+
+impl StallKind {
+    /// None if two stalls with this pattern may well have different causes.
+    const fn of(pattern: &Pattern) -> Option<Self> {
+        Some(match pattern {
+            Pattern::NobodyStands { .. } => Self::NoElection,
+            Pattern::SplitVotes { .. } | Pattern::Elections { .. } => Self::FailedElections,
+            Pattern::Repeats { is_snapshot: false, .. }
+            | Pattern::Stuck { stage: Stage::Refused { .. }, .. } => Self::Rejected,
+            Pattern::Stuck { stage: Stage::NoCalls | Stage::NotSent, .. } => Self::NotReplicated,
+            Pattern::Stuck { stage: Stage::NotCommitted, .. } => Self::NotCommitted,
+            Pattern::Stuck { stage: Stage::NotApplied, .. } => Self::NotApplied,
+            _ => return None,
+        })
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -76,6 +113,15 @@ impl Bug {
             .filter(|_| self.finding.kind.is_cause())
     }
 
+    pub fn stall(&self) -> Option<StallKind> {
+        match &self.finding.kind {
+            Kind::NeverServed { why, .. }
+            | Kind::NoProgress { why, .. }
+            | Kind::Ready(ReadyBug::Stall(Stall { why, .. })) => StallKind::of(&why.as_ref()?.pattern),
+            _ => None,
+        }
+    }
+
     /// Whether the cluster is so damaged that this bug would explain almost any later finding.
     pub fn ends_the_run(&self) -> bool {
         self.all().any(|one| !one.kind.is_cause() && part_of(&one.kind) != Some(Part::Gets))
@@ -84,7 +130,10 @@ impl Bug {
 
 /// Adds a finding that is later than all in `bugs`. Returns whether it is a bug of its own.
 pub fn add(bugs: &mut Vec<Bug>, finding: Finding) -> bool {
-    let cause = bugs.iter().position(|bug| bug.all().any(|earlier| explains(&earlier.kind, &finding.kind)));
+    let can_explain = |bug: &Bug| bug.all().any(|earlier| explains(&earlier.kind, &finding.kind));
+    // A broken rule is a better explanation than an earlier symptom of something else.
+    let rule = bugs.iter().position(|bug| bug.finding.kind.is_cause() && can_explain(bug));
+    let cause = rule.or_else(|| bugs.iter().position(can_explain));
     match cause {
         Some(nth) => bugs[nth].followers.push(finding),
         None => bugs.push(Bug { finding, followers: Vec::new() }),
@@ -111,6 +160,7 @@ mod tests {
             "log" => Kind::RemovedWithoutConflict { entry: 1 },
             "commit" => Kind::CommitWithoutMajority { entry: 1, holders: 1 },
             "lost" => Kind::CommittedLost { entry: 1, term: 2 },
+            "order" => Kind::ApplyOutOfOrder { index: 3, last: 3 },
             "panic" => Kind::Failed { text: String::new(), cause: None },
             "stall" => Kind::NeverServed { faults_end: Micros::ZERO, why: None },
             "deadlock" => Kind::Deadlock { goroutines: Vec::new(), holds: Vec::new() },
@@ -144,6 +194,8 @@ mod tests {
             ("vote deadlock", "vote deadlock"),
             ("adopt log slow", "adopt slow"),
             ("log lost slow", "log"),
+            ("vote term order", "vote term order"),
+            ("vote log order", "vote"),
         ] {
             let kinds = Vec::from_iter(bugs_of(findings).into_iter().map(|bug| bug.finding.kind));
             assert_eq!(kinds, Vec::from_iter(own.split(' ').map(kind)), "{findings}");

@@ -27,6 +27,16 @@ pub struct InTests {
     pub text: String,
 }
 
+const NOT_REPRODUCED: &str = "We have not reproduced it on a network like theirs: this schedule";
+
+impl InTests {
+    /// Another schedule has shown the same bug without any difference.
+    pub fn note_milder_run(&mut self) {
+        let reproduced = "We also reproduced it on a network like theirs, though the schedule shown here";
+        self.text = self.text.replace(NOT_REPRODUCED, reproduced);
+    }
+}
+
 /// What a schedule does, and the tests do not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -95,7 +105,12 @@ impl Tester {
             for timed in moment {
                 match &timed.action {
                     Action::Host(..) => found.extend([Difference::Pauses]),
-                    Action::Hold(_) => found.extend([Difference::Delay]),
+                    Action::Hold(_) | Action::Scenario(sim::Action::Message(_, sim::Handling::Delay(_))) => {
+                        found.extend([Difference::Delay]);
+                    }
+                    Action::Scenario(sim::Action::Message(_, sim::Handling::Duplicate)) => {
+                        found.extend([Difference::Repetition]);
+                    }
                     Action::Client(ClientAction::HoldRequest(_)) => found.extend([Difference::LateRequest]),
                     Action::ConnectOnly { center, with } => {
                         let is_kept = |one: NodeId, other| one == *center && with.contains(&other);
@@ -153,7 +168,7 @@ impl Tester {
             "We reproduced it on a network like theirs.".into()
         } else {
             let clauses = list(differences.iter().map(|difference| difference.clause()));
-            format!("We have not reproduced it on a network like theirs: this schedule {clauses}.")
+            format!("{NOT_REPRODUCED} {clauses}.")
         };
         InTests {
             messages: symptom.messages.iter().map(|&message| message.into()).collect(),

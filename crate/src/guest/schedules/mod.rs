@@ -8,3 +8,4 @@ pub mod protocol;
 pub mod schedule;
 pub mod targeted;
 pub mod trial;
+pub mod trigger;

@@ -14,6 +14,7 @@ use super::in_tests::InTests;
 use super::like::Like;
 use super::schedule::Schedule;
 use super::trial::{Trial, TrialOutcome, TrialPlan};
+use super::trigger::Conditions;
 
 /// A value of a protocol holds its settings for a run. The methods that make a schedule are called on a copy, and adjust
 /// these settings to that schedule.
@@ -77,6 +78,11 @@ pub trait Protocol {
     /// What happens in a schedule without being one of its actions.
     fn own_events(&self) -> Vec<ActionLine> {
         Vec::new()
+    }
+
+    /// The course's tests, and what these settings add to the faults of a schedule.
+    fn conditions(&self, _: &Schedule) -> Conditions {
+        Conditions::default()
     }
 
     /// How the course's own tests would show a bug that this schedule has found.

@@ -9,7 +9,7 @@ use crate::raft::{Micros, NodeId};
 use crate::sim;
 
 use super::candidate::Candidate;
-use super::known::{BugKey, Sighting};
+use super::sighting::{BugKey, Sighting};
 
 /// When the network splits, in µs after the finding: at once, or after the messages of that step have arrived.
 const SPLITS_AFTER: [u64; 2] = [1, 30_000];

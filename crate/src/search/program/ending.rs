@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use crate::guest::report::words::schedules;
 use crate::guest::schedules::trial::{Purpose, TrialOutcome};
 
-use super::known::Sighting;
 use super::obstacle::Obstacle;
+use super::ranking::Listed;
 use super::result::SearchVerdict;
 use super::{Phase, ProgramSearch};
 
@@ -35,7 +35,10 @@ impl ProgramSearch {
         let fails = self.fails_if_slow();
         let Some(verdict) = self.limits.as_ref().map(|limits| limits.verdict(fails)) else { return };
         let bugs = verdict.sightings.iter().filter(|one| fails && self.known.is_new(&one.bug));
-        self.state.findings.extend(bugs.map(Sighting::finding));
+        self.state.findings.extend(bugs.map(|one| Listed::new(one.clone(), true).finding()));
+        if self.plan.expects.is_none() {
+            self.state.findings.sort_by_key(|found| found.trigger.likelihood);
+        }
         self.state.notes.splice(0..0, verdict.notes);
         self.state.too_slow = verdict.too_slow;
         self.state.has_unmeasured = fails && verdict.has_unmeasured;
@@ -84,6 +87,11 @@ impl ProgramSearch {
                     0,
                     format!("{stored} It did not show on its own, but another bug can hide or cause it."),
                 );
+            }
+            if self.state.is_another_bug
+                && let Some(why) = self.standstill()
+            {
+                self.state.notes.insert(0, why);
             }
             self.state.result = SearchVerdict::Broken;
             return None;

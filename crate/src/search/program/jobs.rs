@@ -5,7 +5,7 @@ use crate::guest::schedules::cases::FaultKind;
 use crate::guest::schedules::trial::Purpose;
 
 use super::candidate::Candidate;
-use super::known::Sighting;
+use super::sighting::Sighting;
 use super::{Phase, ProgramSearch};
 
 /// An edit of the program shifts the timing, so one run that passes proves little.

@@ -1,78 +1,19 @@
-//! The bugs that a search has found so far. A bug is its title and its function.
+//! The bugs that a search has found so far, and their list.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Deserialize;
-
 use crate::guest::report::findings::{BugReport, FindingReport, Severity};
 use crate::guest::report::title::Title;
-use crate::raft::Micros;
+use crate::guest::schedules::trigger::Likelihood;
 
-use super::candidate::Candidate;
 use super::ignored::Ignored;
+use super::mistakes::{are_twins, blames_its_line, drop_borrowed_symptom, follows_from};
+use super::ranking::{Listed, Occurrences};
 use super::result::SearchFinding;
+use super::sighting::{BugKey, Sighting};
 
 /// Shrinking takes seconds for each bug, and the first few are enough to work on.
-pub const MOST_BUGS: usize = 8;
-
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub struct BugKey {
-    /// A text, since a stored schedule can hold any title.
-    pub title: String,
-    /// None if the finding has no line, or its run was not traced.
-    #[serde(default)]
-    pub function: Option<String>,
-}
-
-impl BugKey {
-    pub fn of(finding: &FindingReport) -> Self {
-        Self {
-            title: finding.name.text().into(),
-            function: finding.place.as_ref().and_then(|place| place.function.clone()),
-        }
-    }
-
-    /// An unknown function may be any.
-    pub fn fits(&self, finding: &FindingReport) -> bool {
-        let other = Self::of(finding);
-        let functions = self.function.as_deref().zip(other.function.as_deref());
-        self.title == other.title && functions.is_none_or(|(one, other)| outermost(one) == outermost(other))
-    }
-}
-
-/// Go calls a closure in `ticker` "ticker.func1", and an edit can change that number.
-fn outermost(function: &str) -> &str {
-    let is_closure = |rest: &str| rest.starts_with(|first: char| first.is_ascii_digit());
-    function.split_once(".func").filter(|(_, rest)| is_closure(rest)).map_or(function, |(outer, _)| outer)
-}
-
-/// A bug with a schedule that shows it.
-#[derive(Clone)]
-pub struct Sighting {
-    pub candidate: Candidate,
-    pub bug: BugReport,
-    /// Whether another bug comes before it in that schedule.
-    pub is_later: bool,
-}
-
-impl Sighting {
-    pub fn finding(&self) -> SearchFinding {
-        let Self { candidate, bug, .. } = self;
-        let in_tests = candidate.protocol.in_tests(bug, &candidate.schedule);
-        SearchFinding {
-            schedule: candidate.stored(),
-            bug: bug.clone(),
-            later: Vec::new(),
-            is_shrunk: true,
-            in_tests,
-        }
-    }
-
-    pub fn end(&self) -> Micros {
-        Micros(self.bug.consequence.as_ref().unwrap_or(&self.bug.finding).at)
-    }
-}
+const MOST_BUGS: usize = 8;
 
 #[derive(Default)]
 pub struct Known {
@@ -82,6 +23,8 @@ pub struct Known {
     expected: Option<BugKey>,
     /// The findings that have come after each bug in any schedule, one of each title.
     later: BTreeMap<BugKey, Vec<FindingReport>>,
+    /// The drawn schedules that have shown each bug.
+    occurrences: BTreeMap<BugKey, Occurrences>,
     /// The bugs that the search has taken up, and whether that was with a consequence.
     taken_up: BTreeSet<(BugKey, bool)>,
     /// For each title, the next schedule whose finding is worth tracing: another function may have the same mistake.
@@ -107,9 +50,29 @@ impl Known {
         let later = self.later.entry(BugKey::of(&bug.finding)).or_default();
         for finding in bug.consequence.iter().chain(&bug.followers) {
             if later.iter().all(|known| known.name != finding.name) {
-                later.push(FindingReport { place: None, also: None, goroutines: None, ..finding.clone() });
+                later.push(without_lines(finding));
             }
         }
+    }
+
+    /// Counts a bug of the `nth` drawn schedule, whether it is new or not.
+    pub fn count(&mut self, nth: usize, sighting: &Sighting) {
+        let new = Occurrences::of(sighting, Some(nth));
+        let key = BugKey::of(&sighting.bug.finding);
+        self.occurrences.entry(key).and_modify(|known| known.add(&new)).or_insert(new);
+    }
+
+    /// The same mistake at two lines takes only one place.
+    pub fn is_full(&self) -> bool {
+        let is_first =
+            |&(nth, bug): &(usize, &BugReport)| !self.bugs().take(nth).any(|one| are_twins(one, bug));
+        self.bugs().enumerate().filter(is_first).count() >= MOST_BUGS
+    }
+
+    /// Keeps a bug of a new run from claiming a known bug as its consequence, so that the search looks for its own.
+    pub fn keep_symptoms_apart(&self, bug: &mut BugReport) {
+        let independent = self.bugs().map(|known| &known.finding).filter(|known| blames_its_line(known.name));
+        drop_borrowed_symptom(bug, &Vec::from_iter(independent.map(BugKey::of)));
     }
 
     fn later_than<'a>(&'a self, bug: &'a BugReport) -> impl Iterator<Item = &'a FindingReport> {
@@ -162,35 +125,101 @@ impl Known {
         }
     }
 
-    /// A run in which a rule was off may show only the consequence of a known bug, at a line that is correct.
-    fn is_explained(&self, bug: &BugReport) -> bool {
-        // The line that sends on applyCh decides the order and the bytes itself.
-        let blames_its_line = matches!(bug.finding.name, Title::ApplyOutOfOrder | Title::WrongSnapshot);
-        let causes = self.bugs().filter(|cause| cause.severity != Severity::ConsequenceOnly);
-        bug.severity == Severity::ConsequenceOnly
-            && !blames_its_line
-            && !self.is_expected(bug)
-            && causes.flat_map(|cause| self.later_than(cause)).any(|later| later.name == bug.finding.name)
+    /// The most likely first, but the expected bug before all. `current` is the bug that is being shrunk.
+    pub fn ranked(&self, current: Option<&Sighting>) -> Vec<SearchFinding> {
+        let is_known =
+            |new: &Sighting| self.bugs().any(|bug| BugKey::of(&new.bug.finding).fits(&bug.finding));
+        let mut all = Vec::from_iter(self.sightings.iter().map(|one| self.listed(one, true)));
+        all.extend(current.filter(|new| !is_known(new)).map(|new| self.listed(new, false)));
+        all.retain(|one| !self.is_explained(one));
+        let keys = Vec::from_iter(all.iter().map(|one| BugKey::of(&one.sighting.bug.finding)));
+        for one in &mut all {
+            drop_borrowed_symptom(&mut one.sighting.bug, &keys);
+        }
+        // The better of two twins gets the report, and then counts the schedules of both.
+        self.sort(&mut all);
+        let mut all = self.merged(all);
+        self.sort(&mut all);
+        let titles = BTreeSet::from_iter(all.iter().map(|one| one.sighting.bug.finding.name));
+        all.iter().map(|one| SearchFinding { later: self.later_of(one, &titles), ..one.finding() }).collect()
     }
 
-    /// The worst first, but the expected bug before all. `current` is the bug that is being shrunk.
-    pub fn ranked(&self, current: Option<&Sighting>) -> Vec<SearchFinding> {
-        let is_listed =
-            |new: &&Sighting| self.bugs().any(|bug| BugKey::of(&new.bug.finding).fits(&bug.finding));
-        let current = current.filter(|new| !is_listed(new)).map(|one| (one, false));
-        let mut all = Vec::from_iter(self.sightings.iter().map(|one| (one, true)).chain(current));
-        all.retain(|(one, _)| !self.is_explained(&one.bug));
-        all.sort_by_key(|(one, _)| (!self.is_expected(&one.bug), one.bug.severity));
-        let titles = BTreeSet::from_iter(all.iter().map(|(one, _)| one.bug.finding.name));
-        let listed = |&(one, is_shrunk): &(&Sighting, bool)| {
-            let bug = &one.bug;
-            let mut told = titles.clone();
-            told.extend(bug.consequence.as_ref().map(|finding| finding.name));
-            // The check of the whole history only finds the stale read again.
-            told.extend((bug.finding.name == Title::StaleRead).then_some(Title::Linearizability));
-            let later = self.later_than(bug).filter(|later| told.insert(later.name)).cloned().collect();
-            SearchFinding { later, is_shrunk, ..one.finding() }
-        };
-        all.iter().map(listed).collect()
+    fn sort(&self, all: &mut [Listed]) {
+        all.sort_by_cached_key(|one| (!self.is_expected(&one.sighting.bug), one.rank()));
     }
+
+    fn listed(&self, sighting: &Sighting, is_shrunk: bool) -> Listed {
+        let mut listed = Listed::new(sighting.clone(), is_shrunk);
+        for (key, occurrences) in &self.occurrences {
+            // A run that was not traced has no functions, so it may have shown any bug with that title.
+            let is_ambiguous = self.bugs().filter(|bug| key.fits(&bug.finding)).count() > 1;
+            if key.fits(&sighting.bug.finding) && !is_ambiguous {
+                listed.occurrences.add(occurrences);
+            }
+        }
+        listed
+    }
+
+    /// A run in which a rule was off may show only the consequence of a known bug, at a line that is correct.
+    fn is_explained(&self, one: &Listed) -> bool {
+        let bug = &one.sighting.bug;
+        if bug.severity != Severity::ConsequenceOnly
+            || blames_its_line(bug.finding.name)
+            || self.is_expected(bug)
+        {
+            return false;
+        }
+        let needs_faults = |listed: &Listed| listed.occurrences.likelihood != Likelihood::NoFault;
+        self.sightings.iter().any(|cause| {
+            cause.bug.severity != Severity::ConsequenceOnly
+                && self.later_than(&cause.bug).any(|later| later.name == bug.finding.name)
+                // A bug that takes faults explains nothing in a run without any.
+                && (needs_faults(one) || !needs_faults(&self.listed(cause, true)))
+        })
+    }
+
+    /// Leaves one entry for each mistake: the one at its first wrong step.
+    fn merged(&self, all: Vec<Listed>) -> Vec<Listed> {
+        let mut kept = Vec::<Listed>::new();
+        for mut one in all {
+            let bug = one.sighting.bug.clone();
+            let covers = |first: &&mut Listed| {
+                are_twins(&first.sighting.bug, &bug) || follows_from(&bug, &first.sighting.bug)
+            };
+            if let Some(first) = kept.iter_mut().find(covers) {
+                first.absorb(one);
+                continue;
+            }
+            let is_effect = |other: &mut Listed| {
+                follows_from(&other.sighting.bug, &bug) && !self.is_expected(&other.sighting.bug)
+            };
+            for effect in kept.extract_if(.., is_effect) {
+                one.absorb(effect);
+            }
+            kept.push(one);
+        }
+        kept
+    }
+
+    /// The findings to name under a bug. Those with one of `titles` have a report of their own.
+    fn later_of(&self, one: &Listed, titles: &BTreeSet<Title>) -> Vec<FindingReport> {
+        let bug = &one.sighting.bug;
+        let mut told = titles.clone();
+        told.extend(bug.consequence.as_ref().map(|finding| finding.name));
+        // The check of the whole history only finds the stale read again.
+        if titles.contains(&Title::StaleRead) {
+            told.insert(Title::Linearizability);
+        }
+        let mut later = Vec::from_iter(self.later_than(bug).cloned());
+        for other in &one.merged {
+            later.push(without_lines(&other.bug.finding));
+            later.extend(self.later_than(&other.bug).cloned());
+        }
+        later.retain(|finding| told.insert(finding.name));
+        later
+    }
+}
+
+fn without_lines(finding: &FindingReport) -> FindingReport {
+    FindingReport { place: None, also: None, goroutines: None, ..finding.clone() }
 }

@@ -13,7 +13,7 @@ use crate::guest::schedules::like::{Like, Measured};
 use crate::guest::schedules::trial::TrialOutcome;
 
 use super::candidate::Candidate;
-use super::known::Sighting;
+use super::sighting::Sighting;
 
 const RUNS: u64 = 8;
 

@@ -11,28 +11,32 @@ mod ignored;
 mod jobs;
 mod known;
 mod limits;
+mod mistakes;
 mod obstacle;
 mod plan;
+mod ranking;
 pub mod recheck;
 mod result;
 mod shrinking;
+mod sighting;
 
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::guest::protocols::TrialJob;
-use crate::guest::report::findings::{BugReport, Severity};
+use crate::guest::report::findings::Severity;
 use crate::guest::schedules::like::Like;
 use crate::guest::schedules::protocol::Scope;
 use crate::guest::schedules::trial::{Purpose, TrialOutcome};
 
 use candidate::Candidate;
 use driving::Driving;
-use known::{BugKey, Known, MOST_BUGS, Sighting};
+use known::Known;
 use limits::Limits;
 use obstacle::Obstacle;
 pub use plan::SearchPlan;
 pub use result::SearchState;
 use shrinking::Shrinking;
+use sighting::{BugKey, Sighting};
 
 /// A shorter search leaves out the limits of the tests, which take as long as some dozens of schedules.
 const FEWEST_SEEDS_FOR_LIMITS: u32 = 100;
@@ -142,6 +146,9 @@ impl ProgramSearch {
             Phase::Shrink(_) if self.obstacle_in(&outcome).is_some() => outcome.bugs.clear(),
             Phase::Measure if self.obstacle_in(&outcome).is_some() => outcome = TrialOutcome::default(),
             _ => {}
+        }
+        for bug in &mut outcome.bugs {
+            self.known.keep_symptoms_apart(bug);
         }
         let ends_batch = self.ends_batch(nth, &outcome);
         self.outcomes.insert(nth, outcome);
@@ -273,9 +280,16 @@ impl ProgramSearch {
 
     fn after_schedules(&mut self, outcomes: BTreeMap<usize, TrialOutcome>) {
         let first = self.schedules.len();
+        let mut last_sightings = Vec::new();
         for outcome in outcomes.into_values() {
+            let nth = self.schedules.len();
+            last_sightings.clear();
             if self.obstacle_in(&outcome).is_none() {
                 outcome.bugs.iter().for_each(|bug| self.known.saw(bug));
+                last_sightings = self.sightings_in(nth, &outcome);
+            }
+            for sighting in &last_sightings {
+                self.known.count(nth, sighting);
             }
             self.schedules.push(outcome);
         }
@@ -289,17 +303,19 @@ impl ProgramSearch {
             Some(obstacle) => return self.stop(&obstacle.report().0.text),
             None => {}
         }
-        if let Some(candidate) = self.drawn(nth).with_actions_of(outcome) {
-            let news =
-                outcome.bugs.iter().enumerate().filter(|(_, bug)| self.known.is_worth_a_look(nth, bug));
-            let sighting = |(order, bug): (usize, &BugReport)| Sighting {
-                candidate: candidate.clone(),
-                bug: bug.clone(),
-                is_later: order > 0,
-            };
-            self.waiting = news.map(sighting).collect();
-        }
+        last_sightings.retain(|sighting| self.known.is_worth_a_look(nth, &sighting.bug));
+        self.waiting = last_sightings.into();
         self.go_on();
+    }
+
+    /// The bugs of the `nth` drawn schedule.
+    fn sightings_in(&self, nth: usize, outcome: &TrialOutcome) -> Vec<Sighting> {
+        if outcome.bugs.is_empty() {
+            return Vec::new();
+        }
+        let Some(candidate) = self.drawn(nth).with_actions_of(outcome) else { return Vec::new() };
+        let bugs = outcome.bugs.iter().cloned().enumerate();
+        bugs.map(|(order, bug)| Sighting { candidate: candidate.clone(), bug, is_later: order > 0 }).collect()
     }
 
     /// Goes on with the next bug of the last schedule, or else with the next schedules.
@@ -310,7 +326,7 @@ impl ProgramSearch {
             None => !self.plan.all && self.known.bugs().next().is_some(),
         };
         let slow = self.schedules.iter().filter(|outcome| outcome.is_slow).count();
-        let is_full = self.known.bugs().count() >= MOST_BUGS;
+        let is_full = self.known.is_full();
         let is_spent = is_full || slow >= MOST_SLOW_SCHEDULES && !self.state.findings.is_empty();
         match self.waiting.pop_front().filter(|_| !has_enough && !is_full) {
             Some(sighting) => {

@@ -6,7 +6,7 @@ use crate::guest::protocols::AnyProtocol;
 use crate::guest::schedules::cases::{Case, FaultKind};
 use crate::guest::schedules::like::Like;
 
-use super::known::BugKey;
+use super::sighting::BugKey;
 
 #[derive(Clone, Debug, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]

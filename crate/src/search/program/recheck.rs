@@ -2,12 +2,13 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::guest::report::findings::BugReport;
+use crate::guest::report::findings::{BugReport, FindingReport};
+use crate::guest::report::title::Title;
 use crate::guest::rules::list::MonitorRule;
 use crate::guest::schedules::trial::TrialOutcome;
 
 use super::ProgramSearch;
-use super::known::BugKey;
+use super::sighting::BugKey;
 
 /// The known bug, as an earlier version of the program showed it. The plan has its title and its function.
 #[derive(Deserialize)]
@@ -31,6 +32,17 @@ pub enum Recheck {
     },
 }
 
+/// The finding that says that the cluster, or one of its replicas, does not go on.
+fn stall_in(run: &TrialOutcome) -> Option<&FindingReport> {
+    let mut findings = run.bugs.iter().flat_map(|bug| std::iter::once(&bug.finding).chain(&bug.followers));
+    findings.find(|finding| {
+        matches!(
+            finding.rule,
+            Some(MonitorRule::Progress | MonitorRule::HandlerAnswers | MonitorRule::FindsLeader)
+        ) || matches!(finding.name, Title::Deadlock | Title::Storm | Title::BusyLoop)
+    })
+}
+
 impl ProgramSearch {
     /// Only valid once the search has ended.
     pub fn recheck(&self, bug: &Rechecked) -> Recheck {
@@ -41,6 +53,27 @@ impl ProgramSearch {
             return Recheck::StillFails;
         }
         self.doubt(key, bug).map_or(Recheck::Fixed, |why| Recheck::NotKnown { why })
+    }
+
+    /// A sentence, if the program no longer gets anything done. Such a Raft breaks no rule, and would pass for fixed.
+    pub(super) fn standstill(&self) -> Option<String> {
+        let never_serves =
+            |run: &TrialOutcome| run.signs_of_life.as_ref().is_some_and(|signs| !signs.has_served);
+        // Unlike a shrunk schedule, the baseline run always has requests.
+        if self.baseline.as_ref().is_some_and(never_serves) && self.schedules.iter().all(never_serves) {
+            return Some(
+                "No client gets an ok now, even without faults, which can hide the bug. Fix that first."
+                    .into(),
+            );
+        }
+        let stalls = Vec::from_iter(self.schedules.iter().filter_map(stall_in));
+        if 2 * stalls.len() <= self.schedules.len() {
+            return None;
+        }
+        Some(format!(
+            "The cluster now stops making progress in most runs (\"{}\"), which can hide the bug. Fix that first.",
+            stalls[0].name.text()
+        ))
     }
 
     /// Why the absence of the bug does not show that it is fixed.
@@ -63,6 +96,9 @@ impl ProgramSearch {
             return Some(format!(
                 "It still shows, but only after \"{cause}\", which can cause it. Fix that first."
             ));
+        }
+        if let Some(why) = self.standstill() {
+            return Some(why);
         }
         let is_cut_short = |run: &&TrialOutcome| run.is_slow || run.end < bug.at;
         let cutters =

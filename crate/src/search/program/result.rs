@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use crate::guest::engine::process::Place;
 use crate::guest::observe::variables::Meaning;
 use crate::guest::report::findings::{BugReport, FindingReport};
 use crate::guest::report::title::Title;
@@ -12,6 +13,7 @@ use crate::guest::rules::list::{MonitorRule, RULES};
 use crate::guest::schedules::cases::{Case, FaultKind};
 use crate::guest::schedules::in_tests::InTests;
 use crate::guest::schedules::protocol::Scope;
+use crate::guest::schedules::trigger::Trigger;
 
 use super::candidate::StoredSchedule;
 use super::limits::TooSlow;
@@ -30,6 +32,9 @@ pub struct SearchFinding {
     pub is_shrunk: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub in_tests: Option<InTests>,
+    pub trigger: Trigger,
+    /// Other lines with the same mistake, such as the one in Put for a bug in Get.
+    pub other_places: Vec<Place>,
 }
 
 /// How a search has ended. Text, tables, JSON and the page all use these words.
@@ -77,7 +82,7 @@ pub struct SearchState {
     pub variables: BTreeMap<Meaning, String>,
     pub rules: Vec<MonitorRule>,
     pub rules_off: Vec<RuleOff>,
-    /// The worst first. When a stored schedule runs again, its own bug is first if it is still there.
+    /// The most likely first. When a stored schedule runs again, its own bug is first if it is still there.
     pub findings: Vec<SearchFinding>,
     /// The limits of tests that the program is over. They are only among the findings if a person has named their test.
     pub too_slow: Vec<TooSlow>,

@@ -7,7 +7,7 @@ use crate::guest::schedules::trial::TrialOutcome;
 use crate::search::shrink::Shrinker;
 
 use super::candidate::Candidate;
-use super::known::{BugKey, Sighting};
+use super::sighting::{BugKey, Sighting};
 
 /// Shrinking ends after this many slow runs.
 const MOST_SLOW_RUNS: u32 = 12;

@@ -63,7 +63,7 @@ export function bugText(
     .join('\n');
 }
 
-function placeText(place: Place, { pathOf }: Printing): string {
+export function placeText(place: Place, { pathOf }: Printing): string {
   const onDisk = (one: Place): Place => ({ ...one, file: pathOf(one.file) });
   return placeWithCallers({ ...onDisk(place), callers: (place.callers ?? []).map(onDisk) });
 }

@@ -14,10 +14,12 @@ import { CompileError, Failure, INTERRUPTED, NoCompiler, OK } from '../status';
 import { shardOf } from '../teach/hand-ins';
 import { Terminal, type Colour } from '../terminal';
 import { asFailure, MOST_THREADS, startThreads, type Thread } from '../threads';
+import { keepSearch, lastSearch, searchKey } from './last-search';
 import type { SearchValues } from './options';
 import { foldersAround, pathKey, pathOf, placesOf, shortPath } from './paths';
 import { plansFor, type Planned } from './plans';
 import type { Stage } from './stage';
+import { commandForBug, summaryText } from './summary';
 import { STATUS, Table } from './table';
 import { asJson, bugsText, notesOf, obstacleText, type Unsearched } from './text';
 
@@ -27,10 +29,19 @@ interface Code {
   protocol: string;
 }
 
-type Outcome = (ProgramResult & { program: Program; code: Code; search: Search }) | Unsearched;
+interface Searched extends ProgramResult {
+  program: Program;
+  code: Code;
+  search: Search;
+  /** Whether `--bug` and `--all` can print this result without a new search. */
+  isKept: boolean;
+}
+
+type Outcome = Searched | Unsearched;
 
 /** What holds for all programs of a call. */
 interface Settings {
+  values: SearchValues;
   out: string | undefined;
   csvFile: string | undefined;
   /** The number of the bug that `out` gets, from 1. */
@@ -54,8 +65,11 @@ function checkOptions(values: SearchValues, paths: readonly string[]): void {
   if (out !== undefined && shard !== undefined) throw new Failure('search takes --out or --shard, not both');
   if (values['csv-file'] === '-')
     throw new Failure('--csv-file takes the name of a file. --csv prints the table');
-  if (bug !== undefined && out === undefined)
-    throw new Failure('--bug chooses the bug that --out writes, so it needs --out');
+  const printsReports = paths.length === 1 && !json && !csv && shard === undefined;
+  if (bug !== undefined && out === undefined && !printsReports)
+    throw new Failure(
+      '--bug chooses the report to print or the bug that --out writes, so with a table or --json it needs --out',
+    );
 }
 
 /** A program that cannot be tried does not stop the others. */
@@ -73,7 +87,17 @@ export async function inPrograms(values: SearchValues, paths: string[], stage: S
   const isAllGo = [...plans.values()].every((one) => one instanceof Failure || one.kind.needsGo);
   const isVerbose = values.verbose === true;
   const interrupt = stage.catchInterrupt();
-  const settings: Settings = { out, csvFile, bugToSave, hasRows, isVerbose, isAllGo, stage, interrupt };
+  const settings: Settings = {
+    values,
+    out,
+    csvFile,
+    bugToSave,
+    hasRows,
+    isVerbose,
+    isAllGo,
+    stage,
+    interrupt,
+  };
 
   const table = new Table(paths, csv ? 'csv' : 'text');
   if (hasRows && !json) await print(table.head);
@@ -139,8 +163,16 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
   ] as const)
     if (file !== undefined) await checkIsNoInput({ name, path: file }, placesOf(path, program));
   const code = { path: shortPath(await kind.codeAt(path, program)), protocol: kind.protocol.name };
-  const result = await searched(path, program, search).catch(unsearched);
+  const { bug, all, json } = search.values;
+  const last = bug !== undefined || all ? lastSearch(searchKey(program, search)) : undefined;
+  if (last) warn('The code and the options are the same as in the last search, so this is its result.');
+  const result = last ?? (await searched(path, program, search).catch(unsearched));
   if ('error' in result) return result;
+  // A search that was stopped cannot be repeated, and neither can one of standard input.
+  const isRepeatable = !result.wasStopped && path !== '-';
+  const leavesBugsOut = process.stdout.isTTY && !hasRows && !json && result.bugs.length > 1;
+  const isKept =
+    last !== undefined || (leavesBugsOut && isRepeatable && keepSearch(searchKey(program, search), result));
 
   if (!result.obstacle) result.notes.push(...((await kind.notes?.(result, plan, path)) ?? []));
   const saved = result.bugs[bugToSave - 1];
@@ -152,7 +184,8 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
     if (result.bugs.length > 1) result.notes.push(`${out} holds bug ${bugToSave}. --bug N chooses another.`);
   } else if (result.found && out !== undefined)
     result.notes.push(`There is no bug ${bugToSave}, so ${out} was not written.`);
-  return { ...result, program, code, search };
+  else if (result.found && !saved) result.notes.push(`There is no bug ${bugToSave}.`);
+  return { ...result, program, code, search, isKept };
 }
 
 /** Each program gets threads of its own, so that its memory is freed. Reading Python also sets a flag that they need. */
@@ -190,7 +223,27 @@ function announcer(path: string, { plan, hasRows }: Search): (bugs: ProgramBug[]
   };
 }
 
-async function printText(path: string, outcome: Exclude<Outcome, Unsearched>): Promise<void> {
+/** The number of the one bug to print in full, or undefined for all. */
+function onlyBug(
+  { search: { values, bugToSave, out }, bugs, isKept }: Searched,
+  terminal: Terminal,
+): number | undefined {
+  if (values.all || bugToSave > bugs.length) return undefined;
+  const isAskedFor = values.bug !== undefined && out === undefined;
+  return isAskedFor || (terminal.isInteractive && isKept) ? bugToSave : undefined;
+}
+
+/** How to read the bugs that were not printed in full. The command is not wrapped, so that it can be copied. */
+function hintText(path: string, { search, bugs }: Searched, shown: number, terminal: Terminal): string {
+  const next = (shown % bugs.length) + 1;
+  return (
+    terminal.paragraph(
+      `Bug ${shown} is shown above. To read bug ${next}, run this, or add --all for every bug:`,
+    ) + `  ${terminal.paint('bold', commandForBug(next, path, search.values))}\n`
+  );
+}
+
+async function printText(path: string, outcome: Searched): Promise<void> {
   const { kind, kept, out, bugToSave, isVerbose } = outcome.search;
   const { result, obstacle, bugs, isAnotherBug, tried, part, isComplete, rulesOff, program } = outcome;
   const [terminal, notes] = [new Terminal(), notesOf(outcome, isVerbose)];
@@ -208,10 +261,14 @@ async function printText(path: string, outcome: Exclude<Outcome, Unsearched>): P
     // The report is worth more than its paths, if the folder has changed since.
     const own = (await kind.foldersOf?.(path).catch(() => undefined)) ?? [];
     const folders = [...own, ...foldersAround(path, program.main)];
+    const printing = { terminal, isVerbose, pathOf: (file: string) => pathOf(file, folders) };
+    const only = onlyBug(outcome, terminal);
     return printColored(
       terminal.paragraphs(head, { colour: 'red' }) +
-        bugsText(bugs, program.files, { terminal, isVerbose, pathOf: (file) => pathOf(file, folders) }) +
-        terminal.paragraphs([...notes, ...last, whose]),
+        bugsText(bugs, program.files, printing, only) +
+        terminal.paragraphs([...notes, ...last, whose]) +
+        `\n${summaryText(bugs, printing)}` +
+        (only !== undefined && bugs.length > 1 ? hintText(path, outcome, only, terminal) : ''),
     );
   }
   if (!kept) {

@@ -19,7 +19,7 @@ export const search = command({
   summary: 'Find bugs in your Raft, in Go, Python or JavaScript',
   usage: '[PATH...] [options]',
   description:
-    'Runs your Raft under crashes, partitions and late messages, and reports each bug with its line and a small schedule that shows it. Ctrl+C prints the bugs so far. Several paths give a table.\n\nWithout a path, it searches the Raft in the current folder, or the built-in Raft if there is none. The code runs on your machine without a sandbox.',
+    'Runs your Raft under crashes, partitions and late messages, and reports each bug with its line and a small schedule that shows it. It ends with a summary, the most likely bug first. A terminal gets only that bug in full. Ctrl+C prints the bugs so far. Several paths give a table.\n\nWithout a path, it searches the Raft in the current folder, or the built-in Raft if there is none. The code runs on your machine without a sandbox.',
   operands: {
     PATH: 'a folder with a Raft or key-value service for MIT 6.5840 (6.824), etcd-io/raft or TinyKV; a Python or JavaScript program for CS 3700, as a file, folder or zip; or a scenario for the built-in Raft',
   },

@@ -4,7 +4,7 @@ import { variablesIn } from '../../engine/playback/variables';
 import { foundIn, type FoundSchedule } from '../../grading/found-schedule';
 import { actionLinesOf, type ProgramBug, type ProgramResult } from '../../grading/search-program';
 import { fullReportOf } from '../../grading/full-report';
-import { placeWithCallers, type Line } from '../../grading/report';
+import { ALSO_AT, placeWithCallers, type Line } from '../../grading/report';
 import type { Program } from '../../guests/guest';
 import type { Descriptor } from '../../protocols/descriptor';
 import { protocolOf } from '../../protocols/protocols';
@@ -15,7 +15,7 @@ import { aboutInvariant } from '../invariants';
 import { plain } from '../output';
 import { Failure } from '../status';
 import { Terminal } from '../terminal';
-import { bugText, type Printing } from './bug-text';
+import { bugText, placeText, type Printing } from './bug-text';
 
 /** A bug in a scenario of our own replicas. */
 export function reportText(head: string, lines: Line[]): string {
@@ -30,10 +30,20 @@ export function reportText(head: string, lines: Line[]): string {
   return terminal.paragraph(head) + told.join('') + terminal.paragraphs(about);
 }
 
-/** All bugs of a program, each with an empty line after it. */
-export function bugsText(bugs: ProgramBug[], files: Program['files'], printing: Printing): string {
-  const numbered = ({ found, later }: ProgramBug, nth: number): string =>
-    `${bugText(`bug ${nth + 1} of ${bugs.length}`, fullReportOf(found, files)!, later, printing)}\n`;
+/** The reports of all bugs or `only` of that number, each with an empty line after it. */
+export function bugsText(
+  bugs: ProgramBug[],
+  files: Program['files'],
+  printing: Printing,
+  only?: number,
+): string {
+  const numbered = ({ found, later, otherPlaces = [] }: ProgramBug, nth: number): string => {
+    if (only !== undefined && only !== nth + 1) return '';
+    const report = fullReportOf(found, files)!;
+    const places = otherPlaces.map((place) => `${ALSO_AT} ${placeText(place, printing)}.`);
+    const shown = { ...report, notes: [...places, ...report.notes] };
+    return `${bugText(`bug ${nth + 1} of ${bugs.length}`, shown, later, printing)}\n`;
+  };
   return bugs.map(numbered).join('');
 }
 
@@ -52,12 +62,19 @@ const findingAsJson = ({ rule, name, replica, at, text, place, also, goroutines,
   ...(layer && { layer }),
 });
 
-const bugAsJson = ({ found: { fault, harm, inTests, ...schedule }, later }: ProgramBug) => ({
+const bugAsJson = ({
+  found: { fault, harm, inTests, ...schedule },
+  later,
+  trigger,
+  otherPlaces = [],
+}: ProgramBug) => ({
   ...findingAsJson(fault),
   harm: harm ? findingAsJson(harm) : null,
   later: later.map(({ rule, name, text }) => ({ rule: rule ?? null, name, text })),
   schedule: { ...schedule, evidence: undefined },
   inTests,
+  trigger,
+  otherPlaces: otherPlaces.map((place) => ({ ...place, callers: undefined })),
 });
 
 /** A program that could not be read or built, or whose search was stopped. */

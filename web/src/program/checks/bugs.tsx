@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import { adopt } from '../../adopt';
 import { foundIn, type FoundSchedule } from '../../grading/found-schedule';
+import { ALSO_AT } from '../../grading/report';
 import { showBottomPanel } from '../../panels/view';
 import { protocolOf } from '../../protocols/protocols';
 import { KeepAndShare, KeptTests, Notes, Outcome, Progress } from '../../search/search-panel';
@@ -89,8 +90,9 @@ function NoBugsYet() {
     <div class="no-bugs">
       <b>{isSearching() ? 'No bug so far' : isStep() ? 'No known bug' : 'Not searched yet'}</b>
       <p>
-        {isStep() ? 'Check' : 'The search'} runs your code under crashes, cuts and late messages. Each bug
-        appears here with its line and a small schedule that shows it, and is checked again after each edit.
+        {isStep() ? 'Check' : 'The search'} runs your code under crashes, partitions and late messages. Each
+        bug appears here with its line and a small schedule that shows it, and is checked again after each
+        edit.
       </p>
     </div>
   );
@@ -116,7 +118,11 @@ function CheckResult() {
     <div class="search-outcome passes" role="status">
       <Icon name="ok" />
       <div>
-        <b>{length === 1 ? 'The known bug is fixed.' : `All ${length} known bugs are fixed.`}</b>
+        <b>
+          {length === 1
+            ? 'The known bug is fixed.'
+            : `${length === 2 ? 'Both' : `All ${length}`} known bugs are fixed.`}
+        </b>
         <p>
           Only {length === 1 ? 'its schedule' : 'their schedules'} ran, and a change of timing alone can hide
           a bug. {isStep() ? 'Press Check to try all schedules.' : 'Search again to try new ones.'}
@@ -138,8 +144,11 @@ function countOf(bugs: readonly KnownBug[]): string {
 }
 
 /** The function of a bug, and its consequence. */
-const summaryOf = ({ fault: { place }, harm }: FoundSchedule): string =>
-  [place?.function && `in ${place.function}`, harm && `leads to “${harm.name}”`].filter(Boolean).join(', ');
+function summaryOf({ found: { fault, harm }, otherPlaces = [] }: KnownBug): string {
+  const functions = [fault.place, ...otherPlaces].flatMap((place) => place?.function ?? []);
+  const where = functions.length > 0 && `in ${functions.join(' and ')}`;
+  return [where, harm && `leads to “${harm.name}”`].filter(Boolean).join(', ');
+}
 
 function open(found: FoundSchedule): void {
   keepOpenBug();
@@ -153,7 +162,7 @@ function BugList({ bugs }: { bugs: readonly KnownBug[] }) {
     <section class="bug-list" aria-label="Bugs">
       <div class="bench-row">
         <h3 aria-live="polite">
-          {countOf(bugs)} {bugs.length > 1 ? <small>the worst first</small> : null}
+          {countOf(bugs)} {bugs.length > 1 ? <small>the most likely first</small> : null}
         </h3>
         {isUndecided && !isChecking.value && !isSearching() ? (
           <button class="go" onClick={() => void checkBugs()}>
@@ -170,7 +179,8 @@ function BugList({ bugs }: { bugs: readonly KnownBug[] }) {
               </span>
               <span class="bug-name">
                 <b>{bug.found.fault.name}</b>{' '}
-                <small>{bug.isShrunk ? summaryOf(bug.found) : 'not shrunk yet'}</small>
+                <small>{bug.isShrunk ? summaryOf(bug) : 'not shrunk yet'}</small>
+                {bug.isShrunk && bug.trigger ? <small class="bug-trigger"> {bug.trigger.text}</small> : null}
               </span>{' '}
               <BadgeOf bug={bug} />
             </button>
@@ -232,6 +242,11 @@ function OpenBug({ found }: { found: FoundSchedule }) {
       >
         {protocolOf(found).canWalk && isOnStage(found) ? <Clues finding={found.fault} /> : null}
       </BugReport>
+      {bug?.otherPlaces?.map((place, nth) => (
+        <p key={nth}>
+          {ALSO_AT} <PlaceLink place={place} />
+        </p>
+      ))}
       <KeepAndShare panel={searchPanel} found={found} />
     </section>
   );

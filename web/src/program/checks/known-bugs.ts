@@ -1,4 +1,4 @@
-/** The bugs that are known of the draft, the worst first. The browser keeps the last list for its program. */
+/** The bugs that are known of the draft, the most likely first. The browser keeps the last list for its program. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import { loadCoreOnPage } from '../../engine/core-on-page';
 import type { Recheck } from '../../engine/pkg/raft_playground.js';

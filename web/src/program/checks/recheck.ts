@@ -106,7 +106,9 @@ async function checkEach(workers: Pool<Sandbox>, now: string, isCurrent: () => b
       break;
     }
     const check = { ...result.recheck!, version: now };
-    bugs[nth] = { ...bug, ...(check.verdict === 'still-fails' && result.bugs[0]), check };
+    const again = check.verdict === 'still-fails' && result.bugs[0];
+    // The search has seen many schedules, so it knows better than this check what the bug takes.
+    bugs[nth] = { ...bug, ...again, ...(bug.trigger && { trigger: bug.trigger }), check };
     for (const other of result.bugs) if (isUnknown(other)) news.push({ ...other, isNew: true });
     setBugs([...bugs, ...news]);
   }

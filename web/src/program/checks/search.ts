@@ -35,15 +35,15 @@ export function chooseFaults(kinds: FaultKind[]): void {
   faults.value = kinds;
 }
 
-/** The worst bug so far is open, until the person begins to work with a report. */
+/** The top bug so far is open, until the person begins to work with a report. */
 let isReading = false;
 
 export const keepOpenBug = (): void => void (isReading = true);
 
 async function list(bugs: ProgramBug[]): Promise<void> {
   setBugs(bugs);
-  const [worst, open] = [bugs.find((bug) => bug.isShrunk)?.found, searchPanel.found.peek()];
-  const wanted = isReading && open ? open : worst;
+  const [top, open] = [bugs.find((bug) => bug.isShrunk)?.found, searchPanel.found.peek()];
+  const wanted = isReading && open ? open : top;
   if (wanted && !isOnStage(wanted) && (wanted !== open || tab.peek() === 'Bugs'))
     await searchPanel.show(wanted);
 }

@@ -17,6 +17,7 @@ use crate::guest::schedules::protocol::{Protocol, Scope, Style};
 use crate::guest::schedules::schedule::{SCHEDULE_HOP, Schedule, empty_test, is_brief};
 use crate::guest::schedules::targeted::Stage;
 use crate::guest::schedules::trial::{Purpose, Trial, TrialOutcome, TrialPlan};
+use crate::guest::schedules::trigger::Conditions;
 use crate::raft::{Micros, NodeSet};
 use crate::scenario::BadInput;
 use crate::sim::Action;
@@ -221,14 +222,21 @@ impl Protocol for Course {
         like::nth(test, nth, self.among_ours, self.unput_keys)
     }
 
-    fn in_tests(&self, bug: &BugReport, schedule: &Schedule) -> Option<InTests> {
+    fn conditions(&self, schedule: &Schedule) -> Conditions {
         let is_get = |timed: &Timed| {
             matches!(timed.action.of_scenario(), Some(Action::Request { op: Op::Get { .. }, .. }))
         };
-        let mut differences = TESTER.differences(schedule);
-        differences
-            .extend((self.unput_keys && schedule.script.iter().any(is_get)).then_some(Difference::UnputKeys));
-        differences.extend(self.among_ours.then_some(Difference::AmongOurs));
+        let unput = (self.unput_keys && schedule.script.iter().any(is_get)).then_some(Difference::UnputKeys);
+        let among_ours = self.among_ours.then_some(Difference::AmongOurs);
+        Conditions {
+            tester: (!self.is_step()).then_some(&TESTER),
+            differences: unput.into_iter().chain(among_ours).collect(),
+            fault: None,
+        }
+    }
+
+    fn in_tests(&self, bug: &BugReport, schedule: &Schedule) -> Option<InTests> {
+        let differences = self.conditions(schedule).all_differences(schedule);
         (!self.is_step()).then(|| TESTER.tell(&symptom(bug), differences))
     }
 

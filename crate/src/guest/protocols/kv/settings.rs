@@ -18,6 +18,7 @@ use crate::guest::schedules::like::Like;
 use crate::guest::schedules::protocol::{Protocol, Scope, Style};
 use crate::guest::schedules::schedule::{SCHEDULE_HOP, Schedule};
 use crate::guest::schedules::trial::{Purpose, Trial, TrialOutcome, TrialPlan};
+use crate::guest::schedules::trigger::Conditions;
 use crate::raft::Micros;
 use crate::scenario::{BadInput, Json};
 
@@ -214,10 +215,13 @@ impl Protocol for Kv {
         Vec::from_iter(self.faults_end.map(|at| ActionLine { at, text: text.into() }))
     }
 
+    fn conditions(&self, _: &Schedule) -> Conditions {
+        let small = self.max_raft_state.filter(|&max| max < MAX_RAFT_STATE).map(|_| Difference::SmallState);
+        Conditions { tester: Some(&TESTER), differences: small.into_iter().collect(), fault: None }
+    }
+
     fn in_tests(&self, bug: &BugReport, schedule: &Schedule) -> Option<InTests> {
-        let mut differences = TESTER.differences(schedule);
-        differences
-            .extend(self.max_raft_state.filter(|&max| max < MAX_RAFT_STATE).map(|_| Difference::SmallState));
+        let differences = self.conditions(schedule).all_differences(schedule);
         Some(TESTER.tell(&symptom(bug, self.abilities.has_versions), differences))
     }
 

@@ -14,6 +14,7 @@ use crate::guest::schedules::in_tests::{Difference, InTests};
 use crate::guest::schedules::protocol::{Protocol, Scope, Style};
 use crate::guest::schedules::schedule::{SCHEDULE_HOP, Schedule, is_brief};
 use crate::guest::schedules::trial::{Purpose, Trial, TrialOutcome, TrialPlan};
+use crate::guest::schedules::trigger::Conditions;
 use crate::raft::Micros;
 use crate::scenario::{BadInput, Json};
 
@@ -249,12 +250,21 @@ impl Protocol for Lab {
         uneven.into_iter().chain(slow).chain(self.faults_end.map(|at| ActionLine { at, text })).collect()
     }
 
+    fn conditions(&self, _: &Schedule) -> Conditions {
+        let slow = (self.service_delay_ms > Some(0)).then_some(Difference::SlowService);
+        let uneven = self.has_uneven_snapshots().then_some(Difference::UnevenSnapshots);
+        let of_limit = self.limit.map(|_| "the load and the faults of one test");
+        Conditions {
+            tester: Some(&TESTER),
+            differences: slow.into_iter().chain(uneven).collect(),
+            fault: of_limit.or(self.network.map(|_| "an unreliable network")),
+        }
+    }
+
     fn in_tests(&self, bug: &BugReport, schedule: &Schedule) -> Option<InTests> {
         let of_limit = |limit: LabLimit| Symptom { messages: limit.recipe().messages, is_noticed: true };
         let limit = self.limit.filter(|_| bug.finding.name == Title::TooSlow);
-        let mut differences = TESTER.differences(schedule);
-        differences.extend((self.service_delay_ms > Some(0)).then_some(Difference::SlowService));
-        differences.extend(self.has_uneven_snapshots().then_some(Difference::UnevenSnapshots));
+        let differences = self.conditions(schedule).all_differences(schedule);
         Some(TESTER.tell(&limit.map_or_else(|| symptom(bug, self.part()), of_limit), differences))
     }
 

@@ -18,6 +18,7 @@ mod schedules;
 mod settings;
 mod setup;
 mod shown;
+mod symptoms;
 #[cfg(test)]
 mod tests;
 

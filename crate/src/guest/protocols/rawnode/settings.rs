@@ -11,6 +11,7 @@ use crate::guest::schedules::cases::{Case, FaultKind};
 use crate::guest::schedules::protocol::{Protocol, Scope, Style};
 use crate::guest::schedules::schedule::{SCHEDULE_HOP, Schedule};
 use crate::guest::schedules::trial::{Trial, TrialOutcome, TrialPlan};
+use crate::guest::schedules::trigger::Conditions;
 use crate::raft::Micros;
 use crate::scenario::{BadInput, Json, written};
 
@@ -19,6 +20,7 @@ use super::recovery::RECOVERY;
 use super::report::Implemented;
 use super::schedules;
 use super::setup::{RawNode, RawNodeNetwork, RawNodeOption, RawNodePart};
+use super::symptoms::TESTER;
 
 /// The latest end of the faults that a file may ask for, in µs.
 const LATEST_END: u64 = 60_000_000;
@@ -151,6 +153,10 @@ impl Protocol for RawNode {
         let text =
             "From here on all nodes are up and connected. The leader gets five commands a second.".into();
         first.into_iter().chain(self.faults_end.map(|at| ActionLine { at, text })).collect()
+    }
+
+    fn conditions(&self, _: &Schedule) -> Conditions {
+        Conditions { tester: (!self.is_etcd()).then_some(&TESTER), ..Conditions::default() }
     }
 
     fn style(&self) -> Style {

@@ -1,0 +1,75 @@
+//! Compares the bugs of different runs: which are one mistake, and whose symptom a finding is.
+
+use crate::guest::engine::process::Place;
+use crate::guest::observe::naming::letters;
+use crate::guest::report::findings::{BugReport, FindingReport, Severity};
+use crate::guest::report::title::Title;
+use crate::guest::rules::list::MonitorRule;
+
+use super::sighting::{BugKey, outermost};
+
+/// Whether two bugs are the same mistake at two lines: stalls with one cause, or one title in both Get and Put.
+pub fn are_twins(one: &BugReport, other: &BugReport) -> bool {
+    if one.finding.name != other.finding.name || one.finding.layer != other.finding.layer {
+        return false;
+    }
+    if one.stall.is_some() || other.stall.is_some() {
+        return one.stall == other.stall;
+    }
+    // The title of an error says nothing about the mistake.
+    one.finding.name != Title::Error && handles_operation(&one.finding) && handles_operation(&other.finding)
+}
+
+/// Whether the finding's function has a name such as `Get`, `PutAppend` or `handle_put`.
+fn handles_operation(finding: &FindingReport) -> bool {
+    let Some(function) = finding.place.as_ref().and_then(|place| place.function.as_deref()) else {
+        return false;
+    };
+    let name = letters(outermost(function).rsplit('.').next().unwrap_or_default());
+    let operation = ["handle", "on", "do"].iter().find_map(|verb| name.strip_prefix(verb)).unwrap_or(&name);
+    matches!(operation, "get" | "put" | "putappend")
+}
+
+/// Whether the run of `later` has traced its finding back to the very line of `cause`.
+pub fn follows_from(later: &BugReport, cause: &BugReport) -> bool {
+    let (Some((_, earlier)), Some(place)) = (&later.finding.also, &cause.finding.place) else { return false };
+    // The second line of a stall or a deadlock shows where it happens, and not what went wrong before.
+    let is_broken_rule = |bug: &BugReport| bug.finding.rule.is_some_and(|rule| rule != MonitorRule::Progress);
+    later.finding.name != cause.finding.name
+        && is_broken_rule(later)
+        && is_broken_rule(cause)
+        && is_same_line(earlier, place)
+}
+
+/// A line in a helper only counts as the same if the same line has called it.
+fn is_same_line(one: &Place, other: &Place) -> bool {
+    let agree = |one: &Place, other: &Place| one.file == other.file && one.line == other.line;
+    agree(one, other) && one.callers.iter().zip(&other.callers).all(|(one, other)| agree(one, other))
+}
+
+/// Whether the marked line decides by itself what goes wrong, as the send on applyCh decides the order and the bytes.
+pub const fn blames_its_line(title: Title) -> bool {
+    matches!(title, Title::ApplyOutOfOrder | Title::WrongSnapshot | Title::StaleRead)
+}
+
+/// Takes a consequence away from a bug if it is one of `others`, which are bugs that happen without it.
+pub fn drop_borrowed_symptom(bug: &mut BugReport, others: &[BugKey]) {
+    let is_borrowed = |finding: &FindingReport| others.iter().any(|other| other.fits(finding));
+    if !bug.consequence.as_ref().is_some_and(is_borrowed) {
+        return;
+    }
+    let breaks_safety = |finding: &FindingReport| {
+        matches!(
+            finding.name,
+            Title::TwoLeaders
+                | Title::CommittedEntryLost
+                | Title::CommittedEntryDiffers
+                | Title::ApplyDiffers
+        )
+    };
+    let own = bug.followers.iter().position(|later| breaks_safety(later) && !is_borrowed(later));
+    bug.consequence = own.map(|nth| bug.followers.remove(nth));
+    if bug.consequence.is_none() {
+        bug.severity = Severity::Latent;
+    }
+}

@@ -1,0 +1,47 @@
+/** Keeps the result of the last search that printed only some of its bugs, so that `--bug` and `--all` need no new one. */
+import { createHash } from 'node:crypto';
+import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { ProgramResult } from '../../grading/search-program';
+import type { Program } from '../../guests/guest';
+import { userCache } from '../go/instrumenter';
+import type { Planned } from './plans';
+
+const fileOfLast = (): string => join(userCache(), 'raft-playground', 'last-search');
+
+const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+/** A search is deterministic, so its result only depends on the code, the plan and our own version. */
+export function searchKey(program: Program, { plan, kept }: Pick<Planned, 'plan' | 'kept'>): string {
+  // npm gives all files the same time of modification, but an update sets the time of the last change.
+  const { size, ctimeMs } = statSync(new URL(import.meta.url));
+  return hashOf(JSON.stringify([import.meta.url, size, ctimeMs, program, plan, kept]));
+}
+
+/** Undefined if the last search was another one, or its file is missing or damaged. */
+export function lastSearch(key: string): ProgramResult | undefined {
+  try {
+    const [checksum, json = ''] = readFileSync(fileOfLast(), 'utf8').split('\n');
+    return checksum === hashOf(key + json) ? (JSON.parse(json) as ProgramResult) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns whether the result could be kept. Another search may end at the same time, so the file appears whole. */
+export function keepSearch(key: string, result: ProgramResult): boolean {
+  try {
+    const [file, json] = [fileOfLast(), JSON.stringify(result)];
+    const partial = `${file}.${process.pid}`;
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+    try {
+      writeFileSync(partial, `${hashOf(key + json)}\n${json}`, { mode: 0o600 });
+      renameSync(partial, file);
+    } finally {
+      rmSync(partial, { force: true });
+    }
+    return true;
+  } catch {
+    return false;
+  }
+}
