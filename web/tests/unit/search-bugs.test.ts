@@ -42,6 +42,7 @@ interface Planted {
   line?: number;
   after?: number;
   stall?: BugReport['stall'];
+  formerly?: string[];
 }
 
 const REMOVED: Planted = { title: 'Entry removed', in: 'append', rule: 'TruncateOnlyOnConflict' };
@@ -63,6 +64,7 @@ function outcomeOf({ plan }: TrialJob, planted: Planted[]): TrialOutcome {
       ...(bug.rule && { rule: bug.rule }),
       ...(bug.after !== undefined && { also: ['it was sent', { file: 'raft.py', line: bug.after }] }),
     },
+    ...(bug.formerly && { formerly: bug.formerly }),
     ...(bug.stall && { stall: bug.stall }),
     ...(bug.harm !== undefined && { consequence: finding(bug.harm, bug.harmIn ?? 'correct') }),
     followers: (bug.followers ?? []).map((name) => finding(name, 'correct')),
@@ -247,6 +249,8 @@ test('a rerun tells its own bug from another', async () => {
   expect(await rerun(() => [])).toEqual(['nothing broke', false, undefined]);
   expect(await rerun(() => [VOTES])).toEqual(['broken', true, 'Two votes in vote']);
   expect(await rerun(() => [elsewhere])).toEqual(['broken', true, 'Entry removed in install']);
+  const renamed = { ...VOTES, formerly: [REMOVED.title] };
+  expect(await rerun(() => [renamed])).toEqual(['broken', false, 'Two votes in vote']);
   for (const other of [VOTES, elsewhere])
     expect(await rerun((seed) => [seed === 2 ? REMOVED : other])).toEqual([
       'broken',

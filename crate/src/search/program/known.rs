@@ -40,6 +40,10 @@ impl Known {
         self.sightings.iter().map(|sighting| &sighting.bug)
     }
 
+    pub fn expect(&mut self, key: BugKey) {
+        self.expected = Some(key);
+    }
+
     pub fn is_expected(&self, bug: &BugReport) -> bool {
         self.expected.as_ref().is_some_and(|key| key.fits(&bug.finding))
     }

@@ -8,8 +8,14 @@ use crate::guest::rules::list::MonitorRule;
 
 use super::sighting::{BugKey, outermost};
 
-/// Whether two bugs are the same mistake at two lines: stalls with one cause, or one title in both Get and Put.
+/// Whether two bugs are the same mistake: both go back to one line, they are stalls with one cause, or they have one
+/// title in Get and in Put.
 pub fn are_twins(one: &BugReport, other: &BugReport) -> bool {
+    let origins = one.finding.blamed().zip(other.finding.blamed());
+    let are_traced_back = one.finding.blames_also && other.finding.blames_also;
+    if are_traced_back && origins.is_some_and(|(one, other)| is_same_line(one, other)) {
+        return true;
+    }
     if one.finding.name != other.finding.name || one.finding.layer != other.finding.layer {
         return false;
     }
@@ -32,11 +38,13 @@ fn handles_operation(finding: &FindingReport) -> bool {
 
 /// Whether the run of `later` has traced its finding back to the very line of `cause`.
 pub fn follows_from(later: &BugReport, cause: &BugReport) -> bool {
-    let (Some((_, earlier)), Some(place)) = (&later.finding.also, &cause.finding.place) else { return false };
+    let (Some((_, earlier)), Some(place)) = (&later.finding.also, cause.finding.blamed()) else {
+        return false;
+    };
     // The second line of a stall or a deadlock shows where it happens, and not what went wrong before.
     let is_broken_rule = |bug: &BugReport| bug.finding.rule.is_some_and(|rule| rule != MonitorRule::Progress);
     later.finding.name != cause.finding.name
-        && is_broken_rule(later)
+        && (later.finding.blames_also || is_broken_rule(later))
         && is_broken_rule(cause)
         && is_same_line(earlier, place)
 }

@@ -286,6 +286,7 @@ impl ProgramSearch {
             last_sightings.clear();
             if self.obstacle_in(&outcome).is_none() {
                 outcome.bugs.iter().for_each(|bug| self.known.saw(bug));
+                self.follow_former_title(&outcome);
                 last_sightings = self.sightings_in(nth, &outcome);
             }
             for sighting in &last_sightings {
@@ -306,6 +307,20 @@ impl ProgramSearch {
         last_sightings.retain(|sighting| self.known.is_worth_a_look(nth, &sighting.bug));
         self.waiting = last_sightings.into();
         self.go_on();
+    }
+
+    /// An earlier release may have stored the expected bug under the title of one of its later steps.
+    fn follow_former_title(&mut self, outcome: &TrialOutcome) {
+        let Some(key) = &self.plan.expects else { return };
+        if outcome.bugs.iter().any(|bug| key.fits(&bug.finding)) {
+            return;
+        }
+        let renamed =
+            outcome.bugs.iter().find(|bug| bug.formerly.iter().any(|title| title.text() == key.title));
+        if let Some(bug) = renamed {
+            self.known.expect(BugKey::of(&bug.finding));
+            self.plan.expects = Some(BugKey::of(&bug.finding));
+        }
     }
 
     /// The bugs of the `nth` drawn schedule.

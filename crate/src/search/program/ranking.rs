@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use crate::guest::engine::process::Place;
 use crate::guest::report::findings::Severity;
 use crate::guest::schedules::trigger::{Likelihood, Trigger};
 
@@ -96,8 +97,15 @@ impl Listed {
         {
             in_tests.note_milder_run();
         }
-        let twins =
-            self.merged.iter().map(|twin| &twin.bug.finding).filter(|twin| twin.name == bug.finding.name);
+        let mut other_places = Vec::new();
+        for twin in self.merged.iter().map(|twin| &twin.bug.finding) {
+            let is_at_other_line = |place: &&Place| {
+                bug.finding.blamed().is_none_or(|own| own.file != place.file || own.line != place.line)
+            };
+            if twin.name == bug.finding.name {
+                other_places.extend(twin.blamed().filter(is_at_other_line).cloned());
+            }
+        }
         SearchFinding {
             schedule: candidate.stored(),
             bug: bug.clone(),
@@ -105,7 +113,7 @@ impl Listed {
             is_shrunk: self.is_shrunk,
             in_tests,
             trigger: self.trigger(),
-            other_places: twins.filter_map(|twin| twin.place.clone()).collect(),
+            other_places,
         }
     }
 }

@@ -14,7 +14,8 @@ const isText = (value: unknown): boolean => value === undefined || typeof value 
 
 export function isSearched(line: unknown): line is Searched {
   if (typeof line !== 'object' || line === null) return false;
-  const { folder, result, error, name, text, part, tried, findings, places, obstacle } = line as Searched;
+  const { folder, result, error, name, text, part, tried, findings, places, blamed, obstacle } =
+    line as Searched;
   const isPlace = (place: unknown): boolean => typeof (place as { file?: unknown } | null)?.file === 'string';
   return (
     typeof folder === 'string' &&
@@ -23,6 +24,7 @@ export function isSearched(line: unknown): line is Searched {
     ['undefined', 'number'].includes(typeof tried) &&
     (findings === undefined || Array.isArray(findings)) &&
     (places === undefined || (Array.isArray(places) && places.every(isPlace))) &&
+    (blamed === undefined || isPlace(blamed)) &&
     (obstacle?.place === undefined || isPlace(obstacle.place))
   );
 }

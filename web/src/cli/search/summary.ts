@@ -1,6 +1,6 @@
 /** The end of a search's output: a line for each bug, and the command that prints the reports that were left out. */
 import type { Place } from '../../engine/playback/events';
-import { placeWithCallers } from '../../grading/report';
+import { blamedPlace, placeWithCallers } from '../../grading/report';
 import type { ProgramBug } from '../../grading/search-program';
 import { plain } from '../output';
 import type { Printing } from './bug-text';
@@ -24,7 +24,7 @@ function summaryLine(
     const [own = place, ...callers] = frames.map((frame) => ({ ...frame, file: pathOf(frame.file) }));
     return placeWithCallers({ ...own, callers });
   };
-  const places = [...(fault.place ? [fault.place] : []), ...otherPlaces].map(placeText);
+  const places = [blamedPlace(fault) ?? [], otherPlaces].flat().map(placeText);
   const where = places.length > 0 ? ` at ${places.join(' and ')}` : '';
   return `${fault.name}${where}.${trigger ? ` ${trigger.text}` : ''}`;
 }

@@ -29,6 +29,8 @@ export interface Searched {
   layer?: string;
   text?: string;
   places?: Omit<Place, 'callers'>[];
+  /** The line with the mistake, if the bug only surfaced at `places`. */
+  blamed?: Omit<Place, 'callers'>;
   findings?: unknown[];
 }
 
@@ -82,7 +84,18 @@ export class Table {
   }
 }
 
-function cellsOf({ error, obstacle, part, tried, name, layer, places, text, findings }: Searched): Row {
+function cellsOf({
+  error,
+  obstacle,
+  part,
+  tried,
+  name,
+  layer,
+  places,
+  blamed,
+  text,
+  findings,
+}: Searched): Row {
   const placeText = (place: Omit<Place, 'callers'> | undefined) =>
     place && placeWithCallers({ ...place, callers: [] });
   if (obstacle) return { place: placeText(obstacle.place), text: obstacle.text };
@@ -92,7 +105,7 @@ function cellsOf({ error, obstacle, part, tried, name, layer, places, text, find
     part,
     schedules: tried,
     fault: layer ? `${name!} (${layer})` : name,
-    place: placeText(places?.[0]),
+    place: placeText(blamed ?? places?.[0]),
     text,
     bugs: findings?.length,
   };

@@ -4,7 +4,7 @@ import { variablesIn } from '../../engine/playback/variables';
 import { foundIn, type FoundSchedule } from '../../grading/found-schedule';
 import { actionLinesOf, type ProgramBug, type ProgramResult } from '../../grading/search-program';
 import { fullReportOf } from '../../grading/full-report';
-import { ALSO_AT, placeWithCallers, type Line } from '../../grading/report';
+import { ALSO_AT, blamedPlace, placeWithCallers, type Line } from '../../grading/report';
 import type { Program } from '../../guests/guest';
 import type { Descriptor } from '../../protocols/descriptor';
 import { protocolOf } from '../../protocols/protocols';
@@ -72,6 +72,7 @@ const bugAsJson = ({
   harm: harm ? findingAsJson(harm) : null,
   later: later.map(({ rule, name, text }) => ({ rule: rule ?? null, name, text })),
   schedule: { ...schedule, evidence: undefined },
+  ...(fault.blamesAlso && { blamed: { ...blamedPlace(fault)!, callers: undefined } }),
   inTests,
   trigger,
   otherPlaces: otherPlaces.map((place) => ({ ...place, callers: undefined })),

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { adopt } from '../../adopt';
 import { foundIn, type FoundSchedule } from '../../grading/found-schedule';
-import { ALSO_AT } from '../../grading/report';
+import { ALSO_AT, blamedPlace } from '../../grading/report';
 import { showBottomPanel } from '../../panels/view';
 import { protocolOf } from '../../protocols/protocols';
 import { KeepAndShare, KeptTests, Notes, Outcome, Progress } from '../../search/search-panel';
@@ -145,7 +145,7 @@ function countOf(bugs: readonly KnownBug[]): string {
 
 /** The function of a bug, and its consequence. */
 function summaryOf({ found: { fault, harm }, otherPlaces = [] }: KnownBug): string {
-  const functions = [fault.place, ...otherPlaces].flatMap((place) => place?.function ?? []);
+  const functions = [blamedPlace(fault), ...otherPlaces].flatMap((place) => place?.function ?? []);
   const where = functions.length > 0 && `in ${functions.join(' and ')}`;
   return [where, harm && `leads to “${harm.name}”`].filter(Boolean).join(', ');
 }
