@@ -7,6 +7,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { call } from '../command-line';
 import * as engine from '../../src/cli/test/engine/build';
 import type { Outcome, RunRequest, Sources, TestRun } from '../../src/cli/test/engine/types';
+import * as explain from '../../src/cli/test/explain/explain';
 import type { FolderResult } from '../../src/cli/test/results';
 import { randomBelow } from '../unit/random';
 import { inEmptyFolders, write } from './scratch';
@@ -41,6 +42,7 @@ beforeEach(() => {
   behavior = flaky;
   write({ 'raft/a_test.go': TESTS });
   vi.stubEnv('XDG_CACHE_HOME', resolve('cache'));
+  vi.spyOn(explain, 'explainFailure').mockResolvedValue({ text: '' });
   vi.spyOn(engine, 'buildTests').mockImplementation(async (folder, _, options) => {
     const file = resolve(folder, 'a_test.go');
     const text = readFileSync(file, 'utf8');
@@ -92,6 +94,18 @@ failure: config.go:7: expected one leader, got none
   expect(readdirSync(logs).sort()).toEqual(['TestRare-10.log', 'TestRare-7.log']);
   expect(readFileSync(join(logs, 'TestRare-7.log'), 'utf8')).toContain('one(7) failed');
   expect(readdirSync('raft')).toEqual(['a_test.go']);
+});
+
+test('the most frequent failure is explained, and a passing run only on request', async () => {
+  const explained = vi.mocked(explain.explainFailure).mockResolvedValue({ text: 'The reason.\n' });
+  expect((await run('test raft --seed 8 --count 20')).stdout).toContain('\nThe reason.\n────');
+  await run('test raft --no-explain');
+  await run('test raft --run Rare --seed 3');
+  await run('test raft --run Rare --seed 4 --out run.jsonl');
+  expect(explained.mock.calls.map(([{ request, message }]) => [request.seed, message])).toEqual([
+    [14, 'one(14) failed to reach agreement'],
+    [4, ''],
+  ]);
 });
 
 test('the results do not depend on the number of jobs', async () => {

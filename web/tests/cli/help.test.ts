@@ -3,11 +3,12 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'acorn';
 import { expect, test } from 'vitest';
+// This comes first: it mocks the core, and later test files share the modules that load here.
+import { call, CLI } from '../command-line';
 import { engines, version } from '../../package.json';
 import { termOf, type About } from '../../src/cli/command';
 import { COMMANDS } from '../../src/cli/commands';
 import { isOlder } from '../../src/cli/node-version';
-import { call, CLI } from '../command-line';
 
 const ALL = COMMANDS.map(({ about }) => about);
 

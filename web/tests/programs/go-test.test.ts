@@ -65,7 +65,14 @@ writeFileSync(join(raft, 'other_test.go'), OTHER_TESTS);
 
 test('each kind of failure gets its message, and a rare one replays with debug prints on', async () => {
   const files = readdirSync(join(top, 'my 实验'), { recursive: true });
-  const { stdout, status } = await run(['my 实验', '-run', 'Agree|Figure8|Other', '-count=8', '--json']);
+  const { stdout, status } = await run([
+    'my 实验',
+    '-run',
+    'Agree|Figure8|Other',
+    '-count=8',
+    '--no-explain',
+    '--json',
+  ]);
   const { tests } = JSON.parse(stdout) as FolderResult;
   const [deadlock, panic, parts, agree, figure8] = tests;
   expect(status).toBe(1);

@@ -25,7 +25,7 @@ export const merge = command({
   exitStatus: 'that of verify, search or test on all results, or 2 if results are missing.',
   async run({ values, positionals }) {
     if (positionals.length === 0)
-      throw new Failure('merge needs files that verify --json or search --json has printed');
+      throw new Failure('merge needs files that verify, search or test has printed with --json');
     await checkFiles(values);
     const results = new Map<string, Result | Searched>();
     const tested: Part[] = [];
@@ -96,7 +96,7 @@ async function readShard(name: string): Promise<Shard> {
       shard.cutOff.push(parsedOrNothing(quotedName ?? '') as string | undefined);
     } else
       throw new Failure(
-        `${name}: line ${nth + 1}: this is not a result of verify --json, or of search --json on several programs`,
+        `${name}: line ${nth + 1}: this is not a result of verify --json or test --json, or of search --json on several programs`,
       );
   }
   return shard;

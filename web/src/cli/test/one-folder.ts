@@ -3,6 +3,7 @@ import { Workspace } from '../go/workspace';
 import { print, printColored, warn } from '../output';
 import { Terminal } from '../terminal';
 import { earlierResult } from './compare';
+import type { Explained } from './explain/explain';
 import { testFolder, type Call, type Hooks } from './folder';
 import type { Target } from './folders';
 import { caveatsOf, compareAgainst, compareWithHistory } from './notes';
@@ -10,6 +11,7 @@ import type { TestValues } from './options';
 import { isFailure, type FolderResult } from './results';
 import type { Work } from './runs';
 import { counted, groupsText, labeled, rowsText, summaryText } from './text';
+import { explainTopRun } from './top-run';
 
 /** `save` writes the files of results. It comes before the report, because a closed pipe ends the program. */
 export async function inOneFolder(
@@ -17,7 +19,7 @@ export async function inOneFolder(
   call: Call,
   values: TestValues,
   save: (result: FolderResult) => Promise<void>,
-): Promise<FolderResult> {
+): Promise<{ result: FolderResult; serve: (() => Promise<void>) | undefined }> {
   const { settings, live, shard } = call;
   const { json = false, verbose = false, against } = values;
   const terminal = new Terminal();
@@ -47,17 +49,23 @@ export async function inOneFolder(
     if (work && earlier) notes = compareAgainst(earlier, result, work);
     await save(result);
 
-    if (json) await print(`${JSON.stringify(result)}\n`);
-    else if (work === undefined)
+    let explained: Explained | undefined;
+    const explain = () => work && explainTopRun({ result, work, workspace, values, terminal, live });
+    if (json) {
+      explained = await explain();
+      await print(`${JSON.stringify({ ...result, explanation: explained?.json })}\n`);
+    } else if (work === undefined)
       await print(result.result === 'not tried' ? 'Not tried.\n' : 'Does not compile.\n');
     else {
       for (const { name } of result.tests) await print(outputs.get(name) ?? '');
       await printColored(rowsText(result.tests, terminal) + groupsText(result.tests, terminal, verbose));
+      explained = await explain();
+      if (explained?.text) await printColored(`\n${explained.text}`);
       await printColored(summaryText(result, seconds, terminal));
       await printColored(terminal.paragraphs([...notes, ...caveatsOf(result, work, notes.length > 0)]));
     }
     if (result.error !== undefined) warn(result.error);
-    return result;
+    return { result, serve: explained?.serve };
   }, live.interrupt);
 }
 

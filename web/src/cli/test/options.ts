@@ -4,6 +4,7 @@ import { version } from '../../../package.json';
 import { whole } from '../arguments';
 import { flag, grouped, input, output, value, type Values } from '../options';
 import { quoted } from '../shell';
+import { SITE_OPTIONS } from '../site';
 import { Failure } from '../status';
 import { DEFAULT_LIMITS, type Limits } from './engine/types';
 import { selectorOf, type Selector } from './pattern';
@@ -24,6 +25,12 @@ export const TEST_OPTIONS = {
   debug: flag('turn on constants such as Debug = false; a replay then prints its output'),
   verbose: flag('print the output of a replay, and every kind of failure'),
   against: input('compare the failure rates with those that --json saved earlier'),
+  ...grouped('For an MIT lab', {
+    open: flag('show the top failure, or the run of --seed, on the page'),
+    out: output('playback', 'write that run to a file that you can drop on the page'),
+    ...SITE_OPTIONS,
+    'no-explain': flag('do not look for the Raft rule that broke'),
+  }),
   ...grouped('Limits', {
     jobs: value('N', 'run N tests at once (default: one per core)'),
     timeout: value('TIME', 'a test hangs after this much virtual time, such as 90s (default: 10m)'),

@@ -29,6 +29,7 @@ const declared = command({
   examples: [
     ['Look for a rare failure', 'test src/raft1 --run Figure8Unreliable --count 500'],
     ['Replay it with your debug prints', 'test src/raft1 --run Figure8Unreliable --seed 212 --debug'],
+    ['Watch it on the page', 'test src/raft1 --run Figure8Unreliable --seed 212 --open'],
     ['Test a whole class', 'test submissions/* --run 3A --csv-file class.csv'],
   ],
   exitStatus:
@@ -40,18 +41,26 @@ const declared = command({
     const { targets, seeds, shard } = shareOf(all, settings, values.shard);
     await loadCore();
     const live = new Live();
+    let results: FolderResult[];
+    let serve: (() => Promise<void>) | undefined;
     try {
       const call: Call = { settings, seeds, shard, live };
-      const results =
-        all.length === 1
-          ? [await inOneFolder(all[0]!, call, values, (result) => writeFiles([result], 1, values))]
-          : await inFolders(targets, call, values);
-      if (!live.interrupt.aborted) return statusOf(results);
-      warn('Stopped by Ctrl+C.');
-      return INTERRUPTED;
+      if (all.length > 1) results = await inFolders(targets, call, values);
+      else {
+        const report = await inOneFolder(all[0]!, call, values, (result) => writeFiles([result], 1, values));
+        results = [report.result];
+        serve = report.serve;
+      }
     } finally {
       live.end();
     }
+    if (live.interrupt.aborted) {
+      warn('Stopped by Ctrl+C.');
+      return INTERRUPTED;
+    }
+    // By now Ctrl+C ends the process again, which is how the user stops the server.
+    await serve?.();
+    return statusOf(results);
   },
 });
 
@@ -66,9 +75,10 @@ async function allTargets(paths: readonly string[], { select }: Settings): Promi
 }
 
 function checkOptions(values: TestValues, folders: number): void {
-  for (const name of ['junit', 'csv-file'] as const)
+  for (const name of ['junit', 'csv-file', 'out'] as const)
     if (values[name] === '-') throw new Failure(`--${name} takes the name of a file`);
-  for (const name of ['against'] as const) {
+  if (values.open && values.json) throw new Failure('test takes --open or --json, not both');
+  for (const name of ['against', 'open', 'out'] as const) {
     if (values[name] === undefined) continue;
     if (folders > 1) throw new Failure(`--${name} takes only one folder`);
     if (values.shard !== undefined) throw new Failure(`test takes --${name} or --shard, not both`);
