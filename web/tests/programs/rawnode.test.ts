@@ -93,7 +93,7 @@ test('entries that outlive a conflicting snapshot are not called accepted', asyn
   const program = await built('tinykv', [only, `append(${only}, ${rest}...)`]);
   const { found } = await searched(program, RAW_NODE.plan({ seeds: 20 }));
   expect(found?.fault).toMatchObject({
-    text: expect.stringMatching(/installs a snapshot of index \d+ and keeps its entries/) as unknown,
+    text: expect.stringMatching(/installs a snapshot with index \d+ and keeps its later entries/) as unknown,
     place: { function: 'handleSnapshot' },
   });
 });

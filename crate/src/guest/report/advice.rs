@@ -58,6 +58,8 @@ const fn of_kind(kind: &Kind) -> Option<&'static str> {
         Kind::RemovedWithoutConflict { .. } =>
             "Remove entries only from the first one whose term differs from that of the leader's entry with the same index, since a message may be older than your log (§5.3).",
         Kind::AcceptedAfterConflict { .. } => CHECK_AND_REPLACE,
+        Kind::KeptAfterConflict { .. } =>
+            "Keep the entries after a snapshot only if your own entry at its last index has the snapshot's last term. Otherwise discard your whole log (Figure 13).",
         Kind::Misplaced { .. } =>
             "The entries of a message belong right after its prevLogIndex, whatever your log already holds there (§5.3).",
         Kind::FalseAcknowledgement { .. } => ACKNOWLEDGE_ONLY_HELD,

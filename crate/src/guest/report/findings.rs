@@ -281,7 +281,7 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::SnapshotLost { index } =>
             (Title::SnapshotLost, format!("{who} saves its state without its snapshot of index {index}. Every Save replaces both, so a restart loses those commands (§7).")),
         Kind::KeptAfterConflict { index } =>
-            (Title::ConflictAccepted, format!("{who} installs a snapshot of index {index} and keeps its entries after that, although its own entry {index} had another term. It must then discard its whole log (Figure 13).")),
+            (Title::ConflictAccepted, format!("{who} installs a snapshot with index {index} and keeps its later entries, although its own entry {index} had a different term. A conflicting snapshot replaces the whole log (Figure 13).")),
         Kind::WrongSnapshot { index, holds } => {
             let what = match holds {
                 0 => "are empty".into(),

@@ -68,7 +68,7 @@ impl Beliefs {
             match tracked.index {
                 _ if tracked.follower == step.replica => {}
                 PeerIndex::Match => {
-                    drop(self.matches.insert(tracked.follower, (tracked.clone(), step.after.term)))
+                    self.matches.insert(tracked.follower, (tracked.clone(), step.after.term));
                 }
                 PeerIndex::Next if is_outside(tracked, entries) => {
                     let first = self.bad_nexts.entry(tracked.follower).or_insert_with(|| tracked.clone());
