@@ -64,17 +64,23 @@ test('two bugs are both reported, and a file that holds one tells it from the ot
     'search --seeds 4 --ignore tick --out second.json --bug 2 -- two.js',
   );
   expect(stdout).toMatch(
-    /^bug 1 of 2, Vote for an older log: .* in onRequestVote.*\n\nbug 2 of 2, Stale read: .* in onRequest\b.*ignored for "tick"/s,
+    /^bug 1 of 2, Stale read: .* in onRequest\b.*\n\nbug 2 of 2, Vote for an older log: .* in onRequestVote.*ignored for "tick"/s,
+  );
+  expect(stdout).toMatch(
+    /\n {2}1\. Stale read .*, as in the course's tests\.\n {2}2\. Vote for an older log .*\n$/,
   );
   expect(stderr).toMatch(/^Found a bug: .*\nFound another bug: .*\n$/);
   expect(status).toBe(1);
-  expect(JSON.parse(cli('search --json --again second.json -- reads.js').stdout)).toMatchObject({
-    name: 'Stale read',
-    findings: [{ name: 'Stale read', schedule: { replicas: 5 } }],
+  write('votes.js', sourceOf(complete).replace(' && isUpToDate', ''));
+  expect(JSON.parse(cli('search --json --again second.json -- votes.js').stdout)).toMatchObject({
+    name: 'Vote for an older log',
+    findings: [{ name: 'Vote for an older log', schedule: { replicas: 5 } }],
   });
   write('throws.js', sourceOf(edited('javascript', '// Gets go', "throw new Error('bye'); //")));
   expect(cli('search --again second.json -- throws.js')).toMatchObject({
-    stdout: expect.stringMatching(/^Still fails, with another bug\..*stored bug is "Stale read"/s) as string,
+    stdout: expect.stringMatching(
+      /^Still fails, with another bug\..*stored bug is "Vote for an older log"/s,
+    ) as string,
     status: 1,
   });
 });
