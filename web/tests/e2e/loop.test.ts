@@ -63,8 +63,14 @@ async function looksAtTheVote(she: Person): Promise<void> {
 test('each bug is checked again after an edit, and gets a verdict of its own', async ({ visit }) => {
   const she = await visit({ panels: '', painted: true });
   await searches(she, BOTH);
-  await reads(she, '.bug-list', /2 bugs the most likely first.*Vote for an older log.*Stale read/s);
-  // The search meets the stale read first.
+  await reads(
+    she,
+    '.bug-list',
+    /2 bugs the most likely first.*Stale read.*Happens with.*Vote for an older log/s,
+  );
+  await reads(she, '.bug-list [aria-current="true"]', 'Stale read');
+  await presses(she, /^Vote for an older log/);
+  await reads(she, '.bench-status', 'The stage shows this run');
   await reads(she, '.bug-list [aria-current="true"]', 'Vote for an older log');
   const found = await violations(she.page, true);
   expect(found).toEqual([]);
@@ -77,11 +83,11 @@ test('each bug is checked again after an edit, and gets a verdict of its own', a
   await types(she, `${STALE_READS} (`);
   await reads(she, '.bug-strip', 'Does not compile');
   await types(she, STALE_READS);
-  await verdicts(she, '.bug-strip').toEqual(['Fixed', 'Still fails']);
+  await verdicts(she, '.bug-strip').toEqual(['Still fails', 'Fixed']);
 
   await she.loadsAgain();
   await presses(she, 'Bugs');
-  await verdicts(she, '.bug-list').toEqual(['Fixed', 'Still fails']);
+  await verdicts(she, '.bug-list').toEqual(['Still fails', 'Fixed']);
   // An error that ends each run must not pass for a fix.
   await she.drops('replica.js', CORRECT.replace('// Gets go', "throw new Error('bye'); //"));
   await verdicts(she, '.bug-list').toEqual(['Not known', 'Not known', 'New']);
