@@ -137,6 +137,12 @@ const GOB: Patches = {
     // A shared engine must not use the decoder that compiled it.
     replace('\tdec.decodeStruct(*enginePtr, value)', '\tstate.dec.decodeStruct(*enginePtr, value)'),
   ],
+  'encoding/gob/encode.go': [
+    replace(
+      'if helper != nil && helper(state, value) {',
+      'if enc.simEncodeSlice(state, value, op) { return }; $&',
+    ),
+  ],
   'encoding/gob/encoder.go': [
     replace(
       'enc.encode(state.b, reflect.ValueOf(info.wire), wireTypeUserInfo)',
