@@ -98,7 +98,7 @@ async function whyNotBuilt(
   const { go, race } = compilation;
   if (race && NO_C_COMPILER.test(output))
     throw new NoCompiler(
-      '--race needs a C compiler, as go test -race does. Install gcc or clang, or leave out --race.',
+      '--race needs a C compiler, as go test -race does. Install gcc or clang (`go env CC` names the one that Go looks for), or leave out --race.',
     );
   if (race && NO_RACE_DETECTOR.test(output))
     throw new NoCompiler(

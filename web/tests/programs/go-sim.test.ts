@@ -1,0 +1,222 @@
+/** The engine under `raft-playground test`: Go's runtime with a seed and a virtual clock. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer, type AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { findGo } from '../../src/cli/go/toolchain';
+import { Workspace } from '../../src/cli/go/workspace';
+import { buildTests } from '../../src/cli/test/engine/build';
+import { libraryFor, writeOverlay } from '../../src/cli/test/engine/compile';
+import type { BuildOptions, Limits, Outcome, TestBinary } from '../../src/cli/test/engine/types';
+import { simulatedLibrary } from '../../src/guests/go/sim/library';
+
+let workspace: Workspace;
+let closeWorkspace: () => void;
+let folder: string;
+let binary: TestBinary;
+
+function copyOf(name: string): string {
+  const copy = join(mkdtempSync(join(workspace.folder, 'copy-')), 'my 实验');
+  cpSync(fileURLToPath(new URL(`rafts/${name}`, import.meta.url)), copy, { recursive: true });
+  return copy;
+}
+
+async function build(path: string, options?: BuildOptions): Promise<TestBinary> {
+  const built = await buildTests(path, workspace, options);
+  if (built.kind !== 'built') throw new Error(JSON.stringify(built));
+  return built.binary;
+}
+
+beforeAll(async () => {
+  workspace = await new Promise((opened) => {
+    void Workspace.with((own) => {
+      opened(own);
+      return new Promise<void>((close) => (closeWorkspace = close));
+    });
+  });
+  folder = copyOf('simulated');
+  binary = await build(folder);
+}, 600_000);
+afterAll(() => closeWorkspace());
+
+const outcomeOf = async (name: string, limits: Partial<Limits> = {}): Promise<Outcome> =>
+  (await binary.run({ test: name, seed: 1, limits })).outcome;
+
+/** The first goroutine of an outcome, as its state and the text of its line. */
+function firstGoroutine(outcome: Outcome): string {
+  const goroutine = 'goroutines' in outcome ? outcome.goroutines[0] : undefined;
+  if (goroutine === undefined) return 'none';
+  const { file, line } = goroutine.frames[0]!;
+  return `${goroutine.state}: ${readFileSync(file, 'utf8').split('\n')[line - 1]}`;
+}
+
+test('a seed gives the same run again and with debug prints, and another seed gives another', async () => {
+  const loud = await build(folder, { debug: true });
+  expect(loud.debugSwitches).toEqual([expect.stringMatching(/^doc\.go:\d+ Debug$/)]);
+  const hashes = new Set<string>();
+  for (const seed of [1, 2, 3, Number.MAX_SAFE_INTEGER]) {
+    const request = { test: 'TestPrintsEverythingRandom', seed };
+    const [first, second, debugged] = await Promise.all([
+      binary.run(request),
+      binary.run(request),
+      loud.run(request),
+    ]);
+    expect(first.outcome).toEqual({ kind: 'passed' });
+    expect([second.output, second.traceHash]).toEqual([first.output, first.traceHash]);
+    expect(debugged.output).toContain('debug: map[');
+    expect([debugged.output.replace(/^debug: .*\n/gm, ''), debugged.traceHash]).toEqual([
+      first.output,
+      first.traceHash,
+    ]);
+    hashes.add(first.traceHash);
+  }
+  expect(hashes.size).toBe(4);
+});
+
+test('sockets, gob, timers and loops behave as in plain Go', async () => {
+  const likeGo = binary.tests.filter((name) => name.startsWith('TestLikeGo'));
+  expect(likeGo).toHaveLength(6);
+  const others = [
+    'DialAfterClose',
+    'EqualTimersDrift',
+    'ClockSeedsDiffer',
+    'ComputingIsCheap',
+    'ParallelSubtests',
+  ];
+  for (const name of [...likeGo, ...others.map((other) => `Test${other}`)]) {
+    const { outcome, output } = await binary.run({ test: name, seed: 1 });
+    expect(outcome, output).toEqual({ kind: 'passed' });
+  }
+  const env = { ...process.env, CGO_ENABLED: '0' };
+  const plain = execFileSync('go', ['test', '-vet=off', '-run', 'TestLikeGo'], {
+    cwd: folder,
+    env,
+    encoding: 'utf8',
+  });
+  expect(plain).toContain('PASS');
+});
+
+test('time is virtual', async () => {
+  const { virtualMs } = await binary.run({ test: 'TestSleepsForMinutes', seed: 1 });
+  expect(Math.round(virtualMs / 1000)).toBe(300);
+  expect(await outcomeOf('TestSleepsForMinutes', { virtualSeconds: 299 })).toMatchObject({
+    cause: 'timeout',
+  });
+});
+
+test('a test reads the files in its folder, and changes none', async () => {
+  expect(await outcomeOf('TestWritesFiles')).toEqual({ kind: 'passed' });
+  expect(readFileSync(join(folder, 'testdata/greeting.txt'), 'utf8')).toBe('from the original folder\n');
+  expect(existsSync(join(folder, '../visualization.html'))).toBe(false);
+});
+
+test.each([
+  ['TestFails', 'failed'],
+  ['TestPanics', 'failed'],
+  ['TestUnlocksTwice', 'failed'],
+  ['TestSkips', 'skipped'],
+])('%s counts as %s', async (name, kind) => {
+  const { outcome, traceHash } = await binary.run({ test: name, seed: 1 });
+  expect(outcome).toEqual({ kind });
+  expect(traceHash).toMatch(/^[0-9a-f]+$/);
+});
+
+test.each([
+  ['TestDeadlocks', 'deadlock', /^sync.Mutex.Lock: .*deadlocks here/],
+  ['TestWaitsForever', 'timeout', /^chan receive: .*waits here/],
+  ['TestLoopsForever', 'busy loop', /^running: .*loops here/],
+])('%s hangs, and the line is named', async (name, cause, goroutine) => {
+  const outcome = await outcomeOf(name, { virtualSeconds: 30 });
+  expect(outcome).toMatchObject({ kind: 'hang', cause });
+  expect(firstGoroutine(outcome)).toMatch(goroutine);
+});
+
+test.each([
+  ['TestComputesForever', 'processor time', { processorSeconds: 0.2 }, /computes here/],
+  ['TestKeepsMemory', 'memory', { memoryMegabytes: 50 }, /allocates here/],
+  ['TestPrintsForever', 'output', { outputMegabytes: 0.1 }, /^none$/],
+])('%s reaches the limit on %s', async (name, limit, limits, goroutine) => {
+  const outcome = await outcomeOf(name, limits);
+  expect(outcome).toMatchObject({ kind: 'limit reached', limit });
+  expect(firstGoroutine(outcome)).toMatch(goroutine);
+});
+
+test('an abort ends a run', async () => {
+  const controller = new AbortController();
+  const run = binary.run({ test: 'TestComputesForever', seed: 1, signal: controller.signal });
+  controller.abort(new Error('enough'));
+  await expect(run).rejects.toThrow('enough');
+});
+
+test.each([
+  ['TestStartsProgram', /^the test starts another program, .* \(endings_test\.go:\d+\)$/],
+  ['TestListensOnUDP', /^the test opens a socket of type udp/],
+])('%s is not tried', async (name, reason) => {
+  expect(await outcomeOf(name)).toEqual({
+    kind: 'not tried',
+    reason: expect.stringMatching(reason) as string,
+  });
+});
+
+test('a simulated socket does not reach a real server', async () => {
+  const server = createServer();
+  await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
+  vi.stubEnv('REAL_PORT', String((server.address() as AddressInfo).port));
+  try {
+    expect(await outcomeOf('TestDialsPort')).toEqual({ kind: 'passed' });
+  } finally {
+    vi.unstubAllEnvs();
+    server.close();
+  }
+});
+
+test('server processes run as goroutines, and their shared variables cause no failure', async () => {
+  const daemons = await build(join(copyOf('daemons'), 'counter'));
+  for (const seed of [1, 2, 3]) {
+    const { outcome, output } = await daemons.run({ test: 'TestKillEndsOneServer', seed });
+    expect(outcome, output).toEqual({ kind: 'passed' });
+  }
+  const { outcome } = await daemons.run({ test: 'TestServerHasOwnVariables', seed: 1 });
+  expect(outcome).toEqual({
+    kind: 'not tried',
+    reason: expect.stringContaining('variable lastName') as string,
+  });
+});
+
+test.each([
+  ['import "C"', { kind: 'not tried', reason: expect.stringContaining('uses cgo') as string }],
+  [
+    'func f() { for { missing() } }',
+    { output: expect.stringContaining('more.go:3:18: undefined: missing') as string },
+  ],
+])('a package with `%s` is not built', async (code, expected) => {
+  const copy = copyOf('simulated');
+  writeFileSync(join(copy, 'more.go'), `package simulated\n\n${code}\n`);
+  expect(await buildTests(copy, workspace)).toMatchObject(expected);
+});
+
+/** Package net imports every patched package that differs between systems. */
+test.each([
+  ['darwin', 'arm64'],
+  ['windows', 'amd64'],
+  ['wasip1', 'wasm'],
+])('the patched library compiles for %s', async (GOOS, GOARCH) => {
+  const go = await findGo(folder, workspace);
+  const library = libraryFor(go, GOOS);
+  if ('misfit' in library) throw new Error(`${library.misfit} has changed`);
+  const { overlay } = writeOverlay(mkdtempSync(join(workspace.folder, 'overlay-')), library.files);
+  // Inlining and debug information take time, and nothing is run.
+  const args = ['build', '-gcflags=all=-l -dwarf=false', '-overlay', overlay, 'net'];
+  expect(await go.run(args, { cwd: folder, env: { GOOS, GOARCH } })).toEqual({ isOk: true, output: '' });
+});
+
+test.each(['linux', 'darwin', 'windows', 'wasip1'])(
+  'the patches for %s fit the oldest supported Go',
+  (system) => {
+    const root = execFileSync(process.env['OLDEST_GO']!, ['env', 'GOROOT'], { encoding: 'utf8' }).trim();
+    const library = simulatedLibrary(system, (path) => readFileSync(join(root, 'src', path), 'utf8'));
+    expect('misfit' in library ? library.misfit : null).toBeNull();
+  },
+);

@@ -1,0 +1,3 @@
+module example.com/simulated
+
+go 1.24
