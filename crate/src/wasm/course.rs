@@ -28,6 +28,10 @@ pub struct ProgramVerdict {
     fault: Option<FindingReport>,
     /// The first exception, exit or endless loop, if it came after `fault`.
     later_error: Option<FindingReport>,
+    /// The first request that a replica has left unanswered, although it was up and did not lead.
+    dropped_request: Option<FindingReport>,
+    /// Whether the monitor has seen a broken rule of Raft, or a consequence of one.
+    has_broken_rule: bool,
     /// False if the test failed on what our runtime lacks, so that the course may well pass the program.
     is_tried: bool,
     remarks: Vec<String>,
@@ -47,6 +51,8 @@ impl ProgramVerdict {
                 .with_violation(first(Title::TwoLeaders).map(|told| told.text)),
             is_tried: graded.report.passed() || !is_ours,
             later_error: error.filter(|error| Some(error) != fault.as_ref()),
+            dropped_request: course.first_dropped_request().map(|finding| finding.report(&observer.names)),
+            has_broken_rule: observer.findings().any(|one| one.kind.is_cause() || one.kind.is_consequence()),
             fault,
             remarks: graded.remarks,
         }

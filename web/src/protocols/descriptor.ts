@@ -27,6 +27,7 @@ export interface StoredSettings {
     snapshotEvery?: number;
     unevenSnapshots?: boolean;
     serviceDelayMs?: number;
+    waitsForApplies?: boolean;
     calm?: number;
     network?: 'lossy' | 'reordering';
     limit?: LabLimit;

@@ -1,53 +1,43 @@
-/** The causes of stalls and deadlocks, and the lab's slow service. Go must be on the PATH. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
-import { buildRaft } from '../../src/cli/lab/build';
-import { readLab } from '../../src/cli/lab/folder';
-import { foundIn, replayOf, type Schedule } from '../../src/grading/found-schedule';
+/** The causes of stalls and deadlocks in every protocol, and the lab's slow service. Go must be on the PATH. */
+import { describe, expect, test } from 'vitest';
+import { courseTests } from '../../src/cli/grade/course-tests';
+import { foundIn as storedIn, replayOf } from '../../src/grading/found-schedule';
 import { planFor } from '../../src/grading/search-program';
-import type { Program } from '../../src/guests/guest';
 import { programFile, readProgramFile, type SharedProgram } from '../../src/share/shared-program';
-import { writeLab, type Edit } from './lab-folders';
-import { inVariant, VARIANT } from './lab-variants';
-import { planForCourse, planForLab, searched } from './run';
+import type { Edit } from './lab-folders';
+import { judged, planForCourse, planForLab, searched } from './run';
+import {
+  at,
+  foundIn,
+  is,
+  plantedPrograms,
+  put,
+  stormIn,
+  textAt,
+  withLaggingFollower,
+  type Protocol,
+} from './stall-programs';
 import { edited } from './wrong-solutions';
 
-test('a timer that any message resets keeps all from standing, and the stall names that line', async () => {
-  const reset =
-    "if (this.role !== 'leader') this.resetTimer(); if (msg.key && this.role !== 'leader') return this.onRequest(msg);";
-  const program = edited('javascript', '  receive(msg) {\n', `$&${reset}\n`);
-  const { fault } = (await searched(program, planForCourse({ seeds: 100, faults: ['crashes'] }))).found!;
-  const line = program.files[program.main]!.split('\n').indexOf(reset) + 1;
-  expect(fault).toMatchObject({ name: 'Agreement', place: { line, function: 'receive' } });
-  expect(fault.text).toMatch(/nobody stands for election\. .* election timer .* on receiving put/);
-});
-
-const is = (name: string): string => `variant() == "${name}"`;
-
-const EDITS: Edit[] = [
+/** Variants that only the lab's Raft has. */
+const IN_LAB: Edit[] = [
   ['sync.Mutex', 'sync.RWMutex\n\tother sync.Mutex'],
-  ['rf.next[to] = rf.match[to] + 1', `if success || !(${is('never backs up')}) { $& }`],
   [
     '\trf.deadline = time',
     `\tif ${is('same timeout')} { rf.deadline = time.Now().Add(350 * time.Millisecond); return }\n$&`,
   ],
   [
-    '} else if time.Now().After(rf.deadline) {',
-    `} else if time.Now().After(rf.deadline) && !(${is('never stands')}) {`,
-  ],
-  [
     'if reply.Success = true; commit > rf.commitIndex {',
     `if reply.Success = true; commit > rf.commitIndex && !(${is('follower stops committing')} && rf.commitIndex > 0) {`,
   ],
+  ['if 2*holders > len(rf.peers)', `$& && !(${is('leader stops committing')} && rf.commitIndex > 0)`],
+  ['rf.applied >= rf.commitIndex', `$& || ${is('applier sleeps')} && rf.applied > 0`],
   [
-    'if 2*holders > len(rf.peers) {',
-    `if 2*holders > len(rf.peers) && !(${is('leader stops committing')} && rf.commitIndex > 0) {`,
-  ],
-  [
-    'rf.applied >= rf.commitIndex {',
-    `rf.applied >= rf.commitIndex || ${is('applier sleeps')} && rf.applied > 0 {`,
+    '\t\tapplyCh <- message\n\t\trf.mu.Lock()\n',
+    `$&if ${is('waits without looking')} && rf.applied == 2 && rf.commitIndex == 3 {
+			rf.changed.Wait() // without looking
+		}
+`,
   ],
   [
     '\targs.LogTerm, args.Base.Term =',
@@ -89,56 +79,143 @@ $&`,
 	}
 `,
   ],
-  VARIANT,
 ];
 
-describe('a Raft in Go', () => {
-  let program: Required<Program>;
-  let lines: string[];
+const IN_SERVICE: Edit[] = [
+  [
+    '\tcase <-time.After(time.Second):\n',
+    `\tcase <-time.After(patience()): // gives up\nif ${is('timeout looks done')} { return "", "OK" }\n`,
+  ],
+  [
+    'func (kv *KVServer) notify(index int, done result) {\n',
+    `func patience() time.Duration {
+	switch variant() {
+	case "timeout looks done":
+		return time.Millisecond
+	case "misses its wake-up":
+		return time.Hour
+	}
+	return time.Second
+}
 
-  beforeAll(async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'raft-go-'));
-    lines = writeLab(folder, 2025, ...EDITS).split('\n');
-    program = await buildRaft(await readLab(folder)).finally(() => rmSync(folder, { recursive: true }));
-  }, 600_000);
+$&if ${is('misses its wake-up')} && index == 1 { return }
+`,
+  ],
+];
 
-  const lineOf = (text: string): number => lines.findIndex((line) => line.includes(text)) + 1;
+const planted = plantedPrograms({ lab: IN_LAB, service: IN_SERVICE });
 
-  /** Most variants need no fault. A given schedule is not shrunk, which saves most of the time. */
-  async function foundFor(variant: string, actions: Schedule['actions'] = []) {
-    const calm = {
-      replicas: 3,
-      seed: 1,
-      amongOurs: false,
-      checks: [],
-      lab: { calm: 1_000_000 },
-      actions,
-    };
-    const raft = inVariant(program, variant);
-    const search =
-      variant === 'never backs up'
-        ? searched(raft, planForLab(100))
-        : searched(raft, planFor(calm, {}), calm);
-    return (await search).found!;
-  }
+/** For each planted bug: its cause, and the source of the marked line in each protocol. */
+const STALLS: [bug: string, cause: RegExp, lines: Record<Protocol, string>][] = [
+  [
+    'never backs up',
+    /rejects .*(never tries an earlier entry|Check that the leader backs up)/,
+    { course: 'this.send({', lab: '.Call(', kv: '.Call(', rawNode: 'Type: msgAppend,' },
+  ],
+  [
+    'never starts an election',
+    /nobody starts an election/,
+    { course: 'this.setTimer(', lab: 'time.Sleep(100', kv: 'time.Sleep(100', rawNode: 'r.elapsed++' },
+  ],
+  [
+    'never commits',
+    /a majority holds a new command, but the leader .* does not raise its commit index/,
+    {
+      course: 'this.nextIndex[peer] =',
+      lab: 'rf.match[to] = end',
+      kv: 'rf.match[to] = end',
+      rawNode: 'progress.Match, progress.Next =',
+    },
+  ],
+  [
+    'never applies',
+    /holds a new command, but .* does not (get an answer to|send it on|put it into) .* although/,
+    {
+      course: 'this.commitIndex += 1',
+      lab: 'rf.changed.Wait()',
+      kv: 'rf.changed.Wait()',
+      rawNode: 'log.applied +=',
+    },
+  ],
+  [
+    'storm',
+    /sends the most frequent request, (AppendEntries|MsgAppend)/,
+    { course: 'this.send({', lab: '.Call(', kv: '.Call(', rawNode: 'Type: msgAppend,' },
+  ],
+];
 
-  test.each([
-    ['never backs up', /the same AppendEntries \d+ times .* Peer \d refuses it/, '.Call('],
-    ['same timeout', /\d+ elections in a row split/, '.Call('],
-    ['never stands', /nobody stands for election\./, 'time.Sleep(100 * time.Millisecond)'],
-    ['ignores heartbeats', /hold elections in \d+ terms, and \d+ of those have a leader/, '.Call('],
-  ])('stalls with a cause: %s', async (variant, text, line) => {
-    const { fault } = await foundFor(variant);
-    expect([fault.name, fault.place?.line]).toEqual(['No progress', lineOf(line)]);
-    expect(fault.text).toMatch(text);
+describe.each(['course', 'lab', 'kv', 'rawNode'] as const)('in the protocol %s', (protocol) => {
+  test.each(STALLS)('a stall has a cause and a line: %s', async (bug, cause, lines) => {
+    const program = await planted(protocol, bug);
+    const actions = bug === 'never backs up' ? withLaggingFollower(protocol) : [];
+    const fault =
+      bug === 'storm' ? await stormIn(protocol, program) : (await foundIn(protocol, program, actions))!.fault;
+    expect(fault.text).toMatch(cause);
+    expect(textAt(program, fault.place)).toContain(lines[protocol]);
+    expect(fault.text).toMatch(/line itself may be correct/);
+    expect(fault.name).toBe(bug === 'storm' ? 'Storm' : protocol === 'course' ? 'Agreement' : 'No progress');
+  });
+});
+
+describe('in the course', () => {
+  test('a timer that any message resets prevents all elections, and the stall names that line', async () => {
+    const reset =
+      "if (this.role !== 'leader') this.resetTimer(); if (msg.key && this.role !== 'leader') return this.onRequest(msg);";
+    const program = edited('javascript', '  receive(msg) {\n', `$&${reset}\n`);
+    const { fault } = (await searched(program, planForCourse({ seeds: 100, faults: ['crashes'] }))).found!;
+    const line = program.files[program.main]!.split('\n').indexOf(reset) + 1;
+    expect(fault).toMatchObject({ name: 'Agreement', place: { line, function: 'receive' } });
+    expect(fault.text).toMatch(/nobody starts an election\. .* election timer .* on receiving put/);
   });
 
+  const forgets = 'this.waiting.clear(); // forgets';
+  const forgetful = edited('javascript', "    this.role = 'candidate';\n", `$&${forgets}\n`);
+
+  test('the search finds the line at which a candidate drops a waiting request', async () => {
+    const actions = [
+      at(100, { do: 'isolate', replica: 'S1' }),
+      put(200, 'v1', 'S1'),
+      at(1500, { do: 'heal' }),
+      put(6000, 'v2', 'S1'),
+    ];
+    const { fault } = (await foundIn('course', forgetful, actions))!;
+    expect(fault).toMatchObject({ name: 'No answer', replica: '0000' });
+    expect(fault.text).toContain('the marked line removes the request from waiting');
+    expect(textAt(forgetful, fault.place)).toBe(forgets);
+  });
+
+  test('a test names the replica that drops requests, and does not blame one that keeps them', async () => {
+    const { text } = courseTests.find(({ name }) => name.includes('partition-4'))!;
+    const keeps = edited('javascript', "    this.role = 'candidate';\n", '$&\n');
+    expect((await judged(forgetful, text, { variables: {} })).droppedRequest?.name).toBe('No answer');
+    expect((await judged(keeps, text, { variables: {} })).droppedRequest).toBeNull();
+  });
+});
+
+test.each([
+  [
+    'timeout looks done',
+    'Reply before the apply',
+    /after \d+ ms, before applyCh has delivered/,
+    '// gives up',
+  ],
+  ['misses its wake-up', 'Handler never answers', /delivered its own command at that index/, 'select {'],
+])('a service is told what its handler did: %s', async (variant, name, text, line) => {
+  const program = await planted('kv', variant);
+  const { fault } = (await foundIn('kv', program))!;
+  expect(fault).toMatchObject({ name, layer: 'service', text: expect.stringMatching(text) as string });
+  expect(textAt(program, fault.place)).toContain(line);
+});
+
+describe('a Raft of the lab', () => {
   test.each([
-    ['only heartbeats match', /refuses \d+ requests .* changes its request/, '// guesses'],
-    ['sends one entry', /refuses nothing, but accepts no AppendEntries with a new command/, '.Call('],
+    ['same timeout', /\d+ elections in a row end in a split vote/, '.Call('],
+    ['ignores heartbeats', /hold elections in \d+ terms, and \d+ of those have a leader/, '.Call('],
+    ['only heartbeats match', /rejects \d+ requests .* backs up, but never gets to/, '// guesses'],
+    ['sends one entry', /rejects nothing, but accepts no AppendEntries with a new command/, '.Call('],
     [
       'leader stops committing',
-      /a majority holds a new command, .* does not raise its commit index/,
+      /a majority holds a new command, .* does not raise/,
       'rf.commitIndex = index',
     ],
     [
@@ -147,12 +224,27 @@ describe('a Raft in Go', () => {
       'rf.commitIndex = commit',
     ],
     ['applier sleeps', /although its commit index has reached it/, 'rf.changed.Wait()'],
-  ])('stalls where its new commands get stuck: %s', async (variant, text, line) => {
-    // These variants get their first command through.
-    const action = { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: 'v1' } as const;
-    const { fault } = await foundFor(variant, [{ at: 900_000, action }]);
-    expect(fault.text).toMatch(text);
-    expect([fault.name, fault.place?.line]).toEqual(['No progress', lineOf(line)]);
+  ])('stalls with a cause: %s', async (variant, text, line) => {
+    // Most of these variants get their first command through.
+    const program = await planted('lab', variant);
+    const { fault, evidence } = (await foundIn('lab', program, [put(900, 'v1')]))!;
+    expect(fault).toMatchObject({ name: 'No progress', text: expect.stringMatching(text) as string });
+    expect(textAt(program, fault.place)).toContain(line);
+    if (variant === 'only heartbeats match') {
+      // The same handler also accepts heartbeats, which must not be shown as the rejected request.
+      const { earlier } = JSON.parse(evidence!) as { earlier: { label: string } };
+      expect(earlier.label).toContain('Success: false');
+    }
+  });
+
+  test('leaves a committed entry unapplied until the next command', async () => {
+    const program = await planted('lab', 'waits without looking');
+    const commands = ['v1', 'v2', 'v3'].map((value) => put(1500, value));
+    const actions = [...commands, at(2500, { do: 'heal' })];
+    const { fault } = (await foundIn('lab', program, actions, { waitsForApplies: true }))!;
+    expect(fault.name).toBe('Committed entry not applied');
+    expect(fault.text).toMatch(/^Peer \d commits entry 3 at /);
+    expect(textAt(program, fault.place)).toContain('// without looking');
   });
 
   test.each([
@@ -170,26 +262,28 @@ describe('a Raft in Go', () => {
       '// two locks',
     ],
   ])('has a deadlock with its holder: %s', async (variant, text, line, earlier) => {
-    const { fault } = await foundFor(variant);
+    const program = await planted('lab', variant);
+    const { fault } = (await foundIn('lab', program))!;
     expect(fault.name).toBe('Deadlock');
     expect(fault.text).toMatch(text);
-    expect(fault.place?.line).toBe(lineOf(line));
-    expect(fault.also?.[1].line).toBe(earlier && lineOf(earlier));
+    expect(textAt(program, fault.place)).toContain(line);
+    expect(textAt(program, fault.also?.[1])).toEqual(earlier && expect.stringContaining(earlier));
   });
 
   test('gets a Snapshot call that an installed snapshot has passed, also from the stored schedule', async () => {
-    const found = (await searched(inVariant(program, 'stale snapshot'), planForLab(100))).found!;
+    const program = await planted('lab', 'stale snapshot');
+    const found = (await searched(program, planForLab(100))).found!;
     const bug = { name: 'Error', at: found.fault.at, place: { function: 'Snapshot' } };
     expect(found).toMatchObject({ fault: bug, lab: { serviceDelayMs: 300 } });
     const file = programFile({
       main: 'raft.go',
       files: { 'raft.go': '' },
-      go: program.go,
+      go: program.go!,
       ...replayOf(found),
       meanings: {},
     });
-    const stored = foundIn(readProgramFile(file) as SharedProgram)!;
-    const again = await searched(inVariant(program, 'stale snapshot'), planFor(stored, {}), stored);
+    const stored = storedIn(readProgramFile(file) as SharedProgram)!;
+    const again = await searched(program, planFor(stored, {}), stored);
     expect(again.found?.fault).toMatchObject(bug);
   });
 });

@@ -32,6 +32,8 @@ pub struct Busiest {
     total: u64,
     name: String,
     count: u64,
+    /// The type of request that the marked line of a storm sends, if the storm has a line.
+    pub marked_request: Option<String>,
 }
 
 impl Traffic {
@@ -58,13 +60,14 @@ impl Traffic {
             total: second.total,
             name: name.chars().take(LONGEST_TYPE).collect(),
             count,
+            marked_request: None,
         })
     }
 }
 
 impl fmt::Display for Busiest {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { second, total, name, count } = self;
+        let Self { second, total, name, count, .. } = self;
         let name = written(name);
         write!(
             out,

@@ -30,6 +30,8 @@ pub struct Exchange {
     pub name: String,
     /// Its `indexes` are only those that say which part of the log a request is about.
     pub rpc: Rpc,
+    /// The commit index that it announces, if exactly one field has such a name.
+    pub commit: Option<i64>,
     pub place: Line,
 }
 
@@ -39,10 +41,12 @@ impl Exchange {
         let moves =
             |name: &str| ["commit", "time", "seq", "round"].iter().any(|part| letters(name).contains(part));
         let mut rpc = message.rpc.clone();
+        let commits = Vec::from_iter(rpc.indexes.iter().filter(|(name, _)| letters(name).contains("commit")));
+        let commit = if let [&(_, index)] = commits[..] { Some(index) } else { None };
         rpc.indexes.retain(|(name, _)| !moves(name));
         let replica = |to: &Address| if let Address::Replica(id) = *to { Some(id) } else { None };
         let to = message.receivers.iter().filter_map(replica).collect();
-        Self { at: *at, from: *from, to, name: message.name.clone(), rpc, place }
+        Self { at: *at, from: *from, to, name: message.name.clone(), rpc, commit, place }
     }
 }
 

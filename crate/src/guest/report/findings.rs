@@ -12,7 +12,7 @@ use crate::guest::rules::key_value::Layer;
 use crate::guest::rules::list::MonitorRule;
 
 use super::key_value;
-use super::stalls::{Delivery, who_holds, why_stalled};
+use super::stalls::{Delivery, about_storm, dropped_request, late_apply, who_holds, why_stalled};
 use super::title::Title;
 use super::words::{seconds, short};
 
@@ -322,9 +322,11 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
             let result = if request.value.is_some() { "ok" } else { read };
             (Title::Linearizability, format!("No order explains this answer: {who} answers {} {} with {}.", request.op(), short(&request.key), short(result)))
         }
-        Kind::Storm(busiest) => (Title::Storm, format!("The replicas have sent {STORM} messages. {busiest}")),
+        Kind::Storm(busiest) => (Title::Storm, format!("The replicas have sent {STORM} messages. {busiest}{}", about_storm(busiest))),
+        Kind::LateApply(late) => (Title::LateApply, late_apply(late, names)),
+        Kind::RequestDropped(dropped) => (Title::NoAnswer, dropped_request(dropped, names)),
         Kind::NeverServed { faults_end, why } =>
-            (Title::Agreement, format!("A majority has been up and connected since {}, but a client asks twice and is never served. It last tried {who}.{}", seconds(*faults_end), why_stalled(why.as_ref(), names, Delivery::ApplyCh))),
+            (Title::Agreement, format!("A majority has been up and connected since {}, but a client asks twice and is never served. It last tried {who}.{}", seconds(*faults_end), why_stalled(why.as_ref(), names, Delivery::Answer))),
         Kind::Ready(bug) => super::ready::told(bug, who, names),
         Kind::Breach(breach) => {
             let (name, text) = breach.told(names);

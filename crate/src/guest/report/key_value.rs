@@ -2,7 +2,7 @@
 
 use crate::guest::engine::client_action::{ClientAction, Verb, value_of};
 use crate::guest::engine::message::Names;
-use crate::guest::rules::key_value::{ClerkOp, Hint, ServiceBug, Wrong};
+use crate::guest::rules::key_value::{ClerkOp, Fate, Hint, ServiceBug, Wrong};
 use crate::raft::NodeId;
 
 use super::title::Title;
@@ -93,7 +93,7 @@ fn parts(wrong: &Wrong, who: &str, names: &Names) -> (Title, String, &'static st
                 _ => format!("at the indexes {}", list(indexes.iter().map(i64::to_string))),
             };
             (Title::WriteTwice, format!("{who} lets {} take effect twice. It is in the log {places}.", of(write)),
-                "Every server must recognise a repeated request when it applies it, also after a restart or a snapshot (§8).")
+                "Every server must recognize a repeated request when it applies it, also after a restart or a snapshot (§8).")
         }
         Wrong::RetryIsNew { write, first, later } =>
             (Title::RetryIsNew, format!("{who} retries {} as a new request, so it takes effect twice. One try has {first}, and a later one has {later}.", call(write)),
@@ -107,8 +107,13 @@ fn parts(wrong: &Wrong, who: &str, names: &Names) -> (Title, String, &'static st
         Wrong::OtherCommand { op, index, other } =>
             (Title::OtherCommand, format!("{who} answers {} as if it had been applied at index {index}, but that index holds {}.", of(op), cut(other)),
                 "The index from Start is no promise: a handler must check that its own command was applied there."),
+        Wrong::EarlyReply { op, index, waited, reply, is_line_of_select } => {
+            let line = if *is_line_of_select { " The marked line is the case that the handler took in its last select." } else { "" };
+            (Title::EarlyReply, format!("{who} replies to {} after {} ms, before applyCh has delivered its index {index}, and the clerk takes the reply {} for a success.{line}", of(op), waited.0 / 1_000, cut(reply)),
+                "Report success only after the command has been applied. On any other path, such as a timeout, the reply must make the clerk retry.")
+        }
         Wrong::Stale { get, missed, was_started } => {
-            let how = if *was_started { "" } else { " The server has called no Start for it." };
+            let how = if *was_started { "" } else { " The server never called Start for it." };
             (Title::StaleGet, format!("{who} answers {} without {}, which was complete before that Get began.{how}", of(get), of(missed)),
                 "A Get must read the store after all earlier commands, such as at its own place in the log (§8).")
         }
@@ -116,21 +121,21 @@ fn parts(wrong: &Wrong, who: &str, names: &Names) -> (Title, String, &'static st
             (Title::MaybeDue, format!("{who} returns ErrVersion for {} after {tries} tries, but one of them has taken effect at index {index}.", call(write)),
                 "After any earlier try, also one that got ErrWrongLeader, the clerk must return ErrMaybe."),
         Wrong::NotFromReply { op, reply } => {
-            let last = reply.as_ref().map_or_else(|| "It has got no reply.".into(), |reply| format!("Its last reply was {}.", cut(reply)));
+            let last = reply.as_ref().map_or_else(|| "It received no reply.".into(), |reply| format!("Its last reply was {}.", cut(reply)));
             (Title::NotFromReply, format!("{who} returns from {} with a result that no server has given. {last}", call(op)),
                 "A clerk retries until a server has answered, with a new reply struct for each try.")
         }
         Wrong::Unexplained { expected } =>
             (Title::Linearizability, format!("{who} gives a wrong answer. By the commands on applyCh, the key holds {expected}."), ""),
         Wrong::NotTrimmed { bytes, max, last, snapshot } => {
-            let called = snapshot.map_or_else(|| "Its service has never called Snapshot".into(), |index| format!("Its service has last called Snapshot at index {index}"));
+            let called = snapshot.map_or_else(|| "Its service never called Snapshot".into(), |index| format!("Its service last called Snapshot at index {index}"));
             (Title::NotTrimmed, format!("{who} keeps {bytes} bytes of Raft's state at index {last}, with a maxraftstate of {max}. {called}."),
                 "The lab's tests allow eight times maxraftstate, on every server.")
         }
-        Wrong::NeverAnswers { op, since, index } => {
-            let index = index.map(|index| format!(" Start gave it index {index}, and applyCh is past that index.")).unwrap_or_default();
-            (Title::NeverAnswers, format!("{who} never answers {}: its handler has been waiting since {}.{index}", of(op), seconds(*since)),
-                "The clerk's Call waits as long as the handler, so a handler must also return if another command or a snapshot takes its index.")
+        Wrong::NeverAnswers { op, since, index, fate } => {
+            let (what, rule) = fate_of_index(*fate);
+            let index = index.map(|index| format!(" Start gave it index {index}, and {what}.")).unwrap_or_default();
+            (Title::NeverAnswers, format!("{who} never answers {}: its handler has been waiting since {}.{index}", of(op), seconds(*since)), rule)
         }
         Wrong::StopsReading { last, state } => {
             let state = state.as_ref().map(|state| format!(" The goroutine that reads it waits in {state}.")).unwrap_or_default();
@@ -143,10 +148,33 @@ fn parts(wrong: &Wrong, who: &str, names: &Names) -> (Title, String, &'static st
                 "After a failed Call or ErrWrongLeader, a clerk must try another server.")
         }
         Wrong::NeverServed { op, tries, reply } =>
-            (Title::NeverServed, format!("{} never completes, although the network is whole and Raft has a leader. That leader has replied to {tries} tries, last with {}.", of(op), cut(reply)), ""),
+            (Title::NeverServed, format!("{} never completes, although all servers are connected and Raft has a leader. That leader replied to {tries} attempts, most recently with {}.", of(op), cut(reply)), ""),
         Wrong::OldSnapshot { index, last } =>
             (Title::ApplyOutOfOrder, format!("{who} sends a snapshot of index {index} on applyCh, after it has sent index {last}."),
                 "A snapshot must not take the service back."),
+    }
+}
+
+/// What happened at the index that a handler waits for, and what the handler must do about that.
+const fn fate_of_index(fate: Option<Fate>) -> (&'static str, &'static str) {
+    match fate {
+        Some(Fate::OwnCommand) => (
+            "applyCh delivered its own command at that index, but the handler missed it",
+            "The command may be applied before the handler starts to wait, or together with later ones. Check the condition \
+             that ends the wait, and what wakes the handler.",
+        ),
+        Some(Fate::OtherCommand) => (
+            "applyCh delivered another command at that index",
+            "The clerk's Call waits as long as the handler, so a handler must also return if another command takes its index.",
+        ),
+        Some(Fate::Snapshot) => (
+            "the server skipped that index by installing a snapshot",
+            "The clerk's Call waits as long as the handler, so a handler must also return if a snapshot covers its index.",
+        ),
+        None => (
+            "applyCh is past that index",
+            "The clerk's Call waits as long as the handler, so a handler must return whatever becomes of its command.",
+        ),
     }
 }
 

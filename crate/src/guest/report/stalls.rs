@@ -1,11 +1,15 @@
-//! The sentences for the cause of a stall and of a deadlock.
+//! The sentences about a cluster that makes no progress: stalls, storms, forgotten work and deadlocks.
 
 use crate::guest::engine::message::Names;
 use crate::guest::engine::process::Place;
+use crate::guest::engine::traffic::Busiest;
 use crate::guest::rules::finding::{Hold, Holder};
-use crate::guest::rules::stalls::{LineOf, Pattern, Reset, Stage, StallCause};
+use crate::guest::rules::stalls::requests::{DroppedRequest, Handling, TIME_TO_REDIRECT};
+use crate::guest::rules::stalls::unapplied::LateApply;
+use crate::guest::rules::stalls::{LineOf, Pattern, Rejection, Reset, Stage, StallCause};
+use crate::raft::NodeSet;
 
-use super::words::{list, seconds};
+use super::words::{list, seconds, short};
 
 /// A program may put any number of fields of any length into a message.
 const MOST_FIELDS: usize = 6;
@@ -15,94 +19,213 @@ fn name(text: &str) -> String {
     text.chars().take(LONGEST_NAME).collect()
 }
 
-/// How a Raft hands committed commands to its service.
+/// How a committed command becomes visible outside of Raft.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Delivery {
     ApplyCh,
     Ready,
+    /// The client gets its answer.
+    Answer,
 }
 
 /// Follows the sentence of the stall, so it begins with a space. Empty without a cause.
-#[rustfmt::skip]
 pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery) -> String {
-    let Some(StallCause { from, to, pattern, line_of }) = cause else { return String::new() };
-    let about_line = line_of.map_or("", |line| about_line(line, delivery));
-    let what = match pattern {
-        Pattern::Unsent { field } => return format!(
-            " The field {} starts with a lower-case letter, so RPCs do not carry it, and the receiver always reads zero. Fix that first: capitalize the field.{about_line}",
-            name(field)),
+    let Some(cause) = cause else { return String::new() };
+    let about_line = about_line(cause.line_of, delivery);
+    let what = match &cause.pattern {
+        Pattern::Unsent { field } => {
+            return format!(
+                " The field {} starts with a lower-case letter, so RPCs do not carry it, and the receiver always reads zero. \
+                 Fix that first: capitalize the field.{about_line}",
+                name(field)
+            );
+        }
         Pattern::Repeats { leader, follower, name: rpc, numbers, times, is_snapshot } => {
             let (leader, follower, rpc) = (names.of(*leader), names.of(*follower), name(rpc));
-            let fields = Vec::from_iter(numbers.iter().take(MOST_FIELDS).map(|(key, value)| format!("{} {value}", name(key)))).join(", ");
+            let fields =
+                numbers.iter().take(MOST_FIELDS).map(|(key, value)| format!("{} {value}", name(key)));
+            let fields = Vec::from_iter(fields).join(", ");
             let result = if *is_snapshot {
-                "answers, but accepts no entries. After a snapshot, the leader has to go on with the entries that follow it (§7)"
+                "answers, but accepts no entries. After a snapshot, the leader must continue with the entries that follow it (§7)"
             } else {
-                "refuses it. After a refusal, the leader has to try an earlier entry, until one matches (§5.3)"
+                "rejects it"
             };
-            format!("{leader} sends {follower} the same {rpc} {times} times ({fields}). {follower} {result}.")
+            format!(
+                "{leader} sends {follower} the same {rpc} {times} times ({fields}), and {follower} {result}."
+            )
         }
-        Pattern::NobodyStands { losers, reset } => {
-            let who = list(losers.iter().map(|id| names.of(id)));
-            let stands = match losers.len() {
-                0 => "nobody sends a heartbeat, and nobody stands for election".into(),
-                1 => format!("only {who} stands for election, and never gets a majority"),
-                _ => format!("only {who} stand for election, and never get a majority"),
-            };
-            let why = reset.as_ref().map_or_else(String::new, |Reset { replica, variable, message, times }| {
-                format!(" In that time {} sets what seems to be its election timer ({}) {times} times on receiving {}. Only a message of the leader or a granted vote may reset that timer (Figure 2).", names.of(*replica), name(variable), name(message))
-            });
-            format!("{stands}.{why}")
+        Pattern::NobodyStands { losers, reset } => without_election(*losers, reset.as_ref(), names),
+        Pattern::SplitVotes { elections } => format!(
+            "{elections} elections in a row end in a split vote: each has several candidates, and none gets a majority. \
+             Election timeouts must be random, and chosen again for each election (§5.2)."
+        ),
+        Pattern::Elections { terms, led: 0 } => {
+            format!("the replicas hold elections in {terms} terms, and no winner sends AppendEntries.")
         }
-        Pattern::SplitVotes { elections } =>
-            format!("{elections} elections in a row split: each has several candidates, and none gets a majority. Election timeouts have to be random, and drawn anew each time (§5.2)."),
-        Pattern::Elections { terms, led: 0 } =>
-            format!("the peers hold elections in {terms} terms, and nobody sends AppendEntries as their winner."),
-        Pattern::Elections { terms, led } =>
-            format!("the peers hold elections in {terms} terms, and {led} of those have a leader. A leader's heartbeats have to keep all others from standing (§5.2)."),
+        Pattern::Elections { terms, led } => format!(
+            "the replicas hold elections in {terms} terms, and {led} of those have a leader. A leader's heartbeats must keep \
+             the others from starting elections (§5.2)."
+        ),
         &Pattern::Stuck { leader, peer, stage } => stuck(names.of(leader), names.of(peer), stage, delivery),
     };
-    format!(" From {} to {}, {what}{about_line}", seconds(*from), seconds(*to))
+    let reason = cause.rejection.map(why_rejected).unwrap_or_default();
+    format!(" From {} to {}, {what}{reason}{about_line}", seconds(cause.from), seconds(cause.to))
 }
 
-#[rustfmt::skip]
-fn stuck(leader: &str, peer: &str, stage: Stage, delivery: Delivery) -> String {
-    let delivers = match delivery {
-        Delivery::ApplyCh => "send it on applyCh",
-        Delivery::Ready => "put it into CommittedEntries",
+fn without_election(losers: NodeSet, reset: Option<&Reset>, names: &Names) -> String {
+    let who = list(losers.iter().map(|id| names.of(id)));
+    let elections = match losers.len() {
+        0 => "nobody sends a heartbeat, and nobody starts an election".into(),
+        1 => format!("only {who} starts elections, and it never gets a majority"),
+        _ => format!("only {who} start elections, and they never get a majority"),
     };
-    let holds = if leader == peer { format!("a majority holds a new command, but the leader {leader}") } else { format!("{peer} holds a new command, but it") };
+    let Some(Reset { replica, variable, message, times }) = reset else { return format!("{elections}.") };
+    format!(
+        "{elections}. In that time, {} resets what seems to be its election timer ({}) {times} times on receiving {}. \
+         Reset that timer only when you hear from the leader, grant a vote or start an election (Figure 2).",
+        names.of(*replica),
+        name(variable),
+        name(message)
+    )
+}
+
+fn stuck(leader: &str, peer: &str, stage: Stage, delivery: Delivery) -> String {
+    let does_not_deliver = match delivery {
+        Delivery::ApplyCh => "does not send it on applyCh",
+        Delivery::Ready => "does not put it into CommittedEntries",
+        Delivery::Answer => "does not get an answer to its client",
+    };
+    let holds = if leader == peer {
+        format!("a majority holds a new command, but the leader {leader}")
+    } else {
+        format!("{peer} holds a new command, but it")
+    };
     match stage {
         Stage::NoCalls => format!("the leader {leader} sends {peer} nothing."),
-        Stage::NoReplies { calls } if delivery == Delivery::Ready => format!("the leader {leader} sends {peer} {calls} messages, and gets no response."),
-        Stage::NoReplies { calls } => format!("the leader {leader} calls {peer} {calls} times, and no handler returns."),
-        Stage::Refused { times, is_same: Some(true) } =>
-            format!("{peer} refuses the same request of {leader} {times} times, and gets no new command. After a refusal, the leader has to try an earlier entry, until one matches (§5.3)."),
-        Stage::Refused { times, is_same: Some(false) } =>
-            format!("{peer} refuses {times} requests of {leader}, and gets no new command. The leader changes its request, but does not reach an entry that matches (§5.3)."),
-        Stage::Refused { times, is_same: None } =>
-            format!("{peer} refuses {times} requests of {leader}, and gets no new command. After a refusal, the leader has to try an earlier entry, until one matches (§5.3)."),
-        Stage::NotSent => format!("{peer} answers the leader {leader} and refuses nothing, but accepts no AppendEntries with a new command."),
+        Stage::NoReplies { calls } if delivery == Delivery::ApplyCh => {
+            format!("the leader {leader} calls {peer} {calls} times, and no handler returns.")
+        }
+        Stage::NoReplies { calls } => {
+            format!("the leader {leader} sends {peer} {calls} messages, and gets no response.")
+        }
+        Stage::Rejected { times } => {
+            format!("{peer} rejects {times} requests from {leader}, and gets no new command.")
+        }
+        Stage::NotSent => format!(
+            "{peer} answers the leader {leader} and rejects nothing, but accepts no AppendEntries with a new command."
+        ),
         Stage::NotCommitted => format!("{holds} does not raise its commit index that far."),
-        Stage::NotApplied => format!("{holds} does not {delivers}, although its commit index has reached it."),
-        Stage::NotCommittedOrApplied => format!("{holds} does not {delivers}."),
+        Stage::NotApplied => format!("{holds} {does_not_deliver}, although its commit index has reached it."),
+        Stage::CommitsWithoutApplying => {
+            format!("{holds} {does_not_deliver}, although the commit index in its messages rises.")
+        }
+        Stage::NotCommittedOrApplied => format!("{holds} {does_not_deliver}."),
     }
 }
 
-#[rustfmt::skip]
-fn about_line(line: LineOf, delivery: Delivery) -> &'static str {
-    match line {
-        LineOf::VoteRequest => " The line has last asked for votes.",
-        LineOf::RefusedVote => " The line is the handler that refuses those votes. Check that a refusal does not reset the election timer (Figure 2).",
-        LineOf::WaitingTimer => " At the line waits the goroutine that seems to start elections.",
-        LineOf::Call if delivery == Delivery::Ready => " The line has last sent that node entries or a snapshot.",
-        LineOf::Call => " The line has last made such a call.",
-        LineOf::NextIndex => " The line has last set that follower's nextIndex.",
-        LineOf::MatchIndex => " The line has last set a matchIndex.",
-        LineOf::Commit => " The line has last raised a commit index in that role.",
-        LineOf::Apply if delivery == Delivery::Ready => " The line has last moved the applied index.",
-        LineOf::Apply => " The line has last sent a command on applyCh.",
-        LineOf::Unsent => " The line sent a message that lost this value.",
-        LineOf::WaitingApplier => " At the line waits the goroutine that seems to send on applyCh.",
+fn why_rejected(rejection: Rejection) -> String {
+    match rejection {
+        Rejection::HigherTerm { term } => format!(
+            " The follower is in term {term}, which is higher than the leader's. Its reply must carry that term, and the leader \
+             must then step down (§5.1)."
+        ),
+        Rejection::BelowSnapshot { previous, snapshot } => format!(
+            " The follower's snapshot already covers everything up to index {snapshot}, but prevLogIndex is at most {previous}, \
+             so backing up cannot help. The follower must accept the entries after its snapshot, or tell the leader to move \
+             nextIndex forward (§7)."
+        ),
+        Rejection::AfterSnapshot { snapshots } => format!(
+            " The leader also sends its snapshot {snapshots} times, and that does not help. Check that the follower installs it, \
+             and that both then agree on the index and term of its last entry (§7)."
+        ),
+        Rejection::LogsMatch { previous } => format!(
+            " The two logs match at prevLogIndex {previous}, so backing up is not the answer. Check the prevLogTerm that the \
+             leader sends, and the follower's consistency check (§5.3)."
+        ),
+        Rejection::BacksUpInVain => {
+            " The leader backs up, but never gets to an entry that the follower accepts (§5.3).".into()
+        }
+        Rejection::NeverBacksUp => {
+            " The leader never tries an earlier entry. When the logs do not match, it must back up until they do (§5.3).".into()
+        }
+        Rejection::Unknown => {
+            " Check that the leader backs up after a rejection, until it finds an entry that matches (§5.3).".into()
+        }
+    }
+}
+
+/// A stall is something that does not happen, so no line is certain to be its mistake. The sentence says so.
+fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
+    let Some(line) = line else { return String::new() };
+    let what = match line {
+        LineOf::Unsent => return " The marked line sent a message that lost this value.".into(),
+        LineOf::VoteRequest => "last asked for votes",
+        LineOf::DeniedVote => "denies those votes, which must not reset the election timer (Figure 2)",
+        LineOf::WaitingTimer => "is where the goroutine waits that seems to start elections",
+        LineOf::Timer if delivery == Delivery::Ready => "is the first assignment when a follower ticks",
+        LineOf::Timer => "last set what seems to be the election timer",
+        LineOf::Call => "last sent entries, a heartbeat or a snapshot",
+        LineOf::RejectedCall => "sent one of the rejected requests",
+        LineOf::LowersNextIndex => "lowers that follower's nextIndex",
+        LineOf::MatchIndex => "last set a matchIndex",
+        LineOf::Acknowledgement => "is the last one that changes a variable when a follower accepts entries",
+        LineOf::Acceptance => "is where the follower accepts the leader's requests",
+        LineOf::Commit => "last raised the commit index in that role",
+        LineOf::Apply if delivery == Delivery::Ready => "last moved the applied index",
+        LineOf::Apply => "last sent a command on applyCh",
+        LineOf::WaitingApplier => "is where the goroutine waits that seems to send on applyCh",
+    };
+    format!(" The marked line {what}. Start looking there, but the line itself may be correct.")
+}
+
+/// Follows the sentence of a storm, so it begins with a space. Empty if the storm has no line.
+pub fn about_storm(busiest: &Busiest) -> String {
+    let Some(request) = &busiest.marked_request else { return String::new() };
+    format!(
+        " The marked line sends the most frequent request, {}. The line itself may be correct, so check what makes it run so often.",
+        name(request)
+    )
+}
+
+pub fn late_apply(late: &LateApply, names: &Names) -> String {
+    format!(
+        "{} commits entry {} at {}, but does not send it on applyCh until another command is started at {}. \
+         Apply every committed entry without waiting for the next commit (Figure 2). A signal is lost if nobody is waiting \
+         for it, so check commitIndex again before each wait.{}",
+        names.of(late.replica),
+        late.index,
+        seconds(late.committed_at),
+        seconds(late.next_command_at),
+        about_line(late.line_of, Delivery::ApplyCh),
+    )
+}
+
+pub fn dropped_request(dropped: &DroppedRequest, names: &Names) -> String {
+    let handling = dropped.last_handling.as_ref().map(last_handling).unwrap_or_default();
+    format!(
+        "{} receives a {} of {} from client {} at {}, and neither answers it nor passes it on. \
+         By {}, it has been following a leader for {} s, and the client is still waiting.{handling} \
+         The course's clients never retry after silence, so answer every request, if only with redirect or fail.",
+        names.of(dropped.replica),
+        dropped.request.op(),
+        short(&dropped.request.key),
+        names.of(dropped.client),
+        seconds(dropped.received_at),
+        seconds(dropped.overdue_at),
+        TIME_TO_REDIRECT.0 / 1_000_000,
+    )
+}
+
+fn last_handling(Handling { at, variable, is_removal, place }: &Handling) -> String {
+    let who = if place.is_some() { "the marked line" } else { "the replica" };
+    if *is_removal {
+        format!(" At {}, {who} removes the request from {}.", seconds(*at), name(variable))
+    } else {
+        format!(
+            " At {}, {who} puts the request into {}, and nothing takes it out again.",
+            seconds(*at),
+            name(variable)
+        )
     }
 }
 

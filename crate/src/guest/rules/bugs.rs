@@ -84,10 +84,12 @@ impl StallKind {
             Pattern::NobodyStands { .. } => Self::NoElection,
             Pattern::SplitVotes { .. } | Pattern::Elections { .. } => Self::FailedElections,
             Pattern::Repeats { is_snapshot: false, .. }
-            | Pattern::Stuck { stage: Stage::Refused { .. }, .. } => Self::Rejected,
+            | Pattern::Stuck { stage: Stage::Rejected { .. }, .. } => Self::Rejected,
             Pattern::Stuck { stage: Stage::NoCalls | Stage::NotSent, .. } => Self::NotReplicated,
             Pattern::Stuck { stage: Stage::NotCommitted, .. } => Self::NotCommitted,
-            Pattern::Stuck { stage: Stage::NotApplied, .. } => Self::NotApplied,
+            Pattern::Stuck { stage: Stage::NotApplied | Stage::CommitsWithoutApplying, .. } => {
+                Self::NotApplied
+            }
             _ => return None,
         })
     }

@@ -17,6 +17,8 @@ use super::conformance::Breach;
 use super::key_value::ServiceBug;
 use super::list::MonitorRule;
 use super::ready_bug::{ReadyBug, Stall};
+use super::stalls::requests::DroppedRequest;
+use super::stalls::unapplied::LateApply;
 use super::stalls::{Diagnosis, StallCause};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -190,6 +192,8 @@ pub enum Kind {
     NeverServed { faults_end: Micros, why: Option<StallCause> },
     /// `terms` and `applied` have a number for each replica; `applied` is none if only elections are tried.
     NoProgress { faults_end: Micros, terms: Vec<i64>, leaders: Vec<NodeId>, applied: Option<Vec<i64>>, why: Option<StallCause> },
+    LateApply(Box<LateApply>),
+    RequestDropped(Box<DroppedRequest>),
 
     /// A rule, a consequence or a stall of a Raft that hands its work over in a `Ready`.
     Ready(ReadyBug),
@@ -245,7 +249,10 @@ impl Kind {
             Self::TermForgotten { .. } | Self::VoteForgotten { .. } | Self::LogForgotten { .. } => {
                 MonitorRule::PersistBeforeReply
             }
-            Self::NeverServed { .. } | Self::NoProgress { .. } => MonitorRule::Progress,
+            Self::NeverServed { .. }
+            | Self::NoProgress { .. }
+            | Self::LateApply(_)
+            | Self::RequestDropped(_) => MonitorRule::Progress,
             Self::Service(bug) => return bug.wrong.rule(),
             _ => return None,
         })

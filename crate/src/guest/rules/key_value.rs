@@ -49,6 +49,8 @@ pub enum Wrong {
     /// Without an index, the write is in no applied command.
     Lost { write: ClerkOp, index: Option<i64> },
     OtherCommand { op: ClerkOp, index: i64, other: String },
+    /// The handler has replied after `waited`, before `applyCh` delivered the index that `Start` gave it.
+    EarlyReply { op: ClerkOp, index: i64, waited: Micros, reply: String, is_line_of_select: bool },
     Stale { get: ClerkOp, missed: ClerkOp, was_started: bool },
     MaybeDue { write: ClerkOp, index: i64, tries: usize },
     NotFromReply { op: ClerkOp, reply: Option<String> },
@@ -57,13 +59,22 @@ pub enum Wrong {
 
     // The service does not go on.
     NotTrimmed { bytes: u64, max: u32, last: i64, snapshot: Option<i64> },
-    NeverAnswers { op: ClerkOp, since: Micros, index: Option<i64> },
+    NeverAnswers { op: ClerkOp, since: Micros, index: Option<i64>, fate: Option<Fate> },
     StopsReading { last: i64, state: Option<String> },
     NeverFindsLeader { op: ClerkOp, leader: NodeId, since: Micros, asked: Vec<NodeId> },
     NeverServed { op: ClerkOp, tries: usize, reply: String },
 
     /// Raft hands over a snapshot that is older than what it has handed over before.
     OldSnapshot { index: i64, last: i64 },
+}
+
+/// What has become of the index that a handler waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    OwnCommand,
+    OtherCommand,
+    /// The server has skipped that index by installing a snapshot.
+    Snapshot,
 }
 
 /// What explains a bug, and would be none alone.
@@ -101,6 +112,7 @@ impl Wrong {
             Self::Twice { indexes, .. } => indexes,
             Self::Lost { index, .. } | Self::NeverAnswers { index, .. } => index.as_slice(),
             Self::OtherCommand { index, .. }
+            | Self::EarlyReply { index, .. }
             | Self::MaybeDue { index, .. }
             | Self::OldSnapshot { index, .. } => std::slice::from_ref(index),
             _ => &[],
@@ -111,7 +123,7 @@ impl Wrong {
         Some(match self {
             Self::Twice { .. } | Self::Lost { .. } => MonitorRule::WriteOnce,
             Self::RetryIsNew { .. } => MonitorRule::RetryIsSame,
-            Self::OtherCommand { .. } => MonitorRule::ReplyToOwnCommand,
+            Self::OtherCommand { .. } | Self::EarlyReply { .. } => MonitorRule::ReplyToOwnCommand,
             Self::Stale { .. } | Self::NotFromReply { .. } | Self::Unexplained { .. } => {
                 MonitorRule::Linearizable
             }

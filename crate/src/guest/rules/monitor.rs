@@ -84,7 +84,7 @@ impl Monitor {
         (replica.state, replica.incarnation) = (State::default(), replica.incarnation + 1);
         (replica.promises.is_loading, replica.beliefs) = (true, Beliefs::default());
         self.services.crashed(id);
-        self.trail.waits.remove(&id);
+        self.trail.crashed(id);
     }
 
     /// Adds the line that wrote a bad value, if one explains the finding.
@@ -107,7 +107,7 @@ impl Monitor {
             journal.observe(at, id, state, &observations, &self.sight);
         }
         for observation in &observations {
-            self.trail.take_observation(id, observation, state);
+            self.trail.take_observation(at, id, observation, state);
         }
         let change =
             observations.extract_if(.., |one| matches!(one, Observation::StateChanged { .. })).next();

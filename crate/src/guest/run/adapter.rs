@@ -11,7 +11,7 @@ use crate::guest::engine::client_action::ClientAction;
 use crate::guest::engine::message::{Answer, Message};
 use crate::guest::engine::network::Flight;
 use crate::guest::engine::playback::DropReason;
-use crate::guest::engine::process::Output;
+use crate::guest::engine::process::{Line, Output};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Json, written};
 use crate::sim::{self, Address};
@@ -138,6 +138,11 @@ pub trait Adapter: Any {
     /// Whether a replica leads, for targeted schedules; none if nothing new is known. `last` is its latest message.
     fn leads(&self, replica: NodeId, _last: Option<&Message>, observer: &Observer) -> Option<bool> {
         Some(observer.monitor.state(replica).leads)
+    }
+
+    /// The line that the diagnosis of a stall names for a message.
+    fn line_of(&self, message: &Message) -> Line {
+        message.place.clone()
     }
 
     /// The fields of a message, for a bug's report. No search calls this, so it may take its time.

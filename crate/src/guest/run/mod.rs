@@ -8,6 +8,7 @@ pub mod evidence;
 pub mod observer;
 pub mod recovery;
 pub mod routed;
+pub mod stall;
 #[cfg(test)]
 mod tests;
 
@@ -60,7 +61,7 @@ pub struct Sent {
 pub struct Run {
     pub adapter: Box<dyn Adapter>,
     pub observer: Observer,
-    /// None if the protocol's own clients and tests end the run.
+    /// None while the protocol's own clients and tests decide when the run ends.
     pub recovery: Option<Recovery>,
     pub processes: Processes,
     pub network: Network,
@@ -126,6 +127,10 @@ impl Run {
         (self.adapter.as_ref() as &dyn Any).downcast_ref()
     }
 
+    pub fn adapter_as_mut<A: Adapter>(&mut self) -> Option<&mut A> {
+        (self.adapter.as_mut() as &mut dyn Any).downcast_mut()
+    }
+
     /// When the recovery begins; none in free play.
     pub fn faults_end(&self) -> Option<Micros> {
         self.recovery.as_ref()?.faults_end
@@ -142,11 +147,16 @@ impl Run {
         self.work.steps
     }
 
-    /// The finding of a run that has sent too many messages. The line of the last request nearly always causes the storm.
+    /// The finding of a run that has sent too many messages. Its line sends the most frequent request.
     pub fn storm(&self) -> Option<Finding> {
-        let tracer = Some(&self.observer.tracer).filter(|tracer| tracer.datagrams >= STORM)?;
-        let found = Finding::of_cluster(self.now, Kind::Storm(tracer.traffic.busiest()?));
-        Some(Finding { place: self.observer.monitor.trail.call.clone(), ..found })
+        let tracer = &self.observer.tracer;
+        if tracer.datagrams < STORM {
+            return None;
+        }
+        let mut busiest = tracer.traffic.busiest()?;
+        let (request, place) = self.observer.monitor.trail.storm().unzip();
+        busiest.marked_request = request.map(String::from);
+        Some(Finding { place, ..Finding::of_cluster(self.now, Kind::Storm(busiest)) })
     }
 
     /// When something is next due.
@@ -204,7 +214,7 @@ impl Run {
         !self.observer.down.contains(id)
     }
 
-    /// Free play may last long enough for that many messages, and a protocol without a recovery has its own limit.
+    /// Free play may last long enough for that many messages, and a run without a recovery has its own limit.
     fn ends_storms(&self) -> bool {
         self.faults_end().is_some() && !self.adapter.has_busy_clients()
     }
@@ -403,9 +413,10 @@ impl Run {
                     self.network.transmit(now, routed.delay, datagram, dropped, &mut self.observer.tracer);
                 }
                 self.observer.activity.add(now, from, &message);
-                // The course's programs send through helpers, so their lines would say little.
-                if self.recovery.is_some() {
-                    self.observer.monitor.trail.take_message(from, &message);
+                // The course's runs only need the trail for its lines, and most of them are not traced.
+                if self.recovery.is_some() || message.place.is_some() {
+                    let line = self.adapter.line_of(&message);
+                    self.observer.monitor.trail.take_message_with_line(from, &message, &line);
                 }
                 self.observer.routed(now, from, &message, &routed);
                 self.follow(routed, false);

@@ -20,9 +20,9 @@ pub struct RecoveryPlan {
     pub round: Micros,
     /// A cluster that has not recovered this long after the faults is stalled.
     pub patience: Micros,
-    /// How long a datagram travels in the repaired network.
-    pub hop: Micros,
-    /// The notice that asks a process where its goroutines wait. It is sent one round before a stall is reported.
+    /// How long a datagram travels in the repaired network. None if the schedule itself has ended its faults.
+    pub repaired_hop: Option<Micros>,
+    /// The notice that asks a process where its goroutines wait. It is sent one round before they are needed.
     pub stack_request: Option<&'static str>,
 }
 
@@ -51,7 +51,9 @@ pub trait Probe {
     }
 
     /// The requests that keep the stage alive in free play.
-    fn free_play(&self, round: u64) -> Vec<Action>;
+    fn free_play(&self, _round: u64) -> Vec<Action> {
+        Vec::new()
+    }
 
     /// Ends the faults that are settings of the protocol, and no actions.
     fn end_own_faults(&mut self) {}
@@ -62,8 +64,13 @@ pub trait Probe {
     /// The requests of a round, which show whether the cluster works.
     fn requests(&mut self, round: Round) -> Vec<Action>;
 
+    /// Whether the next round has to know where the goroutines wait, even if it reports no stall.
+    fn wants_stacks(&self) -> bool {
+        false
+    }
+
     /// The cluster is still behind, and its time is up.
-    fn report_stall(&self, round: Round, observer: &mut Observer);
+    fn report_stall(&mut self, round: Round, observer: &mut Observer);
 }
 
 pub struct Recovery {
@@ -125,7 +132,8 @@ impl Recovery {
             routed.actions = self.repairs(observer.down);
         }
         routed.actions.extend(probe.requests(round));
-        if is_behind && self.next_round >= time_limit {
+        let may_stall_next = is_behind && self.next_round >= time_limit;
+        if may_stall_next || probe.wants_stacks() {
             routed.notices = self.stack_requests(observer.names.all().without(observer.down));
         }
         routed
@@ -133,7 +141,8 @@ impl Recovery {
 
     /// Makes the network whole and reliable, and restarts the replicas that are down.
     fn repairs(&self, down: NodeSet) -> Vec<Action> {
-        let latency = Some((self.plan.hop, self.plan.hop));
+        let Some(hop) = self.plan.repaired_hop else { return Vec::new() };
+        let latency = Some((hop, hop));
         let tuning = Tuning { loss: Some(0.0), duplication: Some(0.0), latency, ..Tuning::default() };
         let network = [sim::Action::HealAll.into(), sim::Action::Tune(tuning).into(), Action::Release];
         network.into_iter().chain(down.iter().map(|id| sim::Action::Restart(id).into())).collect()

@@ -46,6 +46,9 @@ pub struct TrialPlan {
     /// Whether the run keeps a journal, so that its bugs come with their evidence.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub explains: bool,
+    /// Whether the runtime reports every variable, and not only Raft's state. That is slow.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub watches_all: bool,
     pub purpose: Purpose,
 }
 
@@ -190,7 +193,8 @@ impl Trial {
 
     pub fn launch(&self) -> Launch {
         let launch = self.run.adapter.launch().traced(self.plan.traces);
-        Launch { records: launch.records || self.plan.explains && launch.records_for_journal, ..launch }
+        let for_journal = self.plan.explains && launch.records_for_journal;
+        Launch { records: launch.records || for_journal || self.plan.watches_all, ..launch }
     }
 
     /// What the driver has to do next; none at the end.

@@ -1,6 +1,7 @@
 //! The schedules that a search draws, and the job that runs one in each phase.
 
 use crate::guest::protocols::TrialJob;
+use crate::guest::report::title::Title;
 use crate::guest::schedules::cases::FaultKind;
 use crate::guest::schedules::trial::Purpose;
 
@@ -96,6 +97,10 @@ impl ProgramSearch {
             plan.until = end.filter(|_| !ends_by_itself);
             (plan.wants_consequence, plan.traces) = (sought.is_some() || !ends_by_itself, sought.is_some());
         }
+        // These bugs get their line from variables that are no part of Raft's state, such as a list of waiting requests.
+        let needs_variables =
+            |sought: &Sighting| matches!(sought.bug.finding.name, Title::NoAnswer | Title::Agreement);
+        plan.watches_all = plan.traces && sought.is_some_and(needs_variables);
         plan.explains = matches!(self.phase, Phase::Trace(_));
         Some(TrialJob { protocol, plan })
     }

@@ -158,13 +158,13 @@ async function graded(
       progress.clear();
       throw new Failure(`${name}: ${outcome.refused.place}: ${outcome.refused.message}`);
     }
-    const { report, playback, isTried = true } = outcome.answer;
+    const { report, playback, hasBrokenRule, isTried = true } = outcome.answer;
     const remarks = outcome.answer.remarks ?? earlyEnd(report, text);
     if (records && playback) {
       playback.header.title += ` · ${name}`;
       await writeText(record, [...linesOf(playback)].join(''));
     }
-    rows[place]!.add(report);
+    rows[place]!.add(report, hasBrokenRule);
     rows[place]!.isTried &&= isTried;
     // Our replicas run on thousands of seeds, and their remark is the same for each.
     if (program || rows[place]!.remarks.length === 0) rows[place]!.remarks.push(...remarks);

@@ -26,6 +26,8 @@ export interface Examined {
   remarks: string[];
   /** False if the run failed on what virtual time lacks, and so says nothing about the program's Raft. */
   isTried?: boolean;
+  /** Whether the run broke one of Raft’s rules. Only virtual time sees inside a program. */
+  hasBrokenRule?: boolean;
   /** Without events unless they were asked for. */
   playback: Playback;
 }

@@ -17,6 +17,8 @@ export class Row {
   readonly remarks: string[] = [];
   /** False if a seed failed on what virtual time lacks. */
   isTried = true;
+  /** How many seeds broke one of Raft’s rules; null unless a program ran in virtual time. */
+  withBrokenRule: number | null = null;
   /** Counts per value. There are few distinct values, since they count messages or hops. */
   readonly #histograms = new Map<Measure, Map<number | null, number>>();
 
@@ -25,7 +27,8 @@ export class Row {
     this.seenInside = seenInside;
   }
 
-  add(report: GradeReport): void {
+  add(report: GradeReport, hasBrokenRule?: boolean): void {
+    if (hasBrokenRule !== undefined) this.withBrokenRule = (this.withBrokenRule ?? 0) + Number(hasBrokenRule);
     const { seed, passed, reasons, figures, opinion } = report;
     this.tally = withReport(this.tally, report);
     for (const { name, value } of figures) this.#count(name, value);

@@ -45,8 +45,8 @@ function tiersInWords({ bounds, tiers }: FigureTally, seeds: number): string {
   return earned.map((tier) => (tiers[tier] === seeds ? tier : `${tier} ${tiers[tier]}`)).join(', ');
 }
 
-function opinion({ tally, seenInside }: Row): string {
-  const { seeds, violated, storms, linearizable, notLinearizable } = tally;
+function opinion(row: Row): string {
+  const { seeds, storms, linearizable, notLinearizable } = row.tally;
   const unknown = seeds - linearizable - notLinearizable;
   const history =
     notLinearizable > 0
@@ -54,10 +54,17 @@ function opinion({ tally, seenInside }: Row): string {
       : unknown > 0
         ? `linearizable or not: unknown on ${unknown}`
         : 'linearizable';
-  const held = seenInside ? 'invariants held' : 'invariants not seen';
-  const invariants = violated > 0 ? `an invariant broken on ${violated}` : held;
   const storm = storms > 0 ? `a storm of messages on ${storms}` : 'no storm';
-  return `${history}, ${invariants}, ${storm}`;
+  return `${history}, ${invariants(row)}, ${storm}`;
+}
+
+function invariants({ tally, seenInside, withBrokenRule }: Row): string {
+  if (withBrokenRule !== null && withBrokenRule > tally.violated)
+    return `a rule of Raft broken on ${withBrokenRule}`;
+  if (tally.violated > 0) return `an invariant broken on ${tally.violated}`;
+  if (seenInside) return 'invariants held';
+  // In virtual time, a rule is only checked if the variables that it needs were found.
+  return withBrokenRule === null ? 'invariants not seen' : 'no broken rule seen';
 }
 
 /** All tests as a table in Markdown, with the reasons why figures are below bonus. */

@@ -8,7 +8,7 @@ import type { PlaybackEvent } from '../../engine/playback/events';
 import { placeWithCallers } from '../../grading/report';
 import { Python } from '../../guests/python/runtime';
 import { PYTHON_FOLDER } from '../../guests/python/files';
-import type { Service, Setup } from '../../guests/service';
+import type { Service, Setup, Verdict } from '../../guests/service';
 import type { Examined } from './programs';
 import { plain } from '../output';
 
@@ -28,9 +28,12 @@ export async function examineVirtually(
     ({ over } = progress);
     reportProgress();
   }
-  const { report, fault: finding, laterError, isTried, remarks } = await service.verdict();
-  const first = finding && !records ? await withPlace(service, setup, finding, reportProgress) : finding;
-  const told = [first ?? [], laterError ?? []]
+  const verdict = await service.verdict();
+  const { report, laterError, isTried, hasBrokenRule, remarks } = verdict;
+  const { fault, droppedRequest } = records
+    ? verdict
+    : await withPlaces(service, setup, verdict, reportProgress);
+  const told = [fault ?? [], laterError ?? [], droppedRequest ?? []]
     .flat()
     .map(
       ({ at, text, place }) =>
@@ -38,7 +41,8 @@ export async function examineVirtually(
     );
   const header = { title: program.main, ...started, seed };
   const all = [...told, ...(isTried ? remarks : [NOT_TRIED]).map((remark) => `seed ${seed}: ${remark}`)];
-  return { answer: { report, isTried, remarks: all.map(plain), playback: { header, events: parts.flat() } } };
+  const playback = { header, events: parts.flat() };
+  return { answer: { report, isTried, hasBrokenRule, remarks: all.map(plain), playback } };
 }
 
 const NOT_TRIED =
@@ -47,24 +51,38 @@ const NOT_TRIED =
 /** Bugs that break no rule of the monitor, but show in one message. */
 const OF_A_MESSAGE = ['Two leaders', 'Lost put', 'Wrong answer', 'Overlapping put'];
 
-/** Only a traced run knows the line of a broken rule. Tracing is slow, so the run is repeated with it up to there. */
-async function withPlace(
+function lacksLine({ place, rule, name }: FindingReport): boolean {
+  if (place) return false;
+  return rule === undefined ? OF_A_MESSAGE.includes(name) : rule !== 'Progress';
+}
+
+/** Only a traced run knows the line of a finding. Tracing is slow, so the run is repeated with it only that far. */
+async function withPlaces(
   service: Service,
   setup: Setup,
-  finding: FindingReport,
+  { fault, droppedRequest }: Verdict,
   reportProgress: () => void,
-): Promise<FindingReport> {
-  const hasLine =
-    finding.rule === undefined ? OF_A_MESSAGE.includes(finding.name) : finding.rule !== 'Progress';
-  if (finding.place || !hasLine) return finding;
+): Promise<Pick<Verdict, 'fault' | 'droppedRequest'>> {
+  const toTrace = fault && lacksLine(fault) ? fault : null;
+  if (!toTrace && !droppedRequest) return { fault, droppedRequest };
+  const until = Math.max(toTrace?.at ?? 0, droppedRequest?.at ?? 0);
   await service.start(setup, true);
   for (let isThere = false; !isThere;) {
-    const { now, over } = await service.run(finding.at + 1, false);
-    isThere = over || now > finding.at;
+    const { now, over } = await service.run(until + 1, false);
+    isThere = over || now > until;
     reportProgress();
   }
-  const traced = (await service.verdict()).fault;
-  return traced?.at === finding.at && traced.name === finding.name ? traced : finding;
+  const traced = await service.verdict();
+  return {
+    fault: toTrace ? ifSame(traced.fault, toTrace) : fault,
+    droppedRequest: droppedRequest && ifSame(traced.droppedRequest, droppedRequest),
+  };
+}
+
+function ifSame(traced: FindingReport | null, untraced: FindingReport): FindingReport {
+  const isSame =
+    traced?.at === untraced.at && traced.name === untraced.name && traced.replica === untraced.replica;
+  return isSame ? traced : untraced;
 }
 
 type Resolve = (name: string, context: unknown, next: (name: string) => unknown) => unknown;

@@ -7,25 +7,28 @@ use crate::course::{Exam, ExamOutput, TestFile};
 use crate::grader::{Participants, WireAddress};
 use crate::guest::engine::message::{Answer, Content, Message, Names, Request};
 use crate::guest::engine::playback::ShownState;
-use crate::guest::engine::process::Output;
+use crate::guest::engine::process::{Line, Output};
 use crate::guest::engine::rpc::{Rpc, RpcKind};
 use crate::guest::observe::naming::deciding_line;
 use crate::guest::observe::observation::{Claim, Observation};
 use crate::guest::observe::sight::Need;
 use crate::guest::rules::conformance::{Breach, Conformance};
 use crate::guest::rules::finding::{Finding, Kind};
+use crate::guest::rules::stalls::requests::{ReplicaStep, RequestWatch};
 use crate::guest::run::adapter::{Adapter, Baseline, Launch, Stepped};
 use crate::guest::run::observer::Observer;
+use crate::guest::run::recovery::Probe;
 use crate::guest::run::routed::{Complaint, Routed};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{BadInput, Json, write_action, written};
 use crate::sim::{Action, Address, ClientId, Workload};
 
 use super::baseline::BaselineRun;
-use super::diagnosis::Timer;
 use super::entry::Values;
 use super::guess::{guess_rpc, stated_term};
 use super::inspector::Inspector;
+use super::stall::SteadyRequests;
+use super::timer::Timer;
 
 /// The replica that runs the program among ours.
 pub const FIRST: NodeId = NodeId(0);
@@ -50,6 +53,10 @@ pub struct CourseAdapter {
     pub(super) conformance: Option<Conformance>,
     pub(super) values: Values,
     pub(super) timer: Option<Timer>,
+    /// None without the monitor's rules, and among ours.
+    pub(super) request_watch: Option<RequestWatch>,
+    /// None until a stall has to be confirmed.
+    pub(super) steady_requests: Option<SteadyRequests>,
     /// The replicas that have said hello.
     pub(super) greeted: NodeSet,
     participants: Participants,
@@ -85,6 +92,8 @@ impl CourseAdapter {
             conformance: None,
             values: Values::default(),
             timer: None,
+            request_watch: None,
+            steady_requests: None,
             inferred: BTreeMap::new(),
         })
     }
@@ -191,8 +200,24 @@ impl Adapter for CourseAdapter {
         let ends = step.output.iter().any(|one| matches!(one, Output::Exit(_) | Output::Stuck(_)));
         let (Address::Replica(id), false) = (step.process, ends) else { return };
         self.baseline_run.iter_mut().for_each(|baseline| baseline.record.add(id, step));
-        self.timer.iter_mut().for_each(|timer| timer.observe(id, step));
+        if let Some(timer) = &mut self.timer {
+            timer.observe(id, step);
+            timer.note_lines(step, &mut observer.monitor.trail);
+        }
         self.inspector.iter_mut().for_each(|inspector| inspector.observe(id, step, &self.values, observer));
+        if let Some(watch) = &mut self.request_watch {
+            let (monitor, state) = (&observer.monitor, observer.monitor.state(id));
+            let step = ReplicaStep {
+                at: step.at,
+                replica: id,
+                received: step.received.map(Rc::as_ref),
+                sent: step.sent,
+                output: step.output,
+                term: state.term,
+                leads: monitor.sight.has(Need::ROLE).then_some(state.leads),
+            };
+            watch.take(&step, &monitor.history);
+        }
     }
 
     fn sends(&mut self, at: Micros, from: NodeId, message: &Message, observer: &mut Observer) {
@@ -252,6 +277,20 @@ impl Adapter for CourseAdapter {
         self.routed(output, None)
     }
 
+    fn probe(&mut self) -> Option<&mut dyn Probe> {
+        Some(self.steady_requests.as_mut()?)
+    }
+
+    /// Clients follow redirects without a pause. The grader has its own limit for the replicas' messages.
+    fn has_busy_clients(&self) -> bool {
+        true
+    }
+
+    /// Most programs send through a helper, whose line would say little.
+    fn line_of(&self, message: &Message) -> Line {
+        deciding_line(message)
+    }
+
     fn ended(&mut self, now: Micros, replica: NodeId) -> Routed {
         let output = self.exam.ended(self.names.of(replica), ms(now));
         self.routed(output, None)
@@ -273,6 +312,9 @@ impl Adapter for CourseAdapter {
     }
 
     fn crashed(&mut self, replica: NodeId) {
+        if let Some(watch) = &mut self.request_watch {
+            watch.crashed(replica);
+        }
         self.inspector.iter_mut().for_each(|inspector| inspector.crashed(replica));
         self.baseline_run.iter_mut().for_each(|baseline| baseline.record.crashed(replica));
     }

@@ -1,61 +1,98 @@
-//! Reads a program's election timer for the diagnosis of a stall.
+//! Tells the shared diagnosis of a stall what only the course's protocol knows, and reports dropped requests.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
-
-use crate::guest::engine::process::{Output, Place};
-use crate::guest::observe::activity::TimerReset;
-use crate::guest::run::adapter::Stepped;
+use crate::guest::observe::naming::deciding_line;
+use crate::guest::observe::sight::Need;
+use crate::guest::report::words::list;
+use crate::guest::rules::finding::{Finding, Kind};
+use crate::guest::rules::stalls::Diagnosis;
+use crate::guest::rules::stalls::stuck::LateCommands;
+use crate::guest::run::Run;
+use crate::guest::run::observer::Observer;
+use crate::guest::run::stall::{Needs, StallFacts};
 use crate::raft::{Micros, NodeId};
+
+use super::adapter::CourseAdapter;
 
 /// The diagnosis looks at this much of a stall. A client's two requests are as far apart.
 pub const WINDOW: Micros = Micros(4_000_000);
 
-/// The runtime of JavaScript reports each call of `setTimer` as a change of this variable, if that is watched.
-const SET_TIMER: &str = "setTimer";
+/// A put that has waited this long is stuck.
+const LONGEST_WAIT: Micros = Micros(1_000_000);
 
-/// Follows the variable of the election timer, in a traced run.
-pub struct Timer {
-    pub variable: String,
-    resets: Vec<TimerReset>,
-    /// For each line that sets the timer, the lines that have called its function.
-    callers: BTreeMap<(String, u32), BTreeSet<u32>>,
-}
-
-impl Timer {
-    pub fn new(variable: Option<String>) -> Self {
-        let variable = variable.unwrap_or_else(|| SET_TIMER.into());
-        Self { variable, resets: Vec::new(), callers: BTreeMap::new() }
+/// None without the monitor's rules. Among ours, the others' messages would say nothing about the program.
+pub fn diagnose(run: &Run) -> Option<Diagnosis> {
+    let (adapter, observer) = (run.adapter_as::<CourseAdapter>()?, &run.observer);
+    let from = observer.activity.start(run.now);
+    if adapter.inspector.is_none() || run.processes.has_natives() || from >= run.now || from < run.disturbed {
+        return None;
     }
 
-    pub fn observe(&mut self, replica: NodeId, step: &Stepped<'_>) {
-        for output in step.output {
-            let Output::Variables { changes, place: Some(place) } = output else { continue };
-            if changes.iter().all(|change| change.name != self.variable) {
-                continue;
-            }
-            let callers = self.callers.entry((place.file.clone(), place.line)).or_default();
-            callers.extend(place.callers.first().map(|caller| caller.line));
-            self.resets.extend(step.received.map(|message| TimerReset {
-                at: step.at,
-                replica,
-                variable: self.variable.clone(),
-                message: message.name.clone(),
-                place: Rc::new(place.clone()),
-            }));
+    let mut stuck_values = Vec::new();
+    for put in observer.monitor.history.operations() {
+        if put.is_open && put.invoked >= run.disturbed && put.invoked.after(LONGEST_WAIT) <= run.now {
+            stuck_values.extend(put.request.value.as_deref());
         }
     }
+    let late = LateCommands {
+        has_command: &|command| stuck_values.contains(&command),
+        has_value: &|value| adapter.values.text(value).is_some_and(|text| stuck_values.contains(&text)),
+        // A program's store is not seen, and these puts have no answer.
+        first_applied: None,
+        // A program may encode its entries so that we cannot find a value in a message.
+        sees_acceptances: observer.monitor.sight.has(Need::LOG),
+    };
+    observer.diagnose_stall(&StallFacts {
+        now: run.now,
+        members: observer.names.all(),
+        needs: Needs::Majority,
+        leader: leader(observer, from),
+        late: (!stuck_values.is_empty()).then_some(late),
+        resets: &adapter.timer.as_ref().map(|timer| timer.resets_since(from)).unwrap_or_default(),
+        line_of: deciding_line,
+    })
+}
 
-    /// A function that several lines call is a helper such as `reset_timer`, so there the caller's line counts.
-    pub fn resets_since(&self, from: Micros) -> Vec<TimerReset> {
-        let decided = |reset: &TimerReset| {
-            let Place { file, line, callers, .. } = &*reset.place;
-            let is_helper = self.callers.get(&(file.clone(), *line)).is_some_and(|all| all.len() > 1);
-            let caller = callers.split_first().filter(|_| is_helper);
-            let place =
-                caller.map(|(first, rest)| Rc::new(Place { callers: rest.to_vec(), ..first.clone() }));
-            TimerReset { place: place.unwrap_or_else(|| Rc::clone(&reset.place)), ..reset.clone() }
-        };
-        self.resets.iter().filter(|reset| reset.at >= from).map(decided).collect()
+/// The leader of the highest term: by the role's variable, or else by who sends AppendEntries from this time on.
+fn leader(observer: &Observer, from: Micros) -> Option<(i64, NodeId)> {
+    let monitor = &observer.monitor;
+    if monitor.sight.has(Need::ROLE) && monitor.sight.has(Need::TERM) {
+        let up = observer.names.all().without(observer.down);
+        let leaders = up.iter().filter(|&id| monitor.state(id).leads);
+        return leaders.map(|id| (monitor.state(id).term.unwrap_or_default(), id)).max();
+    }
+    let exchanges = observer.activity.exchanges(from, |_| None);
+    let from_leaders = exchanges.iter().filter(|one| one.rpc.is_from_leader());
+    let by_messages = from_leaders.filter_map(|one| Some((one.rpc.term?, one.from))).max();
+    let by_role = || observer.names.all().iter().find(|&id| monitor.state(id).leads).map(|id| (0, id));
+    by_messages.or_else(by_role)
+}
+
+impl CourseAdapter {
+    /// The first request that a replica has left without an answer, although it was up and did not lead.
+    pub fn first_dropped_request(&self) -> Option<Finding> {
+        let first = self.request_watch.as_ref()?.dropped().into_iter().next()?;
+        let place = first.last_handling.as_ref().and_then(|handling| handling.place.clone());
+        let (at, replica) = (first.overdue_at, first.replica);
+        Some(Finding::new(at, replica, Kind::RequestDropped(first.into()), place))
+    }
+
+    /// How many such requests each replica has, if there are several.
+    pub(super) fn remark_on_dropped_requests(&self) -> Option<String> {
+        let dropped = self.request_watch.as_ref()?.dropped();
+        if dropped.len() < 2 {
+            return None;
+        }
+        let mut counts = Vec::new();
+        for id in self.names.all().iter() {
+            let count = dropped.iter().filter(|one| one.replica == id).count();
+            if count > 0 {
+                counts.push(format!("{count} by {}", self.names.of(id)));
+            }
+        }
+        Some(format!(
+            "{} requests were left unanswered by a replica that was up and was not the leader: {}.",
+            dropped.len(),
+            list(counts)
+        ))
     }
 }

@@ -3,12 +3,9 @@
 use crate::guest::engine::action::{Action, Timed, put};
 use crate::guest::engine::process::ProcessCall;
 use crate::guest::engine::traffic::STORM;
-use crate::guest::observe::naming::deciding_line;
-use crate::guest::observe::sight::Need;
 use crate::guest::rules::bugs::{self, Bug};
 use crate::guest::rules::clients::{answers_due, check_order, check_progress, has_recovered};
 use crate::guest::rules::finding::{Finding, Kind};
-use crate::guest::rules::stalls::{Diagnosis, Window};
 use crate::guest::run::Run;
 use crate::guest::schedules::targeted::{REQUEST_INTERVAL, STEADY_KEY, TargetedRun};
 use crate::guest::schedules::trial::{Ending, Purpose, SignsOfLife, TrialOutcome, TrialPlan};
@@ -16,8 +13,9 @@ use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::Target;
 
 use super::adapter::{CourseAdapter, FIRST};
+use super::diagnosis::diagnose;
 use super::schedules::{BRIEF_FAULTS_END_MS, BRIEF_REST_MS, brief_probes, probes};
-use super::stall::Stall;
+use super::stall::SteadyRequests;
 
 /// A random schedule ends here if the cluster has recovered by then.
 const SETTLED: Micros = Micros(10_000_000);
@@ -32,7 +30,6 @@ pub struct ByRequests {
     /// When the faults of a brief schedule end. Such a run does not wait for the cluster to recover.
     brief_faults_end: Option<Micros>,
     steady_requests: usize,
-    stall: Option<Stall>,
     /// The bugs at the end of the schedule. Later ones do not count, since the schedule would not replay them.
     bugs: Option<Vec<Bug>>,
 }
@@ -40,7 +37,7 @@ pub struct ByRequests {
 impl ByRequests {
     pub fn new(is_schedule: bool, has_rules: bool, is_brief: bool) -> Self {
         let brief_faults_end = is_brief.then_some(Micros::from_millis(BRIEF_FAULTS_END_MS));
-        Self { is_schedule, has_rules, brief_faults_end, steady_requests: 0, stall: None, bugs: None }
+        Self { is_schedule, has_rules, brief_faults_end, steady_requests: 0, bugs: None }
     }
 
     /// Steady requests go to the leader and the others in turn.
@@ -102,10 +99,14 @@ impl Ending for ByRequests {
 
     fn confirm(&mut self, run: &mut Run) -> Option<ProcessCall> {
         if self.bugs.is_none() && self.has_rules {
-            self.stall =
-                self.bugs.insert(bugs_of_schedule(run)).iter().any(is_stall).then(|| Stall::new(run));
+            let bugs = self.bugs.insert(bugs_of_schedule(run));
+            if bugs.iter().any(is_stall) {
+                let probe = SteadyRequests::begin(run);
+                run.adapter_as_mut::<CourseAdapter>()?.steady_requests = Some(probe);
+            }
         }
-        self.stall.as_mut()?.next(run)
+        run.recovery.as_ref()?;
+        run.next(Micros::NEVER, |_| false)
     }
 
     fn late_findings(&self, run: &Run) -> Vec<Finding> {
@@ -119,13 +120,13 @@ impl Ending for ByRequests {
     }
 
     fn outcome(&self, run: &Run) -> TrialOutcome {
-        let (stall, mut bugs) =
-            (self.stall.as_ref(), self.bugs.clone().unwrap_or_else(|| bugs_of_schedule(run)));
-        bugs.retain(|bug| !is_stall(bug) || stall.is_none_or(|stall| stall.is_confirmed(run)));
-        let needs_requests = stall.is_some_and(|stall| stall.is_over(run));
+        let probe = run.adapter_as::<CourseAdapter>().and_then(|course| course.steady_requests.as_ref());
+        let mut bugs = self.bugs.clone().unwrap_or_else(|| bugs_of_schedule(run));
+        bugs.retain(|bug| !is_stall(bug) || probe.is_none_or(|probe| probe.is_confirmed));
+        let needs_requests = probe.is_some_and(|probe| probe.are_served(&run.observer));
         TrialOutcome {
             bugs: bugs.iter().map(|bug| bug.report(&run.observer.names)).collect(),
-            is_limited: stall.is_some() && !needs_requests,
+            is_limited: probe.is_some() && !needs_requests,
             needs_requests,
             signs_of_life: signs_of_life(run),
             ..TrialOutcome::default()
@@ -166,33 +167,11 @@ fn bugs_of_schedule(run: &Run) -> Vec<Bug> {
     let (mut bugs, stall) =
         (Vec::new(), check_progress(history, run.now, run.disturbed).filter(|_| can_serve));
     let stall = stall.map(|stall| stall.diagnosed(diagnose(run)));
-    for finding in findings.into_iter().chain(run.storm()).chain(stall) {
+    let dropped = run.adapter_as::<CourseAdapter>().and_then(CourseAdapter::first_dropped_request);
+    for finding in findings.into_iter().chain(run.storm()).chain(stall).chain(dropped) {
         bugs::add(&mut bugs, finding);
     }
     bugs
-}
-
-/// None without the monitor's rules. Among ours, the others' messages would say nothing about the program.
-fn diagnose(run: &Run) -> Option<Diagnosis> {
-    let (adapter, observer) = (run.adapter_as::<CourseAdapter>()?, &run.observer);
-    let from =
-        Some(observer.activity.start(run.now)).filter(|&from| from < run.now && from >= run.disturbed)?;
-    if adapter.inspector.is_none() || run.processes.has_natives() {
-        return None;
-    }
-    let (replicas, up) = (observer.names.replicas.len(), observer.names.all().without(observer.down));
-    let window = Window {
-        from,
-        to: run.now,
-        up,
-        replicas,
-        needed: Some(replicas / 2 + 1),
-        has_leader: observer.monitor.sight.has(Need::ROLE)
-            && up.iter().any(|id| observer.monitor.state(id).leads),
-        exchanges: &observer.activity.exchanges(from, deciding_line),
-        resets: &adapter.timer.as_ref().map(|timer| timer.resets_since(from)).unwrap_or_default(),
-    };
-    window.diagnose()
 }
 
 pub fn finding_of_schedule(run: &Run) -> Option<Finding> {

@@ -2,7 +2,8 @@
 //!
 //! - [`adapter`]: the course's grader as the clients and the network's switch. [`live`] does the same in real time.
 //! - [`baseline`] finds a program's [`layout`]; with that, [`inspector`] and [`reader`] turn steps into observations.
-//! - [`schedules`], [`step_scripts`], [`ending`], [`stall`]: faults, and how a trial ends.
+//! - [`schedules`], [`step_scripts`], [`ending`], [`stall`]: faults, and how a trial ends. [`diagnosis`] and [`timer`]
+//!   serve the diagnosis of a stall.
 //! - [`verdict`], [`judge`]: the verdict of a test, and that on a hand-in. [`ours`] is our replica in this protocol.
 
 pub mod adapter;
@@ -32,6 +33,7 @@ mod step_scripts;
 mod symptoms;
 #[cfg(test)]
 mod tests;
+mod timer;
 pub mod verdict;
 
 pub use settings::Course;

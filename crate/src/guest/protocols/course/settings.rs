@@ -1,13 +1,12 @@
 //! The settings of a run in the course's protocol, and what the search does with them.
 
-use std::any::Any;
-
 use serde::{Deserialize, Serialize};
 
 use crate::guest::observe::variables::Meaning;
 use crate::guest::report::actions::{Requests, Wording};
 use crate::guest::report::findings::BugReport;
 use crate::guest::rules::conformance::{Check, Conformance};
+use crate::guest::rules::stalls::requests::RequestWatch;
 use crate::guest::run::adapter::Baseline;
 use crate::guest::run::observer::Observer;
 use crate::guest::run::{Run, RunSetup};
@@ -24,7 +23,7 @@ use crate::sim::Action;
 
 use super::adapter::{CourseAdapter, FIRST, LOOPBACK};
 use super::baseline::{BaselineRun, Chosen};
-use super::diagnosis::{Timer, WINDOW};
+use super::diagnosis::WINDOW;
 use super::ending::ByRequests;
 use super::inspector::Inspector;
 use super::layout::Layout;
@@ -33,6 +32,7 @@ use super::ours::Ours;
 use super::schedules::{self, REPLICAS};
 use super::step_scripts::of_step;
 use super::symptoms::{TESTER, symptom};
+use super::timer::Timer;
 use crate::guest::engine::action::Timed;
 use crate::guest::schedules::like::Like;
 use crate::kv::Op;
@@ -102,6 +102,8 @@ impl Course {
         let (names, checks) = (adapter.names.clone(), self.checks.as_deref().unwrap_or_default());
         adapter.conformance =
             (self.among_ours && self.is_step()).then(|| Conformance::new(FIRST, names.all(), checks));
+        adapter.request_watch =
+            (layout.is_some() && !self.among_ours).then(|| RequestWatch::new(names.replicas.len()));
         (adapter.inspector, adapter.baseline_run) =
             (layout.map(|layout| Inspector::new(layout, &names)), baseline_run);
         adapter.is_schedule = self.checks.is_some();
@@ -147,9 +149,7 @@ impl Protocol for Course {
             run.observer.activity.span = WINDOW;
         }
         // Only a traced run has the line that sets the timer, and watching a variable takes time.
-        if let Some(adapter) =
-            (run.adapter.as_mut() as &mut dyn Any).downcast_mut::<CourseAdapter>().filter(|_| plan.traces)
-        {
+        if let Some(adapter) = run.adapter_as_mut::<CourseAdapter>().filter(|_| plan.traces) {
             adapter.timer =
                 adapter.inspector.as_ref().map(|inspector| inspector.layout.timer.clone()).map(Timer::new);
         }

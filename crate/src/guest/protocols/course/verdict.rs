@@ -54,6 +54,7 @@ impl CourseAdapter {
             let name = broken.report(&self.names).name.text();
             remarks.push(format!("The test passes, but a rule of Raft was broken: {name}. The course's grader does not see that."));
         }
+        remarks.extend(self.remark_on_dropped_requests());
         if never_ran {
             // Its 0 messages are no achievement.
             for figure in &mut report.verdict.figures {

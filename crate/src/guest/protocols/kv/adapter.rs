@@ -166,6 +166,7 @@ impl KvAdapter {
             ServiceReport::Service { raft, .. } => servers.raft_folder = raft,
             ServiceReport::Starts { command, text } => {
                 self.last_start.insert(id, at);
+                self.goals.started(&command);
                 servers.numbering.starts(id, command, text);
             }
             ServiceReport::StartReturned { command, index, leads, call, place } => {
@@ -212,8 +213,10 @@ impl KvAdapter {
                     Waits { handlers, applier, has_unread, goroutines: BTreeMap::new(), blocked: None };
                 servers.processes[id.index()].waits = Some(waits);
             }
-            ServiceReport::Response { call, reply, place, wire } => {
-                return self.responds(id, call, reply, place, &wire);
+            ServiceReport::Response { call, reply, place, selected, wire } => {
+                let place = servers.line(id, place);
+                let selected = selected.and_then(|selected| servers.line(id, selected));
+                return self.responds(at, id, Response { call, text: reply, place, selected, wire });
             }
             ServiceReport::Request { .. } | ServiceReport::Returned { .. } => {}
         }
@@ -238,15 +241,9 @@ impl KvAdapter {
         }
     }
 
-    fn responds(
-        &mut self,
-        id: NodeId,
-        number: CallId,
-        text: String,
-        place: PlaceId,
-        wire: &str,
-    ) -> Option<Message> {
-        let (place, last) = (self.servers.line(id, place), self.servers.reached(id));
+    fn responds(&mut self, at: Micros, id: NodeId, response: Response) -> Option<Message> {
+        let Response { call: number, text, place, selected, wire } = response;
+        let last = self.servers.reached(id);
         let call = self.clerks.calls.get_mut(&number)?;
         let key = call.operation.map(|nth| &self.clerks.history.operations[nth].op.key);
         let stored = key
@@ -254,10 +251,19 @@ impl KvAdapter {
             .cloned()
             .unwrap_or_default();
         let has_started = self.last_start.get(&id).is_some_and(|&at| Some(at) >= call.arrived);
-        call.reply = Some(Reply { text, place: place.clone(), last, stored, has_started });
+        call.reply = Some(Reply { at, text, place: place.clone(), selected, last, stored, has_started });
         let (name, to) = (format!("{}Reply", call.method), call.clerk.into());
-        Some(self.message(name, number, to, wire, place))
+        Some(self.message(name, number, to, &wire, place))
     }
+}
+
+/// A handler has returned. See [`ServiceReport::Response`].
+struct Response {
+    call: CallId,
+    text: String,
+    place: Line,
+    selected: Line,
+    wire: String,
 }
 
 /// A table as one of the server's variables.
@@ -294,7 +300,7 @@ impl Probe for KvAdapter {
         self.goals.requests(round, &mut self.clerks, &self.servers)
     }
 
-    fn report_stall(&self, round: Round, observer: &mut Observer) {
+    fn report_stall(&mut self, round: Round, observer: &mut Observer) {
         self.goals.report_stall(round, &self.clerks, &self.servers, observer);
     }
 }

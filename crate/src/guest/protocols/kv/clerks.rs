@@ -33,8 +33,11 @@ pub struct Started {
 }
 
 pub struct Reply {
+    pub at: Micros,
     pub text: String,
     pub place: Line,
+    /// The case that the handler took in its last `select`.
+    pub selected: Line,
     /// The last index that its server had received by then, and what that server stored for the key.
     pub last: i64,
     pub stored: String,

@@ -109,6 +109,9 @@ impl<'a> Evidence<'a> {
                 returned.and_then(|one| one.place.clone()),
             );
         };
+        if let Some(early) = self.early_reply(nth, heard) {
+            return early;
+        }
         let found = match (op.verb, operation.state) {
             (Verb::Get, _) => self.of_get(nth, &returned.value, heard),
             (_, Some(state)) if returned.err == "ErrVersion" && operation.calls.len() > 1 => {
@@ -165,6 +168,10 @@ impl<'a> Evidence<'a> {
                 && self.servers.log.get(&started.index) == Some(&Some(started.command))
         });
         let store_lacks = if self.servers.stored.is_empty() { is_own } else { heard.reply.stored == read };
+        // A write that was answered too early may take effect after a Get that had to see it.
+        if let Some(early) = missed.and_then(|(_, write)| self.early_write(write)) {
+            return Some(early);
+        }
         match missed {
             Some((index, write)) if store_lacks && heard.reply.last > index => {
                 Some(self.lost(write, Some(index), heard))
@@ -276,6 +283,38 @@ impl<'a> Evidence<'a> {
         };
         blame.hints.extend((0..self.servers.processes.len() as u8).map(NodeId).find_map(differs));
         blame
+    }
+
+    /// The clerk has returned with a success, although no try of this operation had been applied on the server that replied.
+    fn early_reply(&self, nth: usize, Heard { call, reply }: Heard<'_>) -> Option<Blame> {
+        let (operation, started) = (&self.clerks.history.operations[nth], call.started.as_ref()?);
+        let is_success = operation.returned.as_ref().is_some_and(Returned::is_ok);
+        // A handler may rightly answer as soon as an earlier try is applied.
+        let tries =
+            Vec::from_iter(self.clerks.calls_of(nth).filter_map(|one| Some(one.started.as_ref()?.command)));
+        let mut received = self.servers.log.range(..=reply.last).filter_map(|(_, command)| *command);
+        let was_applied = received.any(|command| tries.contains(&command))
+            || operation.indexes.iter().any(|&index| index <= reply.last);
+        if !is_success || started.index <= reply.last || was_applied {
+            return None;
+        }
+        let wrong = Wrong::EarlyReply {
+            op: operation.op.clone(),
+            index: started.index,
+            waited: Micros(reply.at.0.saturating_sub(call.arrived?.0)),
+            reply: reply.text.clone(),
+            is_line_of_select: reply.selected.is_some(),
+        };
+        Some(Blame::new(wrong, call.to, reply.selected.clone().or_else(|| reply.place.clone())))
+    }
+
+    fn early_write(&self, write: &Operation) -> Option<Blame> {
+        let nth = self.clerks.history.operations.iter().position(|one| std::ptr::eq(one, write))?;
+        let (heard, returned) = (self.heard(nth).next_back()?, write.returned.as_ref()?);
+        if !may_say(&heard.reply.text, write.op.verb, returned) {
+            return None;
+        }
+        self.early_reply(nth, heard)
     }
 
     fn other_command(&self, operation: &Operation, heard: Heard<'_>) -> Option<Blame> {

@@ -1,6 +1,8 @@
 //! A service's part in the recovery: after the faults, every clerk has to be served, every server has to catch up, and Gets
 //! show what the faults have done.
 
+use std::collections::BTreeSet;
+
 use crate::guest::engine::action::Action;
 use crate::guest::engine::client_action::{ClientAction, Verb};
 use crate::guest::rules::finding::Finding;
@@ -25,7 +27,7 @@ pub const RECOVERY: RecoveryPlan = RecoveryPlan {
     round: Micros(100_000),
     // As long as for the Raft alone, and one more round for the stacks.
     patience: Micros(30_100_000),
-    hop: SCHEDULE_HOP,
+    repaired_hop: Some(SCHEDULE_HOP),
     stack_request: Some(r#"{"wire":"stacks"}"#),
 };
 
@@ -53,11 +55,22 @@ pub struct Goals {
     /// The newest index in each round.
     newest: Vec<i64>,
     leader: Option<(i64, NodeId, Micros)>,
+    /// The names of the commands that were started after the faults, and how many entries had a number before.
+    late_commands: BTreeSet<String>,
+    numbered_before: usize,
 }
 
 impl Goals {
     pub fn new(max_raft_state: Option<u32>) -> Self {
         Self { max_raft_state, ..Self::default() }
+    }
+
+    /// A server has called `Start` with the command of this name.
+    pub fn started(&mut self, command: &str) {
+        let has_begun = !self.newest.is_empty();
+        if has_begun {
+            self.late_commands.insert(command.into());
+        }
     }
 
     pub fn progress(
@@ -69,6 +82,7 @@ impl Goals {
     ) -> Progress {
         if round.number == 0 {
             *self = Self::new(self.max_raft_state);
+            self.numbered_before = servers.numbering.numbered.len();
         }
         self.watch(round.now, servers);
         if round.number <= FIRST_ROUND || self.unserved(clerks).next().is_some() {
@@ -113,6 +127,8 @@ impl Goals {
             servers,
             waiting: self.unserved(clerks).filter_map(|nth| clerks.all[nth].current).collect(),
             leader: self.leader.map(|(_, id, since)| (id, since)),
+            late_commands: &self.late_commands,
+            numbered_before: self.numbered_before,
             newest_at_end: self.newest[0],
             newest_earlier: self.newest[self.newest.len().saturating_sub(50)],
         };

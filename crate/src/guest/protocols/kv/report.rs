@@ -47,8 +47,8 @@ pub enum ServiceReport {
 
     // Clerks.
     Request { clerk: u8, call: CallId, to: i64, method: String, args: String, place: PlaceId, wire: String },
-    /// `place` has last changed the reply.
-    Response { call: CallId, reply: String, place: PlaceId, wire: String },
+    /// `place` has last changed the reply. `selected` is the case that the handler took in its last `select`.
+    Response { call: CallId, reply: String, place: PlaceId, #[serde(default)] selected: Option<PlaceId>, wire: String },
     Returned { clerk: u8, value: String, version: u64, err: String, place: PlaceId },
 }
 

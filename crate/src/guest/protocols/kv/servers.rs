@@ -4,6 +4,7 @@
 //! blame for what then goes wrong on that server.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use crate::guest::engine::message::Message;
@@ -94,6 +95,8 @@ pub struct Process {
     /// The last index that the service has received, and when.
     pub last: i64,
     pub last_at: Micros,
+    /// The indexes that it has skipped by installing snapshots.
+    pub skipped: Vec<RangeInclusive<i64>>,
     pub bytes: u64,
     /// The index of its last call of `Snapshot`, and the highest that `Start` has returned.
     pub snapshot_called: Option<i64>,
@@ -217,6 +220,7 @@ impl Servers {
         observer: &mut Observer,
     ) -> Option<Message> {
         let process = &mut self.processes[id.index()];
+        let mut command_name = None;
         match &mut report {
             Report::Boots { snapshot } => {
                 process.restoring = (*snapshot != 0).then(|| Restoring {
@@ -235,7 +239,8 @@ impl Servers {
                 self.label_commands();
             }
             Report::Call { args, .. } | Report::Reply { args, .. } | Report::Obeys { args, .. } => {
-                args.command = args.command.as_ref().and_then(|name| self.numbering.only_number(name));
+                command_name = args.command.take();
+                args.command = command_name.as_ref().and_then(|name| self.numbering.only_number(name));
             }
             Report::Size { bytes } => process.bytes = *bytes,
             Report::Blocked { goroutines } => {
@@ -245,6 +250,10 @@ impl Servers {
                         Some((one.id?, (one.goroutine.state.clone(), Rc::new(one.goroutine.place.clone()))))
                     });
                     waits.goroutines = each.collect();
+                    let places =
+                        Vec::from_iter(waits.goroutines.values().map(|(_, place)| Place::clone(place)));
+                    let of_raft = places.into_iter().filter(|place| self.is_in_raft(place)).collect();
+                    observer.observe(at, id, vec![Observation::GoroutinesWait(of_raft)]);
                     return None;
                 }
             }
@@ -257,7 +266,10 @@ impl Servers {
             }
             _ => {}
         }
-        self.pass_on(at, id, report, text, observer)
+        let mut message = self.pass_on(at, id, report, text, observer)?;
+        // A retry has several numbers, so the diagnosis of a stall follows commands by their names.
+        message.rpc.last_command = command_name;
+        Some(message)
     }
 
     fn pass_on(
@@ -412,6 +424,7 @@ impl Servers {
         let process = &mut self.processes[id.index()];
         let Some((index, sum, place)) = process.offered.take() else { return };
         let last = std::mem::replace(&mut process.last, index);
+        process.skipped.push(last.saturating_add(1)..=index);
         let known = self.snapshots.get(&sum);
         let holds = match known {
             _ if sum == 0 => 0,

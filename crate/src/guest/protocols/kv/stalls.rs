@@ -1,9 +1,12 @@
 //! Says why the clerks are not served, long after the faults have ended. A stall without a certain cause is no finding.
 
+use std::collections::BTreeSet;
+
 use crate::guest::engine::client_action::Verb;
 use crate::guest::protocols::lab::lack_of_progress;
 use crate::guest::rules::finding::{Finding, Holder, Kind};
-use crate::guest::rules::key_value::{Layer, Wrong};
+use crate::guest::rules::key_value::{Fate, Layer, Wrong};
+use crate::guest::rules::stalls::stuck::LateCommands;
 use crate::guest::run::observer::Observer;
 use crate::guest::run::recovery::Round;
 use crate::raft::{Micros, NodeId, NodeSet};
@@ -23,6 +26,9 @@ pub struct Stall<'a> {
     pub waiting: Vec<usize>,
     /// The only leader, and since when it has been that.
     pub leader: Option<(NodeId, Micros)>,
+    /// The names of the commands that were started after the faults, and how many entries had a number before.
+    pub late_commands: &'a BTreeSet<String>,
+    pub numbered_before: usize,
     /// The newest index when the faults ended, and a few seconds ago.
     pub newest_at_end: i64,
     pub newest_earlier: i64,
@@ -31,7 +37,7 @@ pub struct Stall<'a> {
 impl Stall<'_> {
     pub fn finding(&self, observer: &Observer) -> Option<Finding> {
         let (inspector, all) = (&self.servers.raft.inspector, observer.names.all());
-        let of_raft = || lack_of_progress(&self.servers.raft, self.round, None, observer);
+        let of_raft = || self.of_raft(observer);
         if inspector.processes.iter().any(|process| process.blocked.is_some()) {
             return Some(of_raft());
         }
@@ -40,6 +46,40 @@ impl Stall<'_> {
             let blame = self.waiting.iter().find_map(|&nth| self.of_operation(nth))?;
             Some(blame.finding(self.round.now, self.servers, &[], None))
         })
+    }
+
+    /// Follows the commands that the service has started since the faults, as the lab does with its own.
+    fn of_raft(&self, observer: &Observer) -> Finding {
+        let (servers, numbering) = (self.servers, &self.servers.numbering);
+        let late_ids =
+            BTreeSet::from_iter(self.late_commands.iter().filter_map(|name| numbering.id_of(name)));
+        // A retry may also be in the log from before the faults ended.
+        let has_value = |number: usize| {
+            number > self.numbered_before
+                && numbering.numbered.get(number - 1).is_some_and(|id| late_ids.contains(id))
+        };
+        let mut delivered = servers.log.range(self.newest_at_end.saturating_add(1)..);
+        let first_applied = delivered.find(|(_, command)| command.is_some_and(|id| late_ids.contains(&id)));
+        let late = LateCommands {
+            has_command: &|name| self.late_commands.contains(name),
+            has_value: &has_value,
+            first_applied: first_applied.map(|(&index, _)| index),
+            sees_acceptances: servers.raft.inspector.profile.sees_acceptances.is_some(),
+        };
+        lack_of_progress(&servers.raft, self.round, (!late_ids.is_empty()).then_some(late), observer)
+    }
+
+    /// What the server has received in place of the command that a handler waits for. None if `applyCh` has left a gap there.
+    fn fate_of(&self, call: &Call) -> Option<Fate> {
+        let (started, process) = (call.started.as_ref()?, &self.servers.processes[call.to.index()]);
+        // A snapshot that was only offered so far has not moved `last` yet.
+        if started.index > process.last || process.skipped.iter().any(|range| range.contains(&started.index))
+        {
+            return Some(Fate::Snapshot);
+        }
+        let delivered =
+            self.servers.log.get(&started.index).filter(|_| self.servers.flaw(call.to).is_none())?;
+        Some(if *delivered == Some(started.command) { Fate::OwnCommand } else { Fate::OtherCommand })
     }
 
     fn is_old(&self, at: Micros) -> bool {
@@ -117,7 +157,8 @@ impl Stall<'_> {
             } else {
                 Layer::Service
             };
-            let blame = Blame::new(Wrong::NeverAnswers { op, since: call.arrived?, index }, call.to, place);
+            let wrong = Wrong::NeverAnswers { op, since: call.arrived?, index, fate: self.fate_of(call) };
+            let blame = Blame::new(wrong, call.to, place);
             return (index.unwrap_or(process.highest_start) < self.servers.reached(call.to))
                 .then(|| blame.in_layer(layer));
         }

@@ -7,6 +7,7 @@ use crate::guest::engine::message::{Answer, Content, Message, Names, Request};
 use crate::guest::engine::rpc::Rpc;
 use crate::guest::observe::journal::Happening;
 use crate::guest::rules::finding::{Finding, Kind};
+use crate::guest::rules::stalls::unapplied::ApplyWatch;
 use crate::guest::run::adapter::{Adapter, Baseline, Launch, SlowService};
 use crate::guest::run::observer::Observer;
 use crate::guest::run::recovery::Probe;
@@ -35,6 +36,8 @@ pub struct LabAdapter {
     pub unreliable: Option<Unreliable>,
     /// Takes the place of the recovery in a run that measures a limit.
     pub meter: Option<Meter>,
+    /// None in runs that were stored before the recovery looked for entries that are not applied.
+    pub apply_watch: Option<ApplyWatch>,
     pub slow_service: Option<SlowService>,
     pub has_uneven_snapshots: bool,
     snapshot_every: u8,
@@ -65,6 +68,7 @@ impl LabAdapter {
             part,
             unreliable: None,
             meter: None,
+            apply_watch: None,
             slow_service: None,
             has_uneven_snapshots: false,
             snapshot_every,

@@ -4,11 +4,12 @@
 use crate::guest::engine::action::Action;
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::guest::rules::monitor::Monitor;
-use crate::guest::rules::stalls::Window;
-use crate::guest::rules::stalls::stuck::{LateCommands, Stall};
+use crate::guest::rules::stalls::stuck::LateCommands;
+use crate::guest::rules::stalls::unapplied::{ApplyWatch, Moment};
 use crate::guest::run::observer::Observer;
 use crate::guest::run::recovery::{Probe, Progress, RecoveryPlan, Round};
 use crate::guest::run::routed::Routed;
+use crate::guest::run::stall::{Needs, StallFacts, sending_line};
 use crate::guest::schedules::schedule::SCHEDULE_HOP;
 use crate::raft::{Micros, NodeId};
 use crate::sim::Target;
@@ -24,7 +25,7 @@ pub const RECOVERY: RecoveryPlan = RecoveryPlan {
     round: Micros(1_000_000),
     // Three times what the lab's tests allow, since a log may back up one entry at a time.
     patience: Micros(30_000_000),
-    hop: SCHEDULE_HOP,
+    repaired_hop: Some(SCHEDULE_HOP),
     stack_request: Some(r#"{"wire":"list"}"#),
 };
 
@@ -47,6 +48,13 @@ impl Probe for LabAdapter {
     }
 
     fn progress(&mut self, round: Round, observer: &mut Observer) -> Progress {
+        if let Some(finding) = self.late_apply(round, &observer.monitor) {
+            observer.found(finding);
+            return Progress::Finished;
+        }
+        if self.is_holding_commands() {
+            return Progress::Settling;
+        }
         let has_recovered = if self.part == Part::A {
             agree_on_leader(&self.inspector)
         } else {
@@ -58,10 +66,17 @@ impl Probe for LabAdapter {
     }
 
     fn requests(&mut self, round: Round) -> Vec<Action> {
+        if self.is_holding_commands() {
+            return Vec::new();
+        }
         start_at_leader(self.part, FIRST_LATE_COMMAND + round.number)
     }
 
-    fn report_stall(&self, round: Round, observer: &mut Observer) {
+    fn wants_stacks(&self) -> bool {
+        self.is_holding_commands()
+    }
+
+    fn report_stall(&mut self, round: Round, observer: &mut Observer) {
         let late = LateCommands {
             has_command: &is_late_command,
             has_value: &is_late,
@@ -70,6 +85,25 @@ impl Probe for LabAdapter {
         };
         let late = (self.part > Part::A).then_some(late);
         observer.found(lack_of_progress(self, round, late, observer));
+    }
+}
+
+impl LabAdapter {
+    fn is_holding_commands(&self) -> bool {
+        self.apply_watch.as_ref().is_some_and(ApplyWatch::is_holding)
+    }
+
+    fn late_apply(&mut self, Round { now, faults_end, .. }: Round, monitor: &Monitor) -> Option<Finding> {
+        let leader = self.inspector.leaders().max();
+        let late = self.apply_watch.as_mut()?.look(&Moment {
+            now,
+            faults_end,
+            monitor,
+            leader,
+            value_of: number_of,
+        })?;
+        let (replica, place) = (late.replica, late.place.clone());
+        Some(Finding::new(now, replica, Kind::LateApply(late.into()), place))
     }
 }
 
@@ -119,16 +153,13 @@ pub fn lack_of_progress(
     if !observer.down.is_empty() {
         return finding;
     }
-    let (from, all, leader) = (observer.activity.start(now), observer.names.all(), inspector.leaders().max());
-    let window = Window {
-        from,
-        to: now,
-        up: all,
-        replicas: all.len(),
-        needed: has_commands.then_some(all.len()),
-        has_leader: leader.is_some(),
-        exchanges: &observer.activity.exchanges(from, |message| message.place.clone()),
+    finding.diagnosed(observer.diagnose_stall(&StallFacts {
+        now,
+        members: observer.names.all(),
+        needs: if has_commands { Needs::AllMembers } else { Needs::Leader },
+        leader: inspector.leaders().max(),
+        late,
         resets: &[],
-    };
-    finding.diagnosed(Stall { window: &window, monitor, leader, late }.diagnose())
+        line_of: sending_line,
+    }))
 }

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::guest::report::actions::{ActionLine, Requests, Wording};
 use crate::guest::report::findings::BugReport;
+use crate::guest::rules::stalls::unapplied::ApplyWatch;
 use crate::guest::run::adapter::{Baseline, SlowService};
 use crate::guest::run::observer::Observer;
 use crate::guest::run::recovery::Recovery;
@@ -59,6 +60,9 @@ pub struct Lab {
     /// Until the faults end, the service may pause this long before it reads `applyCh` or calls `Snapshot`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub service_delay_ms: Option<u16>,
+    /// After the faults, no command is started while a peer seems to have forgotten a committed entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waits_for_applies: Option<bool>,
     /// When all faults end, in µs; none in free play.
     #[serde(rename = "calm", skip_serializing_if = "Option::is_none")]
     pub faults_end: Option<u64>,
@@ -81,6 +85,7 @@ impl Lab {
 
     fn adopt(&mut self, Drawn { schedule, snapshot_every }: Drawn) -> Schedule {
         (self.snapshot_every, self.faults_end) = (snapshot_every, Some(1_000 * FAULTS_END_MS));
+        self.waits_for_applies = (self.part() > Part::A).then_some(true);
         schedule
     }
 }
@@ -118,6 +123,7 @@ impl Protocol for Lab {
             adapter.meter = Some(Meter::new(limit, names.all(), setup.seed));
             recovery.next_round = Micros::ZERO;
         }
+        adapter.apply_watch = (self.waits_for_applies == Some(true)).then(ApplyWatch::default);
         adapter.has_uneven_snapshots = self.has_uneven_snapshots();
         adapter.slow_service =
             self.service_delay_ms.map(|delay_ms| SlowService { delay_ms, until: self.faults_end });
@@ -213,13 +219,15 @@ impl Protocol for Lab {
         Some(Schedule::new(1, limit.recipe().peers, Vec::new()))
     }
 
-    /// Without snapshots, and then with an early end of the faults.
+    /// Without snapshots, with an early end of the faults, and without pauses in the recovery.
     fn simplify(&mut self, nth: usize, schedule: &Schedule) {
-        if nth == 0 {
-            self.snapshot_every = 0;
-        } else {
-            self.faults_end =
-                self.faults_end.min(Some(schedule.script.last().map_or(0, |timed| timed.at.0 + SOON)));
+        match nth {
+            0 => self.snapshot_every = 0,
+            1 => {
+                let soon_after_last_action = schedule.script.last().map_or(0, |timed| timed.at.0 + SOON);
+                self.faults_end = self.faults_end.min(Some(soon_after_last_action));
+            }
+            _ => self.waits_for_applies = None,
         }
     }
 
@@ -235,7 +243,13 @@ impl Protocol for Lab {
         if let Some(limit) = self.limit {
             return vec![ActionLine { at: 0, text: limit.recipe().about.into() }];
         }
-        let commands = if self.part() > Part::A { " The leader gets a command each second." } else { "" };
+        let commands = match (self.part(), self.waits_for_applies) {
+            (Part::A, _) => "",
+            (_, Some(true)) => {
+                " The leader gets a command each second, but we pause while a peer has committed entries to apply."
+            }
+            _ => " The leader gets a command each second.",
+        };
         let delay = self.service_delay_ms.filter(|&ms| ms > 0);
         let slow = delay.map(|ms| ActionLine {
             at: 0,
@@ -270,7 +284,7 @@ impl Protocol for Lab {
 
     /// Any move of an action changes the order of goroutines, so these runs are not robust.
     fn style(&self) -> Style {
-        Style { ends_by_itself: true, measures: self.limit.is_some(), simplifications: 2, ..Style::default() }
+        Style { ends_by_itself: true, measures: self.limit.is_some(), simplifications: 3, ..Style::default() }
     }
 }
 

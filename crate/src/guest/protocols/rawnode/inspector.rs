@@ -153,6 +153,7 @@ impl Inspector {
                 node.transfer = to.map(|to| (to, line(place)));
                 return;
             }
+            Report::Ticks { ref place } => return watch.observer.monitor.trail.timer = line(place),
             Report::Compacted { index } => return self.nodes[id.index()].snapshot = index_of(index),
             Report::Ends {} => return self.nodes[id.index()].role = None,
             Report::Library(_) | Report::Refused { .. } | Report::Spins { .. } => return,

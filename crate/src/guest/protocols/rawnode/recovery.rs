@@ -3,10 +3,11 @@
 use crate::guest::engine::action::{Action, put};
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::guest::rules::ready_bug::{ReadyBug, Stall, Standing};
-use crate::guest::rules::stalls::stuck::{self, LateCommands};
-use crate::guest::rules::stalls::{Diagnosis, Window};
+use crate::guest::rules::stalls::Diagnosis;
+use crate::guest::rules::stalls::stuck::LateCommands;
 use crate::guest::run::observer::Observer;
 use crate::guest::run::recovery::{Probe, Progress, RecoveryPlan, Round};
+use crate::guest::run::stall::{Needs, StallFacts, sending_line};
 use crate::guest::schedules::schedule::SCHEDULE_HOP;
 use crate::raft::Micros;
 use crate::sim::Target;
@@ -18,7 +19,7 @@ pub const RECOVERY: RecoveryPlan = RecoveryPlan {
     round: Micros(200_000),
     // A thousand ticks.
     patience: Micros(20_000_000),
-    hop: SCHEDULE_HOP,
+    repaired_hop: Some(SCHEDULE_HOP),
     stack_request: None,
 };
 
@@ -45,7 +46,7 @@ impl Probe for RawNodeAdapter {
         propose(&format!("{LATE}{}", round.number + 1))
     }
 
-    fn report_stall(&self, round: Round, observer: &mut Observer) {
+    fn report_stall(&mut self, round: Round, observer: &mut Observer) {
         let (inspector, monitor) = (&self.inspector, &observer.monitor);
         if is_excused(inspector) {
             return;
@@ -98,24 +99,21 @@ fn diagnose(now: Micros, inspector: &Inspector, observer: &Observer) -> Option<D
         return None;
     }
     let leader = inspector.leader(observer).map(|id| (monitor.state(id).term.unwrap_or_default(), id));
-    let from = observer.activity.start(now);
-    let window = Window {
-        from,
-        to: now,
-        up,
-        replicas: up.len(),
-        needed: Some(up.len()),
-        has_leader: leader.is_some(),
-        exchanges: &observer.activity.exchanges(from, |message| message.place.clone()),
-        resets: &[],
-    };
     let late = LateCommands {
         has_command: &|command| command.starts_with(LATE),
         has_value: &|value| is_late(inspector, Some(value)),
         first_applied: first_late_index(inspector).map(|index| index as i64),
         sees_acceptances: true,
     };
-    stuck::Stall { window: &window, monitor, leader, late: Some(late) }.diagnose()
+    observer.diagnose_stall(&StallFacts {
+        now,
+        members: up,
+        needs: Needs::AllMembers,
+        leader,
+        late: Some(late),
+        resets: &[],
+        line_of: sending_line,
+    })
 }
 
 /// A member that has not heard of a removal may need the removed node for its majority, and that node has stopped. Any

@@ -68,6 +68,10 @@ pub enum Report {
         transferee: Option<u64>,
         place: MaybePlace,
     },
+    /// The first assignment in a `Tick` of a node that does not lead. Only a traced run reports it, once for each start.
+    Ticks {
+        place: MaybePlace,
+    },
     Spins {
         place: MaybePlace,
     },

@@ -12,6 +12,7 @@ use crate::guest::observe::variables::PeerIndex;
 use crate::guest::report::words::list;
 use crate::guest::rules::finding::{Earlier, Explanation, Finding, Kind};
 use crate::guest::rules::origins::is_out_of_range;
+use crate::guest::rules::stalls::Sample;
 use crate::raft::NodeId;
 use crate::sim::Address;
 
@@ -55,11 +56,16 @@ fn ran_at(past: &Past<'_>, position: usize, place: &Place, subject: &Subject) ->
             let is_answer = |read: &String| message.content == Content::Answer(Answer::Ok(read.clone()));
             let pair = [subject.leader, subject.follower].map(|id| id.map(Address::from));
             let is_in_pair = |one: &Address| pair.contains(&Some(*one));
+            let is_sample = |sample: &Sample| sample.is(past.records[position].at, &message.rpc);
             passes(&message.place, place)
+                && (subject.samples.is_empty() || subject.samples.iter().any(is_sample))
                 && subject.read.as_ref().is_none_or(is_answer)
                 && (subject.follower.is_none()
                     || is_in_pair(&past.records[position].process)
                         && message.receivers.iter().any(is_in_pair))
+        }
+        Happening::Tracks(one) if subject.is_stall => {
+            passes(&one.place, place) && subject.follower.is_none_or(|id| id == one.follower)
         }
         Happening::Applies { place: line, .. }
         | Happening::Installs { place: line, .. }
@@ -75,6 +81,10 @@ pub fn of_finding(past: &Past<'_>, finding: &Finding, subject: &Subject, end: us
         let by_leader = |&nth: &usize| subject.leader.is_none_or(|id| past.records[nth].process == id.into());
         let last_of_leader = || past.back_in(subject.leader?.into(), end).next().map(|(nth, _)| nth);
         return (0..end).rev().filter(by_leader).find(ran).or_else(last_of_leader);
+    }
+    // These are found seconds after their line ran, and their text tells what it did.
+    if matches!(finding.kind, Kind::LateApply(_) | Kind::RequestDropped(_)) {
+        return None;
     }
     // The journal does not say which of many requests a line of a service has run for.
     let process = finding

@@ -3,7 +3,7 @@
 use crate::guest::observe::journal::Happening;
 use crate::guest::rules::finding::{Finding, Kind, MissedPut};
 use crate::guest::rules::ready_bug::ReadyBug;
-use crate::guest::rules::stalls::Pattern;
+use crate::guest::rules::stalls::{Pattern, Sample, StallCause};
 use crate::raft::NodeId;
 
 use super::past::Past;
@@ -19,6 +19,8 @@ pub struct Subject {
     /// The replicas between which a request repeats.
     pub leader: Option<NodeId>,
     pub follower: Option<NodeId>,
+    /// The messages that the cause of a stall names. If there are any, no other message stands for the stall.
+    pub samples: Vec<Sample>,
     /// Whether the finding's line ran in an earlier step than the one that showed the finding.
     pub shows_later: bool,
     pub is_restart: bool,
@@ -72,9 +74,7 @@ impl Subject {
             | Kind::ApplyDiffers { index, .. }
             | Kind::WrongSnapshot { index, .. }
             | Kind::SnapshotLost { index }) => service(index),
-            Kind::Ready(ReadyBug::Stall(stall)) => {
-                Self { leader: stall.leader, is_stall: true, ..Self::default() }
-            }
+            Kind::Ready(ReadyBug::Stall(stall)) => Self::of_stall(stall.why.as_ref(), stall.leader),
             &Kind::Ready(
                 ReadyBug::CommitPastLog { index, last: other }
                 | ReadyBug::Gap { index, last: other }
@@ -88,15 +88,9 @@ impl Subject {
             }
             Kind::NeverPut { read, .. } | Kind::NotLinearizable { read, .. } => answer(read, Self::default()),
             Kind::NeverServed { why, .. } | Kind::NoProgress { why, .. } => {
-                let (leader, follower) = match why.as_ref().map(|why| &why.pattern) {
-                    Some(&Pattern::Repeats { leader, follower, .. }) => (Some(leader), Some(follower)),
-                    Some(&Pattern::Stuck { leader, peer, .. }) => {
-                        (Some(leader), (peer != leader).then_some(peer))
-                    }
-                    _ => (past.names.all().iter().find(|&id| past.leads(id, end)), None),
-                };
-                Self { leader, follower, is_stall: true, ..Self::default() }
+                Self::of_stall(why.as_ref(), past.names.all().iter().find(|&id| past.leads(id, end)))
             }
+            Kind::LateApply(late) => service(late.index as i64),
             Kind::Service(bug) => {
                 let indexes = bug.wrong.indexes().iter().filter_map(|&index| usize::try_from(index).ok());
                 Self { entries: indexes.collect(), ..Self::default() }
@@ -106,6 +100,16 @@ impl Subject {
         subject.entries.retain(|&entry| entry > 0);
         subject.entries.dedup();
         subject
+    }
+
+    fn of_stall(why: Option<&StallCause>, leader: Option<NodeId>) -> Self {
+        let (leader, follower) = match why.map(|why| &why.pattern) {
+            Some(&Pattern::Repeats { leader, follower, .. }) => (Some(leader), Some(follower)),
+            Some(&Pattern::Stuck { leader, peer, .. }) => (Some(leader), (peer != leader).then_some(peer)),
+            _ => (leader, None),
+        };
+        let samples = why.map(|why| why.samples.clone()).unwrap_or_default();
+        Self { leader, follower, samples, is_stall: true, ..Self::default() }
     }
 
     /// The follower that a stall is about, or else the one that is furthest behind.

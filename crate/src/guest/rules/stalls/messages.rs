@@ -1,4 +1,4 @@
-//! The causes of a stall, and how the messages alone show some of them.
+//! The causes of a stall that the messages alone show.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,6 +6,8 @@ use crate::guest::engine::process::Line;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::activity::{Exchange, TimerReset, names_term};
 use crate::raft::{Micros, NodeId, NodeSet};
+
+use super::cause::{Diagnosis, Pattern, Reset, StallCause};
 
 /// A request has no effect if it is sent and answered this often, over at least this long.
 pub const LEAST_REPEATS: usize = 10;
@@ -31,107 +33,12 @@ pub struct Window<'a> {
     pub resets: &'a [TimerReset],
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StallCause {
-    pub from: Micros,
-    pub to: Micros,
-    pub pattern: Pattern,
-    /// None if the pattern says what its line does.
-    pub line_of: Option<LineOf>,
-}
-
-/// What the line of a stall does. The mistake is often near it, but that is a guess.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LineOf {
-    VoteRequest,
-    RefusedVote,
-    WaitingTimer,
-    Call,
-    NextIndex,
-    MatchIndex,
-    Commit,
-    Apply,
-    WaitingApplier,
-    Unsent,
-}
-
-/// How far the new commands get on their way to one replica.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
-    NoCalls,
-    NoReplies {
-        calls: usize,
-    },
-    Refused {
-        times: usize,
-        /// None if the messages do not show which entry a request is about.
-        is_same: Option<bool>,
-    },
-    NotSent,
-    NotCommitted,
-    NotApplied,
-    /// The commit index is not known.
-    NotCommittedOrApplied,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Pattern {
-    /// `numbers` are the fields that stay the same. The follower refuses the request, unless that is a snapshot.
-    Repeats {
-        leader: NodeId,
-        follower: NodeId,
-        name: String,
-        numbers: Vec<(String, i64)>,
-        times: usize,
-        is_snapshot: bool,
-    },
-    /// No replica stands, apart from `losers`.
-    NobodyStands {
-        losers: NodeSet,
-        reset: Option<Reset>,
-    },
-    SplitVotes {
-        elections: usize,
-    },
-    /// There are elections in `terms` terms, and a leader sends AppendEntries in `led` of them.
-    Elections {
-        terms: usize,
-        led: usize,
-    },
-    /// `leader` leads all the time, but `peer` applies no new command. It may be the leader itself.
-    Stuck {
-        leader: NodeId,
-        peer: NodeId,
-        stage: Stage,
-    },
-    /// An RPC in Go has lost the value of this lower-case field.
-    Unsent {
-        field: String,
-    },
-}
-
-/// A replica sets its election timer whenever it receives a message of this type.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reset {
-    pub replica: NodeId,
-    pub variable: String,
-    pub message: String,
-    pub times: usize,
-}
-
-pub struct Diagnosis {
-    pub cause: StallCause,
-    pub place: Line,
-    /// The line that answers a repeated request.
-    pub answered_at: Line,
-}
-
 impl Window<'_> {
     pub fn diagnose(&self) -> Option<Diagnosis> {
         if self.exchanges.iter().any(|one| one.rpc.is_from_leader()) {
             return self.repeated_request();
         }
-        // A message that we do not recognise may be a heartbeat, or may ask for votes.
+        // A message that we do not recognize may be a heartbeat, or may ask for votes.
         if self.has_leader
             || self
                 .exchanges
@@ -147,12 +54,20 @@ impl Window<'_> {
     }
 
     pub fn diagnosis(&self, pattern: Pattern, place: Line) -> Diagnosis {
-        let cause = StallCause { from: self.from, to: self.to, pattern, line_of: None };
-        Diagnosis { cause, place, answered_at: None }
+        Diagnosis { cause: StallCause::new(self.from, self.to, pattern), place, answered_at: None }
+    }
+
+    /// The messages from one replica to another, in order.
+    pub(super) fn between(
+        &self,
+        from: NodeId,
+        to: NodeId,
+    ) -> impl DoubleEndedIterator<Item = &Exchange> + Clone {
+        self.exchanges.iter().filter(move |one| one.from == from && one.to.contains(to))
     }
 
     fn repeated_request(&self) -> Option<Diagnosis> {
-        // A leader that was replaced is rightly refused.
+        // A leader that was replaced is rightly rejected.
         let requests = self
             .exchanges
             .iter()
@@ -166,45 +81,44 @@ impl Window<'_> {
     /// The request that the sender of `newest` repeats most often in that term, if the follower accepts no entries.
     fn repeats(&self, newest: &Exchange, follower: NodeId) -> Option<Diagnosis> {
         let leader = newest.from;
-        let responses = |kind| {
-            self.exchanges.iter().filter(move |one| {
-                one.from == follower && one.to.contains(leader) && one.rpc.is_response_to(kind)
-            })
-        };
+        let responses = |kind| self.between(follower, leader).filter(move |one| one.rpc.is_response_to(kind));
         if responses(RpcKind::AppendEntries).any(|one| !one.rpc.refuses()) {
             return None;
         }
-        [RpcKind::InstallSnapshot, RpcKind::AppendEntries].into_iter().find_map(|kind| {
-            let mut alike = BTreeMap::<_, Vec<&Exchange>>::new();
-            for one in self.exchanges.iter().filter(|one| one.from == leader && one.to.contains(follower)) {
-                if one.rpc.is_request(kind)
-                    && one.rpc.term == newest.rpc.term
-                    && one.rpc.indexes.iter().any(|(key, _)| !names_term(key))
-                {
-                    alike.entry((&one.name, &one.rpc.indexes)).or_default().push(one);
-                }
+        // A leader that backs up after each rejection also ends up repeating its snapshot, but that is not the cause.
+        let kind = if responses(RpcKind::AppendEntries).count() >= LEAST_REPEATS {
+            RpcKind::AppendEntries
+        } else {
+            RpcKind::InstallSnapshot
+        };
+        let mut alike = BTreeMap::<_, Vec<&Exchange>>::new();
+        for one in self.between(leader, follower) {
+            if one.rpc.is_request(kind)
+                && one.rpc.term == newest.rpc.term
+                && one.rpc.indexes.iter().any(|(key, _)| !names_term(key))
+            {
+                alike.entry((&one.name, &one.rpc.indexes)).or_default().push(one);
             }
-            let same = alike.into_values().max_by_key(Vec::len)?;
-            let (first, last) = (same.first()?, same.last()?);
-            let answers =
-                Vec::from_iter(responses(kind).filter(|one| (first.at..=last.at).contains(&one.at)));
-            let is_answered = answers.len() >= LEAST_REPEATS.max(same.len() / 2);
-            if same.len() < LEAST_REPEATS || !is_answered || last.at < first.at.after(LEAST_SPAN) {
-                return None;
-            }
-            let pattern = Pattern::Repeats {
-                leader,
-                follower,
-                name: first.name.clone(),
-                numbers: first.rpc.indexes.clone(),
-                times: same.len(),
-                is_snapshot: kind == RpcKind::InstallSnapshot,
-            };
-            Some(Diagnosis {
-                cause: StallCause { from: first.at, to: last.at, pattern, line_of: None },
-                place: last.place.clone(),
-                answered_at: answers.last()?.place.clone(),
-            })
+        }
+        let same = alike.into_values().max_by_key(Vec::len)?;
+        let (first, last) = (same.first()?, same.last()?);
+        let answers = Vec::from_iter(responses(kind).filter(|one| (first.at..=last.at).contains(&one.at)));
+        let is_answered = answers.len() >= LEAST_REPEATS.max(same.len() / 2);
+        if same.len() < LEAST_REPEATS || !is_answered || last.at < first.at.after(LEAST_SPAN) {
+            return None;
+        }
+        let pattern = Pattern::Repeats {
+            leader,
+            follower,
+            name: first.name.clone(),
+            numbers: first.rpc.indexes.clone(),
+            times: same.len(),
+            is_snapshot: kind == RpcKind::InstallSnapshot,
+        };
+        Some(Diagnosis {
+            cause: StallCause::new(first.at, last.at, pattern),
+            place: last.place.clone(),
+            answered_at: answers.last()?.place.clone(),
         })
     }
 

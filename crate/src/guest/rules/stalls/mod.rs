@@ -1,16 +1,28 @@
-//! Why a cluster does not go on, from what its replicas did in the last seconds of a stall.
+//! Why a cluster does not make progress, from what its replicas did in the last seconds of a stall.
 //!
 //! A cause never accuses: it only explains a stall that is a finding already. Each cause states what the run shows, and
-//! a stall that fits none of them has none.
+//! a stall that fits none of them has none. All of this works from observations alone, for every protocol.
 //!
+//! - `cause`: the causes, as values.
 //! - `messages`: the causes that the messages alone show.
 //! - [`stuck`]: follows the new commands through the replicas' state, for the other causes.
+//! - `rejections`: why a follower keeps rejecting its leader's entries.
 //! - [`trail`]: the lines that a cause can point at.
+//!
+//! Two rules find a lack of progress that the next command or request would hide:
+//!
+//! - [`unapplied`]: a committed entry waits for the next command before it is applied.
+//! - [`requests`]: a replica that is not the leader receives a request and never answers it.
 
+mod cause;
 mod messages;
+mod rejections;
+pub mod requests;
 pub mod stuck;
 #[cfg(test)]
 mod tests;
 pub mod trail;
+pub mod unapplied;
 
-pub use messages::{Diagnosis, LineOf, Pattern, Reset, Stage, StallCause, Window};
+pub use cause::{Diagnosis, LineOf, Pattern, Rejection, Reset, Sample, Stage, StallCause};
+pub use messages::Window;

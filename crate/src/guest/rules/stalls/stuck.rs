@@ -1,37 +1,33 @@
 //! Finds where the new commands of a stall get stuck: in the election, on the way to a follower, at the commit or on the
-//! way to the service. It explains the stalls that the messages alone do not.
+//! way to the service. It explains the stalls that the messages alone do not, and gives every cause its line.
 
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::Line;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::activity::Exchange;
-use crate::guest::observe::naming::letters;
 use crate::guest::observe::sight::Need;
 use crate::guest::rules::monitor::Monitor;
-use crate::raft::{NodeId, NodeSet};
+use crate::raft::{Micros, NodeId, NodeSet};
 
-use super::messages::{Diagnosis, LEAST_ELECTIONS, LEAST_REPEATS, LineOf, Pattern, Stage, Window};
+use super::cause::{Diagnosis, LineOf, Pattern, Stage};
+use super::messages::{LEAST_ELECTIONS, LEAST_REPEATS, Window};
+use super::rejections::Rejections;
 
-/// Whether a function of this name may wait for the election timeout.
-fn names_timer(function: &str) -> bool {
-    let has = |parts: &[&str]| parts.iter().any(|part| letters(function).contains(part));
-    has(&["elect"])
-        || has(&["tick", "timeout", "timer", "follower", "candidate"])
-            && !has(&["heartbeat", "append", "replic", "appl", "commit", "send"])
-}
+/// A leader whose followers accept a command has committed it this long after it first sent it.
+const TIME_TO_COMMIT: Micros = Micros(1_000_000);
 
 pub struct Stall<'a> {
     pub window: &'a Window<'a>,
     pub monitor: &'a Monitor,
     /// The replica that says it leads the highest term, with that term.
     pub leader: Option<(i64, NodeId)>,
-    /// None if the recovery has started no commands of its own. Those of a student's service cannot be followed.
+    /// None if no commands were started after the faults.
     pub late: Option<LateCommands<'a>>,
 }
 
-/// The commands that the recovery has started after the faults.
+/// The commands that were started after the faults.
+#[derive(Clone, Copy)]
 pub struct LateCommands<'a> {
     /// Whether a command in a message is one of them.
     pub has_command: &'a dyn Fn(&str) -> bool,
@@ -39,163 +35,220 @@ pub struct LateCommands<'a> {
     pub has_value: &'a dyn Fn(usize) -> bool,
     /// The index of the first one that any replica has applied.
     pub first_applied: Option<i64>,
-    /// Whether the responses of this program show when it accepts entries.
+    /// Whether this program's responses or logs show when a follower accepts one.
     pub sees_acceptances: bool,
-}
-
-/// The functions of a stack. A closure counts as the function that it is written in.
-fn functions(place: &Place) -> impl Iterator<Item = &str> {
-    let names = std::iter::once(place).chain(&place.callers).filter_map(|one| one.function.as_deref());
-    names.filter_map(|name| name.split('.').next())
 }
 
 impl Stall<'_> {
     pub fn diagnose(&self) -> Option<Diagnosis> {
         // The receiver acts on a zero that nobody sent, so any other cause would point at correct code.
         if let Some((field, place)) = &self.monitor.trail.unsent {
-            return Some(self.diagnosis(
-                Pattern::Unsent { field: field.clone() },
-                LineOf::Unsent,
-                place.clone(),
-            ));
+            let pattern = Pattern::Unsent { field: field.clone() };
+            return Some(self.diagnosis(pattern, [(LineOf::Unsent, place.clone())]));
         }
-        match self.window.diagnose() {
-            Some(found) => Some(self.with_line_of_timer(found)),
-            None => self.endless_elections().or_else(|| self.stuck_command()),
-        }
+        let Some(found) = self.window.diagnose() else {
+            return self.endless_elections().or_else(|| self.stuck_command());
+        };
+        Some(match found.cause.pattern {
+            Pattern::NobodyStands { losers, reset: None } => {
+                self.without_election(found.cause.pattern, losers)
+            }
+            Pattern::SplitVotes { .. } => {
+                self.diagnosis(found.cause.pattern, [(LineOf::VoteRequest, found.place)])
+            }
+            Pattern::Repeats { leader, follower, is_snapshot: false, .. } => {
+                Rejections::new(self.window, self.monitor, leader, follower).explain(found)
+            }
+            Pattern::Repeats { .. } => {
+                let mut found = found;
+                found.cause.line_of = found.place.is_some().then_some(LineOf::Call);
+                found
+            }
+            _ => found,
+        })
     }
 
-    fn diagnosis(&self, pattern: Pattern, line_of: LineOf, place: Line) -> Diagnosis {
-        let mut found = self.window.diagnosis(pattern, place);
-        found.cause.line_of = found.place.as_ref().map(|_| line_of);
+    /// Takes the first of these lines that is known.
+    fn diagnosis(&self, pattern: Pattern, lines: impl IntoIterator<Item = (LineOf, Line)>) -> Diagnosis {
+        let mut found = self.window.diagnosis(pattern, None);
+        if let Some((line_of, place)) = lines.into_iter().find(|(_, place)| place.is_some()) {
+            found.cause.line_of = Some(line_of);
+            found.place = place;
+        }
         found
     }
 
-    /// Where the oldest goroutine of a peer waits that is in a function whose name fits. Younger ones are often left over
-    /// from earlier calls.
-    fn waits_in(&self, peer: NodeId, fits: impl Fn(&str) -> bool) -> Line {
-        let oldest = self.monitor.trail.waits.get(&peer)?.iter().find(|place| functions(place).any(&fits))?;
-        Some(Rc::new(oldest.clone()))
-    }
-
-    fn with_line_of_timer(&self, found: Diagnosis) -> Diagnosis {
-        let Pattern::NobodyStands { losers, .. } = found.cause.pattern else { return found };
+    fn without_election(&self, pattern: Pattern, losers: NodeSet) -> Diagnosis {
+        let trail = &self.monitor.trail;
         let silent = self.window.up.without(losers);
-        let is_refusal = |one: &&Exchange| one.rpc.refuses() && silent.contains(one.from);
-        let (line_of, place) = if let Some(refusal) = self.window.exchanges.iter().rfind(is_refusal) {
-            (LineOf::RefusedVote, refusal.place.clone())
-        } else if let Some(place) = silent.iter().find_map(|id| self.waits_in(id, names_timer)) {
-            (LineOf::WaitingTimer, Some(place))
-        } else {
-            (LineOf::VoteRequest, self.monitor.trail.asks_for_votes.clone())
-        };
-        self.diagnosis(found.cause.pattern, line_of, place)
+        let denial = self.window.exchanges.iter().rfind(|one| one.rpc.refuses() && silent.contains(one.from));
+        let lines = [
+            (LineOf::DeniedVote, denial.and_then(|one| one.place.clone())),
+            (LineOf::WaitingTimer, silent.iter().find_map(|id| trail.waiting_timer(id))),
+            (LineOf::Timer, trail.timer.clone()),
+            (LineOf::VoteRequest, trail.asks_for_votes.clone()),
+        ];
+        self.diagnosis(pattern, lines)
     }
 
-    fn terms_with(&self, kind: RpcKind) -> BTreeSet<i64> {
-        let requests = self.window.exchanges.iter().filter(|one| one.rpc.is_request(kind));
-        requests.filter_map(|one| one.rpc.term).collect()
+    fn requests(&self, kind: RpcKind) -> impl Iterator<Item = &Exchange> {
+        self.window.exchanges.iter().filter(move |one| one.rpc.is_request(kind))
     }
 
     fn endless_elections(&self) -> Option<Diagnosis> {
-        let terms = self.terms_with(RpcKind::RequestVote);
-        let led = terms.intersection(&self.terms_with(RpcKind::AppendEntries)).count();
-        (terms.len() >= LEAST_ELECTIONS).then(|| {
-            let pattern = Pattern::Elections { terms: terms.len(), led };
-            self.diagnosis(pattern, LineOf::VoteRequest, self.monitor.trail.asks_for_votes.clone())
-        })
+        let terms = BTreeSet::from_iter(self.requests(RpcKind::RequestVote).filter_map(|one| one.rpc.term));
+        let from_leaders = || self.window.exchanges.iter().filter(|one| one.rpc.is_from_leader());
+        let led_terms = BTreeSet::from_iter(from_leaders().filter_map(|one| one.rpc.term));
+        // A request that we do not recognize, or whose term we cannot read, may come from the winner of any term.
+        let may_miss_leaders = self.requests(RpcKind::Other).next().is_some()
+            || from_leaders().any(|one| one.rpc.term.is_none());
+        if terms.len() < LEAST_ELECTIONS || may_miss_leaders {
+            return None;
+        }
+        let pattern = Pattern::Elections { terms: terms.len(), led: terms.intersection(&led_terms).count() };
+        Some(self.diagnosis(pattern, [(LineOf::VoteRequest, self.monitor.trail.asks_for_votes.clone())]))
     }
 
     fn stuck_command(&self) -> Option<Diagnosis> {
         let (term, leader) = self.leader?;
         let late = self.late.as_ref()?;
         // Only a leader that has led all the time could have made progress.
-        if !self.terms_with(RpcKind::RequestVote).is_empty() {
+        if self.requests(RpcKind::RequestVote).next().is_some() {
+            return None;
+        }
+        // If the leader takes no command, its followers cannot be blamed for lacking one.
+        let lacks_command =
+            self.monitor.sight.has(Need::LOG) && self.first_late_entry(leader, term).is_none();
+        if lacks_command && late.first_applied.is_none() {
             return None;
         }
         let up = self.window.up;
-        let has_accepted = |id: NodeId| {
-            let accepted =
-                self.monitor.trail.links.get(&(leader, id)).and_then(|link| link.accepted.as_ref());
-            accepted.is_some_and(|(of, command)| *of == term && (late.has_command)(command))
+        let holds = |&id: &NodeId| {
+            id == leader || self.has_accepted(leader, id, term) || self.first_late_entry(id, term).is_some()
         };
-        let holds =
-            |&id: &NodeId| id == leader || has_accepted(id) || self.first_late_entry(id, term).is_some();
         let holders = NodeSet::from_iter(up.iter().filter(holds));
         let peer = match late.first_applied {
             Some(index) => up.iter().find(|id| self.monitor.services.of_replicas[id.index()].last < index)?,
-            None if 2 * holders.len() > up.len() => leader,
+            None if 2 * holders.len() > self.window.replicas => leader,
             None => up.without(holders).iter().next()?,
         };
-        if holders.contains(peer) {
+        // A follower that got one new command by luck still learns of no commit while it rejects all that follow.
+        let rejects = Rejections::new(self.window, self.monitor, leader, peer).count() >= LEAST_REPEATS;
+        if holders.contains(peer) && !rejects {
             Some(self.not_applied(leader, peer, term))
         } else {
             self.not_sent(leader, peer, late.sees_acceptances)
         }
     }
 
-    /// Its index, counted from 0. An entry of an earlier term may never be committed.
+    fn carries_late_command(&self, request: &Exchange) -> bool {
+        let (Some(late), Some(command)) = (&self.late, &request.rpc.last_command) else { return false };
+        request.rpc.is_request(RpcKind::AppendEntries) && (late.has_command)(command)
+    }
+
+    /// Whether a follower has told the leader that it holds a new command.
+    fn has_accepted(&self, leader: NodeId, follower: NodeId, term: i64) -> bool {
+        let link = self.monitor.trail.links.get(&(leader, follower));
+        if let (Some(late), Some((of_term, command))) =
+            (&self.late, link.and_then(|link| link.accepted.as_ref()))
+        {
+            return *of_term == term && (late.has_command)(command);
+        }
+        if self.monitor.sight.has(Need::LOG) {
+            return false;
+        }
+        // A response may not say which request it answers. Then all that follow the request have to accept.
+        let mut requests = self.window.between(leader, follower);
+        let Some(request) = requests.find(|one| one.rpc.call.is_none() && self.carries_late_command(one))
+        else {
+            return false;
+        };
+        let mut responses = self
+            .window
+            .between(follower, leader)
+            .filter(|one| one.at > request.at && one.rpc.is_response_to(RpcKind::AppendEntries))
+            .peekable();
+        responses.peek().is_some() && responses.all(|one| one.rpc.accepted == Some(true))
+    }
+
+    /// The index counts from 0. An entry of an earlier term may never be committed.
     fn first_late_entry(&self, peer: NodeId, term: i64) -> Option<usize> {
         let late = self.late.as_ref().filter(|_| self.monitor.sight.has(Need::LOG))?;
         let log = &self.monitor.state(peer).log;
-        log.iter().position(|entry| entry.term == Some(term) && entry.value.is_some_and(late.has_value))
+        log.iter().position(|entry| {
+            entry.term.is_none_or(|own| own == term) && entry.value.is_some_and(late.has_value)
+        })
+    }
+
+    /// Whether the commit index in the leader's messages has risen since it first sent a new command. A Raft that never
+    /// applies anything gives the baseline run no way to find the variable.
+    fn has_announced_commit(&self, leader: NodeId) -> Option<bool> {
+        let sent = Vec::from_iter(self.requests(RpcKind::AppendEntries).filter(|one| one.from == leader));
+        let (first, last) = (sent.first()?, sent.last()?);
+        // A command that was on its way when the window began may have been committed before.
+        let is_new = |one: &&&Exchange| {
+            self.carries_late_command(one) && one.rpc.last_command != first.rpc.last_command
+        };
+        let carrier = sent.iter().find(is_new).filter(|one| one.at.after(TIME_TO_COMMIT) <= last.at)?;
+        Some(last.commit? > carrier.commit?)
     }
 
     /// The peer holds a new command, and so does a majority.
     fn not_applied(&self, leader: NodeId, peer: NodeId, term: i64) -> Diagnosis {
-        let trail = &self.monitor.trail;
         let entry = self.first_late_entry(peer, term).filter(|_| self.monitor.sight.has(Need::COMMIT));
-        let stage = match entry {
-            Some(entry) if self.monitor.state(peer).commit <= entry => Stage::NotCommitted,
-            Some(_) => Stage::NotApplied,
-            None => Stage::NotCommittedOrApplied,
+        let announced = if peer == leader { self.has_announced_commit(leader) } else { None };
+        let stage = match (entry, announced) {
+            (Some(entry), _) if self.monitor.state(peer).commit <= entry => Stage::NotCommitted,
+            (Some(_), _) => Stage::NotApplied,
+            (None, Some(false)) => Stage::NotCommitted,
+            (None, Some(true)) => Stage::CommitsWithoutApplying,
+            (None, None) => Stage::NotCommittedOrApplied,
         };
-        let is_applier = |name: &str| trail.apply.iter().any(|line| functions(line).any(|own| own == name));
-        let (line_of, place) = match stage {
-            Stage::NotCommitted if peer != leader => (LineOf::Commit, trail.commit_of_follower.clone()),
-            Stage::NotCommitted if trail.commit_of_leader.is_none() => {
-                (LineOf::MatchIndex, trail.match_index.clone())
-            }
-            Stage::NotCommitted => (LineOf::Commit, trail.commit_of_leader.clone()),
-            _ => self.waits_in(peer, is_applier).map_or_else(
-                || (LineOf::Apply, trail.apply.clone()),
-                |at| (LineOf::WaitingApplier, Some(at)),
-            ),
+
+        let trail = &self.monitor.trail;
+        let of_commit = if peer == leader {
+            let last_call = self.requests(RpcKind::AppendEntries).filter(|one| one.from == leader).last();
+            vec![
+                (LineOf::Commit, trail.commit_of_leader.clone()),
+                (LineOf::MatchIndex, trail.match_index.clone()),
+                (LineOf::Acknowledgement, trail.acknowledgement.clone()),
+                (LineOf::Call, last_call.and_then(|one| one.place.clone())),
+            ]
+        } else {
+            let acceptance = self.window.between(peer, leader).rfind(|one| one.rpc.accepted == Some(true));
+            vec![
+                (LineOf::Commit, trail.commit_of_follower.clone()),
+                (LineOf::Acceptance, acceptance.and_then(|one| one.place.clone())),
+            ]
         };
-        self.diagnosis(Pattern::Stuck { leader, peer, stage }, line_of, place)
+        let mut lines = Vec::new();
+        if stage != Stage::NotCommitted {
+            lines.push((LineOf::WaitingApplier, trail.waiting_applier(peer)));
+            lines.push((LineOf::Apply, trail.apply.clone()));
+        }
+        lines.extend(of_commit);
+        self.diagnosis(Pattern::Stuck { leader, peer, stage }, lines)
     }
 
     fn not_sent(&self, leader: NodeId, peer: NodeId, sees_acceptances: bool) -> Option<Diagnosis> {
-        let link = self.monitor.trail.links.get(&(leader, peer));
-        let between = |from: NodeId, to: NodeId, is_response: bool| {
-            let fits = |one: &&Exchange| {
-                one.from == from && one.to.contains(to) && one.rpc.is_response == is_response
-            };
-            Vec::from_iter(self.window.exchanges.iter().filter(fits))
+        let stuck = |stage| Pattern::Stuck { leader, peer, stage };
+        let rejections = Rejections::new(self.window, self.monitor, leader, peer);
+        if rejections.count() >= LEAST_REPEATS {
+            let pattern = stuck(Stage::Rejected { times: rejections.count() });
+            return Some(rejections.explain(self.window.diagnosis(pattern, None)));
+        }
+        let calls = self.window.between(leader, peer).count();
+        let mut replies = self.window.between(peer, leader).peekable();
+        let stage = if calls == 0 {
+            Stage::NoCalls
+        } else if replies.peek().is_none() {
+            Stage::NoReplies { calls }
+        } else if sees_acceptances && !replies.any(|one| one.rpc.refuses()) {
+            Stage::NotSent
+        } else {
+            return None;
         };
-        let (calls, replies) = (between(leader, peer, false), between(peer, leader, true));
-        let refusals = Vec::from_iter(replies.iter().filter(|one| one.rpc.refuses()));
-        let call = || (LineOf::Call, link.and_then(|link| link.call.clone()));
-        let (stage, (line_of, place)) = match refusals.last() {
-            _ if calls.is_empty() => (Stage::NoCalls, call()),
-            _ if replies.is_empty() => (Stage::NoReplies { calls: calls.len() }, call()),
-            Some(last) if refusals.len() >= LEAST_REPEATS && last.rpc.indexes.is_empty() => {
-                (Stage::Refused { times: refusals.len(), is_same: None }, call())
-            }
-            Some(last) if refusals.len() >= LEAST_REPEATS => {
-                // Heartbeats may come from another line, and may be accepted.
-                let request = calls.iter().rfind(|one| one.rpc.indexes == last.rpc.indexes);
-                let moves = refusals.iter().any(|one| one.rpc.indexes != last.rpc.indexes);
-                let line = match link.and_then(|link| link.next_index.clone()).filter(|_| moves) {
-                    Some(place) => (LineOf::NextIndex, Some(place)),
-                    None => (LineOf::Call, request.and_then(|one| one.place.clone())),
-                };
-                (Stage::Refused { times: refusals.len(), is_same: Some(!moves) }, line)
-            }
-            None if sees_acceptances => (Stage::NotSent, call()),
-            _ => return None,
-        };
-        let found = self.diagnosis(Pattern::Stuck { leader, peer, stage }, line_of, place);
-        Some(Diagnosis { answered_at: refusals.last().and_then(|one| one.place.clone()), ..found })
+        let call = self.monitor.trail.links.get(&(leader, peer)).and_then(|link| link.call.clone());
+        Some(self.diagnosis(stuck(stage), [(LineOf::Call, call)]))
     }
 }

@@ -2,12 +2,23 @@
 
 use std::rc::Rc;
 
+use crate::guest::engine::message::{Answer, Content, Message, Request};
 use crate::guest::engine::process::Place;
 use crate::guest::engine::rpc::{Rpc, RpcKind};
 use crate::guest::observe::activity::{Exchange, TimerReset};
+use crate::guest::observe::history::History;
+use crate::guest::observe::observation::{Observation, Tracked};
+use crate::guest::observe::sight::{Need, Sight};
+use crate::guest::observe::state::{Entry, Lines, State};
+use crate::guest::observe::variables::PeerIndex;
+use crate::guest::rules::monitor::Monitor;
 use crate::raft::{Micros, NodeId, NodeSet};
+use crate::sim::{Address, ClientId};
 
-use super::messages::{Pattern, Window};
+use super::cause::{LineOf, Pattern, Rejection};
+use super::messages::Window;
+use super::requests::{ReplicaStep, RequestWatch};
+use super::stuck::Stall;
 
 fn line(line: u32) -> Rc<Place> {
     Rc::new(Place { file: "raft".into(), line, function: None, callers: Vec::new() })
@@ -20,6 +31,7 @@ fn request(ms: u64, from: u8, to: u8, kind: RpcKind, term: i64, index: i64) -> E
         to: NodeSet::only(NodeId(to)),
         name: format!("{kind:?}"),
         rpc: Rpc { kind, term: Some(term), indexes: vec![("index".into(), index)], ..Rpc::default() },
+        commit: None,
         place: Some(line(1)),
     }
 }
@@ -110,5 +122,139 @@ fn elections_split_only_if_the_candidates_take_each_others_votes() {
     for count in [1, 2] {
         let losers = NodeSet::first(count);
         assert_eq!(elections(count, |_, _| false), Some(Pattern::NobodyStands { losers, reset: None }));
+    }
+}
+
+/// Replica 0 leads term 1 with nine entries, and replica 1 holds the first `held` of them.
+fn cluster(follower_term: i64, held: usize, snapshot: i64) -> Monitor {
+    let mut sight = Sight::default();
+    sight.add(Need::LOG, None);
+    sight.add(Need::TermsOfEntries, None);
+    let mut monitor = Monitor::new(3, sight);
+    for (id, term, length) in [(0, 1, 9), (1, follower_term, held)] {
+        let log = (0..length).map(|value| Entry { term: Some(1), value: Some(value) }).collect();
+        let state = State { term: Some(term), log, ..State::default() };
+        monitor.observe(
+            Micros::ZERO,
+            NodeId(id),
+            vec![Observation::StateChanged { state, lines: Lines::default() }],
+        );
+    }
+    monitor.observe(Micros::ZERO, NodeId(1), vec![Observation::ServiceStarted { snapshot }]);
+    monitor
+}
+
+#[test]
+fn the_advice_after_rejections_fits_the_state_of_the_follower() {
+    let rejected = calls(RpcKind::AppendEntries, true, |_| 5);
+    let with_snapshots = [rejected.clone(), calls(RpcKind::InstallSnapshot, false, |_| 5)].concat();
+    for (mut monitor, exchanges, reason, lowers) in [
+        (cluster(1, 2, 0), &rejected, Rejection::NeverBacksUp, false),
+        (cluster(1, 2, 0), &rejected, Rejection::BacksUpInVain, true),
+        (cluster(4, 2, 0), &rejected, Rejection::HigherTerm { term: 4 }, false),
+        (cluster(1, 8, 0), &rejected, Rejection::LogsMatch { previous: 5 }, false),
+        (cluster(1, 8, 7), &with_snapshots, Rejection::BelowSnapshot { previous: 5, snapshot: 7 }, true),
+        (cluster(1, 2, 0), &with_snapshots, Rejection::AfterSnapshot { snapshots: 40 }, true),
+    ] {
+        for (value, at_line) in [(6, 7), (if lowers { 5 } else { 7 }, 8)] {
+            let (index, follower, place) = (PeerIndex::Next, NodeId(1), Some(line(at_line)));
+            let tracked = Tracked { index, follower, value, entry: value, unseen_entries: 0, place };
+            monitor.observe(Micros::ZERO, NodeId(0), vec![Observation::Tracks(tracked)]);
+        }
+        let found = Stall { window: &window(exchanges), monitor: &monitor, leader: None, late: None }
+            .diagnose()
+            .unwrap();
+        let (line_of, marked) = if lowers { (LineOf::LowersNextIndex, 8) } else { (LineOf::RejectedCall, 1) };
+        assert_eq!((found.cause.rejection, found.cause.line_of), (Some(reason), Some(line_of)));
+        assert_eq!((found.place, found.answered_at), (Some(line(marked)), Some(line(2))));
+    }
+}
+
+/// Replica 0 of a course's cluster, which gets a request "first" at the start.
+struct Follower {
+    watch: RequestWatch,
+    history: History,
+}
+
+impl Follower {
+    fn new() -> Self {
+        let mut follower = Self { watch: RequestWatch::new(3), history: History::default() };
+        follower.is_asked("first");
+        follower
+    }
+
+    fn steps(&mut self, ms: u64, received: Option<&Message>, sent: Vec<Message>) {
+        let (at, sent) = (Micros::from_millis(ms), Vec::from_iter(sent.into_iter().map(Rc::new)));
+        let step = ReplicaStep {
+            at,
+            replica: NodeId(0),
+            received,
+            sent: &sent,
+            output: &[],
+            term: None,
+            leads: None,
+        };
+        self.watch.take(&step, &self.history);
+    }
+
+    fn is_asked(&mut self, id: &str) {
+        let request = Request { key: "x".into(), value: None };
+        self.history.ask(Micros::ZERO, ClientId(0), NodeId(0), id, &request);
+        let message = Message {
+            request: Some(id.into()),
+            content: Content::Request(request),
+            ..Message::new("get", id)
+        };
+        self.steps(0, Some(&message), Vec::new());
+    }
+
+    /// The replica hears a heartbeat every 100 ms.
+    fn follows(&mut self, from_ms: u64, to_ms: u64) {
+        for ms in (from_ms..to_ms).step_by(100) {
+            self.steps(ms, Some(&to_peer(RpcKind::AppendEntries, false, "")), Vec::new());
+        }
+    }
+}
+
+fn to_peer(kind: RpcKind, is_response: bool, text: &str) -> Message {
+    let rpc = Rpc { kind, is_response, ..Rpc::default() };
+    Message { rpc, receivers: vec![NodeId(1).into()], ..Message::new("", text) }
+}
+
+fn redirect(id: &str) -> Message {
+    Message {
+        receivers: vec![Address::Client(ClientId(0))],
+        request: Some(id.into()),
+        content: Content::Answer(Answer::Redirect(String::new())),
+        ..Message::new("redirect", id)
+    }
+}
+
+#[test]
+fn a_request_is_dropped_only_if_no_correct_program_could_have_lost_it() {
+    for (what, sent, is_dropped) in [
+        ("starts an election", to_peer(RpcKind::RequestVote, false, ""), true),
+        ("mentions a longer id", to_peer(RpcKind::AppendEntries, true, "firstborn"), true),
+        ("answers", redirect("first"), false),
+        ("leads", to_peer(RpcKind::AppendEntries, false, ""), false),
+        ("may pass it on", to_peer(RpcKind::Other, false, ""), false),
+        ("passes it on in a response", to_peer(RpcKind::AppendEntries, true, "[first]"), false),
+    ] {
+        let mut follower = Follower::new();
+        follower.steps(10, None, vec![sent]);
+        follower.follows(100, 4_000);
+        assert_eq!(follower.watch.dropped().len(), usize::from(is_dropped), "{what}");
+    }
+
+    let mut crashes = Follower::new();
+    crashes.watch.crashed(NodeId(0));
+    crashes.follows(100, 4_000);
+    let mut follows_briefly = Follower::new();
+    follows_briefly.follows(2_000, 4_000);
+    let mut answers_late = Follower::new();
+    answers_late.follows(100, 4_000);
+    answers_late.steps(9_000, None, vec![redirect("first")]);
+    for follower in [crashes, follows_briefly, answers_late] {
+        assert_eq!(follower.watch.dropped(), []);
     }
 }

@@ -1,32 +1,59 @@
-//! The lines that have last moved each part of the Raft. A stall has no step of its own, so these give it a line.
+//! The lines that last moved each part of the Raft. A stall has no step of its own, so these give it a line.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use crate::guest::engine::message::Message;
 use crate::guest::engine::process::{Line, Place};
 use crate::guest::engine::rpc::RpcKind;
-use crate::guest::observe::observation::Observation;
+use crate::guest::engine::traffic::STORM;
+use crate::guest::observe::naming::letters;
+use crate::guest::observe::observation::{Observation, Tracked};
 use crate::guest::observe::ready::Handed;
 use crate::guest::observe::state::State;
 use crate::guest::observe::variables::PeerIndex;
-use crate::raft::NodeId;
+use crate::raft::{Micros, NodeId};
 use crate::sim::Address;
 
-/// What a leader and one follower have last done with each other.
+/// A program may invent any number of message types.
+const MOST_REQUEST_TYPES: usize = 50;
+
+/// What a leader and one follower last did with each other.
 #[derive(Default)]
 pub struct Link {
-    /// The line that has sent AppendEntries or a snapshot.
+    /// The line that sent AppendEntries or a snapshot.
     pub call: Line,
-    pub next_index: Line,
-    /// The term and the last command of the latest AppendEntries with entries that the follower has accepted.
+    next_index: Option<i64>,
+    /// The line that lowered nextIndex, and how many requests the follower has rejected since then.
+    pub lowered: Line,
+    pub rejections_since_lowered: usize,
+    /// The term and the last command of the latest AppendEntries with entries that the follower accepted.
     pub accepted: Option<(i64, String)>,
+}
+
+/// When one process last committed and applied an entry.
+#[derive(Clone, Copy, Default)]
+pub struct Advances {
+    /// The commit index that it raised itself. One that it loaded at a restart or took from a snapshot does not count.
+    pub commit: usize,
+    pub committed_at: Micros,
+    pub applied_at: Micros,
+}
+
+/// The requests of one type.
+#[derive(Default)]
+struct Requests {
+    count: u64,
+    last_line: Line,
 }
 
 /// All peers run the same code, so most lines are kept once for the cluster.
 #[derive(Default)]
 pub struct Trail {
-    /// The line that has sent the last request of any kind.
-    pub call: Line,
+    /// The line that set or advanced the election timer. The adapter fills this in, if it can tell.
+    pub timer: Line,
+    /// The last line that changed a variable while a leader handled a successful response. The adapter fills this in, too.
+    pub acknowledgement: Line,
     pub asks_for_votes: Line,
     pub match_index: Line,
     pub commit_of_leader: Line,
@@ -36,28 +63,56 @@ pub struct Trail {
     pub unsent: Option<(String, Line)>,
     /// By leader and follower.
     pub links: BTreeMap<(NodeId, NodeId), Link>,
+    pub advances: BTreeMap<NodeId, Advances>,
     /// Where the goroutines of each replica wait, the oldest first.
-    pub waits: BTreeMap<NodeId, Vec<Place>>,
+    waits: BTreeMap<NodeId, Vec<Place>>,
+    requests: BTreeMap<String, Requests>,
+}
+
+/// The functions of a stack. A closure counts as the function that it is written in.
+fn functions(place: &Place) -> impl Iterator<Item = &str> {
+    let names = std::iter::once(place).chain(&place.callers).filter_map(|one| one.function.as_deref());
+    names.filter_map(|name| name.split('.').next())
 }
 
 impl Trail {
     pub fn take_message(&mut self, from: NodeId, message: &Message) {
-        let Message { rpc, place, receivers, .. } = message;
-        if !rpc.is_response {
-            self.call.clone_from(place);
-        }
+        self.take_message_with_line(from, message, &message.place);
+    }
+
+    /// `place` is the line that decided on the message, which may be a caller of the line that sent it.
+    pub fn take_message_with_line(&mut self, from: NodeId, message: &Message, place: &Line) {
+        let rpc = &message.rpc;
         if rpc.is_request(RpcKind::RequestVote) {
             self.asks_for_votes.clone_from(place);
         }
-        let [Address::Replica(to)] = receivers[..] else { return };
-        if rpc.is_request(RpcKind::AppendEntries) || rpc.is_request(RpcKind::InstallSnapshot) {
-            self.links.entry((from, to)).or_default().call.clone_from(place);
-        } else if let (Some(true), Some(term), Some(command)) = (rpc.accepted, rpc.term, &rpc.last_command) {
-            self.links.entry((to, from)).or_default().accepted = Some((term, command.clone()));
+        for receiver in &message.receivers {
+            let Address::Replica(to) = *receiver else { continue };
+            if !rpc.is_response {
+                self.count_request(&message.name, place);
+            }
+            if rpc.is_request(RpcKind::AppendEntries) || rpc.is_request(RpcKind::InstallSnapshot) {
+                self.links.entry((from, to)).or_default().call.clone_from(place);
+            } else if rpc.is_response_to(RpcKind::AppendEntries) && rpc.refuses() {
+                self.links.entry((to, from)).or_default().rejections_since_lowered += 1;
+            } else if let (Some(true), Some(term), Some(command)) =
+                (rpc.accepted, rpc.term, &rpc.last_command)
+            {
+                self.links.entry((to, from)).or_default().accepted = Some((term, command.clone()));
+            }
         }
     }
 
-    pub fn take_observation(&mut self, from: NodeId, observation: &Observation, before: &State) {
+    fn count_request(&mut self, name: &str, place: &Line) {
+        if let Some(known) = self.requests.get_mut(name) {
+            known.count += 1;
+            known.last_line.clone_from(place);
+        } else if self.requests.len() < MOST_REQUEST_TYPES {
+            self.requests.insert(name.into(), Requests { count: 1, last_line: place.clone() });
+        }
+    }
+
+    pub fn take_observation(&mut self, at: Micros, from: NodeId, observation: &Observation, before: &State) {
         match observation {
             // A snapshot raises the commit index too, but never because of a new command.
             Observation::StateChanged { state, lines }
@@ -66,19 +121,17 @@ impl Trail {
                 let last =
                     if state.leads { &mut self.commit_of_leader } else { &mut self.commit_of_follower };
                 *last = lines.of_commit(before.commit).or_else(|| last.take());
+                // A process that is still loading its state has no log before this change.
+                if !before.log.is_empty() {
+                    let advances = self.advances.entry(from).or_default();
+                    advances.commit = state.commit;
+                    advances.committed_at = at;
+                }
             }
-            Observation::Tracks(tracked) => match tracked.index {
-                PeerIndex::Match if tracked.follower != from && tracked.entry > 0 => {
-                    self.match_index.clone_from(&tracked.place);
-                }
-                PeerIndex::Match => {}
-                PeerIndex::Next => {
-                    let link = self.links.entry((from, tracked.follower)).or_default();
-                    link.next_index.clone_from(&tracked.place);
-                }
-            },
+            Observation::Tracks(tracked) => self.take_peer_index(from, tracked),
             Observation::Applied { place, .. } | Observation::Hands(Handed::Committed { place, .. }) => {
                 self.apply.clone_from(place);
+                self.advances.entry(from).or_default().applied_at = at;
             }
             Observation::FieldLost { field, place } => {
                 self.unsent.get_or_insert_with(|| (field.clone(), place.clone()));
@@ -87,6 +140,63 @@ impl Trail {
                 self.waits.insert(from, places.clone());
             }
             _ => {}
+        }
+    }
+
+    fn take_peer_index(&mut self, leader: NodeId, tracked: &Tracked) {
+        if tracked.follower == leader {
+            return;
+        }
+        match tracked.index {
+            PeerIndex::Match if tracked.entry > 0 => self.match_index.clone_from(&tracked.place),
+            PeerIndex::Match => {}
+            PeerIndex::Next => {
+                let link = self.links.entry((leader, tracked.follower)).or_default();
+                if link.next_index.is_some_and(|before| tracked.value < before) {
+                    link.lowered.clone_from(&tracked.place);
+                    link.rejections_since_lowered = 0;
+                }
+                link.next_index = Some(tracked.value);
+            }
+        }
+    }
+
+    pub fn crashed(&mut self, replica: NodeId) {
+        self.waits.remove(&replica);
+        self.advances.remove(&replica);
+    }
+
+    /// The type of request that a storm consists of, and the line that last sent one. None if the storm comes from clients.
+    pub fn storm(&self) -> Option<(&str, Rc<Place>)> {
+        let (name, requests) = self.requests.iter().max_by_key(|(_, requests)| requests.count)?;
+        if requests.count < STORM / 4 {
+            return None;
+        }
+        Some((name, requests.last_line.clone()?))
+    }
+
+    /// Where the oldest goroutine of a peer waits that is in a function whose name fits. Younger ones are often left over
+    /// from earlier calls.
+    fn waits_in(&self, peer: NodeId, fits: impl Fn(&str) -> bool) -> Line {
+        let oldest = self.waits.get(&peer)?.iter().find(|place| functions(place).any(&fits))?;
+        Some(Rc::new(oldest.clone()))
+    }
+
+    /// Where the goroutine waits whose name suggests that it starts elections.
+    pub(super) fn waiting_timer(&self, peer: NodeId) -> Line {
+        self.waits_in(peer, |function| {
+            let has = |parts: &[&str]| parts.iter().any(|part| letters(function).contains(part));
+            has(&["elect"])
+                || has(&["tick", "timeout", "timer", "follower", "candidate"])
+                    && !has(&["heartbeat", "append", "replic", "appl", "commit", "send"])
+        })
+    }
+
+    /// Where the goroutine waits that has applied commands. If none ever has, its name has to suggest that.
+    pub(super) fn waiting_applier(&self, peer: NodeId) -> Line {
+        match &self.apply {
+            Some(line) => self.waits_in(peer, |function| functions(line).any(|own| own == function)),
+            None => self.waits_in(peer, |function| letters(function).contains("appl")),
         }
     }
 }

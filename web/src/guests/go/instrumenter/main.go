@@ -126,6 +126,7 @@ func prepare(asked request) response {
 		f.instrument(asked.HasRawNode || asked.IsRaft || asked.IsService)
 		if asked.IsService {
 			f.watchReturns()
+			f.watchSelects()
 		} else if asked.IsBelowService && f.watchBorder() {
 			answer.HasSnapshot = true
 		}

@@ -94,3 +94,12 @@ func (f *file) watchReturns() {
 		}
 	}
 }
+
+// watchSelects makes each case of a select call us, which shows whether a handler has left its wait through a timeout.
+func (f *file) watchSelects() {
+	for node := range ast.Preorder(f.tree) {
+		if clause, is := node.(*ast.CommClause); is {
+			f.insert(clause.Colon+1, fmt.Sprintf(" playgroundSelected(%d);", f.line(clause.Colon)-f.line(clause.Case)))
+		}
+	}
+}

@@ -58,5 +58,6 @@ import playgroundHost "${playground}"
 func playgroundLoop() { playgroundHost.Loop() }
 func playgroundAssigning() {}
 func playgroundAssigned(_ string, breaks int) bool { playgroundHost.ServiceAssigned(breaks); return true }
+func playgroundSelected(breaks int) { playgroundHost.Selected(breaks) }
 func playgroundReturning() { playgroundHost.Returning() }
 ${prepared.usesConfig ? 'type config struct{ n int; kvservers []*KVServer }\n' : ''}`;

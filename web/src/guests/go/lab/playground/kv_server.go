@@ -134,6 +134,8 @@ type handling struct {
 	// The reply as it last was, and the line that made it so.
 	text  string
 	place int
+	// The case that the handler took in its last select.
+	selected int
 }
 
 var handlings []*handling
@@ -146,19 +148,26 @@ func ownHandling() *handling {
 	return nil
 }
 
+// Selected is called at the start of each case of a select. The case begins that many line breaks above.
+func Selected(breaks int) {
+	if own := ownHandling(); own != nil {
+		own.selected = placeAbove(breaks)
+	}
+}
+
 func handleRequest(call int, called, text string) {
 	<-above.isStarted
 	<-isReady
 	handler := handlerOf(called)
 	args, reply := handler.arguments(text)
-	own := &handling{call, self().id, reply, inspect.TextOf(reply), handler.firstLine()}
+	own := &handling{call, self().id, reply, inspect.TextOf(reply), handler.firstLine(), noPlace}
 	handlings = append(handlings, own)
 	handler.call.Call([]reflect.Value{args.Elem(), reply})
 	handlings = slices.DeleteFunc(handlings, func(one *handling) bool { return one == own })
 	reportStore(false, 0)
 	checkSent(reply.Interface(), handler.firstLine())
 	wire := "reply " + strconv.Itoa(call) + " " + encode(reply.Interface())
-	report("response", "call", call, "reply", inspect.TextOf(reply), "place", own.place, "wire", wire)
+	report("response", "call", call, "reply", inspect.TextOf(reply), "place", own.place, "selected", own.selected, "wire", wire)
 }
 
 // reportWaits says where the handlers and the reader of applyCh wait.

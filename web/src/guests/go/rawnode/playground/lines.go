@@ -35,6 +35,8 @@ type trace struct {
 	lines       lines
 	sent        []sentAt
 	isAdvancing bool
+	// The first assignment in a follower's Tick counts toward its election timeout, and is reported once.
+	isTicking, hasReportedTick bool
 	// The Raft's fields, and what they held at the last assignment.
 	outboxes                                  []reflect.Value
 	entries, snapshot, readStates, transferee reflect.Value
@@ -110,6 +112,10 @@ func assigned(fields string, breaks int) {
 		}
 	}
 	before, now, last := n.lastStatus, n.raft.status(), n.lastEntryInMemory()
+	if n.isTicking && !n.hasReportedTick && before.role != leader {
+		n.hasReportedTick = true
+		host.Begin("ticks").JSON("place", here()).End()
+	}
 	note(&n.lines.term, now.term != before.term)
 	note(&n.lines.role, now.role != before.role)
 	note(&n.lines.vote, now.vote != before.vote)

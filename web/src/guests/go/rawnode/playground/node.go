@@ -159,7 +159,11 @@ func (n *node) tick() {
 		n.input(nil, func() { n.raft.reportSnapshot(to, random()%2 == 0) })
 		n.sentSnapshots = n.sentSnapshots[1:]
 	}
-	n.input(nil, func() { n.raft.tick() })
+	n.input(nil, func() {
+		n.isTicking = true
+		n.raft.tick()
+		n.isTicking = false
+	})
 	if d := n.disk; settings.compactEvery > 0 && d.applied > d.base.index+settings.compactEvery && n.ticks >= n.nextCompaction {
 		n.nextCompaction = n.ticks + 3
 		n.compact()

@@ -1,0 +1,165 @@
+//! The causes of a stall, as values. `report/stalls.rs` makes their sentences.
+
+use crate::guest::engine::process::Line;
+use crate::guest::engine::rpc::Rpc;
+use crate::guest::observe::activity::Exchange;
+use crate::raft::{Micros, NodeId, NodeSet};
+
+pub struct Diagnosis {
+    pub cause: StallCause,
+    pub place: Line,
+    /// The line that answers a repeated request.
+    pub answered_at: Line,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StallCause {
+    pub from: Micros,
+    pub to: Micros,
+    pub pattern: Pattern,
+    /// Only if the pattern is about a follower that rejects entries.
+    pub rejection: Option<Rejection>,
+    /// None if there is no line, or the pattern says what its line does.
+    pub line_of: Option<LineOf>,
+    /// The request and the response that the report must show. Their lines also send messages that are not stuck.
+    pub samples: Vec<Sample>,
+}
+
+impl StallCause {
+    pub const fn new(from: Micros, to: Micros, pattern: Pattern) -> Self {
+        Self { from, to, pattern, rejection: None, line_of: None, samples: Vec::new() }
+    }
+}
+
+/// Identifies one message of a stall.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sample {
+    at: Micros,
+    rpc: Rpc,
+}
+
+impl Sample {
+    pub(super) fn of(exchange: &Exchange) -> Self {
+        Self { at: exchange.at, rpc: exchange.rpc.clone() }
+    }
+
+    /// Whether this is the message that was sent at this time.
+    pub fn is(&self, at: Micros, rpc: &Rpc) -> bool {
+        let own = &self.rpc;
+        self.at == at
+            && own.kind == rpc.kind
+            && own.is_response == rpc.is_response
+            && own.call == rpc.call
+            && own.accepted == rpc.accepted
+            && own.last_command == rpc.last_command
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Pattern {
+    /// `numbers` are the fields that stay the same. The follower rejects the request, unless that is a snapshot.
+    Repeats {
+        leader: NodeId,
+        follower: NodeId,
+        name: String,
+        numbers: Vec<(String, i64)>,
+        times: usize,
+        is_snapshot: bool,
+    },
+    /// No replica starts an election, apart from `losers`.
+    NobodyStands {
+        losers: NodeSet,
+        reset: Option<Reset>,
+    },
+    SplitVotes {
+        elections: usize,
+    },
+    /// There are elections in `terms` terms, and a leader sends AppendEntries in `led` of them.
+    Elections {
+        terms: usize,
+        led: usize,
+    },
+    /// `leader` leads all the time, but `peer` applies no new command. `peer` may be the leader itself.
+    Stuck {
+        leader: NodeId,
+        peer: NodeId,
+        stage: Stage,
+    },
+    /// An RPC in Go has lost the value of this lower-case field.
+    Unsent {
+        field: String,
+    },
+}
+
+/// How far the new commands get on their way to one replica.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stage {
+    NoCalls,
+    NoReplies {
+        calls: usize,
+    },
+    Rejected {
+        times: usize,
+    },
+    NotSent,
+    NotCommitted,
+    NotApplied,
+    /// The variable of the commit index is not known, but the commit index in the leader's messages rises.
+    CommitsWithoutApplying,
+    /// Nothing shows the commit index.
+    NotCommittedOrApplied,
+}
+
+/// Why a follower keeps rejecting entries, as far as the run shows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rejection {
+    /// The follower is in this term, which is above the leader's.
+    HigherTerm {
+        term: i64,
+    },
+    /// Even the highest prevLogIndex is before the end of the follower's snapshot.
+    BelowSnapshot {
+        previous: i64,
+        snapshot: i64,
+    },
+    /// The leader has also sent its snapshot this many times.
+    AfterSnapshot {
+        snapshots: usize,
+    },
+    /// The follower has rejected this prevLogIndex, although the two logs match up to there.
+    LogsMatch {
+        previous: i64,
+    },
+    BacksUpInVain,
+    NeverBacksUp,
+    /// The messages do not show which entry a request is about.
+    Unknown,
+}
+
+/// A replica sets its election timer whenever it receives a message of this type.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reset {
+    pub replica: NodeId,
+    pub variable: String,
+    pub message: String,
+    pub times: usize,
+}
+
+/// What the line of a stall does. The mistake is often near it, but that is a guess.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LineOf {
+    VoteRequest,
+    DeniedVote,
+    WaitingTimer,
+    Timer,
+    Call,
+    RejectedCall,
+    LowersNextIndex,
+    MatchIndex,
+    Acknowledgement,
+    Acceptance,
+    Commit,
+    Apply,
+    WaitingApplier,
+    Unsent,
+}
