@@ -187,8 +187,10 @@ describe('in the course', () => {
   test('a test names the replica that drops requests, and does not blame one that keeps them', async () => {
     const { text } = courseTests.find(({ name }) => name.includes('partition-4'))!;
     const keeps = edited('javascript', "    this.role = 'candidate';\n", '$&\n');
-    expect((await judged(forgetful, text, { variables: {} })).droppedRequest?.name).toBe('No answer');
-    expect((await judged(keeps, text, { variables: {} })).droppedRequest).toBeNull();
+    expect((await judged(forgetful, text, { variables: {}, seed: 2 })).droppedRequest?.name).toBe(
+      'No answer',
+    );
+    expect((await judged(keeps, text, { variables: {}, seed: 2 })).droppedRequest).toBeNull();
   });
 });
 
