@@ -8,7 +8,8 @@ import type {
 } from '../engine/pkg/raft_playground.js';
 import type { ShownReport } from './full-report';
 
-export const labelOf = ({ isLinked }: TestReport): string => (isLinked ? 'Cause' : 'Possible cause');
+export const labelOf = ({ isLinked }: TestReport, nth: number): string =>
+  `Finding ${nth + 1}${isLinked ? '' : ' (possibly unrelated)'}`;
 
 export function shownReport(
   { report, group, link }: TestReport,

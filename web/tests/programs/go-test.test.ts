@@ -7,6 +7,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import type { FolderResult } from '../../src/cli/test/results';
+import type { Playback } from '../../src/engine/playback/events';
+import { readPlayback } from '../../src/engine/playback/format';
+import { readRecordedTest } from '../../src/share/recorded-test';
 import { BUGS } from './lab-folders';
 import { writeTestedLab } from './tested-lab';
 
@@ -92,6 +95,35 @@ test('each kind of failure gets its message, and a rare one replays with debug p
   expect(replay.stdout).toContain(`failure: ${message}\n`);
   expect(replay.stdout).toMatch(/PASS .* TestOtherParts/);
   expect(readdirSync(join(top, 'my 实验'), { recursive: true })).toEqual(files);
+});
+
+test('a failure is traced to the rule that broke, and is saved with its code and prints', async () => {
+  const { stdout } = await run([
+    raft,
+    '--run',
+    'Figure8',
+    '--count',
+    '8',
+    '--debug',
+    '--json',
+    '--out',
+    'run.jsonl',
+  ]);
+  const linked = { isLinked: true, report: { title: 'Vote for an older log' } };
+  expect((JSON.parse(stdout) as FolderResult).explanation).toMatchObject({
+    result: 'explained',
+    reports: [linked],
+  });
+
+  const saved = readRecordedTest(readPlayback(readFileSync(join(top, 'run.jsonl'), 'utf8')) as Playback);
+  if (typeof saved === 'string') throw new Error(saved);
+  expect(saved.test.reports[0]!.report.excerpts[0]!.place.function).toBe('RequestVote');
+  expect(saved.test.files['raft/raft.go']).toBe(readFileSync(join(raft, 'raft.go'), 'utf8'));
+  const { events } = saved.playbacks[0]!;
+  expect(events.some((event) => event.type === 'links' && event.cut.length > 0)).toBe(true);
+  expect(events.some((event) => event.type === 'note' && event.text.includes('starts an election'))).toBe(
+    true,
+  );
 });
 
 test('Ctrl+C prints the results so far, and leaves nothing behind', async () => {

@@ -4,6 +4,15 @@ import { isObject } from './format';
 
 export type Fields = Record<string, unknown>;
 
+/** The length of a list in a message, or 0. An item such as "… 40 more" stands for that many. */
+export function lengthOf(list: unknown): number {
+  if (!Array.isArray(list)) return 0;
+  let length = 0;
+  for (const item of list as unknown[])
+    length += typeof item === 'string' ? Number(/^… (\d{1,6}) more$/.exec(item)?.[1] ?? 1) : 1;
+  return length;
+}
+
 export function fieldsOf(body: string | undefined): Fields {
   try {
     const value: unknown = JSON.parse(body ?? '{}');
@@ -59,7 +68,7 @@ export function signOf(type: string, fields: Fields): Sign {
   if (/vote|elect/.test(name)) return call(KIND.REQUEST_VOTE, KIND.VOTE);
   if (/snap(shot|$)/.test(name)) return call(KIND.INSTALL_SNAPSHOT, KIND.SNAPSHOT_ANSWER);
   if (/^(msg)?timeoutnow$/.test(name)) return { kind: KIND.TIMEOUT_NOW, note: 0, term };
-  const entries = Array.isArray(carried) ? carried.length : 0;
+  const entries = lengthOf(carried);
   return call(entries > 0 ? KIND.APPEND : KIND.HEARTBEAT, KIND.APPEND_ANSWER, entries);
 }
 

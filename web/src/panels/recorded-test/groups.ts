@@ -25,7 +25,9 @@ export async function showGroup(
     const player = await showPlayback(test.playbacks[group]!, { presentation: PRESENTATION });
     shownTest.value = { ...test, group, player };
     const hasBug = report?.report.events.some(({ kind }) => kind === 'bug') === true;
-    const span = hasBug ? spanOf(report.report) : { from: Math.max(0, at - SPAN), to: at + SPAN / 10 };
+    const span = hasBug
+      ? spanOf(report.report)
+      : { from: Math.max(0, at - SPAN), to: Math.max(SPAN, at + SPAN / 10) };
     opening.value = { player, ...span };
   }
   await goTo(Math.min(at, test.test.end));

@@ -19,9 +19,11 @@ export async function openRecordedTest(file: Playback): Promise<boolean> {
     tell(`The explanation in this file is damaged (${read}), so only the run is shown.`, 'bad');
     return false;
   }
-  const { reports, firstGroup, end } = read.test;
+  const { reports, firstGroup, message, end } = read.test;
   const first = reports.find(({ group }) => group === firstGroup);
-  await showGroup({ ...read, openPanel }, firstGroup, first?.at ?? end, first);
+  // A test that has passed ends with its cleanup, in which all peers are down.
+  const at = first?.at ?? (message === undefined ? 0 : end);
+  await showGroup({ ...read, openPanel }, firstGroup, at, first);
   batch(() => {
     tab.value = 'Report';
     shownLine.value = reports[0]?.report.excerpts[0]?.place ?? null;

@@ -87,7 +87,7 @@ function Explanation({ shown }: { shown: ShownTest }) {
         <p key={nth}>{sentence}</p>
       ))}
       {reports.map((report, nth) => (
-        <Report key={nth} shown={shown} report={report} />
+        <Report key={nth} shown={shown} report={report} nth={nth} />
       ))}
       {serviceCalls ? (
         <section>
@@ -133,11 +133,11 @@ function Explanation({ shown }: { shown: ShownTest }) {
   );
 }
 
-function Report({ shown, report }: { shown: ShownTest; report: TestReport }) {
+function Report({ shown, report, nth }: { shown: ShownTest; report: TestReport; nth: number }) {
   return (
     <section class={report.isLinked ? undefined : 'unproven'}>
       <h3>
-        {labelOf(report)}: {report.report.title}
+        {labelOf(report, nth)}: {report.report.title}
       </h3>
       <ReportView
         report={shownReport(report, shown.test, shown.player.header.seed)}

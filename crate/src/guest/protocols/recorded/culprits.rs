@@ -15,9 +15,6 @@ use super::group::Group;
 use super::replay::Replay;
 use super::waiting::Stalled;
 
-/// A third report would bury the first. The other broken rules are listed in a line each.
-const MOST_REPORTS: usize = 2;
-
 pub struct Culprit {
     /// None if the recording does not show which group it is in.
     pub group: Option<u32>,
@@ -45,15 +42,20 @@ impl Culprit {
     }
 }
 
+/// Returns at most two, since a third report would bury the first.
 pub fn choose(replay: &Replay, failure: Option<&TestFailure>) -> Vec<Culprit> {
     let direct = failure.and_then(|failure| direct_cause(replay, failure));
-    let broken = first_bug(replay, direct.as_ref(), failure.is_some());
-    let mut all = match (direct, broken) {
+    // Other bugs are only listed if the cause is known and cannot be their consequence.
+    let is_certain = |cause: &Culprit| {
+        cause.is_linked
+            && (cause.finding.kind.is_cause() || matches!(cause.finding.kind, Kind::Deadlock { .. }))
+    };
+    let broken = first_bug(replay, direct.as_ref(), failure.is_some())
+        .filter(|_| !direct.as_ref().is_some_and(is_certain));
+    match (direct, broken) {
         (Some(direct), Some(broken)) if comes_first(&broken, &direct) => vec![broken, direct],
         (direct, broken) => direct.into_iter().chain(broken).collect(),
-    };
-    all.truncate(MOST_REPORTS);
-    all
+    }
 }
 
 /// Whether a broken rule without a proven link is still the better place to start.
@@ -154,7 +156,7 @@ fn reported_finding(id: u32, group: &Group, symptom: &Symptom) -> Option<Culprit
 
 fn long_hold(id: u32, group: &Group, symptom: &Symptom, now: Micros) -> Option<Culprit> {
     let hold = group.holds.iter().min_by_key(|hold| (!group.connected.contains(hold.peer), hold.since))?;
-    let finding = hold.finding(now, group.goroutines_of(hold.peer));
+    let finding = hold.finding();
     let is_needed = match symptom {
         Symptom::NoAgreement { .. } | Symptom::NoLeader => group.connected.contains(hold.peer),
         Symptom::Unfinished => hold.is_deadlock(now),
@@ -172,7 +174,7 @@ fn long_hold(id: u32, group: &Group, symptom: &Symptom, now: Micros) -> Option<C
         return None;
     };
     let title = if hold.is_deadlock(now) { Title::Deadlock.text() } else { "Lock held too long" };
-    Some(culprit.worded(title, hold.text(&group.observer.names)))
+    Some(culprit.worded(title, hold.text(now, &group.observer.names)))
 }
 
 fn lack_of_progress(id: u32, group: &Group, symptom: &Symptom, replay: &Replay) -> Option<Culprit> {

@@ -137,10 +137,8 @@ pub struct HeldLock {
     pub place: PlaceId,
     /// Where the holder waits in a send on `applyCh`.
     pub sends_at: Option<PlaceId>,
-    /// "returned" if the holder's goroutine has ended.
-    pub holder: Option<String>,
-    pub waits_in: Option<String>,
-    pub waits_at: Option<PlaceId>,
+    /// The holder's id among the goroutines that the peer has just reported.
+    pub goroutine: Option<u64>,
     #[serde(default)]
     pub waiters: usize,
 }
@@ -148,6 +146,23 @@ pub struct HeldLock {
 #[derive(Deserialize)]
 pub struct Cut {
     pub why: String,
+}
+
+/// The recorder replaces the middle of a long slice with the text "… 40 more". A report counts the items of a message's
+/// lists, so this repeats that text in place of each one.
+pub fn restore_lengths(body: &mut Json) {
+    const MOST_RESTORED: usize = 100_000;
+    let Json::Object(fields) = body else { return };
+    for (_, field) in fields {
+        let Json::List(items) = field else { continue };
+        let left_out = |(position, item): (usize, &Json)| {
+            let Json::Text(text) = item else { return None };
+            Some((position, text.strip_prefix("… ")?.strip_suffix(" more")?.parse::<usize>().ok()?))
+        };
+        if let Some((position, count @ ..=MOST_RESTORED)) = items.iter().enumerate().find_map(left_out) {
+            items.splice(position..=position, vec![Json::Text("…".into()); count]);
+        }
+    }
 }
 
 /// Joins pieces of any size to entries. A last line without its line break is left out, since it may be torn.

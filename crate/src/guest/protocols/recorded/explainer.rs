@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::guest::protocols::lab::Profile;
+use crate::guest::protocols::lab::{BaselineRun, Profile};
 
 use super::culprits::{self, Culprit};
 use super::entries::EntryReader;
@@ -48,7 +48,7 @@ fn replay_for(plan: &Plan, failure: Option<&TestFailure>) -> Replay {
 fn best_profile(replay: &Replay) -> Profile {
     let at_end = |group: &Group| {
         let baseline = group.lab.inspector.baseline_run.as_ref();
-        baseline.map(|baseline| baseline.profile()).or_else(|| group.learned_profile.clone())
+        baseline.map(BaselineRun::profile).or_else(|| group.learned_profile.clone())
     };
     let all = replay.early_profiles.values().cloned().chain(replay.groups.values().filter_map(at_end));
     let worth = |profile: &Profile| {
@@ -124,11 +124,8 @@ impl Explainer {
         self.culprits = culprits::choose(&self.replay, self.failure.as_ref());
         let mut important_lines = vec![self.replay.line];
         for Culprit { group, finding, consequence, .. } in &self.culprits {
-            let Some((id, group)) = group.and_then(|id| self.replay.groups.get_key_value(&id)) else {
-                continue;
-            };
-            let seen = group.findings.all.iter().find(|seen| seen.finding == *finding);
-            important_lines.extend(seen.map(|seen| seen.line));
+            let Some(id) = group else { continue };
+            important_lines.push(self.replay.line_at(finding.at));
             let (finding, consequence) = (finding.clone(), consequence.clone());
             let wanted = Wanted { finding, consequence, is_found: false, evidence: None };
             self.plan.wanted.entry(*id).or_default().push(wanted);

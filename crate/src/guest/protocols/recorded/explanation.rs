@@ -19,7 +19,7 @@ use super::culprits::Culprit;
 use super::failure::{FailureKind, Symptom, TestFailure};
 use super::group::Group;
 use super::replay::Replay;
-use super::service_calls::ServiceCallList;
+use super::service_calls::{ServiceCallList, ServiceCalls};
 
 /// A report lists this many of the tester's actions before the bug, and this many before its consequence.
 const MOST_ACTIONS: usize = 8;
@@ -342,7 +342,7 @@ impl TestExplanation {
                 .service_calls
                 .as_ref()
                 .filter(|_| replay.has_service)
-                .map(|calls| calls.list()),
+                .map(ServiceCalls::list),
             not_checked: not_checked(replay, failure),
             end,
         }

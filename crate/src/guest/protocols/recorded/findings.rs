@@ -21,8 +21,7 @@ const MOST_KEPT: usize = 200;
 
 pub struct Seen {
     pub finding: Finding,
-    /// The number of the recording's line.
-    pub line: u64,
+
     /// The log indexes that it affects.
     pub entries: Option<RangeInclusive<usize>>,
     /// The terms whose elections it affects.
@@ -96,7 +95,7 @@ fn elections_of(kind: &Kind, own_term: Option<i64>) -> Option<RangeInclusive<i64
 
 impl Seen {
     /// `length_before` is the length of the peer's log before the finding's step, or at its last crash.
-    pub fn new(finding: Finding, line: u64, length_before: usize, monitor: &Monitor, names: &Names) -> Self {
+    pub fn new(finding: Finding, length_before: usize, monitor: &Monitor, names: &Names) -> Self {
         let own = match finding.process {
             Some(Address::Replica(peer)) => Some(monitor.state(peer)),
             _ => None,
@@ -111,7 +110,7 @@ impl Seen {
         let entries = entries_of(&finding.kind, length, length_now);
         let first = entries.as_ref().and_then(|entries| entries.start().checked_sub(1));
         let terms_of_entries = states().filter_map(|state| state.log.get(first?)?.term).collect();
-        Self { elections: elections_of(&finding.kind, term), finding, line, entries, term, terms_of_entries }
+        Self { elections: elections_of(&finding.kind, term), finding, entries, term, terms_of_entries }
     }
 
     /// What this finding has in common with a later one that it can have led to.

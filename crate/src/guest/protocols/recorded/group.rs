@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::guest::engine::message::{Message, Names};
-use crate::guest::engine::playback::{DropReason, ProgramEvent, Recorder};
+use crate::guest::engine::playback::{DropReason, ProgramEvent};
 use crate::guest::engine::process::Line;
 use crate::guest::observe::journal::{Happening, Journal};
 use crate::guest::observe::observation::Observation;
@@ -20,7 +20,7 @@ use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Json, written};
 use crate::sim::{Address, ClientId};
 
-use super::entries::{HeldLock, ServiceRequest};
+use super::entries::{HeldLock, ServiceRequest, restore_lengths};
 use super::failure::Symptom;
 use super::findings::{Findings, Seen};
 use super::locks::LongHold;
@@ -61,7 +61,7 @@ struct Peer {
     /// When it last saved a snapshot or dropped one, until time has moved on.
     saved_at: Option<Micros>,
     length_at_crash: usize,
-    goroutines: Vec<Goroutine>,
+    goroutines: Vec<(Option<u64>, Goroutine)>,
 }
 
 struct OpenCall {
@@ -83,7 +83,7 @@ struct Step {
 #[derive(Clone, Copy)]
 pub struct Moment<'a> {
     pub at: Micros,
-    pub line: u64,
+
     /// Whether messages and prints go into the playback here.
     pub is_shown: bool,
     pub symptom: &'a Symptom,
@@ -125,7 +125,10 @@ pub struct Group {
 
 impl Reader for Group {
     fn describe(&self, message: &Message) -> Json {
-        message.body.as_ref().and_then(|body| serde_json::from_str(body).ok()).unwrap_or(Json::Null)
+        let mut fields =
+            message.body.as_ref().and_then(|body| serde_json::from_str(body).ok()).unwrap_or(Json::Null);
+        restore_lengths(&mut fields);
+        fields
     }
 
     fn command(&self, value: usize) -> String {
@@ -139,7 +142,7 @@ impl Group {
         let peers = servers.len();
         let names = Names {
             replicas: (0..peers).map(|peer| format!("Peer {peer}")).collect(),
-            clients: vec!["Clerks".into()],
+            clients: vec!["Clerk".into()],
         };
         let sight = profile.as_ref().map_or_else(Sight::default, |profile| profile.sight(Part::D, false));
         let mut observer = Observer::new(names, sight, is_shown);
@@ -190,10 +193,6 @@ impl Group {
 
     pub fn peer(&self, number: u8) -> Option<NodeId> {
         (usize::from(number) < self.peers.len()).then_some(NodeId(number))
-    }
-
-    pub fn goroutines_of(&self, peer: NodeId) -> &[Goroutine] {
-        &self.peers[peer.index()].goroutines
     }
 
     pub fn show(&mut self, event: impl FnOnce(&Names) -> ProgramEvent) {
@@ -314,7 +313,8 @@ impl Group {
         if let Some(message) = message {
             findings.append(&mut self.lab.route(now.at, peer, &message).findings);
             self.take_findings(now, findings, length_before);
-            self.send(now, peer, Message { body: body.map(written), ..message });
+            let needs_body = self.playback.is_some() || self.observer.monitor.journal.is_some();
+            self.send(now, peer, Message { body: body.filter(|_| needs_body).map(written), ..message });
         } else {
             self.take_findings(now, findings, length_before);
         }
@@ -355,7 +355,7 @@ impl Group {
             }
             Report::Blocked { ref goroutines } => {
                 self.peers[peer.index()].goroutines =
-                    goroutines.iter().map(|one| one.goroutine.clone()).collect();
+                    goroutines.iter().map(|one| (one.id, one.goroutine.clone())).collect();
             }
             Report::Started { ref command, index, leads: true } => self.started(now, peer, command, index),
             Report::Applied { index, ref command, .. } => {
@@ -413,8 +413,7 @@ impl Group {
                 finding.kind,
                 Kind::ApplyOutOfOrder { .. } | Kind::WrongSnapshot { .. } | Kind::SnapshotLost { .. }
             );
-            let seen =
-                Seen::new(finding, now.line, length_before, &self.observer.monitor, &self.observer.names);
+            let seen = Seen::new(finding, length_before, &self.observer.monitor, &self.observer.names);
             if needs_snapshots && self.survey.has_unknown_snapshots && !seen.matches(now.symptom) {
                 continue;
             }
@@ -450,14 +449,14 @@ impl Group {
         }
     }
 
-    /// At the end of the recording, this includes the findings that were only made there.
+    /// Takes the evidence of the findings whose time has passed.
     pub fn take_evidence(&mut self, is_end: bool) {
         let mut all = std::mem::take(&mut self.wanted);
         if let Some(journal) = self.observer.monitor.journal.as_ref().filter(|all| !all.records.is_empty()) {
             let (names, sight) = (&self.observer.names, &self.observer.monitor.sight);
             let past = Past { records: &journal.records, names, sight, reader: self };
             for (nth, wanted) in all.iter_mut().enumerate() {
-                if wanted.evidence.is_none() && (wanted.is_found || is_end) {
+                if wanted.evidence.is_none() && (is_end || wanted.finding.at < journal.now) {
                     let own = Numbered { finding: &wanted.finding, number: Some(2 * nth) };
                     let consequence = wanted
                         .consequence
@@ -474,7 +473,7 @@ impl Group {
     fn flush_playback(&mut self) {
         let Some(recorder) = &mut self.observer.tracer.recorder else { return };
         if recorder.has_events() {
-            for event in std::mem::replace(recorder, Recorder::default()).take() {
+            for event in std::mem::take(recorder).take() {
                 self.show(|_| event);
             }
         }
@@ -482,7 +481,8 @@ impl Group {
 
     pub fn hold(&mut self, at: Micros, peer: NodeId, held: &HeldLock) {
         let process = &self.lab.inspector.processes[peer.index()];
-        self.holds.extend(LongHold::new(at, peer, held, |place| process.line(place)));
+        let goroutines = &self.peers[peer.index()].goroutines;
+        self.holds.extend(LongHold::new(at, peer, held, goroutines, |place| process.line(place)));
     }
 
     /// Returns the message's id in the playback.

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use crate::guest::engine::message::Names;
 use crate::guest::engine::process::{Line, Place};
 use crate::guest::protocols::lab::PlaceId;
-use crate::guest::report::stalls::who_holds;
 use crate::guest::report::words::seconds;
 use crate::guest::rules::finding::{Explanation, Finding, Goroutine, Hold, Holder, Kind};
 use crate::raft::{Micros, NodeId};
@@ -25,60 +24,81 @@ pub struct LongHold {
     pub since: Micros,
     hold: Hold,
     waiters: usize,
+    /// The peer's goroutines that wait for a lock or in a send.
+    blocked: Vec<Goroutine>,
+    is_holder_gone: bool,
 }
 
 impl LongHold {
-    pub fn new(now: Micros, peer: NodeId, held: &HeldLock, line: impl Fn(PlaceId) -> Line) -> Option<Self> {
+    /// `goroutines` are those of the peer that are in the student's code, with their ids.
+    pub fn new(
+        now: Micros,
+        peer: NodeId,
+        held: &HeldLock,
+        goroutines: &[(Option<u64>, Goroutine)],
+        line: impl Fn(PlaceId) -> Line,
+    ) -> Option<Self> {
         let since = Micros(held.since);
         if since.after(SHORTEST_HOLD) > now {
             return None;
         }
-        let waits = |state: &str, place: Option<PlaceId>| {
-            Some(Holder::Waits(Goroutine { state: state.into(), place: Place::clone(&*line(place?)?) }))
-        };
-        let holder = if held.holder.as_deref() == Some("returned") {
-            Holder::HasReturned
-        } else {
-            let elsewhere = || waits(held.waits_in.as_ref()?, held.waits_at);
-            waits("chan send", held.sends_at).or_else(elsewhere).unwrap_or(Holder::Unknown)
+        let listed = goroutines.iter().find(|(id, _)| id.is_some() && *id == held.goroutine);
+        let holder = match (listed, held.sends_at.and_then(&line)) {
+            (Some((_, goroutine)), _) => Holder::Waits(goroutine.clone()),
+            (None, Some(place)) => {
+                Holder::Waits(Goroutine { state: "chan send".into(), place: Place::clone(&place) })
+            }
+            (None, None) => Holder::Unknown,
         };
         let hold = Hold { lock: held.lock.clone(), is_read: false, taken_at: line(held.place)?, holder };
-        Some(Self { peer, since, hold, waiters: held.waiters })
-    }
-
-    pub fn is_deadlock(&self, now: Micros) -> bool {
-        self.hold.holder == Holder::HasReturned || self.since.after(LONGEST_CALL) < now
-    }
-
-    /// `goroutines` are all those of the peer.
-    pub fn finding(&self, now: Micros, goroutines: &[Goroutine]) -> Finding {
         let mut blocked: Vec<Goroutine> = Vec::new();
-        for goroutine in goroutines {
+        for (_, goroutine) in goroutines {
             let is_blocked =
                 ["Mutex", "semacquire", "chan send"].iter().any(|word| goroutine.state.contains(word));
             if is_blocked && !blocked.contains(goroutine) && blocked.len() < MOST_GOROUTINES {
                 blocked.push(goroutine.clone());
             }
         }
+        let is_holder_gone =
+            hold.holder == Holder::Unknown && held.goroutine.is_some() && !goroutines.is_empty();
+        Some(Self { peer, since, hold, waiters: held.waiters, blocked, is_holder_gone })
+    }
+
+    pub fn is_deadlock(&self, now: Micros) -> bool {
+        self.since.after(LONGEST_CALL) < now
+    }
+
+    /// Its time is when the lock was taken, since nothing happens in the peer after that.
+    pub fn finding(&self) -> Finding {
         let taken_at = Some(Rc::clone(&self.hold.taken_at));
-        let kind = Kind::Deadlock { goroutines: blocked, holds: vec![self.hold.clone()] };
+        let kind = Kind::Deadlock { goroutines: self.blocked.clone(), holds: vec![self.hold.clone()] };
         match &self.hold.holder {
-            Holder::Waits(holder) => Finding::new(now, self.peer, kind, Some(Rc::new(holder.place.clone())))
-                .after(Explanation::TookLock, taken_at),
-            _ => Finding::new(now, self.peer, kind, taken_at),
+            Holder::Waits(holder) => {
+                Finding::new(self.since, self.peer, kind, Some(Rc::new(holder.place.clone())))
+                    .after(Explanation::TookLock, taken_at)
+            }
+            _ => Finding::new(self.since, self.peer, kind, taken_at),
         }
     }
 
-    pub fn text(&self, names: &Names) -> String {
+    pub fn text(&self, now: Micros, names: &Names) -> String {
         let waiters = match self.waiters {
             0 => String::new(),
-            1 => ", and another goroutine is waiting for it".into(),
-            count => format!(", and {count} goroutines are waiting for it"),
+            1 => ", and another goroutine waits for it".into(),
+            count => format!(", and {count} goroutines wait for it"),
         };
-        let holder = who_holds("", std::slice::from_ref(&self.hold));
-        // The first sentence of that text names a waiter, which ours has done already.
-        let holder = holder.find(" A goroutine took").map_or("", |at| &holder[at..]);
-        let (peer, since) = (names.of(self.peer), seconds(self.since));
-        format!("{peer} has not released its lock {} since {since}{waiters}.{holder}", self.hold.lock)
+        let holder = match &self.hold.holder {
+            Holder::Waits(Goroutine { state, place }) => format!(
+                " The goroutine that holds it waits in {state} at {}:{}. Release the lock before anything that can block.",
+                place.file, place.line
+            ),
+            _ if self.is_holder_gone => {
+                " The goroutine that took it is no longer in your code, so look for a return without an Unlock.".into()
+            }
+            _ => String::new(),
+        };
+        let (peer, lock, since, end) =
+            (names.of(self.peer), &self.hold.lock, seconds(self.since), seconds(now));
+        format!("{peer} holds its lock {lock} from {since} until the test ends at {end}{waiters}.{holder}")
     }
 }

@@ -25,6 +25,8 @@ const MOST_ENTRIES_CHECKED: u64 = 150_000_000;
 /// The first pass learns the variables from this many reports of each group.
 const MOST_REPORTS_LEARNED: usize = 20_000;
 
+const LINES_PER_TIME: u64 = 1_000;
+
 /// What the earlier passes have found out.
 #[derive(Clone, Default)]
 pub struct Plan {
@@ -48,6 +50,8 @@ pub struct Replay {
     pub groups: BTreeMap<u32, Group>,
     pub now: Micros,
     pub line: u64,
+    /// The time of every thousandth line.
+    times: Vec<Micros>,
     pub has_failed: bool,
     /// The instance whose goroutine has failed the test or panicked, if that is known.
     pub failed_in: Option<Instance>,
@@ -77,6 +81,7 @@ impl Replay {
             groups: BTreeMap::new(),
             now: Micros::ZERO,
             line: 0,
+            times: Vec::new(),
             has_failed: false,
             failed_in: None,
             stopped: None,
@@ -95,6 +100,11 @@ impl Replay {
         }
     }
 
+    /// About the line of the recording that has this time.
+    pub fn line_at(&self, time: Micros) -> u64 {
+        self.times.partition_point(|&at| at <= time) as u64 * LINES_PER_TIME
+    }
+
     /// What follows the failure is the tester's cleanup.
     pub const fn is_over(&self) -> bool {
         self.has_failed || self.stopped.is_some()
@@ -108,9 +118,12 @@ impl Replay {
             self.now = Micros(entry.at.min(LATEST));
             self.groups.values_mut().for_each(|group| group.advance(self.now));
         }
+        if self.line.is_multiple_of(LINES_PER_TIME) {
+            self.times.push(self.now);
+        }
         let symptom = std::mem::replace(&mut self.symptom, Symptom::Other);
         let is_shown = is_near(self.line, &self.plan.important_lines);
-        let now = Moment { at: self.now, line: self.line, is_shown, symptom: &symptom };
+        let now = Moment { at: self.now, is_shown, symptom: &symptom };
         let instance = entry.life.and_then(|life| self.instances.get(&life)).copied();
 
         self.take_action_of_tester(now, &entry);
@@ -257,7 +270,7 @@ impl Replay {
                     None => group.note(now.at, "output", None, text),
                     Some(Instance { group: own, .. }) if own != id => {}
                     Some(Instance { peer, is_killed: false, .. }) => {
-                        group.note(now.at, "output", Some(peer), text)
+                        group.note(now.at, "output", Some(peer), text);
                     }
                     Some(Instance { peer, .. }) => {
                         group.note(now.at, "output", Some(peer), &format!("(from a killed instance) {text}"));

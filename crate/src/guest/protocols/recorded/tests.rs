@@ -6,7 +6,9 @@ use serde_json::{Value, json};
 
 use crate::guest::engine::process::Place;
 use crate::guest::engine::random::Random;
+use crate::scenario::{Json, written};
 
+use super::entries::restore_lengths;
 use super::failure::{FailureKind, Symptom, Topic};
 use super::{Explainer, TestExplanation, TestFailure};
 
@@ -340,6 +342,36 @@ fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
 }
 
 #[test]
+fn heartbeats_that_check_nothing_do_not_hide_a_leader_that_never_backs_up() {
+    let mut tape = Tape::new();
+    tape.wait(20_000);
+    tape.append(0, "104");
+    let heartbeat = json!({"numbers": {"term": 1, "prevlogindex": -1}, "flags": {}});
+    for _ in 0..100 {
+        tape.reject(0, 2, 7);
+        tape.call([0, 2], "AppendEntries", &heartbeat, &json!({"success": true}), |_| {});
+        tape.wait(100);
+    }
+    let explanation = tape.fail("one(104) failed to reach agreement");
+    assert_eq!(reports(&explanation), [("No progress", true, SENDS)]);
+    assert!(explanation.reports[0].report.headline.contains("Peer 2"));
+}
+
+#[test]
+fn a_needless_election_explains_a_command_that_is_not_retried() {
+    let mut tape = Tape::new();
+    tape.wait(20_000);
+    tape.append(0, "104");
+    tape.reject(0, 1, 1);
+    tape.wait(1_500);
+    tape.elect(1, &[2]);
+    tape.wait(500);
+    let explanation = tape.fail("one(104) failed to reach agreement");
+    assert_eq!(reports(&explanation), [("No progress", true, ELECTS)]);
+    assert!(explanation.reports[0].report.headline.starts_with("Peer 1 starts an election"));
+}
+
+#[test]
 fn without_a_connected_majority_nobody_is_accused() {
     let mut tape = Tape::new();
     tape.connect(0, false);
@@ -440,6 +472,13 @@ fn messages_are_read_in_raft_terms() {
     ] {
         assert_eq!(failure(message).topic(), topic, "{message}");
     }
+}
+
+#[test]
+fn a_shortened_list_gets_its_length_back() {
+    let mut body = Json::parse(r#"{"Entries": [1, 2, "… 3 more", 6, 7]}"#).expect("it is JSON");
+    restore_lengths(&mut body);
+    assert_eq!(written(&body), r#"{"Entries":[1,2,"…","…","…",6,7]}"#);
 }
 
 /// Replaces one number, flag or string somewhere in a value.

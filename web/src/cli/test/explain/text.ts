@@ -19,8 +19,8 @@ export function explanationText(explanation: TestExplanation, seed: number, prin
     terminal.paragraph(text, { lead: `${(at / 1000).toFixed(3).padStart(11)} ms  `, leadColour: 'dim' });
 
   const parts = [terminal.paragraphs(summary, INDENTED)];
-  for (const one of reports)
-    parts.push(bugText(labelOf(one), shownReport(one, explanation, seed), [], printing));
+  for (const [nth, one] of reports.entries())
+    parts.push(bugText(labelOf(one, nth), shownReport(one, explanation, seed), [], printing));
   if (serviceCalls) {
     const calls = serviceCalls.calls.map((call) => timed(call.at, callText(call)));
     parts.push(terminal.paragraph(headingOfCalls(serviceCalls), INDENTED) + calls.join(''));

@@ -1,6 +1,6 @@
 /** Pairs the RPCs between members with their replies, and reads what an AppendEntries asks the follower to check. */
 import { CLIENT_BASE, KIND } from '../../protocol';
-import { fieldLike, fieldsOf, verdictOf, type Fields } from '../messages';
+import { fieldLike, fieldsOf, lengthOf, verdictOf, type Fields } from '../messages';
 import type { Message } from '../tape';
 
 export interface Exchange {
@@ -71,7 +71,7 @@ export class Exchanges {
     else if (index === -1) this.#offset ??= 1;
     else if (index === 0 && term <= 0) this.#offset ??= 0;
     const list = fieldLike(fields, /^(log)?entries$|^logs?$/);
-    const entries = Array.isArray(list) ? list.length : 0;
+    const entries = lengthOf(list);
     return this.#offset === undefined
       ? undefined
       : { index: index + this.#offset, term: Math.max(0, term), entries };
