@@ -1,0 +1,59 @@
+/** The recorder, with the real engine and our own lab. Its details have tests in Go. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Workspace } from '../../src/cli/go/workspace';
+import { buildTests } from '../../src/cli/test/engine/build';
+import { analyze } from '../../src/cli/test/explain/analyze';
+import { buildRecorded } from '../../src/cli/test/record';
+import { realCore } from '../unit/real-core';
+import { writeTestedLab } from './tested-lab';
+
+const top = mkdtempSync(join(tmpdir(), 'raft-recorder-'));
+beforeAll(async () => (await realCore())());
+afterAll(() => rmSync(top, { recursive: true }));
+
+test('a recorded run is the same run, and a correct Raft breaks no rule in it', async () => {
+  const folder = writeTestedLab(join(top, '实验 3'));
+  const recording = join(top, 'recording.jsonl');
+  await Workspace.with(async (workspace) => {
+    const plain = await buildTests(folder, workspace);
+    const recorded = await buildRecorded(folder, workspace);
+    if (plain.kind !== 'built' || recorded.kind !== 'built')
+      throw new Error(JSON.stringify([plain, recorded]));
+    expect(Object.keys(recorded.files)).toEqual(['raft/raft.go', 'raft/util.go']);
+
+    for (const name of ['TestPersist3C', 'TestFigure8Unreliable3C', 'TestSnapshot3D']) {
+      const request = { test: name, seed: 1 };
+      const { traceHash, output } = await plain.binary.run(request);
+      expect(traceHash).not.toBe('');
+      const run = await recorded.binary.run({ ...request, recording });
+      expect(run).toMatchObject({ outcome: { kind: 'passed' }, traceHash, output });
+      expect(readFileSync(recording, 'utf8')).toContain('{"applied":{"index":1,"command":"v');
+
+      const { explanation } = await analyze({
+        recording,
+        failure: undefined,
+        files: {},
+        wantsPlayback: false,
+      });
+      expect(explanation.groups).toMatchObject([{ findings: [] }]);
+      expect(explanation.notChecked).toEqual([expect.stringContaining('after the test had killed it')]);
+    }
+  });
+});
+
+test('a package without labrpc is not recorded, and is told why', async () => {
+  const folder = join(top, 'plain');
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'go.mod'), 'module plain\n\ngo 1.24\n');
+  writeFileSync(
+    join(folder, 'a_test.go'),
+    'package plain\n\nimport "testing"\n\nfunc TestA(t *testing.T) {}\n',
+  );
+  expect(await Workspace.with((workspace) => buildRecorded(folder, workspace))).toEqual({
+    kind: 'not recorded',
+    reason: "the tests do not use labrpc, the network of MIT's labs",
+  });
+});
