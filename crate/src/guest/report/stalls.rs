@@ -5,8 +5,7 @@ use crate::guest::engine::process::Place;
 use crate::guest::engine::traffic::Busiest;
 use crate::guest::rules::finding::{Hold, Holder};
 use crate::guest::rules::stalls::requests::{DroppedRequest, Handling, TIME_TO_REDIRECT};
-use crate::guest::rules::stalls::unapplied::LateApply;
-use crate::guest::rules::stalls::{LineOf, Pattern, Rejection, Reset, Stage, StallCause};
+use crate::guest::rules::stalls::{LateApply, LineOf, Pattern, Rejection, Reset, Stage, StallCause};
 use crate::raft::NodeSet;
 
 use super::words::{list, seconds, short};
@@ -205,7 +204,7 @@ pub fn dropped_request(dropped: &DroppedRequest, names: &Names) -> String {
     format!(
         "{} receives a {} of {} from client {} at {}, and neither answers it nor passes it on. \
          By {}, it has been following a leader for {} s, and the client is still waiting.{handling} \
-         The course's clients never retry after silence, so answer every request, if only with redirect or fail.",
+         A client that gets no answer never retries, so answer every request, if only with redirect or fail.",
         names.of(dropped.replica),
         dropped.request.op(),
         short(&dropped.request.key),

@@ -18,8 +18,7 @@ use super::key_value::ServiceBug;
 use super::list::MonitorRule;
 use super::ready_bug::{ReadyBug, Stall};
 use super::stalls::requests::DroppedRequest;
-use super::stalls::unapplied::LateApply;
-use super::stalls::{Diagnosis, StallCause};
+use super::stalls::{Diagnosis, LateApply, StallCause};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {

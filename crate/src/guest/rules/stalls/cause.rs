@@ -163,3 +163,15 @@ pub enum LineOf {
     WaitingApplier,
     Unsent,
 }
+
+/// A committed entry that was applied only after the next command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LateApply {
+    pub replica: NodeId,
+    /// Counted from 1.
+    pub index: usize,
+    pub committed_at: Micros,
+    pub next_command_at: Micros,
+    pub line_of: Option<LineOf>,
+    pub place: Line,
+}

@@ -24,5 +24,5 @@ mod tests;
 pub mod trail;
 pub mod unapplied;
 
-pub use cause::{Diagnosis, LineOf, Pattern, Rejection, Reset, Sample, Stage, StallCause};
+pub use cause::{Diagnosis, LateApply, LineOf, Pattern, Rejection, Reset, Sample, Stage, StallCause};
 pub use messages::Window;

@@ -4,12 +4,11 @@
 //! looks forgotten. The entry has to stay unapplied through seconds of heartbeats, and then be applied after the next
 //! command. The second half shows that we have read the commit index and the log correctly.
 
-use crate::guest::engine::process::Line;
 use crate::guest::observe::sight::Need;
 use crate::guest::rules::monitor::Monitor;
 use crate::raft::{Micros, NodeId};
 
-use super::cause::LineOf;
+use super::cause::{LateApply, LineOf};
 
 /// Correct Rafts hardly ever leave an entry waiting this long, so their runs get no longer.
 const SUSPICIOUS_WAIT: Micros = Micros(300_000);
@@ -19,18 +18,6 @@ const QUIET_TIME: Micros = Micros(3_000_000);
 
 /// No command is held back after this long, so that the cluster has time to recover.
 const LONGEST_HOLD: Micros = Micros(10_000_000);
-
-/// A committed entry that was applied only after the next command.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LateApply {
-    pub replica: NodeId,
-    /// Counted from 1.
-    pub index: usize,
-    pub committed_at: Micros,
-    pub next_command_at: Micros,
-    pub line_of: Option<LineOf>,
-    pub place: Line,
-}
 
 /// The newest entry that a replica has committed, if it has not applied it.
 #[derive(Clone, Copy, PartialEq, Eq)]
