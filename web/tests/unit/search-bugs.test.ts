@@ -213,11 +213,11 @@ test('the same mistake in Get and Put, or two stalls with one cause, are one bug
     );
   };
   const early: Planted = { title: 'Early answer', in: 'KVServer.Get' };
-  expect(await functionsOf(early, { ...early, in: 'KVServer.Put' })).toEqual([
+  expect(await functionsOf(early, { ...early, in: 'KVServer.Put', line: 20 })).toEqual([
     ['KVServer.Get', 'KVServer.Put'],
   ]);
   const stall: Planted = { title: 'No progress', in: 'send', severity: 'visible', stall: 'Rejected' };
-  expect(await functionsOf(stall, { ...stall, in: 'reply' })).toEqual([['reply', 'send']]);
+  expect(await functionsOf(stall, { ...stall, in: 'reply', line: 20 })).toEqual([['reply', 'send']]);
   expect(await functionsOf(stall, { ...stall, in: 'apply', stall: 'NotApplied' })).toHaveLength(2);
 });
 
