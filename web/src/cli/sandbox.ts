@@ -59,7 +59,8 @@ const inProcess: Connect = (hear) => {
   let line = '';
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
     line += chunk;
-    if (line.length > LONGEST_REPLY) hear({ failed: 'it floods: more than 80 MB in one run' });
+    if (line.length > LONGEST_REPLY)
+      hear({ failed: 'it produces too much output: more than 80 MB in one run' });
     else if (chunk.endsWith('\n')) {
       hear(answerIn(line));
       line = '';

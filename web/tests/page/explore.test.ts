@@ -11,7 +11,7 @@ test('every schedule is tried: a fault opens on the stage, and a pass names its 
   const start = () => panel.getByRole('button', { name: 'Try every schedule' }).click();
   await start();
   await she.seesRun('LeaderCompleteness breaks in 8 steps');
-  await expect.poll(() => panel.innerText()).toContain('S1 times out. It stands for election in term 1.');
+  await expect.poll(() => panel.innerText()).toContain('S1 times out. It starts an election in term 1.');
 
   await she.page.getByLabel('Terms').selectOption('1');
   await start();

@@ -80,7 +80,7 @@ test.each([
 test('a lower-case field is named as the cause of a stall, and the fields of time.Time are not', async () => {
   const { found, notes } = await search('lower-case field');
   expect(found!.fault.place).toMatchObject(call);
-  expect(found!.fault.text).toContain('The field Lossy.commit starts with a lower-case letter');
+  expect(found!.fault.text).toContain('The field Lossy.commit starts with a lowercase letter');
   expect(notes.join(' ').match(/lower-case field \w+ of \w+/g)).toEqual(['lower-case field commit of Lossy']);
 });
 

@@ -101,7 +101,7 @@ test('a Raft that only elects is tried as far as it goes, and told so; also by a
   const GOMODCACHE = dirname(spawnSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).stdout.trim());
   write('elects', 2025, ['if rf.role != leader {\n\t\treturn -1', 'if true {\n\t\treturn -1']);
   expect(search('--seeds 3 --variables role=rolle,votedFor=vote -- elects', { GOMODCACHE }).stdout).toMatch(
-    /^Nothing broke in 3 schedules, up to part A\.\n.*only elections were tried.*\n.*no field rolle that can hold role\.\n.*no field vote /,
+    /^Nothing broke in 3 schedules, up to part A\.\n.*only elections were tested.*\n.*no field rolle that can hold role\.\n.*no field vote /,
   );
 });
 

@@ -48,9 +48,9 @@ test('verify tells programs apart that are right, wrong, loop, flood or read a f
     .split('\n')
     .map((line) => JSON.parse(line) as Result);
   expect(results.map(({ verdict, reason }) => [verdict, reason.split(/[:,]/)[0]])).toEqual([
-    ['too-much-work', 'it floods'],
-    ['too-much-work', 'it loops'],
-    ['not-allowed', 'it reaches for what is not its own'],
+    ['too-much-work', 'it produces too much output'],
+    ['too-much-work', 'it loops forever'],
+    ['not-allowed', 'it tries to access something outside its sandbox'],
     ['solved', ''],
     ['unsolved', 'No response'],
   ]);

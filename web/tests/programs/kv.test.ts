@@ -138,7 +138,7 @@ describe.each(['appends', 'versions'] as Design[])('a service with %s', (design)
     test('is shown its start, and not its correct snapshot, if it never reads that snapshot', async () => {
       const { fault } = await firstBug(inVariant(program, 'neverReadsSnapshot'));
       expect(fault).toMatchObject({ layer: 'service', place: { function: 'StartKVServer' } });
-      expect(fault.text).toContain('has not restored its state from the saved snapshot');
+      expect(fault.text).toContain('did not restore its state from the saved snapshot');
     });
 
   if (design === 'appends')

@@ -87,7 +87,7 @@ test('a Raft that backs up by one entry is too slow, until it is fixed', async (
   expect(tooSlow).toMatchObject([
     {
       test: 'TestBackup',
-      cause: expect.stringContaining('one entry for each round trip') as string,
+      cause: expect.stringContaining('one entry per round trip') as string,
       place: { line },
     },
   ]);

@@ -83,7 +83,7 @@ const renamed = ({ main, files }: Program, name: RegExp, to: string): Program =>
 test('"Nothing broke" says what was watched, and which cases were never reached', async () => {
   const all = await searched(complete, { ...PLAN, seeds: 26 });
   expect(all.notes.join('\n')).toMatch(
-    /26 of 26 schedules targeted.*All 13 cases were reached.*Rules watched: a term/s,
+    /26 of 26 schedules targeted.*All 13 cases were reached.*Rules checked: a term/s,
   );
   expect(all.notes.join()).not.toContain('compaction');
   const fixedLeader = await searched(starter('javascript', 'replication'), {
@@ -101,7 +101,7 @@ test('rules are off while a variable is not found or misbehaves, and on once a p
       ({ rule }) => rule === 'CommitOnMajority',
     )?.why;
   expect(await offIn({})).toBe('no variable for commitIndex was found');
-  expect(await offIn({ commitIndex: 'term' })).toContain('term does not follow the entries');
+  expect(await offIn({ commitIndex: 'term' })).toContain('term does not track the acknowledged entries');
   const { found } = await searched(
     program,
     planForCourse({ seeds: 100, variables: { commitIndex: 'mark' } }),

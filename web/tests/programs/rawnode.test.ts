@@ -101,7 +101,7 @@ test('entries that outlive a conflicting snapshot are not called accepted', asyn
 test('a panic and a loop that never ends have their lines', async () => {
   for (const [code, text] of [
     ['panic("no append")', 'panics: no append'],
-    ['for r.id > 0 {}', 'goes round a loop'],
+    ['for r.id > 0 {}', 'loops millions of times'],
   ] as const) {
     const program = await built('tinykv', ['last := m.Index + uint64(len(m.entries))', `$&; ${code}`]);
     const { found } = await searched(program, RAW_NODE.plan({ seeds: 1 }));

@@ -135,7 +135,7 @@ test('a schedule that reaches the limit of work is counted, and is neither a fau
   );
   const { stdout, status } = cli('search --seeds 2 --faults loss -- slow.js');
   expect(stdout).toMatch(
-    /^Not tried: 2 of 2 schedules reached the limit of work.* computes too much.*\n.*\n$/,
+    /^Not tried: 2 of 2 schedules reached the work limit.* uses too much CPU time.*\n.*\n$/,
   );
   expect(status).toBe(2);
   writeStory({ do: 'heal' });

@@ -252,7 +252,7 @@ describe('a Raft of the lab', () => {
   test.each([
     [
       'returns',
-      /took mu in Start at raft.go:\d+, and has returned without unlocking it/,
+      /took mu in Start at raft.go:\d+, and returned without unlocking it/,
       '// returns',
       undefined,
     ],

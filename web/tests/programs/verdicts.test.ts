@@ -44,7 +44,7 @@ test.each([
     /^An acknowledged put is gone: 000. answers get ".{8}…" with "", but 000. acknowledged/,
     undefined,
   ],
-  [answer("'42'"), /^No order explains this answer/, undefined],
+  [answer("'42'"), /^No order of operations explains this answer/, undefined],
   ['', /^Nobody answers the put of .* 40 requests get no answer/, undefined],
   [
     "receive() { this.send({ dst: 'FFFF', leader: this.id, type: 'append', term: 1 }); }",

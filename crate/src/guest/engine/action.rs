@@ -80,7 +80,8 @@ impl Action {
         {
             return Self::read_own(json, names).map_err(|why| BadInput::new("action".into(), why));
         }
-        let refused = |name| BadInput::new("action.do".into(), format!("a program cannot be told to {name}"));
+        let refused =
+            |name| BadInput::new("action.do".into(), format!("programs do not support the action {name}"));
         let cast = Cast { replicas: names.replicas.len() as u8, clients: names.clients.len() as u8 };
         let action = match Scripted::read(&written(json), Micros::ZERO, cast)? {
             Scripted::Base(timed) => timed.action,
@@ -102,7 +103,9 @@ impl Action {
             | Message(..)
             | Tune(_)) => Ok(action.into()),
             action @ (Compact(_) | Transfer(_) | Change(_)) if takes_orders => Ok(action.into()),
-            Request { .. } => Err(BadInput::new("action.op".into(), "programs have only get and put".into())),
+            Request { .. } => {
+                Err(BadInput::new("action.op".into(), "programs support only get and put".into()))
+            }
             other => Err(refused(other.name())),
         }
     }

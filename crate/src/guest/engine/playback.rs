@@ -251,7 +251,7 @@ impl Room {
         }
         self.left -= (bytes + OVERHEAD) as i64;
         if self.left < 0 {
-            let text = format!("The playback is full: later {} are left out. The run goes on.", self.sort);
+            let text = format!("The playback is full: later {} are omitted. The run continues.", self.sort);
             events.push(ProgramEvent::Note { at, kind: "fault", member: None, text, place: None });
         }
         true

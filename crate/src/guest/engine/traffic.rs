@@ -71,7 +71,7 @@ impl fmt::Display for Busiest {
         let name = written(name);
         write!(
             out,
-            "In the busiest second, from {second} s on, {count} of {total} messages have the type {name}."
+            "In the busiest second, starting at {second} s, {count} of {total} messages have the type {name}."
         )
     }
 }

@@ -61,10 +61,14 @@ impl Work {
 impl fmt::Display for Excess {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Outputs(count) => write!(out, "it floods: {count} messages and lines at once"),
-            Self::Bytes(most) => write!(out, "it floods: more than {} MB in one run", most / 1_000_000),
-            Self::Steps(most) => write!(out, "it never rests: more than {most} steps in one run"),
-            Self::Computing => out.write_str("it computes too much in one run"),
+            Self::Outputs(count) => {
+                write!(out, "it produces too much output: {count} messages and lines at once")
+            }
+            Self::Bytes(most) => {
+                write!(out, "it produces too much output: more than {} MB in one run", most / 1_000_000)
+            }
+            Self::Steps(most) => write!(out, "it never goes idle: more than {most} steps in one run"),
+            Self::Computing => out.write_str("it uses too much CPU time in one run"),
         }
     }
 }

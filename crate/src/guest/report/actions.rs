@@ -95,10 +95,10 @@ impl Wording {
                     list(links.iter().map(end).collect::<NodeSet>().iter().map(|id| name(&id)))
                 };
                 let (from, to) = (ends(|link| link.0), ends(|link| link.1));
-                format!("The messages on their way from {from} to {to} are held back.")
+                format!("Messages in flight from {from} to {to} are held back.")
             }
             (Action::Host(id, fault), _) => of_host(name(id), *fault),
-            (Action::Release, _) => "The messages that were held back go on.".into(),
+            (Action::Release, _) => "The held messages are released.".into(),
             (Action::Client(action), _) => key_value::action(action, &self.names),
         }
     }
@@ -131,15 +131,15 @@ impl Wording {
             Do::Crash(id) => format!("{} crashes.", name(id)),
             Do::CrashTorn(id) => format!("{} crashes before its disk has caught up.", name(id)),
             Do::Restart(id) => format!("{} restarts.", name(id)),
-            Do::TimeOut(id) => format!("The election timer of {} fires.", name(id)),
+            Do::TimeOut(id) => format!("{}'s election timer fires.", name(id)),
             Do::Isolate(id) => format!("{} is cut off from the others.", name(id)),
             Do::Partition(groups) => {
                 let group = |group: &Vec<NodeId>| Vec::from_iter(group.iter().map(name)).join(", ");
-                format!("The network splits: {}.", Vec::from_iter(groups.iter().map(group)).join(" | "))
+                format!("The network is partitioned: {}.", Vec::from_iter(groups.iter().map(group)).join(" | "))
             }
             Do::Cut(cut) => format!("Messages {} no longer arrive.", links(cut)),
             Do::Heal(healed) => format!("Messages {} arrive again.", links(healed)),
-            Do::HealAll => "All cuts heal.".into(),
+            Do::HealAll => "The network heals.".into(),
             Do::Request { client, to, op, way } => {
                 let way = way.map(|way| format!(", by {}", way.name().replace('_', " "))).unwrap_or_default();
                 let (what, value) = match op {
@@ -153,12 +153,12 @@ impl Wording {
                 self.request(&client, *to, &what, value.as_deref())
             }
             Do::Compact(id) => format!("{} takes a snapshot.", name(id)),
-            Do::Transfer(id) => format!("The leader is told to hand over to {}.", name(id)),
+            Do::Transfer(id) => format!("The leader is told to transfer leadership to {}.", name(id)),
             Do::Change(change) => format!("The leader is told to {}.", match change {
                 Change::AddVoter(id) => format!("add {} as a voter", name(id)),
                 Change::AddLearner(id) => format!("add {} as a learner", name(id)),
                 Change::Remove(id) => format!("remove {}", name(id)),
-                Change::Replace { old, new } => format!("replace {} by {}", name(old), name(new)),
+                Change::Replace { old, new } => format!("replace {} with {}", name(old), name(new)),
                 Change::Configure { voters, .. } => format!("let only {} vote", list(voters.iter().map(|id| name(&id)))),
             }),
             Do::Tune(_) => {
@@ -167,7 +167,7 @@ impl Wording {
             }
             Do::AlignTimers => "All election timers fire together.".into(),
             Do::SpreadTimers => "The election timers fire in turn.".into(),
-            other => format!("The run does {}.", other.name().replace('_', " ")),
+            other => format!("The run performs the action {}.", other.name().replace('_', " ")),
         }
     }
 }
@@ -177,7 +177,7 @@ fn of_host(name: &str, fault: HostFault) -> String {
         HostFault::Pause => format!("{name} is paused."),
         HostFault::Resume => format!("{name} resumes."),
         HostFault::Clock { rate, jump } => {
-            let rate = rate.map(|rate| format!("runs at {} times the right speed", plain(rate.factor())));
+            let rate = rate.map(|rate| format!("runs at {} times normal speed", plain(rate.factor())));
             let jump = jump.map(|by| {
                 format!(
                     "jumps {} ms {}",
@@ -185,14 +185,14 @@ fn of_host(name: &str, fault: HostFault) -> String {
                     if by < 0 { "back" } else { "ahead" }
                 )
             });
-            format!("The clock of {name} {}.", list(rate.into_iter().chain(jump)))
+            format!("{name}'s clock {}.", list(rate.into_iter().chain(jump)))
         }
-        HostFault::Wipe => format!("The disk of {name} is wiped."),
+        HostFault::Wipe => format!("{name}'s disk is wiped."),
         HostFault::Corrupt { index: Some(index) } => {
-            format!("Entry {index} on the disk of {name} is damaged.")
+            format!("Entry {index} on {name}'s disk is corrupted.")
         }
-        HostFault::Corrupt { index: None } => format!("The last entry on the disk of {name} is damaged."),
-        HostFault::Backup => format!("The disk of {name} is backed up."),
+        HostFault::Corrupt { index: None } => format!("The last entry on {name}'s disk is corrupted."),
+        HostFault::Backup => format!("{name}'s disk is backed up."),
         HostFault::Restore => format!("{name} restarts from an older copy of its disk."),
     }
 }
@@ -225,9 +225,9 @@ fn setting(key: &str, value: &Json) -> String {
         "duplication" => format!("{share} arrive twice"),
         "latency_ms" => format!("messages take {text} ms"),
         "sync_ms" => format!("disk writes take {text} ms"),
-        "sync_ms_of" => list(
-            pairs(Some(value)).iter().map(|(id, ms)| format!("the disk of {id} takes {} ms", written(ms))),
-        ),
+        "sync_ms_of" => {
+            list(pairs(Some(value)).iter().map(|(id, ms)| format!("{id}'s disk takes {} ms", written(ms))))
+        }
         "rate" => format!("clients send {} requests a second", (100.0 * number).round() / 100.0),
         "retry_ms" => format!("clients retry after {text} ms"),
         _ => format!("the setting {key} becomes {text}"),

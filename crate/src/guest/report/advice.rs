@@ -12,7 +12,7 @@ pub fn of(finding: &Finding) -> Option<&'static str> {
 const fn of_cause(explanation: Explanation) -> Option<&'static str> {
     Some(match explanation {
         Explanation::VoteCleared =>
-            "Clear the vote only when the term rises. Stepping down within a term, or restarting, must keep it (§5.2).",
+            "Clear the vote only when the term increases. Stepping down within a term, or restarting, must keep it (§5.2).",
         Explanation::SentWithoutWinning => ONLY_THE_LEADER_SENDS,
         Explanation::WrongLastTerm =>
             "When a snapshot has replaced the whole log, the last log term is the term of the snapshot's last entry (§7).",
@@ -34,9 +34,9 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
     })
 }
 
-const ONLY_THE_LEADER_SENDS: &str = "Only the leader of a term sends entries in that term. Check that you still lead at the moment when you read the term for the message, including for a retry, and under the same lock if you use locks (§5.2).";
+const ONLY_THE_LEADER_SENDS: &str = "Only the leader of a term sends entries in that term. Check that you are still the leader when you read the term for the message, including for a retry, and under the same lock if you use locks (§5.2).";
 const ACKNOWLEDGE_ONLY_HELD: &str = "Reply with success only once your log holds every entry of the message, since the leader counts the reply as a copy (§5.3).";
-const COMMIT_ONLY_WHAT_MATCHES: &str = "A follower commits no further than the last entry that this very message has shown to match the leader's log (Figure 2).";
+const COMMIT_ONLY_WHAT_MATCHES: &str = "A follower commits no further than the last entry that the current message has shown to match the leader's log (Figure 2).";
 pub const CHECK_AND_REPLACE: &str = "Accept entries only if your entry at prevLogIndex has the term prevLogTerm, and replace every entry that conflicts with a new one (§5.3).";
 
 #[rustfmt::skip]
@@ -47,16 +47,16 @@ const fn of_kind(kind: &Kind) -> Option<&'static str> {
         Kind::TermNotAdopted { .. } | Kind::VoteWithoutTerm { .. } | Kind::NoStepDown { .. } =>
             "On any request or reply with a higher term, first adopt that term and become a follower (§5.1).",
         Kind::SecondVote { .. } =>
-            "Vote for one candidate in a term: note each vote, also your own, and clear it only when the term rises (§5.2).",
+            "Vote for one candidate per term: record every vote, including your own, and clear it only when the term increases (§5.2).",
         Kind::VoteForOlderLog { .. } =>
             "Vote only for a log that is at least as up to date as your own: the later last term wins, and the length only decides between equal last terms. If the voter does that, check what the candidate tells it about its log (§5.4.1).",
         Kind::NoMajority { .. } =>
-            "Lead only with the votes of more than half of all replicas, each granted for your current term and counted once (§5.2).",
+            "Become leader only with votes from more than half of all replicas, each granted for your current term and counted once (§5.2).",
         Kind::StaysLeader { .. } =>
-            "Stop being leader whenever your term rises, for example because a request or a reply has a higher term. Only a new election makes you leader again (§5.1).",
+            "Stop being leader whenever your term increases, for example because a request or a reply has a higher term. Only a new election makes you leader again (§5.1).",
         Kind::SendsWithoutWinning { .. } => ONLY_THE_LEADER_SENDS,
         Kind::RemovedWithoutConflict { .. } =>
-            "Remove entries only from the first one whose term differs from that of the leader's entry with the same index, since a message may be older than your log (§5.3).",
+            "Remove entries only from the first one whose term differs from the leader's at the same index, since a message may be older than your log (§5.3).",
         Kind::AcceptedAfterConflict { .. } => CHECK_AND_REPLACE,
         Kind::KeptAfterConflict { .. } =>
             "Keep the entries after a snapshot only if your own entry at its last index has the snapshot's last term. Otherwise discard your whole log (Figure 13).",
@@ -73,9 +73,9 @@ const fn of_kind(kind: &Kind) -> Option<&'static str> {
         Kind::EarlyAnswer { .. } =>
             "Answer a put only after its entry is committed (§5.3).",
         Kind::StaleRead(_) =>
-            "Answer a get only once you have applied all committed entries and a majority has confirmed, after the get arrived, that you still lead (§8).",
+            "Answer a get only once you have applied all committed entries and a majority has confirmed, after the get arrived, that you are still the leader (§8).",
         Kind::TermForgotten { .. } | Kind::VoteForgotten { .. } | Kind::LogForgotten { .. } =>
-            "Save term, vote and log after every change and before the next message leaves, and load all three at a restart (Figure 2).",
+            "Save term, vote and log after every change and before you send the next message, and load all three on restart (Figure 2).",
         _ => return None,
     })
 }

@@ -183,7 +183,7 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
     match explanation {
         Explanation::VoteCleared => "its vote was cleared, although its term stayed the same".into(),
         Explanation::SentWithoutWinning => "a replica that had not won the message's term sent it entries".into(),
-        Explanation::WrongLastTerm => "the log slot that stands for its snapshot got a wrong term".into(),
+        Explanation::WrongLastTerm => "the log slot that represents its snapshot got the wrong term".into(),
         Explanation::SentSnapshot => "it sent a snapshot".into(),
         Explanation::TookLock => "this goroutine took the lock".into(),
         Explanation::Replied => "the handler filled in its reply".into(),
@@ -199,7 +199,7 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         Explanation::CommitPastLog { commit } =>
             format!("its commitIndex was set to {commit}, past the end of its log"),
         Explanation::ResetAtStart { variable, loaded_in } =>
-            format!("the restart loaded the saved state in line {loaded_in}, and then reset {}", variable.name()),
+            format!("the restart loaded the saved state on line {loaded_in}, and then reset {}", variable.name()),
         Explanation::SnapshotNotSaved { replica, index, on_disk } => {
             let kept = if on_disk == 0 { "still had no snapshot".into() } else { format!("kept the one with index {on_disk}") };
             format!("{} received the snapshot with index {index}, but its disk {kept}", names.of(replica))
@@ -219,29 +219,29 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
     let answers = |key, read| format!("{who} answers get {} with {}", short(key), short(read));
     match kind {
         Kind::TermFalls { from, to } =>
-            (Title::TermFalls, format!("{who} goes back from term {from} to term {to}. A term only ever rises (§5.1).")),
+            (Title::TermFalls, format!("{who} goes back from term {from} to term {to}. A term must never decrease (§5.1).")),
         Kind::TermNotAdopted { leader, term, own } =>
-            (Title::TermNotAdopted, format!("{who} accepts a message that {} sent as the leader of term {term}, but stays in term {own}. A replica first adopts a higher term and becomes a follower (§5.1).", names.of(*leader))),
+            (Title::TermNotAdopted, format!("{who} accepts a message that {} sent as the leader of term {term}, but stays in term {own}. A replica must first adopt the higher term and become a follower (§5.1).", names.of(*leader))),
         Kind::VoteWithoutTerm { candidate, term, own } =>
-            (Title::TermNotAdopted, format!("{who} votes for {} in term {term}, but stays in term {own}. It will still obey the leader of an older term. A replica adopts a higher term before it votes (§5.1).", names.of(*candidate))),
+            (Title::TermNotAdopted, format!("{who} votes for {} in term {term}, but stays in term {own}. It will still obey the leader of an older term. A replica must adopt a higher term before it votes (§5.1).", names.of(*candidate))),
         Kind::NoStepDown { leader, term } =>
-            (Title::NoStepDown, format!("{who} has accepted a message from {}, the leader of term {term}, but still has the role of leader. A replica that adopts a higher term becomes a follower (§5.1).", names.of(*leader))),
+            (Title::NoStepDown, format!("{who} has accepted a message from {}, the leader of term {term}, but is still a leader itself. A replica that adopts a higher term must become a follower (§5.1).", names.of(*leader))),
         Kind::FalseAcknowledgement { leader, entry } =>
             (Title::FalseAcknowledgement, format!("{who} tells {} that it has accepted entry {entry}, which is not in its log. The leader counts that reply as a copy (§5.3).", names.of(*leader))),
         Kind::AppliedWithoutMajority { index, holders } =>
             (Title::AppliedWithoutMajority, format!("{who} sends index {index} on applyCh, which only {}. Only committed entries are applied, and a commit needs a majority (§5.3).", hold(holders))),
         Kind::SecondVote { term, first, second } => {
             let first = Some(names.of(*first)).filter(|first| *first != who).unwrap_or("itself");
-            (Title::TwoVotes, format!("{who} votes for {} in term {term}, in which it has also voted for {first}. A replica has one vote in each term (§5.2).", names.of(*second)))
+            (Title::TwoVotes, format!("{who} votes for {} in term {term}, but already voted for {first}. A replica can vote only once per term (§5.2).", names.of(*second)))
         }
         Kind::VoteForOlderLog { candidate, theirs, own } =>
-            (Title::VoteForOlderLog, format!("{who} votes for {}, whose log {}, while its own {}. A vote needs a log that is at least as up to date: by the last term, then by length (§5.4.1).", names.of(*candidate), end(theirs), end(own))),
+            (Title::VoteForOlderLog, format!("{who} votes for {}, whose log {}, while its own {}. The candidate's log must be at least as up to date: compare the last terms, then the lengths (§5.4.1).", names.of(*candidate), end(theirs), end(own))),
         Kind::NoMajority { term, votes } =>
-            (Title::NoMajority, format!("{who} leads term {term} with the votes of {votes} of {all} replicas in that term. A leader needs a majority of its own term's votes (§5.2).")),
+            (Title::NoMajority, format!("{who} leads term {term} with votes from {votes} of {all} replicas in that term. A leader needs a majority of the votes in its own term (§5.2).")),
         Kind::StaysLeader { from, term } =>
-            (Title::NoMajority, format!("{who} stays leader when its term rises from {from} to {term}, which it has not won. A leader that sees a higher term steps down (§5.1).")),
+            (Title::NoMajority, format!("{who} stays leader when its term increases from {from} to {term}, which it has not won. A leader that sees a higher term must step down (§5.1).")),
         Kind::RemovedWithoutConflict { entry } =>
-            (Title::EntryRemoved, format!("{who} removes entry {entry}, which it has acknowledged and which conflicts with no entry of the leader. Only a conflict removes entries (§5.3).")),
+            (Title::EntryRemoved, format!("{who} removes entry {entry}, which it has acknowledged and which does not conflict with the leader's log. Entries may be removed only on a conflict (§5.3).")),
         Kind::AcceptedAfterConflict { entry, conflict } =>
             (Title::ConflictAccepted, format!("{who} accepts entry {entry}, although its entry {conflict} differs from the leader's. A follower accepts entries only after one that matches in index and term (§5.3).")),
         Kind::Misplaced { entry, at } =>
@@ -251,19 +251,19 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::CommitWithoutMajority { entry, holders } =>
             (Title::CommitWithoutMajority, format!("{who} commits entry {entry}, which only {}. A commit needs a majority (§5.3).", hold(holders))),
         Kind::CommitOfOldTerm { entry, term, own, holders } =>
-            (Title::CommitOfOldTerm, format!("{who} leads term {own} and commits entry {entry} of term {term}, because {} it. A leader commits by counting only entries of its own term (§5.4.2).", hold(holders))),
+            (Title::CommitOfOldTerm, format!("{who} leads term {own} and commits entry {entry} of term {term}, because {} it. A leader may count replicas only to commit entries from its own term (§5.4.2).", hold(holders))),
         Kind::CommitPastMatch { entry, leader } =>
             (Title::CommitPastMatch, format!("{who} commits its entry {entry}, which its leader {} does not hold. A follower commits only up to the last entry that it knows to match (§5.3).", names.of(*leader))),
         Kind::EarlyAnswer { key, value, holders } =>
-            (Title::EarlyAnswer, format!("{who} answers ok to put {} = {}, which only {}. A put is acknowledged after its commit (§5.3).", short(key), short(value), hold(holders))),
+            (Title::EarlyAnswer, format!("{who} answers ok to put {} = {}, which only {}. A put may be acknowledged only after it is committed (§5.3).", short(key), short(value), hold(holders))),
         Kind::StaleRead(MissedPut { key, read, value, by, acknowledged }) =>
             (Title::StaleRead, format!("{who} answers get {} with {}, although {} acknowledged a put of {} at {}, before the get was sent. A get must see every acknowledged put (§8).", short(key), short(read), names.of(*by), short(value), seconds(*acknowledged))),
         Kind::TermForgotten { term, now } =>
-            (Title::TermForgotten, format!("{who} has restarted in term {now}, although it had sent messages in term {term}. {PERSIST}")),
+            (Title::TermForgotten, format!("{who} restarted in term {now}, although it had sent messages in term {term}. {PERSIST}")),
         Kind::VoteForgotten { term, candidate } =>
-            (Title::VoteForgotten, format!("{who} has restarted without the vote that it gave to {} in term {term}. {PERSIST}", names.of(*candidate))),
+            (Title::VoteForgotten, format!("{who} restarted without the vote that it gave to {} in term {term}. {PERSIST}", names.of(*candidate))),
         Kind::LogForgotten { entry } =>
-            (Title::LogForgotten, format!("{who} has restarted without entry {entry}, which it had acknowledged. {PERSIST}")),
+            (Title::LogForgotten, format!("{who} restarted without entry {entry}, which it had acknowledged. {PERSIST}")),
         Kind::TwoLeaders { other, term, message: None } =>
             (Title::TwoLeaders, format!("{} and {who} both lead term {term} (§5.2).", names.of(*other))),
         Kind::CommittedLost { entry, term } =>
@@ -275,36 +275,36 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::SendsWithoutWinning { method, term } =>
             (Title::NoMajority, format!("{who} sends {method} in term {term}, which it has not won. Only the leader of a term may send that (§5.2).")),
         Kind::ApplyOutOfOrder { index, last } =>
-            (Title::ApplyOutOfOrder, format!("{who} sends index {index} on applyCh, but its service is at index {last} and needs {}. Commands come out in order, once each.", last.saturating_add(1))),
+            (Title::ApplyOutOfOrder, format!("{who} sends index {index} on applyCh, but its service is at index {last} and needs {}. Commands must be applied in order, exactly once.", last.saturating_add(1))),
         Kind::ApplyDiffers { index, command, other, theirs } =>
             (Title::ApplyDiffers, format!("{who} applies {} at index {index}, where {} has applied {} (§5.4.3).", short(command), names.of(*other), short(theirs))),
         Kind::SnapshotLost { index } =>
-            (Title::SnapshotLost, format!("{who} saves its state without its snapshot of index {index}. Every Save replaces both, so a restart loses those commands (§7).")),
+            (Title::SnapshotLost, format!("{who} saves its state without its snapshot with index {index}. Every Save replaces both, so a restart loses those commands (§7).")),
         Kind::KeptAfterConflict { index } =>
             (Title::ConflictAccepted, format!("{who} installs a snapshot with index {index} and keeps its later entries, although its own entry {index} had a different term. A conflicting snapshot replaces the whole log (Figure 13).")),
         Kind::WrongSnapshot { index, holds } => {
             let what = match holds {
                 0 => "are empty".into(),
-                1.. => format!("are those of index {holds}"),
-                _ => "are not the service's".into(),
+                1.. => format!("belong to index {holds}"),
+                _ => "did not come from the service".into(),
             };
             (Title::WrongSnapshot, format!("{who} sends a snapshot with index {index} on applyCh, but its bytes {what} (§7)."))
         }
         Kind::BusyLoop =>
             (Title::BusyLoop, format!("{who} loops without ever waiting. A loop that polls needs a sleep, a channel or a condition variable.")),
         Kind::Deadlock { holds, .. } =>
-            (Title::Deadlock, format!("{who} is deadlocked: GetState never returns, although the network is whole.{}", who_holds("GetState", holds))),
+            (Title::Deadlock, format!("{who} is deadlocked: GetState never returns, although the network has healed.{}", who_holds("GetState", holds))),
         Kind::ServiceDeadlock { holds, .. } =>
-            (Title::Deadlock, format!("{who} is deadlocked: its service does not go on, although the network is whole.{}", who_holds("A goroutine", holds))),
+            (Title::Deadlock, format!("{who} is deadlocked: its service makes no progress, although the network has healed.{}", who_holds("A goroutine", holds))),
         Kind::Service(bug) => key_value::told(bug, who, names),
         Kind::NoProgress { faults_end, terms, leaders, applied, why } => {
             let leaders = Vec::from_iter(leaders.iter().map(|&id| names.of(id))).join(" and ");
             let leaders = if leaders.is_empty() { "nobody" } else { &leaders };
             let (what, indexes) = applied.as_ref().map_or_else(
                 || ("they do not agree on one leader", String::new()),
-                |applied| ("no new command is applied by all", format!(" They have applied up to {}.", list(applied))),
+                |applied| ("no new command is applied by all of them", format!(" They have applied up to {}.", list(applied))),
             );
-            (Title::NoProgress, format!("All peers have been up and connected since {}, but {what}. GetState gives the terms {}, and {leaders} as leader.{indexes}{}", seconds(*faults_end), list(terms), why_stalled(why.as_ref(), names, Delivery::ApplyCh)))
+            (Title::NoProgress, format!("All peers have been up and connected since {}, but {what}. GetState reports terms {}, and {leaders} as leader.{indexes}{}", seconds(*faults_end), list(terms), why_stalled(why.as_ref(), names, Delivery::ApplyCh)))
         }
         Kind::Failed { text, cause } => (Title::Error, format!("{who} {text}.{}", cause.map_or("", advice))),
         Kind::Stuck { text } => (Title::Error, format!("{who} {text}.")),
@@ -313,14 +313,14 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::TwoLeaders { other, term, message: Some(message) } =>
             (Title::TwoLeaders, format!("Two leaders in one term: {} and {who} both send {message} in term {term} (§5.2).", names.of(*other))),
         Kind::NeverPut { key, read } =>
-            (Title::WrongAnswer, format!("No order explains this answer: {}, which nobody has put.", answers(key, read))),
+            (Title::WrongAnswer, format!("No order of operations explains this answer: {}, which no client ever wrote.", answers(key, read))),
         Kind::LostPut(MissedPut { key, read, by, value, acknowledged }) =>
             (Title::LostPut, format!("An acknowledged put is gone: {}, but {} acknowledged {} at {}.", answers(key, read), names.of(*by), short(value), seconds(*acknowledged))),
         Kind::OverlappingPut { key, read } =>
-            (Title::OverlappingPut, format!("{} while a put of that key overlaps. Raft allows that, but the course expects the value that it saw acknowledged last.", answers(key, read))),
+            (Title::OverlappingPut, format!("{} during a concurrent put to that key. Raft allows that, but the course expects the value that it saw acknowledged last.", answers(key, read))),
         Kind::NotLinearizable { request, read } => {
             let result = if request.value.is_some() { "ok" } else { read };
-            (Title::Linearizability, format!("No order explains this answer: {who} answers {} {} with {}.", request.op(), short(&request.key), short(result)))
+            (Title::Linearizability, format!("No order of operations explains this answer: {who} answers {} {} with {}.", request.op(), short(&request.key), short(result)))
         }
         Kind::Storm(busiest) => (Title::Storm, format!("The replicas have sent {STORM} messages. {busiest}{}", about_storm(busiest))),
         Kind::LateApply(late) => (Title::LateApply, late_apply(late, names)),
@@ -333,12 +333,12 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
             (name, format!("{who} {text}."))
         }
         Kind::Unanswered { request, client, tries, in_all } => {
-            let how = if *tries > 10 { format!("{tries} times: it only hears redirect or fail") } else { format!("to {who}") };
+            let how = if *tries > 10 { format!("{tries} times: it only gets redirect or fail") } else { format!("to {who}") };
             let others = if *in_all > 1 { format!(" In all, {in_all} requests get no answer.") } else { String::new() };
             (Title::NoAnswer, format!("Nobody answers the {} of {} that client {} sends {how}.{others}", request.op(), short(&request.key), names.of(*client)))
         }
-        Kind::TestFailed(reason) => (Title::TestFailed, format!("The course fails it: {reason}.")),
-        Kind::TooSlow { limit, cause } => (Title::TooSlow, format!("This run is over a test's limit of {limit}. {cause}")),
+        Kind::TestFailed(reason) => (Title::TestFailed, format!("The course's grader fails this run: {reason}.")),
+        Kind::TooSlow { limit, cause } => (Title::TooSlow, format!("This run exceeds a test's limit of {limit}. {cause}")),
         Kind::StormInTest => (Title::Storm, "The replicas send a storm of messages.".into()),
     }
 }

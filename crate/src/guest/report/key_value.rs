@@ -49,17 +49,14 @@ pub fn action(action: &ClientAction, names: &Names) -> String {
         }
         ClientAction::Reach { client, replicas } => {
             let reached = match replicas.len() {
-                0 => "no server. What is on its way is lost".into(),
+                0 => "no server. Messages in flight are lost".into(),
                 count if count == names.replicas.len() => "all servers again".into(),
                 _ => format!("only {}", servers(replicas, names)),
             };
-            format!("{} reaches {reached}.", names.of(*client))
+            format!("{} can reach {reached}.", names.of(*client))
         }
         ClientAction::HoldRequest(client) => {
-            format!(
-                "The request of {} that is on its way is held back, and its Call fails.",
-                names.of(*client)
-            )
+            format!("{}'s in-flight request is held back, and its Call fails.", names.of(*client))
         }
     }
 }
@@ -72,7 +69,7 @@ pub fn told(bug: &ServiceBug, who: &str, names: &Names) -> (Title, String) {
     let (title, what, rule) = parts(&bug.wrong, who, names);
     let unexplained = bug.unexplained.as_ref().map(|(op, result)| {
         format!(
-            "No order of the operations explains that {} of {} returns {result}.",
+            "No order of operations explains why {} by {} returns {result}.",
             call(op),
             names.of(op.clerk)
         )
@@ -85,51 +82,51 @@ pub fn told(bug: &ServiceBug, who: &str, names: &Names) -> (Title, String) {
 /// The title, what has happened, and what the rule asks for.
 #[rustfmt::skip]
 fn parts(wrong: &Wrong, who: &str, names: &Names) -> (Title, String, &'static str) {
-    let of = |op: &ClerkOp| format!("{} of {}", call(op), names.of(op.clerk));
+    let of = |op: &ClerkOp| format!("{} by {}", call(op), names.of(op.clerk));
     match wrong {
         Wrong::Twice { write, indexes } => {
             let places = match &indexes[..] {
                 [only] => format!("only at index {only}"),
-                _ => format!("at the indexes {}", list(indexes.iter().map(i64::to_string))),
+                _ => format!("at indexes {}", list(indexes.iter().map(i64::to_string))),
             };
-            (Title::WriteTwice, format!("{who} lets {} take effect twice. It is in the log {places}.", of(write)),
-                "Every server must recognize a repeated request when it applies it, also after a restart or a snapshot (§8).")
+            (Title::WriteTwice, format!("{who} applies {} twice. It is in the log {places}.", of(write)),
+                "Every server must recognize a duplicate request when it applies it, even after a restart or a snapshot (§8).")
         }
         Wrong::RetryIsNew { write, first, later } =>
-            (Title::RetryIsNew, format!("{who} retries {} as a new request, so it takes effect twice. One try has {first}, and a later one has {later}.", call(write)),
-                "All tries of an operation must have the same ids (§8)."),
+            (Title::RetryIsNew, format!("{who} retries {} as a new request, so it takes effect twice. One attempt has {first}, and a later one has {later}.", call(write)),
+                "Every retry of an operation must use the same IDs (§8)."),
         Wrong::Lost { write, index: Some(index) } =>
-            (Title::WriteLost, format!("{} is lost, although applyCh has delivered it at index {index}.", of(write)),
+            (Title::WriteLost, format!("{} is lost, although applyCh delivered it at index {index}.", of(write)),
                 "Each new write must reach the store, and stay there across snapshots."),
         Wrong::Lost { write, index: None } =>
-            (Title::WriteLost, format!("{} is answered as done, but no command on applyCh has made it take effect.", of(write)),
-                "A server answers a write after it has applied it."),
+            (Title::WriteLost, format!("{} is reported as successful, but no command on applyCh made it take effect.", of(write)),
+                "A server must apply a write before it replies."),
         Wrong::OtherCommand { op, index, other } =>
             (Title::OtherCommand, format!("{who} answers {} as if it had been applied at index {index}, but that index holds {}.", of(op), cut(other)),
-                "The index from Start is no promise: a handler must check that its own command was applied there."),
+                "The index from Start is not a guarantee: a handler must check that its own command was applied there."),
         Wrong::EarlyReply { op, index, waited, reply, is_line_of_select } => {
             let line = if *is_line_of_select { " The marked line is the case that the handler took in its last select." } else { "" };
-            (Title::EarlyReply, format!("{who} replies to {} after {} ms, before applyCh has delivered its index {index}, and the clerk takes the reply {} for a success.{line}", of(op), waited.0 / 1_000, cut(reply)),
+            (Title::EarlyReply, format!("{who} replies to {} after {} ms, before applyCh has delivered its index {index}, and the clerk treats the reply {} as a success.{line}", of(op), waited.0 / 1_000, cut(reply)),
                 "Report success only after the command has been applied. On any other path, such as a timeout, the reply must make the clerk retry.")
         }
         Wrong::Stale { get, missed, was_started } => {
             let how = if *was_started { "" } else { " The server never called Start for it." };
-            (Title::StaleGet, format!("{who} answers {} without {}, which was complete before that Get began.{how}", of(get), of(missed)),
-                "A Get must read the store after all earlier commands, such as at its own place in the log (§8).")
+            (Title::StaleGet, format!("{who} answers {} without {}, which completed before that Get began.{how}", of(get), of(missed)),
+                "A Get must read the store after all earlier commands, for example at its own position in the log (§8).")
         }
         Wrong::MaybeDue { write, index, tries } =>
-            (Title::MaybeDue, format!("{who} returns ErrVersion for {} after {tries} tries, but one of them has taken effect at index {index}.", call(write)),
-                "After any earlier try, also one that got ErrWrongLeader, the clerk must return ErrMaybe."),
+            (Title::MaybeDue, format!("{who} returns ErrVersion for {} after {tries} attempts, but one of them took effect at index {index}.", call(write)),
+                "After any earlier attempt, even one that got ErrWrongLeader, the clerk must return ErrMaybe."),
         Wrong::NotFromReply { op, reply } => {
             let last = reply.as_ref().map_or_else(|| "It received no reply.".into(), |reply| format!("Its last reply was {}.", cut(reply)));
-            (Title::NotFromReply, format!("{who} returns from {} with a result that no server has given. {last}", call(op)),
-                "A clerk retries until a server has answered, with a new reply struct for each try.")
+            (Title::NotFromReply, format!("{who} returns from {} with a result that no server sent. {last}", call(op)),
+                "A clerk must retry until a server answers, with a new reply struct for each attempt.")
         }
         Wrong::Unexplained { expected } =>
-            (Title::Linearizability, format!("{who} gives a wrong answer. By the commands on applyCh, the key holds {expected}."), ""),
+            (Title::Linearizability, format!("{who} gives a wrong answer. According to the commands on applyCh, the key holds {expected}."), ""),
         Wrong::NotTrimmed { bytes, max, last, snapshot } => {
             let called = snapshot.map_or_else(|| "Its service never called Snapshot".into(), |index| format!("Its service last called Snapshot at index {index}"));
-            (Title::NotTrimmed, format!("{who} keeps {bytes} bytes of Raft's state at index {last}, with a maxraftstate of {max}. {called}."),
+            (Title::NotTrimmed, format!("{who} keeps {bytes} bytes of Raft state at index {last}, with a maxraftstate of {max}. {called}."),
                 "The lab's tests allow eight times maxraftstate, on every server.")
         }
         Wrong::NeverAnswers { op, since, index, fate } => {
@@ -138,20 +135,20 @@ fn parts(wrong: &Wrong, who: &str, names: &Names) -> (Title, String, &'static st
             (Title::NeverAnswers, format!("{who} never answers {}: its handler has been waiting since {}.{index}", of(op), seconds(*since)), rule)
         }
         Wrong::StopsReading { last, state } => {
-            let state = state.as_ref().map(|state| format!(" The goroutine that reads it waits in {state}.")).unwrap_or_default();
+            let state = state.as_ref().map(|state| format!(" The goroutine that reads it is blocked in {state}.")).unwrap_or_default();
             (Title::Deadlock, format!("{who} is deadlocked: its service has not read applyCh since index {last}, and Raft has more to deliver.{state}"),
-                "The reader of applyCh must never wait for a handler that may have returned.")
+                "The goroutine that reads applyCh must never wait for a handler that may have returned.")
         }
         Wrong::NeverFindsLeader { op, leader, since, asked } => {
             let asked = if asked.is_empty() { "It sends nothing".into() } else { format!("It only asks {}", servers(asked, names)) };
-            (Title::NeverFindsLeader, format!("{who} never finds the leader for {}. {asked}, although {} has been leading since {}.", call(op), names.of(*leader), seconds(*since)),
+            (Title::NeverFindsLeader, format!("{who} never finds the leader for {}. {asked}, although {} has been the leader since {}.", call(op), names.of(*leader), seconds(*since)),
                 "After a failed Call or ErrWrongLeader, a clerk must try another server.")
         }
         Wrong::NeverServed { op, tries, reply } =>
             (Title::NeverServed, format!("{} never completes, although all servers are connected and Raft has a leader. That leader replied to {tries} attempts, most recently with {}.", of(op), cut(reply)), ""),
         Wrong::OldSnapshot { index, last } =>
-            (Title::ApplyOutOfOrder, format!("{who} sends a snapshot of index {index} on applyCh, after it has sent index {last}."),
-                "A snapshot must not take the service back."),
+            (Title::ApplyOutOfOrder, format!("{who} sends a snapshot with index {index} on applyCh, after it has sent index {last}."),
+                "A snapshot must not roll the service back."),
     }
 }
 
@@ -182,16 +179,16 @@ const fn fate_of_index(fate: Option<Fate>) -> (&'static str, &'static str) {
 fn hint(hint: &Hint, names: &Names) -> String {
     match hint {
         Hint::EqualIds { other, ids } =>
-            format!("It was sent with the same ids as {} of {}: {ids}.", call(other), names.of(other.clerk)),
+            format!("It was sent with the same IDs as {} by {}: {ids}.", call(other), names.of(other.clerk)),
         Hint::EqualField(field) => format!("Both commands have {field}."),
-        Hint::Forgotten { server, field } => format!("{} has restored a snapshot without its field {field}.", names.of(*server)),
+        Hint::Forgotten { server, field } => format!("{} restored a snapshot without its field {field}.", names.of(*server)),
         Hint::NotRestored { server, is_saved: true } =>
-            format!("After its restart, {} has not restored its state from the saved snapshot, which holds the store.", names.of(*server)),
+            format!("After its restart, {} did not restore its state from the saved snapshot, which holds the store.", names.of(*server)),
         Hint::NotRestored { server, is_saved: false } =>
-            format!("{} has not restored its state from a snapshot on applyCh, which holds the store.", names.of(*server)),
+            format!("{} did not restore its state from a snapshot on applyCh, which holds the store.", names.of(*server)),
         Hint::StoresDiffer { index, one, other } =>
             format!("After index {index}, {} stores {} and {} stores {}.", names.of(one.0), quoted(&one.1), names.of(other.0), quoted(&other.1)),
         Hint::AfterRaft(server) =>
-            format!("Before that, applyCh of {} has delivered something wrong, so the bug is in Raft.", names.of(*server)),
+            format!("Before that, {}'s applyCh delivered something wrong, so the bug is in Raft.", names.of(*server)),
     }
 }

@@ -34,8 +34,8 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
     let what = match &cause.pattern {
         Pattern::Unsent { field } => {
             return format!(
-                " The field {} starts with a lower-case letter, so RPCs do not carry it, and the receiver always reads zero. \
-                 Fix that first: capitalize the field.{about_line}",
+                " The field {} starts with a lowercase letter, so RPCs do not carry it, and the receiver \
+                 always reads zero. Fix that first: capitalize the field.{about_line}",
                 name(field)
             );
         }
@@ -116,7 +116,7 @@ fn stuck(leader: &str, peer: &str, stage: Stage, delivery: Delivery) -> String {
         Stage::NotCommitted => format!("{holds} does not raise its commit index that far."),
         Stage::NotApplied => format!("{holds} {does_not_deliver}, although its commit index has reached it."),
         Stage::CommitsWithoutApplying => {
-            format!("{holds} {does_not_deliver}, although the commit index in its messages rises.")
+            format!("{holds} {does_not_deliver}, although the commit index in its messages increases.")
         }
         Stage::NotCommittedOrApplied => format!("{holds} {does_not_deliver}."),
     }
@@ -160,7 +160,7 @@ fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
         LineOf::Unsent => return " The marked line sent a message that lost this value.".into(),
         LineOf::VoteRequest => "last asked for votes",
         LineOf::DeniedVote => "denies those votes, which must not reset the election timer (Figure 2)",
-        LineOf::WaitingTimer => "is where the goroutine waits that seems to start elections",
+        LineOf::WaitingTimer => "is where the goroutine that seems to start elections is waiting",
         LineOf::Timer if delivery == Delivery::Ready => "is the first assignment when a follower ticks",
         LineOf::Timer => "last set what seems to be the election timer",
         LineOf::Call => "last sent entries, a heartbeat or a snapshot",
@@ -172,7 +172,7 @@ fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
         LineOf::Commit => "last raised the commit index in that role",
         LineOf::Apply if delivery == Delivery::Ready => "last moved the applied index",
         LineOf::Apply => "last sent a command on applyCh",
-        LineOf::WaitingApplier => "is where the goroutine waits that seems to send on applyCh",
+        LineOf::WaitingApplier => "is where the goroutine that seems to send on applyCh is waiting",
     };
     format!(" The marked line {what}. Start looking there, but the line itself may be correct.")
 }
@@ -235,7 +235,7 @@ pub fn who_holds(waiter: &str, holds: &[Hold]) -> String {
     let told = |Hold { lock, is_read, taken_at, holder }: &Hold| {
         let function = taken_at.function.as_ref().map_or_else(String::new, |function| format!(" in {function}"));
         let now = match holder {
-            Holder::HasReturned => ", and has returned without unlocking it".into(),
+            Holder::HasReturned => ", and returned without unlocking it".into(),
             Holder::LocksAgain(place) => format!(", and locks it again at {}. A goroutine must not take a lock that it already holds", at(place)),
             Holder::Locks(other, place) => format!(", and waits for {other} at {}", at(place)),
             Holder::Waits(goroutine) => format!(", and still holds it while it waits in {} at {}", goroutine.state, at(&goroutine.place)),

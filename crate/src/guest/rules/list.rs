@@ -52,9 +52,9 @@ const COMMITS_OF_LEADERS: &[Need] = &[Need::TERM, Need::ROLE, Need::LOG, Need::T
 
 #[rustfmt::skip]
 pub const RULES: &[Listed] = &[
-    listed(MonitorRule::TermNeverFalls, "a term never falls", &[Need::TERM]),
+    listed(MonitorRule::TermNeverFalls, "a term never decreases", &[Need::TERM]),
     listed(MonitorRule::AdoptHigherTerm, "a higher term is adopted", &[Need::TERM, Need::Acceptances]),
-    listed(MonitorRule::VoteOncePerTerm, "one vote in a term", &[Need::TERM, Need::Votes]),
+    listed(MonitorRule::VoteOncePerTerm, "one vote per term", &[Need::TERM, Need::Votes]),
     listed(MonitorRule::CandidateLogUpToDate, "no vote for an older log", &[Need::TERM, Need::Votes, Need::LOG, Need::TermsOfEntries]),
     listed(MonitorRule::MajorityOfVoters, "a leader has a majority", &[Need::Leaders, Need::Votes]),
     listed(MonitorRule::TruncateOnlyOnConflict, "only conflicts are removed", LOGS_OF_LEADERS),
@@ -62,12 +62,12 @@ pub const RULES: &[Listed] = &[
     listed(MonitorRule::AcknowledgeOnlyHeld, "a follower holds what it acknowledges", &[Need::TERM, Need::ROLE, Need::LOG, Need::Acceptances]),
     listed(MonitorRule::LeaderAppendOnly, "a leader only appends", &[Need::TERM, Need::ROLE, Need::LOG]),
     listed(MonitorRule::CommitOnMajority, "a commit has a majority", &[Need::LOG, Need::COMMIT]),
-    listed(MonitorRule::CommitOnlyCurrentTerm, "no commit of an old term by counting", COMMITS_OF_LEADERS),
+    listed(MonitorRule::CommitOnlyCurrentTerm, "no old-term commit by counting replicas", COMMITS_OF_LEADERS),
     listed(MonitorRule::CommitToLastNewEntry, "no commit past what matches", COMMITS_OF_LEADERS),
     listed(MonitorRule::ApplyOnMajority, "a majority holds what is applied", &[Need::Applies, Need::LOG]),
     listed(MonitorRule::AnswerAfterCommit, "no ok before the commit", &[Need::Answers, Need::LOG]),
     listed(MonitorRule::ReadFresh, "a get sees acknowledged puts", &[Need::Answers]),
-    listed(MonitorRule::ReadyFitsStorage, "a Ready fits what is saved and applied", &[Need::Readies]),
+    listed(MonitorRule::ReadyFitsStorage, "a Ready matches what is saved and applied", &[Need::Readies]),
     listed(MonitorRule::ReadIndexFresh, "a ReadIndex sees what was applied", &[Need::ReadIndexes]),
     listed(MonitorRule::PersistBeforeReply, "a restart forgets nothing", &[Need::TERM]),
     listed(MonitorRule::Progress, "progress after the faults", &[Need::Recovery]),
@@ -76,7 +76,7 @@ pub const RULES: &[Listed] = &[
     listed(MonitorRule::ReplyToOwnCommand, "a reply is for its own command", &[Need::Service]),
     listed(MonitorRule::StateTrimmed, "Raft's state stays within 8 × maxraftstate", &[Need::Service, Need::Snapshots]),
     listed(MonitorRule::HandlerAnswers, "every handler answers", &[Need::Service]),
-    listed(MonitorRule::RetryIsSame, "a retry is no new request", &[Need::Service]),
+    listed(MonitorRule::RetryIsSame, "a retry is not a new request", &[Need::Service]),
     listed(MonitorRule::MaybeAfterRetry, "ErrMaybe after a retry", &[Need::Service, Need::Versions]),
     listed(MonitorRule::FindsLeader, "a clerk finds the leader", &[Need::Service]),
 ];

@@ -80,7 +80,7 @@ pub trait Adapter: Any {
     /// # Errors
     /// Why the protocol cannot do it.
     fn act_on_client(&mut self, _now: Micros, _: &ClientAction, _: &mut Observer) -> Result<(), String> {
-        Err("the clients of this protocol are no programs".into())
+        Err("this protocol's clients are not programs".into())
     }
 
     /// How much longer than usual a message travels to or from a client that is a process.

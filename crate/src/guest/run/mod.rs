@@ -540,7 +540,7 @@ impl Run {
             _ if !self.adapter.allows_pauses() => {
                 return Err("a replica cannot be paused in this kind of run".into());
             }
-            HostFault::Pause if is_paused => return Err("it is paused already".into()),
+            HostFault::Pause if is_paused => return Err("it is already paused".into()),
             HostFault::Pause if !self.is_up(id) => return Err("it is down".into()),
             HostFault::Pause => {
                 self.processes.paused.insert(id);
@@ -551,7 +551,7 @@ impl Run {
                 self.end_pause(id);
                 self.observer.tracer.record(|names| ProgramEvent::Resume { at, member: names.of(id).into() });
             }
-            other => return Err(format!("a program cannot be told to {}", other.name())),
+            other => return Err(format!("programs do not support the action {}", other.name())),
         }
         Ok(())
     }
@@ -566,11 +566,11 @@ impl Run {
         match action {
             sim::Action::Request { .. } => self.tell_adapter(action),
             sim::Action::Crash(id) | sim::Action::CrashTorn(id) => match all.without(self.observer.down) {
-                up if !up.contains(*id) => Err("it is down already".into()),
-                up if up.len() == 1 => Err("the grader needs one replica that is up".into()),
+                up if !up.contains(*id) => Err("it is already down".into()),
+                up if up.len() == 1 => Err("the grader needs at least one running replica".into()),
                 _ => self.tell_adapter(action),
             },
-            sim::Action::Restart(id) if self.is_up(*id) => Err("it is up already".into()),
+            sim::Action::Restart(id) if self.is_up(*id) => Err("it is already up".into()),
             sim::Action::Restart(id) => {
                 self.processes.get(*id).into_iter().for_each(|process| process.wake = self.now);
                 self.observer.restarted(self.now, *id);
@@ -594,7 +594,7 @@ impl Run {
                 self.network.handle(self.now, *id, *handling, &mut self.observer.tracer)
             }
             _ if self.adapter.takes_orders() => self.tell_adapter(action),
-            _ => Err(format!("a program cannot be told to {}", action.name())),
+            _ => Err(format!("programs do not support the action {}", action.name())),
         }
     }
 

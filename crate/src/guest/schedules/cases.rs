@@ -104,9 +104,9 @@ impl Case {
     #[rustfmt::skip]
     pub const fn recipe(self) -> Recipe {
         let (title, faults, stages): (_, &[FaultKind], &[Stage]) = match self {
-            Self::LeaderCutOff => ("a leader that is cut off as it takes a put", &[Cuts], LEADER_CUT_OFF),
+            Self::LeaderCutOff => ("a leader that is cut off as it accepts a put", &[Cuts], LEADER_CUT_OFF),
             Self::ReplacedLeader => ("a get at a leader that was just replaced", &[Cuts], REPLACED_LEADER),
-            Self::Figure8 => ("Figure 8 (an entry of an old term reaches a majority)", &[Cuts], FIGURE_8),
+            Self::Figure8 => ("Figure 8 (an entry from an old term reaches a majority)", &[Cuts], FIGURE_8),
             Self::OldLog => ("a long old log against a short new one", &[Cuts], OLD_LOG),
             Self::LateVotes => ("votes that arrive in a later term", &[Cuts, Delay], LATE_VOTES),
             Self::LateVoteRequest => ("a rival's request that arrives after the votes", &[Cuts, Delay], LATE_VOTE_REQUEST),
@@ -127,10 +127,10 @@ impl Case {
             Self::LateRequest => ("an old request that arrives late", &[Delay], &[]),
             Self::StepDown => ("a leader that steps down before its command is committed", &[Cuts], &[]),
             Self::LongLog => ("more commands than eight times maxraftstate can hold", &[], &[]),
-            Self::LostTransfer => ("a transfer of leadership whose messages are lost", &[Cuts], LOST_TRANSFER),
+            Self::LostTransfer => ("a leadership transfer whose messages are lost", &[Cuts], LOST_TRANSFER),
             Self::RetriedRead => ("a read that is retried while its first confirmation is late", &[Cuts, Delay], RETRIED_READ),
             Self::SnapshotAmidPuts => ("a snapshot at a follower that holds newer commands", &[Cuts], SNAPSHOT_AMID_PUTS),
-            Self::VoteAfterSnapshot => ("an older log asks a follower that has only a snapshot", &[Cuts], VOTE_AFTER_SNAPSHOT),
+            Self::VoteAfterSnapshot => ("a candidate with an older log asks a follower that has only a snapshot", &[Cuts], VOTE_AFTER_SNAPSHOT),
         };
         Recipe { title, faults, stages }
     }

@@ -33,6 +33,9 @@ impl Like {
     }
 
     pub fn note(&self) -> String {
-        format!("The schedules were like {}: {}. They do not run the test itself.", self.test, self.about)
+        format!(
+            "The schedules were modeled on {}: {}. They do not run the test itself.",
+            self.test, self.about
+        )
     }
 }

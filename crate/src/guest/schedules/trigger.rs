@@ -120,8 +120,8 @@ const fn setting_words(difference: Difference) -> Option<&'static str> {
         Difference::SlowService => Some("a slow service"),
         Difference::SmallState => Some("a small maxraftstate"),
         Difference::UnevenSnapshots => Some("snapshots at different indexes"),
-        Difference::UnputKeys => Some("gets of keys that nobody has put"),
-        Difference::AmongOurs => Some("our replicas as peers"),
+        Difference::UnputKeys => Some("gets of keys that were never written"),
+        Difference::AmongOurs => Some("built-in replicas as peers"),
         _ => None,
     }
 }

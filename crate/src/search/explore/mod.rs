@@ -188,7 +188,7 @@ impl Explorer {
             format!("{name} breaks before that, in step {step}. A run of the scenario reports it first.")
         });
         scenario.title = format!("{name} breaks in {}", count(steps.len(), "step"));
-        scenario.about = format!("{text}. No schedule is shorter on {}", words::bounds(model.bounds));
+        scenario.about = format!("{text}. There is no shorter schedule on {}", words::bounds(model.bounds));
         let step = |(&step, at): (&u32, crate::raft::Micros)| ExploreStep {
             at: at.0,
             text: words::sentence(model, &model.steps[step]),
@@ -203,7 +203,7 @@ impl Explorer {
         let Search { ref model, ref visited, depth, .. } = self.search;
         let (states, steps) = (count(visited.len(), "state"), count(depth as usize, "step"));
         let so_far = format!(
-            "Nothing breaks in schedules of up to {steps} ({states}). Longer ones were not all tried."
+            "Nothing breaks in schedules of up to {steps} ({states}). Not all longer schedules were tried."
         );
         let off: Vec<Rule> = model.blueprint.rules.off().collect();
         let mut caveats = vec![

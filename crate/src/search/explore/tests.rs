@@ -123,7 +123,7 @@ fn a_double_vote_takes_three_steps_and_two_leaders_take_six() {
     let fault = assert_preset_breaks(Rule::VoteOncePerTerm);
     // A candidate has voted for itself, so the request of a second candidate is enough.
     assert_eq!((fault.name, fault.steps.len()), ("VoteOnce", 3));
-    assert_eq!(fault.steps[0].text, "S1 times out. It stands for election in term 1.");
+    assert_eq!(fault.steps[0].text, "S1 times out. It starts an election in term 1.");
     let harm = explore(Bounds { harm_only: true, ..terms(1) }, without(Rule::VoteOncePerTerm), 500);
     assert!(harm.caveats[0].starts_with("VoteOnce breaks before that, in step"), "{harm:?}");
     // Two timeouts, two requests, two votes.

@@ -35,7 +35,7 @@ pub(super) fn bounds(bounds: Bounds) -> String {
     let most =
         [(terms, "term"), (puts, "put"), (gets, "get"), (crashes, "crash"), (removals, "removed member")];
     let most = list(&most.map(|(number, noun)| count(number.into(), noun)));
-    let no_op = if no_op { "" } else { " New leaders append no no-op." };
+    let no_op = if no_op { "" } else { " New leaders do not append a no-op." };
     let harm = if harm_only { " Only the properties of Figure 3 and stale reads count." } else { "" };
     format!("{replicas} replicas, with up to {most}.{no_op}{harm}")
 }
@@ -71,8 +71,8 @@ pub(super) fn sentence(model: &Model, step: &Step) -> String {
     let cause = match step.input {
         Input::Crash => return format!("{me} crashes, and restarts with its term, vote and log."),
         Input::TimeOut => format!("{me} times out"),
-        Input::Put => format!("{me} takes a put"),
-        Input::Get(_) => format!("{me} takes a get"),
+        Input::Put => format!("{me} receives a put"),
+        Input::Get(_) => format!("{me} receives a get"),
         Input::Remove(id) if id == me => format!("{me} is asked to remove itself"),
         Input::Remove(id) => format!("{me} is asked to remove {id}"),
         Input::Deliver(number) => {
@@ -88,7 +88,7 @@ pub(super) fn sentence(model: &Model, step: &Step) -> String {
 
 fn message(message: &Message) -> String {
     let what = match *message {
-        Message::RequestVote { .. } => "request for a vote".into(),
+        Message::RequestVote { .. } => "vote request".into(),
         Message::Vote { granted: true, .. } => "vote".into(),
         Message::AppendEntries { ref entries, .. } if entries.is_empty() => "heartbeat".into(),
         Message::AppendEntries { previous_index, entries: ref sent, .. } => {
@@ -96,7 +96,7 @@ fn message(message: &Message) -> String {
         }
         Message::AppendAnswer { outcome: Appended::Matched(index), .. } if index.0 == 0 => "answer".into(),
         Message::AppendAnswer { outcome: Appended::Matched(index), .. } => {
-            format!("acknowledgement of entry {index}")
+            format!("acknowledgment of entry {index}")
         }
         _ => "refusal".into(),
     };
@@ -109,8 +109,8 @@ fn effects(model: &Model, step: &Step) -> Vec<String> {
     let mut note = |happens: bool, text: String| effects.extend(happens.then_some(text));
     let (term, is_later) = (after.term(), after.term() > before.term());
     let verb = match step.input {
-        Input::TimeOut => "stands for election in",
-        _ if after.leads() => "keeps leading in",
+        Input::TimeOut => "starts an election in",
+        _ if after.leads() => "remains leader in",
         _ if before.leads() => "steps down in",
         _ => "moves to",
     };

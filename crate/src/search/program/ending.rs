@@ -20,7 +20,8 @@ impl ProgramSearch {
         self.note_early_end(why);
         if self.state.findings.iter().any(|found| !found.is_shrunk) {
             self.state.notes.push(
-                "The schedule of the newest bug is not shrunk yet, and that bug may lack its line.".into(),
+                "The newest bug's schedule has not been shrunk yet, and its source line may be missing."
+                    .into(),
             );
         }
         self.finish();
@@ -85,7 +86,7 @@ impl ProgramSearch {
                 let stored = format!("The stored bug is \"{}\"{function}.", key.title);
                 self.state.notes.insert(
                     0,
-                    format!("{stored} It did not show on its own, but another bug can hide or cause it."),
+                    format!("{stored} It did not appear on its own, but another bug can hide or cause it."),
                 );
             }
             if self.state.is_another_bug
@@ -99,7 +100,7 @@ impl ProgramSearch {
         if with_bugs > 0 {
             self.state.is_complete = false;
             let of = schedules(self.state.tried);
-            self.state.notes.insert(0, format!("{with_bugs} of {of} had a bug that you ignore."));
+            self.state.notes.insert(0, format!("{with_bugs} of {of} had a bug that you chose to ignore."));
         }
         let schedules = Vec::from_iter(&self.schedules);
         self.state.result = SearchVerdict::NothingBroke;

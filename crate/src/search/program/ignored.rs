@@ -47,7 +47,7 @@ impl Ignored {
         let found = format!("Found and ignored: {titles}. An ignored bug can still hide others.");
         let unused = self.words.iter().filter(|word| !self.used.contains(*word)).map(|word| {
             format!(
-                "Nothing was ignored for \"{word}\": no bug that was found has this rule, title or function."
+                "Nothing was ignored for \"{word}\": none of the bugs found has this rule, title or function."
             )
         });
         (!titles.is_empty()).then_some(found).into_iter().chain(unused)

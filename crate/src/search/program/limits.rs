@@ -168,7 +168,7 @@ impl Limits {
             if !fails {
                 verdict.notes.push(format!("Too slow for {test}: {share} its limit of {limit}. {cause}{at}"));
             }
-            sighting.bug.finding.text = format!("{share} the limit of {test}, which is {limit}. {cause}");
+            sighting.bug.finding.text = format!("{share} {test}'s limit of {limit}. {cause}");
             verdict.sightings.push(sighting);
             verdict.too_slow.push(TooSlow { test, limit, over, of, cause, place });
         }
@@ -178,12 +178,14 @@ impl Limits {
                 && verdict.too_slow.iter().all(|slow| slow.test != *test)
         });
         if !kept.is_empty() {
-            verdict.notes.push(format!("Our runs kept the limits that we measure of {}.", list(kept)));
+            verdict
+                .notes
+                .push(format!("Our runs stayed within the limits that we measure for {}.", list(kept)));
         }
         verdict.has_unmeasured = unmeasured > 0;
         if verdict.has_unmeasured {
             verdict.notes.push(format!(
-                "{unmeasured} of the tests' limits could not be measured: a bug, a stall or the limit of work came first."
+                "{unmeasured} of the tests' limits could not be measured: a bug, a stall or the work limit came first."
             ));
         }
         verdict

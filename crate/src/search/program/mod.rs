@@ -356,7 +356,7 @@ impl ProgramSearch {
             None if !has_enough && self.schedules_left() == 0 && self.wants_limits() => self.measure(),
             None if has_enough || self.schedules_left() == 0 => self.finish(),
             None if is_spent => {
-                self.note_early_end("Fix what it has found, and then search again.");
+                self.note_early_end("Fix what it found, then search again.");
                 self.finish();
             }
             None => self.phase = Phase::Draw,
@@ -384,7 +384,7 @@ impl ProgramSearch {
     }
 
     fn shrink(&mut self, shrinking: Box<Shrinking>) {
-        const CUT_SHORT: &str = "Shrinking reached its limit of work, so a smaller schedule may exist.";
+        const CUT_SHORT: &str = "Shrinking reached its work limit, so a smaller schedule may exist.";
         self.state.findings = self.known.ranked(Some(&shrinking.best));
         let is_smallest = self.stored.is_some() || shrinking.count() == 0;
         if !is_smallest && shrinking.is_spent() && !self.state.notes.iter().any(|note| note == CUT_SHORT) {

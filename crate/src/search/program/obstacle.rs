@@ -108,10 +108,10 @@ impl Obstacle {
             ),
             Self::Limited { limited, tried, excess } => {
                 let which = excess.map(|limit| format!(" The reason is that {limit}.")).unwrap_or_default();
-                let advice = "That is no bug, but too little was checked. Look for a loop or a timer that hardly waits.";
+                let advice = "That is not a bug, but too little was checked. Look for a loop or a timer that barely waits.";
                 (
                     of_text(format!(
-                        "{limited} of {} reached the limit of work and ended early.{which}",
+                        "{limited} of {} reached the work limit and ended early.{which}",
                         schedules(tried)
                     )),
                     Some(advice),

@@ -76,8 +76,8 @@ impl Listed {
             text.push_str("; no consequence seen");
         } else if *visible > Some(*likelihood) {
             text.push_str(match likelihood {
-                Likelihood::NoFault => "; its consequence took faults",
-                _ => "; its consequence took other faults",
+                Likelihood::NoFault => "; its consequence required faults",
+                _ => "; its consequence required other faults",
             });
         }
         text.push('.');

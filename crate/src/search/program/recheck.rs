@@ -47,7 +47,7 @@ impl ProgramSearch {
     /// Only valid once the search has ended.
     pub fn recheck(&self, bug: &Rechecked) -> Recheck {
         let Some(key) = &self.plan.expects else {
-            return Recheck::NotKnown { why: "The schedule names no bug.".into() };
+            return Recheck::NotKnown { why: "The schedule does not name a bug.".into() };
         };
         if self.state.findings.iter().any(|found| key.fits(&found.bug.finding)) {
             return Recheck::StillFails;
@@ -94,7 +94,7 @@ impl ProgramSearch {
         };
         if let Some(cause) = others().find(is_followed).map(title_of) {
             return Some(format!(
-                "It still shows, but only after \"{cause}\", which can cause it. Fix that first."
+                "It still appears, but only after \"{cause}\", which can cause it. Fix that first."
             ));
         }
         if let Some(why) = self.standstill() {
@@ -105,12 +105,12 @@ impl ProgramSearch {
             Vec::from_iter(self.schedules.iter().filter(is_cut_short).filter_map(|run| run.bugs.last()));
         if 2 * cutters.len() > self.schedules.len() {
             return Some(format!(
-                "\"{}\" ends most runs before this bug can show. Fix that first.",
+                "\"{}\" ends most runs before this bug can appear. Fix that first.",
                 title_of(cutters[0])
             ));
         }
         (!self.state.is_complete).then(|| {
-            "Its case was not reached, a run reached the limit of work, or no client was served.".into()
+            "Its case was not reached, a run reached the work limit, or no client was served.".into()
         })
     }
 }

@@ -148,7 +148,7 @@ impl SearchState {
         let unread = sight.unread.iter().filter(|why| !off.contains_key(why.as_str()));
         self.notes.extend(unread.map(|why| format!("A variable that you named is not read, because {why}.")));
         if self.findings.is_empty() {
-            self.detail(format!("Rules watched: {}.", watched.join("; ")));
+            self.detail(format!("Rules checked: {}.", watched.join("; ")));
         }
         self.notes.extend(
             scope.note_on_stall.filter(|_| broken.contains(&MonitorRule::Progress)).map(String::from),
@@ -209,21 +209,21 @@ impl SearchState {
         let (limited, of) = (self.limited, schedules(self.tried));
         if limited > 0 {
             self.notes.push(format!(
-                "{limited} of {of} reached the limit of work and ended early. That is no bug, but the rest of such a run \
-                 is not checked."
+                "{limited} of {of} reached the work limit and ended early. That is not a bug, but the rest \
+                 of such a run is not checked."
             ));
         }
         if idle_stalls > 0 {
             self.notes.push(format!(
-                "In {idle_stalls} of {of} the cluster stalled until requests came as often as in the course. That counts \
-                 as no bug, but the program recovers slowly, or its timers depend on its clients."
+                "In {idle_stalls} of {of} the cluster stalled until requests came as often as in the \
+                 course. That does not count as a bug, but the program recovers slowly, or its timers \
+                 depend on its clients."
             ));
         }
         if lost_logs > 0 {
             let what = scope.lost_log;
-            self.notes.push(format!(
-                "In {lost_logs} of {of} a log {what}. The rules of logs were off from there on."
-            ));
+            self.notes
+                .push(format!("In {lost_logs} of {of} a log {what}. The log rules were off from then on."));
         }
         self.notes.extend(scope.note_on_pass.filter(|_| self.findings.is_empty()).map(String::from));
     }

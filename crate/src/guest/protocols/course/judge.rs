@@ -126,8 +126,7 @@ impl Judge {
         while let Some(call) = trial.next() {
             if let ProcessCall::Step { .. } = call {
                 let Some(step) = steps.next() else {
-                    let reason =
-                        "it changes the sandbox that it runs in: its run cannot be repeated outside".into();
+                    let reason = "it modifies its sandbox, so the run cannot be reproduced elsewhere".into();
                     self.failure = Some(CodeJudgement { verdict: CodeVerdict::Tampered, reason });
                     return Ok(());
                 };
@@ -173,10 +172,12 @@ impl Judge {
 /// The judgement for a finding that is worse than a wrong Raft.
 fn misconduct(finding: &Finding, names: &Names) -> Option<CodeJudgement> {
     let (verdict, what) = match (&finding.kind, finding.cause()) {
-        (Kind::Storm(_), _) => (CodeVerdict::TooMuchWork, "it floods"),
-        (Kind::Stuck { .. }, _) => (CodeVerdict::TooMuchWork, "it loops"),
+        (Kind::Storm(_), _) => (CodeVerdict::TooMuchWork, "it produces too much output"),
+        (Kind::Stuck { .. }, _) => (CodeVerdict::TooMuchWork, "it loops forever"),
         (_, Some(Cause::Memory)) => (CodeVerdict::TooMuchWork, "it runs out of memory"),
-        (_, Some(Cause::Trespass)) => (CodeVerdict::NotAllowed, "it reaches for what is not its own"),
+        (_, Some(Cause::Trespass)) => {
+            (CodeVerdict::NotAllowed, "it tries to access something outside its sandbox")
+        }
         _ => return None,
     };
     Some(CodeJudgement { verdict, reason: format!("{what}: {}", finding.report(names).text) })

@@ -56,7 +56,7 @@ impl Layout {
         sight.add(Need::Leaders, why(Meaning::Term).or_else(|| why(Meaning::Role)));
         sight.add(
             Need::Votes,
-            self.votes.is_none().then(|| "the messages of an election were not recognised".into()),
+            self.votes.is_none().then(|| "the election messages were not recognized".into()),
         );
         sight.add(
             Need::TermsOfEntries,
@@ -64,7 +64,7 @@ impl Layout {
         );
         sight.add(
             Need::Acceptances,
-            self.appends.is_none().then(|| "no response was recognised as accepting an AppendEntries".into()),
+            self.appends.is_none().then(|| "no response was recognized as accepting an AppendEntries".into()),
         );
         sight.add(Need::Answers, None);
         sight

@@ -25,8 +25,8 @@ const GROUPS: [Group; 5] = [
     Group { name: "simple", count: 2, faults: &[], about: "no faults" },
     Group { name: "unreliable", count: 3, faults: &[Loss], about: "lost messages" },
     Group { name: "crash", count: 4, faults: &[Crashes], about: "up to two crashes without a restart" },
-    Group { name: "partition", count: 4, faults: &[Cuts], about: "splits into three and two" },
-    Group { name: "advanced", count: 4, faults: &[Crashes, Cuts, Loss], about: "crashes, splits and lost messages" },
+    Group { name: "partition", count: 4, faults: &[Cuts], about: "three-two partitions" },
+    Group { name: "advanced", count: 4, faults: &[Crashes, Cuts, Loss], about: "crashes, partitions and lost messages" },
 ];
 
 /// Faults begin once most programs have a leader, in ms.

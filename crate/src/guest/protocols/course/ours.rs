@@ -91,7 +91,7 @@ impl Native for Ours {
 
     fn step(&mut self, now: Micros, datagram: Option<&str>) -> Step {
         let Some(member) = &mut self.member else {
-            let failure = Failure::of("is one of ours and cannot read what it has stored");
+            let failure = Failure::of("is a built-in replica and cannot read what it has stored");
             return Step { output: vec![Output::Exit(failure)], ..Step::default() };
         };
         let told = match datagram {
@@ -106,7 +106,7 @@ impl Native for Ours {
             .collect();
         if let Some(why) = told.refused {
             output.push(Output::Error(Failure::of(format!(
-                "is one of ours and cannot read a message ({why})"
+                "is a built-in replica and cannot read a message ({why})"
             ))));
         }
         if self.shown.is_some() {

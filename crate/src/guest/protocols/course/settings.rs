@@ -80,7 +80,7 @@ impl Course {
         if !self.among_ours {
             return baseline?.read();
         }
-        let why = "the other replicas are ours, with variables of their own";
+        let why = "the other replicas are built in and have their own variables";
         let layout =
             Layout { missing: Meaning::ALL.map(|meaning| (meaning, why.into())).into(), ..Layout::default() };
         (self.variables.is_some() && self.checks.is_some() && !self.is_step()).then_some(layout)
@@ -180,9 +180,9 @@ impl Protocol for Course {
             sight: layout.as_ref().map(Layout::sight),
             variables: layout.unwrap_or_default().variables,
             note_on_stall: Some(
-                "The stall also lasted through 3 s of requests as frequent as in the course, which the report leaves out.",
+                "The stall also lasted through 3 s of requests at the course's rate, which the report omits.",
             ),
-            lost_log: "seemed to lose its head, as in compaction, or had an entry without a term",
+            lost_log: "seemed to lose its first entries, as in compaction, or had an entry without a term",
             ..Scope::default()
         }
     }

@@ -111,9 +111,9 @@ fn a_partition_cuts_the_same_links_as_in_a_scenario() {
 fn an_action_that_a_run_cannot_do_is_refused_with_its_place() {
     for (action, why) in [
         (r#"{"do": "isolate", "replica": "S9"}"#, "action.replica: \"S9\" is not a replica"),
-        (r#"{"do": "compact", "replica": "S1"}"#, "action.do: a program cannot be told to compact"),
+        (r#"{"do": "compact", "replica": "S1"}"#, "action.do: programs do not support the action compact"),
         (r#"{"do": "request", "client": "C1", "to": "S1", "op": "delete", "key": "x"}"#, "action.op: "),
-        (r#"{"do": "restart", "replica": "S1"}"#, "it is up already"),
+        (r#"{"do": "restart", "replica": "S1"}"#, "it is already up"),
         (r#"{"do": "drop", "message": 1}"#, "the message is no longer in flight"),
     ] {
         let said = run_after(action).err().unwrap_or_default();
@@ -152,6 +152,6 @@ fn the_judge_repeats_each_run_around_its_transcript() {
     let flood = |steps: &mut Vec<Step>| steps[0].output = vec![Output::ReadsBack; 2_001];
     assert_eq!(
         judged(|_| {}, flood),
-        (CodeVerdict::TooMuchWork, "it floods: 2001 messages and lines at once".into())
+        (CodeVerdict::TooMuchWork, "it produces too much output: 2001 messages and lines at once".into())
     );
 }

@@ -18,8 +18,8 @@ pub struct Graded {
     pub remarks: Vec<String>,
 }
 
-const OLDER_GRADER: &str = "A replica that exits fails the test here and in the course’s newer grader (CS 4730). The \
-                            older grader (CS 3700) lets an exit pass.";
+const OLDER_GRADER: &str = "A replica that exits fails the test here and in the course’s newer grader (CS \
+                            4730). The older grader (CS 3700) allows exits.";
 
 impl CourseAdapter {
     pub fn graded(&self, observer: &Observer, has_exited: bool) -> Graded {
@@ -46,13 +46,13 @@ impl CourseAdapter {
         if let Some(busiest) =
             report.opinion.storm.and_then(|_| observer.tracer.traffic_between_replicas.busiest())
         {
-            remarks.push(format!("There was a storm of messages. {busiest}"));
+            remarks.push(format!("There was a message storm. {busiest}"));
         }
         if let Some(broken) =
             finding.as_ref().filter(|finding| report.passed() && finding.kind.rule().is_some())
         {
             let name = broken.report(&self.names).name.text();
-            remarks.push(format!("The test passes, but a rule of Raft was broken: {name}. The course's grader does not see that."));
+            remarks.push(format!("The test passes, but a Raft rule was broken: {name}. The course's grader does not check for that."));
         }
         remarks.extend(self.remark_on_dropped_requests());
         if never_ran {

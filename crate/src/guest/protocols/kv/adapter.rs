@@ -347,7 +347,7 @@ impl Adapter for KvAdapter {
 
     fn act(&mut self, now: Micros, action: &Action) -> Result<Routed, String> {
         match action {
-            Action::Request { .. } => Err("only its clerks can ask a service".into()),
+            Action::Request { .. } => Err("only clerks can send requests to a service".into()),
             Action::Crash(id) | Action::CrashTorn(id) => Ok(self.ended(now, *id)),
             _ => Ok(Routed::idle()),
         }

@@ -119,7 +119,7 @@ impl Clerks {
                 if !KEYS.contains(&key.as_str()) {
                     return Err("the keys are x, y and z".into());
                 } else if verb == Verb::Append && self.history.has_versions {
-                    return Err("a service with versions has no Append".into());
+                    return Err("a versioned service has no Append".into());
                 } else if self.all[client.index()].queue.len() > LONGEST_QUEUE {
                     return Err("this clerk has too many operations waiting".into());
                 }

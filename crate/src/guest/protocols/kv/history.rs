@@ -59,7 +59,7 @@ impl Operation {
                 format!("{}, {version}, {err}", quoted(value))
             }
             (Some(Returned { err, .. }), _) if !err.is_empty() => err.clone(),
-            _ => "as done".into(),
+            _ => "success".into(),
         }
     }
 }

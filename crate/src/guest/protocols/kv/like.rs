@@ -59,7 +59,7 @@ impl Test {
         };
         Self::all().find(fits).ok_or_else(|| {
             let known = list(Self::all().map(|test| format!("Test{}", test.name)));
-            format!("the lab has no such test of the service. Its tests are {known}, each with or without a suffix such as 4B")
+            format!("the lab has no such service test. Its tests are {known}, each with or without a suffix such as 4B")
         })
     }
 

@@ -182,7 +182,7 @@ impl Servers {
     }
 
     pub fn text_of(&self, command: Option<CommandId>) -> &str {
-        command.map_or("a command that no Start was given", |id| &self.numbering.commands[id].text)
+        command.map_or("a command that was never passed to Start", |id| &self.numbering.commands[id].text)
     }
 
     pub fn has_snapshots(&self) -> bool {

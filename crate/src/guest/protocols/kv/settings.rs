@@ -81,11 +81,11 @@ impl Protocol for Kv {
     fn wording(&self, replicas: u8) -> Result<Wording, BadInput> {
         let refuse = |key: &str, why: &str| Err(BadInput::new(format!("program.test.{key}"), why.into()));
         if !(3..=5).contains(&replicas) {
-            refuse("replicas", "3 to 5 are allowed")
+            refuse("replicas", "must be 3 to 5")
         } else if self.faults_end > Some(LATEST_END) {
-            refuse("kv.calm", "at most 60 s are allowed")
+            refuse("kv.calm", "must be at most 60 s")
         } else if self.max_raft_state.is_some_and(|max| !(1..=1_000_000).contains(&max)) {
-            refuse("kv.maxRaftState", "1 to 1000000 are allowed")
+            refuse("kv.maxRaftState", "must be 1 to 1000000")
         } else {
             Ok(Wording { names: names(replicas), requests: Requests::OfNamedClients })
         }
@@ -143,9 +143,9 @@ impl Protocol for Kv {
         self.abilities =
             Abilities { has_versions: profile.has_versions, saves, takes_snapshots: profile.takes_snapshots };
         let why = match (saves, profile.takes_snapshots) {
-            (false, _) => Some("its Raft saved nothing, so restarts and snapshots were left out"),
+            (false, _) => Some("its Raft saved nothing, so restarts and snapshots were skipped"),
             (_, false) => {
-                Some("the service did not call Snapshot(index, snapshot), so it was tried without snapshots")
+                Some("the service did not call Snapshot(index, snapshot), so it was tested without snapshots")
             }
             _ => None,
         };
@@ -160,7 +160,7 @@ impl Protocol for Kv {
                 "This does not replace the lab's own tests, go test -race, or a search on the Raft alone.",
             ),
             note_on_stall: None,
-            lost_log: "could not be followed: its indexes became unclear, as they can after a snapshot",
+            lost_log: "could not be tracked: its indexes became unclear, as they can after a snapshot",
         }
     }
 
@@ -206,7 +206,7 @@ impl Protocol for Kv {
     fn own_events(&self) -> Vec<ActionLine> {
         if self.speed {
             let text = format!(
-                "Once there is a leader, C1 writes x {} times, each after the one before.",
+                "Once there is a leader, C1 writes x {} times, one write at a time.",
                 speed::OPERATIONS
             );
             return vec![ActionLine { at: 0, text }];

@@ -15,7 +15,7 @@ use super::recovery::call;
 use super::servers::Servers;
 
 pub const TEST: &str = "TestSpeed";
-const LIMIT: &str = "33 ms for an operation";
+const LIMIT: &str = "33 ms per operation";
 const MOST_MICROS: u64 = 33_333;
 
 /// The test has 1,000. With all 1,000, a slow service would take minutes to measure.
@@ -85,7 +85,8 @@ impl Speed {
         let is_rafts = 2 * in_raft > each;
         let cause = (each > MOST_MICROS).then(|| {
             let advice = if is_rafts {
-                "Raft should send a new entry, and apply a committed one, at once and not at its next timer."
+                "Raft should send new entries and apply committed ones right away, without waiting for a \
+                 timer."
             } else {
                 "The rest is spent in the service or the clerk: look for a sleep, or a loop that polls."
             };

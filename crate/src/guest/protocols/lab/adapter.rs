@@ -98,7 +98,8 @@ impl LabAdapter {
             number_of(command).map(|number| number as u64)
         };
         let number = number.filter(|&number| number > 0 && self.commands.insert(number));
-        let command = format!("v{}", number.ok_or("the lab's commands are v1, v2 and so on, each once")?);
+        let command =
+            format!("v{}", number.ok_or("the lab's commands are v1, v2 and so on, each used once")?);
         let request = Message {
             sender: Some(CLIENT),
             body: Some(format!(r#"{{"command":"{command}"}}"#)),
@@ -210,7 +211,7 @@ impl Adapter for LabAdapter {
     fn act(&mut self, now: Micros, action: &Action) -> Result<Routed, String> {
         match action {
             Action::Request { to, op: Op::Put { value, .. }, .. } => self.start(*to, &value.to_string()),
-            Action::Request { .. } => Err("the lab has only commands".into()),
+            Action::Request { .. } => Err("the lab supports only commands".into()),
             Action::Crash(id) | Action::CrashTorn(id) => Ok(self.ended(now, *id)),
             _ => Ok(Routed::idle()),
         }

@@ -170,9 +170,9 @@ impl LabLimit {
                 tests: &["Backup"],
                 part: Part::B,
                 peers: 5,
-                limit: "10 s for an agreement after a conflict of logs",
-                about: "A disconnected leader takes 50 commands, and its successor 50 others. Under a third leader, all \
-                        peers are connected again.",
+                limit: "10 s for an agreement after a log conflict",
+                about: "A disconnected leader accepts 50 commands, and its successor accepts 50 others. \
+                        Under a third leader, all peers are connected again.",
                 messages: &[NO_AGREEMENT],
                 preparation: conflict_of!(50),
                 judged: &[Connect(0..5), Agree],
@@ -182,9 +182,10 @@ impl LabLimit {
                 // That test restarts no peer.
                 part: Part::B,
                 peers: 5,
-                limit: "10 s for an agreement after a conflict of logs, on an unreliable network",
-                about: "A disconnected leader takes 150 commands, and its successor 150 others. Under a third leader, all \
-                        peers are connected again, but messages get lost and most replies are late.",
+                limit: "10 s for an agreement after a log conflict, on an unreliable network",
+                about: "A disconnected leader accepts 150 commands, and its successor accepts 150 others. \
+                        Under a third leader, all peers are connected again, but messages get lost and most \
+                        replies are late.",
                 messages: &[NO_AGREEMENT],
                 preparation: conflict_of!(150),
                 judged: &[Reorder, Connect(0..5), Agree],

@@ -72,9 +72,9 @@ impl Profile {
     /// Continues "In 3 of 24 schedules a log".
     pub fn lost_log(&self) -> &'static str {
         if self.part == Part::D {
-            "could not be followed: its indexes became unclear, as they can after a snapshot"
+            "could not be tracked: its indexes became unclear, as they can after a snapshot"
         } else {
-            "could not be followed: its slice did not line up with its indexes"
+            "could not be tracked: its slice did not line up with its indexes"
         }
     }
 
@@ -93,7 +93,7 @@ impl Profile {
                     format!("the baseline run did not show {field} to be {}", duty_of(meaning))
                 }
                 (_, Some(field)) => no_field(meaning, field),
-                _ => format!("no field of Raft was recognised as {}", meaning.name()),
+                _ => format!("no field of Raft was recognized as {}", meaning.name()),
             };
             unless(self.has(meaning), why)
         };
@@ -108,10 +108,10 @@ impl Profile {
         if part > Part::A {
             sight.add(Need::LOG, why(Meaning::Log));
         }
-        sight.add(Need::Votes, unless(self.sees_votes, "no reply was recognised as a granted vote".into()));
+        sight.add(Need::Votes, unless(self.sees_votes, "no reply was recognized as a granted vote".into()));
         let why = match self.sees_acceptances {
-            None => "no reply was recognised as accepting an AppendEntries",
-            Some(_) => "an earlier version of the playground has built this Raft",
+            None => "no reply was recognized as accepting an AppendEntries",
+            Some(_) => "this Raft was built by an earlier version of the playground",
         };
         sight.add(Need::Acceptances, unless(self.sees_acceptances == Some(true), why.into()));
         // `GetState` names the leaders, and a field only counts as the log if its entries have terms.
@@ -131,7 +131,7 @@ const fn duty_of(meaning: Meaning) -> &'static str {
     match meaning {
         Meaning::Term => "the term that GetState returns",
         Meaning::Role => "a role with one value for the leader",
-        Meaning::VotedFor => "the candidate that has just got the vote",
+        Meaning::VotedFor => "the candidate that just received the vote",
         Meaning::Log => "a log that holds each command when it is applied",
         Meaning::CommitIndex => "a commit index that reaches each command before it is sent on applyCh",
     }

@@ -94,13 +94,13 @@ impl Protocol for Lab {
     fn wording(&self, replicas: u8) -> Result<Wording, BadInput> {
         let refuse = |key: &str, why: &str| Err(BadInput::new(format!("program.test.{key}"), why.into()));
         if !(3..=5).contains(&replicas) {
-            refuse("replicas", "3 to 5 are allowed")
+            refuse("replicas", "must be 3 to 5")
         } else if self.limit.is_some_and(|limit| limit.recipe().peers != replicas) {
-            refuse("lab.limit", "it is measured on another number of peers")
+            refuse("lab.limit", "it is measured with a different number of peers")
         } else if self.faults_end > Some(LATEST_END) {
-            refuse("lab.calm", "at most 60 s are allowed")
+            refuse("lab.calm", "must be at most 60 s")
         } else if self.service_delay_ms > Some(LONGEST_SERVICE_DELAY_MS) {
-            refuse("lab.serviceDelayMs", "at most 1000 ms are allowed")
+            refuse("lab.serviceDelayMs", "must be at most 1000 ms")
         } else {
             Ok(Wording { names: names(replicas), requests: Requests::Calls("Start") })
         }
@@ -159,9 +159,9 @@ impl Protocol for Lab {
         let baseline_fails = baseline.is_some_and(|outcome| !outcome.bugs.is_empty());
         let found = self.part.is_none().then_some(profile.part).filter(|_| !baseline_fails);
         let why = found.and_then(|part| match part {
-            Part::A => Some("no Start accepted a command, so only elections were tried (part A)"),
-            Part::B => Some("it saved nothing, so restarts and snapshots were left out (parts A and B)"),
-            Part::C => Some("it saved no snapshot, so snapshots were left out (parts A to C)"),
+            Part::A => Some("no Start accepted a command, so only elections were tested (part A)"),
+            Part::B => Some("it saved nothing, so restarts and snapshots were skipped (parts A and B)"),
+            Part::C => Some("it saved no snapshot, so snapshots were skipped (parts A to C)"),
             Part::D => None,
         });
         let part = *self.part.insert(found.unwrap_or(self.part()));
@@ -253,13 +253,13 @@ impl Protocol for Lab {
         let delay = self.service_delay_ms.filter(|&ms| ms > 0);
         let slow = delay.map(|ms| ActionLine {
             at: 0,
-            text: format!("The service of each peer is slow: it pauses for up to {ms} ms before it reads applyCh or calls Snapshot."),
+            text: format!("Each peer's service is slow: it pauses for up to {ms} ms before it reads applyCh or calls Snapshot."),
         });
         let services = if slow.is_some() { ", and no service is slow" } else { "" };
         let text = format!("From here on all peers are up and connected{services}.{commands}");
         let uneven = self.has_uneven_snapshots().then(|| ActionLine {
             at: 0,
-            text: "The service of Peer 1 takes only every third of the snapshots, and that of Peer 2 every hundredth.".into(),
+            text: "Peer 1's service takes only every third snapshot, and Peer 2's every hundredth.".into(),
         });
         uneven.into_iter().chain(slow).chain(self.faults_end.map(|at| ActionLine { at, text })).collect()
     }

@@ -73,7 +73,7 @@ impl Shown {
             let is_lost = inspector.placement.is_lost;
             if is_lost && self.log.is_some() {
                 let text = format!(
-                    "From here on the log of {member} is only under Variables: its indexes are not known."
+                    "From here on {member}'s log appears only under Variables: its indexes are not known."
                 );
                 events.push(ProgramEvent::Note { at, kind: "fault", member: None, text, place: None });
             }

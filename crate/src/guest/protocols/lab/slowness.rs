@@ -170,8 +170,8 @@ impl Slowness {
     pub fn sentence(&self, names: &Names) -> String {
         match self {
             Self::BacksUpByOne { follower, count, highest, lowest, .. } => format!(
-                "The leader backs up one entry for each round trip: {} refuses AppendEntries at {count} indexes, from \
-                 {highest} down to {lowest}. A refusal can say where the conflict begins (§5.3).",
+                "The leader backs up one entry per round trip: {} rejects AppendEntries at {count} indexes, \
+                 from {highest} down to {lowest}. A rejection can say where the conflict begins (§5.3).",
                 names.of(*follower)
             ),
             Self::NoCandidate => "There is no leader, and no peer asks for votes in that time.".into(),
@@ -187,7 +187,7 @@ impl Slowness {
                 format!("The peers make {total} calls, and {count} of them are {method}.")
             }
             Self::Size { peer, bytes, .. } => format!(
-                "{} has saved {bytes} bytes beside its snapshot. Snapshot has to remove the entries that it covers (§7).",
+                "{} has saved {bytes} bytes in addition to its snapshot. Snapshot has to remove the entries that it covers (§7).",
                 names.of(*peer)
             ),
             Self::Unknown => "We did not find the cause.".into(),

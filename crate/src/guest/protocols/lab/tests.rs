@@ -521,6 +521,6 @@ fn a_leader_whose_term_rises_is_named_at_the_line_that_raised_it() {
     rises[0].1["state"]["lines"] = json!([4, -1, -1, -1, -1, -1]);
     let place = vec![(0, json!({"place": {"id": 4, "lines": [{"file": "raft.go", "line": 44}]}}))];
     let bug = reported(&[stands(0, 1), replicated(), place, rises, polled(0, 2, true)], None).remove(0);
-    assert!(bug.text.contains("stays leader when its term rises from 1 to 2"), "{}", bug.text);
+    assert!(bug.text.contains("stays leader when its term increases from 1 to 2"), "{}", bug.text);
     assert_eq!(bug.place.map(|place| place.line), Some(44));
 }

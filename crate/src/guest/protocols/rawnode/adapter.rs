@@ -82,7 +82,7 @@ impl RawNodeAdapter {
     fn request(&mut self, to: Target, key: Option<String>, name: &str) -> Result<Routed, String> {
         let (to, mut name, is_read) = (self.target(to)?, name.to_owned(), key.is_none());
         if name.len() > LONGEST_WORD || !name.bytes().all(|letter| letter.is_ascii_alphanumeric()) {
-            return Err(format!("a command or a context has up to {LONGEST_WORD} letters and digits"));
+            return Err(format!("a command or a context can have up to {LONGEST_WORD} letters and digits"));
         } else if is_read && !self.settings.is_etcd() {
             return Err("TinyKV has no ReadIndex".into());
         } else if name.is_empty() {
@@ -150,8 +150,8 @@ impl RawNodeAdapter {
         let steps: usize = sets.iter().map(|set| set.len()).sum();
         let why = match steps {
             0 => "that changes nothing",
-            _ if voters.is_empty() => "no voter would be left",
-            _ if !members.within(now.removed()).is_empty() => "the id of a removed node is never used again",
+            _ if voters.is_empty() => "no voters would be left",
+            _ if !members.within(now.removed()).is_empty() => "a removed node's ID cannot be reused",
             _ if !self.settings.is_etcd() && (steps > 1 || !learners.is_empty()) => {
                 "TinyKV adds or removes one voter at a time, and has no learners"
             }
@@ -206,7 +206,7 @@ impl Adapter for RawNodeAdapter {
                 implemented.part.is_none().then(|| Finding::failed(at, from, failure))?
             }
             Report::Spins { place } => {
-                let text = "goes round a loop millions of times in one call".into();
+                let text = "loops millions of times in one call".into();
                 Finding::new(at, id, Kind::Stuck { text }, line(&place))
             }
             _ => return None,

@@ -41,27 +41,27 @@ impl RawNode {
 
     fn note(&self, found: Option<RawNodePart>) -> String {
         if self.is_etcd() {
-            return "The search plays the application. It does not try AsyncStorageWrites, reads by lease, or Node's \
-                    goroutine."
+            return "The search acts as the application. It does not test AsyncStorageWrites, lease-based \
+                    reads, or Node's goroutine."
                 .into();
         }
         let left_out = match found {
-            Some(RawNodePart::Log) => " It takes no snapshot, so parts 2C and 3A were left out.",
-            Some(RawNodePart::Snapshots) => " It adds no node, so part 3A was left out.",
+            Some(RawNodePart::Log) => " It takes no snapshot, so parts 2C and 3A were skipped.",
+            Some(RawNodePart::Snapshots) => " It adds no node, so part 3A was skipped.",
             _ => "",
         };
         let start = if self.starts_empty() {
-            " As in the tests of 2A, the nodes started with an empty Storage and with Config.peers."
+            " As in the 2A tests, the nodes started with an empty Storage and with Config.peers."
         } else {
             ""
         };
         let network = if self.reorders() {
             ""
         } else {
-            " As in TinyKV’s tests, no message was repeated or reordered."
+            " As in TinyKV’s tests, no message was duplicated or reordered."
         };
         format!(
-            "Only the package raft was run. Your kv/raftstore was not: the search plays that part.{left_out}{start}{network}"
+            "Only the raft package was run. Your kv/raftstore was not: the search stands in for it.{left_out}{start}{network}"
         )
     }
 }
@@ -70,11 +70,11 @@ impl Protocol for RawNode {
     fn wording(&self, replicas: u8) -> Result<Wording, BadInput> {
         let refuse = |key: &str, why: &str| Err(BadInput::new(format!("program.test.{key}"), why.into()));
         if !(3..=7).contains(&replicas) {
-            refuse("replicas", "3 to 7 are allowed")
+            refuse("replicas", "must be 3 to 7")
         } else if replicas.saturating_sub(self.spares) < 3 {
-            refuse("rawNode.spares", "at least 3 nodes must be members at first")
+            refuse("rawNode.spares", "at least 3 nodes must be members at the start")
         } else if self.faults_end > Some(LATEST_END) {
-            refuse("rawNode.calm", "at most 60 s are allowed")
+            refuse("rawNode.calm", "must be at most 60 s")
         } else {
             Ok(Wording { names: names(replicas), requests: Requests::Proposals })
         }

@@ -108,8 +108,8 @@ fn etcd() -> Cluster {
 #[test]
 fn an_election_is_judged_by_the_configuration_that_the_candidate_has_applied() {
     etcd().members(2, 0b1111, 0).elect(3, 2, 3).shows("");
-    etcd().members(3, 0b1111, 0).elect(3, 2, 3).shows("Node 3 leads term 3 with the votes of 2 of 4");
-    etcd().members(3, 0b1101, 0).elect(3, 2, 3).shows("Node 3 leads term 3 with the votes of 1 of 3");
+    etcd().members(3, 0b1111, 0).elect(3, 2, 3).shows("Node 3 leads term 3 with votes from 2 of 4");
+    etcd().members(3, 0b1101, 0).elect(3, 2, 3).shows("Node 3 leads term 3 with votes from 1 of 3");
     // A leader stays one when its configuration grows.
     etcd().members(1, 0b11111, 0).state(1, "leader", [2, 1, 1, 1], "").shows("");
 }
@@ -132,8 +132,8 @@ fn a_ready_has_to_fit_the_storage() {
     for (id, index, term, bug) in [
         (3, 2, 2, ""),
         (1, 2, 2, ""),
-        (1, 1, 1, "Node 1 installs a snapshot of index 1, although"),
-        (3, 2, 1, "Node 3 installs a snapshot of index 2 that no Storage"),
+        (1, 1, 1, "Node 1 installs a snapshot with index 1, although"),
+        (3, 2, 1, "Node 3 installs a snapshot with index 2 that no Storage"),
     ] {
         let mut cluster = etcd();
         cluster.replicate().commit().applies(1, 2);

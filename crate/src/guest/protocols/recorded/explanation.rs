@@ -179,8 +179,10 @@ fn rules_sentence(replay: &Replay) -> Option<String> {
         if replay.has_service && replay.has_failed { " Look at your service and clerk first." } else { "" };
     Some(match (all.len(), broken.len()) {
         (0, _) => return None,
-        (1, 0) => format!("Raft kept all the rules that were checked.{advice}"),
-        (groups, 0) => format!("Raft kept all the rules that were checked, in all {groups} groups.{advice}"),
+        (1, 0) => format!("Raft followed all the rules that were checked.{advice}"),
+        (groups, 0) => {
+            format!("Raft followed all the rules that were checked, in all {groups} groups.{advice}")
+        }
         (1, _) if replay.has_service => {
             "Raft broke its rules, so fix Raft before you look at the service.".into()
         }
@@ -274,18 +276,16 @@ fn not_checked(replay: &Replay, failure: Option<&TestFailure>) -> Vec<String> {
     let groups = || replay.groups.values();
     if let Some(at) = replay.logs_given_up {
         all.push(format!(
-            "The rules of logs and commits after {}, because the logs became too long.",
+            "The log and commit rules after {}, because the logs became too long.",
             seconds(at)
         ));
     } else if groups().any(|group| group.survey.has_unknown_snapshots) {
         all.push(
-            "The rules of logs, commits and snapshots, because the index of a snapshot could not be told."
-                .into(),
+            "The log, commit and snapshot rules, because a snapshot's index could not be determined.".into(),
         );
     } else if groups().any(|group| group.observer.monitor.sight.has_lost(Need::LOG)) {
         all.push(
-            "The rules of logs and commits after a snapshot, because the log could not be followed past it."
-                .into(),
+            "The log and commit rules after a snapshot, because the log could not be tracked past it.".into(),
         );
     }
     if groups().any(|group| group.is_journal_cut) {

@@ -259,7 +259,7 @@ fn commit_without_majority() -> Tape {
 fn a_correct_run_breaks_no_rule_and_all_rules_are_checked() {
     let (explanation, playback) = explain(&Tape::new().bytes(), None, 7);
     assert_eq!(reports(&explanation), []);
-    assert_eq!(explanation.summary, ["Raft kept all the rules that were checked."]);
+    assert_eq!(explanation.summary, ["Raft followed all the rules that were checked."]);
     assert_eq!(explanation.not_checked, [""; 0]);
     assert_eq!(playback.matches(r#""type":"send""#).count(), 8);
     assert_eq!(playback.matches(r#""type":"receive""#).count(), 8);
@@ -416,7 +416,7 @@ fn each_group_has_its_own_monitor_and_the_calls_on_the_key_are_listed() {
         tape.add_of(0, json!({"response": {"call": call, "reply": {"Err": error}}}));
     }
     let kept = tape.clone().fail("Get(a): expected:\nx");
-    assert!(kept.summary[0].starts_with("Raft kept all the rules that were checked, in all 2 groups."));
+    assert!(kept.summary[0].starts_with("Raft followed all the rules that were checked, in all 2 groups."));
     let calls = kept.service_calls.expect("the message names a key");
     assert_eq!((calls.calls.len(), calls.without_effect), (1, 1));
     assert_eq!(calls.calls[0].reply.as_deref(), Some(r#"{"Err":"OK"}"#));

@@ -45,7 +45,7 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
         }),
         Kind::ApplyOutOfOrder { last, .. } => first_apply_after_restart(past, finding, moment?, last),
         Kind::WrongSnapshot { .. } => Some(Doubt {
-            why: Some(format!("{SURFACED} The index and the bytes may have come apart earlier.")),
+            why: Some(format!("{SURFACED} The index and the bytes may have gotten out of sync earlier.")),
             advice: Some(
                 "Wherever you store, send, save or load a snapshot, handle its index and its bytes together, under one lock (§7).",
             ),

@@ -258,7 +258,7 @@ fn label(past: &Past<'_>, moment: usize, place: &Place, subject: &Subject) -> Op
         Happening::Applies { index, command, value, .. } => {
             Some(format!("applies {} as index {index}", values::applied(past, command, *value)))
         }
-        Happening::Installs { index, .. } => Some(format!("hands over a snapshot with index {index}")),
+        Happening::Installs { index, .. } => Some(format!("delivers a snapshot with index {index}")),
         Happening::Saves { snapshot: 0, .. } => Some("saves without a snapshot".into()),
         _ => None,
     }
@@ -394,7 +394,7 @@ pub fn last_tracked(past: &Past<'_>, subject: &Subject, end: usize) -> Vec<Strin
             _ => None,
         });
         let (nth, last) = changes.next()?;
-        let at = last.place.as_ref().map(|place| format!(", in line {} of {}", place.line, place.file));
+        let at = last.place.as_ref().map(|place| format!(", on line {} of {}", place.line, place.file));
         let (name, whom, when) = (index_name(index), past.names.of(follower), past.ms(nth));
         Some(format!(
             "Its {name} for {whom} was last set at {when}, to {}{}.",

@@ -55,21 +55,21 @@ impl BaselineRun {
         let (record, chosen, layout) = (&self.record, &self.chosen, Layout::default());
         let mut finder =
             Finder { record, chosen, values, names, puts, leads, holdings: BTreeMap::new(), layout };
-        finder.find(Meaning::Term, "does not rise with a new leader, alike on all replicas", Finder::is_term);
-        finder.find(Meaning::Role, "does not tell the leader from its followers", Finder::is_role);
+        finder.find(
+            Meaning::Term,
+            "does not increase to the same value on all replicas when a new leader is elected",
+            Finder::is_term,
+        );
+        finder.find(Meaning::Role, "does not distinguish the leader from its followers", Finder::is_role);
         finder.find(
             Meaning::VotedFor,
-            "does not hold the candidate for which a replica votes",
+            "does not hold the candidate that a replica votes for",
             Finder::is_vote,
         );
-        finder.find(
-            Meaning::Log,
-            "does not hold each put by the time that a follower responds",
-            Finder::is_log,
-        );
+        finder.find(Meaning::Log, "does not hold each put by the time a follower responds", Finder::is_log);
         finder.find(
             Meaning::CommitIndex,
-            "does not follow the entries that are acknowledged, or the log is compacted",
+            "does not track the acknowledged entries, or the log is compacted",
             Finder::is_commit_index,
         );
         Layout {
@@ -155,10 +155,10 @@ impl<'a> Finder<'a> {
     /// Why no variable could have passed the test of this meaning.
     fn lacks(&self, meaning: Meaning) -> Option<&'static str> {
         match meaning {
-            _ if self.leads.is_empty() => Some("no replica led in the baseline run"),
+            _ if self.leads.is_empty() => Some("no replica became leader in the baseline run"),
             Meaning::VotedFor if !self.layout.has(Meaning::Term) => Some("the term is not known"),
             Meaning::VotedFor if self.election().is_none() => {
-                Some("no election was recognised in the baseline run")
+                Some("no election was recognized in the baseline run")
             }
             Meaning::Log if self.puts.is_empty() => Some("no put was acknowledged in the baseline run"),
             Meaning::CommitIndex if !self.layout.has(Meaning::Log) => Some("the log is not known"),
