@@ -11,7 +11,6 @@ import { VARIABLES_OPTION, variablesOf } from '../programs/read-program';
 import { protocolAt } from '../protocols';
 import { filesIn, openInBrowser, serveSite, SITE_OPTIONS } from '../site';
 import { Failure, WRONG } from '../status';
-import { LOOKED_FOR } from '../lab/folder';
 import type { Project } from '../protocol';
 import { nextSave } from './saves';
 
@@ -68,7 +67,7 @@ async function readerOf(path: string, variables: Record<string, string>): Promis
   const { open: read } = await protocolAt(path);
   if (read === undefined)
     throw new Failure(
-      `${path} has no Raft in Go that open can build. ${LOOKED_FOR} To watch a Python or JavaScript program, drop it on the page.`,
+      `${path} has no Raft in Go that open can build. It looks for func Make or StartKVServer (MIT 6.5840), or NewRawNode (etcd, TinyKV). To watch a Python or JavaScript program, drop it on the page.`,
     );
   return (now) => read(now, variables);
 }

@@ -25,7 +25,7 @@ export const TEST_OPTIONS = {
   debug: flag('turn on constants such as Debug = false; a replay then prints its output'),
   verbose: flag('print the output of a replay, and every kind of failure'),
   against: input('compare the failure rates with those that --json saved earlier'),
-  ...grouped('For an MIT lab', {
+  ...grouped('For MIT 6.5840', {
     open: flag('show the top failure, or the run of --seed, on the page'),
     out: output('playback', 'write that run to a file that you can drop on the page'),
     ...SITE_OPTIONS,
