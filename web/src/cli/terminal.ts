@@ -67,7 +67,7 @@ export class Terminal {
     for (const word of plain(text).split(' ')) {
       const width = widthOf(word);
       if (lines.length > 0 && this.fits(column + 1 + width)) {
-        lines[lines.length - 1] += ` ${word}`;
+        lines.push(`${lines.pop()!} ${word}`);
         column += 1 + width;
       } else {
         column = (lines.length > 0 ? hang : column) + width;
