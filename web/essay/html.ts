@@ -1,8 +1,11 @@
 /** The HTML that the essay, the glossary and the lecture share. */
 import { POLICY } from '../content-security-policy.ts';
 import { escaped } from '../manual/markdown.ts';
-import { WORDS } from '../src/essay/words.ts';
+import { WORDS, type Words } from '../src/essay/words.ts';
 import { ESSAY_LINK, LECTURE_NOTES_LINK } from '../src/state/essay.ts';
+import { CHINESE, type Language } from '../src/state/language.ts';
+import { alternateLinks, languageSwitch, withLinksIn } from '../translations/pages.ts';
+import chineseWords from '../translations/zh/words.json';
 import type { Block, Question } from './text.ts';
 
 /** The addresses of the script and its styles. The development server has no file of styles. */
@@ -13,54 +16,71 @@ export interface Assets {
 
 export const THEME_SCRIPT = 'theme.js';
 
+export const wordsIn = (language: Language): Words => (language === CHINESE ? chineseWords : WORDS);
+
+const jsonInHtml = (value: unknown): string => JSON.stringify(value).replaceAll('<', '\\u003c');
+
 export interface Page {
+  /** For a page that has a translation: the name of its English file, and the language of this version. */
+  file?: string;
+  language?: Language;
   name: 'essay' | 'glossary' | 'lecture' | 'notes';
   title: string;
   description: string;
   body: string;
 }
 
-export function documentOf({ name, title, description, body }: Page, { script, style }: Assets): string {
+export function documentOf(page: Page, { script, style }: Assets): string {
+  const { file = '', language = 'en', name, title, description, body } = page;
+  const words = wordsIn(language);
   const built = `<meta http-equiv="Content-Security-Policy" content="${POLICY}">
 <link rel="stylesheet" href="${style ?? ''}">`;
   return `<!doctype html>
-<html lang="en">
+<html lang="${language}">
 <head>
 <meta charset="utf-8">
 ${style === undefined ? '' : built}
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <meta name="description" content="${escaped(description.replace(/<[^>]*>/g, '').trim())}">
-<title>${escaped(title)} · ${WORDS.site}</title>
+<title>${escaped(title)} · ${words.site}</title>
 <link rel="icon" href="favicon.svg" type="image/svg+xml">
+${alternateLinks(file)}
+${language === 'en' ? '' : `<script type="application/json" id="words">${jsonInHtml(words)}</script>`}
 <script src="${THEME_SCRIPT}"></script>
 <script type="module" src="./${script}"></script>
 </head>
 <body data-page="${name}">
-${body}
+${withLinksIn(language, body)}
 </body>
 </html>
 `;
 }
 
-export const siteHeader = (): string => `<header class="site">
-<a class="skip" href="#text">${WORDS.skip}</a>
-<a class="brand" href="index.html"><img src="favicon.svg" alt="" width="22" height="22">${WORDS.site}</a>
-<nav aria-label="${WORDS.site}"><a href="${ESSAY_LINK}">${WORDS.essay}</a><a href="glossary.html">${WORDS.glossary}</a><a href="${LECTURE_NOTES_LINK}">${WORDS.lecture}</a></nav>
+export function siteHeader(file = '', language: Language = 'en'): string {
+  const words = wordsIn(language);
+  return `<header class="site">
+<a class="skip" href="#text">${words.skip}</a>
+<a class="brand" href="index.html"><img src="favicon.svg" alt="" width="22" height="22">${words.site}</a>
+<nav aria-label="${words.site}"><a href="${ESSAY_LINK}">${words.essay}</a><a href="glossary.html">${words.glossary}</a><a href="${LECTURE_NOTES_LINK}">${words.lecture}</a></nav>
+${languageSwitch(file, language)}
 </header>`;
+}
 
-export function blockHtml(block: Block): string {
+export const blockHtml = (block: Block): string => blockHtmlIn(WORDS, block);
+
+export function blockHtmlIn(words: Words, block: Block): string {
   switch (block.kind) {
     case 'prose':
       return block.html;
     case 'rule':
-      return `<p class="rule"><strong class="label">${WORDS.rule} ${block.number}</strong> ${block.html}</p>`;
+      return `<p class="rule"><strong class="label">${words.rule} ${block.number}</strong> ${block.html}</p>`;
     case 'question':
-      return questionHtml(block.question);
+      return questionHtml(words, block.question);
     case 'figure': {
-      const json = JSON.stringify(block.text).replaceAll('<', '\\u003c');
+      const json = jsonInHtml(block.text);
       const title = escaped(block.text.title);
-      return `<figure id="figure-${block.text.id}" aria-label="${title}"><script type="application/json">${json}</script><noscript><p>${title}. ${WORDS.needsScript}</p></noscript></figure>`;
+      return `<figure id="figure-${block.text.id}" aria-label="${title}"><script type="application/json">${json}</script><noscript><p>${title}${words.period}${words.needsScript}</p></noscript></figure>`;
     }
     case 'slide':
       return '';
@@ -69,14 +89,14 @@ export function blockHtml(block: Block): string {
 
 export const answerOf = ({ choices }: Question): string => choices.find(({ isRight }) => isRight)!.html;
 
-function questionHtml(question: Question): string {
+function questionHtml(words: Words, question: Question): string {
   const buttons = question.choices.map(
     ({ html, isRight }) => `<button aria-pressed="false"${isRight ? ' data-right' : ''}>${html}</button>`,
   );
-  return `<div class="question" role="group" aria-label="${WORDS.question}">
-<p class="ask"><strong class="label">${WORDS.question}</strong> ${question.ask}</p>
+  return `<div class="question" role="group" aria-label="${words.question}">
+<p class="ask"><strong class="label">${words.question}</strong> ${question.ask}</p>
 <div class="choices">${buttons.join('')}</div>
-<div aria-live="polite"><p class="why"><strong class="verdict"></strong><strong class="answer">${WORDS.answer}: ${answerOf(question)}. </strong>${question.why}</p></div>
+<div aria-live="polite"><p class="why"><strong class="verdict"></strong><strong class="answer">${words.answer}${words.colon}${answerOf(question)}${words.period}</strong>${question.why}</p></div>
 </div>`;
 }
 

@@ -1,11 +1,24 @@
 /** The files of the essay and its companions, by name. */
 import { escaped } from '../manual/markdown.ts';
-import { WORDS } from '../src/essay/words.ts';
 import { ESSAY_LINK } from '../src/state/essay.ts';
 import { KEPT_THEME } from '../src/state/kept.ts';
-import { blockHtml, documentOf, emblem, siteHeader, THEME_SCRIPT, type Assets, type Page } from './html.ts';
+import { CHINESE, type Language } from '../src/state/language.ts';
+import { linkIn, translationNote } from '../translations/pages.ts';
+import {
+  blockHtml,
+  blockHtmlIn,
+  documentOf,
+  emblem,
+  siteHeader,
+  THEME_SCRIPT,
+  wordsIn,
+  type Assets,
+  type Page,
+} from './html.ts';
 import { lectureFiles } from './lecture.ts';
-import { curled, readDocument, readGlossary, type Document } from './text.ts';
+import { curled, readDocument, readGlossary, type Block } from './text.ts';
+
+const GLOSSARY_LINK = 'glossary.html';
 
 /** A classic script runs before the first paint, so a page never shows in the wrong theme. */
 const APPLY_THEME = `try {
@@ -15,46 +28,68 @@ const APPLY_THEME = `try {
 `;
 
 export async function essayFiles(assets: Assets): Promise<Map<string, string>> {
-  const essay = readDocument('essay');
+  const pagesIn = (language: Language): [string, string][] => [
+    [linkIn(language, ESSAY_LINK), documentOf(essayPage(language), assets)],
+    [linkIn(language, GLOSSARY_LINK), documentOf(glossaryPage(language), assets)],
+  ];
   return new Map([
     [THEME_SCRIPT, APPLY_THEME],
-    [ESSAY_LINK, documentOf(essayPage(essay), assets)],
-    ['glossary.html', documentOf(glossaryPage(essay), assets)],
-    ...(await lectureFiles(essay, assets)),
+    ...pagesIn('en'),
+    ...pagesIn(CHINESE),
+    ...(await lectureFiles(readDocument('essay'), assets)),
   ]);
 }
 
-function essayPage({ head, sections }: Document): Page {
-  const [subtitle = '', ...introduction] = head.blocks.map(blockHtml);
+function essayPage(language: Language): Page {
+  const { head, sections } = readDocument('essay', language);
+  const words = wordsIn(language);
+  const htmlOf = (block: Block) => blockHtmlIn(words, block);
+  const [subtitle = '', ...introduction] = head.blocks.map(htmlOf);
   const items = sections.map(({ id, title }) => `<li><a href="#${id}">${escaped(title)}</a></li>`);
   const chapters = sections.map(
     ({ id, title, blocks }) => `<section id="${id}">
 <h2><a href="#${id}">${escaped(title)}</a></h2>
-${blocks.map(blockHtml).join('\n')}
+${blocks.map(htmlOf).join('\n')}
 </section>`,
   );
-  const body = `${siteHeader()}
+  const body = `${siteHeader(ESSAY_LINK, language)}
 <main id="text">
-<header class="title">${emblem()}<h1>${escaped(head.title)}</h1>${subtitle}<p class="label">${WORDS.readingTime}</p></header>
+<header class="title">${emblem()}<h1>${escaped(head.title)}</h1>${subtitle}<p class="label">${words.readingTime}</p></header>
+${translationNote(ESSAY_LINK, language)}
 ${introduction.join('\n')}
-<nav class="contents" aria-label="${WORDS.contents}"><ol>${items.join('')}</ol></nav>
+<nav class="contents" aria-label="${words.contents}"><ol>${items.join('')}</ol></nav>
 ${chapters.join('\n')}
 </main>`;
-  return { name: 'essay', title: head.title, description: subtitle, body };
+  return { file: ESSAY_LINK, language, name: 'essay', title: head.title, description: subtitle, body };
 }
 
-function glossaryPage({ sections }: Document): Page {
-  const entries = [...readGlossary().values()].map(({ id, term, definition }) => {
+function glossaryPage(language: Language): Page {
+  const { sections } = readDocument('essay', language);
+  const words = wordsIn(language);
+  const english = readGlossary();
+  const entries = [...readGlossary(language).values()].map(({ id, term, definition }) => {
     const chapter = sections.find(({ blocks }) =>
-      blocks.map(blockHtml).join('').includes(`glossary.html#${id}"`),
+      blocks
+        .map(blockHtml)
+        .join('')
+        .includes(`${linkIn(language, GLOSSARY_LINK)}#${id}"`),
     );
     const link = chapter ? ` <a href="${ESSAY_LINK}#${chapter.id}">${escaped(chapter.title)}</a>` : '';
-    return `<div id="${id}"><dt>${escaped(term)}</dt><dd>${escaped(curled(definition))}${link}</dd></div>`;
+    const original = language === 'en' ? '' : ` <span lang="en">${escaped(english.get(id)!.term)}</span>`;
+    return `<div id="${id}"><dt>${escaped(term)}${original}</dt><dd>${escaped(curled(definition))}${link}</dd></div>`;
   });
-  const body = `${siteHeader()}
+  const body = `${siteHeader(GLOSSARY_LINK, language)}
 <main id="text">
-<header class="title"><h1>${WORDS.glossary}</h1><p>${WORDS.aboutGlossary}</p></header>
+<header class="title"><h1>${words.glossary}</h1><p>${words.aboutGlossary}</p></header>
+${translationNote(GLOSSARY_LINK, language)}
 <dl class="glossary">${entries.join('\n')}</dl>
 </main>`;
-  return { name: 'glossary', title: WORDS.glossary, description: WORDS.aboutGlossary, body };
+  return {
+    file: GLOSSARY_LINK,
+    language,
+    name: 'glossary',
+    title: words.glossary,
+    description: words.aboutGlossary,
+    body,
+  };
 }

@@ -34,7 +34,8 @@ export function essay(shared: Pick<InlineConfig, 'oxc' | 'plugins'>): Plugin {
       }
     },
     configureServer({ middlewares }) {
-      middlewares.use(({ url = '' }, response, next) => {
+      middlewares.use((request, response, next) => {
+        const [url = ''] = (request.url ?? '').split('?');
         if (!/^\/(raft|glossary|lecture|theme)[\w.-]+$/.test(url)) {
           next();
           return;

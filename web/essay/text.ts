@@ -9,7 +9,9 @@ import { readFileSync } from 'node:fs';
 import { Marked, type MarkedToken } from 'marked';
 import { escaped } from '../manual/markdown.ts';
 import type { FigureText } from '../src/essay/words.ts';
+import type { Language } from '../src/state/language.ts';
 import { glossaryOf } from '../src/ui/glossary-entries.ts';
+import { linkIn, readText, withTermsMarked } from '../translations/pages.ts';
 
 export interface Question {
   ask: string;
@@ -40,13 +42,15 @@ export interface Document {
 export const readSource = (path: string): string =>
   readFileSync(new URL(`../src/${path}`, import.meta.url), 'utf8');
 
-export const readGlossary = () => glossaryOf(readSource('ui/glossary.md'));
+export const readGlossary = (language: Language = 'en') =>
+  glossaryOf(readText('src/ui/glossary.md', language));
 
 /** Typewriter quotes become typographic ones, so that the texts are easy to type. "term 2" stays on one line. */
 export const curled = (text: string): string =>
   text
     .replace(/(^|[\s(])"(?=\S)/g, '$1“')
     .replace(/\b(term|index|entry) (?=\d)/gi, '$1\u00a0')
+    .replace(/(任期|索引|条目) (?=\d)/g, '$1\u00a0')
     .replaceAll('"', '”')
     .replaceAll("'", '’');
 
@@ -55,11 +59,12 @@ const marked = new Marked({
     const token = any as MarkedToken;
     if (token.type === 'text') token.text = curled(token.text);
   },
+  hooks: { postprocess: withTermsMarked },
   renderer: {
     html: ({ text }) => escaped(text),
     link({ href, tokens }) {
       const label = this.parser.parseInline(tokens);
-      if (!href.startsWith('glossary.html#')) return `<a href="${escaped(href)}">${label}</a>`;
+      if (!href.startsWith('glossary')) return `<a href="${escaped(href)}">${label}</a>`;
       return `<a class="term" href="${escaped(href)}">${label}</a>`;
     },
   },
@@ -67,11 +72,15 @@ const marked = new Marked({
 
 export const inline = (markdown: string): string => marked.parseInline(markdown, { async: false });
 
-export function readDocument(name: string): Document {
+export function readDocument(name: string, language: Language = 'en'): Document {
+  // Captions end up in JSON, where the page's links are not rewritten.
+  const markdown = readText(`src/essay/text/${name}.md`, language).replace(/(?<=\]\()[^)]+/g, (link) =>
+    linkIn(language, link),
+  );
   const sections: Section[] = [];
   let rules = 0;
   let figure = '';
-  for (const token of marked.lexer(readSource(`essay/text/${name}.md`)) as MarkedToken[]) {
+  for (const token of marked.lexer(markdown) as MarkedToken[]) {
     if (token.type === 'space') continue;
     if (token.type === 'heading' && token.depth <= 2) {
       const [, title, id = ''] = /^(.*?)(?: \{#([\w-]+)\})?$/.exec(token.text)!;

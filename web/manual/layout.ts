@@ -1,9 +1,30 @@
 /** The HTML around a page of the manual: the header with the search, the list of pages, and the page's contents. */
 import { POLICY } from '../content-security-policy.ts';
+import { CHINESE, type Language } from '../src/state/language.ts';
+import { alternateLinks, languageSwitch, linkIn, withLinksIn } from '../translations/pages.ts';
 import { escaped, htmlName, type Page } from './markdown.ts';
 import { movedFrom } from './moved.ts';
 
 export const HOME = 'index.html';
+
+const LABELS = {
+  en: {
+    skip: 'Skip to the text',
+    manual: 'Manual',
+    search: 'Search the manual',
+    pages: 'Pages',
+    open: 'Open the playground',
+    contents: 'On this page',
+  },
+  [CHINESE]: {
+    skip: '跳到正文',
+    manual: '手册',
+    search: '搜索手册（仅限英文）',
+    pages: '目录',
+    open: '打开 Playground',
+    contents: '本页内容',
+  },
+};
 
 export interface Group {
   name: string;
@@ -24,22 +45,25 @@ export function groupsOf(pages: Page[]): Group[] {
   return [...groups, { name: 'More', pages: [...left.values()] }].filter(({ pages }) => pages.length > 0);
 }
 
-const item = (target: string, text: string, isCurrent = false): string =>
-  `<li><a href="${escaped(target)}"${isCurrent ? ' aria-current="page"' : ''}>${escaped(text)}</a></li>`;
+const item = (target: string, text: string, isCurrent = false, language?: Language): string =>
+  `<li${language ? ` lang="${language}"` : ''}><a href="${escaped(target)}"${isCurrent ? ' aria-current="page"' : ''}>${escaped(text)}</a></li>`;
 
-function pageList(groups: Group[], current: Page): string {
+function pageList(groups: Group[], current: Page, language: Language): string {
   const lists = groups.map(({ name, pages }) => {
-    const items = pages.map((page) => item(page.file, page.title, page === current));
+    const items = pages.map(({ file, title }) => {
+      const isTranslation = linkIn(language, file) !== file;
+      return item(file, title, file === current.file, isTranslation ? language : undefined);
+    });
     return `<h2>${escaped(name)}</h2><ul>${items.join('')}</ul>`;
   });
   const home = item(HOME, 'Start here', current.file === HOME);
-  return `<nav class="pages" id="pages-of-the-manual" aria-label="Pages"><ul>${home}</ul>${lists.join('\n')}</nav>`;
+  return `<nav class="pages" id="pages-of-the-manual" lang="en" aria-label="Pages"><ul>${home}</ul>${lists.join('\n')}</nav>`;
 }
 
-function contents({ file, sections }: Page): string {
+function contents({ file, sections }: Page, label: string): string {
   const items = sections.filter(({ depth }) => depth === 2).map(({ id, heading }) => item(`#${id}`, heading));
   if (items.length < 2 || file === HOME) return '';
-  return `<nav class="contents" aria-label="On this page"><h2>On this page</h2><ul>${items.join('')}</ul></nav>`;
+  return `<nav class="contents" aria-label="${label}"><h2>${label}</h2><ul>${items.join('')}</ul></nav>`;
 }
 
 /** The style sheet shows only the notice that the address names, and the script follows its link. */
@@ -50,9 +74,10 @@ function movedNotices({ file }: Page): string {
   return notices.join('');
 }
 
-export function documentOf(page: Page, groups: Group[]): string {
-  return `<!doctype html>
-<html lang="en">
+export function documentOf(page: Page, groups: Group[], language: Language = 'en'): string {
+  const labels = LABELS[language];
+  const html = `<!doctype html>
+<html lang="${language}">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
@@ -60,25 +85,28 @@ export function documentOf(page: Page, groups: Group[]): string {
 <meta name="color-scheme" content="light dark">
 <title>${escaped(page.title)} · Raft Playground</title>
 <link rel="icon" href="../favicon.svg" type="image/svg+xml">
+${alternateLinks(page.file)}
 <link rel="stylesheet" href="manual.css">
 <script src="manual.js"></script>
 </head>
 <body>
 <header>
-<a class="skip" href="#text-of-the-page">Skip to the text</a>
-<a class="brand" href="${HOME}"><img src="../favicon.svg" alt="" width="24" height="24"><b>Raft Playground</b> Manual</a>
+<a class="skip" href="#text-of-the-page">${labels.skip}</a>
+<a class="brand" href="${HOME}"><img src="../favicon.svg" alt="" width="24" height="24"><b>Raft Playground</b> ${labels.manual}</a>
 <div class="search" role="search" hidden>
-<input type="search" aria-label="Search the manual" placeholder="Search the manual" autocomplete="off" spellcheck="false">
-<div class="results" hidden><p role="status"></p><ul></ul></div>
+<input type="search" aria-label="${labels.search}" placeholder="${labels.search}" autocomplete="off" spellcheck="false">
+<div class="results" lang="en" hidden><p role="status"></p><ul></ul></div>
 </div>
-<a class="to-pages" href="#pages-of-the-manual">Pages</a>
-<a class="open" href="../index.html">Open the playground</a>
+<a class="to-pages" href="#pages-of-the-manual">${labels.pages}</a>
+${languageSwitch(page.file, language)}
+<a class="open" href="../index.html">${labels.open}</a>
 </header>
 <main id="text-of-the-page"${page.file === HOME ? ' class="home"' : ''}>
 ${page.sections.map(({ html }) => html).join('')}${movedNotices(page)}</main>
-${contents(page)}
-${pageList(groups, page)}
+${contents(page, labels.contents)}
+${pageList(groups, page, language)}
 </body>
 </html>
 `;
+  return withLinksIn(language, html);
 }

@@ -1,9 +1,12 @@
 /** The script of every page of the manual. The text and its links work without it. */
 import { kept, KEPT_THEME } from '../src/state/kept.ts';
+import { redirectToTranslation, startLanguageSwitch } from '../src/state/language.ts';
 import { completeCommands } from './commands.ts';
 import { startSearch } from './search-box.ts';
 import '../src/tokens.css';
 import './manual.css';
+
+redirectToTranslation();
 
 const theme = kept(KEPT_THEME);
 if (theme !== null) document.documentElement.dataset['theme'] = theme;
@@ -17,6 +20,7 @@ addEventListener('hashchange', followMovedSection);
 
 addEventListener('DOMContentLoaded', () => {
   followMovedSection();
+  startLanguageSwitch();
   startSearch(document.querySelector('.search')!);
   void completeCommands();
 });

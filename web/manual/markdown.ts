@@ -95,8 +95,9 @@ export function pageOf(name: string, markdown: string): Page {
   }
   const slugger = new Slugger();
   const sections = parts.map(({ depth, heading: tokens, body }): Section => {
-    const heading = plain(tokens);
-    const id = slugger.slug(heading);
+    // A translation gives each heading its English anchor: `## 任期 {#terms}`.
+    const [, heading = '', anchor] = /^(.*?)(?: \{#([\w-]+)\})?$/s.exec(plain(tokens))!;
+    const id = anchor ?? slugger.slug(heading);
     const links: string[] = [];
     void marked.walkTokens(body, (any) => {
       const token = any as MarkedToken;

@@ -1,8 +1,11 @@
 /** The manual's files, from whatever Markdown files `web/docs` has. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { CHINESE } from '../src/state/language.ts';
 import { glossaryOf } from '../src/ui/glossary-entries.ts';
+import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '../translations/pages.ts';
+import chineseWords from '../translations/zh/words.json' with { type: 'json' };
 import { documentOf, groupsOf, HOME } from './layout.ts';
-import { pageOf, type Page } from './markdown.ts';
+import { escaped, pageOf, type Page } from './markdown.ts';
 import type { Entry } from './search.ts';
 
 const DOCS = new URL('../docs/', import.meta.url);
@@ -21,6 +24,20 @@ function glossary(): Page {
   return { file: '../glossary.html', title: 'Glossary', sections };
 }
 
+/** Its `file` is still that of the English page. Reports name a rule in English, so a `###` shows both names. */
+function chinesePage(name: string): Page {
+  const original = pageOf(name, readText(`docs/${name}`, 'en'));
+  const page = pageOf(name, readText(`docs/${name}`, CHINESE));
+  for (const section of page.sections) {
+    const english = original.sections.find(({ id }) => id === section.id)?.heading ?? '';
+    section.html = withTermsMarked(section.html)
+      .replace('</h1>', `</h1>${translationNote(page.file, CHINESE)}`)
+      .replace('</h3>', ` <span lang="en">${escaped(english)}</span></h3>`)
+      .replaceAll('<pre ', '<pre lang="en" ');
+  }
+  return page;
+}
+
 /** The HTML pages, the files that they link to, and the text for the search, by name. */
 export function manualFiles(): Map<string, string | Uint8Array> {
   const names = readdirSync(DOCS).sort();
@@ -29,10 +46,14 @@ export function manualFiles(): Map<string, string | Uint8Array> {
     .map((name) => pageOf(name, readFileSync(new URL(name, DOCS), 'utf8')));
   const listed = [...pages, glossary()];
   const groups = groupsOf(listed);
+  const chinese = names.filter((name) => TRANSLATED.has(`docs/${name}`)).map(chinesePage);
+  // In the navigation, a later page replaces an earlier one with the same file.
+  const chineseGroups = groupsOf([...listed, ...chinese, { ...glossary(), title: chineseWords.glossary }]);
   const linked = new Set(pages.flatMap(({ sections }) => sections.flatMap(({ links }) => links)));
   const attached = names.filter((name) => linked.has(name) && !name.endsWith('.md'));
   return new Map<string, string | Uint8Array>([
     ...pages.map((page) => [page.file, documentOf(page, groups)] as const),
+    ...chinese.map((page) => [linkIn(CHINESE, page.file), documentOf(page, chineseGroups, CHINESE)] as const),
     ...attached.map((name) => [name, readFileSync(new URL(name, DOCS))] as const),
     ['search.json', JSON.stringify(listed.flatMap(entriesOf))],
   ]);

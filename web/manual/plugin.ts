@@ -13,7 +13,7 @@ export function manual(): Plugin {
     },
     configureServer({ middlewares }) {
       middlewares.use('/manual', ({ url = '' }, response, next) => {
-        const name = url.slice(1) || 'index.html';
+        const name = url.slice(1).replace(/\?.*/, '') || 'index.html';
         allFiles().then((files) => {
           if (name.endsWith('.css')) response.setHeader('Content-Type', 'text/css');
           if (files.has(name)) response.end(files.get(name));

@@ -18,7 +18,8 @@ export function FigurePrint({ player }: { player: Player }) {
             <div key={variant}>
               {text.rule !== undefined && (
                 <p class="print-rule">
-                  <strong>{state}:</strong> {text.rule}
+                  <strong>{state + WORDS.colon}</strong>
+                  {text.rule}
                 </p>
               )}
               {take && (
@@ -28,7 +29,10 @@ export function FigurePrint({ player }: { player: Player }) {
               <ol>
                 {stepsOf(figure, variant).map(({ id }) => (
                   <li key={id}>
-                    <strong>{text.buttons[id]}.</strong>{' '}
+                    <strong>
+                      {text.buttons[id]}
+                      {WORDS.period}
+                    </strong>
                     <span dangerouslySetInnerHTML={{ __html: captionOf(text, id, variant) }} />
                   </li>
                 ))}

@@ -1,14 +1,18 @@
 /** The script of the essay, the glossary, the lecture and its notes. Their text shows without it. */
+import { redirectToTranslation, startLanguageSwitch } from '../state/language';
 import { startEssay } from './essay-page';
 import { startLecture } from './lecture-page';
 import '../tokens.css';
 import './styles/text.css';
 import './styles/figure.css';
 import './styles/lecture.css';
+import './styles/chinese.css';
 import './styles/print.css';
 
 const { page } = document.body.dataset;
-if (page === 'essay') startEssay();
+const isLeaving = redirectToTranslation();
+startLanguageSwitch();
+if (page === 'essay' && !isLeaving) startEssay();
 if (page === 'lecture') startLecture();
 document.querySelector('#print')?.addEventListener('click', () => print());
 

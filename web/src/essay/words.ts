@@ -1,7 +1,16 @@
 /** The short texts of the pages and figures. All text is in `text/`, so that it can be translated. */
 import words from './text/words.json';
 
-export const WORDS = words;
+/** The words that a translation has: all but those of the lecture. */
+export type Words = Omit<typeof words, 'notes' | 'slides'>;
+
+/** A translated page carries its words, so that the script is the same for every language. */
+function wordsOfPage(): Partial<Words> {
+  if (typeof document === 'undefined') return {};
+  return JSON.parse(document.querySelector('script#words')?.textContent ?? '{}') as Partial<Words>;
+}
+
+export const WORDS = { ...words, ...wordsOfPage() };
 
 /** Fills in the `{names}` of a text. */
 export const filled = (text: string, values: Record<string, string | number>): string =>

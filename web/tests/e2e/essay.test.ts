@@ -70,3 +70,27 @@ test('a clicker leads through the lecture, and the homework is one click away', 
   await page.goto(new URL(link!, page.url()).href);
   await page.getByText('Raft from scratch: homework').first().waitFor();
 });
+
+test('a Chinese browser gets the translation at the same place, until its reader switches', async ({
+  open,
+}) => {
+  const page = await open({ at: 'favicon.svg', locale: 'zh-CN', reducedMotion: 'reduce' });
+  const site = page.url();
+  // A redirect cancels whatever the English page was still loading.
+  page.removeAllListeners('requestfailed');
+  await page.goto(new URL('raft.html#figure-one-server', site).href, { waitUntil: 'commit' });
+  await page.waitForURL(/raft-zh\.html#figure-one-server$/);
+  const figure = page.getByRole('figure', { name: '服务器崩溃' });
+  for (const name of ['写入 x = A', '让 S1 崩溃', '读取 x'])
+    await figure.getByRole('button', { name, disabled: false }).press('Enter');
+  await figure.getByText('出问题了。').waitFor();
+  await expect.poll(() => figure.getByRole('img').textContent()).toContain('已崩溃');
+
+  await page.goto(new URL('manual/rules.html#two-votes', site).href, { waitUntil: 'commit' });
+  await page.waitForURL(/rules-zh\.html#two-votes$/);
+  await page.getByRole('link', { name: 'English' }).click();
+  await page.waitForURL(/rules\.html\?lang=en#two-votes$/);
+  await page.goto(new URL('glossary.html', site).href);
+  await page.getByRole('link', { name: '中文' }).click();
+  await page.getByRole('heading', { name: '术语表' }).waitFor();
+});

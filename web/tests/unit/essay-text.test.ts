@@ -52,11 +52,15 @@ test('no term is used before the link that defines it', () => {
 
 test('every link between the pages has a target', () => {
   const broken = [...files].flatMap(([name, html]) =>
-    [...html.matchAll(/<a [^>]*href="([^"#:]*)(?:#([a-z][^"]*))?"/g)].flatMap(([link, file, anchor]) => {
-      if (file === 'index.html' || file!.startsWith('manual/')) return [];
-      const target = files.get(file || name);
-      return target !== undefined && (!anchor || target.includes(`id="${anchor}"`)) ? [] : `${name}: ${link}`;
-    }),
+    [...html.matchAll(/<a [^>]*href="([^"#:?]*)(?:\?lang=en)?(?:#([a-z][^"]*))?"/g)].flatMap(
+      ([link, file, anchor]) => {
+        if (file === 'index.html' || file!.startsWith('manual/')) return [];
+        const target = files.get(file || name);
+        return target !== undefined && (!anchor || target.includes(`id="${anchor}"`))
+          ? []
+          : `${name}: ${link}`;
+      },
+    ),
   );
   expect(broken).toEqual([]);
 });

@@ -19,10 +19,10 @@ const pages = [...files.keys()].filter((name) => name.endsWith('.html'));
 
 /** The site's other files, and the parts of the playground that an address can open. */
 const ELSEWHERE =
-  /^(https?:|manual\.(css|js)$|\.\.\/favicon\.svg$|\.\.\/(raft|glossary|lecture|lecture-notes)\.html(#[\w-]+)?$|\.\.\/index\.html(#(learn|write|teach|logs|puzzles|practice|scenario\.[\w-]+))?$)/;
+  /^(https?:|manual\.(css|js)$|\.\.\/favicon\.svg$|\.\.\/((raft|glossary)(-zh)?|lecture|lecture-notes)\.html(#[\w-]+)?$|\.\.\/index\.html(#(learn|write|teach|logs|puzzles|practice|scenario\.[\w-]+))?$)/;
 
 function resolves(target: string, from = ''): boolean {
-  const [name, anchor] = target.split('#') as [string, string?];
+  const [name, anchor] = target.replace('?lang=en', '').split('#') as [string, string?];
   const file = name || from;
   if (!files.has(file)) return false;
   if (anchor === undefined) return true;
@@ -31,8 +31,9 @@ function resolves(target: string, from = ''): boolean {
 }
 
 test('every Markdown file is a page that the home page links to', () => {
-  expect(pages.toSorted()).toEqual(sources.map((name) => name.replace(/md$/, 'html')).sort());
-  for (const page of pages) expect(textOf('index.html')).toContain(`href="${page}"`);
+  const english = pages.filter((page) => !page.endsWith('-zh.html'));
+  expect(english.toSorted()).toEqual(sources.map((name) => name.replace(/md$/, 'html')).sort());
+  for (const page of english) expect(textOf('index.html')).toContain(`href="${page}"`);
 });
 
 test('every link and anchor in the manual resolves', () => {

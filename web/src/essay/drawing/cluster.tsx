@@ -56,15 +56,20 @@ const TIMER_RADIUS = RADIUS + 5.5;
 
 export function ReplicaNode({ replica, spot, time, layers, harmSign }: ReplicaProps) {
   const { name, up, role, term, timer, x } = replica;
+  const termText = layers.includes('terms') ? filled(WORDS.replica.term, { term }) : '';
   const body = replicaShapes({
     name,
     x: 0,
     y: 0,
     radius: RADIUS,
     role: up ? (role ?? 'follower') : 'down',
+    below: up ? termText : WORDS.replica.down,
     ...(layers.includes('terms') ? { term } : {}),
   });
-  const store = drawStore({ pairs: x === null ? [] : [{ key: 'x', value: x }] });
+  const store = drawStore({
+    pairs: x === null ? [] : [{ key: 'x', value: x }],
+    nothing: WORDS.replica.nothing,
+  });
   const left = up && timer && layers.includes('timers') ? timerLeft(timer.set, timer.due, time) : 0;
   const above = -RADIUS - (up && role === 'leader' ? 16 : 12);
   return (

@@ -1,4 +1,4 @@
 import { PAGE_THEME, type Theme } from '../../scene/draw/theme';
 
 /** The stage's colors with the essay's typeface. */
-export const THEME: Theme = { ...PAGE_THEME, font: "'Source Sans 3', system-ui, sans-serif" };
+export const THEME: Theme = { ...PAGE_THEME, font: 'var(--sans)' };

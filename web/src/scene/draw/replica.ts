@@ -11,9 +11,11 @@ export interface ReplicaLook {
   role?: 'follower' | 'candidate' | 'leader' | 'deposed' | 'down';
   /** Left out for designs that have no terms. */
   term?: number;
+  /** The line under the name, such as "term 2" or "crashed". */
+  below: string;
 }
 
-export function replicaShapes({ name, x, y, radius, role = 'follower', term }: ReplicaLook): Shape[] {
+export function replicaShapes({ name, x, y, radius, role = 'follower', term, below }: ReplicaLook): Shape[] {
   const circle = { kind: 'circle', x, y, radius } as const;
   const leads = role === 'leader' || role === 'deposed';
   const ink = role === 'down' ? 'ink-3' : term ? 'term-ink' : 'ink';
@@ -36,8 +38,6 @@ export function replicaShapes({ name, x, y, radius, role = 'follower', term }: R
   }
   const text = { kind: 'text', x, anchor: 'middle', fill: ink } as const;
   const size = Math.max(11, Math.min(19, radius * 0.52));
-  const termText = term === undefined ? '' : `${radius < 27 ? 't' : 'term '}${term}`;
-  const below = role === 'down' ? 'crashed' : termText;
   shapes.push({ ...text, y: below ? y - 0.32 * size : y, text: name, size, bold: true });
   if (below) shapes.push({ ...text, y: y + 0.62 * size, text: below, size: radius < 27 ? 10 : 11.5 });
   return shapes;

@@ -1,0 +1,35 @@
+/** Chooses between the English and the Chinese version of a page. The playground itself is only in English. */
+import { keep, kept } from './kept.ts';
+
+export const CHINESE = 'zh-Hans';
+export type Language = 'en' | typeof CHINESE;
+
+/** With this query, a page stays in English. The switch needs it in a browser that stores nothing. */
+export const IN_ENGLISH = '?lang=en';
+
+const KEPT_LANGUAGE = 'raft-playground.language';
+
+/** The first of the browser's languages that we have. Readers of Traditional Chinese get only the switch. */
+export function preferredLanguage(tags: readonly string[]): Language {
+  const first = tags.find((tag) => /^(en|zh)\b/i.test(tag)) ?? 'en';
+  return /^zh($|-(Hans|CN|SG|MY)\b)/i.test(first) ? CHINESE : 'en';
+}
+
+/** Leaves an English page for its translation if the reader prefers that, and returns whether it does. */
+export function redirectToTranslation(): boolean {
+  const translation = document.querySelector<HTMLLinkElement>(`link[hreflang="${CHINESE}"]`);
+  if (!translation || document.documentElement.lang === CHINESE || location.search === IN_ENGLISH)
+    return false;
+  if ((kept(KEPT_LANGUAGE) ?? preferredLanguage(navigator.languages)) !== CHINESE) return false;
+  location.replace(translation.href + location.hash);
+  return true;
+}
+
+/** The switch remembers the choice and keeps the anchor, which is the same in both languages. */
+export function startLanguageSwitch(): void {
+  const link = document.querySelector<HTMLAnchorElement>('a.language');
+  link?.addEventListener('click', () => {
+    keep(KEPT_LANGUAGE, link.hreflang);
+    link.hash = location.hash;
+  });
+}
