@@ -9,7 +9,7 @@ import { notesOnService, readService } from '../../src/cli/kv/folder';
 import { buildRaft } from '../../src/cli/lab/build';
 import { readLab } from '../../src/cli/lab/folder';
 import { check_linearizable } from '../../src/engine/pkg/raft_playground.js';
-import { frameAt, operationsOf, variablesAt } from '../../src/engine/playback/views';
+import { clerkOperationsOf, frameAt, operationsOf, variablesAt } from '../../src/engine/playback/views';
 import type { Stamped } from '../../src/engine/protocol';
 import { fingerprintOf, type FoundSchedule } from '../../src/grading/found-schedule';
 import { searchProgram } from '../../src/grading/search-program';
@@ -124,7 +124,7 @@ describe.each(['appends', 'versions'] as Design[])('a service with %s', (design)
         actions,
       );
       const { tape } = await goTo(player, fault.at / 1e6);
-      return check_linearizable(JSON.stringify({ operations: operationsOf(tape) })).verdict;
+      return check_linearizable(JSON.stringify({ operations: clerkOperationsOf(tape) })).verdict;
     };
     const name = design === 'appends' ? 'noTableOfDuplicates' : 'neverMaybe';
     const found = await firstBug(inVariant(program, name));

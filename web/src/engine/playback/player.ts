@@ -24,7 +24,7 @@ import { clientsOnStage, wallClock, type Header, type Playback, type PlaybackEve
 import { findIn, valueAt } from './find';
 import { countBy, lastBy, Tape } from './tape';
 import { MEANINGS, type Meanings } from './variables';
-import { entryAt, frameAt, glanceAt, marksOf, operationsOf, stretchOf } from './views';
+import { clerkOperationsOf, entryAt, frameAt, glanceAt, marksOf, operationsOf, stretchOf } from './views';
 
 /** How far a source has come, and what happened since it last said so. */
 export interface Progress {
@@ -242,7 +242,7 @@ export class Player {
       case 'entry':
         return { type: 'entry', entry: entryAt(tape, now, request.replica, request.index) };
       case 'past': {
-        const operations = operationsOf(tape);
+        const operations = this.presentation.service ? clerkOperationsOf(tape) : operationsOf(tape);
         const [entries, report] = [
           new Float64Array(operations.length),
           await this.#options.check(operations),

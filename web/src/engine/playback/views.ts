@@ -230,6 +230,20 @@ export function operationsOf(tape: Tape): HistoryOperation[] {
   }));
 }
 
+/**
+ * A clerk starts its next operation in the very microsecond in which the last one returns, and the checker takes equal
+ * times for an overlap. No request reaches a server that quickly, so it may count as starting a microsecond later.
+ */
+export function clerkOperationsOf(tape: Tape): HistoryOperation[] {
+  const operations = operationsOf(tape);
+  const returnTimes = new Set(operations.map(({ returned }) => returned));
+  for (const operation of operations) {
+    const takesTime = operation.returned !== operation.invoked;
+    if (takesTime && returnTimes.has(operation.invoked)) operation.invoked += 1;
+  }
+  return operations;
+}
+
 /** As `MARK` lays them out. */
 export function marksOf({ elections, faults, pauses, violations }: Tape): Float64Array {
   const marks = [
