@@ -43,8 +43,8 @@ export async function worksAt(she: Person, title: string, name?: string): Promis
 
 /** Types a name that the run depends on, and waits for that run. */
 export async function signs(she: Person, name: string): Promise<void> {
-  const field = exercise(she).getByLabel('Name or tag');
+  const field = exercise(she).getByLabel('Name or ID');
   await field.fill(name);
   await field.press('Enter');
-  await she.seesNotice(new RegExp(`“${name}” has a run of its own`));
+  await she.seesNotice(new RegExp(`“${name}” gets a different run`));
 }

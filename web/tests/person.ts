@@ -52,7 +52,7 @@ export class Person {
     this.client = page.getByRole('region', { name: 'Client' });
     this.events = page.getByRole('region', { name: 'Events' });
     this.logs = page.getByRole('region', { name: 'Logs' });
-    this.transport = page.getByRole('contentinfo', { name: 'Transport' });
+    this.transport = page.getByRole('contentinfo', { name: 'Playback controls' });
     this.toolbar = page.locator('.toolbar');
     this.settings = page.getByRole('dialog', { name: 'Settings' });
     this.history = page.getByRole('region', { name: 'History' });

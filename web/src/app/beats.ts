@@ -40,7 +40,7 @@ function election(now: Frame, up: number[]): Beat {
   }
   const name = replicaName(candidate);
   return votes(candidate) > 1
-    ? { chapter: 1, lead: 'The votes come back.', rest: `${name} needs 3 of 5.`, speed: SPEED.votes }
+    ? { chapter: 1, lead: 'The votes are coming in.', rest: `${name} needs 3 of 5.`, speed: SPEED.votes }
     : {
         chapter: 1,
         lead: `${name}’s timer ran out.`,
@@ -55,7 +55,7 @@ function put(now: Frame, up: number[], leader: number): Beat {
   if (!request)
     return {
       chapter: 2,
-      lead: `${name} leads.`,
+      lead: `${name} is the leader.`,
       rest: 'Give the cluster something to store.',
       speed,
       next: 'put',
@@ -64,12 +64,12 @@ function put(now: Frame, up: number[], leader: number): Beat {
   return request.outcome === 'ok' && isEverywhere
     ? {
         chapter: 3,
-        lead: 'Every log reads color=red.',
+        lead: 'Every log has color=red.',
         rest: `Now crash the leader, ${name}.`,
         speed,
         next: leader,
       }
-    : { chapter: 2, lead: 'Your put travels.', rest: `${name} copies it into every log below.`, speed };
+    : { chapter: 2, lead: 'Your put is on its way.', rest: `${name} copies it into every log below.`, speed };
 }
 
 function crashes(now: Frame, up: number[], leader: number): Beat {

@@ -26,8 +26,7 @@ export function Commentary() {
       {Note && <Note />}
       {tool.value === 'cut' ? (
         <p class="hint" role="status">
-          Draw a line across the links to cut.
-          <button onClick={() => (tool.value = 'select')}>Done</button>
+          Draw a line across links to cut them.<button onClick={() => (tool.value = 'select')}>Done</button>
         </p>
       ) : null}
       {captions.value.length > 0 ? <Tour /> : null}
@@ -48,12 +47,26 @@ export function ViolationBanner() {
   );
 }
 
+/** Readers know the paper's five properties by name. The other names are ours, so the banner says what went wrong. */
+const HEADLINES: Record<string, string> = {
+  CommittedOnQuorum: 'Commit without a majority',
+  CommitOwnTerm: 'Commit of an entry from an earlier term',
+  VoteOnce: 'Two votes in one term',
+  PersistBeforeSend: 'State used before it was saved',
+  Monotone: 'A term or index decreased',
+  Order: 'Indexes or terms out of order',
+  ConfigSafety: 'Unsafe membership change',
+  ReadFresh: 'Stale read',
+  ExactlyOnce: 'Command applied twice',
+};
+
+const headlineOf = (invariant: string): string =>
+  HEADLINES[invariant] ?? `${invariant.replace(/(?<=[a-z])[A-Z]/g, ' $&')} is violated`;
+
 function Broken({ invariant, at, text, replicas, index }: Violation) {
   return (
     <p tabIndex={0}>
-      <strong>
-        {playback.value ? invariant : `${invariant.replace(/(?<=[a-z])[A-Z]/g, ' $&')} is violated`}
-      </strong>
+      <strong>{playback.value ? invariant : headlineOf(invariant)}</strong>
       <span class="violation-rest">
         {' '}
         at {ms(at)} ms

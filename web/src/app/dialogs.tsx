@@ -57,9 +57,9 @@ function CopyByHand() {
   // The dialog takes the focus when it opens, a moment after this.
   useEffect(() => queueMicrotask(() => area.current?.select()), [text]);
   return (
-    <Dialog title="Copy it yourself">
+    <Dialog title="Copy manually">
       <label class="field">
-        <span class="label">This browser does not let the page copy. {what}:</span>
+        <span class="label">Your browser blocked copying. {what}:</span>
         <textarea ref={area} class="mono" rows={6} readOnly value={text} />
       </label>
     </Dialog>

@@ -22,7 +22,7 @@ const Teach = onDemand(() => import('../teach/teach-dialog').then((m) => m.Teach
 const TEACH_OPEN = 'raft-playground.teaches';
 
 const KEPT_BY_NEWER =
-  'A newer version of this page has stored your progress, courses and salts in this browser. This version saves nothing, so that they stay intact. Reload to update.';
+  'A newer version of this page has saved your progress, assignments and salts in this browser. To keep them intact, this version saves nothing. Reload to update.';
 
 export function Globals() {
   // As early as possible: Safari lets a key copy a link only within its own event, not when it is replayed.

@@ -76,7 +76,7 @@ export function Navigation() {
     ],
     [
       { text: 'Time tools', on: timeTools.value, run: () => (timeTools.value = !timeTools.value) },
-      { text: 'Marks on the time line', run: explainMarks },
+      { text: 'Timeline legend', run: explainMarks },
     ],
   ];
   const more = [
@@ -115,7 +115,7 @@ export function Navigation() {
       title: 'Teach',
       items: [
         { text: 'Present', shortcut: 'Z', run: present },
-        { text: 'A lecture, ready to give', run: () => location.assign(LECTURE_LINK) },
+        { text: 'Ready-made lecture', run: () => location.assign(LECTURE_LINK) },
         { text: 'For teachers', run: opens('teach') },
       ],
     },

@@ -140,7 +140,7 @@ export function Near({ name, at, reach, size, children }: NearProps) {
     if (box.current && at && layout) place(box.current, at, reach ?? layout.timerRadius + 10, layout);
   }, [at?.x, at?.y, layout, size]);
   return at ? (
-    <div ref={box} class="near" role="group" aria-label={`Act on ${name}`}>
+    <div ref={box} class="near" role="group" aria-label={`Actions for ${name}`}>
       {children}
     </div>
   ) : null;

@@ -37,7 +37,7 @@ export function StageArea({ children }: { children: ComponentChildren }) {
 function WhatRaftIs() {
   return (
     <p class="what-raft-is">
-      Raft keeps several servers agreeing on the same data, even when some of them crash.{' '}
+      Raft keeps several servers in agreement on the same data, even when some of them crash.{' '}
       <a href="raft.html">Read “Raft from scratch”</a>
     </p>
   );

@@ -28,7 +28,7 @@ export function Toolbar() {
         run: () => (tool.value = 'cut'),
       },
       {
-        text: 'Cut groups…',
+        text: 'Partition…',
         shortcut: 'G',
         not: limits?.kinds('cut', 'partition'),
         run: () => (openDialog.value = 'groups'),
@@ -36,7 +36,7 @@ export function Toolbar() {
       {
         text: 'Heal all',
         shortcut: 'H',
-        not: whole ? 'No link is cut.' : limits?.action({ do: 'heal' }),
+        not: whole ? 'No links are cut.' : limits?.action({ do: 'heal' }),
         run: () => act({ do: 'heal' }),
       },
     ],

@@ -70,7 +70,7 @@ export function Tour() {
             <b>{passage.lead}</b> {passage.text}
           </>
         ) : (
-          (captions.value[nth - 1]?.text ?? `A tour in ${plural(all, 'caption')}.`)
+          (captions.value[nth - 1]?.text ?? `A tour with ${plural(all, 'caption')}.`)
         )}{' '}
         {ended ? (
           <a href={ended.source} target="_blank" rel="noreferrer">

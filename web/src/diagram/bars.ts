@@ -124,7 +124,7 @@ function drawWait(pen: Pen, palette: Palette, { x, end, y, state }: Bar): void {
   pen.rect(x, y - half, Math.max(end - x, 1), 2 * half, { fill: palette.surface, alpha: 0.65 });
 }
 
-const WAITS = 'waits for disk';
+const WAITS = 'waiting for disk';
 
 /** Labels a bar, and then the first of its waits that has room for a label. */
 function drawNames(pen: Pen, palette: Palette, bar: Bar, waits: readonly Bar[]): void {

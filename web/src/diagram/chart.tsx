@@ -34,9 +34,9 @@ import { rowAt } from './rows';
 import { describeArrow, describeCell, describeSpan, type Description } from './descriptions';
 
 const LABEL =
-  'Messages between replicas and clients, time to the right. Left and right move along, up and down go from message ' +
-  'to message, Enter goes to the moment at which it was sent, Shift and Enter to its end; plus and minus zoom, Home ' +
-  'and End go to the ends, 0 shows all.';
+  'Messages between replicas and clients, with time running left to right. Left and right scroll; up ' +
+  'and down select a message. Enter goes to when it was sent, and Shift+Enter to when it arrived or ' +
+  'was lost. Plus and minus zoom, Home and End jump to either end, and 0 shows the whole run.';
 
 /** Width of the column of names. */
 const GUTTER = 44;

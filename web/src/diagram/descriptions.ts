@@ -80,9 +80,9 @@ function agrees(kind: number, index: number): string {
 
 const ENDS: Record<number, string> = {
   [OUTCOME.LOST]: 'lost by the network',
-  [OUTCOME.CUT]: 'met a cut link',
+  [OUTCOME.CUT]: 'dropped at a cut link',
   [OUTCOME.DOWN]: 'reached a crashed replica',
-  [OUTCOME.DROPPED]: 'dropped by hand',
+  [OUTCOME.DROPPED]: 'dropped manually',
 };
 
 function times(arrows: Float64Array, at: number): string {
@@ -131,16 +131,16 @@ export function describeSpan({ spans, waits, incidents, upTo }: Stretch, at: num
 const KINDS: [number, string][] = [
   [KIND.APPEND, 'AppendEntries'],
   [KIND.HEARTBEAT, 'heartbeats'],
-  [KIND.APPEND_ANSWER, 'answers to them'],
+  [KIND.APPEND_ANSWER, 'their replies'],
   [KIND.REQUEST_VOTE, 'RequestVote'],
   [KIND.VOTE, 'votes'],
   [KIND.PRE_VOTE, 'PreVote'],
   [KIND.PRE_VOTE_ANSWER, 'pre-votes'],
   [KIND.TIMEOUT_NOW, 'TimeoutNow'],
   [KIND.INSTALL_SNAPSHOT, 'InstallSnapshot'],
-  [KIND.SNAPSHOT_ANSWER, 'answers to snapshots'],
+  [KIND.SNAPSHOT_ANSWER, 'snapshot replies'],
   [KIND.CLIENT_REQUEST, 'requests'],
-  [KIND.CLIENT_ANSWER, 'answers to clients'],
+  [KIND.CLIENT_ANSWER, 'replies to clients'],
 ];
 
 export function describeCell({ from, to, counts }: CellAt, name: string): Description {

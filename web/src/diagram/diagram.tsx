@@ -40,7 +40,7 @@ function Controls() {
   return (
     <ChartControls of="diagram" opens="0" zoom={zoom} fit={fit} picture={diagramSvg}>
       {follows.value ? null : (
-        <button class="quiet" title="Show the moment on screen, and follow the run" onClick={follow}>
+        <button class="quiet" title="Show the current moment and follow the run" onClick={follow}>
           Follow
         </button>
       )}
@@ -53,10 +53,11 @@ function told(): string {
   const now = stretch.value;
   if (!now) return 'Reading the run…';
   if (!now.done) return `Reading the run: ${ms(now.upTo)} of ${ms(frame.peek()?.end ?? 0)} ms.`;
-  if (now.cells.length > 0) return 'Too many messages to draw, so bars count them. Zoom in to see them.';
+  if (now.cells.length > 0)
+    return 'Too many messages to draw, so the bars show counts. Zoom in to see each one.';
   const at = cursor.value === null ? -1 : flightOf(now.arrows, cursor.value);
   if (at >= 0) return `${sentence(describeArrow(now, at))}.`;
-  return 'Click on an arrow or a bar to go to its start, or on an arrowhead to go to its end.';
+  return 'Click an arrow or a bar to go to its start, or an arrowhead to go to its end.';
 }
 
 /** A legend entry. */
@@ -71,7 +72,7 @@ const BARS: Mark[] = [
   ['down', 'M9 2v10', 'down'],
 ];
 
-const WAITS: Mark = ['waits', 'M2 2h14v10H2z', 'waits for disk'];
+const WAITS: Mark = ['waits', 'M2 2h14v10H2z', 'waiting for disk'];
 
 const ARROWS: Mark[] = [
   ['arrow', 'M2 2L15 11M15 11l-5 -0.5M15 11l-2 -4.5', 'arrives'],
@@ -95,7 +96,7 @@ function Legend() {
   const waits = (stretch.value?.waits.length ?? 0) > 0;
   const marks = [...BARS, ...(waits ? [WAITS] : []), ...(dense ? SENT : ARROWS), CUT];
   return (
-    <ul class="diagram-legend" aria-label="Marks in the diagram">
+    <ul class="diagram-legend" aria-label="Diagram legend">
       {marks.map(([look, d, means]) => (
         <li key={look}>
           <svg class={`d-${look}`} width="16" height="12" viewBox="0 0 18 14" aria-hidden="true">

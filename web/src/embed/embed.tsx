@@ -75,7 +75,7 @@ function WholePage() {
       href={`${location.origin}${location.pathname}${fragment.value}`}
       target="_blank"
       rel="noopener"
-      title={`Open “${title.value}” with everything`}
+      title={`Open “${title.value}” in the full playground`}
       onPointerEnter={() => void refresh()}
       onPointerDown={() => void refresh()}
       onFocus={() => void refresh()}

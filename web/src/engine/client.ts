@@ -66,7 +66,7 @@ export class Client {
   #limitOf(body: Request): { ms: number; why: string } {
     const replayed =
       body.type === 'open' && body.to !== undefined ? (this.#frame?.counters.processed ?? 0) : 0;
-    const why = `it did not answer for ${REPLY_TIME_LIMIT / 1000} seconds`;
+    const why = `it did not respond for ${REPLY_TIME_LIMIT / 1000} seconds`;
     return { ms: REPLY_TIME_LIMIT + replayed * FOR_EACH_EVENT, why };
   }
 
@@ -117,7 +117,7 @@ export class Client {
     this.#worker.close();
     this.#lost += 1;
     if (this.#recording === null || this.#frame === null || this.#lost > 2)
-      throw (this.#gone ??= new Error(`The simulation stopped: ${why}. Reload the page to go on.`));
+      throw (this.#gone ??= new Error(`The simulation stopped: ${why}. Reload the page to continue.`));
     const { text, seed, actions } = this.#recording;
     const replay = this.#lost === 1 ? { actions, to: this.#frame.now } : undefined;
     this.#worker = this.#start();

@@ -15,7 +15,7 @@ export function decoded(bytes: Uint8Array<ArrayBuffer>, isCut = false): string {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes, { stream: isCut });
   } catch {
     throw new NoText(
-      encoding === 'utf-8' ? wrongIn(bytes) : 'this begins as UTF-16 and is broken: save it as UTF-8',
+      encoding === 'utf-8' ? wrongIn(bytes) : 'this looks like UTF-16, but is not valid: save it as UTF-8',
     );
   }
 }
@@ -35,7 +35,7 @@ export const isZipName = (name: string): boolean => /\.zip$/i.test(name);
 /** The message for a file that is larger. */
 export function tooLarge(most: number): string {
   const size = most < 1_000_000 ? `${most / 1000} kB` : `${most / 1_000_000} MB`;
-  return `is larger than ${size}, the most that is read`;
+  return `is larger than the ${size} limit`;
 }
 
 /**

@@ -152,7 +152,7 @@ export class Queue {
       const at = this.nextTime();
       if (at > end || at === Infinity) break;
       if (left-- <= 0) return false;
-      if (at < this.now) throw new Error(`an event at ${at} lies before now, ${this.now}`);
+      if (at < this.now) throw new Error(`an event at ${at} is earlier than the current time, ${this.now}`);
       this.now = at;
       this.#lastEvent = at;
       this.processed++;

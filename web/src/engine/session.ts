@@ -264,7 +264,7 @@ export class Session {
   #act(run: Run, action: Stamped['action']): Reply {
     const { core, queue, timeline } = run;
     if (queue.over) {
-      const message = 'it is over: as many messages were sent as the test file allows (max_packets)';
+      const message = 'it has ended: it reached the test file’s message limit (max_packets)';
       return { type: 'refused', why: { place: 'run', message } };
     }
     if ('message' in action && queue.slotOf(action.message) === -1) {
@@ -342,7 +342,7 @@ export class Session {
   #recover(moment: Moment, failure: unknown): Reply {
     // Two sessions would take the module from each other forever. Each worker has only one.
     if (!this.#instance.isNewest()) {
-      throw new Error('another session has taken the core over: a module runs one at a time');
+      throw new Error('another session has taken over the core: a module runs one session at a time');
     }
     const reason = failure instanceof Error ? failure.message : String(failure);
     const lost = this.#run;

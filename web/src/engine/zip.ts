@@ -31,7 +31,7 @@ export class Budget {
   /** Throws, and spends nothing, if these bytes are too many. */
   spend(bytes: number): void {
     if (this.#spent + bytes > this.#most)
-      throw new TooLarge(`it unpacks to more than ${this.#most / 1e6} MB, the limit. Unpack it yourself`);
+      throw new TooLarge(`it unpacks to more than the ${this.#most / 1e6} MB limit. Unpack it yourself`);
     this.#outer?.spend(bytes);
     this.#spent += bytes;
   }
@@ -48,7 +48,7 @@ export interface Entry {
   pieces(): AsyncGenerator<Uint8Array<ArrayBuffer>, void>;
 }
 
-const damaged = (): BadZip => new BadZip('this is not a zip file, or it is damaged or cut short');
+const damaged = (): BadZip => new BadZip('this is not a zip file, or it is damaged or truncated');
 
 async function read(zip: Blob, from: number, length: number): Promise<DataView<ArrayBuffer>> {
   if (from < 0 || from + length > zip.size) throw damaged();
@@ -99,7 +99,7 @@ async function directoryOf(zip: Blob): Promise<{ count: number; directory: DataV
   }
   if (count > MOST_ENTRIES || size > LARGEST_DIRECTORY)
     throw new BadZip(
-      `it has more than ${MOST_ENTRIES.toLocaleString('en')} files, the limit. Unpack it yourself`,
+      `it exceeds the limit of ${MOST_ENTRIES.toLocaleString('en')} files. Unpack it yourself`,
     );
   return { count, directory: await read(zip, offset, size) };
 }
@@ -182,7 +182,7 @@ const INFLATE_STEP = 4_096;
 
 async function* inflated(zip: Blob, header: Header): AsyncGenerator<Uint8Array<ArrayBuffer>, void> {
   const { method, offset, packedSize } = header;
-  if (header.isEncrypted) throw new BadZip('it has a password. Unpack it yourself');
+  if (header.isEncrypted) throw new BadZip('it is password-protected. Unpack it yourself');
   if (method !== METHOD.stored && method !== METHOD.deflate)
     throw new BadZip(`it is compressed with method ${method}, not with deflate. Unpack it yourself`);
   const local = await read(zip, offset, 30);
@@ -237,7 +237,7 @@ async function* checked(
   for await (const piece of pieces) {
     size += piece.length;
     // Not just this file: a zip that understates its sizes gets around the budget with every entry.
-    if (size > header.size) throw new TooLarge('it unpacks to more than it states, so it is damaged');
+    if (size > header.size) throw new TooLarge('it unpacks to more than its declared size, so it is damaged');
     crc = crcAfter(crc, piece);
     yield piece;
   }

@@ -25,28 +25,28 @@ export function ExportDialog() {
         <section aria-label="Pictures">
           <h3>Pictures</h3>
           <Row name="Stage" of={{ SVG: () => picture('svg'), PNG: () => picture('png') }} busy={busy}>
-            The cluster at this moment, with its messages, in the colours of the page. The PNG has twice the
-            pixels.
+            The cluster and its messages at this moment, in the current theme. The PNG has double resolution.
           </Row>
           <Row name="Diagram" of={{ Open: () => open('diagram') }} busy={busy}>
-            Every message as an arrow in time. Use its buttons to save the visible part as SVG or PNG.
+            Shows each message as an arrow. Use the diagram’s buttons to save the visible part as SVG or PNG.
           </Row>
           <Row name="History" of={{ Open: () => open('history') }} busy={busy}>
-            The clients’ requests and answers. Save it the same way.
+            Shows client requests and responses. Save it the same way.
           </Row>
         </section>
         <section aria-label="The run, from its start to this moment">
           <h3>The run, from its start to this moment</h3>
           <Row name="Scenario" of={{ JSON: scenario }} busy={busy}>
-            The scenario, the seed and all actions, including later ones: a file to open here, or to run on
-            the command line.
+            The scenario, the seed and all actions, including later ones. Open the file here, or run it on the
+            command line.
           </Row>
           <Row name="Trace" of={{ NDJSON: () => journal('ndjson') }} busy={busy}>
-            One JSON object per line, for trace checkers: what <code>trace --format ndjson</code> prints.
+            One JSON object per line, for trace checkers. Matches the output of{' '}
+            <code>trace --format ndjson</code>.
           </Row>
           <Row name="ShiViz" of={{ Log: () => journal('shiviz') }} busy={busy}>
-            Every event with the vector clock of its host. Upload the file to ShiViz; or paste it without its
-            first two lines, and this as the regular expression: <code class="pattern">{SHIVIZ_PATTERN}</code>
+            Every event with its host’s vector clock. Upload the file to ShiViz, or paste it without its first
+            two lines and use this regular expression: <code class="pattern">{SHIVIZ_PATTERN}</code>
           </Row>
         </section>
         <FilmForm busy={busy} />

@@ -22,17 +22,17 @@ export function FilmForm({ busy }: { busy: boolean }) {
   const span = typeof read === 'string' ? null : read;
   const type = filmType();
   return (
-    <section aria-label="Film">
-      <h3>Film</h3>
+    <section aria-label="Video">
+      <h3>Video</h3>
       <p>
-        A span of the run as {type?.startsWith('video/mp4') ? 'an MP4' : 'a WebM'} film of the stage, encoded
-        by the browser. The run plays while it records, then returns to this moment.
+        Records part of the run as {type?.startsWith('video/mp4') ? 'an MP4' : 'a WebM'} video of the stage.
+        The run plays while your browser records it, then returns to this moment.
       </p>
       <form
         class="film"
         onSubmit={(e) => {
           e.preventDefault();
-          if (span) void doing('Recording the film', (work) => saveFilm(span, work));
+          if (span) void doing('Recording the video', (work) => saveFilm(span, work));
         }}
       >
         <TimeField label="From" text={from} set={setFrom} />
@@ -48,14 +48,14 @@ export function FilmForm({ busy }: { busy: boolean }) {
         </button>
       </form>
       <p class={span && type ? 'film-length' : 'wrong'} role="status">
-        {type ? lengthOrWrong(read) : 'This browser cannot record films: it lacks MediaRecorder.'}
+        {type ? lengthOrWrong(read) : 'This browser cannot record video: it does not support MediaRecorder.'}
       </p>
     </section>
   );
 }
 
 const lengthOrWrong = (read: Span | string): string =>
-  typeof read === 'string' ? read : `The film is ${seconds(lengthOf(read))} long.`;
+  typeof read === 'string' ? read : `The video will be ${seconds(lengthOf(read))} long.`;
 
 function TimeField({ label, text, set }: { label: string; text: string; set(text: string): void }) {
   const id = useId();

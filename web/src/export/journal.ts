@@ -39,7 +39,7 @@ export async function saveJournal(
     pace.at(answer.share);
     if (length > most) {
       return new ExportError(
-        `The trace is longer than ${most.toLocaleString('en')} characters, the page’s limit. Save the run, and use: node cli.mjs trace RUN --format ${format}`,
+        `The trace exceeds the page’s limit of ${most.toLocaleString('en')} characters. Save the run, and use: raft-playground trace RUN --format ${format}`,
       );
     }
     if (answer.done) break;

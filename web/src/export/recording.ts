@@ -26,7 +26,8 @@ export function filmType(): string | undefined {
 /** Saves the film and returns its file name. The run plays through the range, then returns to where it was. */
 export async function saveFilm(span: Span, pace: Pace): Promise<string | ExportError> {
   const [type, stage, here] = [filmType(), stageOnPage(), frame.peek()];
-  if (type === undefined) return new ExportError('This browser cannot record films: it lacks MediaRecorder.');
+  if (type === undefined)
+    return new ExportError('This browser cannot record video: it does not support MediaRecorder.');
   if (!stage || !here) return new ExportError('There is no run on the stage now.');
   pause();
   const scene = new StageDrawing(stage.size, stage.palette);

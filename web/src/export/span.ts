@@ -28,13 +28,13 @@ export function momentsOf(span: Span): number[] {
 export function spanOf(from: string, to: string, speed: number, end: number): Span | string {
   const [first, last] = [readMs(from), readMs(to)];
   if (first === null || last === null || last > end * 1000)
-    return `Times are numbers from 0 to ${end.toLocaleString('en')} ms.`;
+    return `Enter times from 0 to ${end.toLocaleString('en')} ms.`;
   if (first >= last) return 'The end must come after the start.';
   const span = { from: first, to: last, speed };
   const length = lengthOf(span);
   return length <= LONGEST
     ? span
-    : `The film would be ${seconds(length)} long; at most ${LONGEST} s are recorded. Choose a shorter span or a higher speed.`;
+    : `The video would be ${seconds(length)} long, and the limit is ${LONGEST} s. Choose a shorter span or a higher speed.`;
 }
 
 /** Parses milliseconds into whole microseconds. */

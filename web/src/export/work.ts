@@ -49,7 +49,7 @@ export async function doing(
   outcome.value =
     result instanceof ExportError
       ? { text: result.why, bad: true }
-      : { text: `${result} is saved.`, bad: false };
+      : { text: `Saved ${result}.`, bad: false };
 }
 
 /** Cancels the running export without a message. */

@@ -27,7 +27,7 @@ export const OFFERED_FAULTS: readonly FaultKind[] = [...FAULTS, 'pauses'];
 export const RESTARTS: readonly FaultKind[] = ['restarts', 'slow-disks'];
 
 export const NO_RESTARTS =
-  'Restarts and slow disks are left out: in a trial run, no restarted replica read back what it had written.';
+  'Restarts and slow disks were skipped: in a trial run, no restarted replica read back what it had written.';
 
 /** Stored runs and teachers' steps of the first release name only these. */
 export const FIRST_CHECKS: readonly Check[] = [

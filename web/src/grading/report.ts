@@ -80,14 +80,14 @@ export function linesOf(
 }
 
 /** A targeted schedule makes sure that its case is reached. A random one cannot. */
-export const MAY_BE_HIDDEN = 'A change of timing alone can hide a bug from a schedule, so search again.';
+export const MAY_BE_HIDDEN = 'A timing change alone can hide a bug from a schedule, so search again.';
 
-export const NO_CONSEQUENCE = 'This run lost no committed entry, but another one can.';
+export const NO_CONSEQUENCE = 'This run lost no committed entry, but another run could.';
 
 export const ALSO_AT = 'Another run shows the same bug at';
 
 export const MAY_FOLLOW =
-  'These also came after this bug, in this schedule or another. They may be only its consequences, so fix the bug first:';
+  'These findings came after this bug, in this schedule or another. They may just be its consequences, so fix the bug first:';
 
 /** A finding of one of these is a consequence itself. */
 const OF_CONSEQUENCES: readonly Report['fault']['rule'][] = [

@@ -73,7 +73,7 @@ export async function searchProgram<Worker extends Closable>(
     } catch (failure) {
       if (list.bugs.length === 0) throw failure;
       wasStopped = true;
-      search.stop(`The reason: ${reasonOf(failure).replace(/\.$/, '')}.`);
+      search.stop(`Reason: ${reasonOf(failure).replace(/\.$/, '')}.`);
     }
     const state = search.state();
     if (again && again.aim === undefined && state.result === 'nothing broke')

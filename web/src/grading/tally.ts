@@ -109,9 +109,8 @@ function findingOf({ seed, passed, reasons, figures, opinion, failedAt }: GradeR
     if (tier === 'none') all.push(`${name} ${value ?? '–'}: no credit, the limit is ${bounds?.[2] ?? '–'}`);
   }
   if (opinion.violation !== null) all.push(opinion.violation);
-  if (opinion.linearizable === 'not linearizable')
-    all.push('The history of the clients is not linearizable.');
-  if (opinion.storm) all.push('There was a storm of messages.');
+  if (opinion.linearizable === 'not linearizable') all.push('The client history is not linearizable.');
+  if (opinion.storm) all.push('There was a message storm.');
   return all.length === 0 ? null : { seed, failed: !passed, reasons: all, at: failedAt };
 }
 

@@ -86,7 +86,7 @@ export async function gatherFolder(
     if (!isSource(file.path, await startOf(file.content))) continue;
     files.push(await load(file));
     characters += files.at(-1)!.text.length;
-    if (characters > MOST_LOADED) return { place: 'program', message: 'is larger than 1 MB, the limit' };
+    if (characters > MOST_LOADED) return { place: 'program', message: 'is larger than the 1 MB limit' };
   }
   const startable = files.filter(({ text }) => !startsPrograms(text));
   const main = mainOf(new Map(startable.map(({ path, text }) => [path, text])));

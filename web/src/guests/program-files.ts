@@ -86,8 +86,8 @@ export function withFiles(
 export function programOf(all: Record<string, string>, main?: string): Program | BadInput {
   const paths = Object.keys(all).sort();
   const wrong = (message: string): BadInput => ({ place: 'program', message });
-  if (paths.length > MOST_FILES) return wrong(`has more than ${MOST_FILES} files, the most that are read`);
-  if (Object.values(all).join('').length > MOST_CHARACTERS) return wrong('is larger than 1 MB, the limit');
+  if (paths.length > MOST_FILES) return wrong(`exceeds the limit of ${MOST_FILES} files`);
+  if (Object.values(all).join('').length > MOST_CHARACTERS) return wrong('is larger than the 1 MB limit');
   if (paths.some((path) => /(^|\/)\.{0,2}(\/|$)|\0/.test(path)))
     return wrong('has a file with an invalid path');
   const first = main ?? mainOf(new Map(Object.entries(all)));

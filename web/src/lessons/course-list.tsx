@@ -36,11 +36,11 @@ export function CourseList() {
   if (now === null) return null;
   const isGraded = idsOfTasks(now).length > 0;
   return (
-    <section class="course" aria-label="Course">
+    <section class="course" aria-label="Assignment">
       <header>
         <h3>{now.title}</h3>
         <button class="quiet" onClick={leaveCourse}>
-          Leave the course
+          Leave the assignment
         </button>
       </header>
       {now.due ? <p class="course-due">Due: {now.due}</p> : null}
@@ -138,7 +138,7 @@ function Submit({ of, bundled }: CourseProps) {
   async function save(): Promise<void> {
     const name = tag.peek().trim();
     if (name === '') {
-      said.value = 'A submission needs your name.';
+      said.value = 'Enter your name to save a submission.';
       document.getElementById(NAME_FIELD)?.focus();
       return;
     }
@@ -148,7 +148,7 @@ function Submit({ of, bundled }: CourseProps) {
     if (submission === null) return;
     const { zip, missing, unfinished } = submission;
     if (zip === null) {
-      said.value = `This browser has no answers by ${name} yet. Open a task above, and check your answer.`;
+      said.value = `This browser has no answers from ${name} yet. Open a task above, and check your answer.`;
       return;
     }
     const file = `${fileName(of.title, 'assignment')}-${fileName(name, 'submission')}.zip`;

@@ -28,7 +28,7 @@ export function CoursePuzzles({ task }: { task: Answerable }) {
   }
 
   const generated = puzzles.value[shown.value];
-  if (!generated) return <p class="quiet-text">Making your puzzles…</p>;
+  if (!generated) return <p class="quiet-text">Generating your puzzles…</p>;
   const isLast = shown.value === puzzles.value.length - 1;
   return (
     <>

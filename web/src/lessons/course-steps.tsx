@@ -28,13 +28,13 @@ export function CourseSteps({ steps }: { steps: readonly CourseStep[] }) {
           <li key={id}>
             <button onClick={() => open(step)}>
               <span class="lesson-title">{named.title}</span>
-              <span class="lesson-about">{withPoints('Step of code', id)}</span>
+              <span class="lesson-about">{withPoints('Coding step', id)}</span>
               <span class="lesson-done">{solved.includes(id) ? 'Solved' : ''}</span>
             </button>
             <div class="course-language" role="status">
               {awaitsLanguage.value === id ? (
                 <>
-                  Which language do you write in?
+                  Which language do you want to use?
                   {LANGUAGES.map(([language, name]) => (
                     <button key={name} onClick={() => void openCodeStep(id, language)}>
                       {name}

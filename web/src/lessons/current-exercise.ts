@@ -136,7 +136,7 @@ export async function setName(name: string, sure = false): Promise<void> {
   // Answers typed from now on belong to the new run.
   answers.value = {};
   await beginExercise(at.of, at.back, () => answers.peek());
-  if (name !== '') tellOfExercise(`“${name}” has a run of its own. It is on the stage now.`);
+  if (name !== '') tellOfExercise(`“${name}” gets a different run, which is now on the stage.`);
 }
 
 const normalizeTag = (name = ''): string => name.trim().toLowerCase();
@@ -207,7 +207,7 @@ export const isAnswered = (question: Asked): boolean =>
 export function answerError({ id, kind }: Asked): string | null {
   const said = answers.value[id] ?? '';
   if (kind !== NUMBER || said === '' || /^(-?\d+(\.\d+)?|none)$/i.test(said)) return null;
-  return 'Needs a number, such as 3, or “none”.';
+  return 'Enter a number, such as 3, or “none”.';
 }
 
 /** Locks the answers, plays the rest of the run and judges them. */
@@ -249,7 +249,7 @@ export async function judge({ of, kind }: CurrentExercise, handIn: string): Prom
 /** The text of the hand-in file. On failure, shows an error and returns null. */
 export async function handInOf(at: CurrentExercise): Promise<string | null> {
   if (actsOnRun(at) && !isOnStage.peek()) {
-    tellOfExercise(`Another run is on the stage. Return to the run of “${at.title}” first.`, 'bad');
+    tellOfExercise(`Another run is on the stage. Return to the run for “${at.title}” first.`, 'bad');
     return null;
   }
   return examine({ ask: 'hand_in', ...at.of, ...(isPersonal(at) ? {} : { tag: tag.peek() }), ...workOf(at) });
@@ -346,7 +346,7 @@ const holdUntilNamed = (at: CurrentExercise) =>
   });
 
 const nameFirst = ({ title }: CurrentExercise): string =>
-  `Type your name or tag first: the run of "${title}" depends on it.`;
+  `Type your name or ID first: your run for "${title}" depends on it.`;
 
 /** An answer may arrive after the student has switched to another exercise. */
 function setProgress(at: CurrentExercise, progress: AttemptProgress | null): void {
@@ -366,7 +366,7 @@ async function markSolved(at: CurrentExercise): Promise<void> {
   const judged = text === null ? null : await judge(at, text);
   // The run may have moved on in the meantime.
   if (judged?.verdict !== 'solved') autoSolved = null;
-  else if (exercise.peek() === at) tellOfExercise(`“${at.title}” is solved.`, 'good');
+  else if (exercise.peek() === at) tellOfExercise(`You solved “${at.title}”.`, 'good');
 }
 
 /** Evaluates a shrunk run to its end at once, without waiting for the stage to play it. */
@@ -451,7 +451,7 @@ async function refusalOf(at: CurrentExercise, action: Action): Promise<string | 
   if ('refused' in told || told.answer === null) return null;
   const { allowed, overBudget } = told.answer;
   const isLate = then / 1000 > (budget?.timeMs ?? Infinity);
-  const instead = isLate ? ' Go back on the time line.' : ' Undo an action to try another.';
+  const instead = isLate ? ' Go back on the timeline.' : ' Undo an action to try another.';
   return `"${title}" does not allow this. Allowed: ${allowed.replaceAll('_', ' ')}.${overBudget ? instead : ''}`;
 }
 

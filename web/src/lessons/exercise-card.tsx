@@ -69,7 +69,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
         <AskFirst
           look="quiet"
           key={exercise.id}
-          question="Clear what you did?"
+          question="Clear your work?"
           loses={() => hasBegun(exercise)}
           press={() => void beginExercise(exercise.of, exercise.back)}
         >
@@ -135,7 +135,7 @@ function Goal({ exercise }: { exercise: CurrentExercise }) {
       <h3>
         Goal
         {goal.length > 1 && actsOnRun(exercise) ? (
-          <span class="condition"> · a grey tick means “true for now”</span>
+          <span class="condition"> · a gray check means “true for now”</span>
         ) : null}
       </h3>
       <ul class="goal" aria-label="Goal">
@@ -187,7 +187,7 @@ function BudgetUsed({ exercise }: { exercise: CurrentExercise }) {
       </p>
       {now >= budget.timeMs * 1000 ? (
         <p class="refused" role="alert">
-          The time is up. Go back on the time line, or start over.
+          Time is up. Go back on the timeline, or start over.
         </p>
       ) : null}
     </>

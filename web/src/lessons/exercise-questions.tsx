@@ -34,8 +34,8 @@ export function Questions({ exercise }: { exercise: CurrentExercise }) {
           </button>
           <span class="quiet-text">
             {open > 0
-              ? 'Answer every question first: until then the run stops here.'
-              : 'This locks your answers for the hand-in. Starting over gives you another run.'}
+              ? 'Answer every question to continue the run.'
+              : 'This locks in your answers for submission. Starting over gives you a different run.'}
           </span>
         </div>
       )}
@@ -63,7 +63,7 @@ function Answer({ id, says, kind, exercise }: Question & { exercise: CurrentExer
         aria-invalid={wrong !== null}
         autoComplete="off"
         inputMode={kind === 'a number' ? 'numeric' : 'text'}
-        placeholder={kind === TEXT ? 'a text, or nothing' : kind}
+        placeholder={kind === TEXT ? 'text, or leave empty' : kind}
         value={value}
         readOnly={revealed.value}
         onInput={(event) => set(event.currentTarget.value.trim())}

@@ -43,7 +43,7 @@ export function HandIn({ exercise }: { exercise: CurrentExercise }) {
           disabled={isOpen}
           onClick={() => ifValid(() => handIn(exercise))}
         >
-          Save hand-in
+          Save submission
         </button>
       </div>
       {judgement.value && exercise.kind !== 'predict' ? <Verdict of={judgement.value} /> : null}
@@ -63,7 +63,7 @@ function ifValid(then: () => Promise<void>): void {
 export function NameField({ explained }: { explained?: string }) {
   return (
     <div class="field">
-      <label for="tag">Name or tag</label>
+      <label for="tag">Name or ID</label>
       <input
         id="tag"
         type="text"
@@ -88,8 +88,8 @@ function ConfirmName() {
   if (name === null) return null;
   return (
     <div class="other-name" role="alert">
-      <p>Another name gets another run. You will lose your work in this one.</p>
-      <button onClick={() => void setName(tag.peek())}>{`Stay “${tag.value}”`}</button>
+      <p>Changing your name starts a different run. You will lose your work in this one.</p>
+      <button onClick={() => void setName(tag.peek())}>{`Keep “${tag.value}”`}</button>
       <button class="danger" onClick={() => void setName(name, true)}>
         Start another run
       </button>
@@ -132,7 +132,7 @@ async function addToSubmission(exercise: CurrentExercise): Promise<void> {
   keepAnswer({ ...exercise.of, kind: exercise.kind }, { text, score: judged?.score ?? null });
   dismissBad();
   const open = countUnmet(exercise, text);
-  const rest = open > 0 ? ` Parts of the goal not met yet: ${open} of ${exercise.goal.length}.` : '';
+  const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
   tellOfExercise(`This answer is now in your submission.${rest}`, open > 0 ? 'info' : 'good', {
     text: 'Show all tasks',
     press: () => (openDialog.value = 'lessons'),
@@ -146,7 +146,7 @@ async function handIn(exercise: CurrentExercise): Promise<void> {
     return;
   }
   if (tag.peek() === '') {
-    tellOfExercise('A hand-in needs your name or tag.', 'bad');
+    tellOfExercise('Enter your name or ID to save a submission.', 'bad');
     document.getElementById('tag')?.focus();
     return;
   }
@@ -156,8 +156,8 @@ async function handIn(exercise: CurrentExercise): Promise<void> {
   download(name, 'application/json', text);
   dismissBad();
   const open = countUnmet(exercise, text);
-  const rest = open > 0 ? ` Parts of the goal not met yet: ${open} of ${exercise.goal.length}.` : '';
-  tellOfExercise(`Saved as ${name}: this is the file to hand in.${rest}`, open > 0 ? 'info' : 'good');
+  const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
+  tellOfExercise(`Saved as ${name}. Submit this file.${rest}`, open > 0 ? 'info' : 'good');
   if (canJudgeLocally(exercise)) await judge(exercise, text);
 }
 

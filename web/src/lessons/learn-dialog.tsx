@@ -31,7 +31,7 @@ export function LearnDialog() {
       <CourseList />
       <div class="learn">
         {exercises.value ? <Path exercises={exercises.value} /> : <p class="quiet-text">Loading…</p>}
-        <nav class="learn-also" aria-label="Also">
+        <nav class="learn-also" aria-label="See also">
           <button onClick={openPuzzles}>Log puzzles…</button>
           <button onClick={() => openGallery()}>All scenarios…</button>
           <button onClick={() => openGallery(REAL_BUGS)}>{REAL_BUGS}…</button>
@@ -91,7 +91,7 @@ function NextStep({ next, chapter, all }: NextStepProps) {
       <div aria-live="polite">
         <p class="eyebrow">{chapter ? `Next step · Chapter ${all.indexOf(chapter) + 1}` : 'The end'}</p>
         <h3>{next ? `${next.kind}: ${next.title}` : 'You have reached the end of the path'}</h3>
-        <p class="lesson-about">{next?.about ?? 'Everything below stays open to you.'}</p>
+        <p class="lesson-about">{next?.about ?? 'You can revisit anything below.'}</p>
       </div>
       {next ? (
         <div class="path-next-buttons" onClick={() => (isAsked.value = true)}>
@@ -208,7 +208,7 @@ function LanguageChoice({ item }: { item: PathItem }) {
   if (id === null || item.key !== `code ${id}`) return null;
   return (
     <div class="course-language" role="status">
-      Which language do you write in?
+      Which language do you want to use?
       {LANGUAGES.map(([language, name]) => (
         <button key={name} onClick={() => void openCodeStep(id, language)}>
           {name}

@@ -43,7 +43,7 @@ function openWantedLesson(id: string | null): void {
   if (id === null) return;
   wantedLesson.value = null;
   if (LESSONS.some((known) => known.id === id)) void goToLesson(id);
-  else tell('This link names a lesson that the page does not have.');
+  else tell('This link points to a lesson that this page does not have.');
 }
 
 export function LessonsOnPage() {

@@ -90,7 +90,7 @@ async function restoreRun(run: SavedRun): Promise<void> {
   if (stageNow() !== text) return;
   if (JSON.stringify(runOf(text)?.at) === JSON.stringify(run.at)) return;
   if ((await openText(text, null, run.at)) !== null || (await alignWith(run.moment))) return;
-  tell('Your run differs from before, because the page was updated.');
+  tell('Your run has changed because the page was updated.');
 }
 
 async function reopenLesson({ lesson: id, step: at }: SavedLesson): Promise<boolean> {

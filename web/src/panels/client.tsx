@@ -29,7 +29,7 @@ const OPS: [form.OpName, string][] = [
 ];
 
 const READS: [ReadWay | '', string][] = [
-  ['', 'as set'],
+  ['', 'default'],
   ['log', 'through the log'],
   ['read_index', 'ReadIndex'],
   ['lease', 'lease'],
@@ -48,7 +48,11 @@ export function ClientPanel() {
       <Workload />
       <div class="answers-head">
         <h2 class="eyebrow">Answers</h2>
-        <button class="go" title="What each client did when (Y)" onClick={() => showBottomPanel('history')}>
+        <button
+          class="go"
+          title="What each client did, and when (Y)"
+          onClick={() => showBottomPanel('history')}
+        >
           History
         </button>
       </div>
@@ -150,7 +154,7 @@ function RequestForm() {
           label="To"
           value={to}
           options={[
-            ['leader', 'whoever leads'],
+            ['leader', 'current leader'],
             ...replicas.map((name): [string, string] => [name, shownName(name)]),
           ]}
           set={(v) => (form.to.value = v)}

@@ -39,7 +39,7 @@ export function clusterStatus(replicas: Float64Array): string {
   if (lost)
     return `${lost.up} of ${lost.voters} ${are(lost.up)} up; ${lost.needed} ${are(lost.needed)} needed.`;
   const leader = leaderRow(replicas);
-  if (leader < 0) return 'Nobody leads.';
+  if (leader < 0) return 'No leader.';
   const leads = `S${leader + 1} leads term ${replicas[leader * REPLICA.STRIDE + REPLICA.TERM]!}.`;
   for (let row = 0; row < replicas.length / REPLICA.STRIDE; row++)
     if (isDeposed(replicas, row)) return `${leads} S${row + 1} thinks it still leads.`;

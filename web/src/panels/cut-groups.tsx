@@ -27,7 +27,7 @@ export function CutGroups() {
     else close();
   };
   return (
-    <Dialog title="Cut groups">
+    <Dialog title="Partition the network">
       <form
         class="cut-groups"
         onSubmit={(e) => {
@@ -35,7 +35,9 @@ export function CutGroups() {
           void cut();
         }}
       >
-        <p class="quiet-text">Every link between the two groups is cut. Within a group nothing changes.</p>
+        <p class="quiet-text">
+          Cuts every link between the two groups. Links within a group are not affected.
+        </p>
         <EachReplica
           label="Group"
           options={[
@@ -64,7 +66,7 @@ export function CutGroups() {
         ) : null}
         <div class="dialog-end">
           <span class="quiet-text">
-            {links.length === 0 ? 'Both groups need a replica.' : `${links.length} directed links`}
+            {links.length === 0 ? 'Each group needs at least one replica.' : `${links.length} directed links`}
           </span>
           <button type="button" onClick={close}>
             Cancel

@@ -157,7 +157,7 @@ function List() {
       </ul>
       {events.length === 0 ? (
         <p class="empty">
-          {who.value || kind.value ? 'No event matches the filter yet.' : 'Nothing has happened yet.'}
+          {who.value || kind.value ? 'No events match the filter yet.' : 'Nothing has happened yet.'}
         </p>
       ) : null}
       {following.value ? null : (

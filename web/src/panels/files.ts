@@ -34,7 +34,7 @@ export async function openFiles(given: readonly File[], environments: readonly s
     if (await openFile(file)) opened = file.name;
     for (const { text, tone } of notices.peek()) if (tone === 'bad') wrong.push(text);
   }
-  if (opened !== null) tell(`${opened} is open.`, 'good');
+  if (opened !== null) tell(`Opened ${opened}.`, 'good');
   if ((files.length < 2 && !hasZip) || wrong.length === 0) return;
   dismissBad();
   tellAll(wrong);
@@ -149,7 +149,7 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
     case 'hand-in':
       // Show one notice for a whole folder of hand-ins.
       dismiss(handIn);
-      handIn = tell(`${file?.name ?? 'This'} is a hand-in: judge it under “More”, “For teachers”.`);
+      handIn = tell(`${file?.name ?? 'This'} is a submission: grade it under “More”, “For teachers”.`);
       return false;
     case 'other':
       return openScenario(text, file);

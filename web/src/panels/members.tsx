@@ -65,7 +65,7 @@ export function Members() {
             : 'If several voters change, decisions need both the old and the new majority until the change commits (§6).'}
         </p>
         <EachReplica
-          label="Part"
+          label="Role"
           options={isOneByOne ? OPTIONS.filter(([part]) => part !== 'learner') : OPTIONS}
           of={(i) => parts.value[i] ?? 'none'}
           set={(i, part) => (parts.value = parts.value.with(i, part))}

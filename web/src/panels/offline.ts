@@ -23,7 +23,7 @@ export async function keepOffline(): Promise<void> {
 }
 
 function offer(fresh: ServiceWorker): void {
-  tell('There is a new version of this page.', 'info', {
+  tell('A new version of this page is available.', 'info', {
     text: 'Reload',
     press: () => {
       navigator.serviceWorker.addEventListener('controllerchange', () => location.reload());

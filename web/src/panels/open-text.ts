@@ -21,7 +21,7 @@ export async function openText(
     if (!why) openedAs.value = settings.value?.title === COURSE_TEST ? name : null;
     return why;
   }
-  const why = { place: 'file', message: `is larger than 1 MB, the limit` };
+  const why = { place: 'file', message: 'is larger than the 1 MB limit' };
   tellWrong(why, at.from);
   return why;
 }

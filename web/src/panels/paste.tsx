@@ -28,7 +28,7 @@ export function PasteDialog() {
         }}
       >
         <label class="field">
-          <span class="label">A scenario or a course test file, as JSON; or server logs, or a history</span>
+          <span class="label">A scenario or course test file (JSON), server logs, or a history</span>
           <textarea
             class="mono"
             rows={12}

@@ -20,7 +20,7 @@ export function Transport() {
   return (
     <footer
       class="transport"
-      aria-label="Transport"
+      aria-label="Playback controls"
       data-region
       data-still={still.value}
       inert={isStageEmpty.value}

@@ -25,7 +25,7 @@ const NARROWEST = 110;
 const SMALLEST = 26;
 
 export const OutdatedRun = () =>
-  isOutdated.value ? <p class="hint outdated-run">This is a run of your earlier code.</p> : null;
+  isOutdated.value ? <p class="hint outdated-run">This run used an earlier version of your code.</p> : null;
 
 export const OnStage = () => (isStageEmpty.value ? <EmptyStage /> : <BesideReplicas />);
 
@@ -48,8 +48,8 @@ function EmptyStage() {
       </b>
       <p>
         {hasBug
-          ? 'Its replicas appear here, just before the bug.'
-          : 'Its replicas and their messages appear here.'}
+          ? 'Your replicas will appear here, just before the bug.'
+          : 'Your replicas and their messages will appear here.'}
       </p>
       <button disabled={starting.value} onClick={() => void run()}>
         <Icon name="play" />

@@ -117,7 +117,7 @@ function openGathered({ main, texts, leftOut }: Gathered): void {
   replace(program, true);
   openProgram();
   if (Object.keys(program.files).length > texts.size)
-    tell(`${[...texts.keys()].join(', ')} opened. The program’s other files stay as they were.`);
+    tell(`Opened ${[...texts.keys()].join(', ')}. The program’s other files are unchanged.`);
   const told = toldOfLeftOut(leftOut);
   if (told !== null) tell(told);
 }
@@ -169,7 +169,7 @@ function continueStep(own: Work, starter: SharedProgram): void {
   // The teacher may have corrected the text or the check.
   change({ step: starter.step });
   openProgram();
-  tell('You have worked on this step before, so your code is open.', 'info', {
+  tell('You have worked on this step before, so we opened your code.', 'info', {
     text: 'Open the original',
     press: () => void openExactly(starter),
   });

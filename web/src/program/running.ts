@@ -252,10 +252,10 @@ export async function share(): Promise<void> {
     fragment.length <= MAX_LINK_LENGTH ? location.href.split('#')[0]! + fragment : null,
   );
   const [isCopied, text] = await Promise.all([copied(link), link]);
-  if (isCopied) tell('The link is copied. It holds your code, the test, the seed and this moment.', 'good');
+  if (isCopied) tell('Link copied. It includes your code, the test, the seed and this moment.', 'good');
   else if (text !== null) copyByHand('The link to your program', text);
   else
-    tell('This program is too long for a link. A file holds the same.', 'info', {
+    tell('This program is too long for a link. Share it as a file instead.', 'info', {
       text: 'Save the file',
       press: save,
     });

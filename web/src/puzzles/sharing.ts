@@ -13,7 +13,7 @@ export async function copyPuzzleLink(shared: Promise<SharedPuzzle | null>): Prom
   const page = location.href.split('#')[0]!;
   const link = shared.then(async (puzzle) => puzzle && page + (await puzzleFragment(puzzle)));
   if (await copied(link)) {
-    tell('The link to this puzzle is copied.', 'good');
+    tell('The link to this puzzle was copied.', 'good');
     return;
   }
   const text = await link;

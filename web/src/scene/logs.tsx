@@ -22,7 +22,8 @@ import { shownNotes } from './shown-facts';
 
 adopt(css);
 
-const LABEL = 'Log entries. Arrow keys move from cell to cell, Home and End go to the ends, Enter chooses.';
+const LABEL =
+  'Log entries. Arrow keys move between cells, Home and End jump to either end, and Enter selects.';
 
 export function Logs() {
   const scroller = useRef<HTMLDivElement>(null);
@@ -162,7 +163,7 @@ function LogLegend() {
   return (
     <ul
       class="logs-legend"
-      aria-label="Marks in the logs"
+      aria-label="Log legend"
       style={{ '--fill': `var(--term-${hue})`, '--edge': `var(--term-${hue}-line)` }}
     >
       {has('committed') && (

@@ -42,13 +42,13 @@ const ROLE_WORDS = ['follower', 'pre-candidate', 'candidate', 'leader'] as const
 /** Indexed by `NOTE`. Where there is little room, only the first word is shown. */
 const NOTES = [
   '',
-  'waits for disk',
+  'waiting for disk',
   'frozen',
   'fast clock',
   'slow clock',
   'jumped clock',
   'wiped disk',
-  'cut log',
+  'truncated log',
   'restored disk',
   'empty disk',
   'damaged log',
@@ -215,7 +215,7 @@ class ReplicaNode {
       : `${down}, term ${term < 0 ? 'unknown' : term}`;
     this.element.setAttribute(
       'aria-label',
-      `${this.#name}, ${told}${violated ? ', breaks an invariant' : ''}`,
+      `${this.#name}, ${told}${violated ? ', violates an invariant' : ''}`,
     );
   }
 }

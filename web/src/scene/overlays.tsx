@@ -50,7 +50,7 @@ function MessageList() {
       class="scene-messages"
       role="listbox"
       tabIndex={0}
-      aria-label="Messages in flight, earliest first. Enter opens, Delete drops, left and right delay and hasten."
+      aria-label="Messages in flight, earliest first. Enter opens a message, Delete drops it, and left and right change its delay."
       onFocus={(event) => void begin(event)}
       onBlur={() => loaded?.end()}
       onKeyDown={(event) => loaded?.onKey(event)}

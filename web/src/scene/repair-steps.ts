@@ -153,7 +153,7 @@ async function runToNextStep(follower: number): Promise<boolean> {
   }
   await returnTo(start);
   tellOfMoment(
-    'The repair goes no further. The follower must be up, and the leader must be able to reach it.',
+    'The repair cannot continue. The follower must be up, and the leader must be able to reach it.',
   );
   return false;
 }

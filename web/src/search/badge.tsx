@@ -6,7 +6,7 @@ const BADGES = {
   new: ['New', 'fail'],
   'still-fails': ['Still fails', 'fail'],
   fixed: ['Fixed', 'ok'],
-  'not-known': ['Not known', 'warn'],
+  'not-known': ['Unknown', 'warn'],
   checking: ['Checking…', 'wait'],
   unchecked: ['Not checked', 'wait'],
 } satisfies Record<string, [string, IconName]>;

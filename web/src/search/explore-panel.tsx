@@ -149,7 +149,8 @@ function Page({ choices }: { choices: ExploreChoices }) {
   return (
     <div class="bench-page">
       <p class="quiet-text">
-        Runs our Raft through every order of messages, timeouts, requests and crashes within these bounds.
+        Runs the built-in Raft through every ordering of messages, timeouts, requests and crashes within these
+        bounds.
       </p>
       <RuleOff choices={choices} off={now.rulesOff} />
       <BoundsFields choices={choices} plan={now} />
@@ -176,13 +177,13 @@ function Page({ choices }: { choices: ExploreChoices }) {
 function RuleOff({ choices, off }: { choices: ExploreChoices; off: string[] }) {
   const known = settings.value?.rules.map(({ name }) => name) ?? choices.presets.map(({ rule }) => rule);
   const options = new Map([
-    ['', 'None: all rules hold'],
+    ['', 'None: all rules are on'],
     ...known.map((rule) => [rule, ruleSentence({ rule })] as const),
     ...(off.length > 1 ? [[off.join(), `${off.length} rules, as on the stage`] as const] : []),
   ]);
   return (
     <Select
-      label="Rule that is off"
+      label="Rule to switch off"
       value={off.join()}
       options={[...options]}
       set={(names) => switchOff(names, choices)}
@@ -230,7 +231,7 @@ function Result({ report }: { report: ExploreReport | null }) {
   useEffect(() => {
     if (report) line.current?.scrollIntoView({ block: 'nearest' });
   }, [report]);
-  const cancelled = report?.status === 'running' ? 'Cancelled. ' : '';
+  const cancelled = report?.status === 'running' ? 'Canceled. ' : '';
   const look = failure.value ? 'fails' : report?.status === 'exhausted' ? 'passes' : '';
   return (
     <>

@@ -96,7 +96,7 @@ export async function findInScenario(): Promise<void> {
 function obstacle(): string | null {
   if (isSecret.value) return SECRET_RUN_ERROR;
   if (guard.value !== null) return 'Leave the exercise first.';
-  return playback.value ? 'Open a scenario first: only our own replicas run here.' : null;
+  return playback.value ? 'Open a scenario first: this search only runs the built-in Raft.' : null;
 }
 
 function Panel() {
@@ -123,7 +123,7 @@ function Page() {
     panel.found.value = null;
     // What the scenario says about itself was true of other rules.
     const words = {
-      title: names ? 'A rule is off' : 'All rules hold',
+      title: names ? 'A rule is off' : 'All rules are on',
       about: '',
       captions: [],
       shows: undefined,
@@ -136,18 +136,18 @@ function Page() {
     await openText(JSON.stringify(file), null, { to: 0 });
   };
   const options = new Map([
-    ['', 'None: all rules hold'],
+    ['', 'None: all rules are on'],
     ...rules.map(({ name }) => [name, ruleSentence({ rule: name })] as const),
     ...(off.length > 1 ? [[off.join(), `${off.length} rules`] as const] : []),
   ]);
   return (
     <div class="bench-page">
       <p class="quiet-text">
-        Tries random crashes, cuts, bad networks and slow disks on the built-in Raft on the stage, and shrinks
-        the first schedule that breaks it.
+        Tests the built-in Raft on the stage with random crashes, partitions, bad networks and slow disks, and
+        shrinks the first schedule that breaks it.
       </p>
       <Select
-        label="Rule that is off"
+        label="Rule to switch off"
         value={off.join()}
         options={[...options]}
         set={(names) => void choose(names)}
@@ -179,7 +179,7 @@ function Page() {
         <p class="quiet-text">{panel.found.value?.setting}</p>
       </Finding>
       <KeptTests panel={panel}>
-        <p class="quiet-text">They run with the rules of the cluster on the stage.</p>
+        <p class="quiet-text">These tests use the same rules as the cluster on the stage.</p>
       </KeptTests>
     </div>
   );

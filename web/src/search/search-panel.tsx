@@ -372,7 +372,7 @@ export function KeepAndShare<Worker extends Closable, Found extends Report>({
   return (
     <div class="bench-row report-actions">
       <button disabled={isKept} onClick={() => panel.keep([...tests.peek(), found])}>
-        {isKept ? 'Kept' : 'Keep as a test'}
+        {isKept ? 'Saved' : 'Save as a test'}
       </button>
       <button onClick={() => void panel.onStage(found, subject.share)}>
         {subject.isFile?.() ? 'Save as a file' : 'Copy link'}
@@ -391,9 +391,9 @@ export function KeptTests<Worker extends Closable, Found extends Report>({
   const mayBeHidden =
     panel.subject.name === 'program' && tests.some((test) => current?.get(test)?.verdict === 'fixed');
   return (
-    <section class="kept-tests" aria-label="Kept tests">
+    <section class="kept-tests" aria-label="Saved tests">
       <div class="bench-row">
-        <h3>Kept tests</h3>
+        <h3>Saved tests</h3>
         <button disabled={panel.progress.value !== null} onClick={() => void panel.runTests()}>
           Run again
         </button>

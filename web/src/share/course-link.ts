@@ -18,7 +18,7 @@ export async function courseFragment(course: Course): Promise<string> {
 }
 
 export async function readCourseLink(fragment: string): Promise<Course | BadInput> {
-  const holds = 'course, which begins with "#course."';
+  const holds = 'course assignment, which begins with "#course."';
   const json = await jsonIn(fragment, { link: LINK, version: VERSION, holds, maxBytes: COURSE_LIMITS.bytes });
   return typeof json === 'string' ? readCourse(json, 'course') : json;
 }

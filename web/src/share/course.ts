@@ -66,7 +66,7 @@ export function courseOf(value: unknown, place: string): Course {
   const course = objectWith(value, place, ['title', 'lessons', 'exercises']);
   const { due, key, steps, points } = course;
   if ('salt' in course)
-    throw new ValidationError(`${place}.salt`, 'must not be in a course: students could read it');
+    throw new ValidationError(`${place}.salt`, 'must not be in an assignment: students could read it');
   const read: Course = {
     ...unknownFields(course, place, COURSE_FIELDS),
     title: textAt(course['title'], `${place}.title`, COURSE_LIMITS.title),

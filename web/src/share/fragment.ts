@@ -21,13 +21,13 @@ export async function jsonIn(
 ): Promise<string | BadInput> {
   const refused = (message: string): BadInput => ({ place: 'link', message });
   if (fragment.length > MAX_FRAGMENT_LENGTH)
-    return refused(`is longer than ${MAX_FRAGMENT_LENGTH} characters, the limit`);
+    return refused(`exceeds the limit of ${MAX_FRAGMENT_LENGTH} characters`);
   const [, found, letters] = link.exec(fragment) ?? [];
   if (found === undefined || letters === undefined)
     return refused(`is not a link to a ${holds}, a version and "."`);
   const why = versionError(found, version);
   if (why !== null) return refused(why);
   const json = await unpacked(letters, maxBytes);
-  if (json === undefined) return refused('is damaged or was cut short');
-  return json ?? refused(`holds more than ${maxBytes} bytes, the limit`);
+  if (json === undefined) return refused('is damaged or truncated');
+  return json ?? refused(`unpacks to more than the limit of ${maxBytes} bytes`);
 }

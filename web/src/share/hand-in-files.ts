@@ -27,7 +27,7 @@ export const isSystemFile = (name: string): boolean => /(^|\/)(\.[^/]*|submissio
 
 export function skippedMessage(count: number): string {
   const files = count === 1 ? '1 file was' : `${count} files were`;
-  return `${files} skipped: hand-ins must end in .json`;
+  return `${files} skipped: submissions must end in .json`;
 }
 
 /** Everything but courses, exercises and steps is judged, since someone submitted it as a hand-in. */

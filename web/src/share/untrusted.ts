@@ -18,7 +18,7 @@ export function readJson<T>(
   most: number,
   read: (value: unknown, place: string) => T,
 ): T | BadInput {
-  if (json.length > most) return { place, message: `is larger than ${most} bytes, the limit` };
+  if (json.length > most) return { place, message: `exceeds the limit of ${most} bytes` };
   let value: unknown;
   try {
     value = JSON.parse(json);

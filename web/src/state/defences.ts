@@ -5,7 +5,7 @@ import { scenarioText } from './run';
 
 export const DEFENCES: Record<Defence, { sentence: string; without: string }> = {
   ClockRunsInPause: {
-    sentence: 'The clock runs on during a pause',
+    sentence: 'The clock keeps running during a pause',
     without: 'Without it, time is counted in ticks, and a lease outlives a pause.',
   },
   MonotonicClock: {
@@ -18,7 +18,7 @@ export const DEFENCES: Record<Defence, { sentence: string; without: string }> = 
   },
   RefuseDamagedLog: {
     sentence: 'A replica refuses to start with a damaged entry',
-    without: 'Without it, the replica cuts its log at that entry and carries on.',
+    without: 'Without it, the replica truncates its log at that entry and continues.',
   },
 };
 

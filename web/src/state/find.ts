@@ -47,7 +47,7 @@ export async function inquire(inquiry: Inquiry): Promise<InquiryAnswer | null> {
     if (answer.answer.ask !== 'loading') return answer.answer;
     await new Promise((next) => setTimeout(next, 20));
   }
-  tell('A part of the page could not be loaded. Try again.', 'bad');
+  tell('Part of the page could not be loaded. Try again.', 'bad');
   return null;
 }
 

@@ -126,7 +126,7 @@ export async function run(which: readonly CourseTest[]): Promise<void> {
     else if ('refused' in told)
       trouble.value = `${test.name}: ${told.refused.place}: ${told.refused.message}`;
     else {
-      trouble.value = `A worker stopped at ${test.name}, seed ${seed}: ${told.message}. The others go on.`;
+      trouble.value = `A worker stopped at ${test.name}, seed ${seed}: ${told.message}. The others are still running.`;
       fresh.set(test.id, { ...tally, lost: tally.lost + 1 });
     }
     done += 1;

@@ -68,27 +68,27 @@ export function replicaOffers(now: Frame, replica: string): Record<ReplicaOffer,
     timeOut: {
       text: 'Time out now',
       does: { do: 'time_out', replica },
-      not: down ?? when(leads, 'leads: it has no election timer'),
+      not: down ?? when(leads, 'is the leader, so it has no election timer'),
     },
     transfer: {
       text: 'Make it leader',
       does: { do: 'transfer', replica },
-      not: down ?? when(leads, 'leads already'),
+      not: down ?? when(leads, 'is already the leader'),
     },
     compact: { text: 'Compact now', does: { do: 'compact', replica }, not: down },
     tear: {
-      text: 'Crash in mid-write',
+      text: 'Crash mid-write',
       does: { do: 'crash', replica, torn: true },
       not: down ?? when(read(REPLICA.UNSYNCED) === 0, 'is not writing to its disk'),
     },
-    heal: { text: 'Heal its links', does: heal, not: when(cut.length === 0, 'has no cut link') },
+    heal: { text: 'Heal its links', does: heal, not: when(cut.length === 0, 'has no cut links') },
   };
 }
 
 export const replicaQuestions = (replica: string): Offer[] => [
-  { text: 'Waits for what?', does: { about: 'replica', replica } },
+  { text: 'What is it waiting for?', does: { about: 'replica', replica } },
   { text: 'How did it vote?', does: { about: 'vote', voter: replica } },
-  { text: 'Why a candidate?', does: { about: 'election', replica } },
+  { text: 'Why is it a candidate?', does: { about: 'election', replica } },
 ];
 
 export const messageOffers = (message: number): Offer[] => [

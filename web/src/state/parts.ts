@@ -6,7 +6,7 @@ export async function fetched<Part>(load: () => Promise<Part>): Promise<Part | n
   try {
     return await load();
   } catch {
-    tell('A part of the page could not be loaded. Try again.', 'bad');
+    tell('Part of the page could not be loaded. Try again.', 'bad');
     return null;
   }
 }

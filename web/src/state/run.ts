@@ -326,5 +326,5 @@ function showFrame(next: Frame): void {
 function refusal(answer: Reply | null): BadInput | null {
   if (answer?.type === 'refused') return answer.why;
   const failed = answer === null || answer.type === 'restored';
-  return failed ? { place: 'engine', message: 'the simulation does not answer' } : null;
+  return failed ? { place: 'engine', message: 'the simulation is not responding' } : null;
 }

@@ -65,12 +65,12 @@ export function CodeDetails({ row, program }: { row: Row; program: Program }) {
 }
 
 function legendOf(marks: Marks | null | undefined): string {
-  if (!marks) return 'No line of the student’s is known for this failure.';
+  if (!marks) return 'This failure could not be traced to a line of the student’s code.';
   const lines = `${marks.failing.length > 1 ? 'Lines' : 'Line'} ${marks.failing.join(', ')}`;
   if (marks.kind === 'named')
     return `${lines} is marked.${marks.ran.length > 0 ? ' A bar shows the student’s lines that led there.' : ''}`;
   const did = marks.kind === 'sent' ? 'sent a message' : 'ran last';
-  return `${lines} ${did} at that moment. The cause may be in another line: a bar shows those that ran then.`;
+  return `${lines} ${did} at that moment. The cause may be elsewhere: a bar marks the lines that ran then.`;
 }
 
 interface FailureProps {
@@ -92,7 +92,7 @@ function Failure({ row, failure, where }: FailureProps) {
         {row.failedRun ? (
           <p class="quiet-text">
             {where}{' '}
-            {row.failedRun.isInCheck ? '' : 'The program passed the schedules of the student’s own Check.'}
+            {row.failedRun.isInCheck ? '' : 'The program passed the schedules in the student’s own Check.'}
           </p>
         ) : null}
       </>
@@ -105,7 +105,7 @@ function Failure({ row, failure, where }: FailureProps) {
       </p>
       <p class="quiet-text">The student’s own Check reports this, too. {where}</p>
       <details>
-        <summary>The judge’s reason, as in the CSV file</summary>
+        <summary>The grader’s reason, as in the CSV file</summary>
         <p>{row.reason}</p>
       </details>
     </>

@@ -59,7 +59,7 @@ export async function courseFilesIn(
 }
 
 const untrustedMessage = (name: string): string =>
-  `${name} is not a hand-in, and may come from a student. To use it, drop it by itself.`;
+  `${name} is not a submission, and may come from a student. To use it, drop it by itself.`;
 
 async function exerciseIn(text: string): Promise<{ id: string; text: string } | BadInput> {
   if (kindOf(text) === 'program') {

@@ -29,26 +29,26 @@ export function addStep(file: string, text: string): FeedbackMessage {
   const program = readProgramFile(text);
   if (!('files' in program)) return refused(`${program.place}: ${program.message}`);
   if (typeof program.step !== 'object')
-    return refused(
-      'this program has no step of your own. Make one under “Write an exercise”, “Step of code”.',
-    );
+    return refused('this program has no custom step. Create one under “Write an exercise”, “Coding step”.');
   const step = readStep(program.step);
   if ('place' in step) return refused(`${step.place}: ${step.message}`);
   const { id, title } = step;
   const starter = starterIn(program, id);
   if (starter === null)
     return refused(
-      'its code was edited under Write, so it may hold a solution. Add the step’s original file.',
+      'its code was edited under Write, so it may contain a solution. Add the step’s original file.',
     );
   const added = { text: programFile(starter) };
   if (added.text.length > COURSE_LIMITS.text)
-    return refused(`a step in a course has at most ${COURSE_LIMITS.text.toLocaleString('en')} characters.`);
+    return refused(
+      `a step in an assignment can have at most ${COURSE_LIMITS.text.toLocaleString('en')} characters.`,
+    );
   const before = steps.value.find((other) => idOfStep(other) === id);
   const replaced = before && 'text' in before && before.text !== added.text && nameOfStep(before.text);
   removeStep(id);
   steps.value = [...steps.value, added];
   const instead = replaced ? `. It replaces “${replaced.title}”, which had the same id` : '';
-  return { text: `“${title}” is now in your course${instead}.`, good: true };
+  return { text: `“${title}” is now in your assignment${instead}.`, good: true };
 }
 
 /** What students may get. A teacher's draft holds her solution, and names the methods to cut out. */

@@ -34,10 +34,10 @@ export function Details({ row }: { row: Row }) {
         </p>
       )}
       {verdict === 'other-version' || verdict === 'unknown-exercise' ? (
-        <p>If the course has exercises, steps or budgets of your own, drop its file here too, by itself.</p>
+        <p>If the assignment has custom exercises, steps or budgets, drop its file here too, by itself.</p>
       ) : null}
       {parts.length > 0 && !program ? (
-        <ul aria-label="Parts of the goal">
+        <ul aria-label="Goals">
           {parts.map(({ says, met, measured }) => (
             <li key={says}>
               <span class={met ? 'met' : 'unmet'} role="img" aria-label={met ? 'Met:' : 'Not met:'}>
@@ -70,8 +70,8 @@ function Alike({ to }: { to: Row }) {
     <p>
       <AlikeMark group={to.group} />{' '}
       {to.kind === 'puzzles'
-        ? `The same student’s puzzles as in ${names.join(', ')}${more}. Check who uploaded each file.`
-        : `Much the same actions as ${names.join(', ')}${more}. In a short exercise that happens by chance.`}
+        ? `These puzzles belong to the same student as those in ${names.join(', ')}${more}. Check who uploaded each file.`
+        : `Nearly the same actions as ${names.join(', ')}${more}. In a short exercise, this can happen by chance.`}
     </p>
   );
 }
@@ -93,7 +93,7 @@ function Answered({ answer }: { answer: Answer | null }) {
   return (
     <>
       <p>
-        <b>{lines.length > 0 ? 'Answer' : 'The file holds no answer.'}</b>
+        <b>{lines.length > 0 ? 'Answer' : 'The file contains no answer.'}</b>
       </p>
       {lines.length > 0 ? (
         <dl>

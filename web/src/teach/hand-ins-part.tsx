@@ -45,11 +45,7 @@ export function HandIns() {
   return (
     <DropHere take={takeDrop}>
       <div class="hand-ins">
-        <SaltField
-          value={salt.value}
-          set={typeSalt}
-          explained="The course's secret. Leave it empty if it has none."
-        />
+        <SaltField value={salt.value} set={typeSalt} explained="The assignment’s secret, if it has one." />
         <div>
           <div class="hand-ins-buttons">
             <FilePicker
@@ -61,7 +57,7 @@ export function HandIns() {
             <FilePicker label="Choose files…" picked={takePicked} />
             {stale || left > 0 ? (
               <button class="primary" onClick={() => void judge()}>
-                {stale ? 'Judge again with this salt' : 'Judge all'}
+                {stale ? 'Regrade with this salt' : 'Grade all'}
               </button>
             ) : null}
             {results.value.length > 0 ? (
@@ -71,8 +67,8 @@ export function HandIns() {
             ) : null}
           </div>
           <p class="quiet-text">
-            Or drop the hand-ins here. If you set the course in another browser, drop its file first, by
-            itself.
+            Or drop the submissions here. If you created the assignment in another browser, drop its file
+            first, by itself.
           </p>
         </div>
       </div>
@@ -100,7 +96,7 @@ export function HandIns() {
           <div class="hand-ins-exports">
             <button disabled={!isComplete.value || stale} onClick={exportSheet}>
               <Icon name="save" />
-              Sheet as CSV
+              Grades as CSV
             </button>
             <button disabled={busy || stale} onClick={exportCsv}>
               <Icon name="save" />
@@ -113,10 +109,10 @@ export function HandIns() {
       {results.value.length === 0 && busy ? (
         <div class="hand-ins-none">
           <p>
-            <b>Running each hand-in again</b>
+            <b>Replaying each submission</b>
           </p>
           <p class="quiet-text">
-            Code takes longest, since it runs on many schedules. The sheet fills as results arrive.
+            Code takes longest, since it runs on many schedules. Grades appear as results arrive.
           </p>
         </div>
       ) : null}
@@ -124,12 +120,11 @@ export function HandIns() {
         <div class="hand-ins-none">
           <Icon name="save" size={28} />
           <p>
-            <b>Drop the hand-ins here</b>
+            <b>Drop the submissions here</b>
           </p>
           <p>Files, a folder, or the zip from Canvas or Gradescope</p>
           <p class="quiet-text">
-            The page runs each one again and makes a sheet of students by exercises. Nothing leaves this
-            browser.
+            The page replays each one and builds a grade sheet. Nothing leaves this browser.
           </p>
         </div>
       ) : null}
@@ -141,10 +136,10 @@ export function HandIns() {
 function SaltWarning({ stale }: { stale: boolean }) {
   const of = judgedWith.value === salt.value;
   const missing =
-    'No salt entered: puzzles, predictions, bugs and timeouts are judged as if the course had none.';
-  const changed = 'The salt has changed since these were judged. Judge them again.';
+    'No salt entered: puzzles, predictions, bug hunts and timeouts are graded as if the assignment had none.';
+  const changed = 'The salt has changed since these were graded. Grade them again.';
   const another =
-    'All puzzles, predictions and bugs were made with another salt. Did you enter the right one?';
+    'All puzzles, predictions and bug hunts were made with a different salt. Did you enter the right one?';
   const wrong = wrongSalt.value ?? (lacksSalt.value ? missing : allUseAnotherSalt.value && another);
   const said = stale ? changed : of && wrong;
   return said ? (
@@ -158,9 +153,9 @@ function SaltWarning({ stale }: { stale: boolean }) {
 function CourseInfo() {
   const ids = [...own.value.keys()];
   const parts = [
-    ...(course.value ? [`Course: ${course.value.title} (${course.value.file})`] : []),
-    ...(setUpCourse.value ? [`Course: ${setUpCourse.value.title} (as set up in this browser)`] : []),
-    ...(ids.length > 0 ? [`Exercises and steps of your own: ${ids.join(', ')}`] : []),
+    ...(course.value ? [`Assignment: ${course.value.title} (${course.value.file})`] : []),
+    ...(setUpCourse.value ? [`Assignment: ${setUpCourse.value.title} (created in this browser)`] : []),
+    ...(ids.length > 0 ? [`Your own exercises and steps: ${ids.join(', ')}`] : []),
   ];
   return parts.length > 0 ? <p class="quiet-text">{parts.join(' · ')}</p> : null;
 }
@@ -180,9 +175,9 @@ function Judging(now: { done: number; all: number }) {
   }, []);
   return (
     <div class="hand-ins-progress">
-      <progress max={now.all} value={now.done} aria-label="Hand-ins judged" />
+      <progress max={now.all} value={now.done} aria-label="Submissions graded" />
       <span>
-        {count(now.done)} of {count(now.all)} judged{seconds > 0 ? ` · ${count(seconds)} s` : null}
+        {count(now.done)} of {count(now.all)} graded{seconds > 0 ? ` · ${count(seconds)} s` : null}
       </span>
       <button onClick={cancel}>Cancel</button>
     </div>
@@ -196,7 +191,7 @@ function Summary() {
   return (
     <p role="status" class="hand-ins-summary">
       {plural(all.length, 'hand-in')}: {byVerdict(all) || 'none'}
-      {left > 0 ? `. Not judged after cancelling: ${count(left)}` : ''}
+      {left > 0 ? `. Not graded after canceling: ${count(left)}` : ''}
     </p>
   );
 }

@@ -88,7 +88,7 @@ export async function take(found: Found): Promise<void> {
     wrong.value = [...wrong.value, ...given.wrong];
   });
   if (handIns.size > MOST_FILES) {
-    addError(`More than ${MOST_FILES.toLocaleString('en')} files: the others are left out.`);
+    addError(`More than ${MOST_FILES.toLocaleString('en')} files: the rest were skipped.`);
     handIns = new Map([...handIns].slice(0, MOST_FILES));
   }
   await judge();
@@ -176,21 +176,21 @@ function saltError(spelling: string | undefined): string | null {
   if (course.value === null) return null;
   const { key, title } = course.value;
   if (key === undefined) {
-    const leave = 'Leave it out: with one, puzzles, predictions, bugs and timeouts cannot be judged.';
+    const leave = 'Leave the field empty, or puzzles, predictions, bug hunts and timeouts cannot be graded.';
     return isBlank(salt.value) ? null : `“${title}” has no salt. ${leave}`;
   }
   if (spelling !== undefined) return null;
   const what = isBlank(salt.value)
-    ? `“${title}” has a salt: type it.`
-    : `This is not the salt of “${title}”.`;
-  return `${what} Without it puzzles, predictions, bugs and timeouts cannot be judged.`;
+    ? `Enter the salt for “${title}”.`
+    : `This is not the salt for “${title}”.`;
+  return `${what} Without it, puzzles, predictions, bug hunts and timeouts cannot be graded.`;
 }
 
 /** A verdict under the wrong salt says nothing about the student. */
 const unsalted = (result: Result): Result => ({
   ...result,
   verdict: 'unjudged',
-  reason: 'its course has another salt, or none',
+  reason: 'its assignment has a different salt, or none',
   score: 0,
   parts: [],
 });

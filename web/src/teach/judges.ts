@@ -38,7 +38,7 @@ export async function judgeAll(
     const result = await resultOf(judge, handIn, judging).catch((failure: unknown) =>
       unjudged(
         handIn.name,
-        `the judge failed: ${failure instanceof Error ? failure.message : String(failure)}`,
+        `the grader failed: ${failure instanceof Error ? failure.message : String(failure)}`,
       ),
     );
     if (!cancel.aborted) judged(place, result);

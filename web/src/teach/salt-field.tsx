@@ -31,7 +31,7 @@ export function SaltField({ value, set, explained, fresh = false }: SaltFieldPro
           list={`${id}-given`}
           spellcheck={false}
           maxLength={MAX_SALT_LENGTH}
-          placeholder="A secret word or sentence"
+          placeholder="A secret word or phrase"
           aria-describedby={`${id}-about`}
           value={value}
           onInput={(e) => set(e.currentTarget.value)}
@@ -47,7 +47,7 @@ export function SaltField({ value, set, explained, fresh = false }: SaltFieldPro
         <span id={`${id}-about`}>{explained}</span>{' '}
         {keepsAny() ? (
           <AskFirst look="go" question="Forget them for good?" loses={() => true} press={forget}>
-            Forget all salts kept here
+            Forget all saved salts
           </AskFirst>
         ) : null}
       </p>

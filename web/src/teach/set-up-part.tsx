@@ -27,14 +27,14 @@ export function SetUp() {
           <Own />
         </div>
         <div class="set-up-about">
-          <h3>Your course</h3>
+          <h3>Your assignment</h3>
           <TextField label="Title" of={title} most={COURSE_LIMITS.title} hint="Distributed systems, week 5" />
-          <TextField label="Due" of={due} most={COURSE_LIMITS.due} hint="Friday, 4 December, 18:00" />
+          <TextField label="Due" of={due} most={COURSE_LIMITS.due} hint="Friday, December 4, 6 p.m." />
           <SaltField
             fresh
             value={salt.value}
             set={(text) => (salt.value = text)}
-            explained="A salt is a secret of yours, and it is optional. It makes the tasks that vary by student differ from other courses, and hides the runs that grade code and timeouts. Tasks that are the same for all can still be copied. Save your salt: grading needs it."
+            explained="A salt is an optional secret. It makes per-student tasks unique to your assignment, and hides the runs that grade code and timeouts. Tasks that are the same for everyone can still be copied. Save your salt: you need it to grade."
           />
           <Publish />
         </div>
@@ -88,7 +88,7 @@ function Contents() {
     const total = idsOfTasks(tasks).reduce((sum, id) => sum + pointsOf(tasks.points, id), 0);
     parts.push(plural(Number(total.toFixed(2)), 'point'));
   }
-  return <p class="set-up-contents">{parts.join(' · ') || 'Nothing chosen yet'}</p>;
+  return <p class="set-up-contents">{parts.join(' · ') || 'Nothing selected yet'}</p>;
 }
 
 async function saveAutograder(): Promise<void> {
@@ -124,8 +124,8 @@ function Publish() {
       ) : null}
       <Feedback of={feedback.value ?? { text: why ?? '', good: true }} />
       <p class="quiet-text">
-        The link is the course: students open it, or drop its file on the page. Keep the file to judge in
-        another browser.
+        Students open the link, or drop the assignment’s file on the page. Keep the file to grade in another
+        browser.
       </p>
     </div>
   );

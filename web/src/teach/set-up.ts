@@ -59,7 +59,7 @@ computed(() => [formNow(), salt.value]).subscribe(() => {
 
 /** What the form still lacks, or null if it is complete. */
 export const missing = computed(() => {
-  if (title.value.trim() === '') return 'Give the course a title.';
+  if (title.value.trim() === '') return 'Give the assignment a title.';
   const ids = [...exercises.value, ...own.value.map(({ id }) => id), ...steps.value.map(idOfStep)];
   const twice = ids.find((id, nth) => ids.indexOf(id) < nth);
   if (twice !== undefined) return `An exercise and a step have the same id, ${twice}. Remove one of them.`;
@@ -108,7 +108,7 @@ export async function addOwn(file: string, text: string): Promise<FeedbackMessag
   });
   const isAnother = before !== undefined && before.text !== text;
   const instead = isAnother ? `. It replaces “${before.title}”, which had the same id` : '';
-  return { text: `“${name}” is now in your course${instead}.`, good: true };
+  return { text: `“${name}” is now in your assignment${instead}.`, good: true };
 }
 
 /** Loads a saved course for editing. The file has no salt, but this browser may have stored it. */
@@ -125,7 +125,7 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
     });
   const known = read.key === undefined ? '' : saltOf(read);
   fill(formOf(read, all), known ?? '');
-  const salted = known === undefined ? ' Type its salt again: no file holds it.' : '';
+  const salted = known === undefined ? ' Enter its salt again: the file does not include it.' : '';
   return {
     text: `“${read.title}” is open for editing.${salted}`,
     good: true,
@@ -236,7 +236,7 @@ function withSalt(made: Course, came: FeedbackMessage): FeedbackMessage {
   if (made.key === undefined) return came;
   return {
     ...came,
-    text: `${came.text} Save its salt too: judging needs it, and only this browser has it.`,
+    text: `${came.text} Save its salt too: you need it to grade, and only this browser has it.`,
     remedy: { text: 'Save the salt', press: () => saveSalt(made) },
   };
 }
@@ -245,7 +245,7 @@ function withSalt(made: Course, came: FeedbackMessage): FeedbackMessage {
 function saveSalt(made: Course): void {
   const name = `${fileName(made.title, 'course')}.salt.txt`;
   download(name, 'text/plain', `${saltOf(made)?.trim()}\n`);
-  feedback.value = { text: `The salt is saved as ${name}. Keep it from students.`, good: true };
+  feedback.value = { text: `Saved the salt as ${name}. Keep it from students.`, good: true };
 }
 
 /** Returns null without a course. A link shown for copying by hand counts as success. */
@@ -254,13 +254,13 @@ export async function copyCourse(made: Promise<Course | null>): Promise<Feedback
   const isCopied = await copied(
     fragment.then((text) => (text !== null && text.length <= MAX_LINK_LENGTH ? linkOf(text) : null)),
   );
-  if (isCopied) return { text: 'The link is copied.', good: true };
+  if (isCopied) return { text: 'Link copied.', good: true };
   const text = await fragment;
   if (text === null) return null;
   if (text.length > MAX_LINK_LENGTH) {
     const [length, most] = [text.length, MAX_LINK_LENGTH].map((n) => n.toLocaleString('en'));
     return {
-      text: `The link has ${length} characters, and many sites cut links at ${most}. Save the course as a file instead.`,
+      text: `The link has ${length} characters, and many sites truncate links at ${most}. Save the assignment as a file instead.`,
       good: false,
     };
   }
@@ -277,6 +277,6 @@ export async function saveCourse(): Promise<void> {
   const made = await courseSetUp();
   if (made === null) return;
   download(`${fileName(made.title, 'course')}${COURSE_FILE_ENDING}`, 'application/json', courseFileOf(made));
-  const text = 'The course is saved. You and your students can open it by dropping it on this page.';
+  const text = 'Assignment saved. You and your students can open it by dropping it on this page.';
   feedback.value = withSalt(made, { text, good: true });
 }

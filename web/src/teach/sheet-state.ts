@@ -24,7 +24,7 @@ export const setUpCourse = computed(() => {
     results.value.length === 0
       ? ids.length > 0
       : results.value.some(({ exercise }) => ids.includes(exercise));
-  return isMeant ? { ...tasks, title: title.value.trim() || 'without a title' } : null;
+  return isMeant ? { ...tasks, title: title.value.trim() || 'untitled' } : null;
 });
 
 /** The texts of the exercises and steps that are known here. Later ones replace earlier ones of the same id. */

@@ -64,7 +64,7 @@ export function SheetTable() {
             </div>
             <div class="grades-end">
               <Switch on={onlyMissing.value} set={(on) => (onlyMissing.value = on)}>
-                Only students with something missing{isComplete.value ? ` (${lacking.length})` : ''}
+                Only students with missing work{isComplete.value ? ` (${lacking.length})` : ''}
               </Switch>
               {left > 0 ? (
                 <button class="quiet" onClick={() => (rowLimit.value += PAGE_SIZE)}>
@@ -96,7 +96,7 @@ function StudentRow({ student: { name, cells, total, missing, unjudged }, column
     <tr>
       <th scope="row">{name}</th>
       <td class="number">
-        <b>{points(total)}</b> {unjudged > 0 ? <small>{unjudged} not judged</small> : null}
+        <b>{points(total)}</b> {unjudged > 0 ? <small>{unjudged} not graded</small> : null}
       </td>
       <td class="number" title={complete ? missing.join(', ') : ''}>
         {complete ? missing.length || '–' : '…'}
@@ -201,9 +201,9 @@ function Strays({ of }: { of: readonly Row[] }) {
 function ClassList() {
   return (
     <details class="class-list">
-      <summary>Add a class list, to see who handed in nothing</summary>
+      <summary>Add a class list to see who submitted nothing</summary>
       <div class="field">
-        <label for="class-list">One name in each line, as students type it in their hand-ins</label>
+        <label for="class-list">One name per line, as students type it in their submissions</label>
         <textarea
           id="class-list"
           rows={6}
@@ -243,23 +243,18 @@ function Opened() {
   };
   const { title, cell } = found;
   return (
-    <section class="grades-opened" aria-label="Hand-in" ref={box} tabIndex={-1} onKeyDown={onKeyDown}>
+    <section class="grades-opened" aria-label="Submission" ref={box} tabIndex={-1} onKeyDown={onKeyDown}>
       <div class="grades-opened-head">
         <h3>{title}</h3>
-        <button
-          class="quiet square"
-          aria-label="Back to the sheet"
-          title="Back to the sheet (Esc)"
-          onClick={close}
-        >
+        <button class="quiet square" aria-label="Back to grades" title="Back to grades (Esc)" onClick={close}>
           <Icon name="close" />
         </button>
       </div>
       {cell.length > 1 ? (
         <p class="quiet-text">
           {cell.length} files have this name and exercise, and{' '}
-          {cell.some(wasJudged) ? `the ${countingWord(cell)} one counts` : 'none was judged'}. Check that they
-          are one student’s.
+          {cell.some(wasJudged) ? `the ${countingWord(cell)} one counts` : 'none was graded'}. Check that they
+          are from the same student.
         </p>
       ) : null}
       {cell.map((row) => (

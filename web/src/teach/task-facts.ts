@@ -97,7 +97,7 @@ export const factsOfStep = (id: string): TaskFacts => ({
   varies: false,
   reveals: true,
   details:
-    'All students get the same task, and the page does not look for copied code. Its starter “Complete Raft” is a whole Raft, which solves every bundled step.',
+    'All students get the same task, and the page does not look for copied code. The “Complete Raft” starter solves every bundled step.',
 });
 
 export const factsOfPuzzles = ({ difficulty, count }: PuzzleSet): TaskFacts => ({

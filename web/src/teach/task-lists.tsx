@@ -177,7 +177,7 @@ export function Steps() {
   const replaced = ownSteps().map(({ id }) => id);
   return (
     <fieldset class="choices">
-      <legend>Steps of code</legend>
+      <legend>Coding steps</legend>
       {STEPS.map(({ id, title, text }, nth) => {
         const on = steps.value.some((step) => 'id' in step && step.id === id);
         return (
@@ -199,7 +199,7 @@ export function Steps() {
 export function Own() {
   return (
     <fieldset class="choices">
-      <legend>Exercises and steps of your own</legend>
+      <legend>Your own exercises and steps</legend>
       {own.value.map(({ id, title, text }) => (
         <TaskRow
           key={`exercise ${id}`}
@@ -227,7 +227,7 @@ export function Own() {
       })}
       <p class="quiet-text choices-end">
         <FilePicker label="Add files…" picked={({ files }) => void addFiles([...(files ?? [])])} />
-        Or drop them here. Drop a saved course to edit it.
+        Or drop them here. Drop a saved assignment to edit it.
       </p>
     </fieldset>
   );

@@ -36,8 +36,8 @@ export function TeachDialog() {
             label="Part"
             value={part.value}
             options={[
-              ['set-up', 'Set up a course'],
-              ['hand-ins', 'Hand-ins'],
+              ['set-up', 'Create an assignment'],
+              ['hand-ins', 'Submissions'],
               ['write', 'Write an exercise'],
               ['exam', 'Print an exam'],
             ]}

@@ -33,7 +33,7 @@ export function readNumber(text: string, { min, max, whole }: Limits): number | 
   const kind = whole ? 'a whole number' : 'a number';
   return Number.isFinite(n) && n >= min && n <= max && (!whole || Number.isInteger(n))
     ? n
-    : `Needs ${kind} from ${min} to ${max}.`;
+    : `Enter ${kind} from ${min} to ${max}.`;
 }
 
 /** A term's fill, line and text colours. Term 0 is neutral. */

@@ -34,7 +34,7 @@ export async function pan(page: Page): Promise<Record<string, number>> {
   const counts = await taskTime(page);
   await diagram.getByRole('button', { name: 'Follow' }).click();
   await zoomIn(INTO.arrows);
-  await told.getByText('Click on an arrow').waitFor();
+  await told.getByText('Click an arrow').waitFor();
   const arrows = await taskTime(page);
   return {
     'pan-counts-ms': counts.task,

@@ -94,7 +94,7 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     await she.sees('.hash .mono', new RegExp(CRASH.hash));
     expect(await she.texts('.notice')).toEqual([]);
     await she.types('0');
-    await she.sees('.diagram [role="status"]', /Click on an arrow/);
+    await she.sees('.diagram [role="status"]', /Click an arrow/);
     await she.types('f');
     await she.clicks('.find label', 'Predicate');
     await she.fills('.find input:not([type=radio])', 'Predicate', 'S1.term = 1');
@@ -109,10 +109,10 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
   test('a run can be copied as a link and as HTML, and a course test runs and is graded', async ({ she }) => {
     await she.opens();
     await she.types('l');
-    await she.sees('.notice', /The link to this moment is copied/);
+    await she.sees('.notice', /The link to this moment was copied/);
     await she.clicks('button', 'Share');
     await she.clicks('dialog button', 'Copy embed HTML');
-    await she.sees('.notice', /The HTML for this run is copied/);
+    await she.sees('.notice', /The HTML for this run was copied/);
     await she.presses('Escape');
     await she.types('v');
     await she.clicks('dialog button', 'Run simple-1');

@@ -13,9 +13,9 @@ test('a span of the run exports as a playable film', async ({ she, browser }) =>
   await she.clicks('dialog button', 'Export…');
   await she.fills('.film input', 'From', '0');
   await she.fills('.film input', 'To', '20');
-  await she.sees('.film-length', /^The film is [\d.]+ s long\.$/);
+  await she.sees('.film-length', /^The video will be [\d.]+ s long\.$/);
   await she.clicks('.film button', 'Record');
-  await she.sees('.export-end', /^first-election-stage\.webm is saved\.$/);
+  await she.sees('.export-end', /^Saved first-election-stage\.webm\.$/);
   const film = join(browser.downloads, 'first-election-stage.webm');
   // The name can exist before its content.
   await expect.poll(async () => (await stat(film)).size).toBeGreaterThan(0);

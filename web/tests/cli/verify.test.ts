@@ -76,7 +76,7 @@ const results = (stdout: string) =>
 describe('verify', () => {
   test('judges every file of a folder, names what is wrong with each, and survives all of them', async () => {
     const { status, stdout, stderr } = await called('verify', handIns, '--json');
-    expect(stderr).toBe('1 file was skipped: hand-ins must end in .json\n');
+    expect(stderr).toBe('1 file was skipped: submissions must end in .json\n');
     const verdicts = results(stdout).map(({ file, verdict }) => [file.slice(handIns.length + 1), verdict]);
     expect(verdicts).toEqual([
       ['ada.json', 'solved'],
@@ -266,7 +266,7 @@ test('why reads a zip of logs like their folder, up to the limit', async () => {
   await writeFile(zip, stating(500_000_001, zipOf({ 'm1.log': '' })));
   expect(await called('why', zip)).toMatchObject({
     status: 2,
-    stderr: expect.stringContaining('more than 500 MB') as string,
+    stderr: expect.stringContaining('more than the 500 MB limit') as string,
   });
 });
 

@@ -44,7 +44,11 @@ async function* panels(she: Person, phone: boolean): AsyncGenerator<string> {
 /** The dialogs and menus. */
 async function* dialogs(she: Person): AsyncGenerator<string> {
   const { page } = she;
-  for (const [key, name] of Object.entries({ s: 'Settings', g: 'Cut groups', '?': 'Keyboard shortcuts' })) {
+  for (const [key, name] of Object.entries({
+    s: 'Settings',
+    g: 'Partition the network',
+    '?': 'Keyboard shortcuts',
+  })) {
     await page.keyboard.press(key);
     await page.getByRole('dialog', { name }).waitFor();
     yield name;
@@ -91,7 +95,7 @@ async function* lessons(she: Person): AsyncGenerator<string> {
   const dialog = page.getByRole('dialog', { name: 'For teachers' });
   await dialog.getByRole('checkbox', { name: /^Two leaders at once/ }).check();
   yield 'setting up a course';
-  await dialog.getByRole('radio', { name: 'Hand-ins' }).check();
+  await dialog.getByRole('radio', { name: 'Submissions' }).check();
   const broken = { name: 'ada.json', mimeType: 'application/json', buffer: Buffer.from('{ "hand_in": 1') };
   const buffer = readFileSync(new URL('../stored/hand-ins/two-leaders.json', import.meta.url));
   await dialog
@@ -105,9 +109,9 @@ async function* lessons(she: Person): AsyncGenerator<string> {
   await dialog.getByRole('button', { name: 'truncated' }).click();
   yield 'the table of hand-ins';
   await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
-  await dialog.getByText('can be used').waitFor();
+  await dialog.getByText('is ready').waitFor();
   yield 'an exercise as a form';
-  await dialog.getByLabel('Id, in links').fill('No id');
+  await dialog.getByLabel('ID, used in links').fill('No id');
   await dialog.getByText('Something is wrong').waitFor();
   yield 'what is wrong with it';
   await dialog.getByRole('radio', { name: 'JSON' }).check();

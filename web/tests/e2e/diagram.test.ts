@@ -83,7 +83,7 @@ test('a playback with only messages has a diagram', async ({ visit }) => {
   await she.drops('run.jsonl', lines.map((line) => JSON.stringify(line)).join('\n'));
   await she.seesRun('Only messages');
   await she.page.keyboard.press('0');
-  await told(she).getByText('Click on an arrow').waitFor();
+  await told(she).getByText('Click an arrow').waitFor();
   await chart(she).press('ArrowDown');
   await expect.poll(() => told(she).innerText()).toContain('a → b');
   // The PNG is drawn from the SVG, which proves that the SVG is well-formed.

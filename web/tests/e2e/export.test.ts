@@ -11,7 +11,7 @@ test('the stage saves as a self-contained SVG and as a PNG of twice its size', a
   const text = await textOf(svg);
   expect(text).not.toMatch(/var\(|url\(|href|style|class/);
   const png = readFileSync(await (await saves(she, 'Stage', 'PNG')).path()).toString('base64');
-  await dialog(she).getByText('orderly-stage.png is saved.').waitFor();
+  await dialog(she).getByText('Saved orderly-stage.png.').waitFor();
 
   const elsewhere = await she.page.context().newPage();
   const found = await elsewhere.evaluate(
@@ -43,12 +43,12 @@ test('the run returns to its moment after a film is exported or cancelled', asyn
   const she = await visit();
   await opensExport(she);
   const hash = await she.hash();
-  const film = dialog(she).getByRole('region', { name: 'Film' });
+  const film = dialog(she).getByRole('region', { name: 'Video' });
   await film.getByLabel('From').fill('300');
   await film.getByText('The end must come after the start.').waitFor();
   await film.getByLabel('From').fill('190');
   await film.getByLabel('Speed').selectOption('1/10×');
-  await film.getByText('The film is 0.4 s long.').waitFor();
+  await film.getByText('The video will be 0.4 s long.').waitFor();
   const [download] = await Promise.all([
     she.page.waitForEvent('download'),
     film.getByRole('button', { name: 'Record' }).click(),
@@ -58,7 +58,7 @@ test('the run returns to its moment after a film is exported or cancelled', asyn
   // The magic number of EBML, WebM's container format.
   expect(bytes.subarray(0, 4).toString('hex')).toBe('1a45dfa3');
   expect(bytes.length).toBeGreaterThan(2000);
-  await dialog(she).getByText('orderly-stage.webm is saved.').waitFor();
+  await dialog(she).getByText('Saved orderly-stage.webm.').waitFor();
   await expect.poll(async () => [await she.hash(), await she.clock()]).toEqual([hash, 230]);
 
   await film.getByLabel('From').fill('0');

@@ -35,7 +35,7 @@ test('corrupted core memory is reported and the run is restored', async ({ visit
     });
   }
   await she.step();
-  await she.seesNotice(/The simulation failed: .* The run was put back to 200\.\d+ ms\./);
+  await she.seesNotice(/The simulation failed: .* The run was rewound to 200\.\d+ ms\./);
   await expect.poll(() => she.clock()).toBe(clock);
   await expect.poll(() => she.replica('S4').getAttribute('aria-label')).toContain('crashed');
   await expect.poll(() => she.hash()).toBe(hash);

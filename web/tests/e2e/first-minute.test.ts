@@ -20,7 +20,7 @@ test("Enter alone drives the first visit's story, which ends with a working clus
   const stage = await boxes(she.stage);
   for (const sentence of [
     'something to store',
-    'Every log reads color=red',
+    'Every log has color=red',
     'Crash two more',
     'Crash one more',
   ]) {
@@ -105,12 +105,12 @@ test('violations and notices cause no layout shift', async ({ visit }) => {
   const parts = () => boxes(she.page.locator('.scene, .panel, .logs-panel, .transport'));
   const before = await parts();
   await she.play();
-  await she.stage.getByRole('alert').getByText('is violated').waitFor();
+  await she.stage.getByRole('alert').getByText('Two votes in one term').waitFor();
   await she.page.keyboard.press('k');
   await she.seesNotice(/nothing to redo/);
   await expect.poll(parts).toEqual(before);
   await she.page.setViewportSize(PHONE);
-  await she.stage.getByRole('alert').getByText('is violated').click({ trial: true });
+  await she.stage.getByRole('alert').getByText('Two votes in one term').click({ trial: true });
   await she.seesNotice(/nothing to redo/);
 });
 

@@ -27,7 +27,7 @@ test(
     // A plain build has no npm package.
     expect(problems.splice(0).filter((problem) => !problem.includes('.tgz'))).toEqual([]);
     await she.drops('found.program.json', file);
-    await reads(she, '.open-bug', 'Run replays it');
+    await reads(she, '.open-bug', 'Press Run to replay it');
     await reads(she, '.open-bug', text.split('. ')[0]!);
     await presses(she, 'Code');
     await presses(she, 'Run');
@@ -57,7 +57,7 @@ test(
       const found = await violations(she.page, true);
       expect(found).toEqual([]);
       lab.save(BUGS.unsavedVote.edit);
-      await reads(she, '.build-state', 'Each save is built');
+      await reads(she, '.build-state', 'Each time you save');
       await presses(she, 'Bugs');
       await presses(she, 'Search options');
       await she.page.getByLabel('Schedules').fill('24');
@@ -75,7 +75,7 @@ test(
       await reads(she, '.bugs', 'The known bug is fixed');
       await presses(she, 'Code');
       await lab.close();
-      await reads(she, '.build-state', 'Go is only read here');
+      await reads(she, '.build-state', 'Go code is read-only here');
       await she.page.goto('about:blank');
       // The browser reports the end of the stream of builds.
       expect(problems.splice(0).filter((problem) => !problem.includes('/builds/'))).toEqual([]);

@@ -68,7 +68,7 @@ test('the whole page works without a pointer', async ({ visit }) => {
 
   // Cut between two groups without drawing, then enter and leave the drawing tool.
   await keyboard.press('g');
-  const groups = she.page.getByRole('dialog', { name: 'Cut groups' });
+  const groups = she.page.getByRole('dialog', { name: 'Partition the network' });
   await groups.waitFor();
   await keyboard.press('Tab');
   await keyboard.press('Tab');
@@ -80,9 +80,9 @@ test('the whole page works without a pointer', async ({ visit }) => {
   await keyboard.press('h');
   await expect.poll(() => she.item('Heal all').isDisabled()).toBe(true);
   await keyboard.press('x');
-  await she.stage.getByText('Draw a line across the links to cut.').waitFor();
+  await she.stage.getByText('Draw a line across links to cut them.').waitFor();
   await keyboard.press('Escape');
-  await she.stage.getByText('Draw a line across the links to cut.').waitFor({ state: 'detached' });
+  await she.stage.getByText('Draw a line across links to cut them.').waitFor({ state: 'detached' });
 
   // Type a request and send it with Enter.
   await keyboard.press('p');
@@ -146,7 +146,7 @@ test('Tab reaches the replicas, the messages, the logs and the events, and each 
 test('dialogs opened in quick succession all open', async ({ visit }) => {
   const she = await visit();
   await she.pause();
-  const names = { '?': 'Keyboard shortcuts', g: 'Cut groups', s: 'Settings' };
+  const names = { '?': 'Keyboard shortcuts', g: 'Partition the network', s: 'Settings' };
   for (let round = 0; round < 3; round++) {
     for (const [key, name] of Object.entries(names)) {
       await she.page.keyboard.press(key);
@@ -217,7 +217,7 @@ test('keyboard focus stays in place when the pressed button stops being availabl
   await she.page.keyboard.press('Enter');
   await she.inspector.getByRole('button', { name: 'Drop' }).focus();
   await she.page.keyboard.press('Enter');
-  await she.inspector.getByText(/^Dropped by hand/).waitFor();
+  await she.inspector.getByText(/^Dropped manually/).waitFor();
   await expect.poll(() => isFocused(she.inspector)).toBe(true);
 });
 

@@ -70,7 +70,7 @@ test('nothing covers a replica or its role', async ({ visit }) => {
       await she.seesPictures(3);
       await expect.poll(covered, { message }).toEqual([]);
       await she.page.keyboard.press('x');
-      await she.stage.getByText('Draw a line across the links to cut.').waitFor();
+      await she.stage.getByText('Draw a line across links to cut them.').waitFor();
       await expect.poll(covered, { message: `${message}, cutting` }).toEqual([]);
       await she.page.keyboard.press('Escape');
     }
@@ -240,7 +240,7 @@ test('the legends of logs and diagram are complete at every size', async ({ visi
     const message = `${width}`;
     if (width === 390) await she.page.getByRole('button', { name: 'Logs', exact: true }).click();
     await expect
-      .poll(() => seen(she.logs.getByRole('list', { name: 'Marks in the logs' })), { message })
+      .poll(() => seen(she.logs.getByRole('list', { name: 'Log legend' })), { message })
       .toEqual([
         expect.stringMatching(/^t(\d+) means term \1 +committed$/),
         ' not yet',
@@ -252,7 +252,7 @@ test('the legends of logs and diagram are complete at every size', async ({ visi
       ]);
     await she.page.keyboard.press('0');
     await expect
-      .poll(() => seen(she.diagram.getByRole('list', { name: 'Marks in the diagram' })), { message })
+      .poll(() => seen(she.diagram.getByRole('list', { name: 'Diagram legend' })), { message })
       .toEqual(['leader', 'candidate', 'follower', 'down', 'arrives', 'lost', 'links cut']);
     await she.page.keyboard.press('0');
   }

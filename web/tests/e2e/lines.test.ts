@@ -43,7 +43,7 @@ test('a variable, a line number, a message and a log cell each lead to the lines
   await reads(she, '.cm-current', /self\.commit_index \+= 1/);
   await reads(she, '.cm-ran', /while self\.commit_index < index/);
   await isAccessible(she);
-  await she.page.getByRole('slider', { name: 'Line of the step' }).press('ArrowRight');
+  await she.page.getByRole('slider', { name: 'Line within the step' }).press('ArrowRight');
   await reads(she, '.cm-current', /entry = self\.log/);
   await reads(she, '.walk .variables > div', /^entry\{'term': \d/);
   await she.page.locator('.cm-content').press('Shift+F8');
@@ -94,6 +94,6 @@ test('on a phone, the keyboard walks through the last step', async ({ visit }) =
   await she.page.keyboard.press('End');
   await reads(she, '.walk .position', /^(\d+) of \1$/);
   await isAccessible(she);
-  await button(she, 'Stop walking').press('Enter');
+  await button(she, 'End walkthrough').press('Enter');
   await expect.poll(() => she.page.locator(':focus').innerText()).toBe('Walk through the last step');
 });

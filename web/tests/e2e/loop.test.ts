@@ -63,11 +63,7 @@ async function looksAtTheVote(she: Person): Promise<void> {
 test('each bug is checked again after an edit, and gets a verdict of its own', async ({ visit }) => {
   const she = await visit({ panels: '', painted: true });
   await searches(she, BOTH);
-  await reads(
-    she,
-    '.bug-list',
-    /2 bugs the most likely first.*Stale read.*Happens with.*Vote for an older log/s,
-  );
+  await reads(she, '.bug-list', /2 bugs most likely first.*Stale read.*Happens with.*Vote for an older log/s);
   await reads(she, '.bug-list [aria-current="true"]', 'Stale read');
   await presses(she, /^Vote for an older log/);
   await reads(she, '.bench-status', 'The stage shows this run');
@@ -77,7 +73,7 @@ test('each bug is checked again after an edit, and gets a verdict of its own', a
   await looksAtTheVote(she);
   await presses(she, /^Stale read/);
   await reads(she, '.open-bug h3', 'Stale read');
-  await presses(she, 'Keep as a test');
+  await presses(she, 'Save as a test');
 
   await presses(she, 'Code');
   await types(she, `${STALE_READS} (`);
@@ -90,8 +86,8 @@ test('each bug is checked again after an edit, and gets a verdict of its own', a
   await verdicts(she, '.bug-list').toEqual(['Still fails', 'Fixed']);
   // An error that ends each run must not pass for a fix.
   await she.drops('replica.js', CORRECT.replace('// Gets go', "throw new Error('bye'); //"));
-  await verdicts(she, '.bug-list').toEqual(['Not known', 'Not known', 'New']);
-  await verdicts(she, '.kept-tests').toEqual(['Not known']);
+  await verdicts(she, '.bug-list').toEqual(['Unknown', 'Unknown', 'New']);
+  await verdicts(she, '.kept-tests').toEqual(['Unknown']);
 
   await she.drops('replica.js', CORRECT);
   await reads(she, '.bugs', 'Both known bugs are fixed');

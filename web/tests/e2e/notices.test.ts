@@ -53,7 +53,7 @@ test('an error in a dialog appears inside it, covers and moves nothing, and can 
 
     await she.page.keyboard.press('g');
     await she.page
-      .getByRole('dialog', { name: 'Cut groups' })
+      .getByRole('dialog', { name: 'Partition the network' })
       .getByRole('button', { name: 'Dismiss' })
       .click();
     await expect.poll(() => she.notices.count()).toBe(0);

@@ -69,7 +69,7 @@ test('a new version is offered, and loads on request', async ({ visit, host }) =
 
   host.instead.set('service-worker.js', (file) => file.replace(/^const VERSION = "/, '$&next-'));
   await she.loadsAgain();
-  await she.seesNotice(/There is a new version of this page/);
+  await she.seesNotice(/A new version of this page/);
   // The open run is unaffected: it stays at its moment and can play on.
   await she.play();
   await she.untilClock((await she.clock()) + 1);

@@ -90,7 +90,7 @@ throw new Error([origin, ...[() => indexedDB.open('x'), () => caches.keys(), () 
   const answered: string[] = [];
   she.page.on('response', (response) => answered.push(response.url()));
   await she.page.evaluate((hash) => (location.hash = hash), fragment);
-  await reads(she, '.bench-status', /Run starts processes of a\.js/);
+  await reads(she, '.bench-status', /Run starts a\.js/);
   expect(she.page.frames()).toHaveLength(1);
   await presses(she, 'Run');
   await reads(she, '.bench-status', /throws Error: null,closed,closed,closed/);
@@ -102,7 +102,13 @@ throw new Error([origin, ...[() => indexedDB.open('x'), () => caches.keys(), () 
 
 test('the check of a step shows the smallest schedule in which its starter fails', async ({ visit }) => {
   const she = await visit();
-  for (const name of ['Write', 'Learn by writing it', 'JavaScript', 'Answer a vote Start here', 'Check'])
+  for (const name of [
+    'Write',
+    'Learn by writing it',
+    'JavaScript',
+    'Handle a vote request Start here',
+    'Check',
+  ])
     await she.page.getByRole('button', { name, exact: true }).first().click();
   await she.seesRun('write-vote.js · found schedule');
   await expect
@@ -118,7 +124,7 @@ test('the search leaves restarts out for a program that never loads, and says so
   await presses(she, 'Search options');
   await she.page.getByLabel('Schedules').fill('2');
   await presses(she, 'Find bugs');
-  await reads(she, '.bench-page', /Nothing broke in 2 schedules.*Restarts and slow disks are left out/s);
+  await reads(she, '.bench-page', /Nothing broke in 2 schedules.*Restarts and slow disks were skipped/s);
   await presses(she, 'Search options');
   await expect.poll(() => she.page.getByRole('checkbox', { name: 'restarts' }).isChecked()).toBe(false);
 });

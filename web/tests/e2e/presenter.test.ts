@@ -56,10 +56,10 @@ test('a clicker goes one caption a press, below the title and the legend', async
   await she.page.keyboard.press('q');
   await she.page.getByRole('button', { name: /^Figure 8: an old entry/ }).click();
   const tour = she.page.getByRole('region', { name: 'Tour' });
-  await tour.getByText('A tour in 7 captions').waitFor();
+  await tour.getByText('A tour with 7 captions').waitFor();
   await she.page.locator('body').press('z');
   await she.page.getByRole('heading', { name: 'Figure 8: an old entry is not counted' }).waitFor();
-  await she.page.getByRole('group', { name: 'Legend' }).getByText('RequestVote').waitFor();
+  await she.page.getByRole('group', { name: 'Legend', exact: true }).getByText('RequestVote').waitFor();
   // The last press goes back before the run has reached the third caption.
   for (const key of ['PageDown', 'PageDown', 'PageDown', 'PageUp']) await she.page.keyboard.press(key);
   await tour.getByText('(b) S1 has crashed').waitFor();

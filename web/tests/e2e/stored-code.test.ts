@@ -9,7 +9,7 @@ const RUN = { test: null, seed: 1, amongOurs: true, meanings: {}, actions: [], n
 const STEP = { id: 'week-2', title: 'Votes', text: 'Vote.', checks: [], faults: [], schedules: 1 };
 const STARTER = { ...RUN, main: 'week-2.js', files: { 'week-2.js': '// TODO' }, step: STEP };
 
-const FIRST_STEP = 'Answer a vote Start here';
+const FIRST_STEP = 'Handle a vote request Start here';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first().click();
 
@@ -37,7 +37,7 @@ test('a teacher’s link reopens the student’s code, and Write stays open afte
   const address = page.url().split('#')[0]!;
   await page.goto(`${address}favicon.svg`);
   await page.goto(address + link);
-  await she.seesNotice(/your code is open/);
+  await she.seesNotice(/we opened your code/);
   await expect.poll(() => code(page)).toBe('// TODO mine');
   await press(page, 'Open the original');
   await expect.poll(() => code(page)).toBe('// TODO');
@@ -96,7 +96,7 @@ test('a teacher’s draft of release 0.1 opens, and a file does not replace its 
   await page.evaluate((all) => void Object.assign(localStorage, JSON.parse(all)), stored);
   await page.evaluate(() => (location.hash = '#teach'));
   await page.getByRole('radio', { name: 'Write an exercise' }).click();
-  await page.getByRole('radio', { name: 'Step of code' }).click();
+  await page.getByRole('radio', { name: 'Coding step' }).click();
   const id = () => page.locator('#step-id').inputValue();
   await expect.poll(id).toBe('week-5-beats');
   await page

@@ -49,7 +49,7 @@ test('the autograder from the page grades a submission with the points of the fo
     ],
   });
 
-  await dialog.getByRole('radio', { name: 'Hand-ins' }).check();
+  await dialog.getByRole('radio', { name: 'Submissions' }).check();
   await dialog.locator('input[type="file"]').last().setInputFiles(join(folder, 'submission/week-5-ann.zip'));
   await expect.poll(() => dialog.getByRole('row', { name: /^Ann/ }).innerText()).toMatch(/^Ann\s+4\s/);
 });
@@ -64,20 +64,20 @@ test('the submission has the checked answer and the latest code, under the name 
     steps: [{ id: 'write-vote' }],
   };
   const page = await open({ at: await courseFragment(course) });
-  const list = page.getByRole('region', { name: 'Course' });
+  const list = page.getByRole('region', { name: 'Assignment', exact: true });
   await list.getByRole('button', { name: /^Shrink it/ }).click();
   await page
     .getByRole('region', { name: 'Exercise' })
     .getByRole('button', { name: 'Add to submission' })
     .click();
   await page.getByRole('button', { name: 'Show all tasks' }).click();
-  await list.getByRole('button', { name: /^Answer a vote/ }).click();
+  await list.getByRole('button', { name: /^Handle a vote request/ }).click();
   await page.getByRole('button', { name: 'JavaScript', exact: true }).click();
   await page.locator('.cm-content').click();
   await page.keyboard.insertText('/* Ada was here */');
   await page.getByRole('button', { name: 'Learn', exact: true }).click();
   await list.getByRole('button', { name: 'Save submission' }).click();
-  await list.getByText('A submission needs your name.').waitFor();
+  await list.getByText('Enter your name to save a submission.').waitFor();
   await list.getByLabel('Your name').fill('Ada');
   const zip = await saved(page, () => list.getByRole('button', { name: 'Save submission' }).click());
 

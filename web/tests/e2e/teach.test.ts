@@ -12,7 +12,7 @@ test('the JSON editor locates an error, and the fixed exercise can be tried and 
   const page = await open({ at: '#teach' });
   const dialog = await dialogOf(page);
   await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
-  await dialog.getByText('can be used').waitFor();
+  await dialog.getByText('is ready').waitFor();
   await dialog.getByRole('radio', { name: 'JSON' }).check();
   const text = dialog.getByRole('textbox', { name: 'The exercise, as JSON' });
   // The editor renders only visible lines, after it has measured them.
@@ -31,8 +31,8 @@ test('the JSON editor locates an error, and the fixed exercise can be tried and 
   await expect.poll(focused).toBe('textbox');
   const onlyToS1 = example.replace(/("do": "request",\s*)"most": 1/, '$1"replicas": ["S1"]');
   await writes(onlyToS1.replace('A put survives its leader', 'My own'));
-  await dialog.getByText('can be used').waitFor();
-  await dialog.getByRole('button', { name: 'Add to the course' }).click();
+  await dialog.getByText('is ready').waitFor();
+  await dialog.getByRole('button', { name: 'Add to the assignment' }).click();
   await dialog.getByRole('button', { name: 'Try it' }).click();
   const card = page.getByRole('region', { name: 'Exercise' });
   await card.getByRole('heading', { name: 'My own' }).waitFor();
@@ -63,7 +63,7 @@ test('a cell of code opens at the method that the student wrote, with its failin
 }) => {
   const page = await open({ at: '#teach' });
   const dialog = await dialogOf(page);
-  await dialog.getByRole('radio', { name: 'Hand-ins' }).check();
+  await dialog.getByRole('radio', { name: 'Submissions' }).check();
   const program = edited('javascript', 'byIndex) >= 0', 'byIndex) > 0');
   const buffer = Buffer.from(codeHandInFile({ step: 'write-vote', tag: 'Ada', ...program }));
   await dialog
@@ -71,7 +71,7 @@ test('a cell of code opens at the method that the student wrote, with its failin
     .first()
     .setInputFiles({ name: 'ada.json', mimeType: 'application/json', buffer });
   await dialog.getByRole('button', { name: /unsolved/ }).click();
-  const cell = dialog.getByRole('region', { name: 'Hand-in' });
+  const cell = dialog.getByRole('region', { name: 'Submission', exact: true });
   await cell.getByText('own Check reports this').waitFor();
   await expect.poll(() => cell.locator('pre').innerText()).toMatch(/^\s*onRequestVote\(/);
   await expect.poll(() => cell.locator('mark').innerText()).toContain('voteGranted');

@@ -41,14 +41,14 @@ test('hovering and seeking on the time line reproduce each moment of the run', a
 
 test('the marks of the time line are explained at every size', async ({ visit }) => {
   const she = await visit();
-  const key = she.page.getByRole('list', { name: 'Marks on the time line' });
+  const key = she.page.getByRole('list', { name: 'Timeline legend' });
   for (const [width, height] of [
     [1440, 900],
     [1024, 768],
     [390, 844],
   ] as const) {
     await she.page.setViewportSize({ width, height });
-    await she.transport.getByRole('button', { name: 'Marks on the time line' }).click();
+    await she.transport.getByRole('button', { name: 'Timeline legend' }).click();
     await key.getByText('nothing is committed or answered').waitFor();
     const box = (await key.boundingBox())!;
     expect(Math.min(box.x, box.y, width - box.x - box.width, height - box.y - box.height)).toBeGreaterThan(0);

@@ -63,7 +63,7 @@ test('the editor has room, a border that moves, search, replace and completion',
   await page.mouse.move(before - 104, 300);
   await page.mouse.up();
   await expect.poll(() => widthOf(she, '.workbench')).toBe(before - 100);
-  const border = page.getByRole('separator', { name: 'Width of the editor' });
+  const border = page.getByRole('separator', { name: 'Editor width' });
   await border.press('ArrowRight');
   await page.reload();
   await expect.poll(() => widthOf(she, '.workbench')).toBe(before - 76);
@@ -122,7 +122,7 @@ test('a failure is said once, and leaves the stage with its code', async ({ visi
     clipboardData.setData('text/plain', text);
     content.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
   }, starter('javascript', 'complete').files['replica.js']);
-  await reads(she, '.say', /This is a run of your earlier code/);
+  await reads(she, '.say', /This run used an earlier version of your code/);
   await expect.poll(told).toBe(0);
   await presses(she, 'Bugs');
   await reads(she, '.bug-list', /Fixed/);

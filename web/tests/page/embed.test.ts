@@ -4,7 +4,7 @@ import { test } from './page';
 
 test('an embed shows the stage and the transport by default, or else the named panels', async ({ open }) => {
   for (const [at, shown] of Object.entries({
-    '?embed': ['Stage', 'Transport'],
+    '?embed': ['Stage', 'Playback controls'],
     '?embed=logs,stage,events': ['Stage', 'Logs', 'Events'],
   })) {
     const embed = await open({ at, panels: null });
@@ -45,7 +45,7 @@ test('the share dialog copies the embed HTML for this run', async ({ visit }) =>
   await she.seesLeader();
   await she.page.getByRole('button', { name: 'Share' }).click();
   await she.page.getByRole('button', { name: 'Copy embed HTML' }).click();
-  await she.seesNotice(/The HTML for this run is copied/);
+  await she.seesNotice(/The HTML for this run was copied/);
   const html = await she.page.evaluate(() => navigator.clipboard.readText());
   const site = she.page.url().split(/[?#]/)[0]!;
   expect(html.startsWith(`<iframe src="${site}?embed#1.`)).toBe(true);

@@ -19,7 +19,7 @@ test('every schedule is tried: a fault opens on the stage, and a pass names its 
   await expect.poll(() => panel.innerText()).toContain('3 replicas, with up to 1 term, 0 puts');
   await expect.poll(() => panel.innerText()).toContain('The model leaves out clocks');
 
-  await she.page.getByLabel('Rule that is off').selectOption('LeaseShorterThanTimeout');
+  await she.page.getByLabel('Rule to switch off').selectOption('LeaseShorterThanTimeout');
   await start();
   await expect.poll(() => panel.innerText()).toContain('LeaseShorterThanTimeout needs leases');
 });

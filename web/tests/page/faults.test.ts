@@ -64,8 +64,8 @@ test('after a cut between two groups, the majority side has a leader', async ({ 
   await she.opens(ORDERLY);
   const first = await she.seesLeader();
   expect(first.name).toBe('S1');
-  await she.picks('Network', 'Cut groups…');
-  const dialog = she.page.getByRole('dialog', { name: 'Cut groups' });
+  await she.picks('Network', 'Partition…');
+  const dialog = she.page.getByRole('dialog', { name: 'Partition the network' });
   // The leader and S2 are on one side. The others can elect their own leader.
   for (const [name, side] of Object.entries({ S1: 'A', S2: 'A', S3: 'B', S4: 'B', S5: 'B' })) {
     await dialog

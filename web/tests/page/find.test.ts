@@ -60,7 +60,7 @@ test('Find searches words by default, and predicates are one click away', async 
   await expect.poll(() => she.clock()).toBe(50);
   await expect.poll(() => told(she)).toEqual(['50.000 ms S1 wins term 1 with votes from S1, S2, S3']);
   await field(she).fill('not S3.up');
-  await she.find.getByRole('button', { name: 'Read it as a predicate' }).click();
+  await she.find.getByRole('button', { name: 'Treat it as a predicate' }).click();
   await expect.poll(() => she.clock()).toBe(300);
 });
 
@@ -83,9 +83,9 @@ test('a predicate can be built from menus', async ({ visit }) => {
   const she = await visit();
   await finds(she);
   const menus = she.find.getByRole('group', { name: 'Build from menus' });
-  await menus.getByRole('combobox', { name: 'Whose' }).selectOption('S1');
+  await menus.getByRole('combobox', { name: 'Subject' }).selectOption('S1');
   await menus.getByRole('button', { name: 'Insert' }).click();
-  await menus.getByRole('combobox', { name: 'Whose' }).selectOption('all replicas');
+  await menus.getByRole('combobox', { name: 'Subject' }).selectOption('all replicas');
   await menus.getByRole('combobox', { name: 'Field' }).selectOption('commitIndex');
   await menus.getByRole('combobox', { name: 'Comparison' }).selectOption('>=');
   await menus.getByRole('textbox', { name: 'Value' }).fill('2');
@@ -119,7 +119,7 @@ test('"Run until" plays until the predicate is true, then pauses', async ({ visi
   await finds(she, 100);
   await field(she).fill('S5.commitIndex >= 100');
   await she.find.getByRole('button', { name: 'Run until' }).click();
-  await says(she).getByText('It does not become true up to 100.000 ms.').waitFor();
+  await says(she).getByText('The predicate does not become true by 100.000 ms.').waitFor();
 
   // Leave the field, or the paste would go into it.
   await field(she).blur();

@@ -23,7 +23,7 @@ test('the gallery opens, filters and navigates by keyboard, and its scenarios op
   await she.seesRun('Figure 8: an old entry is not counted');
 
   const tour = she.page.getByRole('region', { name: 'Tour' });
-  await expect.poll(() => tour.innerText()).toContain('A tour in 7 captions');
+  await expect.poll(() => tour.innerText()).toContain('A tour with 7 captions');
   // The tour waits for the user, then plays to the next caption and pauses.
   await expect.poll(() => she.clock()).toBe(0);
   await she.setSpeed('1');
@@ -93,7 +93,7 @@ test('the scenario menu opens the gallery, which searches all names', async ({ v
   await gallery.getByRole('searchbox').fill('crash-3');
   await expect.poll(() => gallery.locator('section button').allInnerTexts()).toEqual(['crash-3']);
   await gallery.getByRole('searchbox').fill('no such thing');
-  await expect.poll(() => gallery.innerText()).toContain('No scenario matches');
+  await expect.poll(() => gallery.innerText()).toContain('No scenarios match');
 });
 
 test('the pictures keep their own names while the stage has others', async ({ visit }) => {

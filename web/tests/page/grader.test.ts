@@ -101,7 +101,7 @@ test('an out-of-range number of seeds is refused', async ({ visit }) => {
   await opensGrader(she);
   await she.grader.getByLabel('Seeds', { exact: true }).fill('1001');
   await she.page.keyboard.press('Tab');
-  await she.grader.getByText('Needs a whole number from 1 to 1000.').waitFor();
+  await she.grader.getByText('Enter a whole number from 1 to 1000.').waitFor();
 });
 
 test("a user's file joins the list, and its failed seed opens shortly before the failure", async ({
@@ -191,7 +191,7 @@ test('a worker crash is reported, and the other tests continue', async ({ visit 
   await she.grader.getByRole('button', { name: 'simple', exact: true }).click();
   await expect
     .poll(() => she.grader.getByRole('alert').innerText())
-    .toBe('A worker stopped at simple-1, seed 1: out of memory. The others go on.');
+    .toBe('A worker stopped at simple-1, seed 1: out of memory. The others are still running.');
   await row(she, 'simple-2')
     .getByText(/^(passed|failed)$/)
     .waitFor();

@@ -40,7 +40,7 @@ test('a defence that is switched off in the settings lets a wiped replica start'
   await she.standsAt(210, { ...ORDERLY, actions });
   await label(she, 'S2').toContain('refuses to start');
   await she.shows('settings');
-  await she.settings.getByText(/^Defences against/).click();
+  await she.settings.getByText(/^Defenses against/).click();
   await she.settings.getByRole('switch', { name: 'A replica refuses to start with an empty disk' }).click();
   await label(she, 'S2').toMatch(/wiped disk, term \d, up/);
 });

@@ -41,10 +41,10 @@ const puts = async (she: Person, to: string, value: string): Promise<void> => {
 
 /** Saves the hand-in under a name, and expects this verdict from the command line. */
 async function handsIn(she: Person, name: string, judged: RegExp): Promise<void> {
-  await exercise(she).getByLabel('Name or tag').fill(name);
+  await exercise(she).getByLabel('Name or ID').fill(name);
   const [download] = await Promise.all([
     she.page.waitForEvent('download'),
-    exercise(she).getByRole('button', { name: 'Save hand-in' }).click(),
+    exercise(she).getByRole('button', { name: 'Save submission' }).click(),
   ]);
   const { stdout } = await call(['verify', await download.path()]);
   expect(stdout).toMatch(judged);
@@ -53,14 +53,14 @@ async function handsIn(she: Person, name: string, judged: RegExp): Promise<void>
 test("a hand-in holds the exercise's run and the student's name", async ({ visit }) => {
   const she = await visit();
   await worksAt(she, 'Stop the cluster');
-  await exercise(she).getByLabel('Name or tag').fill('李娜');
+  await exercise(she).getByLabel('Name or ID').fill('李娜');
   await she.clicks('S4');
   await she.page.keyboard.press('c');
   await exercise(she)
     .getByText(/^1 of 6 actions/)
     .waitFor();
   await she.chooses('Joint consensus');
-  await exercise(she).getByRole('button', { name: 'Save hand-in' }).click();
+  await exercise(she).getByRole('button', { name: 'Save submission' }).click();
   await she.seesNotice(/Another run is on the stage/);
   await exercise(she).getByRole('button', { name: 'Return to the exercise’s run' }).click();
   await she.seesRun('Stop the cluster');
@@ -70,7 +70,7 @@ test("a hand-in holds the exercise's run and the student's name", async ({ visit
     .waitFor();
   const [saved] = await Promise.all([
     she.page.waitForEvent('download'),
-    exercise(she).getByRole('button', { name: 'Save hand-in' }).click(),
+    exercise(she).getByRole('button', { name: 'Save submission' }).click(),
   ]);
   expect(saved.suggestedFilename()).toBe('stop-the-cluster-李娜.json');
 });
@@ -151,7 +151,7 @@ test('an exercise that needs a name can be played once the name is typed', async
   await she.seesRun('Find the bug');
   await she.standsStill();
   await does(she, 'S3', 'i');
-  await she.seesNotice(/Type your name or tag first/);
+  await she.seesNotice(/Type your name or ID first/);
   await she.play();
   await she.standsStill();
   await expect.poll(() => she.clock()).toBe(0);
@@ -191,7 +191,7 @@ test('a link opens a lesson, which closes the open panels and defines its terms'
   await expect.poll(() => she.client.count()).toBe(0);
 
   const lost = await visit({ at: '#lesson.no-such-lesson' });
-  await lost.seesNotice(/names a lesson that the page does not have/);
+  await lost.seesNotice(/points to a lesson that this page does not have/);
 });
 
 test('lesson 4 steps through the repair, and explains it only at its end', async ({ visit }) => {
@@ -295,7 +295,7 @@ test('exercise 3: the vote is split as the text describes, not by aligning all t
   await she.page.keyboard.press('a');
   await she.seesNotice(/"A split vote" does not allow this/);
   await she.page.keyboard.press('g');
-  const groups = she.page.getByRole('dialog', { name: 'Cut groups' });
+  const groups = she.page.getByRole('dialog', { name: 'Partition the network' });
   for (const [name, group] of [
     ['S2', 'B'],
     ['S3', 'A'],
@@ -407,9 +407,9 @@ test('exercise 1: the run continues only after the prediction, then shows the re
   await card.getByLabel('In which term?').fill('7');
   await expect.poll(() => goOn.isDisabled(), { message: 'one question is open' }).toBe(true);
   await card.getByLabel("last index of S5's log").fill('3');
-  await card.getByLabel('Name or tag').fill('ada l');
-  await card.getByLabel('Name or tag').press('Enter');
-  await card.getByRole('button', { name: 'Stay “ada”' }).click();
+  await card.getByLabel('Name or ID').fill('ada l');
+  await card.getByLabel('Name or ID').press('Enter');
+  await card.getByRole('button', { name: 'Keep “ada”' }).click();
   await goOn.click();
   await she.setSpeed('100');
   await expect.poll(() => card.getByText('Right.').count()).toBe(2);
@@ -426,12 +426,12 @@ test('exercise 1: the run continues only after the prediction, then shows the re
   await expect.poll(() => she.clock()).toBe(4000);
   // Starting over gives another run, so the known answer is useless.
   await card.getByRole('button', { name: 'Start over' }).click();
-  await card.getByRole('button', { name: 'Clear what you did?' }).click();
+  await card.getByRole('button', { name: 'Clear your work?' }).click();
   await expect.poll(() => she.clock()).toBe(300);
   await card.getByLabel('Who leads at 4000 ms?').selectOption('S3');
   await card.getByLabel('In which term?').fill('3');
   await card.getByLabel("last index of S5's log").fill('3');
-  const save = card.getByRole('button', { name: 'Save hand-in' });
+  const save = card.getByRole('button', { name: 'Save submission' });
   await expect
     .poll(() => save.isDisabled(), { message: 'what can still be changed is not handed in' })
     .toBe(true);
@@ -468,7 +468,7 @@ test('exercise 5: settings are tried on practice seeds until they meet the limit
     .poll(() => card.locator('.verdict').count(), { message: 'it was on what stood there' })
     .toBe(0);
   await interval.press('Enter');
-  await card.getByText(/^Needs a number/).waitFor();
+  await card.getByText(/^Enter a number/).waitFor();
   await check.click();
   await expect.poll(() => interval.evaluate((field) => field === document.activeElement)).toBe(true);
 });
@@ -480,7 +480,7 @@ test('exercise 13: an invariant breaks, the missing rule is named, and a guess d
   await worksAt(she, 'Find the bug', 'student-0'); // Both are candidates in the same term, so nobody may vote for both.
   await does(she, 'S1', 't');
   await does(she, 'S3', 't');
-  await stepsUntil(she, () => she.page.getByRole('alert').getByText('Vote Once is violated').isVisible());
+  await stepsUntil(she, () => she.page.getByRole('alert').getByText('Two votes in one term').isVisible());
   await expect.poll(() => met(she).count(), { message: 'it breaks, and not on a correct Raft' }).toBe(2);
   const rule = exercise(she).getByLabel('The missing rule');
   await rule.selectOption('KeepVoteInTerm');

@@ -6,11 +6,11 @@ test('switching a rule off restarts the run, and the property that it protects b
   const she = await visit();
   await she.setSpeed('10');
   await she.chooses('Half of the cluster decides');
-  await she.page.getByRole('alert').filter({ hasText: 'Committed On Quorum is violated' }).waitFor();
+  await she.page.getByRole('alert').filter({ hasText: 'Commit without a majority' }).waitFor();
   await she.page.keyboard.press('s');
-  await she.settings.getByText(/^1 of \d+ broken$/).waitFor();
+  await she.settings.getByText(/^1 of \d+ off$/).waitFor();
   await she.settings.getByRole('switch', { name: /^Every decision needs a majority/ }).click();
-  await she.settings.getByText('All hold').waitFor();
+  await she.settings.getByText('All on').waitFor();
   await she.standsStill();
   await expect.poll(() => she.page.locator('div.violation').innerText()).toBe('');
 });

@@ -15,7 +15,7 @@ test('a dropped message never arrives', async ({ visit }) => {
   await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
   await clicksHeartbeat(she);
   await she.inspector.getByRole('button', { name: 'Drop' }).click();
-  await she.inspector.getByText(/Dropped by hand at 110\.000 ms/).waitFor();
+  await she.inspector.getByText(/Dropped manually at 110\.000 ms/).waitFor();
   await expect.poll(() => she.inFlight()).toHaveLength(3);
   await expect.poll(async () => (await she.inFlight()).join()).not.toContain('S1 to S3');
   await she.transport.getByRole('slider', { name: 'Time' }).press('Home');
@@ -52,5 +52,5 @@ test('the keyboard can list, open, delay and drop messages', async ({ visit }) =
   await keyboard.press('ArrowLeft');
   await expect.poll(async () => (await she.message()).due).toBe(122);
   await keyboard.press('Delete');
-  await she.inspector.getByText(/Dropped by hand/).waitFor();
+  await she.inspector.getByText(/Dropped manually/).waitFor();
 });

@@ -32,7 +32,7 @@ test('events are filtered by kind and by replica', async ({ visit }) => {
     .poll(async () => (await rows(she)).every((row) => /^[\d,.]+ S3 /.test(row)) && rows(she))
     .toContain('70.000 S3 follows S1 in term 1');
   await she.events.getByLabel('Kind').selectOption('Violations');
-  await she.events.getByText('No event matches the filter yet.').waitFor();
+  await she.events.getByText('No events match the filter yet.').waitFor();
 });
 
 test("an event names its rule and the rule's source: the paper or the dissertation", async ({ visit }) => {

@@ -7,11 +7,11 @@ test('a bug is found without a rule, is kept as a test, and is fixed with the ru
   await she.picks('More', 'Try random schedules');
   await she.seesRun('Found: LeaderCompleteness (a leader lacks a committed entry)');
   const press = (name: string) => she.page.getByRole('button', { name, exact: true }).click();
-  const kept = () => she.page.getByRole('region', { name: 'Kept tests' }).innerText();
-  await press('Keep as a test');
+  const kept = () => she.page.getByRole('region', { name: 'Saved tests' }).innerText();
+  await press('Save as a test');
   await press('Run again');
   await expect.poll(kept).toContain('Still fails');
-  await she.page.getByLabel('Rule that is off').selectOption('');
+  await she.page.getByLabel('Rule to switch off').selectOption('');
   await expect.poll(kept).not.toContain('Still fails');
   await press('Run again');
   await expect.poll(kept).toContain('Fixed');

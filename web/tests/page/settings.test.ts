@@ -29,11 +29,11 @@ test('a slow heartbeat is flagged beside its field, and a new cluster drops the 
   await she.inspector.getByText(/^Five replicas/).waitFor();
   await she.settings.getByLabel('Heartbeat interval').fill('400');
   await she.settings.getByLabel('Heartbeat interval').press('Enter');
-  await she.settings.getByText(/^The heartbeat interval is not below/).waitFor();
+  await she.settings.getByText(/^The heartbeat interval is not shorter/).waitFor();
   await she.settings.getByLabel('Replicas').fill('4');
   await she.settings.getByRole('button', { name: 'Start over' }).click();
   await expect.poll(() => she.replicas()).toHaveLength(4);
-  await she.settings.getByText(/^The heartbeat interval is not below/).waitFor();
+  await she.settings.getByText(/^The heartbeat interval is not shorter/).waitFor();
   await expect.poll(() => she.notices.allInnerTexts()).toEqual([]);
   await expect.poll(() => she.inspector.getByText(/^Five replicas/).count()).toBe(0);
 });

@@ -48,7 +48,7 @@ test('L copies the link to this moment, and so does the dialog', async ({ visit 
   const copied = () => she.page.evaluate(() => navigator.clipboard.readText());
   await she.seesLeader();
   await she.page.keyboard.press('l');
-  await she.seesNotice(/The link to this moment is copied/);
+  await she.seesNotice(/The link to this moment was copied/);
   await expect.poll(() => copied()).toBe(await address(she));
   await she.step();
   await she.page.getByRole('button', { name: 'Share' }).click();
@@ -97,7 +97,7 @@ test('a bad link is reported, and the current run continues', async ({ visit }) 
   const title = await she.scenario();
   const before = await she.clock();
   for (const [fragment, told] of [
-    ['#1.eJyrVkrOT0kFAAoYAkw', /link: is damaged or was cut short/],
+    ['#1.eJyrVkrOT0kFAAoYAkw', /link: is damaged or truncated/],
     ['#9.abc', /link: was made by a newer version of Raft Playground/],
   ] as const) {
     await she.page.evaluate((bad) => (location.hash = bad), fragment);

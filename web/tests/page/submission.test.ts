@@ -13,7 +13,7 @@ import { test } from './page';
 const SALT = 'between us';
 const PUZZLES = 'puzzles-v1-winners-easy-2';
 
-const courseOn = (page: Page) => page.getByRole('region', { name: 'Course' });
+const courseOn = (page: Page) => page.getByRole('region', { name: 'Assignment' });
 
 test('a student answers her own puzzles, and one file earns their points', async ({ open }) => {
   const teacher = await open({ at: '#teach' });
@@ -47,14 +47,14 @@ test('a student answers her own puzzles, and one file earns their points', async
 
   // The simulated browser cannot unpack a zip; `e2e` tests that.
   const answers = unzipSync(await readFile(zip))[`${PUZZLES}.json`];
-  await dialog.getByRole('radio', { name: 'Hand-ins' }).check();
+  await dialog.getByRole('radio', { name: 'Submissions' }).check();
   await dialog
     .getByLabel('Choose files…', { exact: true })
     .last()
     .setInputFiles([{ name: 'ann.json', buffer: Buffer.from(answers!), mimeType: 'application/json' }]);
   await dialog.getByRole('button', { name: /^50 %/ }).click();
   await dialog.getByText('Puzzle 2, with the answer and the solution').waitFor();
-  const sheet = await saved(teacher, () => dialog.getByRole('button', { name: 'Sheet as CSV' }).click());
+  const sheet = await saved(teacher, () => dialog.getByRole('button', { name: 'Grades as CSV' }).click());
   const [head, ann] = (await readFile(sheet, 'utf8')).split('\r\n');
   expect(head).toBe(
     '\ufeffStudent,Stop the cluster,Who can win? (2 easy puzzles),Total,Out of,Missing,Notes',
@@ -69,7 +69,7 @@ test('each task says how long it takes and what protects it, and has a preview',
   const dialog = await dialogOf(await open({ at: '#teach' }));
   const task = (title: string) => dialog.locator('.task', { hasText: title });
   await expect.poll(() => task('Stop the cluster').innerText()).toMatch(/5 min.*Same for all/s);
-  await expect.poll(() => task('Answer a vote').innerText()).toContain('Page can reveal it');
+  await expect.poll(() => task('Handle a vote request').innerText()).toContain('Page can reveal it');
   await expect.poll(() => task('Find the bug').innerText()).toMatch(/Varies by student.*Page can reveal it/s);
   await dialog.getByLabel('Salt', { exact: true }).fill(SALT);
   await expect.poll(() => task('Find the bug').innerText()).toContain('Page hides the solution');

@@ -19,9 +19,9 @@ async function linkOfTeacher(page: Page): Promise<string> {
   await dialog.getByLabel('Salt', { exact: true }).fill(SALT);
   await dialog.getByRole('checkbox', { name: /^Two leaders at once/ }).check();
   await dialog.getByRole('textbox', { name: 'Actions' }).fill('5');
-  await dialog.getByRole('checkbox', { name: /^Answer a vote/ }).check();
+  await dialog.getByRole('checkbox', { name: /^Handle a vote request/ }).check();
   await dialog.getByRole('button', { name: 'Copy link' }).click();
-  await dialog.getByText('The link is copied.').waitFor();
+  await dialog.getByText('Link copied.').waitFor();
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
@@ -69,18 +69,18 @@ test('a teacher makes a link, a student solves its exercise, and the hand-in is 
   const course = await saved(teacher, () => dialog.getByRole('button', { name: 'Save file' }).click());
 
   const she = await visit({ at: new URL(link).hash });
-  const list = she.page.getByRole('region', { name: 'Course' });
+  const list = she.page.getByRole('region', { name: 'Assignment' });
   await list.getByText('Due: Friday, 18:00').waitFor();
   await list.getByRole('button', { name: /^Two leaders at once/ }).click();
   const card = she.page.getByRole('region', { name: 'Exercise' });
   await card.getByText(/of 5 actions/).waitFor();
   await solves(she, card);
-  await card.getByLabel('Name or tag').fill('ada');
-  const handIn = await saved(she.page, () => card.getByRole('button', { name: 'Save hand-in' }).click());
+  await card.getByLabel('Name or ID').fill('ada');
+  const handIn = await saved(she.page, () => card.getByRole('button', { name: 'Save submission' }).click());
 
   const [ofCourse, whole] = [await readFile(course), await readFile(handIn)];
   const files = { 'week.course.json': ofCourse, 'ada.json': whole, 'broken.json': whole.subarray(0, 100) };
-  await dialog.getByRole('radio', { name: 'Hand-ins' }).check();
+  await dialog.getByRole('radio', { name: 'Submissions' }).check();
   await dialog
     .getByLabel('Choose files…', { exact: true })
     .last()
@@ -89,14 +89,14 @@ test('a teacher makes a link, a student solves its exercise, and the hand-in is 
     );
   const rows = dialog.getByRole('row');
   await dialog.getByRole('button', { name: /^100 %/ }).click();
-  const opened = dialog.getByRole('region', { name: 'Hand-in' });
+  const opened = dialog.getByRole('region', { name: 'Submission' });
   await opened.getByRole('heading', { name: 'ada: Two leaders at once' }).waitFor();
   await opened.getByText('isolate S1', { exact: true }).waitFor();
   await dialog.getByText('1 file without a student or an exercise.').waitFor();
-  const sheet = await saved(teacher, () => dialog.getByRole('button', { name: 'Sheet as CSV' }).click());
+  const sheet = await saved(teacher, () => dialog.getByRole('button', { name: 'Grades as CSV' }).click());
   const [head, ada] = (await readFile(sheet, 'utf8')).split('\r\n');
-  expect(head).toBe('\ufeffStudent,Two leaders at once,Answer a vote,Total,Out of,Missing,Notes');
-  expect(ada).toBe('ada,1,missing,1,2,Answer a vote,');
+  expect(head).toBe('\ufeffStudent,Two leaders at once,Handle a vote request,Total,Out of,Missing,Notes');
+  expect(ada).toBe('ada,1,missing,1,2,Handle a vote request,');
 
   await dialog.getByRole('radio', { name: 'Files' }).check();
   await expect
@@ -119,19 +119,20 @@ test('a teacher adds a step of her own to a course, and a student opens it from 
   const teacher = await open({ at: '#teach' });
   const dialog = await dialogOf(teacher);
   await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
-  await dialog.getByRole('radio', { name: 'Step of code' }).check();
-  await dialog.getByLabel('Id, used in hand-ins').waitFor();
+  await dialog.getByRole('radio', { name: 'Coding step' }).check();
+  await dialog.getByLabel('ID, used in submissions').waitFor();
   await dialog.getByLabel('Title').fill('Vote with care');
-  await dialog.getByRole('button', { name: 'Add to the course' }).click();
-  await dialog.getByRole('radio', { name: 'Set up a course' }).check();
+  await dialog.getByRole('button', { name: 'Add to the assignment' }).click();
+  await dialog.getByRole('radio', { name: 'Create an assignment' }).check();
   const link = await linkOfTeacher(teacher);
 
-  for (const title of ['Vote with care', 'Answer a vote']) {
+  for (const title of ['Vote with care', 'Handle a vote request']) {
     const page = await open({ at: new URL(link).hash });
-    await page.getByRole('region', { name: 'Course' }).getByRole('button', { name: title }).click();
-    if (title === 'Answer a vote') await page.getByRole('button', { name: 'Python', exact: true }).click();
+    await page.getByRole('region', { name: 'Assignment' }).getByRole('button', { name: title }).click();
+    if (title === 'Handle a vote request')
+      await page.getByRole('button', { name: 'Python', exact: true }).click();
     await page.getByRole('region', { name: 'Task' }).waitFor();
-    await page.getByRole('region', { name: 'Course' }).waitFor({ state: 'detached' });
+    await page.getByRole('region', { name: 'Assignment' }).waitFor({ state: 'detached' });
     await page.getByRole('heading', { name: title }).first().waitFor();
   }
 });
@@ -157,16 +158,16 @@ test('a course is stored until the student leaves it, and a damaged course link 
   const teacher = await open({ at: '#teach' });
   const link = await linkOfTeacher(teacher);
   const page = await open({ at: new URL(link).hash });
-  const list = page.getByRole('region', { name: 'Course' });
+  const list = page.getByRole('region', { name: 'Assignment' });
   // Wait until the whole list has loaded.
   await page.getByRole('list', { name: 'Chapters' }).waitFor();
   await new Person(page).loadsAgain();
   await page.keyboard.press('j');
-  await list.getByRole('button', { name: 'Leave the course' }).click();
+  await list.getByRole('button', { name: 'Leave the assignment' }).click();
   await expect.poll(() => list.count()).toBe(0);
   await page.keyboard.press('Escape');
   await page.evaluate((hash) => (location.hash = hash), new URL(link).hash.slice(0, -8));
-  await page.locator('.notice', { hasText: 'link: is damaged or was cut short' }).waitFor();
+  await page.locator('.notice', { hasText: 'link: is damaged or truncated' }).waitFor();
 });
 
 test('a teacher builds an exercise from actions on the stage, tries it and shares it as a link', async ({
@@ -184,21 +185,21 @@ test('a teacher builds an exercise from actions on the stage, tries it and share
   const dialog = await dialogOf(page);
   await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
   await dialog.getByRole('button', { name: 'New, from the run on the stage' }).click();
-  await dialog.getByText('Still to write: exercise.text').waitFor();
+  await dialog.getByText('Still missing: exercise.text').waitFor();
 
   await dialog.getByLabel('Title').fill('Without a leader');
-  await expect.poll(() => dialog.getByLabel('Id, in links').inputValue()).toBe('without-a-leader');
+  await expect.poll(() => dialog.getByLabel('ID, used in links').inputValue()).toBe('without-a-leader');
   await dialog
     .getByLabel('Instructions, in Markdown')
     .fill('Crash the leader.\n\nNothing is *committed* then (§5.3).');
-  await dialog.getByRole('radio', { name: 'for students to do' }).check();
+  await dialog.getByRole('radio', { name: 'the solution' }).check();
   await expect.poll(() => dialog.getByRole('checkbox', { name: 'Crash a replica' }).isChecked()).toBe(true);
-  await dialog.getByLabel('Part 1, as students read it').fill('The leader is down.');
-  await dialog.getByRole('combobox', { name: 'Whose' }).selectOption(leader.name);
+  await dialog.getByLabel('Part 1, as students see it').fill('The leader is down.');
+  await dialog.getByRole('combobox', { name: 'Subject' }).selectOption(leader.name);
   await dialog.getByRole('combobox', { name: 'Field' }).selectOption('up');
   await dialog.getByRole('combobox', { name: 'Value' }).selectOption('false');
   await dialog.getByRole('button', { name: 'Insert' }).click();
-  await dialog.getByText('✓ What you did on the stage meets this.').waitFor();
+  await dialog.getByText('✓ Your run on the stage meets this.').waitFor();
 
   // Switch to JSON and back.
   await dialog.getByRole('radio', { name: 'JSON' }).check();
@@ -210,7 +211,7 @@ test('a teacher builds an exercise from actions on the stage, tries it and share
     .toMatch(/^Crash the leader\.\n\nNothing/);
 
   await dialog.getByRole('button', { name: 'Copy link' }).click();
-  await dialog.getByText('The link is copied.').waitFor();
+  await dialog.getByText('Link copied.').waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const { exercises } = (await readCourseLink(new URL(link).hash)) as Course;
   expect(exercises).toMatchObject([{ text: expect.stringContaining(`${leader.name}.up = false`) as string }]);
@@ -218,11 +219,11 @@ test('a teacher builds an exercise from actions on the stage, tries it and share
   const card = page.getByRole('region', { name: 'Exercise' });
   await card.getByRole('heading', { name: 'Without a leader' }).waitFor();
   await card.getByRole('button', { name: 'Back to editing' }).click();
-  await dialog.getByText('can be used').waitFor();
+  await dialog.getByText('is ready').waitFor();
 
   const student = await visit({ at: new URL(link).hash });
   await student.page
-    .getByRole('region', { name: 'Course' })
+    .getByRole('region', { name: 'Assignment' })
     .getByRole('button', { name: /^Without/ })
     .click();
   await student.page.getByText('Crash the leader.').waitFor();

@@ -103,7 +103,7 @@ test('each branch has its own events, and Escape cancels a rename', async ({ vis
 
   const rename = branches(she).getByRole('button', { name: 'Rename Branch 1' });
   await rename.click();
-  const field = branches(she).getByRole('textbox', { name: 'Name of the branch' });
+  const field = branches(she).getByRole('textbox', { name: 'Branch name' });
   await field.fill('No way');
   await field.press('Escape');
   await rename.waitFor();

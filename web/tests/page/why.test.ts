@@ -57,7 +57,7 @@ test('explains why an entry on a majority is not committed, with the rule and a 
   const she = await visit();
   await she.standsAt(735, FIGURE_8);
   await she.page.keyboard.press('1');
-  await she.inspector.getByRole('button', { name: 'Waits for what?' }).click();
+  await she.inspector.getByRole('button', { name: 'What is it waiting for?' }).click();
   await says(she, /^S1 waits for an entry of its own term, 3: /);
   await she.page.keyboard.press('Escape');
   await she.logs.getByRole('application').focus();
@@ -84,7 +84,7 @@ test('explains why a replica refused its vote', async ({ visit }) => {
   await she.page.keyboard.press('3');
   await she.inspector.getByRole('button', { name: 'How did it vote?' }).click();
   await says(she, /^550\.000 ms: S3 refuses its vote to S1: S3 has voted for S5 in term 2\.$/);
-  await she.inspector.getByText('may vote only once a term (§5.2)').waitFor();
+  await she.inspector.getByText('may vote only once per term (§5.2)').waitFor();
 });
 
 /** S1 transfers leadership to S3, and the user clicks the event in which S1 steps down. */
@@ -140,7 +140,7 @@ test("a replica's question can be asked directly on the stage", async ({ visit }
   const she = await visit({ viewport: { width: 1024, height: 768 } });
   await she.standsAt(590, FIGURE_8);
   await she.clicks('S3', 'right');
-  await she.page.getByRole('menuitem', { name: 'Waits for what?' }).click();
+  await she.page.getByRole('menuitem', { name: 'What is it waiting for?' }).click();
   await says(she, /^S3 waits /);
   await she.clicks('S3', 'right');
   await she.page.getByRole('menuitem', { name: 'How did it vote?' }).click();

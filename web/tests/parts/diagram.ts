@@ -9,7 +9,7 @@ export const told = (she: Person) => she.diagram.getByRole('status');
 export async function standsOnDiagram(she: Person, ms: number): Promise<void> {
   await she.standsAt(ms, EVENTFUL);
   await she.page.keyboard.press('0');
-  await told(she).getByText('Click on an arrow').waitFor();
+  await told(she).getByText('Click an arrow').waitFor();
 }
 
 /** The times in a text, in ms. */

@@ -83,7 +83,7 @@ test('a panic, an exit, a deadlock and a busy loop name their lines', () => {
     { function: 'holds' },
   ]);
   expect(exit).toMatchObject({
-    text: expect.stringMatching(/^Peer \d exits after it has printed "cannot decode"/) as string,
+    text: expect.stringMatching(/^Peer \d exits after printing "cannot decode"/) as string,
     places: [{ line: lineOf(exits, 'log.Fatal'), function: 'Make' }],
   });
   expect(deadlock).toMatchObject({

@@ -62,7 +62,7 @@ test('endless printing with timestamps is stopped at its line', async () => {
   const { main, files } = starter('python', 'complete');
   const code = files[main]!.replace(/^ {4}def receive\(.*\n/m, '$&        while True: print(time.time())\n');
   expect(await faultOf(main, code)).toMatchObject({
-    text: expect.stringContaining('prints without end') as string,
+    text: expect.stringContaining('prints endlessly') as string,
     place: { line: code.slice(0, code.indexOf('while True: print')).split('\n').length },
   });
 });

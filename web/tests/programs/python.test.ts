@@ -127,7 +127,7 @@ test.each([
   ['\ndef f(): f()\nf()', 'RecursionError'],
   [
     '\ntime.sleep(0.1)\nwhile True:\n try:\n  while True: pass\n except: pass',
-    'never gives control back. (main.py:5)',
+    'never yields control. (main.py:5)',
   ],
 ])('a failure is told with its line: %j', async (code, told) => {
   expect((await ran(code)).tape.violations[0]?.text).toContain(told);

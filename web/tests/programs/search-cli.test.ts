@@ -98,8 +98,8 @@ test.skipIf(process.platform === 'win32')('Ctrl+C prints the bugs so far', async
 
 test('only a program that reads back what it wrote is restarted, unless restarts are asked for', () => {
   write('forgets.js', sourceOf(edited('javascript', 'this.restore();', '')));
-  expect(cli('search --seeds 5 -- forgets.js').stdout).toMatch(/^Nothing broke.*\nRestarts .* are left out/s);
-  expect(cli('search --seeds 1 -- complete.js').stdout).not.toContain('left out');
+  expect(cli('search --seeds 5 -- forgets.js').stdout).toMatch(/^Nothing broke.*\nRestarts .* were skipped/s);
+  expect(cli('search --seeds 1 -- complete.js').stdout).not.toContain('were skipped');
   const forced = cli('search --first --faults restarts -- forgets.js');
   expect(forced).toMatchObject({ stdout: expect.stringContaining(' restarts.') as string, status: 1 });
 });

@@ -54,7 +54,7 @@ test.each([
   ["receive() { this.send({ type: 'ok' }); }", /counts as incorrect.*dst/, undefined],
   ['receive() {\nthis.missing(); }', /throws TypeError/, 3],
   ['receive() {\n\n) }', /throws SyntaxError: Unexpected token/, 4],
-  ['receive() { for (;;) try {\nwhile (true); } catch {} }', /never gives control back/, 3],
+  ['receive() { for (;;) try {\nwhile (true); } catch {} }', /never yields control/, 3],
   ['receive() { setTimeout(() => 0); }', /use this.setTimer/, 2],
 ])('a sentence says what went wrong: %j', async (body, sentence, line) => {
   const program = { main: 'a.js', files: { 'a.js': `class Replica extends Server {\n${body}\n}` } };

@@ -78,7 +78,7 @@ test('the tutorial leads from a failing test to "Fixed"', async ({ visit }) => {
   await save(page, 'stage', STAGE);
 
   await page.locator('.bug-source button').first().click();
-  await presses('Stop walking');
+  await presses('End walkthrough');
   await page.locator('.cm-line', { hasText: 'and self.voted_for in' }).click();
   await page.keyboard.press('End');
   await page.keyboard.insertText(`\n            ${CHECK}`);

@@ -65,7 +65,7 @@ describe('a course', () => {
   test('is not mistaken for a run, nor a run for a course', async () => {
     expect(isLink(await courseFragment(COURSE))).toBe(false);
     expect(await refusal('#1.abc')).toBe(
-      'link: is not a link to a course, which begins with "#course.", a version and "."',
+      'link: is not a link to a course assignment, which begins with "#course.", a version and "."',
     );
   });
 });
@@ -109,7 +109,7 @@ describe('an invalid course is refused with its place', () => {
       'course.exercises[0].text: has more than 200000 characters',
     ],
     [{ exercises: [{ id: 'my-own' }, { text: OWN }] }, 'course.exercises[1]: repeats the id my-own'],
-    [{ salt: 'secret' }, 'course.salt: must not be in a course: students could read it'],
+    [{ salt: 'secret' }, 'course.salt: must not be in an assignment: students could read it'],
   ])('%#: %s', async (part, why) => {
     expect(await refusal(changed(part))).toBe(why);
   });
@@ -120,7 +120,7 @@ describe('an invalid course is refused with its place', () => {
     }
     expect(await refusal(linkTo('{'))).toBe('course: is damaged: it is not valid JSON');
     expect(await refusal(linkTo('{}'))).toBe('course.title: is missing');
-    expect(await refusal('#course.1.')).toBe('link: is damaged or was cut short');
+    expect(await refusal('#course.1.')).toBe('link: is damaged or truncated');
   });
 
   test('wherever its link was cut short', async () => {
@@ -132,11 +132,11 @@ describe('an invalid course is refused with its place', () => {
 
   test('too long, or too large once unpacked', async () => {
     expect(await refusal(`#course.1.${'A'.repeat(70_000)}`)).toBe(
-      'link: is longer than 64000 characters, the limit',
+      'link: exceeds the limit of 64000 characters',
     );
     const bomb = deflateSync(Buffer.alloc(40_000_000, ' '), { level: 9 }).toString('base64url');
     expect(await refusal(`#course.1.${bomb}`)).toBe(
-      `link: holds more than ${COURSE_LIMITS.bytes} bytes, the limit`,
+      `link: unpacks to more than the limit of ${COURSE_LIMITS.bytes} bytes`,
     );
   });
 

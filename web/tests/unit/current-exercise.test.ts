@@ -63,7 +63,7 @@ test('a numeric question needs a number as its answer', async () => {
     false,
   ]);
   exercise.answers.value = { term: 'term 3' };
-  expect(exercise.answerError(term)).toMatch(/^Needs a number/);
+  expect(exercise.answerError(term)).toMatch(/^Enter a number/);
 });
 
 /** An exercise whose run is on the stage. */

@@ -43,7 +43,7 @@ describe('a file', () => {
 
   test('that is too large is not even read', async () => {
     const file = { size: 1001, arrayBuffer: () => Promise.reject(new Error('read')) } as unknown as Blob;
-    await expect(textOf(file, 1000)).rejects.toThrow('is larger than 1 kB, the most that is read');
+    await expect(textOf(file, 1000)).rejects.toThrow('is larger than the 1 kB limit');
     expect(tooLarge(4_000_000)).toContain('4 MB');
   });
 

@@ -206,7 +206,7 @@ describe('the picture', () => {
     expect(seen([])).not.toMatch(pale);
     const both = seen([0, 300, 700, 1, 600, 650]);
     expect(both.match(pale)).toHaveLength(2);
-    expect(count(both, '>waits for disk<')).toBe(1);
+    expect(count(both, '>waiting for disk<')).toBe(1);
     expect(both).toContain('<rect x="150" y="14.5" width="200" height="11"');
   });
 
@@ -269,7 +269,7 @@ describe('descriptions', () => {
       'AppendEntries 7–8, S1 → S2; sent at 1.000 ms, arrived at 21.000 ms, after 20.0 ms; term 2',
     );
     expect(told({ kind: KIND.VOTE, note: 0, outcome: OUTCOME.CUT, sent: 0, ends: 500 })).toBe(
-      'vote denied, S1 → S2; sent at 0.000 ms, met a cut link at 0.500 ms, after 0.50 ms; term 2',
+      'vote denied, S1 → S2; sent at 0.000 ms, dropped at a cut link at 0.500 ms, after 0.50 ms; term 2',
     );
   });
 

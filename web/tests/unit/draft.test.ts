@@ -56,8 +56,8 @@ test('an exercise that replaces another in the course names it', async () => {
   expect(own.value.map(({ title }) => title)).toEqual(['Another']);
   expect(feedback.value).toEqual({
     text:
-      '“A put survives its leader” is now in your course. ' +
-      '“Another” is now in your course. It replaces “A put survives its leader”, which had the same id.',
+      '“A put survives its leader” is now in your assignment. ' +
+      '“Another” is now in your assignment. It replaces “A put survives its leader”, which had the same id.',
     good: true,
   });
 });

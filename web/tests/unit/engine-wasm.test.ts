@@ -93,7 +93,7 @@ describe('the real core', () => {
   test('a session whose core was taken over reports it, and leaves the core to the other', () => {
     const [former, other] = [opened(), opened()];
     expect(() => former.answer({ type: 'advance', to: 300_000 })).toThrow(
-      /another session has taken the core/,
+      /another session has taken over the core/,
     );
     expect(other.answer({ type: 'advance', to: 300_000 })).toMatchObject({ type: 'frame' });
   });

@@ -74,10 +74,10 @@ describe('the span of a film', () => {
 
   test('is parsed as typed, or refused with the allowed range', () => {
     expect(spanOf('1,000.5', '2000', 1, 1e8)).toEqual({ from: 1_000_500, to: 2_000_000, speed: 1 });
-    expect(spanOf('x', '2', 1, 5000)).toBe('Times are numbers from 0 to 5,000 ms.');
-    expect(spanOf('0', '5001', 1, 5000)).toBe('Times are numbers from 0 to 5,000 ms.');
+    expect(spanOf('x', '2', 1, 5000)).toBe('Enter times from 0 to 5,000 ms.');
+    expect(spanOf('0', '5001', 1, 5000)).toBe('Enter times from 0 to 5,000 ms.');
     expect(spanOf('3', '3', 1, 5000)).toBe('The end must come after the start.');
-    expect(spanOf('0', '4000', 0.05, 5000)).toContain('The film would be 80 s long; at most 60 s');
+    expect(spanOf('0', '4000', 0.05, 5000)).toContain('The video would be 80 s long, and the limit is 60 s');
   });
 });
 

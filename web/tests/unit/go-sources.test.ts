@@ -28,7 +28,7 @@ created by 6.5840/raft1.Make in goroutine 1
     { file: 'raft.go', line: 12, function: 'ticker.func1', callers },
   ]);
   expect(exitIn('one\n2024/01/01 00:00:07 cannot decode\n', '', 'raft1')[1]).toBe(
-    'exits after it has printed "cannot decode"',
+    'exits after printing "cannot decode"',
   );
 });
 

@@ -173,7 +173,7 @@ describe('hand-ins are judged in parallel', () => {
     expect(await judged(handIns('a', null, 'die', 'b'), spawn, 1)).toEqual([
       'solved a',
       'unjudged it cannot be read',
-      'unjudged the judge failed: out of memory',
+      'unjudged the grader failed: out of memory',
       'solved b',
     ]);
     expect(counts).toMatchObject({ spawned: 2, ended: 2 });
@@ -183,7 +183,7 @@ describe('hand-ins are judged in parallel', () => {
     const { counts, spawn } = fakeJudges();
     const found = await judged(handIns(...Array<string>(40).fill('die')), spawn, 1);
     expect(found).toHaveLength(40);
-    expect(found.at(-1)).toBe('unjudged the judge failed: it is closed');
+    expect(found.at(-1)).toBe('unjudged the grader failed: it is closed');
     expect(counts.spawned).toBeLessThan(6);
   });
 

@@ -25,7 +25,7 @@ test('"Find the bug" waits for the student’s name whatever is pressed, and sta
   await run.ask({ type: 'advance', to: 1000 });
   await settles();
   expect(stands()).toEqual([false, 0]);
-  expect(told()).toMatch(/Type your name or tag first/);
+  expect(told()).toMatch(/Type your name or ID first/);
   await run.open(FIRST_SCENARIO, { to: 1000 });
   await settles();
   expect(run.frame.value?.now, 'another run is not held back').toBe(1000);

@@ -49,7 +49,7 @@ describe('a number that is typed', () => {
   });
 
   test.each(['0', '22', '2.5', '', 'five', 'Infinity'])('is refused as "%s", naming the limits', (text) => {
-    expect(readNumber(text, limits)).toBe('Needs a whole number from 1 to 21.');
+    expect(readNumber(text, limits)).toBe('Enter a whole number from 1 to 21.');
   });
 });
 

@@ -154,7 +154,7 @@ test('no action is allowed after the time limit', async () => {
   expect(await page.run.act({ do: 'crash', replica: 'S1' })).not.toBeNull();
   // By then somebody leads, which solves it.
   expect(page.told()).toContain(
-    '"Own" does not allow this. Allowed: at most 1,000 ms. Go back on the time line.',
+    '"Own" does not allow this. Allowed: at most 1,000 ms. Go back on the timeline.',
   );
 });
 
@@ -167,7 +167,7 @@ test('meeting the whole goal solves the exercise without asking', async () => {
   expect(solved()).toBe(false);
   await page.run.ask({ type: 'advance', to: 1_000_000 });
   await expect.poll(solved).toBe(true);
-  await expect.poll(() => page.told()).toBe('“Own” is solved.');
+  await expect.poll(() => page.told()).toBe('You solved “Own”.');
 });
 
 test('the network is cut into groups by cutting the links between them', async () => {

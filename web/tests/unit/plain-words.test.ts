@@ -9,7 +9,7 @@ test('every rule of the core has a sentence of its own', async () => {
   );
   expect(sentences.size).toBe(rules.length);
   expect(ruleSentence({ rule: 'VoteOncePerTerm', section: '§5.2', subject: 'S4' })).toBe(
-    'S4 may vote only once a term (§5.2)',
+    'S4 may vote only once per term (§5.2)',
   );
 });
 

@@ -58,7 +58,7 @@ describe('before the student has answered', () => {
     expect(page.told(), 'opening it is no attempt to play it').toBe('');
     page.run.play();
     await page.run.ask({ type: 'advance', to: SHOWN + 1 });
-    expect(page.told()).toBe('Type your name or tag first: the run of "Who wins?" depends on it.');
+    expect(page.told()).toBe('Type your name or ID first: your run for "Who wins?" depends on it.');
   });
 
   test('the run cannot be shared, even after the exercise closes, while other runs can', async () => {

@@ -127,7 +127,7 @@ test.each([
   ['x = 1\n# coding: latin-1\n"\xe9"', 'not in UTF-8'],
   ['#\n#\n# coding: latin-1\n"\xe9"', 'not in UTF-8'],
   ['# coding: utf-8\n"\xe9"', 'not in UTF-8'],
-  ['# coding: klingon\n"\xe9"', 'cannot be read as klingon'],
+  ['# coding: klingon\n"\xe9"', 'is not valid klingon'],
 ])('as in Python, this is refused: %j', (saved, why) => {
   expect(() => decodedSource(latin1(saved))).toThrow(why);
 });

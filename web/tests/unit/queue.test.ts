@@ -106,7 +106,7 @@ describe('event order', () => {
     const { instance, core, queue } = setUp(quiet());
     queue.runUntil(40);
     new Float64Array(instance.memory.buffer, core.header_ptr())[HEADER.NEXT_DEADLINE] = 30;
-    expect(() => queue.step()).toThrow('lies before now');
+    expect(() => queue.step()).toThrow('is earlier than the current time');
   });
 });
 

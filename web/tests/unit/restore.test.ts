@@ -52,7 +52,7 @@ test('a notice says so if another version of the page gives a different run', as
   kept = kept!.replace(/"hash":"[0-9a-f]+"/, '"hash":"0"');
   await loaded();
   await takenUp();
-  expect(page.told()).toMatch(/differs from before, because the page was updated/);
+  expect(page.told()).toMatch(/has changed because the page was updated/);
 });
 
 test('the speed is restored, even if the run was already open', async () => {

@@ -60,7 +60,7 @@ test('sharing a course stores its salt with it, and asks the teacher to save the
   salts.salt.value = 'between us';
   const course = (await setUp.courseSetUp())!;
   await setUp.copyLink();
-  expect(setUp.feedback.value!.text).toMatch(/^The link is copied\. Save its salt too/);
+  expect(setUp.feedback.value!.text).toMatch(/^Link copied\. Save its salt too/);
   expect(setUp.feedback.value!.remedy!.text).toBe('Save the salt');
   salts.salt.value = salts.freshSalt();
   const again = await loaded();
@@ -115,7 +115,7 @@ test('a course without a salt does not ask to save one', async () => {
   const { form, setUp } = await loaded();
   form.fillIn(chosen);
   await setUp.copyLink();
-  expect(setUp.feedback.value).toEqual({ text: 'The link is copied.', good: true });
+  expect(setUp.feedback.value).toEqual({ text: 'Link copied.', good: true });
 });
 
 test('a dropped course file opens for editing, and the previous course can be restored', async () => {
@@ -162,7 +162,7 @@ describe('a step of the teacher’s', () => {
   test('never takes her solution along', async () => {
     const { form, setUp } = await loaded();
     await setUp.addFiles([fileWith({ typed: true })]);
-    expect(setUp.feedback.value?.text).toContain('may hold a solution');
+    expect(setUp.feedback.value?.text).toContain('may contain a solution');
     expect(form.steps.value).toEqual([]);
     await setUp.addFiles([fileWith({ ofFile: { methods: ['on_vote'] } })]);
     const [text] = ownTexts((await setUp.courseSetUp())!);

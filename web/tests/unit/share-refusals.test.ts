@@ -71,13 +71,13 @@ describe('a link that was damaged is refused', () => {
 
 describe('a link that asks for too much is refused', () => {
   test('too long itself', async () => {
-    expect(await refusal(`#1.${'A'.repeat(70_000)}`)).toMatch(/^link: is longer than 64000 characters/);
+    expect(await refusal(`#1.${'A'.repeat(70_000)}`)).toMatch(/^link: exceeds the limit of 64000 characters/);
   });
 
   test('small, but large once unpacked', async () => {
     const bomb = `#1.${deflateSync(Buffer.alloc(40_000_000, ' '), { level: 9 }).toString('base64url')}`;
     expect(bomb.length).toBeLessThan(64_000);
-    expect(await refusal(bomb)).toBe('link: holds more than 4000000 bytes, the limit');
+    expect(await refusal(bomb)).toBe('link: unpacks to more than the limit of 4000000 bytes');
   });
 
   test('nested too deeply', async () => {

@@ -143,7 +143,7 @@ describe('the repair of Figure 7', () => {
 
 test('in Figure 8, the entry of an earlier term waits, unless that rule is off', () => {
   expect(said(opened('figure-8')(735))).toContain(
-    'S1: Entry 1: 4 of 5 copies; Not committed, because it is from term 1; It waits for an entry of term 3.',
+    'S1: Entry 1: 4 of 5 copies; Not committed, because it is from term 1; Waiting for an entry of term 3.',
   );
   const broken = opened('figure-8', { rules_off: ['CommitOnlyCurrentTerm'] })(735);
   expect(broken.mechanisms?.commits).toMatchObject([{ index: 1, state: 'committed' }]);

@@ -85,10 +85,10 @@ describe('hand-ins are judged', () => {
       'acted.json': handIn('two-leaders'),
     };
     await take({ 'week-5.course.json': course(read('exercise.json')) });
-    const without = ' Without it puzzles, predictions, bugs and timeouts cannot be judged.';
+    const without = ' Without it, puzzles, predictions, bug hunts and timeouts cannot be graded.';
     for (const [salt, told] of [
-      ['', `“Week 5” has a salt: type it.${without}`],
-      ['another', `This is not the salt of “Week 5”.${without}`],
+      ['', `Enter the salt for “Week 5”.${without}`],
+      ['another', `This is not the salt for “Week 5”.${without}`],
     ] as const) {
       handIns.typeSalt(salt);
       await take(files);
@@ -121,7 +121,7 @@ describe('hand-ins are judged', () => {
     await take({ 'week-5.course.json': courseFileOf(unsalted) });
     await take({ 'predicted.json': handed });
     expect(verdicts()).toEqual(['predicted.json: unjudged']);
-    expect(handIns.wrongSalt.value).toMatch(/^“Week 5” has no salt\. Leave it out/);
+    expect(handIns.wrongSalt.value).toMatch(/^“Week 5” has no salt\. Leave the field empty/);
     handIns.typeSalt('');
     await handIns.judge();
     expect(verdicts()).toEqual(['predicted.json: unsolved']);
@@ -159,7 +159,9 @@ describe('hand-ins are judged', () => {
     const files = Object.entries(zips).map(([name, bytes]) => ({ name, file: new File([bytes], name) }));
     await handIns.take({ files, skipped: 0, unread: [] });
     expect(verdicts()).toEqual(['export.zip/submission_7/a.json: solved', 'cut.zip: unreadable']);
-    expect(handIns.wrong.value).toEqual([expect.stringMatching(/^export.zip\/easy.json is not a hand-in/)]);
+    expect(handIns.wrong.value).toEqual([
+      expect.stringMatching(/^export.zip\/easy.json is not a submission/),
+    ]);
   });
 
   test('with a question if the salt matches none of them', async () => {
@@ -188,7 +190,7 @@ describe('hand-ins are judged', () => {
     await take({ 'ada.json': handIn(exercise(5)), 'easy.json': exercise(5) });
     expect(verdicts()).toEqual(['ada.json: other-version']);
     expect(handIns.wrong.value).toEqual([
-      'easy.json is not a hand-in, and may come from a student. To use it, drop it by itself.',
+      'easy.json is not a submission, and may come from a student. To use it, drop it by itself.',
     ]);
     await take({ 'mine.json': exercise(5) });
     expect(verdicts()).toEqual(['ada.json: solved']);
@@ -257,7 +259,7 @@ describe('skipped parts of a folder are reported', () => {
     expect([found.skipped, found.unread]).toEqual([2, ['odd']]);
     await handIns.take(found);
     expect(handIns.wrong.value).toEqual([
-      '2 files were skipped: hand-ins must end in .json.',
+      '2 files were skipped: submissions must end in .json.',
       'odd: some of its files could not be read.',
     ]);
   });

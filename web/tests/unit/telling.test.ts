@@ -46,7 +46,7 @@ test('the next exercise dismisses the notice about whose run it is', async () =>
   const { setName } = await import('../../src/lessons/current-exercise');
   await opens('find-the-bug');
   await setName('ada');
-  expect(page.told()).toMatch(/^“ada” has a run of its own/);
+  expect(page.told()).toMatch(/^“ada” gets a different run/);
   await opens('figure-8');
   expect(page.told()).toBe('');
 });

@@ -88,13 +88,15 @@ test('a file that cannot be unpacked says why, and does not block the others', a
 });
 
 test('the limit applies to the stated sizes, and holds if they are understated', async () => {
-  await expect(texts(stating(MOST_UNPACKED + 1, zipOf({ a: 'x' })))).rejects.toThrow('more than 500 MB');
+  await expect(texts(stating(MOST_UNPACKED + 1, zipOf({ a: 'x' })))).rejects.toThrow(
+    'more than the 500 MB limit',
+  );
   const zeros = zipOf({ a: new Uint8Array(1_000_000) });
   expect((await texts(zeros, new Budget(10), 10))['a']).toHaveLength(10);
-  await expect(texts(stating(10, zeros))).rejects.toThrow('more than it states');
+  await expect(texts(stating(10, zeros))).rejects.toThrow('more than its declared size');
   const budget = new Budget(5);
   await texts(zipOf({ a: 'four' }), budget);
-  await expect(texts(zipOf({ a: 'four' }), budget)).rejects.toThrow('the limit');
+  await expect(texts(zipOf({ a: 'four' }), budget)).rejects.toThrow('MB limit');
 });
 
 test.each(seeds(4))('a damaged zip is refused, or gives only true contents (seed %i)', async (seed) => {
@@ -130,8 +132,8 @@ test('a student’s zip in an export is opened, and a bad one is a result of its
   expect(files.map(({ path, content }) => [path, content instanceof Blob || content.message])).toEqual([
     ['s.zip/ada_1_10_a.json', true],
     ['s.zip/bob_LATE_2_20_work.zip/work/b.json', true],
-    ['s.zip/cy_3_30_cut.zip', 'this is not a zip file, or it is damaged or cut short'],
-    ['s.zip/dee_4_40_huge.zip', 'it unpacks to more than 20 MB, the limit. Unpack it yourself'],
+    ['s.zip/cy_3_30_cut.zip', 'this is not a zip file, or it is damaged or truncated'],
+    ['s.zip/dee_4_40_huge.zip', 'it unpacks to more than the 20 MB limit. Unpack it yourself'],
   ]);
   expect(skipped).toBe(1);
 });

@@ -7,7 +7,7 @@ const FIELDS = ['role', 'term', 'votedFor', 'leader', 'commitIndex'] as const;
 
 const WRONG: BadInput = {
   place: 'column 1',
-  message: `here you can find words, or compare one field, as in S1.term >= 3. The fields are ${FIELDS.join(', ')}`,
+  message: `in this run you can search for text, or compare one field, as in S1.term >= 3. The fields are ${FIELDS.join(', ')}`,
 };
 
 export function findIn(tape: Tape, predicate: string): Found[] | BadInput {

@@ -47,7 +47,10 @@ export function readPlayback(text: string): Playback | BadInput {
   if (!isObject(start)) return wrongAt(Math.max(first, 0), `must be one JSON object with "${FORMAT}": 1`);
   const { [FORMAT]: version, ...rest } = start;
   if (version !== VERSION) {
-    return wrongAt(first, `has version ${JSON.stringify(version)} of the format; this page reads ${VERSION}`);
+    return wrongAt(
+      first,
+      `has format version ${JSON.stringify(version)}, but this page reads version ${VERSION}`,
+    );
   }
   const header = { title: 'Playback', ...rest } as Header;
   const wrong = mistakeInHeader(header);

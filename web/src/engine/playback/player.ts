@@ -255,7 +255,7 @@ export class Player {
       case 'ask':
         return this.#inquire(request.inquiry);
       case 'explain': {
-        const verdict = '“Why?” only works for our own replicas. The events show what happened here.';
+        const verdict = '“Why?” only works for the built-in Raft. See Events for what happened here.';
         return { type: 'explained', answer: { verdict, reasons: [] } };
       }
       default:
@@ -441,5 +441,5 @@ export class Player {
 
 const ONLY_OURS: Reply = {
   type: 'refused',
-  why: { place: 'playback', message: 'only runs of our own replicas can do this' },
+  why: { place: 'playback', message: 'this only works with the built-in Raft' },
 };

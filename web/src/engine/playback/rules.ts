@@ -10,7 +10,7 @@ export const isObject = (value: unknown): value is Record<string, unknown> =>
 export const TEXT: Rule = ['a string', (value) => typeof value === 'string'];
 export const FLAG: Rule = ['true or false', (value) => typeof value === 'boolean'];
 export const WHOLE: Rule = [
-  'a whole number from 0',
+  'a whole number, 0 or more',
   (value) => Number.isSafeInteger(value) && Number(value) >= 0,
 ];
 export const NULL: Rule = ['null', (value) => value === null];

@@ -21,7 +21,7 @@ async function compile(wasm: string): Promise<WebAssembly.Module> {
     for (let at = 0; at < packed.length; at++) packed[at] = letters.charCodeAt(at);
     return await WebAssembly.compile(withMemoryLimit(new Uint8Array(await unpacked(packed))));
   } catch (cause) {
-    throw new Error('the WebAssembly of this Raft is damaged. Build it again', { cause });
+    throw new Error('this Raft’s WebAssembly is damaged. Build it again', { cause });
   }
 }
 

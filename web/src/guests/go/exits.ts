@@ -44,11 +44,11 @@ export function exitIn(printed: string, exiting: string, folder: OwnFolder): Out
   const panic = exiting === '' ? panicIn(printed, folder) : null;
   if (panic) return panic;
   const said = withoutTime(printed.trimEnd().split('\n').at(-1)!).slice(0, LONGEST_MESSAGE);
-  const text = said === '' ? 'exits' : `exits after it has printed "${said}"`;
+  const text = said === '' ? 'exits' : `exits after printing "${said}"`;
   const place = placeIn(exiting, folder);
   return LACKS.test(said) ? ['exit', text, place, 'unsupported'] : ['exit', text, place];
 }
 
 /** Go explains each error of a program before it stops. A trap without that comes from our changes to its runtime. */
 export const trapIn = (printed: string, folder: OwnFolder): Output =>
-  panicIn(printed, folder) ?? ['exit', 'stops with a trap of WebAssembly', null, 'harness'];
+  panicIn(printed, folder) ?? ['exit', 'stops with a WebAssembly trap', null, 'harness'];

@@ -191,7 +191,7 @@ function processOf(compiled: () => Compiled, file: string, launch: Launch, disk:
     ...memory.hooks,
     $turn(line: number): void {
       if (++turns < MOST_TURNS && output.length < MOST_OUTPUT) return;
-      stop(['stuck', 'never gives control back', { ...observer.place(), file, line }]);
+      stop(['stuck', 'never yields control', { ...observer.place(), file, line }]);
     },
     console: { log, info: log, warn: log, error: log, debug: log },
     Math: Object.create(Math, { random: { value: random } }) as Math,

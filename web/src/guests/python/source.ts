@@ -42,6 +42,6 @@ function decodedAs(name: string, bytes: Uint8Array<ArrayBuffer>): string {
   try {
     return new TextDecoder(LABELS.get(label) ?? label, { fatal: true }).decode(bytes);
   } catch {
-    throw new NoText(`it cannot be read as ${name}, which its coding line names. Save it again as UTF-8`);
+    throw new NoText(`it is not valid ${name}, the encoding that it declares. Save it again as UTF-8`);
   }
 }

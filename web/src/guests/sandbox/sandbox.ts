@@ -98,7 +98,7 @@ export class Sandbox implements Runner {
       else if (++missed <= PULSE.mostMissed) port1.postMessage(null);
       else {
         this.#hasCrashed = true;
-        this.close('The program’s sandbox crashed, as it does when memory runs out.');
+        this.close('The program’s sandbox crashed. It may have run out of memory.');
       }
     }, PULSE.every);
     return port2;
@@ -162,7 +162,7 @@ export class Sandbox implements Runner {
 
   /** A program shares the worker with the core, so it could forge what comes out of it. */
   #distrust(mistake: string | null): void {
-    if (mistake !== null) throw new Error(`The sandbox sent something wrong: ${mistake}.`);
+    if (mistake !== null) throw new Error(`The sandbox sent an invalid message: ${mistake}.`);
   }
 
   #call<Method extends keyof Runner>(method: Method, ...args: Parameters<Runner[Method]>) {
@@ -196,7 +196,9 @@ async function bytesOf(address: URL | string, cache?: Cache): Promise<ArrayBuffe
   const stored = await cache?.match(address);
   const response = stored ?? (await fetch(address).catch(() => undefined));
   if (!response?.ok)
-    throw new Error('The files that run programs could not be loaded. The first Run needs the network.');
+    throw new Error(
+      'The files needed to run programs could not be loaded. You must be online for the first run.',
+    );
   if (stored === undefined) void cache?.put(address, response.clone()).catch(() => undefined);
   return response.arrayBuffer();
 }

@@ -25,8 +25,8 @@ const plain = (words: readonly string[]): [string, string][] => words.map((word)
 const TIMES: [string, string][] = [
   ['', 'at the end'],
   ['ever', 'at some moment'],
-  ['never', 'at no moment'],
-  ['always', 'all the time'],
+  ['never', 'at no time'],
+  ['always', 'at all times'],
 ];
 
 export type Joint = 'and' | 'or' | 'then';
@@ -75,7 +75,7 @@ export function Builder({ text, set, names, wholeRun = false }: BuilderProps) {
     <div class="expression-builder" role="group" aria-label="Build from menus">
       <Select
         bare
-        label="Whose"
+        label="Subject"
         value={who.value}
         options={[...plain(names), ['some', 'some replica'], ['all', 'all replicas']]}
         set={(v) => (who.value = v)}

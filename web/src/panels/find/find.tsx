@@ -89,7 +89,7 @@ async function goFurther(said: FeedbackSignal, back = false): Promise<void> {
 async function goUntil(said: FeedbackSignal): Promise<void> {
   said.value = null;
   const upTo = await runUntil();
-  if (upTo !== null) said.value = `It does not become true up to ${ms(upTo)} ms.`;
+  if (upTo !== null) said.value = `The predicate does not become true by ${ms(upTo)} ms.`;
 }
 
 /** Offers to search an invalid predicate as words: "commits" probably means events with that word. */
@@ -123,7 +123,7 @@ function OrPredicate({ said }: { said: FeedbackSignal }) {
           void goFurther(said);
         }}
       >
-        Read it as a predicate
+        Treat it as a predicate
       </button>
     </p>
   );

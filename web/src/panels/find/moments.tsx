@@ -86,6 +86,6 @@ function status(moments: number): string {
   if (looking.value !== null) return `Searched up to ${ms(looking.value)} ms.`;
   if (wrong.value !== null) return '';
   if (typed.value.trim() === '') return asked[way.value];
-  if (moments > 0) return 'Each is a moment at which it becomes true.';
-  return isOfField.value ? 'It does not become true in the run so far.' : 'Press Enter to search.';
+  if (moments > 0) return 'The predicate becomes true at each of these moments.';
+  return isOfField.value ? 'The predicate has not become true in this run.' : 'Press Enter to search.';
 }

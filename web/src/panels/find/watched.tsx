@@ -28,7 +28,7 @@ export function Watched() {
         <button disabled={typed.value.trim() === ''}>Watch</button>
       </form>
       {expressions.value.length === 0 ? (
-        <p class="quiet-text">Its value appears here at every moment, also while the run plays.</p>
+        <p class="quiet-text">Its value appears here and updates as the run plays.</p>
       ) : null}
       <dl class="find-values">
         {expressions.value.map((text) => {

@@ -70,7 +70,7 @@ export function Gallery() {
             </section>
           ))}
           <ScenarioList of={others} />
-          {count === 0 ? <p class="quiet-text">No scenario matches.</p> : null}
+          {count === 0 ? <p class="quiet-text">No scenarios match.</p> : null}
         </div>
       </div>
     </Dialog>

@@ -47,7 +47,7 @@ export async function storyOf(title: string, text: string): Promise<RealStory | 
   if (text === brokenText) {
     return {
       opening: { lead: 'What happened:', text: aboutOf(brokenText) },
-      ending: { lead: 'The cure:', text: aboutOf(fixedText) },
+      ending: { lead: 'The fix:', text: aboutOf(fixedText) },
       source,
       next: { label: 'The same run, fixed', scenario: fixed },
     };

@@ -50,8 +50,8 @@ export function Grader() {
           <Feedback />
           {room.value === 'wide' ? <Table /> : <Cards />}
           <p class="quiet-text grader-notes">
-            Small numbers: the limits for bonus, full and partial credit. With several seeds, the worst tier
-            is shown. Latency is simulated, at 100 µs a hop.
+            The small numbers are the limits for bonus, full and partial credit. With several seeds, the worst
+            tier is shown. Latency is simulated at 100 µs per hop.
             {[...tallies.value.values()].some(({ warnings }) => warnings.length > 0)
               ? ' *: the grader ignores a field of this file; the test’s details say which.'
               : ''}
@@ -169,7 +169,7 @@ function Feedback() {
         {wrong}
       </p>
       <p class="unseen" role="status">
-        {taken.value ? `In the list: ${taken.value}.` : ''}
+        {taken.value ? `Added: ${taken.value}.` : ''}
       </p>
     </>
   );

@@ -22,7 +22,7 @@ export function Table() {
               The course’s grader
             </th>
             <th scope="colgroup" colSpan={4} class="of-us">
-              What it does not see
+              What it does not check
             </th>
             <th scope="col" rowSpan={2}>
               Seeds worth <br />a look

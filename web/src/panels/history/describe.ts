@@ -60,7 +60,7 @@ export interface VerdictText {
 /** Explains a linearizable verdict. An unanswered operation may or may not have taken effect. */
 function explainLinearizable(operations: readonly HistoryOperation[]): string {
   const open = operations.filter(({ returned }) => returned === null).length;
-  if (open === operations.length) return 'none is answered yet, so any order will do.';
+  if (open === operations.length) return 'none has been answered yet, so any order is valid.';
   const each = 'each appears to take effect at one instant between request and answer';
   return open === 0 ? `${each}.` : `${each}; ${open} without an answer may or may not have.`;
 }
@@ -104,8 +104,9 @@ function whyNot({ key, prefix, misplaced }: KeyReport, operations: readonly Hist
   const names = who.join(', ') + (others > 0 ? ` and ${count(others)} more` : '');
   const fits = without.length === 1 ? 'fits' : 'fit';
   return (
-    `${key === '' ? 'The' : `Key ${short(key)}: the`} longest valid order covers ${count(prefix.length)} of ` +
-    `${plural(all, 'operation')}. After it ${names || 'the next one'} ${fits} nowhere.`
+    `${key === '' ? 'The' : `Key ${short(key)}: the`} longest valid order covers ` +
+    `${count(prefix.length)} of ${plural(all, 'operation')}. After that, ${names || 'the next one'} ` +
+    `${fits} nowhere.`
   );
 }
 

@@ -158,16 +158,16 @@ function statusText(): string {
   const bar = pointed.value;
   const at = bar?.operation ?? cursor.value;
   const operation = at === null ? undefined : now?.operations[at];
-  if (!now || at === null || !operation) return 'Click on an operation to go to its moment.';
+  if (!now || at === null || !operation) return 'Click an operation to jump to it.';
   if (bar && bar.count > 1) {
-    return `${count(bar.count)} operations of ${clientText(operation.client)}, from ${ms(operation.invoked)} ms on. Zoom in to tell them apart.`;
+    return `${count(bar.count)} operations by ${clientText(operation.client)}, starting at ${ms(operation.invoked)} ms. Zoom in to tell them apart.`;
   }
   return sentence(operation, now.points.get(at) ?? null, now.misplaced.has(at));
 }
 
 function Legend() {
   return (
-    <ul class="history-legend" aria-label="Marks in the history">
+    <ul class="history-legend" aria-label="History legend">
       <li>
         <svg width="9" height="12" viewBox="0 0 9 14" aria-hidden="true">
           <path class="h-point" d="M4.5 3l4 4l-4 4l-4 -4z" />

@@ -16,7 +16,7 @@ export function Stalls() {
       </span>
       <p>
         {stallText(longest, past.value!.at)}{' '}
-        {others.length > 0 ? `The run has ${plural(others.length, 'shorter stall')} too. ` : ''}
+        {others.length > 0 ? `The run also has ${plural(others.length, 'shorter stall')}. ` : ''}
         <button class="go" onClick={() => void goTo(longest.from)}>
           Go to its start
         </button>

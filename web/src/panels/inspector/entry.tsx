@@ -45,7 +45,7 @@ export function EntryCard({
       </CardHead>
       {view === null ? (
         <p class="note ended">
-          {replica} holds no entry {count(index)}.
+          {replica} has no entry {count(index)}.
         </p>
       ) : null}
       {view ? (
@@ -66,7 +66,7 @@ export function EntryCard({
             ]}
           />
           <h3>
-            Held by <span class="quiet-text">{`${view.on.length} of ${all}`}</span>
+            Stored on <span class="quiet-text">{`${view.on.length} of ${all}`}</span>
           </h3>
           <p class="held">
             {view.on.map((name) => (

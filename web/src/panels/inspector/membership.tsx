@@ -47,9 +47,9 @@ export function Membership({ name, is }: { name: string; is: Member }) {
         {voter && outside.length > 0 ? (
           <Select
             bare
-            label={`Replace ${name} by`}
+            label={`Replace ${name} with`}
             value=""
-            options={[['', 'Replace by…'], ...outside.map((other): [string, string] => [other, other])]}
+            options={[['', 'Replace with…'], ...outside.map((other): [string, string] => [other, other])]}
             set={(by) => {
               if (by) void act({ do: 'replace', replica: name, by, ...ask });
             }}
@@ -60,7 +60,7 @@ export function Membership({ name, is }: { name: string; is: Member }) {
         {leaders.length > 1 ? (
           <Select
             bare
-            label="Ask which leader"
+            label="Leader to ask"
             value={asked.value}
             options={[
               ['', 'Ask the newest leader'],

@@ -13,10 +13,10 @@ const ENDED: Record<number, string> = {
   [OUTCOME.LOST]: 'Lost by the network',
   [OUTCOME.CUT]: 'Dropped at a cut link',
   [OUTCOME.DOWN]: 'Arrived at a crashed replica',
-  [OUTCOME.DROPPED]: 'Dropped by hand',
+  [OUTCOME.DROPPED]: 'Dropped manually',
 };
 
-const NOT_SENT = 'It has not been sent yet.';
+const NOT_SENT = 'This message has not been sent yet.';
 
 /** A message lasts only a few frames, so its card keeps the last known state and says how it ended. */
 export function MessageCard({ id, origins }: { id: number; origins: ComponentChildren }) {
@@ -46,7 +46,7 @@ export function MessageCard({ id, origins }: { id: number; origins: ComponentChi
       return;
     }
     const isOpen = ended.peek() === null || ended.peek() === NOT_SENT;
-    if (message === null && isOpen) ended.value = 'It is no longer in flight.';
+    if (message === null && isOpen) ended.value = 'This message is no longer in flight.';
   });
 
   const view = known.value;

@@ -74,7 +74,7 @@ function Change({ change: { what, at, origin }, where }: { change: CellChange; w
   return (
     <p class="origin">
       {VERBS[what]}
-      {where} at {ms(at)} ms{origin ? ' by ' : '. The line is not known.'}
+      {where} at {ms(at)} ms{origin ? ' by ' : '. The line is unknown.'}
       {origin && <OriginLink origin={origin} />}
     </p>
   );

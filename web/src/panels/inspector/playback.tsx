@@ -79,7 +79,7 @@ function Member({ player: { header, tape, presentation }, now, replica }: Moment
           </button>
           <button
             disabled={!isUp}
-            title="The disk was slow: the process loses what it has written but not synced"
+            title="Crash with a slow disk: the process loses any writes that it has not synced"
             onClick={() => void act({ do: 'crash', replica, torn: true })}
           >
             Crash, slow disk
@@ -94,7 +94,7 @@ function Member({ player: { header, tape, presentation }, now, replica }: Moment
       <Facts rows={facts.filter(([, value]) => value !== undefined)} />
       {tables.size > 0 ? (
         <>
-          <h3>Maps of the service</h3>
+          <h3>The service’s maps</h3>
           <VariableList variables={tables} changes={last.changes} />
         </>
       ) : null}

@@ -96,7 +96,7 @@ function memory(view: ReplicaView): Rows {
   if (view.leaseUntil !== null) rows.push(['lease until', `${ms(view.leaseUntil)} ms`]);
   if (view.reads.length > 0) rows.push(['reads waiting', view.reads.map(waitsFor).join('; ')]);
   rows.push(...configuration(view));
-  if (view.handsOverTo) rows.push(['hands over to', <Named name={view.handsOverTo} key="to" />]);
+  if (view.handsOverTo) rows.push(['transferring to', <Named name={view.handsOverTo} key="to" />]);
   if (view.role.endsWith('candidate')) rows.push(['votes', view.votes.join(' ')]);
   return rows;
 }
@@ -104,7 +104,7 @@ function memory(view: ReplicaView): Rows {
 /** What a get waits for at the leader. */
 function waitsFor({ index, round }: ReplicaView['reads'][number]): string {
   if (index === null) return 'for an entry of this term';
-  return round === null ? `for index ${count(index)}` : `for round ${count(round)} of heartbeats`;
+  return round === null ? `for index ${count(index)}` : `for heartbeat round ${count(round)}`;
 }
 
 function configuration({ configuration: by }: ReplicaView): Rows {
@@ -195,7 +195,7 @@ function Store({ view }: { view: ReplicaView }) {
         Store <span class="quiet-text">{plural(view.storeSize, 'key')}</span>
       </h3>
       {view.store.length === 0 ? (
-        <p class="empty">It is empty.</p>
+        <p class="empty">The store is empty.</p>
       ) : (
         <dl class="store">
           {view.store.map(([key, value]) => (

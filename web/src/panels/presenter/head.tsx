@@ -18,7 +18,7 @@ export function PresenterHead({ children }: { children: ComponentChildren }) {
             <span class="presenter-entry" />
             not committed
           </li>
-          <li>each term has a colour</li>
+          <li>each term has a color</li>
         </ul>
       </div>
     </header>

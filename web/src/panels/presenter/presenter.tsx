@@ -91,7 +91,7 @@ function Controls() {
       <div class="presenter-group">
         <Buttons />
         <button
-          title="Play to the next scripted action, caption or step of the lesson (N); press again to jump there"
+          title="Play to the next scripted action, caption or lesson step (N); press again to jump there"
           onClick={() => void nextStep()}
         >
           Next
@@ -108,13 +108,13 @@ function Controls() {
       </div>
       <div class="presenter-group" role="group" aria-label="Election timers">
         <button
-          title="All election timers run out together: a split vote, once nobody leads (A)"
+          title="Fire all election timers at once, which splits the vote if there is no leader (A)"
           onClick={() => void act({ do: 'align_timers' })}
         >
           Align timers
         </button>
         <button
-          title="Election timers run out one after the other (E)"
+          title="Fire the election timers one by one (E)"
           onClick={() => void act({ do: 'spread_timers' })}
         >
           Spread timers

@@ -168,7 +168,7 @@ function Code({ files }: { files: Record<string, string> }) {
           <option key={one}>{one}</option>
         ))}
       </select>
-      <pre ref={code} tabIndex={0} role="group" aria-label={`The code of ${name}`}>
+      <pre ref={code} tabIndex={0} role="group" aria-label={`Source of ${name}`}>
         {files[name]!.split(/\r\n?|\n/).map((text, nth) => {
           const Line = name === place?.file && nth + 1 === place.line ? 'mark' : 'span';
           return (

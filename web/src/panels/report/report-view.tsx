@@ -130,7 +130,7 @@ function Logs({ table }: { table: LogTable }) {
   return (
     <>
       <h4>All replicas at the moment of the bug</h4>
-      <div class="bug-logs" tabIndex={0} role="group" aria-label="The state and the log of each replica">
+      <div class="bug-logs" tabIndex={0} role="group" aria-label="Each replica’s state and log">
         <table>
           <thead>
             <tr>

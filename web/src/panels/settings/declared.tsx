@@ -105,8 +105,8 @@ function Field({ setting: { section, key, kind, min, max, unit, zero, label: nam
 function SlowHeartbeat({ run: { raft } }: SettingProps) {
   return raft.heartbeat_ms >= raft.election_timeout_ms[0] ? (
     <p class="wrong" role="status">
-      The heartbeat interval is not below the minimum election timeout: followers will keep calling elections
-      (§5.6).
+      The heartbeat interval is not shorter than the minimum election timeout, so followers will keep starting
+      elections (§5.6).
     </p>
   ) : null;
 }

@@ -44,7 +44,9 @@ export function NewRun({ run }: { run: Settings }) {
     if (why?.place.startsWith('scenario.actions')) {
       why = await opens(withoutScript(text));
       if (!why)
-        tell('The new run leaves out the scenario’s actions: they name replicas or clients that it lacks.');
+        tell(
+          'The new run skips the scenario’s actions, because they refer to replicas or clients that it does not have.',
+        );
     }
     if (why) wrong.value = `${why.place}: ${why.message}`;
     // The field shows its own warning.

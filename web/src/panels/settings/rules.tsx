@@ -41,7 +41,7 @@ function Switches({ run }: { run: Settings }) {
         </p>
       ) : null}
       <details class="rules" open={off.length > 0}>
-        <summary>{off.length === 0 ? 'All hold' : `${off.length} of ${run.rules.length} broken`}</summary>
+        <summary>{off.length === 0 ? 'All on' : `${off.length} of ${run.rules.length} off`}</summary>
         <ul>
           {run.rules.map(({ name, section, reason, on }) => (
             <li key={name}>
@@ -52,7 +52,7 @@ function Switches({ run }: { run: Settings }) {
                 {ruleSentence({ rule: name })} <span class="quiet-text">{section}</span>
               </Switch>
               <details>
-                <summary class="quiet-text">Reason and name</summary>
+                <summary class="quiet-text">Why it matters</summary>
                 <p class="quiet-text">
                   {reason} <code>{name}</code>
                 </p>
@@ -63,7 +63,7 @@ function Switches({ run }: { run: Settings }) {
       </details>
       <details class="rules" open={undefended.length > 0}>
         <summary>
-          Defences against pauses, clocks and disks:{' '}
+          Defenses against pauses, clocks and disks:{' '}
           {undefended.length === 0 ? 'all on' : `${undefended.length} off`}
         </summary>
         <ul>

@@ -6,7 +6,7 @@ import { openText } from '../open-text';
 
 export async function openBundled(id: string): Promise<void> {
   const found = scenario(id);
-  if (found === undefined) return void tell('This link names a scenario that the page does not have.');
+  if (found === undefined) return void tell('This link points to a scenario that this page does not have.');
   const text = await fetched(found.load);
   if (text !== null) await openText(text, found.title, { to: 0 });
 }

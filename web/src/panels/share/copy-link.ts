@@ -29,7 +29,7 @@ export const copyEmbedding = (): Promise<void> =>
 async function copy(what: string, textWith: (fragment: string) => string): Promise<void> {
   const made = fragmentToShare().then((fragment) => (fragment === null ? null : textWith(fragment)));
   if (await copied(made)) {
-    tell(`${what} is copied.`, 'good');
+    tell(`${what} was copied.`, 'good');
     return;
   }
   const text = await made;
@@ -44,7 +44,7 @@ async function fragmentToShare(): Promise<string | null> {
   if (fragment.length <= MAX_LINK_LENGTH) return fragment;
   const length = fragment.length.toLocaleString('en');
   tell(
-    `The run is too long for a link: ${length} characters. Many sites cut links at ${MAX_LINK_LENGTH.toLocaleString('en')}.`,
+    `The run is too long for a link: ${length} characters. Many sites truncate links at ${MAX_LINK_LENGTH.toLocaleString('en')}.`,
     'info',
     {
       text: 'Save as a file',

@@ -52,7 +52,7 @@ export function whyNotShareable({ actions, moment }: SharedRun): string | null {
   if (isSecret.peek()) return SECRET_RUN_ERROR;
   if (actions.length > RUN_LIMITS.actions) return `This run has more than ${RUN_LIMITS.actions} actions.`;
   if (moment.processed > RUN_LIMITS.processed)
-    return `More than ${RUN_LIMITS.processed} events have happened in this run.`;
+    return `This run has more than ${RUN_LIMITS.processed} events.`;
   if (moment.now > RUN_LIMITS.now) return 'This run is longer than a day of virtual time.';
   return null;
 }

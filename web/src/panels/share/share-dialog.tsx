@@ -14,21 +14,20 @@ export function ShareDialog() {
     <Dialog title="Share" help="share">
       <ul class="offers">
         <Offer does="Copy link" take={copyLink} key="link">
-          Opens this run at this moment. The link holds everything: no server keeps or sees it. <kbd>L</kbd>
+          Opens this run at this moment. Everything is in the link: no server stores or sees it. <kbd>L</kbd>
         </Offer>
         <Offer does="Save moment" take={saveMoment} key="moment">
-          The same as a file, for a run that is too long for a link. Drop it on the page to open it.
+          Saves this moment as a file, for runs that are too long for a link. Drop it on the page to open it.
         </Offer>
         <Offer does="Save run" take={saveRun} key="run">
-          The scenario with everything that was done, as a scenario file to edit, or to run on the command
-          line.
+          Saves the scenario and all your actions as a file that you can edit or run on the command line.
         </Offer>
         <Offer does="Copy embed HTML" take={copyEmbedding} key="embed">
-          Shows this run, with its stage and time line, in your own page, such as a course page. It stores
-          nothing there.
+          Shows this run’s stage and timeline on your own page, such as a course site. Nothing is stored
+          there.
         </Offer>
         <Offer does="Export…" take={exports} key="export">
-          Pictures, traces for other programs, and a film.
+          Pictures, video, and traces for other tools.
         </Offer>
       </ul>
     </Dialog>

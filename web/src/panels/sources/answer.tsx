@@ -85,7 +85,7 @@ export function Answer() {
           <div class="lost-empty">
             <p class="lost-why">Drop your servers’ logs here</p>
             <p>
-              From etcd, Consul, Nomad or Vault, of all members if you can: files, .gz, a folder, or pasted
+              From etcd, Consul, Nomad or Vault, ideally from every member: files, .gz, a folder, or pasted
               text.
             </p>
             <Pick label="Choose files…" beside={[]} />
@@ -158,7 +158,7 @@ function Comparison({ about, comparisons, text }: Rebuilt) {
   }, [text]);
   return (
     <section ref={box}>
-      <h3>Rebuilt with our replicas</h3>
+      <h3>Rebuilt with the built-in Raft</h3>
       {comparisons.map((one) => (
         <p key={one.text} class="lost-compared" data-same={one.isSame}>
           <Icon name={one.isSame ? 'ok' : 'warn'} /> {one.text}

@@ -22,7 +22,7 @@ export function Why({ why, evidence, role }: { why: string; evidence: readonly Q
 
 export function Evidence({ lines, clock }: { lines: readonly Quote[]; clock: Report['clock'] }) {
   return (
-    <ol class="lost-lines" aria-label="The lines that show it">
+    <ol class="lost-lines" aria-label="Supporting log lines">
       {lines.map(({ at, member, file, line, text }) => (
         <li key={member + text}>
           <button title={text} onClick={() => void showAt(at)}>

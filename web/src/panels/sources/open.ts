@@ -41,7 +41,7 @@ async function work(job: Job): Promise<Outcome | null> {
   working.value = 'files' in job ? { share: 0, cancel } : { cancel };
   const outcome = await worker
     .call('work', [job], { onProgress: (share) => (working.value = { share, cancel }) })
-    .catch(() => ({ refused: 'A part of the page could not be loaded. Try again.' }));
+    .catch(() => ({ refused: 'Part of the page could not be loaded. Try again.' }));
   if (working.peek()?.cancel !== cancel) return null;
   cancel();
   if ('refused' in outcome) tell(outcome.refused, 'bad');
@@ -133,7 +133,7 @@ export async function showAt(wall: number): Promise<void> {
   }
   await goTo(Math.min(timeOfWall(read.header, wall), read.header.end!));
   if (wall < read.header.epoch!)
-    tellOfMoment('These logs are long: the stage shows only their end, and this was earlier.');
+    tellOfMoment('This happened too early to show: the logs are long, so the stage only has their end.');
 }
 
 export async function watch({ at, fault }: Loss): Promise<void> {

@@ -34,7 +34,7 @@ export function Branches() {
         <h2 class="eyebrow">Branches</h2>
         <p class="quiet-text">
           {(now?.branches.length ?? 1) < 2
-            ? 'Go back and do something else: what happened before stays here as a branch.'
+            ? 'Go back and do something different. The original run stays here as a branch.'
             : 'Hover to preview a moment, click to go there.'}
         </p>
         <ManualLink topic="branches" />
@@ -130,7 +130,11 @@ function Row({ branch, depth, now }: { branch: BranchView; depth: number; now: T
           disabled={here || branch.parent === null}
           aria-label={`Delete ${name}`}
           title={
-            branch.parent === null ? 'The first run cannot be deleted' : here ? 'It is on screen' : 'Delete'
+            branch.parent === null
+              ? 'The first run cannot be deleted'
+              : here
+                ? 'This branch is on screen'
+                : 'Delete'
           }
           onClick={() => void deleteBranch(number)}
         >
@@ -157,7 +161,7 @@ function Renaming({ name, done }: { name: string; done(to: string | null, byKey:
       ref={field}
       type="text"
       maxLength={60}
-      aria-label="Name of the branch"
+      aria-label="Branch name"
       value={name}
       onBlur={(event) => end(event.currentTarget.value.trim(), false)}
       onKeyDown={(event) => {

@@ -43,7 +43,7 @@ export function Comparison({ one, other, end }: Props) {
         </p>
         <p role="status">{here && there ? sameNow(here, there) : ''}</p>
         <button class="quiet" onClick={end}>
-          End the comparison
+          Stop comparing
         </button>
       </div>
       <Side name={nameOf(other)} glance={there} other={here} at={at} />
@@ -55,7 +55,7 @@ const difference = (did: string | null, where: string): string => (did === null 
 
 function sameNow(here: Glance, there: Glance): string {
   if (here.now !== there.now) return `The other branch ends at ${ms(there.now)} ms.`;
-  return here.hash === there.hash ? 'Both are the same so far.' : 'They have diverged.';
+  return here.hash === there.hash ? 'Both are the same so far.' : 'The branches have diverged.';
 }
 
 function Side({

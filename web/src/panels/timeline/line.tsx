@@ -51,8 +51,8 @@ export function TimeTools() {
         <button
           class="quiet square key"
           popovertarget="time-key"
-          aria-label="Marks on the time line"
-          title="What the marks on the time line mean"
+          aria-label="Timeline legend"
+          title="What the timeline’s marks mean"
         >
           <Glyph name="key" />
         </button>
@@ -236,7 +236,7 @@ function Split() {
       class="quiet square"
       aria-label="Two panels side by side"
       aria-pressed={bottomPanels.value.length > 1}
-      title="Two of logs, diagram and history side by side (;)"
+      title="Show any two of the logs, diagram and history side by side (;)"
       onClick={splitBottomPanel}
     >
       <Glyph name="split" />
@@ -268,7 +268,7 @@ export const explainMarks = (): void => document.getElementById('time-key')?.sho
 /** The legend of the time line, as a popover above it. */
 function Legend() {
   return (
-    <ul id="time-key" popover="auto" class="time-key" aria-label="Marks on the time line">
+    <ul id="time-key" popover="auto" class="time-key" aria-label="Timeline legend">
       {legendMarks(SIZE).map(({ look, path, name }) => (
         <li key={look}>
           <svg class="marks" width={SIZE} height={SIZE} aria-hidden="true">

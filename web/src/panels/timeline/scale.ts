@@ -70,7 +70,7 @@ const MARK_STYLES: readonly MarkStyle[] = [
   {
     what: MARKED.VIOLATION,
     look: 'violation',
-    name: 'an invariant is broken',
+    name: 'an invariant is violated',
     shape: (x, _, height) => `M${x - 1} 0h3v${height}h-3z`,
   },
 ];

@@ -135,11 +135,11 @@ function wordsOf(of: Question): string {
     case 'election':
       return `Why did ${of.replica} start an election?`;
     case 'request':
-      return `What became of ${of.client}’s request?`;
+      return `What happened to ${of.client}’s request?`;
     case 'replica':
       return `What is ${of.replica} waiting for?`;
     case 'message':
-      return `What became of message ${count(of.message)}?`;
+      return `What happened to message ${count(of.message)}?`;
     case 'event':
       return 'Why did this happen?';
   }

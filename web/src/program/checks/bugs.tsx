@@ -88,11 +88,11 @@ function SearchBar() {
 function NoBugsYet() {
   return (
     <div class="no-bugs">
-      <b>{isSearching() ? 'No bug so far' : isStep() ? 'No known bug' : 'Not searched yet'}</b>
+      <b>{isSearching() ? 'No bugs so far' : isStep() ? 'No known bugs' : 'Not searched yet'}</b>
       <p>
-        {isStep() ? 'Check' : 'The search'} runs your code under crashes, partitions and late messages. Each
-        bug appears here with its line and a small schedule that shows it, and is checked again after each
-        edit.
+        {isStep() ? 'Check' : 'The search'} runs your code under crashes, partitions and delayed messages.
+        Each bug appears here with its line and a short schedule that reproduces it, and is rechecked after
+        every edit.
       </p>
     </div>
   );
@@ -124,8 +124,8 @@ function CheckResult() {
             : `${length === 2 ? 'Both' : `All ${length}`} known bugs are fixed.`}
         </b>
         <p>
-          Only {length === 1 ? 'its schedule' : 'their schedules'} ran, and a change of timing alone can hide
-          a bug. {isStep() ? 'Press Check to try all schedules.' : 'Search again to try new ones.'}
+          Only {length === 1 ? 'its schedule' : 'their schedules'} ran, and a timing change alone can hide a
+          bug. {isStep() ? 'Press Check to try all schedules.' : 'Search again to try new ones.'}
         </p>
       </div>
     </div>
@@ -162,7 +162,7 @@ function BugList({ bugs }: { bugs: readonly KnownBug[] }) {
     <section class="bug-list" aria-label="Bugs">
       <div class="bench-row">
         <h3 aria-live="polite">
-          {countOf(bugs)} {bugs.length > 1 ? <small>the most likely first</small> : null}
+          {countOf(bugs)} {bugs.length > 1 ? <small>most likely first</small> : null}
         </h3>
         {isUndecided && !isChecking.value && !isSearching() ? (
           <button class="go" onClick={() => void checkBugs()}>
@@ -197,11 +197,11 @@ function BugList({ bugs }: { bugs: readonly KnownBug[] }) {
 function remarkOn(found: FoundSchedule, bug: KnownBug | undefined): string | null {
   const ofDraft = draft.value && foundIn(draft.value);
   const isLoaded = ofDraft !== null && isSameBug(ofDraft, found) && onStage.value === null;
-  const replay = isLoaded ? 'Run replays it on the stage.' : '';
+  const replay = isLoaded ? 'Press Run to replay it on the stage.' : '';
   if (isOfThisCode(found)) return isLoaded ? `This report is from an earlier run. ${replay}` : null;
   if (bug && standingOf(bug) === 'fixed') return 'This report is about your code before the fix.';
   if (codeOf.has(found)) return 'This report is about your code before your last change.';
-  return `This report is from an earlier run, perhaps of other code. ${replay}`;
+  return `This report is from an earlier run, possibly of different code. ${replay}`;
 }
 
 /**

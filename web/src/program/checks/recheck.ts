@@ -134,7 +134,7 @@ function follow(now: NonNullable<typeof before>): void {
   }
   if (program.go && searchPanel.progress.peek() !== null) {
     searchPanel.cancel();
-    searchPanel.say('The search was stopped, because you saved a new version.', false);
+    searchPanel.say('The search stopped because you saved a new version.', false);
   }
   checkAfter(program.typed === true ? TYPING_PAUSE : 0);
 }

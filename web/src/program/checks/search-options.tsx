@@ -17,7 +17,7 @@ export function summaryOfOptions(): string {
   const tried = faults.value.length;
   const isUsual = tried === FAULTS.length && !faults.value.includes('pauses');
   return choosesFaults && !isUsual
-    ? `${schedules}, ${tried} of ${OFFERED_FAULTS.length} kinds of fault`
+    ? `${schedules}, ${tried} of ${OFFERED_FAULTS.length} fault types`
     : schedules;
 }
 
@@ -34,9 +34,9 @@ export function SearchOptions() {
       />
       {likeTests.length > 0 ? (
         <Select
-          label="Like one test"
+          label="Mimic a test"
           value={test}
-          options={[['', 'No: try everything'], ...likeTests.map((name): [string, string] => [name, name])]}
+          options={[['', 'None: try everything'], ...likeTests.map((name): [string, string] => [name, name])]}
           set={(name) => (like.value = name)}
         />
       ) : null}
@@ -44,7 +44,7 @@ export function SearchOptions() {
         <Select
           label="Parts"
           value={part.value}
-          options={[['', 'All that are implemented'], ...parts]}
+          options={[['', 'All implemented parts'], ...parts]}
           set={(one) => (part.value = one)}
         />
       ) : null}

@@ -86,9 +86,9 @@ export async function findInProgram(): Promise<void> {
   const found = await searchDraft({ ...plan, all: true }, (result) => {
     if (protocol.choosesFaults && !test) faults.value = result.faults;
     if (result.faults.length < plan.faults.length)
-      result.notes.push(`${NO_RESTARTS} Tick them under “Search options” to try them anyway.`);
+      result.notes.push(`${NO_RESTARTS} Select them under “Search options” to try them anyway.`);
     if (protocol.choosesVariables && result.rulesOff.length > 0 && !amongOurs)
-      result.notes.push('You can point at the right variable under Variables.');
+      result.notes.push('You can choose the right variable under Variables.');
   });
   if (found === null) forgetFixedSchedule();
 }

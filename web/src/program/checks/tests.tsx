@@ -42,7 +42,7 @@ export function Tests() {
           most={MOST_SEEDS}
           set={(many) => (seeds.value = many)}
         />
-        {going ? <progress aria-label="Runs done" value={going.done} max={going.all} /> : null}
+        {going ? <progress aria-label="Runs completed" value={going.done} max={going.all} /> : null}
         <span role="status">
           {going
             ? `${count(going.done)} of ${count(going.all)}`
@@ -63,8 +63,8 @@ export function Tests() {
       ) : null}
       {tallies.length > 0 ? (
         <p class="quiet-text">
-          The course gives each figure a tier of credit: bonus, full, partial or none. Lower figures earn
-          more. With several seeds, the worst tier is shown.
+          The course gives each metric bonus, full, partial or no credit. Lower is better. With several seeds,
+          the worst tier is shown.
         </p>
       ) : null}
       <ul class="program-tests" data-outdated={areOutdated.value}>

@@ -30,7 +30,7 @@ export function Compare() {
       {isSameRun(before.program, now.program) ? (
         <Runs before={before.tape} now={now.player.tape} end={changedFrame.value?.end ?? 0} />
       ) : (
-        <p>They had different tests or seeds, so only the code can be compared.</p>
+        <p>The runs used different tests or seeds, so only the code can be compared.</p>
       )}
       {files.map((file) => (
         <Code key={file} file={file} before={old[file] ?? ''} now={fresh[file] ?? ''} />
@@ -65,7 +65,7 @@ function Runs({ before, now, end }: { before: Tape; now: Tape; end: number }) {
   return (
     <>
       <p>
-        They differ after {plural(same, 'message')}.{' '}
+        The runs differ after {plural(same, 'message')}.{' '}
         <button class="go" onClick={() => void goTo(at)}>
           Go to {ms(at)} ms
         </button>

@@ -112,7 +112,7 @@ function stateOf(file: string, doc: string): EditorState {
     doc,
     extensions: [
       keymap.of([{ key: 'Mod-Enter', run: runs }, indentWithTab]),
-      editing(`${file}. Escape and then Tab leaves the editor.`),
+      editing(`${file}. Press Escape, then Tab, to leave the editor.`),
       languageSupport(file),
       editorTools,
       lineMarks(file),

@@ -19,27 +19,30 @@ export function ComingWithGo() {
   return (
     <div class="with-go">
       <p>
-        For MIT’s 6.824 or 6.5840. Your Raft is built on your machine, which needs Node and Go. In your
-        repository, run this to open it on the page and follow your saves:
+        For MIT 6.5840 (6.824). Your Raft is built on your machine, so you need Node and Go. Run this in your
+        repository to open it here and rebuild on every save:
       </p>
       <Command text={`${program} open .`} label="the command that opens your Raft" />
-      <p>Or search it in the terminal:</p>
-      <Command text={`${program} search .`} label="the command that searches" />
+      <p>Or search for bugs in the terminal:</p>
+      <Command text={`${program} search .`} label="the search command" />
       {offered.value ? (
         <details>
-          <summary>If npm refuses the address</summary>
+          <summary>If npm rejects the URL</summary>
           <p>
             <a href={address} download={PACKAGE_FILE}>
               Download {PACKAGE_FILE}
             </a>{' '}
             into your repository, and run:
           </p>
-          <Command text={`${FROM_DOWNLOAD} open .`} label="the command for the download" />
+          <Command text={`${FROM_DOWNLOAD} open .`} label="the command for the downloaded file" />
         </details>
       ) : (
-        <p>This site does not offer the command, or you are offline. The manual says how to install it.</p>
+        <p>
+          This site does not host the command-line tool, or you are offline. The manual explains how to
+          install it.
+        </p>
       )}
-      <ManualLink topic="go" text="What the search tries on Go" />
+      <ManualLink topic="go" text="How the search tests Go code" />
     </div>
   );
 }

@@ -15,7 +15,7 @@ export function BuildState({ program: { files } }: { program: SharedProgram }) {
     <div class="build-state" role="status" data-state={now?.state}>
       {now?.state === 'failed' ? (
         <>
-          <p>Your last change does not build. This is the version before it.</p>
+          <p>Your last change does not build. This is the previous version.</p>
           <pre tabIndex={0}>{now.text}</pre>
         </>
       ) : now?.state === 'building' ? (
@@ -23,10 +23,10 @@ export function BuildState({ program: { files } }: { program: SharedProgram }) {
       ) : tab.value !== 'Code' ? null : (
         <p>
           {now ? (
-            'Edit in your own editor. Each save is built and runs here.'
+            'Use your own editor. Each time you save, your code is rebuilt and runs here.'
           ) : (
             <>
-              Go is only read here. To follow your edits, type <code>raft-playground open FOLDER</code>.
+              Go code is read-only here. To pick up your edits, run <code>raft-playground open FOLDER</code>.
             </>
           )}
           {silent === undefined ? null : ` DPrintf is off in ${silent}.`}

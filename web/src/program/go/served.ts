@@ -40,7 +40,7 @@ export function followBuilds(secret: string, show?: (open: () => void) => void):
     last.value = null;
     // The browser connects again by itself, unless the server has refused the secret. A reload is an error too.
     if (show && source?.readyState === EventSource.CLOSED)
-      tell('This address is out of date. Type “raft-playground open FOLDER” again.', 'bad');
+      tell('This address is out of date. Run “raft-playground open FOLDER” again.', 'bad');
   };
 }
 

@@ -80,6 +80,6 @@ async function passesCourse(): Promise<boolean> {
     ({ name }) => areOutdated.peek() || results.peek().get(name)?.tally.passed !== 1,
   );
   if (left.length > 0)
-    searchPanel.say(`Not solved: ${plural(left.length, 'test')} of the course did not pass.`, false, files);
+    searchPanel.say(`Not solved: ${plural(left.length, 'test')} from the course did not pass.`, false, files);
   return course.length > 0 && left.length === 0;
 }

@@ -54,7 +54,7 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
   const save = (event: Event): void => {
     event.preventDefault();
     const [name, { main, files }] = [tag.peek().trim(), draft.peek()!];
-    if (name === '') tell('A hand-in needs your name or tag.', 'bad');
+    if (name === '') tell('Enter your name or ID to save a submission.', 'bad');
     else
       download(
         `${step.id}-${fileName(name, 'hand-in')}.json`,
@@ -67,13 +67,13 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
       <input
         ref={field}
         type="text"
-        aria-label="Name or tag"
-        placeholder="Name or tag"
+        aria-label="Name or ID"
+        placeholder="Name or ID"
         maxLength={MAX_TAG_LENGTH}
         value={tag.value}
         onInput={(e) => (tag.value = e.currentTarget.value)}
       />
-      <button type="submit">Save the hand-in</button>
+      <button type="submit">Save the submission</button>
       <button type="button" class="quiet" onClick={close}>
         Close
       </button>

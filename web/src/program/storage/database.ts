@@ -43,7 +43,7 @@ function connect(): Promise<Database> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
       isOverdue = true;
-      reject(new Error('IndexedDB does not answer'));
+      reject(new Error('IndexedDB is not responding'));
       void opening.then((late) => late.close(), reject).finally(() => (isOverdue = false));
     }, OPEN_TIMEOUT);
     opening.finally(() => clearTimeout(timer)).then(resolve, reject);
@@ -52,7 +52,7 @@ function connect(): Promise<Database> {
 
 async function withDatabase<T>(use: (database: Database) => Promise<T>): Promise<T> {
   if (embedded || isKeptByNewer()) throw new Error('this page stores nothing');
-  if (isOverdue) throw new Error('IndexedDB does not answer');
+  if (isOverdue) throw new Error('IndexedDB is not responding');
   if (connection) {
     try {
       return await use(connection);

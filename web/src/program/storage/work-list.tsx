@@ -147,7 +147,7 @@ function Confirm({ what, of }: { what: string; of: Work[] }) {
 
 const REFUSALS = {
   full: 'The browser’s storage is full.',
-  unavailable: 'This browser refuses to store your code.',
+  unavailable: 'This browser cannot store your code.',
 };
 
 export function StorageWarning() {
@@ -168,7 +168,7 @@ export function StorageWarning() {
       <p>
         <b>{REFUSALS[why]}</b>{' '}
         {unsaved.length === 0
-          ? 'Save what you type as a file.'
+          ? 'Save your work as a file.'
           : `Your changes to ${names} are not stored. Save them before you ${next ? 'open another program' : 'close this tab'}.`}
       </p>
       {unsaved.length === 0 ? null : next ? (

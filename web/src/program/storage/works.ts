@@ -244,7 +244,7 @@ export async function remove(work: Work): Promise<void> {
       list(works.peek().filter((other) => other !== work));
     });
   });
-  if (!isAnswered) tell('The browser refused to delete this program.', 'bad');
+  if (!isAnswered) tell('The browser could not delete this program.', 'bad');
   // Now there may be room for what was refused.
   await flush();
 }

@@ -25,7 +25,7 @@ export function Clues({ finding: { name, replica, at } }: { finding: FindingRepo
     <span class="finding-place">
       {lost?.origin ? (
         <>
-          It had entry {lost.index}, and removed it at {count(Math.round(lost.at / 1000))} ms:{' '}
+          The replica had entry {lost.index}, and removed it at {count(Math.round(lost.at / 1000))} ms:{' '}
           <PlaceLink {...lost.origin} quotes />
         </>
       ) : (

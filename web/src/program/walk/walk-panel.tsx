@@ -74,7 +74,7 @@ function Offers() {
       </button>
       <button
         class="go"
-        title="Or click a line’s number (F9 in the editor)"
+        title="Or click a line number (F9 in the editor)"
         onClick={() => void findHits(shown.peek().file, cursorLine.peek())}
       >
         When did line {cursorLine.value} run?
@@ -162,7 +162,7 @@ function Step({ step, line }: { step: ProbedStep; line: number }) {
         </h2>
         <Tool label={`Previous step of ${member}`} icon="up" press={() => walkOn(-1)} />
         <Tool label={`Next step of ${member}`} icon="down" press={() => walkOn(1)} />
-        <Tool label="Stop walking" icon="close" press={closeWalk} />
+        <Tool label="End walkthrough" icon="close" press={closeWalk} />
       </div>
       <div class="walk-row">
         <Tool label="Previous line" icon="left" keys="Shift+F8" isOff={line === 0} press={() => moveBy(-1)} />
@@ -174,7 +174,7 @@ function Step({ step, line }: { step: ProbedStep; line: number }) {
           press={() => moveBy(1)}
         />
         <Slider
-          label="Line of the step"
+          label="Line within the step"
           value={line}
           min={0}
           max={Math.max(1, lines.length - 1)}
@@ -189,7 +189,7 @@ function Step({ step, line }: { step: ProbedStep; line: number }) {
           {where}
         </p>
         {isCut && line === lines.length - 1 ? (
-          <p>The step goes on, but only {count(lines.length)} lines are recorded.</p>
+          <p>The step continues, but only {count(lines.length)} lines were recorded.</p>
         ) : null}
         {effects.map((effect, nth) => (
           <p key={nth} class="effect">

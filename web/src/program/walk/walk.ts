@@ -96,8 +96,8 @@ async function stepsAt(member: string, at: number): Promise<ProbedStep[] | null>
   walk.value = null;
   remark.value =
     found.steps.length > 0 && !isSame
-      ? 'The replay went differently, so its lines are not shown. A set of your own objects can cause that: its order varies.'
-      : `${member} ran no line of your program at ${ms(at)} ms.`;
+      ? 'The replay diverged, so its lines are not shown. Iterating over a set of your own objects can cause this, because the order varies.'
+      : `${member} ran none of your code at ${ms(at)} ms.`;
   return null;
 }
 
@@ -156,7 +156,7 @@ export async function walkLastStep(): Promise<void> {
     (pick?.kind === 'replica' ? own[rowOf(pick.name)] : undefined) ??
     own.sort((one, other) => other.at - one.at)[0]!;
   hits.value = null;
-  if (at < 0) remark.value = `${member} has taken no step yet.`;
+  if (at < 0) remark.value = `${member} has not taken a step yet.`;
   else await walkAt(member, at, last);
 }
 
@@ -173,7 +173,7 @@ export async function walkOn(direction: -1 | 1): Promise<void> {
   if (next !== undefined) await walkAt(member, next, direction > 0 ? first : last);
   else
     remark.value =
-      direction > 0 ? 'The run has not come any further. Play on first.' : 'This is its first step.';
+      direction > 0 ? 'The run has not gone any further yet. Press Play first.' : 'This is its first step.';
 }
 
 /** Blank lines, comments, and words that only continue a statement. */

@@ -44,8 +44,12 @@ export function language(): Language | null {
 }
 
 const PATHS: [Path, string, string][] = [
-  ['learn', 'Learn by writing it', `${STEPS.length} steps. In each you write one part of a working replica.`],
-  ['own', 'Bring your own', 'Run your Raft, test it, and find the lines of its bugs.'],
+  [
+    'learn',
+    'Learn by writing it',
+    `${STEPS.length} steps. In each one, you write part of a working replica.`,
+  ],
+  ['own', 'Bring your own', 'Run your Raft, test it, and trace each bug to a line.'],
 ];
 
 export function Overview() {
@@ -99,7 +103,7 @@ function OwnProgram() {
       {writes === 'go' ? <ComingWithGo /> : <Drop />}
       {writes === null || writes === 'go' ? null : (
         <>
-          <h3>Or take a starter</h3>
+          <h3>Or use starter code</h3>
           <Starters language={writes} />
         </>
       )}
@@ -110,7 +114,7 @@ function OwnProgram() {
 function AskLanguage({ among }: { among: typeof OWN_LANGUAGES }) {
   return (
     <div class="ask-language" role="group" aria-labelledby="ask-language">
-      <p id="ask-language">Which language do you write in?</p>
+      <p id="ask-language">Which language do you want to use?</p>
       {among.map(([one, name]) => (
         <button key={one} onClick={() => choose(one)}>
           {name}
@@ -125,8 +129,8 @@ function Drop() {
     <div class="bench-drop">
       <b>Drop your program on this page</b>
       <p>
-        The Python for Northeastern’s CS 3700 or 4730, unchanged: one file, several, or a folder. It starts as{' '}
-        <code>PROGRAM PORT ID OTHER_ID…</code> and never leaves your browser.
+        Your Python code for Northeastern CS 3700 or 4730, unchanged: one file, several, or a folder. It runs
+        as <code>PROGRAM PORT ID OTHER_ID…</code> and never leaves your browser.
       </p>
       <button class={postponed.value ? '' : 'primary'} onClick={pickFile}>
         Choose files…

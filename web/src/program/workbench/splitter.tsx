@@ -50,11 +50,11 @@ export function Splitter() {
       class="splitter"
       role="separator"
       tabIndex={0}
-      aria-label="Width of the editor"
+      aria-label="Editor width"
       aria-orientation="vertical"
       aria-valuenow={percent}
       aria-valuetext={`${percent}% of the page`}
-      title="Drag to resize. Double-click or Enter resets."
+      title="Drag to resize. Double-click or press Enter to reset."
       onKeyDown={press}
       onDblClick={() => (chosen.value = 0)}
       onPointerDown={(event) => {

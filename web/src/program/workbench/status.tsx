@@ -39,9 +39,9 @@ export function Status({ program }: Props) {
 
 function hintFor({ step, main, files, test }: SharedProgram): string {
   if (step === undefined && test?.fault !== undefined)
-    return 'Run replays the found schedule, in a sandbox without network.';
+    return 'Run replays the found schedule in a sandbox with no network.';
   if (step === undefined)
-    return `Run starts processes of ${main}, in a sandbox without network.${tab.value === 'Bugs' ? '' : ' To search it, open Bugs.'}`;
+    return `Run starts ${main} in a sandbox with no network.${tab.value === 'Bugs' ? '' : ' To search for bugs, open Bugs.'}`;
   if (searchPanel.outcome.value?.version === files) return '';
   return files[main]?.includes('TODO')
     ? 'Write the parts marked TODO, then press Check.'
@@ -63,7 +63,7 @@ function OfRun({ program }: Props) {
         {hintFor(program)}
       </p>
     );
-  if (replaying.value !== null) return <Busy text="Running again up to here" share={replaying.value} />;
+  if (replaying.value !== null) return <Busy text="Replaying up to here" share={replaying.value} />;
   if (target !== null && target > frame.value!.end)
     return <Busy text={`Running to ${ms(target)} ms`} share={frame.value!.end / target} />;
   if (!isSameRun(stage.program, program)) return <p>Press Run to start with these settings.</p>;

@@ -173,7 +173,7 @@ function Head({ program, step }: Props) {
   const options = [
     [
       { text: 'Find and replace', run: find },
-      step !== null && isPhone && { text: 'Hand in…', run: () => (handsIn.value = true) },
+      step !== null && isPhone && { text: 'Submit…', run: () => (handsIn.value = true) },
       nth >= 0 && {
         text: 'Reset to the starter',
         run: () => whenStored(() => openStep(step!, languageOf(program), true)),
@@ -219,7 +219,7 @@ function Head({ program, step }: Props) {
       )}
       {step && !isPhone && (
         <button class="quiet" aria-expanded={handsIn.value} onClick={() => (handsIn.value = !handsIn.value)}>
-          Hand in…
+          Submit…
         </button>
       )}
       <Menu name="Options" groups={options} />

@@ -4,7 +4,7 @@ import type { Descriptor } from '../descriptor';
 
 export const COURSE: Descriptor<AnyProtocol & { name: 'course' }> = {
   name: 'course',
-  programName: 'a program of the course',
+  programName: 'a CS 3700 program',
   ...{ isEditable: true, canWalk: true, hasTests: true, mixesWithOurs: true },
   ...{ choosesVariables: true, choosesFaults: true, parts: [] },
   likeTests: Object.entries({ simple: 2, unreliable: 3, crash: 4, partition: 4, advanced: 4 }).flatMap(

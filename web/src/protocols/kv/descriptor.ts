@@ -44,7 +44,7 @@ export const KV: Descriptor<AnyProtocol & { name: 'kv' }> = {
     play('5 servers, snapshots', 5, { maxRaftState: 1000 }),
   ],
   presentation: { reportsState: true, shortName: (nth) => `S${nth}` },
-  invitation: 'Your service is on the stage. Let a clerk call it, crash a server or cut links.',
+  invitation: 'Your service is on the stage. Send a clerk request, crash a server or cut links.',
   cluster: ({ replicas, seed, kv }) =>
     `${replicas} servers, seed ${seed}, maxraftstate ${kv?.maxRaftState ?? -1}.`,
   claims: (subject) => ('main' in subject ? subject.go?.service : subject.kv) !== undefined,

@@ -26,7 +26,7 @@ export const RAW_NODE: Descriptor<AnyProtocol & { name: 'rawNode' }> = {
   parts: [
     ['2A', 'Part 2A: elections and the log'],
     ['2C', 'Part 2C: snapshots'],
-    ['3A', 'Part 3A: members and transfers'],
+    ['3A', 'Part 3A: membership and transfers'],
   ],
   freePlays: [
     FIRST_PLAY,

@@ -187,13 +187,13 @@ function commitNote(commit: Commit, leaderTerm: number, room: Room): NoteLook {
     return text + setText(counts, nth);
   });
   if (state !== 'earlier-term' || !hasMajority(commit)) return { lines, counts };
-  if (room !== 'roomy') return { lines: ['waits: earlier term'], counts: counts.slice(0, 1), tone: 'warn' };
+  if (room !== 'roomy') return { lines: ['waiting: earlier term'], counts: counts.slice(0, 1), tone: 'warn' };
   const copies = counts.map(
     ({ has, of }, nth) => `Entry ${index}: ${has} of ${of} copies${setText(counts, nth)}`,
   );
   const why = [
     `Not committed, because it is from term ${term}`,
-    `It waits for an entry of term ${leaderTerm}`,
+    `Waiting for an entry of term ${leaderTerm}`,
   ];
   return { lines: [...copies, ...why], counts, tone: 'warn' };
 }

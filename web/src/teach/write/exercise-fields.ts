@@ -9,15 +9,18 @@ export const FIELDS: Fields[] = [
   {
     of: 'Every exercise',
     fields: [
-      ['id', 'Its name in links and hand-ins: 1 to 60 lowercase letters, digits and hyphens.'],
+      [
+        'id',
+        'Identifies the exercise in links and submissions: 1 to 60 lowercase letters, digits and hyphens.',
+      ],
       ['title', 'The title that students see, up to 100 characters.'],
       ['section', 'The section of the paper, such as "§5.4.2, Figure 8".'],
-      ['text', 'Instructions, in Markdown: one text, or a list of its lines.'],
+      ['text', 'Instructions, in Markdown: a string, or a list of lines.'],
       ['hints', 'Up to ten, from vague to specific.'],
       ['kind', 'schedule, predict, tune, bug or shrink.'],
       [
         'scenario',
-        'The starting run, as “Save run” writes it: cluster, seed, settings, first actions; or the name of a scenario of the gallery, such as "figure-8".',
+        'The starting run, as “Save run” writes it (cluster, seed, settings, first actions), or the name of a gallery scenario, such as "figure-8".',
       ],
     ],
   },
@@ -25,27 +28,27 @@ export const FIELDS: Fields[] = [
     of: 'schedule: act until the goal is met',
     fields: [
       ['allowed', 'Allowed actions: "do", and optionally "most" (how often) and "replicas" (only to these).'],
-      ['budget', '"actions", the maximum in total, and "time_ms", the latest moment of the run.'],
+      ['budget', '"actions" limits the total number of actions, and "time_ms" limits the run’s length.'],
       [
         'goal',
         '1 to 12 parts: "says", a sentence for students, and "holds", a predicate as in Find, also with ever(P), never(P), always(P) and P then Q.',
       ],
       ['history', 'In a part, instead of "holds": "linearizable" or "not linearizable".'],
-      ['on', 'In a part: "correct" looks at the same actions on a Raft in which every rule is in force.'],
+      ['on', 'In a part: "correct" checks the same actions on a Raft with every rule on.'],
     ],
   },
   {
     of: 'bug: break a Raft that lacks a rule, and name the rule',
     fields: [
       ['allowed, budget', 'As above.'],
-      ['rules', 'Names of rules, one of which is off. It varies by course and student.'],
+      ['rules', 'Rule names. One of these rules is off, depending on the assignment and student.'],
     ],
   },
   {
     of: 'shrink: remove every unneeded action',
     fields: [
       ['scenario', 'The long run, with its actions and an "end_ms".'],
-      ['goal', 'What makes it fail.'],
+      ['goal', 'What makes the run fail.'],
     ],
   },
   {
@@ -54,7 +57,7 @@ export const FIELDS: Fields[] = [
       ['shown_until_ms', 'How much of the run students see. Each student gets their own seed.'],
       [
         'questions',
-        '1 to 12: "id", "says" (the question), "answer" (an expression whose value is right) and "at_ms" (when).',
+        '1 to 12: "id", "says" (the question), "answer" (an expression for the correct answer) and "at_ms" (when).',
       ],
     ],
   },
@@ -65,7 +68,7 @@ export const FIELDS: Fields[] = [
         'settings',
         '"election_timeout_ms" and "heartbeat_ms": the ranges to choose from; "switches": what may be on or off.',
       ],
-      ['seeds', 'How many hidden seeds it is tried on, up to 100.'],
+      ['seeds', 'The number of hidden seeds to test, up to 100.'],
       ['limits', '"failover_p95_ms", "spurious_elections" and "messages".'],
     ],
   },

@@ -24,9 +24,9 @@ export function Allowed() {
       </ul>
       <div class="form-line">
         <NumberAt path={['budget', 'actions']} label="Max actions in total" />
-        <NumberAt path={['budget', 'time_ms']} label="Up to this moment of the run" unit="ms" />
+        <NumberAt path={['budget', 'time_ms']} label="Time limit" unit="ms" />
       </div>
-      {refused ? <p class="wrong">What you did would not be allowed: {refused}.</p> : null}
+      {refused ? <p class="wrong">Your own actions would not be allowed: {refused}.</p> : null}
     </Group>
   );
 }

@@ -11,7 +11,7 @@ export function Goal() {
   const parts = at(['goal']);
   const count = Array.isArray(parts) ? parts.length : 0;
   return (
-    <Group title="The goal: all of this holds at the end" path={['goal']}>
+    <Group title="Goal: every part must hold at the end" path={['goal']}>
       {Array.from({ length: count }, (_, nth) => (
         <Part key={nth} nth={nth} />
       ))}
@@ -26,12 +26,12 @@ function Part({ nth }: { nth: number }) {
   return (
     <div class="form-part">
       <div class="form-item">
-        <TextAt path={[...path, 'says']} label={`Part ${nth + 1}, as students read it`} hint="S1 leads." />
+        <TextAt path={[...path, 'says']} label={`Part ${nth + 1}, as students see it`} hint="S1 leads." />
         <Remove label={`Remove part ${nth + 1}`} path={path} />
       </div>
       <Select
         bare
-        label={`What counts, part ${nth + 1}`}
+        label={`Type of check, part ${nth + 1}`}
         value={looks}
         options={CHECK_KINDS}
         set={(next) => setCheckKind(path, next)}
@@ -40,7 +40,7 @@ function Part({ nth }: { nth: number }) {
         <ExpressionAt
           predicate
           path={[...path, 'holds']}
-          label={`What holds, part ${nth + 1}`}
+          label={`Predicate, part ${nth + 1}`}
           placeholder="ever(S1.role = leader)"
         />
       ) : null}
@@ -53,12 +53,12 @@ function Part({ nth }: { nth: number }) {
 type CheckKind = `${'run' | 'correct'} ${'holds' | 'linearizable' | 'not linearizable'}`;
 
 const CHECK_KINDS: [CheckKind, string][] = [
-  ['run holds', 'Is met when this holds:'],
-  ['correct holds', 'Is met when this holds after the same actions on a correct Raft:'],
-  ['run linearizable', 'Is met when the client history is linearizable'],
-  ['run not linearizable', 'Is met when the client history is not linearizable'],
-  ['correct linearizable', 'Is met when it is linearizable after the same actions on a correct Raft'],
-  ['correct not linearizable', 'Is met when it is not linearizable even on a correct Raft'],
+  ['run holds', 'Met when this holds:'],
+  ['correct holds', 'Met when this holds after the same actions on a correct Raft:'],
+  ['run linearizable', 'Met when the client history is linearizable'],
+  ['run not linearizable', 'Met when the client history is not linearizable'],
+  ['correct linearizable', 'Met when it is linearizable after the same actions on a correct Raft'],
+  ['correct not linearizable', 'Met when it is not linearizable even on a correct Raft'],
 ];
 
 function checkKindAt(path: Path): CheckKind {
@@ -88,7 +88,7 @@ function Met({ nth }: { nth: number }) {
   if (met === undefined) return null;
   return (
     <p class={met ? 'good' : 'wrong'} role="status">
-      {met ? '✓ What you did on the stage meets this.' : '✗ What you did on the stage does not meet this.'}
+      {met ? '✓ Your run on the stage meets this.' : '✗ Your run on the stage does not meet this.'}
     </p>
   );
 }

@@ -6,8 +6,8 @@ export function Questions() {
   const questions = at(['questions']);
   const count = Array.isArray(questions) ? questions.length : 0;
   return (
-    <Group title="What students say" path={['questions']}>
-      <NumberAt path={['shown_until_ms']} label="They see the run up to" unit="ms" />
+    <Group title="What students predict" path={['questions']}>
+      <NumberAt path={['shown_until_ms']} label="Students see the run up to" unit="ms" />
       {Array.from({ length: count }, (_, nth) => (
         <Question key={nth} nth={nth} />
       ))}
@@ -31,8 +31,8 @@ function Question({ nth }: { nth: number }) {
         <Remove label={`Remove question ${nth + 1}`} path={path} />
       </div>
       <div class="form-line">
-        <TextAt path={[...path, 'id']} label="Id, in hand-ins" />
-        <NumberAt path={[...path, 'at_ms']} label="At which moment" unit="ms" />
+        <TextAt path={[...path, 'id']} label="ID, used in submissions" />
+        <NumberAt path={[...path, 'at_ms']} label="Evaluate at" unit="ms" />
       </div>
       <p class="label">Expression for the right answer</p>
       <ExpressionAt

@@ -7,7 +7,7 @@ export function Rules() {
   const given = at(['rules']);
   const chosen = Array.isArray(given) ? given : [];
   return (
-    <Group title="One of these rules is missing; it varies by course and student" path={['rules']}>
+    <Group title="One of these rules is missing, depending on the assignment and student" path={['rules']}>
       <ul class="permits">
         {settings.value?.rules.map(({ name, section, reason }) => (
           <li key={name}>

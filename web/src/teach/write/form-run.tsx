@@ -29,7 +29,7 @@ export function Run() {
   return (
     <Group title="The starting run" path={['scenario']}>
       <div class="form-line">
-        <button onClick={() => void putStageIn()}>Take the run on the stage</button>
+        <button onClick={() => void putStageIn()}>Use the run on the stage</button>
         <Select
           bare
           label="A scenario from the gallery"
@@ -44,7 +44,7 @@ export function Run() {
       {captured.value && captured.value.done.length > 0 && kind !== 'shrink' && kind !== 'tune' ? (
         <Done />
       ) : null}
-      {ends ? <NumberAt path={['scenario', 'end_ms']} label="It ends at" unit="ms" /> : null}
+      {ends ? <NumberAt path={['scenario', 'end_ms']} label="End the run at" unit="ms" /> : null}
     </Group>
   );
 }
@@ -58,11 +58,11 @@ function Summary() {
     plural(clusterSize.value.clients, 'client'),
     ...(typeof seed === 'number' ? [`seed ${seed}`] : []),
   ].join(', ');
-  if (actions.length === 0) return <p>{cluster}. Nothing happens in it by itself.</p>;
+  if (actions.length === 0) return <p>{cluster}. No scripted actions.</p>;
   return (
     <details class="form-script">
       <summary>
-        {cluster}, and {plural(actions.length, 'action')} of its own
+        {cluster}, and {plural(actions.length, 'action')} in its script
       </summary>
       <ul>
         {actions.map((action, nth) => (
@@ -81,13 +81,13 @@ function Done() {
   const { length } = captured.value?.done ?? [];
   return (
     <div class="form-line">
-      <span>What you did there ({plural(length, 'action')}) is</span>
+      <span>Use what you did ({plural(length, 'action')}) as</span>
       <Segments<Use>
-        label="What you did there"
+        label="Use what you did as"
         value={use.value}
         options={[
-          ['begins', 'how it begins'],
-          ['solves', 'for students to do'],
+          ['begins', 'the starting point'],
+          ['solves', 'the solution'],
         ]}
         set={useAs}
       />

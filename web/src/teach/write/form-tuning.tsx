@@ -32,7 +32,7 @@ export function Tuning() {
       <Group title="Targets to meet" path={['limits']}>
         <div class="form-line">
           <NumberAt path={['seeds']} label="Number of hidden seeds" />
-          <NumberAt path={['limits', 'failover_p95_ms']} label="95 of 100 failovers take at most" unit="ms" />
+          <NumberAt path={['limits', 'failover_p95_ms']} label="Max failover time (p95)" unit="ms" />
         </div>
         <div class="form-line">
           <NumberAt path={['limits', 'spurious_elections']} label="Max elections while a leader is up" />

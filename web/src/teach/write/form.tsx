@@ -42,11 +42,11 @@ function setTitle(title: string): void {
 function Words() {
   const kind = at(['kind']);
   return (
-    <Group title="What it is" path={['kind']}>
+    <Group title="Basics" path={['kind']}>
       <div class="form-line words">
         <TextAt path={['title']} label="Title" hint="Two leaders at once" set={setTitle} />
         <TextAt path={['section']} label="Section of the paper" hint="§5.2" />
-        <TextAt path={['id']} label="Id, in links and hand-ins" />
+        <TextAt path={['id']} label="ID, used in links and submissions" />
       </div>
       <Select<ExerciseKind | ''>
         label="What students do"

@@ -25,9 +25,9 @@ export const KINDS: Record<ExerciseKind, Kind> = {
     does: 'break a Raft that lacks a rule, and name the rule',
     keys: { allowed: [], budget, rules: ['VoteOncePerTerm', 'CandidateLogUpToDate'] },
   },
-  shrink: { does: 'remove actions from a long run until all the rest are needed', keys: { goal } },
+  shrink: { does: 'remove every unneeded action from a long run', keys: { goal } },
   tune: {
-    does: 'choose settings, which are tried on hidden seeds',
+    does: 'choose settings, which are tested on hidden seeds',
     keys: {
       settings: { election_timeout_ms: [20, 5000], heartbeat_ms: [5, 2000] },
       seeds: 40,

@@ -85,7 +85,7 @@ async function setAside(file: string, name: string, replace: () => void): Promis
   await flush();
   if (work?.isDirty.peek()) {
     tell(`${name} cannot be stored in this browser.`, 'bad', {
-      text: 'Save it as a file and go on',
+      text: 'Save it as a file and continue',
       press() {
         saveAsFile(work);
         replace();
@@ -125,8 +125,8 @@ async function copy(): Promise<void> {
     fragment.length <= MAX_LINK_LENGTH ? location.href.split('#')[0]! + fragment : null,
   );
   const [isCopied, text] = await Promise.all([copied(link), link]);
-  if (text === null) feedback.value = 'It is too long for a link. Give students the file.';
-  else if (isCopied) feedback.value = 'The link is copied.';
+  if (text === null) feedback.value = 'The step is too long for a link. Give students the file.';
+  else if (isCopied) feedback.value = 'Link copied.';
   else copyByHand('The link to the step', text);
 }
 
@@ -150,7 +150,7 @@ export function StepForm() {
           <legend>The step</legend>
           {(['title', 'id'] as const).map((key) => (
             <div class="field" key={key}>
-              <label for={`step-${key}`}>{key === 'id' ? 'Id, used in hand-ins' : 'Title'}</label>
+              <label for={`step-${key}`}>{key === 'id' ? 'ID, used in submissions' : 'Title'}</label>
               <input
                 id={`step-${key}`}
                 type="text"
@@ -188,8 +188,8 @@ export function StepForm() {
         <fieldset class="form-group">
           <legend>Check</legend>
           <p>
-            Check these parts against Figure 2. Only <i>conventions</i> asks for more: the starter’s ways,
-            such as its batch size.
+            Check these parts against Figure 2. Only <i>conventions</i> goes further: it checks the starter’s
+            own rules, such as its batch size.
           </p>
           <Choices label="Checks" all={CHECKS} chosen={step.checks} set={(checks) => set({ checks })} />
           <p>Under these faults:</p>
@@ -220,7 +220,7 @@ function State() {
   return (
     <div class="write-opened">
       <p role="status">
-        <b>{step.title}</b> can be used: {plural(form.value.methods.length, 'method')} cut out,{' '}
+        <b>{step.title}</b> is ready: {plural(form.value.methods.length, 'method')} to write,{' '}
         {plural(step.schedules, 'schedule')}. {feedback}
       </p>
       <div class="write-buttons">
@@ -233,12 +233,12 @@ function State() {
           Save file
         </button>
         <button onClick={() => (feedback.value = addStep('the step', programFile(given())).text)}>
-          Add to the course
+          Add to the assignment
         </button>
       </div>
       {isKept.value ? null : (
         <p role="alert">
-          This browser refuses to store your draft.{' '}
+          This browser cannot store your draft.{' '}
           <button
             class="go"
             onClick={() =>
@@ -249,7 +249,9 @@ function State() {
           </button>
         </p>
       )}
-      <p class="quiet-text">Keep this file or that of the course: you need one to judge the hand-ins.</p>
+      <p class="quiet-text">
+        Keep this file or the assignment’s file: you need one of them to grade submissions.
+      </p>
     </div>
   );
 }

@@ -103,12 +103,12 @@ function Toolbar({ open }: { open(files: FileList | null): Promise<void> }) {
         )}
       </div>
       <Segments<View>
-        label="Written as"
+        label="Edit as"
         value={view.value}
         options={[
           ['form', 'Form'],
           ['json', 'JSON'],
-          ['step', 'Step of code'],
+          ['step', 'Coding step'],
         ]}
         set={(chosen) => (view.value = chosen)}
       />
@@ -128,7 +128,7 @@ function Wrong({ wrong }: { wrong: BadInput }) {
     return (
       <div class="write-open" role="status">
         <p>
-          Still to write:{' '}
+          Still missing:{' '}
           <button class="go mono" onClick={() => goTo(wrong)}>
             {place}
           </button>
@@ -182,7 +182,7 @@ function Opened({ opened }: { opened: OpenExercise }) {
   return (
     <div class="write-opened">
       <p role="status">
-        <b>{title}</b> can be used: {facts.join(', ')}.
+        <b>{title}</b> is ready: {facts.join(', ')}.
       </p>
       <div class="write-buttons">
         <button class="primary" onClick={() => void tryIt()}>
@@ -192,7 +192,7 @@ function Opened({ opened }: { opened: OpenExercise }) {
         <button onClick={() => void copyDraft(opened).then((what) => (said.value = what))}>Copy link</button>
         <button onClick={() => saveDraft(opened)}>Save file</button>
         <button onClick={() => void addOwn('the exercise', draft.peek()).then((what) => (said.value = what))}>
-          Add to the course
+          Add to the assignment
         </button>
       </div>
       <Feedback of={said.value ?? { text: '', good: true }} />

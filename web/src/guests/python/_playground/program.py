@@ -165,7 +165,7 @@ def _explain(failure: BaseException | None) -> tuple[object, ...]:
 
 def _describe(failure: BaseException | None) -> tuple[str, object]:
     if failure is None:
-        return "comes to the end of its program", None
+        return "reaches the end of its program", None
     if isinstance(failure, SyntaxError) and (failure.filename or "").startswith(PROGRAM):
         return f"raises {type(failure).__name__}: {failure.msg}", place(failure.filename or "", failure.lineno)
     lines = [(frame.f_code, line) for frame, line in walk_tb(failure.__traceback__)]
@@ -193,7 +193,7 @@ def _stop(_: int, frame: FrameType | None) -> None:
     _Memory.release()
     if Running.process.activity == 0 and waits_for_input(Program.sources):
         Running.process.output.append(("error", _READS_INPUT, place_of(frame), "unsupported"))
-    Running.process.end("stuck", "never gives control back", place_of(frame))
+    Running.process.end("stuck", "never yields control", place_of(frame))
 
 
 system.install()

@@ -188,7 +188,7 @@ class Process:
             printing = self.thread.printing = Printing(self.inbox[0], self.clock)
         printing.lines += 1
         if printing.lines >= ENDLESS_LINES and self.clock - printing.since >= ENDLESS_TIME:
-            self.end("stuck", "prints without end, and reads no datagram", place_of(sys._getframe()))
+            self.end("stuck", "prints endlessly without reading a datagram", place_of(sys._getframe()))
 
     def yield_thread(self) -> None:
         thread, work_left = self.thread, self.thread.work_left
