@@ -4,6 +4,7 @@ import { CHINESE } from '../src/state/language.ts';
 import { glossaryOf } from '../src/ui/glossary-entries.ts';
 import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '../translations/pages.ts';
 import chineseWords from '../translations/zh/words.json' with { type: 'json' };
+import { FLAKY_LAB, flakyLab } from './flaky-lab.ts';
 import { documentOf, groupsOf, HOME } from './layout.ts';
 import { escaped, pageOf, type Page } from './markdown.ts';
 import type { Entry } from './search.ts';
@@ -55,6 +56,7 @@ export function manualFiles(): Map<string, string | Uint8Array> {
     ...pages.map((page) => [page.file, documentOf(page, groups)] as const),
     ...chinese.map((page) => [linkIn(CHINESE, page.file), documentOf(page, chineseGroups, CHINESE)] as const),
     ...attached.map((name) => [name, readFileSync(new URL(name, DOCS))] as const),
+    [FLAKY_LAB, flakyLab()],
     ['search.json', JSON.stringify(listed.flatMap(entriesOf))],
   ]);
 }

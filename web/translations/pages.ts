@@ -10,6 +10,7 @@ import { CHINESE, IN_ENGLISH, type Language } from '../src/state/language.ts';
 export const TRANSLATED = new Map([
   ['src/essay/text/essay.md', 'raft.html'],
   ['src/ui/glossary.md', 'glossary.html'],
+  ['docs/go-tutorial.md', 'go-tutorial.html'],
   ['docs/rules.md', 'rules.html'],
 ]);
 

@@ -28,9 +28,15 @@ pub fn site() -> Outcome {
 pub fn page() -> Outcome {
     // Only once, even if a file is edited meanwhile: other suites are reading the site.
     static BUILT: OnceLock<Outcome> = OnceLock::new();
-    let unread = [project::web().join("tests")];
+    let unread = unread_tests();
     engine()?;
     BUILT.get_or_init(|| stamp::unless_unchanged("site", &unread, Some(&project::dist()), bundle)).clone()
+}
+
+/// The tests that the site is not built from. The Go tutorial's example lab comes from `programs`.
+pub fn unread_tests() -> Vec<PathBuf> {
+    let entries = fs::read_dir(project::web().join("tests")).into_iter().flatten().flatten();
+    entries.map(|entry| entry.path()).filter(|path| !path.ends_with("programs")).collect()
 }
 
 /// Writes the site to web/dist as quickly as possible, to try an edit. The core is neither optimized by wasm-opt, nor

@@ -31,7 +31,7 @@ pub fn write() -> Outcome {
 /// Installs the project in every way and uses it.
 pub fn test() -> Outcome {
     build::page()?;
-    stamp::unless_unchanged("package", &[project::web().join("tests")], Some(&folder()), write)?;
+    stamp::unless_unchanged("package", &build::unread_tests(), Some(&folder()), write)?;
     // The server is linted here, since it does not compile without the site.
     let server = project::root().join("crate/cli");
     run("cargo", &["fmt", "--check"], &server)?;

@@ -1,7 +1,12 @@
-/** A whole lab that `go test` can run: our own Raft, network, tester and tests, in MIT's layout of 2024. */
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+/**
+ * A whole lab that `go test` can run: our own Raft, network, tester and tests, in MIT's layout of 2024.
+ * The site offers it as the Go tutorial's example (`manual/flaky-lab.ts`).
+ */
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+
+const RAFTS = fileURLToPath(new URL('rafts', import.meta.url));
 
 type Edit = [from: string, to: string];
 
@@ -27,20 +32,28 @@ func (rf *Raft) tick() {
   ['\tvotes, args := 1,', '\tDPrintf("S%d starts an election in term %d", rf.me, rf.term)\n$&'],
 ];
 
-/**
- * Writes the lab into `folder`, and returns the folder of its Raft and tests. The edits change `raft.go`: pass those of
- * `BUGS` in lab-folders.ts to plant a bug.
- */
-export function writeTestedLab(folder: string, ...edits: Edit[]): string {
-  cpSync(fileURLToPath(new URL('rafts/tested-lab', import.meta.url)), join(folder, 'src'), {
-    recursive: true,
-  });
-  let raft = readFileSync(new URL('rafts/lab-raft.go', import.meta.url), 'utf8');
+/** The lab's files by path. The edits change `raft.go`: pass those of `BUGS` in lab-folders.ts to plant a bug. */
+export function testedLabFiles(...edits: Edit[]): Map<string, string> {
+  // Git may check the files out with Windows line ends, which the edits would not match.
+  const read = (path: string) => readFileSync(join(RAFTS, path), 'utf8').replaceAll('\r', '');
+  let raft = read('lab-raft.go');
   for (const [from, to] of [...edits, ...FOR_THE_TESTER]) {
     if (!raft.includes(from)) throw new Error(`the Raft has no ${from}`);
     raft = raft.replaceAll(from, to);
   }
-  const own = join(folder, 'src', 'raft');
-  writeFileSync(join(own, 'raft.go'), raft);
-  return own;
+  const files = new Map([['src/raft/raft.go', raft]]);
+  for (const path of readdirSync(join(RAFTS, 'tested-lab'), { recursive: true, encoding: 'utf8' }).sort()) {
+    if (/\.(go|mod)$/.test(path))
+      files.set(`src/${path.replaceAll(sep, '/')}`, read(join('tested-lab', path)));
+  }
+  return files;
+}
+
+/** Writes the lab into `folder`, and returns the folder of its Raft and tests. */
+export function writeTestedLab(folder: string, ...edits: Edit[]): string {
+  for (const [path, text] of testedLabFiles(...edits)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  return join(folder, 'src', 'raft');
 }

@@ -1,9 +1,12 @@
-/** Does what `docs/debug.md` tells its reader to do, and takes its pictures. */
+/** Does what the tutorials in `docs` tell their readers to do, and takes their pictures. */
+import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { starter } from '../../src/guests/starters';
 import { test } from '../e2e/browser';
+import { Person } from '../person';
+import { quoted, unpackLab } from './go-tutorial';
 
 const CHECK = 'and (msg["lastLogTerm"], msg["lastLogIndex"]) >= mine  # §5.4.1';
 const CORRECT = starter('python', 'complete').files['replica.py']!;
@@ -30,7 +33,7 @@ async function save(page: Page, name: string, clip: typeof BENCH): Promise<void>
     return canvas.toDataURL('image/webp', 0.75);
   }, png.toString('base64'));
   writeFileSync(
-    new URL(`../../docs/debug-${name}.webp`, import.meta.url),
+    new URL(`../../docs/${name}.webp`, import.meta.url),
     Buffer.from(address.split(',')[1]!, 'base64'),
   );
 }
@@ -53,7 +56,7 @@ test('the tutorial leads from a failing test to "Fixed"', async ({ visit }) => {
   await page
     .locator('.program-tests li:has(.fails)')
     .evaluate((row) => row.previousElementSibling!.scrollIntoView());
-  await save(page, 'test', { ...BENCH, height: 330 });
+  await save(page, 'debug-test', { ...BENCH, height: 330 });
 
   await presses('Bugs');
   await presses('Search options');
@@ -66,7 +69,7 @@ test('the tutorial leads from a failing test to "Fixed"', async ({ visit }) => {
   await presses('Search options');
   await page.getByLabel('Schedules').fill(usual);
   await presses('Search options');
-  await save(page, 'report', BENCH);
+  await save(page, 'debug-report', BENCH);
 
   await presses('Show in the diagram');
   await page.locator('.diagram-chart[aria-description]').waitFor();
@@ -75,7 +78,7 @@ test('the tutorial leads from a failing test to "Fixed"', async ({ visit }) => {
   const { x, y } = await she.onTheWay(`S${Number(candidate) + 1}`, `S${Number(voter) + 1}`, 0.5);
   await page.mouse.click(x, y);
   await reads('.near-fields', 'lastLogTerm');
-  await save(page, 'stage', STAGE);
+  await save(page, 'debug-stage', STAGE);
 
   await page.locator('.bug-source button').first().click();
   await presses('End walkthrough');
@@ -83,5 +86,30 @@ test('the tutorial leads from a failing test to "Fixed"', async ({ visit }) => {
   await page.keyboard.press('End');
   await page.keyboard.insertText(`\n            ${CHECK}`);
   await reads('.bug-strip', 'Search again');
-  await save(page, 'fixed', BENCH);
+  await save(page, 'debug-fixed', BENCH);
+});
+
+test('the Go tutorial opens its failing run', async ({ open, onTestFinished }) => {
+  const { argumentsOf, cwd, env } = unpackLab();
+  const command = quoted('sh').find((line) => line.includes('--open'))!;
+  const child = spawn(process.execPath, argumentsOf(command), { cwd, env });
+  onTestFinished(() => void child.kill('SIGINT'));
+  let printed = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => (printed += text));
+  const address = /(http:\/\/(?:localhost|127\.0\.0\.1):\d+\/)(\S*)\s/;
+  await expect.poll(() => printed).toMatch(address);
+  const [, site = '', at = ''] = address.exec(printed)!;
+  const viewport = { width: WIDTH, height: HEIGHT };
+  const page = await open({
+    site,
+    at,
+    viewport,
+    deviceScaleFactor: 1.5,
+    colorScheme: 'light',
+    painted: true,
+  });
+  await page.locator('.bug-source').first().waitFor();
+  await new Person(page).standsStill();
+  await save(page, 'go-tutorial', { x: 0, y: 0, ...viewport });
 });
