@@ -11,7 +11,7 @@ const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };
 
 const story = (she: Person) => she.page.getByRole('region', { name: 'Introduction' });
-const near = (she: Person) => she.stage.getByRole('group', { name: /^Act on/ });
+const near = (she: Person) => she.stage.getByRole('group', { name: /^Actions for/ });
 const boxes = (of: Locator) =>
   of.evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
 

@@ -53,7 +53,7 @@ test('the whole page works without a pointer', async ({ visit }) => {
   // Select a replica, and open its details again: the tour has closed the panels.
   await keyboard.press('3');
   await she.page
-    .getByRole('group', { name: 'Act on S3' })
+    .getByRole('group', { name: 'Actions for S3' })
     .getByRole('button', { name: 'Details' })
     .press('Enter');
   await expect.poll(() => she.inspector.getByRole('heading', { level: 2 }).innerText()).toMatch(/^S3/);

@@ -10,7 +10,7 @@ test('switching a rule off restarts the run, and the property that it protects b
   await she.page.keyboard.press('s');
   await she.settings.getByText(/^1 of \d+ off$/).waitFor();
   await she.settings.getByRole('switch', { name: /^Every decision needs a majority/ }).click();
-  await she.settings.getByText('All on').waitFor();
+  await she.settings.getByText('All on', { exact: true }).waitFor();
   await she.standsStill();
   await expect.poll(() => she.page.locator('div.violation').innerText()).toBe('');
 });
@@ -38,7 +38,7 @@ test('the members dialog changes the whole configuration', async ({ visit }) => 
   await she.pause();
   await she.page.keyboard.press('m');
   const dialog = she.page.getByRole('dialog', { name: 'Change members' });
-  const part = (name: string) => dialog.getByRole('group', { name: `Part of ${name}` });
+  const part = (name: string) => dialog.getByRole('group', { name: `Role of ${name}` });
   await part('S4').getByRole('radio', { name: 'Learner' }).check();
   await part('S5').getByRole('radio', { name: 'Outside' }).check();
   await dialog.getByText('Quorum: 2 of 3').waitFor();

@@ -27,7 +27,7 @@ test('a dropped course test runs to its end', async ({ visit }) => {
   await she.setSpeed('100');
   await she.drops('crash-3.json', COURSE_TEST);
   await she.seesRun('crash-3');
-  await she.seesNotice(/crash-3\.json is open/);
+  await she.seesNotice(/Opened crash-3\.json/);
   // It sends 400 requests in 30 s, kills its leader at 10 s, then waits for the last answers.
   await she.untilClock(30_000);
   await she.standsStill();
