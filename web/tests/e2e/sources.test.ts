@@ -84,7 +84,7 @@ test('a zip of logs or of a program opens like a folder', async ({ visit }) => {
     .toContain(WHY);
   await picks({ 'kv/main.py': 'from socket import SOCK_DGRAM', 'kv/venv/pyvenv.cfg': '' });
   await she.page.getByText('Left out: all.zip/kv/venv (a virtual environment).').waitFor();
-  await expect.poll(() => she.page.locator('.bench').innerText()).toContain('processes of main.py');
+  await expect.poll(() => she.page.locator('.bench').innerText()).toContain('Run starts main.py');
 });
 
 test('a paste that no rule knows is quoted, and its markup stays text', async ({ visit }) => {
