@@ -38,18 +38,26 @@ test('free play shows RPCs with their fields and lines, variables, printed lines
   const append = sends.find(({ name, body }) => name === 'AppendEntries' && body!.includes('v1'))!;
   expect(JSON.parse(append.body!)).toMatchObject({ Index: 0, Entries: [{ Command: 'v1' }] });
   expect(lines[append.place!.line - 1]).toContain('.Call(');
-  const reply = sends.find(({ name }) => name === 'RequestVoteReply')!;
+  const standings = player.tape.standingsAt(player.now);
+  // The first vote may be split. Go's maps and the timeouts draw from one generator, so that depends on the build.
+  const term = standings[0]!.term!;
+  const reply = sends.find(
+    ({ name, body }) => name === 'RequestVoteReply' && body!.includes(`"Term":${term},`),
+  )!;
   expect(lines[reply.place!.line - 1]).toContain(') RequestVote(');
   const change = eventsOf(player, 'variables').findLast(({ changes }) =>
     changes.some(({ name }) => name === 'next'),
   )!;
   expect(lines[change.place!.line - 1]).toMatch(/Unlock|Wait|^\s*(\}|return)$/);
-  expect(eventsOf(player, 'note').map(({ text }) => text)).toEqual(['wins term 1']);
-  const standings = player.tape.standingsAt(player.now);
+  expect(eventsOf(player, 'note').map(({ text }) => text)).toEqual([`wins term ${term}`]);
   expect(standings.map(({ role }) => role!).sort()).toEqual(['follower', 'follower', 'leader']);
   expect(standings.map(({ snapshot }) => snapshot)).toEqual([4, 4, 4]);
   const drawnAt = (now: number) => frameAt(player.tape, now, now, {}).mechanisms!;
-  expect(drawnAt(reply.at).tallies).toMatchObject([{ counts: [{ has: 1, needs: 2, of: 3 }] }]);
+  const winner = standings.findIndex(({ role }) => role === 'leader');
+  expect(drawnAt(reply.at).tallies).toContainEqual({
+    candidate: winner,
+    counts: [{ has: 1, needs: 2, of: 3 }],
+  });
   expect(drawnAt(append.at).commits).toMatchObject([{ index: 1, state: 'counting', counts: [{ has: 1 }] }]);
   expect(drawnAt(append.at).clients).toEqual([{ client: 0, waitsFor: 'Start v1' }]);
   for (const { log, commitIndex } of standings)
