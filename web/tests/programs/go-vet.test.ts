@@ -1,12 +1,14 @@
 /** Some of our Go only compiles inside a library or inside Go itself, so `cargo xtask lint` cannot check it. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { FOR_WASM } from '../../src/cli/go/build';
 import { overlayOfGo, type Overlay } from '../../src/guests/go/library-patches';
 import { overlayOfRawNode } from '../../src/guests/go/rawnode/overlay';
+import { simulatedLibrary } from '../../src/guests/go/sim/library';
 import { writeRawNode } from './rawnode-folders';
 
 const top = mkdtempSync(join(tmpdir(), 'raft-vet-'));
@@ -67,15 +69,41 @@ func Size(Message) int { return 0 }`,
   expect(go(['vet', '.'], cwd)).toBe('');
 });
 
-test('our patches of Go’s library pass go vet', () => {
-  const library = join(go(['env', 'GOROOT'], top).trim(), 'src');
-  const overlay = overlayOfGo((path) => readFileSync(join(library, path), 'utf8'))!;
-  const copies = join(top, 'patched');
+const library = join(go(['env', 'GOROOT'], top).trim(), 'src');
+const inLibrary = (path: string): string => readFileSync(join(library, path), 'utf8');
+
+/** Writes an overlay of Go's library, and returns the options of `go vet` for it and the patched packages. */
+function patched(overlay: Overlay): { options: string[]; packages: string[] } {
+  const copies = mkdtempSync(join(top, 'patched-'));
   const paths = Object.keys(overlay);
-  const Replace = Object.fromEntries(paths.map((path) => [join(library, path), join(copies, path)]));
-  write(copies, { ...overlay, 'overlay.json': JSON.stringify({ Replace }) });
   const packages = [...new Set(paths.map((path) => dirname(path)))];
+  const Replace = Object.fromEntries(paths.map((path) => [join(library, path), join(copies, path)]));
+  // Go's own tests import most of its library, which would all be compiled and vetted.
+  for (const folder of packages.map((name) => join(library, name))) {
+    const tests = readdirSync(folder).filter((name) => name.endsWith('_test.go'));
+    for (const name of tests) Replace[join(folder, name)] = '';
+  }
+  write(copies, { ...overlay, 'overlay.json': JSON.stringify({ Replace }) });
   // A patch returns early from a function of Go's, and Go does not check its own runtime for unsafe pointers.
   const options = ['-unreachable=false', '-unsafeptr=false', '-overlay', join(copies, 'overlay.json')];
+  return { options, packages };
+}
+
+test('the search’s patches of Go’s library pass go vet', () => {
+  const { options, packages } = patched(overlayOfGo(inLibrary)!);
   expect(go(['vet', '-trimpath', ...options, ...packages], top, FOR_WASM)).toBe('');
+});
+
+test('the simulation’s patches of Go’s library, and the files that call them, pass go vet', () => {
+  const simulated = simulatedLibrary(go(['env', 'GOOS'], top).trim(), inLibrary);
+  if ('misfit' in simulated) throw new Error(`${simulated.misfit} has changed`);
+  const { options, packages } = patched(simulated.files);
+  const cwd = join(top, 'callers');
+  write(cwd, {
+    'go.mod': 'module callers\ngo 1.24\n',
+    'tester/daemons.go': ownGo('sim/daemons/playground_daemons.go'),
+  });
+  expect(go(['vet', ...options, ...packages, './...'], cwd)).toBe('');
+  const recorder = fileURLToPath(new URL('../../src/guests/go/recorder', import.meta.url));
+  expect(go(['vet', '-tags=playground_sim', ...options, '.'], recorder)).toBe('');
 });

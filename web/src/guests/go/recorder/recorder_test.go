@@ -1,3 +1,5 @@
+//go:build !playground_sim
+
 package recorder
 
 import (
