@@ -105,7 +105,7 @@ fn an_invalid_datagram_is_reported_with_its_place_and_counted_as_incorrect() {
         assert!(output.letters.is_empty());
     }
     assert_eq!(counts(&exam).incorrect, 2);
-    assert_eq!(exam.report().verdict.reasons[0].text, "incorrect is 2: 0 is allowed");
+    assert_eq!(exam.report().verdict.reasons[0].text, "incorrect is 2: it must be 0");
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn a_wrong_get_is_reported_with_the_actual_and_expected_value() {
     let why = exam.receive(&answer(&get, "ok", Some("old")), 6_000.0).incorrect.expect("it is wrong");
     let (value, client) = (&values[&get["key"].to_string()], get["src"].as_str().expect("it has an address"));
     let allowed = format!("{value}, the last value of this key that {client} put and got an ok for");
-    assert_eq!(why.to_string(), format!("datagram.value: \"old\" is not allowed: {allowed}"));
+    assert_eq!(why.to_string(), format!("datagram.value: \"old\" is not allowed: expected {allowed}"));
 }
 
 #[test]
@@ -228,7 +228,7 @@ fn a_replica_whose_program_exits_counts_as_dead_and_is_no_longer_asked() {
     assert!(asked.len() == 100 && asked.iter().all(|request| request["dst"] != "0001"));
     assert!(says(&mut exam, "0001", "FFFF", "x").letters.is_empty(), "what it said before may come late");
     let reasons = exam.report().verdict.reasons;
-    assert!(reasons.iter().any(|reason| reason.text == "died is 1: 0 is allowed"), "{reasons:?}");
+    assert!(reasons.iter().any(|reason| reason.text == "died is 1: it must be 0"), "{reasons:?}");
     assert!(exam.ended("0000", 6_100.0).deadline.is_some());
     assert_eq!(exam.ended("0002", 6_200.0).deadline, None, "without a replica the test is over");
     assert_eq!(counts(&exam).died, 3);

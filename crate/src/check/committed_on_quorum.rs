@@ -26,7 +26,7 @@ impl Check for CommittedOnQuorum {
             format!(
                 "{} commits entry {index} of term {term}, which is not durable on a quorum: {}",
                 look.node,
-                if holders.is_empty() { "nowhere".into() } else { format!("on {} only", holders.join(", ")) }
+                if holders.is_empty() { "nowhere".into() } else { format!("only on {}", holders.join(", ")) }
             )
         })
     }

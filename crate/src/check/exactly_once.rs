@@ -69,9 +69,9 @@ fn at_effect(
         return Ok(());
     }
     look.broken(Invariant::ExactlyOnce, Some(index), move || {
-        let before = before.map_or_else(|| "one that is compacted".into(), |before| before.to_string());
+        let before = before.map_or_else(|| "a compacted entry".into(), |before| format!("entry {before}"));
         format!(
-            "{} carries out command {} of session {session} for entry {index}, but it already took effect for entry {before}",
+            "{} applies command {} of session {session} for entry {index}, but it already took effect for {before}",
             look.node, sequence.0
         )
     })

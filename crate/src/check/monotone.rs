@@ -29,7 +29,7 @@ impl Check for Monotone {
         if now >= before {
             return Ok(());
         }
-        let text = format!("the matchIndex of {id} falls from {before} to {now} at {}", look.node);
+        let text = format!("the matchIndex for {id} decreases from {before} to {now} on {}", look.node);
         look.broken_by(Invariant::Monotone, &[look.node, id], Some(before), text)
     }
 }
@@ -46,6 +46,6 @@ fn grows<T: Copy + Ord + Display>(
         return Ok(());
     }
     look.broken(Invariant::Monotone, index, move || {
-        format!("the {what} falls from {before} to {now} at {}", look.node)
+        format!("the {what} decreases from {before} to {now} on {}", look.node)
     })
 }

@@ -42,7 +42,7 @@ fn vote(look: &Look<'_>, term: Term, candidate: Option<NodeId>) -> CheckResult {
         return Ok(());
     }
     look.broken(Invariant::PersistBeforeSend, None, move || match candidate {
-        Some(to) => format!("{} gives {to} its vote in term {term} before it is on disk", look.node),
+        Some(to) => format!("{} sends {to} its vote in term {term} before it is on disk", look.node),
         None => {
             format!("{} sends a message in term {term}, but its disk holds term {}", look.node, durable.term)
         }

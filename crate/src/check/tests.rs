@@ -153,7 +153,7 @@ fn a_commit_without_a_durable_quorum_is_caught() {
     let run = run(STALE_TAIL, 480);
     let violations = added(&run, S1, Event::Committed { index: LogIndex(3) });
     assert_eq!(names(&violations), [CommittedOnQuorum]);
-    assert!(violations[0].text.ends_with("on S1 only"), "{}", violations[0].text);
+    assert!(violations[0].text.ends_with("only on S1"), "{}", violations[0].text);
 }
 
 #[test]

@@ -244,7 +244,10 @@ impl Exam {
         {
             let last = self.last_value(client, id).unwrap_or_default();
             let allowed = format!("{last:?}, the last value of this key that {asker} put and got an ok for");
-            return BadInput::new("datagram.value".into(), format!("{value:?} is not allowed: {allowed}"));
+            return BadInput::new(
+                "datagram.value".into(),
+                format!("{value:?} is not allowed: expected {allowed}"),
+            );
         }
         let why = match self.counters().heard(id) {
             Some(heard) => {

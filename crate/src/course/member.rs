@@ -334,5 +334,5 @@ fn moment(ms: f64, before: Micros) -> Result<Micros, BadInput> {
         return Ok(Micros((ms * 1_000.0).round() as u64).max(before));
     }
     let allowed = format!("milliseconds from 0 to {}", plain(LATEST_MS));
-    Err(BadInput::new("now".into(), format!("{} is not allowed: {allowed}", written(&ms))))
+    Err(BadInput::new("now".into(), format!("{} is not allowed: expected {allowed}", written(&ms))))
 }

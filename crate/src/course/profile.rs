@@ -32,7 +32,9 @@ impl Profile {
             scenario if scenario.trim_start().starts_with('{') => Self::from_json(&Json::parse(scenario)?),
             _ => Err(BadInput::new(
                 "profile".into(),
-                format!("\"{text}\" is not allowed: course, default, or a scenario for its settings"),
+                format!(
+                    "\"{text}\" is not allowed: expected course, default, or a scenario for its settings"
+                ),
             )),
         }
     }
@@ -117,7 +119,10 @@ mod tests {
     #[test]
     fn an_invalid_profile_is_refused() {
         let said = Profile::read("fast").expect_err("there is none").to_string();
-        assert_eq!(said, "profile: \"fast\" is not allowed: course, default, or a scenario for its settings");
+        assert_eq!(
+            said,
+            "profile: \"fast\" is not allowed: expected course, default, or a scenario for its settings"
+        );
         assert_eq!(Profile::read(r#"{"replicas": 0}"#).expect_err("it is wrong").place, "scenario.replicas");
     }
 }

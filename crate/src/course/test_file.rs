@@ -368,7 +368,7 @@ mod tests {
             object[key] = serde_json::from_str(value).expect("it is JSON");
             let value = object[key].to_string();
             let said = complaint(&object.to_string());
-            assert_eq!(said, format!("test.{key}: {value} is not allowed: {allowed}"));
+            assert_eq!(said, format!("test.{key}: {value} is not allowed: expected {allowed}"));
         }
     }
 
@@ -377,26 +377,26 @@ mod tests {
         for (keys, said) in [
             (
                 r#""events": [{"type": "kill_all", "time": 1}]"#,
-                "test.events[0].type: \"kill_all\" is not allowed: kill_leader, kill_non_leader, part_easy, part_hard \
+                "test.events[0].type: \"kill_all\" is not allowed: expected kill_leader, kill_non_leader, part_easy, part_hard \
                  or part_end",
             ),
             (r#""events": [{"time": 1}]"#, "test.events[0]: the key \"type\" is missing"),
             (r#""events": [{"type": "part_end"}]"#, "test.events[0]: the key \"time\" is missing"),
             (
                 r#""events": [{"type": "part_end", "time": 30.5}]"#,
-                "test.events[0].time: 30.5 is not allowed: 0 to 30 s",
+                "test.events[0].time: 30.5 is not allowed: expected 0 to 30 s",
             ),
             (
                 r#""tests": {"benchmarks": {"failures": [1, 2]}}"#,
-                "test.tests.benchmarks.failures: [1,2] is not allowed: a list of three bounds: bonus, full, partial",
+                "test.tests.benchmarks.failures: [1,2] is not allowed: expected a list of three bounds: bonus, full, partial",
             ),
             (
                 r#""tests": {"benchmarks": {"failures": [1, 2, -1]}}"#,
-                "test.tests.benchmarks.failures[2]: -1 is not allowed: 0 to 1000000000",
+                "test.tests.benchmarks.failures[2]: -1 is not allowed: expected 0 to 1000000000",
             ),
             (
                 r#""tests": {"maximum_put_fail_fraction": 1.5}"#,
-                "test.tests.maximum_put_fail_fraction: 1.5 is not allowed: 0 to 1",
+                "test.tests.maximum_put_fail_fraction: 1.5 is not allowed: expected 0 to 1",
             ),
         ] {
             assert_eq!(complaint(&with(keys)), said);
@@ -448,7 +448,7 @@ mod tests {
         assert_eq!(version(&with(r#""grader": 1"#)), GraderVersion::V1);
         assert_eq!(
             complaint(&with(r#""grader": 3"#)),
-            "test.grader: 3 is not allowed: a whole number from 1 to 2"
+            "test.grader: 3 is not allowed: expected a whole number from 1 to 2"
         );
     }
 

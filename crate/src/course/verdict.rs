@@ -159,7 +159,7 @@ impl Judge<'_> {
     fn none(&mut self, name: &str, count: u64, errors: &[CountedError]) {
         if count > 0 {
             let first = self.counters.errors().iter().find(|(_, error)| errors.contains(error));
-            self.reason(format!("{name} is {count}: 0 is allowed"), first.map(|&(at, _)| at));
+            self.reason(format!("{name} is {count}: it must be 0"), first.map(|&(at, _)| at));
         }
     }
 
@@ -299,14 +299,14 @@ mod tests {
         let mut clerk = Clerk::with(2, 8);
         clerk.counters.answer(RequestId(99), &Reply::Ok(None), true, Micros(7));
         clerk.counters.answer(RequestId(99), &Reply::Ok(None), true, Micros(8));
-        assert_eq!(clerk.reasons(), [("incorrect is 2: 0 is allowed".into(), Some(7))]);
+        assert_eq!(clerk.reasons(), [("incorrect is 2: it must be 0".into(), Some(7))]);
     }
 
     #[test]
     fn one_replica_that_died_is_too_many() {
         let mut clerk = Clerk::with(2, 8);
         clerk.counters.count_died(Micros(9));
-        assert_eq!(clerk.reasons(), [("died is 1: 0 is allowed".into(), Some(9))]);
+        assert_eq!(clerk.reasons(), [("died is 1: it must be 0".into(), Some(9))]);
     }
 
     #[test]

@@ -132,7 +132,8 @@ impl Assignment for Hunt<'_> {
         if !self.bug.has_run(actions, *until, trace, events) {
             return Ok(());
         }
-        let message = "its run has a different bug from this student's: the tag or the course's salt differs";
+        let message =
+            "its run has a different bug from this student's: the tag or the assignment's salt differs";
         Err(Stop(HandInVerdict::WrongSeed, message.into()))
     }
 }

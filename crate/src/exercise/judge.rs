@@ -141,8 +141,8 @@ impl Judgement {
         let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
         if let Some(version) = newer_format(&json) {
             let message = format!(
-                "it was made by a newer version of Raft Playground, in version {version} of the format: judge it \
-                 with that one"
+                "it was made by a newer version of Raft Playground, in format version {version}: grade it \
+                 with that release"
             );
             return Err(Stop(HandInVerdict::OtherVersion, message));
         }
@@ -165,14 +165,14 @@ impl Judgement {
             let (theirs, ours) = (&envelope.version, &exercise.version);
             return Err(Stop(
                 HandInVerdict::OtherVersion,
-                format!("it was made for version {theirs} of the exercise, and this is {ours}"),
+                format!("it was made for version {theirs} of the exercise, but this is {ours}"),
             ));
         }
         let work = Work::read(&json, "hand-in", exercise).map_err(unreadable)?;
         let due = seed_of(exercise, &course.key, &envelope.student);
         if envelope.seed != due {
             let message = format!(
-                "its seed is {}, but this student's is {due}: the tag or the course's salt differs",
+                "its seed is {}, but this student's is {due}: the tag or the assignment's salt differs",
                 envelope.seed
             );
             return Err(Stop(HandInVerdict::WrongSeed, message));
@@ -212,7 +212,7 @@ impl Judgement {
         let met: Vec<bool> = judged.parts.iter().map(|part| part.met).collect();
         let other_engine = (envelope.engine != engine()).then(|| {
             format!(
-                "it was made with another version of the engine, {}, and this is {}",
+                "it was made with another version of the engine, {}, but this is {}",
                 envelope.engine,
                 engine()
             )
@@ -231,7 +231,7 @@ impl Judgement {
         if envelope.claim.as_ref().is_some_and(|claim| *claim != met) {
             // A goal may match event texts, which another engine may word differently for the same run.
             let here = "the goals it claims differ from the goals it meets";
-            return Err(differs("which judges its goals differently", here));
+            return Err(differs("which grades its goals differently", here));
         }
         if met.iter().all(|&met| met) {
             self.verdict = HandInVerdict::Solved;
@@ -255,7 +255,7 @@ pub(super) fn not_met(parts: &[PartJudged]) -> String {
 
 fn parsed(text: &str) -> Result<Json, Stop> {
     if text.len() > LONGEST_HAND_IN {
-        let message = format!("it is too long for a hand-in: at most {LONGEST_HAND_IN} bytes");
+        let message = format!("it is too long for a submission: at most {LONGEST_HAND_IN} bytes");
         return Err(Stop(HandInVerdict::Oversized, message));
     }
     Json::parse_up_to(text, LONGEST_HAND_IN).map_err(|bad| {

@@ -187,7 +187,7 @@ pub(crate) fn refuse(whom: ForWhom, actions: &Json) -> Result<Option<Refusal>, B
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn assigned_puzzles(whom: &ForWhom) -> Result<Vec<crate::puzzle::GeneratedPuzzle>, BadInput> {
     let set = PuzzleSet::named(&whom.exercise)
-        .ok_or_else(|| BadInput::new("exercise".into(), "this is not the id of a set of puzzles".into()))?;
+        .ok_or_else(|| BadInput::new("exercise".into(), "this is not a puzzle set ID".into()))?;
     let puzzles = set.puzzles(&CourseKey::read(&whom.key)?, &whom.tag)?;
     Ok(puzzles.into_iter().map(|(_, generated)| generated).collect())
 }
@@ -310,7 +310,7 @@ impl Asked {
         let usual: Vec<Timed> = all.iter().filter_map(Scripted::base).cloned().collect();
         // No exercise allows a fault of a host. It is played all the same, like any refused action: lessons rely on that.
         let of_host =
-            (usual.len() < used).then(|| "pauses and faults of clocks and disks are not allowed".into());
+            (usual.len() < used).then(|| "pauses, clock faults and disk faults are not allowed".into());
         let Played { run, refused, whole, .. } = assignment.played(run, usual);
         // The actions that are kept of a run to shrink are in its scenario by now.
         let actions = if whole.is_some() { Vec::new() } else { all };

@@ -94,7 +94,7 @@ impl Assignment for Prediction<'_> {
             let given = answers.iter().find(|(id, _)| *id == question.id).map(|(_, answer)| answer);
             let met = given.zip(right.as_ref()).is_some_and(|(given, right)| agrees(given, right));
             let told = right.as_ref().filter(|_| self.tells);
-            let measured = told.map(|right| format!("It is {right}."));
+            let measured = told.map(|right| format!("The answer is {right}."));
             PartJudged { measured, ..PartJudged::new(&question.says, met) }
         });
         let trace = Some(self.key.seal(&outcome.hash, answers));

@@ -125,8 +125,7 @@ impl PuzzleSet {
             self.puzzles(key, tag).map_err(|bad| Stop(HandInVerdict::OtherVersion, bad.to_string()))?;
         let answers = self.answers_in(json).map_err(unreadable)?;
         if envelope.seed != u64::from(self.seed(key, tag, 0)) {
-            let reason =
-                "it answers other puzzles than this student's: the name or the course's salt differs";
+            let reason = "its puzzles are not this student's: the name or the assignment's salt differs";
             return Err(Stop(HandInVerdict::WrongSeed, reason.into()));
         }
         let mut parts = Vec::new();

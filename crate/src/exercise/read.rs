@@ -64,7 +64,7 @@ fn markdown(item: Item<'_>) -> Result<String, BadInput> {
     if item.word().is_some() {
         return words(item, LONGEST_TEXT);
     }
-    let lines = item.items().map_err(|_| item.refused("a text, or a list of its lines"))?;
+    let lines = item.items().map_err(|_| item.refused("a string, or a list of its lines"))?;
     let lines = lines.map(|line| line.text(LONGEST_TEXT)).collect::<Result<Vec<_>, _>>()?;
     let text = lines.join("\n");
     if text.len() > LONGEST_TEXT {

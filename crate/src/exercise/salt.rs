@@ -65,7 +65,7 @@ impl CourseKey {
             let digits = str::from_utf8(digits).unwrap_or_default();
             *byte = u8::from_str_radix(digits, 16).unwrap_or_default();
         }
-        let refused = || BadInput::new("key".into(), "a key has 64 hexadecimal digits".into());
+        let refused = || BadInput::new("key".into(), "a key must have 64 hexadecimal digits".into());
         right.then_some(Self(key)).ok_or_else(refused)
     }
 

@@ -93,7 +93,7 @@ impl Assignment for Shrink<'_> {
         let mut judged = played.judge(self.0.budget.time, events)?;
         let fails = judged.parts.iter().all(|part| part.met);
         let superfluous = if fails { self.0.superfluous(kept, events)? } else { None };
-        judged.reason = superfluous.map(|place| format!("action {place} can be left out"));
+        judged.reason = superfluous.map(|place| format!("action {place} can be removed"));
         judged.parts.push(PartJudged::new(MINIMAL, fails && superfluous.is_none()));
         Ok(judged)
     }

@@ -50,22 +50,22 @@ fn file_errors_name_the_place_and_what_is_allowed() {
         (
             r#""own""#,
             r#""Own""#,
-            "exercise.id: \"Own\" is not allowed: 1 to 60 lowercase letters, digits and hyphens",
+            "exercise.id: \"Own\" is not allowed: expected 1 to 60 lowercase letters, digits and hyphens",
         ),
         (
             r#""schedule""#,
             r#""quiz""#,
-            "exercise.kind: \"quiz\" is not allowed: schedule, predict, tune, bug or shrink",
+            "exercise.kind: \"quiz\" is not allowed: expected schedule, predict, tune, bug or shrink",
         ),
         (
             r#""replicas": 3"#,
             r#""replicas": 30"#,
-            "exercise.scenario.replicas: 30 is not allowed: a whole number from 1 to 21",
+            "exercise.scenario.replicas: 30 is not allowed: expected a whole number from 1 to 21",
         ),
         (
             r#""time_out""#,
             r#""explode""#,
-            "exercise.allowed[0].do: \"explode\" is not allowed: crash, restart,",
+            "exercise.allowed[0].do: \"explode\" is not allowed: expected crash, restart,",
         ),
         (r#""time_out""#, r#""tune""#, "exercise.allowed[0].replicas: \"tune\" does not target a replica"),
         (
@@ -76,7 +76,7 @@ fn file_errors_name_the_place_and_what_is_allowed() {
         (
             r#""most": 2"#,
             r#""most": 0"#,
-            "exercise.allowed[0].most: 0 is not allowed: a whole number from 1 to 500",
+            "exercise.allowed[0].most: 0 is not allowed: expected a whole number from 1 to 500",
         ),
         (r#""actions": 3"#, r#""actions": 1e9"#, "exercise.budget.actions: 1000000000.0 is not allowed"),
         (r#""time_ms": 1000"#, r#""time_ms": 1e15"#, "exercise.budget.time_ms: "),
@@ -102,7 +102,7 @@ fn file_errors_name_the_place_and_what_is_allowed() {
             r#""figure-9""#,
             "exercise.scenario: \"figure-9\" is not in the gallery: write the scenario out, or give its file name",
         ),
-        (r#""title""#, r#""titel": 1, "title""#, "exercise: unknown key \"titel\"; known here: "),
+        (r#""title""#, r#""titel": 1, "title""#, "exercise: unknown key \"titel\"; valid keys: "),
         (r#""goal": ["#, r#""goal": [], "goals": ["#, "exercise.goal: a goal needs at least one part"),
     ] {
         assert!(OWN.contains(from), "{from}");
@@ -188,8 +188,8 @@ fn prediction_answers_are_revealed_to_the_page_but_not_the_autograder() {
             .expect("judged")
     };
     let (page, teacher) = (judged(&format!(r#""key": "{key}""#)), judged(r#""salt": "autumn""#));
-    assert!(page.contains("\"unsolved\"") && page.contains("It is S"), "{page}");
-    assert!(teacher.contains("\"unsolved\"") && !teacher.contains("It is S"), "{teacher}");
+    assert!(page.contains("\"unsolved\"") && page.contains("The answer is S"), "{page}");
+    assert!(teacher.contains("\"unsolved\"") && !teacher.contains("The answer is S"), "{teacher}");
 }
 
 #[test]
@@ -305,7 +305,7 @@ fn a_hand_in_from_another_engine_is_judged_only_if_it_replays_the_same() {
     let judgement = judged(&other);
     assert_eq!(judgement.verdict, HandInVerdict::OtherVersion);
     assert!(
-        judgement.reason.starts_with("it was made with another version of the engine, 0.0.9-0, and this is "),
+        judgement.reason.starts_with("it was made with another version of the engine, 0.0.9-0, but this is "),
         "{}",
         judgement.reason
     );
@@ -385,7 +385,7 @@ fn progress_is_the_same_whether_continued_or_replayed() {
 fn progress_plays_a_pause_and_refuses_it() {
     let paused = r#"{ "at_ms": 10, "do": "time_out", "replica": "S1" }, { "at_ms": 20, "do": "pause", "replica": "S1" }"#;
     let told = progress(paused, 50, &mut None);
-    assert!(told.starts_with(r#"{"met":[false],"idle":[false],"used":2,"refused":"pauses and"#), "{told}");
+    assert!(told.starts_with(r#"{"met":[false],"idle":[false],"used":2,"refused":"pauses, clock"#), "{told}");
 }
 
 #[test]
@@ -456,7 +456,7 @@ fn opening_an_exercise_reveals_no_answers() {
     let refused = answer(r#"{ "ask": "open", "exercise": "x" }"#, &mut None).expect_err("there is none");
     assert_eq!(
         refused.to_string(),
-        "question.exercise: \"x\" is not allowed: the id of a bundled exercise, or the text of one"
+        "question.exercise: \"x\" is not allowed: expected the id of a bundled exercise, or the text of one"
     );
 }
 

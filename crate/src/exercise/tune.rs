@@ -138,7 +138,8 @@ impl Tune {
         let within = |what: &str, time: Micros, (least, most): (Micros, Micros)| {
             let (time_ms, least_ms, most_ms) = (millis(time), millis(least), millis(most));
             let fits = (least..=most).contains(&time);
-            (!fits).then(|| format!("{what} of {time_ms} ms is not allowed: {least_ms} to {most_ms}"))
+            (!fits)
+                .then(|| format!("{what} of {time_ms} ms is not allowed: expected {least_ms} to {most_ms}"))
         };
         let wrong = within("an election timeout", chosen.election_timeout.0, self.election_timeout)
             .or_else(|| within("an election timeout", chosen.election_timeout.1, self.election_timeout))
@@ -163,8 +164,8 @@ impl Tune {
         let Limits { failover_p95, spurious_elections, messages } = self.limits;
         [
             format!("95 of 100 failovers take at most {} ms.", millis(failover_p95)),
-            format!("At most {spurious_elections} elections are called while a leader is up."),
-            format!("A run takes at most {messages} messages."),
+            format!("At most {spurious_elections} elections start while a leader is up."),
+            format!("A run sends at most {messages} messages."),
         ]
     }
 
@@ -351,8 +352,8 @@ mod tests {
     fn failing_settings_from_another_engine_mention_the_engine() {
         let [here, elsewhere] = [&engine(), "0.0.9-0"].map(|made_with| tuned_with("", made_with, 1));
         assert_eq!((here.verdict, elsewhere.verdict), (HandInVerdict::Unsolved, HandInVerdict::Unsolved));
-        assert_eq!(here.reason, "not met: A run takes at most 1 messages.");
-        let told = " But it was made with another version of the engine, 0.0.9-0, and this is ";
+        assert_eq!(here.reason, "not met: A run sends at most 1 messages.");
+        let told = " But it was made with another version of the engine, 0.0.9-0, but this is ";
         assert!(elsewhere.reason.starts_with(&(here.reason + told)), "{}", elsewhere.reason);
         assert_eq!(tuned_with("", "0.0.9-0", 900).reason, "");
     }

@@ -75,8 +75,8 @@ fn given_to_others(case: Case<'_>, node: &Node, refusals: &BTreeMap<NodeId, usiz
     let gone = || refusals.iter().filter(|&(_, &refusal)| rule(refusal) == Some(Rule::VoteOncePerTerm));
     let voters: NodeSet = gone().map(|(&voter, _)| voter).collect();
     (!voters.is_empty()).then(|| {
-        let have = if voters.len() == 1 { "has given its vote" } else { "have given their votes" };
-        Reason::of(format!("{} {have} in term {} to others.", names(voters), node.term()))
+        let have = if voters.len() == 1 { "has already voted" } else { "have already voted" };
+        Reason::of(format!("{} {have} in term {} for others.", names(voters), node.term()))
             .by(Rule::VoteOncePerTerm)
             .since(gone().filter_map(|(_, &refusal)| case.moment(refusal)))
     })
@@ -142,7 +142,7 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
     if replica.held_back().any(waits) {
         let due = replica.disk().deadline();
         return Reason::of(format!(
-            "{voter}'s vote leaves when it is durable: its disk is ready at {due} ms."
+            "{voter}'s vote is sent once it is durable: its disk is ready at {due} ms."
         ))
         .by(Rule::PersistBeforeReply);
     }
@@ -153,7 +153,7 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
         return case.told(lost);
     }
     let cut = [(id, voter), (voter, id)].into_iter().find(|&(from, to)| case.is_cut(from, to));
-    cut.map_or_else(|| Reason::of(format!("{id} waits for {voter}.")), |(from, to)| case.cut(from, to))
+    cut.map_or_else(|| Reason::of(format!("{id} is waiting for {voter}.")), |(from, to)| case.cut(from, to))
 }
 
 fn asks(message: &Message) -> bool {

@@ -107,7 +107,7 @@ impl Case<'_> {
         };
         if let Some(append) = self.under_way(from, to, |envelope| carries(&envelope.body)) {
             return Reason::of(format!(
-                "It is on its way to {to}, and would arrive at {} ms.",
+                "It is in flight to {to}, and would arrive at {} ms.",
                 append.arrives
             ));
         }
@@ -140,7 +140,7 @@ impl Case<'_> {
                 .since(refused.and_then(|refused| self.moment(refused)))
             }
             Pace::Replicate { in_flight } if known.next <= place.index => Reason::of(format!(
-                "{from} has not sent it to {to} yet: {} messages are still unanswered, and the next one leaves {when}.",
+                "{from} has not sent it to {to} yet: {} messages are still unanswered, and the next one is sent {when}.",
                 in_flight.len()
             )),
             Pace::Replicate { .. } => {

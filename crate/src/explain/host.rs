@@ -70,7 +70,7 @@ impl Case<'_> {
         let loss =
             self.last_incident(id, |incident| incident.what.loses_entries()).filter(|_| self.is_up(id))?;
         let text = format!(
-            "{id} lost part or all of its disk at {} ms, and took part again under its old name. The others still rely on what it had acknowledged.",
+            "{id} lost part or all of its disk at {} ms, and rejoined under its old name. The others still rely on what it had acknowledged.",
             self.at(loss)
         );
         Some(Reason::of(text).since(self.moment(loss)))
@@ -135,8 +135,8 @@ pub(super) fn lost_entries(
 pub(super) fn waits(case: Case<'_>, id: NodeId) -> Answer {
     let unread = match case.cluster.unread(id) {
         0 => None,
-        1 => Some("One message waits for it.".to_owned()),
-        count => Some(format!("{count} messages wait for it.")),
+        1 => Some("One message is waiting for it.".to_owned()),
+        count => Some(format!("{count} messages are waiting for it.")),
     };
     Answer::of(format!("{id} is paused until it is resumed."))
         .because(case.paused(id))
@@ -156,29 +156,29 @@ pub(super) fn meaning(case: Case<'_>, incident: &Incident) -> Vec<Reason> {
             &["Without leases, time decides only when things happen. Safety does not depend on it (§5.6)."]
         }
         Happened::Paused | Happened::Resumed { .. } if on(Defence::ClockRunsInPause) => {
-            &["The replica's clock runs on during a pause, so a lease ends on time (ClockRunsInPause)."]
+            &["The replica's clock keeps running during a pause, so a lease ends on time (ClockRunsInPause)."]
         }
         Happened::Paused | Happened::Resumed { .. } => &[
             "The replica counts time in ticks, and a paused process does not tick. So its lease outlives the pause, while the others may elect a new leader (ClockRunsInPause is off).",
         ],
         Happened::ClockRuns(_) => &[
-            "A lease is a tenth shorter than the followers' promise not to vote. That margin covers clocks that are up to 5% fast or slow. Beyond it, a read can be stale (dissertation §6.4.1).",
+            "A lease is 10% shorter than the followers' promise not to vote. That margin covers clocks that are up to 5% fast or slow. Beyond it, a read can be stale (dissertation §6.4.1).",
         ],
         Happened::ClockJumped(_) if on(Defence::MonotonicClock) => {
-            &["Timers and leases go by a monotonic clock, which never jumps (MonotonicClock)."]
+            &["Timers and leases use a monotonic clock, which never jumps (MonotonicClock)."]
         }
         Happened::ClockJumped(_) => &[
             "A jump back makes a leader's lease last longer. A jump ahead ends a follower's promise not to vote early (MonotonicClock is off).",
         ],
         Happened::Wiped if !on(Defence::RefuseEmptyDisk) => {
-            &[forgets, forgets_vote, "It starts all the same, because RefuseEmptyDisk is off."]
+            &[forgets, forgets_vote, "It starts anyway, because RefuseEmptyDisk is off."]
         }
         Happened::Corrupted(_) | Happened::Truncated { .. } if !on(Defence::RefuseDamagedLog) => &[
             forgets,
-            "It takes the damage for a torn write and carries on, because RefuseDamagedLog is off.",
+            "It mistakes the corruption for a torn write and continues, because RefuseDamagedLog is off.",
         ],
         Happened::Wiped | Happened::Corrupted(_) | Happened::Truncated { .. } | Happened::Refused(_) => {
-            &[forgets, "So the replica stays down, which Raft can bear like any crash.", REPLACE]
+            &[forgets, "So the replica stays down, which Raft tolerates like any crash.", REPLACE]
         }
         Happened::BackedUp { .. } | Happened::Restored { .. } => &[
             forgets,

@@ -34,7 +34,7 @@ fn leads(case: Case<'_>, leader: &Node) -> Answer {
     let silent = case.silence(id, case.cluster.now());
     let but = match (&silent, &powerless) {
         _ if is_paused => ", but is paused",
-        (Some(_), _) => ", but waits for its disk",
+        (Some(_), _) => ", but is waiting for its disk",
         (_, Some(_)) if case.suffice(leader, case.reach(id).heard_by) => {
             ", but does not hear from a majority"
         }
@@ -119,7 +119,9 @@ fn last_fault(case: Case<'_>) -> Option<usize> {
 fn hands_over(case: Case<'_>, leader: &Node) -> Option<Reason> {
     let (to, until) = (leader.hands_over_to()?, case.earliest(leader.id(), leader.hands_over_until()?));
     let begun = case.last_of(leader.id(), |event| matches!(event, Event::TransferStarted { .. }));
-    let text = format!("It hands over to {to}, but stays leader if the transfer is not done by {until} ms.");
+    let text = format!(
+        "It is transferring leadership to {to}, but stays leader if the transfer is not done by {until} ms."
+    );
     Some(Reason::of(text).since(begun.and_then(|begun| case.moment(begun))))
 }
 
@@ -147,7 +149,7 @@ fn once_it_hears(case: Case<'_>, of: &str) -> String {
     if !case.rules().on(Rule::StepDownOnHigherTerm) {
         format!("stays leader when it hears of {of}, because the rule that makes it step down is off")
     } else if may_refuse {
-        format!("steps down as soon as it hears of {of}, except through a vote request, which it may refuse")
+        format!("steps down as soon as it hears of {of}, except through a vote request, which it may reject")
     } else {
         format!("steps down as soon as it hears of {of}")
     }
@@ -180,11 +182,11 @@ pub(super) fn nobody_can_lead(case: Case<'_>) -> Option<String> {
     let configuration = case.cluster.newest_configuration();
     let need = needed(configuration, case.rules());
     if up.is_empty() {
-        return Some("Nobody leads: every replica is down.".into());
+        return Some("There is no leader: every replica is down.".into());
     }
     if !configuration.decided_by(up, case.nobody(), case.rules()) {
         return Some(format!(
-            "Nobody can lead: {} voters are up, and a majority is {need}.",
+            "No leader can be elected: {} voters are up, and a majority is {need}.",
             tally(configuration, up)
         ));
     }
@@ -193,7 +195,7 @@ pub(super) fn nobody_can_lead(case: Case<'_>) -> Option<String> {
         let is_heard = |node: &Node| stands(node) && case.suffice(node, case.reach(node.id()).heard_by);
         let hears = if case.nodes().any(is_heard) { " and hears" } else { "" };
         return Some(format!(
-            "Nobody can lead: no replica reaches{hears} enough voters; a majority is {need}."
+            "No leader can be elected: no replica reaches{hears} enough voters; a majority is {need}."
         ));
     }
     None
@@ -205,26 +207,29 @@ fn verdict_for_none(case: Case<'_>) -> String {
     }
     let standing: Vec<&Node> = candidacy::standing(case).collect();
     if let Some(split) = candidacy::split(case, &standing) {
-        return format!("Nobody leads: the votes of term {} are split.", split.term());
+        return format!("There is no leader: the votes of term {} are split.", split.term());
     }
     if let Some(first) = standing.first() {
         let (id, votes) = (first.id(), tally(first.configuration(), first.votes()));
         return match first.role() {
             Role::Candidate => {
                 format!(
-                    "Nobody leads yet: {id} is a candidate in term {} and has {votes} votes.",
+                    "There is no leader yet: {id} is a candidate in term {} and has {votes} votes.",
                     first.term()
                 )
             }
             _ => format!(
-                "Nobody leads yet: {id} asks whether it would win term {}, and {votes} would vote for it.",
+                "There is no leader yet: {id} asks whether it would win term {}, and {votes} would vote for \
+                 it.",
                 first.term().next()
             ),
         };
     }
     match next_timer(case) {
-        Some((due, id)) => format!("Nobody leads: the next election timer, {id}'s, runs out at {due} ms."),
-        None => "Nobody leads, and nobody stands for election.".into(),
+        Some((due, id)) => {
+            format!("There is no leader: the next election timer, {id}'s, runs out at {due} ms.")
+        }
+        None => "There is no leader, and no replica is starting an election.".into(),
     }
 }
 
@@ -240,7 +245,7 @@ pub(super) fn reasons_for_none(case: Case<'_>) -> Vec<Reason> {
         let next = if case.cluster.blueprint().settings.pre_vote {
             "asks for pre-votes"
         } else {
-            "stands for election"
+            "starts an election"
         };
         Reason::of(format!("{id} {next} at {due} ms, unless it hears from a leader or grants a vote first."))
             .by(Rule::RandomizedTimeouts)

@@ -163,9 +163,11 @@ impl<'a> Leadership<'a> {
         let by = opened.and_then(|opened| case.trace.get(opened)?.subject);
         let by = by.map_or_else(String::new, |by| format!(" {by} had started it."));
         // A leader that never heard of the next one is still its predecessor.
-        let led = if end < self.next { "led" } else { "led, and found out only later" };
+        let led = if end < self.next { "was the leader" } else { "was the leader, and found out only later" };
         let text = match case.trace.get(end)?.what {
-            What::Crashed { .. } if end < self.next => format!("Earlier, {who} led until it crashed."),
+            What::Crashed { .. } if end < self.next => {
+                format!("Earlier, {who} was the leader until it crashed.")
+            }
             _ => format!("Earlier, {who} {led}: {}{by}", told.text),
         };
         Some(Reason { text, ..told }.since(opened.and_then(|opened| case.moment(opened))))
@@ -195,14 +197,17 @@ impl<'a> Leadership<'a> {
             event_of(who, |event| matches!(event, Event::TransferStarted { to, .. } if *to == winner)),
         );
         let started = started.filter(|&started| begun < started).and_then(|started| case.moment(started));
-        Some(Reason::of(format!("Earlier, {who} led, and handed over to {winner}.")).since(started))
+        Some(
+            Reason::of(format!("Earlier, {who} was the leader, and transferred leadership to {winner}."))
+                .since(started),
+        )
     }
 
     /// Whether the next leader could not hear this one when it stood.
     fn cut_from(self, winner: NodeId) -> Option<Reason> {
         let who = self.who;
         let told = self.case.told(self.unhealed((who, winner), self.stood(winner)?)?);
-        let text = format!("Earlier, {who} led, but {winner} could not hear it: {}", told.text);
+        let text = format!("Earlier, {who} was the leader, but {winner} could not hear it: {}", told.text);
         Some(Reason { text, ..told })
     }
 
@@ -257,7 +262,7 @@ impl<'a> Leadership<'a> {
             matches!(record.what, What::Node(Event::BecameCandidate { .. })) && waited(record.at).is_some()
         })?;
         let told = case.told(waited(case.at(stood))?);
-        Some(Reason { text: format!("Earlier, {who} led, but was silent: {}", told.text), ..told })
+        Some(Reason { text: format!("Earlier, {who} was the leader, but was silent: {}", told.text), ..told })
     }
 
     /// The disk waits that kept others from answering a leader that stepped down for lack of a quorum
@@ -282,7 +287,7 @@ impl<'a> Leadership<'a> {
             .map(|(id, wait)| {
                 let told = case.told(wait);
                 Reason {
-                    text: format!("Earlier, {who} led, but {id} did not answer it: {}", told.text),
+                    text: format!("Earlier, {who} was the leader, but {id} did not answer it: {}", told.text),
                     ..told
                 }
             })

@@ -54,7 +54,7 @@ fn on_its_way(case: Case<'_>, envelope: &Envelope) -> Answer {
     let Envelope { from, to, arrives, ref body, .. } = *envelope;
     let name = body.kind().name();
     let answer =
-        Answer::of(format!("{from}'s {name} to {to} is on its way, and would arrive at {arrives} ms."));
+        Answer::of(format!("{from}'s {name} to {to} is in flight, and would arrive at {arrives} ms."));
     let Address::Replica(receiver) = to else { return answer };
     let cut = match from {
         Address::Replica(from) if case.is_cut(from, receiver) => Some(case.cut(from, receiver)),
@@ -81,7 +81,7 @@ pub(super) fn ended(case: Case<'_>, number: usize) -> Option<Answer> {
         }
         (Outcome::Cut, _) => ends.map(|ends| met_a_cut(case, ends, number)),
         (Outcome::Down, Address::Replica(to)) => Some(found_down(case, to, number)),
-        (Outcome::Dropped, _) => Some(Reason::of("It was dropped by hand.")),
+        (Outcome::Dropped, _) => Some(Reason::of("It was dropped manually.")),
         _ => None,
     };
     Some(answer.because(reason.map(|reason| reason.since(at))))

@@ -54,7 +54,7 @@ impl Case<'_> {
         let apart =
             self.nodes().map(Node::id).collect::<NodeSet>().within(voters).without(heard_by.with(hears));
         if !parts.is_empty() && !apart.is_empty() {
-            parts.push(format!("nothing passes between {id} and {}", names(apart)));
+            parts.push(format!("no messages get through between {id} and {}", names(apart)));
         }
         let end = self.trace.len();
         let cuts = answers.iter().map(|from| self.cut_before(end, from, id));

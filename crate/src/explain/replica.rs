@@ -25,10 +25,10 @@ pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
     let disk = disk(replica);
     let mut answer = match node.role() {
         Role::Leader => leads(case, replica, node),
-        Role::Candidate => Answer::of(format!("{id} waits for votes in term {}.", node.term()))
+        Role::Candidate => Answer::of(format!("{id} is waiting for votes in term {}.", node.term()))
             .because(candidacy::reasons(case, node)),
         Role::PreCandidate => {
-            Answer::of(format!("{id} waits to hear whether it would win term {}.", node.term().next()))
+            Answer::of(format!("{id} is waiting to hear whether it would win term {}.", node.term().next()))
                 .because(candidacy::reasons(case, node))
         }
         Role::Follower => follows(case, node),
@@ -51,7 +51,8 @@ fn held_up(case: Case<'_>, replica: &Replica) -> Answer {
     };
     let text = format!("Until then it cannot send or receive, and its timers are paused.{unread}");
     let since = case.silence(id, case.cluster.now()).and_then(|number| case.moment(number));
-    Answer::of(format!("{id} waits for its disk until {due} ms.")).because([Reason::of(text).since(since)])
+    Answer::of(format!("{id} is waiting for its disk until {due} ms."))
+        .because([Reason::of(text).since(since)])
 }
 
 fn follows(case: Case<'_>, node: &Node) -> Answer {
@@ -63,12 +64,16 @@ fn follows(case: Case<'_>, node: &Node) -> Answer {
         None => format!("{leader}, which it believes leads term {term},"),
     };
     let answer = match (node.leader(), timer) {
-        (Some(leader), Some(due)) => Answer::of(format!("{id} waits for {} until {due} ms.", leads(leader))),
-        (Some(leader), None) => {
-            Answer::of(format!("{id} waits for {} and never starts an election.", leads(leader)))
+        (Some(leader), Some(due)) => {
+            Answer::of(format!("{id} is waiting for {} until {due} ms.", leads(leader)))
         }
-        (None, Some(due)) => Answer::of(format!("{id} waits for a leader of term {term} until {due} ms.")),
-        (None, None) => Answer::of(format!("{id} waits to be added: it is not a member.")),
+        (Some(leader), None) => {
+            Answer::of(format!("{id} is waiting for {} and never starts an election.", leads(leader)))
+        }
+        (None, Some(due)) => {
+            Answer::of(format!("{id} is waiting for a leader of term {term} until {due} ms."))
+        }
+        (None, None) => Answer::of(format!("{id} is waiting to be added: it is not a member.")),
     };
     answer
         .because(next_message(case, node))
@@ -90,14 +95,14 @@ fn timer_reason(case: Case<'_>, node: &Node, due: Micros) -> Reason {
     let id = node.id();
     let settings = &case.cluster.blueprint().settings;
     let set = case.cluster.replica(id).and_then(Replica::timer).map_or(Micros::ZERO, |timer| timer.set);
-    let next = if settings.pre_vote { "it asks whether it would win" } else { "it stands for election" };
+    let next = if settings.pre_vote { "it asks whether it would win" } else { "it starts an election" };
     let end =
         format!("runs out at {due} ms unless it hears from a leader or grants a vote first; then {next}");
     // A user's action precedes everything else at the same time, except the start.
     let is_later = |&number: &usize| set < case.at(number) || set == Micros::ZERO;
     let by_hand = case.last(|record| matches!(record.what, What::TimersSet { .. })).filter(is_later);
     if let Some(by_hand) = by_hand {
-        return Reason::of(format!("Its election timer was set by hand, and {end}."))
+        return Reason::of(format!("Its election timer was set manually, and {end}."))
             .since(case.moment(by_hand));
     }
     let learnt = case.last_of(id, |event| {
@@ -135,7 +140,7 @@ fn next_message(case: Case<'_>, node: &Node) -> Option<Reason> {
     if let Some(next) = case.under_way(leader, id, |_| true) {
         let name = next.body.kind().name();
         return Some(Reason::of(format!(
-            "{leader}'s {name} is on its way, and would arrive at {} ms.",
+            "{leader}'s {name} is in flight, and would arrive at {} ms.",
             next.arrives
         )));
     }
@@ -156,7 +161,7 @@ fn next_message(case: Case<'_>, node: &Node) -> Option<Reason> {
 fn incoming(node: &Node) -> Option<Reason> {
     let (last, bytes) = node.incoming()?;
     Some(Reason::of(format!(
-        "It has {bytes} bytes of a snapshot up to entry {last}, and waits for the rest."
+        "It has {bytes} bytes of a snapshot up to entry {last}, and is waiting for the rest."
     )))
 }
 
@@ -167,27 +172,27 @@ fn leads(case: Case<'_>, replica: &Replica, node: &Node) -> Answer {
     let open = last > node.commit_index();
     let old = open.then(|| of_earlier_term_only(case, node)).flatten();
     let verdict = match (node.hands_over_to(), open) {
-        (Some(to), _) => format!("{id} waits for {to} to take over as leader."),
+        (Some(to), _) => format!("{id} is waiting for {to} to take over as leader."),
         (None, true) if old.is_some() => {
             format!(
-                "{id} waits for an entry of its own term, {}: earlier entries commit along with it.",
+                "{id} is waiting for an entry of its own term, {}: earlier entries commit along with it.",
                 node.term()
             )
         }
         (None, true) if last == node.commit_index().next() => {
-            format!("{id} waits until a quorum holds entry {last}.")
+            format!("{id} is waiting until a quorum holds entry {last}.")
         }
         (None, true) => {
             let first = node.commit_index().next();
-            format!("{id} waits until a quorum holds entries {first} to {last}.")
+            format!("{id} is waiting until a quorum holds entries {first} to {last}.")
         }
         (None, false) => {
             let due = node.timer().map_or(Micros::NEVER, |timer| timer.due);
             if due == Micros::NEVER {
-                format!("{id} waits for client requests.")
+                format!("{id} is waiting for client requests.")
             } else {
                 format!(
-                    "{id} waits for client requests, and sends its next heartbeat {}.",
+                    "{id} is waiting for client requests, and sends its next heartbeat {}.",
                     case.when(id, due)
                 )
             }
@@ -251,15 +256,15 @@ fn is_behind(other: NodeId, known: &Progress, when: &str) -> Reason {
         (_, 1) => "has an AppendEntries to answer".to_owned(),
         (_, count) => format!("has {count} AppendEntries to answer"),
     };
-    Reason::of(format!("{other}, whose matchIndex is {matched}, {what}; its next message leaves {when}."))
+    Reason::of(format!("{other}, whose matchIndex is {matched}, {what}; its next message is sent {when}."))
 }
 
 /// Reads that wait for their round, or for the first commit of the term.
 pub(super) fn reads(node: &Node) -> Option<Reason> {
     let (first, noted) = node.pending_reads().next()?;
     let wait = match node.pending_reads().count() {
-        1 => format!("Read {first} waits"),
-        count => format!("{count} reads, starting with read {first}, wait"),
+        1 => format!("Read {first} is waiting"),
+        count => format!("{count} reads, starting with read {first}, are waiting"),
     };
     let (id, term) = (node.id(), node.term());
     let Some((index, round)) = noted else {
@@ -287,8 +292,11 @@ fn disk(replica: &Replica) -> Option<Reason> {
         return None;
     }
     let held = replica.held_back().map(|(to, _)| to).collect::<NodeSet>();
-    let what =
-        if held.is_empty() { String::new() } else { format!(" Answers to {} leave only then.", names(held)) };
+    let what = if held.is_empty() {
+        String::new()
+    } else {
+        format!(" Answers to {} are sent only then.", names(held))
+    };
     let writes = if count == 1 { "A write is".to_owned() } else { format!("{count} writes are") };
     Some(
         Reason::of(format!("{writes} on the way to its disk, and the next is durable at {due} ms.{what}"))

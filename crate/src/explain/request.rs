@@ -111,7 +111,7 @@ fn redirected(
     let text = match known {
         Some((_, Some((leader, term)))) => {
             format!(
-                "{by} redirected {client} to {leader}, which it followed in term {term}: only a leader carries out requests."
+                "{by} redirected {client} to {leader}, which it followed in term {term}: only a leader handles requests."
             )
         }
         _ => format!("{by} redirected {client} because it was not the leader."),
@@ -147,7 +147,7 @@ fn gave_way(
     };
     let (number, index, term) = (asked..answered).find_map(entry)?;
     let text = format!(
-        "{by} led, and wrote it to its log as entry {index} of term {term}, but a different entry was committed there."
+        "{by} was the leader, and wrote it to its log as entry {index} of term {term}, but a different entry was committed there."
     );
     Some(Reason::of(text).since(case.moment(number)))
 }
@@ -169,15 +169,15 @@ fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeI
             return answer.because(last.into_iter().flat_map(|last| step(case, exchange, last)));
         }
         (Reply::Fail, Op::CompareAndSet { key, expect, .. }) => Reason::of(format!(
-            "{by} carried it out in log order, and {key} was not \"{expect}\" there."
+            "{by} applied it in log order, and {key} was not \"{expect}\" there."
         )),
-        (Reply::Fail, _) => Reason::of(format!("{by} did not carry it out.")),
+        (Reply::Fail, _) => Reason::of(format!("{by} did not apply it.")),
         (Reply::SessionExpired, _) => Reason::of(format!(
-            "Its session is not among the {} that are kept open, so nobody knows whether it was carried out before.",
+            "Its session is not among the {} that are kept open, so nobody knows whether it was applied before.",
             case.cluster.blueprint().sessions_kept
         ))
         .by(Rule::ApplyOnce),
-        (Reply::Ok(_) | Reply::Opened(_), _) => Reason::of(format!("{by} led, and carried it out.")),
+        (Reply::Ok(_) | Reply::Opened(_), _) => Reason::of(format!("{by} was the leader, and applied it.")),
     };
     answer.because([reason.since(moment)]).because(found(case, exchange, by))
 }
@@ -186,7 +186,8 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
     let Exchange { client, op, asked, .. } = exchange;
     let Some((id, to)) = exchange.last_request() else {
         return Answer::of(format!(
-            "{client}'s {op} has been queued since {asked} ms: {client} waits for its session to be opened."
+            "{client}'s {op} has been queued since {asked} ms: {client} is waiting for its session to be \
+             opened."
         ))
         .because(opening(case, *client));
     };
@@ -194,7 +195,7 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
     let carries = |body: &Body| matches!(body, Body::Request { id: other, .. } | Body::Answer { id: other, .. } if *other == id);
     if let Some(request) = case.under_way(*client, to, |envelope| carries(&envelope.body)) {
         return Answer::of(format!(
-            "{what} is on its way to {to}, and would arrive at {} ms.",
+            "{what} is in flight to {to}, and would arrive at {} ms.",
             request.arrives
         ));
     }
@@ -238,7 +239,7 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
     match wait {
         Wait::Entry { index, term } => {
             let answer = Answer::of(format!(
-                "{what} waits at {at} until its entry {index} of term {term} is committed there."
+                "{what} is waiting at {at} until its entry {index} of term {term} is committed there."
             ));
             let log_term = node.and_then(|node| node.log().term_at(index));
             if log_term.is_some_and(|other| other != term) || log_term.is_none() {
@@ -249,16 +250,21 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
             let Answer { verdict, reasons } = entry::explain(case, Some(at), index);
             answer.because([Reason::of(verdict)]).because(reasons)
         }
-        Wait::Read(_) => Answer::of(format!("{what} waits at {at} until {at} confirms that it still leads."))
-            .because(node.and_then(replica::reads))
-            .because(node.and_then(|node| leader::without_quorum(case, node))),
+        Wait::Read(_) => {
+            Answer::of(format!("{what} is waiting at {at} until {at} confirms that it is still the leader."))
+                .because(node.and_then(replica::reads))
+                .because(node.and_then(|node| leader::without_quorum(case, node)))
+        }
         Wait::Leader => {
             let hands_over = node.and_then(Node::hands_over_to);
             let answer = match hands_over {
                 Some(to) => Answer::of(format!(
-                    "{what} waits at {at}, which accepts no requests while it hands over to {to}."
+                    "{what} is waiting at {at}, which accepts no requests while it transfers leadership to \
+                     {to}."
                 )),
-                None => Answer::of(format!("{what} waits at {at}, which knows no leader to send it to.")),
+                None => Answer::of(format!(
+                    "{what} is waiting at {at}, which does not know of a leader to redirect it to."
+                )),
             };
             let Answer { verdict, reasons } = leader::explain(case);
             answer.because(unheard(case, at)).because([Reason::of(verdict)]).because(reasons)
@@ -274,7 +280,7 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
             let unheard = unheard
                 .map(|leader| if case.is_up(leader) { case.cut(leader, at) } else { case.down(leader) });
             Answer::of(format!(
-                "{what} waits at {at}: its client had no answer from {leader}, but {at} knows no other leader."
+                "{what} is waiting at {at}: its client had no answer from {leader}, but {at} knows of no other leader."
             ))
             .because(unheard)
             .because([Reason::of(format!("{at} redirects it when it hears from {leader} again or gives up on it{until}."))])
@@ -288,7 +294,7 @@ fn unheard(case: Case<'_>, at: NodeId) -> Option<Reason> {
     Some(if case.is_cut(leader, at) {
         case.cut(leader, at)
     } else {
-        Reason::of(format!("{at} has not heard from {leader}, which leads."))
+        Reason::of(format!("{at} has not heard from {leader}, the leader."))
     })
 }
 

@@ -89,7 +89,7 @@ fn reasons(case: Case<'_>, id: NodeId, cause: &Cause, by: usize) -> Vec<Reason> 
             let started = case.last_before(by, started);
             vec![
                 Reason::of(format!(
-                    "{leader} handed over to {id}: a replica that gets TimeoutNow starts an election at once, whatever its election timer says (dissertation §3.10)."
+                    "{leader} transferred leadership to {id}: a replica that gets TimeoutNow starts an election at once, whatever its election timer says (dissertation §3.10)."
                 ))
                 .since(started.into_iter().chain([by]).filter_map(|number| case.moment(number))),
             ]
@@ -120,7 +120,7 @@ fn timer(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> Reason {
     let moments = [set, by_hand, Some(end)].into_iter().flatten().filter_map(|number| case.moment(number));
     if by_hand.is_some() {
         return Reason::of(format!(
-            "Its election timer was set at {since} ms, when {why}, and then changed by hand: it ran out after {lasted} ms."
+            "Its election timer was set at {since} ms, when {why}, and then changed manually: it ran out after {lasted} ms."
         ))
         .since(moments);
     }
@@ -136,7 +136,7 @@ fn set_by(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> (Option<usiz
         What::Restarted { .. } => Some("it restarted".to_owned()),
         What::Node(event) => match event {
             Event::VoteGranted { to, term } if to != id => Some(format!("it voted for {to} in term {term}")),
-            Event::BecameCandidate { term } => Some(format!("it stood for election in term {term}")),
+            Event::BecameCandidate { term } => Some(format!("it started an election in term {term}")),
             Event::BecamePreCandidate { term } => Some(format!("it asked whether it would win term {term}")),
             Event::BecameFollower { was: Role::Leader, .. }
             | Event::LostQuorum { .. }
@@ -233,7 +233,7 @@ fn of_leader(
     if let Some(ended) = ended {
         let told = case.told(ended);
         reasons.push(Reason {
-            text: format!("{leader} led until {} ms: {}", case.at(ended), told.text),
+            text: format!("{leader} was the leader until {} ms: {}", case.at(ended), told.text),
             ..told
         });
     }
@@ -282,7 +282,7 @@ fn lost(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usiz
     [
         told(Outcome::Cut, "stopped by a cut link"),
         told(Outcome::Lost, "lost"),
-        told(Outcome::Dropped, "dropped by hand"),
+        told(Outcome::Dropped, "dropped manually"),
     ]
     .into_iter()
     .flatten()
@@ -304,7 +304,7 @@ fn waited(case: Case<'_>, leader: NodeId, since: Micros, until: usize) -> Option
     let waits = waits.filter_map(|number| Some((overlap(&case.trace.get(number)?)?, number)));
     let (_, longest) = waits.filter(|&(length, _)| length > heartbeat.0).max()?;
     let told = case.told(longest);
-    Some(Reason { text: format!("{leader} led, but was silent: {}", told.text), ..told })
+    Some(Reason { text: format!("{leader} was the leader, but was silent: {}", told.text), ..told })
 }
 
 /// The reason that a leader sends nothing to a replica outside its configuration (dissertation §4.2.3).
@@ -329,7 +329,10 @@ fn late(case: Case<'_>, (leader, begun): (NodeId, usize), id: NodeId, since: Mic
     });
     if let Some(delayed) = delayed {
         let told = case.told(delayed);
-        return Reason { text: format!("{leader} led, but its message was late: {}", told.text), ..told };
+        return Reason {
+            text: format!("{leader} was the leader, but its message was late: {}", told.text),
+            ..told
+        };
     }
     let won = case.at(begun);
     if won >= since {
@@ -341,7 +344,7 @@ fn late(case: Case<'_>, (leader, begun): (NodeId, usize), id: NodeId, since: Mic
     let heartbeat = case.cluster.blueprint_at(case.at(end)).settings.heartbeat;
     let most = case.cluster.network_at(case.at(end)).latency_most;
     Reason::of(format!(
-        "{leader} led, and none of its messages was lost, but the next one came too late. It sends a heartbeat every {heartbeat} ms, and a message takes up to {most} ms."
+        "{leader} was the leader, and none of its messages was lost, but the next one came too late. It sends a heartbeat every {heartbeat} ms, and a message takes up to {most} ms."
     ))
     .since(case.moment(begun))
 }

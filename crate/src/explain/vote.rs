@@ -23,7 +23,7 @@ pub(super) fn explain(case: Case<'_>, voter: NodeId, candidate: Option<NodeId>) 
     match (decision, asked) {
         (None, None) => Answer::of(match candidate {
             Some(candidate) => {
-                format!("{candidate} has not stood for election yet, so {voter} was not asked.")
+                format!("{candidate} has not started an election yet, so {voter} was not asked.")
             }
             None => format!("Nobody has asked {voter} for its vote yet."),
         }),
@@ -68,7 +68,7 @@ fn undecided(case: Case<'_>, voter: NodeId, asked: usize) -> Answer {
         let reason = lost.map_or_else(
             || {
                 Reason::of(format!(
-                    "{candidate} did not ask {voter}: it was not a voter in {candidate}'s configuration, or the election was over before the request left."
+                    "{candidate} did not ask {voter}: it was not a voter in {candidate}'s configuration, or the election was over before the request was sent."
                 ))
             },
             |lost| case.told(lost),
@@ -132,12 +132,12 @@ fn what_became_of_it(
         .any(|(receiver, message)| receiver == to && matches!(message, Message::Vote { .. }))
     {
         let due = replica.disk().deadline();
-        let text = format!("It leaves when it is durable: {voter}'s disk is ready at {due} ms.");
+        let text = format!("It is sent once it is durable: {voter}'s disk is ready at {due} ms.");
         return Some(Reason::of(text).by(Rule::PersistBeforeReply));
     }
     if let Some(vote) = case.under_way(voter, to, |envelope| votes(&envelope.body)) {
         return Some(Reason::of(format!(
-            "It is on its way, and would arrive at {to} at {} ms.",
+            "It is in flight, and would arrive at {to} at {} ms.",
             vote.arrives
         )));
     }
@@ -188,7 +188,7 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
         ),
         VoteRefusal::LeaderAlive { leader } if leader == Some(voter) => (
             format!(
-                "{voter} is the leader, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3)."
+                "{voter} is the leader, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3)."
             ),
             vec![before(&|event| matches!(event, Event::BecameLeader { .. }), voter)],
         ),
@@ -198,7 +198,7 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
                 leader.map_or_else(|| "a leader before its restart".to_owned(), |leader| leader.to_string());
             (
                 format!(
-                    "{voter} may have heard from {whom} within the minimum election timeout, {least} ms, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3)."
+                    "{voter} may have heard from {whom} within the minimum election timeout, {least} ms, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3)."
                 ),
                 vec![before(
                     &|event| matches!(event, Event::LearntLeader { .. } | Event::BecameLeader { .. }),

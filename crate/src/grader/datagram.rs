@@ -296,7 +296,7 @@ mod tests {
             complaint(r#"{"src": "0001""#),
             "line 1, column 14: the text ends in the middle of the JSON"
         );
-        assert_eq!(complaint("[1]"), "datagram: [1] is not allowed: an object");
+        assert_eq!(complaint("[1]"), "datagram: [1] is not allowed: expected an object");
     }
 
     #[test]
@@ -315,11 +315,21 @@ mod tests {
     fn invalid_addresses_and_unknown_receivers_are_incorrect() {
         let everyone = "a replica (0000 to 0004), a client (0015 to 001C), or FFFF for all other replicas";
         for (src, dst, leader, said) in [
-            ("1", "0002", "FFFF", "datagram.src: \"1\" is not allowed: four hex digits".into()),
-            ("0001", "everyone", "FFFF", "datagram.dst: \"everyone\" is not allowed: four hex digits".into()),
-            ("0001", "0002", "none", "datagram.leader: \"none\" is not allowed: four hex digits".into()),
-            ("0001", "0005", "FFFF", format!("datagram.dst: \"0005\" is not allowed: {everyone}")),
-            ("0001", "001c", "FFFF", format!("datagram.dst: \"001c\" is not allowed: {everyone}")),
+            ("1", "0002", "FFFF", "datagram.src: \"1\" is not allowed: expected four hex digits".into()),
+            (
+                "0001",
+                "everyone",
+                "FFFF",
+                "datagram.dst: \"everyone\" is not allowed: expected four hex digits".into(),
+            ),
+            (
+                "0001",
+                "0002",
+                "none",
+                "datagram.leader: \"none\" is not allowed: expected four hex digits".into(),
+            ),
+            ("0001", "0005", "FFFF", format!("datagram.dst: \"0005\" is not allowed: expected {everyone}")),
+            ("0001", "001c", "FFFF", format!("datagram.dst: \"001c\" is not allowed: expected {everyone}")),
         ] {
             let text = format!(r#"{{"src": "{src}", "dst": "{dst}", "leader": "{leader}", "type": "x"}}"#);
             assert_eq!(complaint(&text), said);
@@ -330,7 +340,7 @@ mod tests {
     fn an_answer_without_a_mid_or_of_another_type_is_incorrect() {
         let to_client = |rest: &str| complaint(&with(&format!(r#""dst": "0015", "leader": "FFFF", {rest}"#)));
         assert_eq!(to_client(r#""type": "ok""#), "datagram: the key \"MID\" is missing");
-        let said = "datagram.type: \"put\" is not allowed: ok, fail or redirect to a client";
+        let said = "datagram.type: \"put\" is not allowed: expected ok, fail or redirect to a client";
         assert_eq!(to_client(r#""type": "put", "MID": "0015-1""#), said);
     }
 

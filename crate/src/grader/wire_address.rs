@@ -20,7 +20,7 @@ impl WireAddress {
     /// If it is not one.
     pub fn read(item: Item<'_>) -> Result<Self, BadInput> {
         let address = item.word().and_then(Self::parse).filter(|&address| address != Self::NOBODY);
-        address.ok_or_else(|| item.refused("four upper-case hex digits, but not FFFF"))
+        address.ok_or_else(|| item.refused("four uppercase hex digits, but not FFFF"))
     }
 
     /// Parses an address.

@@ -219,7 +219,7 @@ mod tests {
             sessions.keep(mark(1, sequence, sequence), Answer::Ok(None));
         }
         assert_eq!(sessions.0[0].answers.len(), 1, "the third alone may come again");
-        assert!(matches!(sessions.turn(LogIndex(5), mark(1, 1, 1)), Turn::Known(_)), "it was carried out");
+        assert!(matches!(sessions.turn(LogIndex(5), mark(1, 1, 1)), Turn::Known(_)), "it was applied");
     }
 
     #[test]

@@ -224,7 +224,8 @@ impl Many {
 /// most exercises were written, so only their own words match them. Otherwise a goal that needed the
 /// student's action could be met by itself.
 fn is_asked_for(record: &Record, text: &str) -> bool {
-    !record.is_aside() || text.contains("ignores") || text.contains("heard no leader")
+    !record.is_aside()
+        || ["ignores", "heard no leader", "not heard from a leader"].iter().any(|own| text.contains(own))
 }
 
 /// A number as an index, if it can be one.

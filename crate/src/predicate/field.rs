@@ -48,7 +48,7 @@ words! {
         LastApplied, "lastApplied", Number, "the last entry that its store has applied";
         LastIndex, "lastIndex", Number, "the last entry in its log; on disk, while it is down";
         LastTerm, "lastTerm", Number, "the term of that entry";
-        SnapshotIndex, "snapshotIndex", Number, "the last entry that its snapshot covers, 0 without one";
+        SnapshotIndex, "snapshotIndex", Number, "the last entry that its snapshot covers, 0 if there is none";
         DurableIndex, "durableIndex", Number, "the last entry that is durable on its disk";
         DurableTerm, "durableTerm", Number, "the term that is durable on its disk";
         DurableVote, "durableVote", Replica, "the vote that is durable on its disk";
@@ -67,10 +67,10 @@ words! {
     /// A field of a replica's host: `S3.paused`. [`Field`] is released and cannot grow, so new fields go here.
     OfHost {
         Paused, "paused", Truth, "whether its process is paused";
-        ClockRate, "clockRate", Number, "the speed of its clock, where 1 is right";
-        ClockAhead, "clockAhead", Number, "how many ms the clock that its Raft reads is ahead; negative if behind";
+        ClockRate, "clockRate", Number, "its clock speed, where 1 is normal";
+        ClockAhead, "clockAhead", Number, "how far its Raft's clock is ahead, in ms; negative if behind";
         Refuses, "refuses", Truth, "whether it refuses to start, because its disk is empty or damaged";
-        DisksLost, "disksLost", Number, "how often its disk was wiped, restored, or cut at a damaged entry";
+        DisksLost, "disksLost", Number, "how often its disk was wiped, restored, or truncated at a corrupted entry";
     }
 }
 
@@ -79,7 +79,7 @@ words! {
     Many {
         LogTerm, "log[].term", Number, "the term of an entry in its log";
         LogText, "log[].text", Text, "the text of an entry in its log, such as \"put x=3\"";
-        Store, "store[]", Text, "the value of a key in its store, \"\" without one";
+        Store, "store[]", Text, "the value of a key in its store, \"\" if there is none";
         NextIndex, "nextIndex[]", Number, "as a leader: the next entry to send to a replica";
         MatchIndex, "matchIndex[]", Number, "as a leader: the last entry known to be on a replica";
         Decided, "decided[]", Truth, "whether a rule decided something here in this event";
@@ -110,7 +110,7 @@ words! {
         Open, "open", Number, "how many of its requests are not answered";
         WaitsFor, "waitsFor", Text, "the first of them, such as \"put x=3\"";
         Asked, "asked", Text, "its last answered request, such as \"get x\"";
-        Answer, "answer", Text, "how: \"ok\", \"fail\", \"redirect\" or \"expired\"";
+        Answer, "answer", Text, "that request's result: \"ok\", \"fail\", \"redirect\" or \"expired\"";
         Value, "value", Text, "the value in that answer, for a get";
         Leader, "leader", Replica, "the replica it believes is the leader";
     }
@@ -120,15 +120,15 @@ words! {
     /// A field of the cluster: `leader`.
     Whole {
         Leader, "leader", Replica, "the leader of the newest term";
-        Leaders, "leaders", Number, "how many replicas lead";
+        Leaders, "leaders", Number, "how many replicas are leaders";
         Replicas, "replicas", Number, "how many replicas there are";
         Up, "up", Number, "how many replicas are up";
         MaxTerm, "maxTerm", Number, "the newest term of a replica that is up";
-        CommitIndex, "commitIndex", Number, "the greatest commitIndex of a replica";
+        CommitIndex, "commitIndex", Number, "the highest commitIndex of any replica";
         Time, "time", Number, "the virtual time in ms";
         Messages, "messages", Number, "messages in flight";
         Sent, "sent", Number, "messages sent between replicas so far";
-        Cuts, "cuts", Number, "cut links, each direction";
+        Cuts, "cuts", Number, "cut links, counting each direction";
         Requests, "requests", Number, "requests that clients made";
         Answered, "answered", Number, "requests that were answered ok";
         Violation, "violation", Invariant, "the first invariant that broke";

@@ -81,7 +81,8 @@ impl<'a> Lexer<'a> {
         Err(wrong(
             self.column,
             format!(
-                "'{letter}' is not allowed: words, numbers, texts in \"…\", = != < <= > >= + - ( ) [ ] . , :"
+                "'{letter}' is not allowed: expected words, numbers, strings in \"…\", = != < <= > >= + - ( \
+                 ) [ ] . , :"
             ),
         ))
     }
@@ -122,7 +123,7 @@ impl<'a> Lexer<'a> {
                 _ => text.push(letter),
             }
         }
-        Err(wrong(column, "the text that begins here has no closing \""))
+        Err(wrong(column, "the string that begins here has no closing \""))
     }
 
     /// Consumes and returns this many bytes.

@@ -370,7 +370,7 @@ impl Parser {
     fn says(&mut self) -> Read {
         let column = self.column();
         let What::Text(text) = self.what().clone() else {
-            return Err(wrong(column, "says needs words from an event: says \"refuses its vote\""));
+            return Err(wrong(column, "says needs words from an event: says \"starts an election\""));
         };
         self.advance();
         Ok((Expr::Says(Quote::new(&text, self.stable)), Kind::Truth))

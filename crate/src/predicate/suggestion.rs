@@ -149,8 +149,8 @@ impl Quantifier {
             Self::Some => "it holds for some replica",
             Self::All => "it holds for all replicas",
             Self::Count => "for how many replicas it holds",
-            Self::Max => "the greatest over all replicas",
-            Self::Min => "the least over all replicas",
+            Self::Max => "the maximum over all replicas",
+            Self::Min => "the minimum over all replicas",
         }
     }
 }

@@ -1,15 +1,16 @@
-//! Matches `says "…"` against an event's sentence, in both its current and its earlier wording.
+//! Matches `says "…"` against an event's sentence, in its current wording and in those of earlier releases.
 //!
-//! Stored goals quote the earlier wording, and people search for the current one. When you reword an event or the label of
-//! a setting, add a row to [`REWORDED`], and the old sentence to `earlier.txt` if it is not there.
+//! Stored goals quote an older wording, and people search for the current one. [`REWORDED_AGAIN`] leads from the current
+//! wording to the second, and [`REWORDED`] from there to the first. When you reword an event or the label of a setting, add
+//! a row to [`REWORDED_AGAIN`], and the old sentence to `earlier.txt` if it is not there.
 
 use crate::raft::Event;
-use crate::sim::{Cluster, Record, What, describe};
+use crate::sim::{Cluster, Record, What, describe, spaced};
 
 /// The earlier sentences and their parts, in lower case, with 1 for every number.
 const EARLIER: &str = include_str!("earlier.txt");
 
-/// Each current phrase and the one it replaced, in lower case. A current phrase must not occur in any other sentence.
+/// Each phrase of the second wording and the one it replaced, in lower case. A phrase must not occur in any other sentence.
 const REWORDED: &[(&str, &str)] = &[
     ("is blocked by a cut link", "meets a cut link"),
     ("all links work again", "every link passes messages again"),
@@ -84,12 +85,22 @@ const REWORDED: &[(&str, &str)] = &[
     ("clients retry after", "ask again after"),
 ];
 
+/// Each current phrase and the one it replaced in the second wording, under the same conditions.
+const REWORDED_AGAIN: &[(&str, &str)] = &[
+    ("rejects the vote request from", "refuses its vote to"),
+    ("start an election", "stand for election"),
+    ("has not heard from a leader", "has heard no leader"),
+    ("late rejection", "late refusal"),
+    ("rejects command", "refuses command"),
+];
+
 /// The words after `says`.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Quote {
     /// In lower case.
     pub words: String,
     earlier_only: bool,
+    skips_current: bool,
 }
 
 impl Quote {
@@ -97,13 +108,21 @@ impl Quote {
     /// reworded sentence that now contains "leader" would break a stored `never(says "leader")`.
     pub fn new(words: &str, stable: bool) -> Self {
         let words = words.to_ascii_lowercase();
-        Self { earlier_only: stable && fits_earlier(&words), words }
+        Self {
+            earlier_only: stable && fits_earlier(&words),
+            skips_current: stable && fits_second(&words),
+            words,
+        }
     }
 
     /// Whether the record's sentence contains the words. Not inlined, which keeps the table out of the first load.
     #[inline(never)]
     pub fn is_in(&self, record: &Record, cluster: &Cluster) -> bool {
         let sentence = describe(record, cluster).to_ascii_lowercase();
+        if !self.skips_current && sentence.contains(&self.words) {
+            return true;
+        }
+        let sentence = second(&record.what, sentence);
         (!self.earlier_only && sentence.contains(&self.words))
             || earlier(&record.what, sentence).contains(&self.words)
     }
@@ -112,12 +131,42 @@ impl Quote {
 /// Whether the words could come from an earlier sentence. Numbers vary and parts are joined at punctuation, so each
 /// stretch between them is looked up separately.
 fn fits_earlier(words: &str) -> bool {
-    words
-        .split(|sign: char| !sign.is_alphabetic() && sign != ' ')
-        .all(|stretch| EARLIER.contains(stretch.trim()))
+    stretches(words).all(|stretch| EARLIER.contains(stretch))
 }
 
-/// Turns a current sentence into its earlier wording.
+/// Whether the words could come from the first wording, or from a phrase that the second one introduced.
+fn fits_second(words: &str) -> bool {
+    stretches(words).all(|stretch| {
+        EARLIER.contains(stretch) || REWORDED.iter().any(|(phrase, _)| phrase.contains(stretch))
+    })
+}
+
+fn stretches(words: &str) -> impl Iterator<Item = &str> {
+    words.split(|sign: char| !sign.is_alphabetic() && sign != ' ').map(str::trim)
+}
+
+fn undo(table: &[(&str, &str)], sentence: String) -> String {
+    table.iter().fold(
+        sentence,
+        |text, (now, before)| if text.contains(now) { text.replace(now, before) } else { text },
+    )
+}
+
+/// Turns a current sentence into its second wording.
+fn second(what: &What, sentence: String) -> String {
+    match what {
+        // These are the bulk of a long run, or quote keys and values.
+        What::Node(Event::Appended { .. } | Event::Committed { .. })
+        | What::Synced
+        | What::Asked { .. }
+        | What::Answered { .. } => sentence,
+        _ if what.incident().is_some() => sentence,
+        What::Broken { invariant } => format!("{} is violated", spaced(invariant)).to_ascii_lowercase(),
+        _ => undo(REWORDED_AGAIN, sentence),
+    }
+}
+
+/// Turns a sentence from its second wording into its first.
 fn earlier(what: &What, sentence: String) -> String {
     match what {
         // Never reworded, and the bulk of a long run. Appends also quote keys and values, which must stay as they are.
@@ -133,12 +182,7 @@ fn earlier(what: &What, sentence: String) -> String {
         }
         _ if what.incident().is_some() => sentence,
         What::Broken { invariant } => format!("{invariant} is broken").to_ascii_lowercase(),
-        _ => {
-            REWORDED.iter().fold(
-                sentence,
-                |text, (now, before)| if text.contains(now) { text.replace(now, before) } else { text },
-            )
-        }
+        _ => undo(REWORDED, sentence),
     }
 }
 
@@ -155,19 +199,24 @@ mod tests {
             assert!(fits_earlier(before), "{before}");
             assert_eq!(earlier(&What::HealedAll, now.into()), before);
         }
+        for &(now, before) in REWORDED_AGAIN {
+            assert!(!fits_second(now), "{now}");
+            assert!(fits_second(before), "{before}");
+        }
     }
 
-    /// Collects a run's sentences in their earlier wording, and checks that a goal can quote either wording.
+    /// Collects a run's sentences in their earlier wording, and checks that a goal can quote any wording.
     struct Sentences(Vec<String>);
 
     impl Watcher for Sentences {
         fn see(&mut self, cluster: &Cluster, records: &[Record]) {
             for record in records {
                 let now = describe(record, cluster).to_ascii_lowercase();
-                let before = earlier(&record.what, now.clone());
+                let between = second(&record.what, now.clone());
+                let before = earlier(&record.what, between.clone());
                 if before != now {
                     assert!(fits_earlier(&before), "{before}");
-                    for words in [&now, &before] {
+                    for words in [&now, &between, &before] {
                         assert!(Quote::new(words, true).is_in(record, cluster), "{words}");
                     }
                 }
@@ -191,11 +240,11 @@ mod tests {
     }
 
     #[test]
-    fn a_violation_matches_both_wordings() {
+    fn a_violation_matches_every_wording() {
         let cluster = Cluster::new(&Scenario::read("{}").expect("all keys have defaults"));
-        let what = What::Broken { invariant: "ElectionSafety" };
+        let what = What::Broken { invariant: "ReadFresh" };
         let record = Record { at: Micros::ZERO, subject: None, what, message: None };
-        for words in ["ElectionSafety is broken", "Election Safety is violated"] {
+        for words in ["ReadFresh is broken", "Read Fresh is violated", "stale read"] {
             assert!(Quote::new(words, true).is_in(&record, &cluster), "{words}");
         }
     }

@@ -47,9 +47,10 @@ use occurrence::PuzzleOccurrence;
 use safety::PuzzleSafety;
 use votes::PuzzleCandidate;
 
-const ASSUMPTIONS: &str = "This assumes the paper's Raft (Figure 2): no no-op entry, no snapshots, fixed membership, and \
-    disks that store each entry at once and lose nothing. Winners and safe entries assume that an election comes next, \
-    with no older message still on its way. A replica that is down may restart later.";
+const ASSUMPTIONS: &str = "This assumes the paper's Raft (Figure 2): no no-op entry, no snapshots, fixed \
+    membership, and disks that store each entry at once and lose nothing. Winners and safe entries assume \
+    that an election comes next, with no older message still in flight. A replica that is down may restart \
+    later.";
 
 /// What a puzzle may contain, and what its answers assume.
 #[derive(Clone, Debug, Serialize)]
@@ -128,5 +129,5 @@ pub fn overwrite(puzzle: &Puzzle, replica: usize, index: usize) -> Result<Puzzle
         })?;
     let ending = format!("Entry {index} of term {} is now gone from every log.", prefix[index - 1]);
     run::of(puzzle, &history, &ending)
-        .ok_or_else(|| refusal("the run did not replay, which is a bug of ours"))
+        .ok_or_else(|| refusal("the run did not replay, which is a bug in Raft Playground"))
 }

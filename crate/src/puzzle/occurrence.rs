@@ -37,9 +37,13 @@ pub fn decide(puzzle: &Puzzle, conflicts: u64) -> (PuzzleOccurrence, Option<Hist
     match past::search(puzzle, conflicts) {
         Past::Found(history) => match run::of(puzzle, &history, "") {
             Some(run) => (yes(puzzle, &history, run), Some(history)),
-            None => {
-                (unknown("The search found a run, but it did not replay. This is a bug of ours.", None), None)
-            }
+            None => (
+                unknown(
+                    "The search found a run, but it did not replay. This is a bug in Raft Playground.",
+                    None,
+                ),
+                None,
+            ),
         },
         Past::Impossible(conflict) => {
             let reason =

@@ -222,7 +222,8 @@ impl Writer {
         if self.has_two_captions {
             if failed > 0 {
                 election = format!(
-                    "{leader} is cut off and times out in vain, which raises its term. Then {election}"
+                    "{leader} is cut off and times out without winning, which raises its term. Then \
+                     {election}"
                 );
             }
             self.caption(election);

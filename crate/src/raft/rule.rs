@@ -58,7 +58,7 @@ rules! {
     /// A replica that learns who leads its term keeps the vote it cast in that term.
     KeepVoteInTerm, "§5.2", "A vote that is forgotten within the term could be cast again.";
     /// Election timeouts are drawn at random.
-    RandomizedTimeouts, "§5.2", "Candidates that always start together split the vote for ever.";
+    RandomizedTimeouts, "§5.2", "Candidates that always start together split the vote forever.";
     /// A follower accepts entries only after an entry that matches the leader's.
     ConsistencyCheck, "§5.3", "Logs that agree at an entry agree in all entries before it.";
     /// A follower removes entries only where one conflicts with the leader's.

@@ -15,7 +15,7 @@ pub struct BadInput(Box<Complaint>);
 pub struct Complaint {
     /// "scenario.network.loss", or "line 3, column 7" if the text is not JSON.
     pub place: String,
-    /// "1.5 is not allowed: 0 to 1".
+    /// "1.5 is not allowed: expected 0 to 1".
     pub message: String,
 }
 

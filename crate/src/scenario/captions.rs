@@ -57,7 +57,7 @@ fn cue(object: &mut Object<'_>, caption: Item<'_>, latest: &mut Micros) -> Resul
         (Some(at), None) => {
             let time = limits::moment(at)?;
             if time < *latest {
-                return Err(at.refused("captions must be in time order"));
+                return Err(at.refused("captions in time order"));
             }
             *latest = time;
             Ok(Cue::At(time))

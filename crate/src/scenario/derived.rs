@@ -1,7 +1,7 @@
 //! Reads machine-written formats with serde's derives.
 //!
 //! serde's own errors have a line and a column at best. Reading from an [`Item`] gives them the places and the wording
-//! of all other refusals: `hand-in.claim[2]: 5 is not allowed: true or false`.
+//! of all other refusals: `hand-in.claim[2]: 5 is not allowed: expected true or false`.
 
 use std::fmt;
 
@@ -99,7 +99,7 @@ impl de::Error for Error {
     }
 
     fn unknown_field(key: &str, known: &'static [&'static str]) -> Self {
-        Self::Message(format!("unknown key {}; known here: {}", shown(&key), known.join(", ")))
+        Self::Message(format!("unknown key {}; valid keys: {}", shown(&key), known.join(", ")))
     }
 
     fn missing_field(key: &'static str) -> Self {
@@ -307,18 +307,24 @@ mod tests {
     #[test]
     fn an_error_names_the_innermost_value() {
         for (text, error) in [
-            ("[]", "order: [] is not allowed: an object"),
+            ("[]", "order: [] is not allowed: expected an object"),
             ("{}", r#"order: the key "name" is missing"#),
             (r#"{"name": "a", "name": "b"}"#, r#"order: the key "name" appears twice"#),
             (r#"{"name": "long"}"#, "order.name: 4 characters are not allowed: at most 3"),
-            (r#"{"count": -1}"#, "order.count: -1 is not allowed: a whole number from 0 to 9007199254740991"),
-            (r#"{"lines": 1}"#, "order.lines: 1 is not allowed: a list"),
+            (
+                r#"{"count": -1}"#,
+                "order.count: -1 is not allowed: expected a whole number from 0 to 9007199254740991",
+            ),
+            (r#"{"lines": 1}"#, "order.lines: 1 is not allowed: expected a list"),
             (
                 r#"{"lines": [{"paid": true}, {"paid": 1}]}"#,
-                "order.lines[1].paid: 1 is not allowed: true or false",
+                "order.lines[1].paid: 1 is not allowed: expected true or false",
             ),
-            (r#"{"lines": [{"size": 0}]}"#, "order.lines[0].size: 0 is not allowed: small, medium or large"),
-            (r#"{"lines": [{"x": 0}]}"#, r#"order.lines[0]: unknown key "x"; known here: paid, size"#),
+            (
+                r#"{"lines": [{"size": 0}]}"#,
+                "order.lines[0].size: 0 is not allowed: expected small, medium or large",
+            ),
+            (r#"{"lines": [{"x": 0}]}"#, r#"order.lines[0]: unknown key "x"; valid keys: paid, size"#),
         ] {
             assert_eq!(order(text), Err(error.into()), "{text}");
         }

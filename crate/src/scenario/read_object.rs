@@ -79,7 +79,7 @@ impl<'a> Item<'a> {
     /// The error that this value is not among the allowed ones.
     #[must_use]
     pub fn refused(self, allowed: &str) -> BadInput {
-        self.complaint(format!("{} is not allowed: {allowed}", self.shown()))
+        self.complaint(format!("{} is not allowed: expected {allowed}", self.shown()))
     }
 
     /// Whether the value is `null`.
@@ -239,7 +239,7 @@ impl<'a> Item<'a> {
         let [from, to] = self.exactly("a list of two times, minimum and maximum")?;
         let range = (from.time(unit, least, most)?, to.time(unit, least, most)?);
         if range.0 > range.1 {
-            return Err(self.refused("the minimum must come first"));
+            return Err(self.refused("the minimum first"));
         }
         Ok(range)
     }
@@ -326,7 +326,7 @@ impl<'a> Object<'a> {
         self.known.dedup();
         if let Some(key) = self.unknown().next() {
             let known = self.known.join(", ");
-            return Err(self.item.complaint(format!("unknown key {}; known here: {known}", shown(key))));
+            return Err(self.item.complaint(format!("unknown key {}; valid keys: {known}", shown(key))));
         }
         let times = |key: &str| self.pairs.iter().filter(|(other, _)| other == key).count();
         match self.known.iter().find(|key| times(key) > 1) {

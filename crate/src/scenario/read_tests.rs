@@ -89,8 +89,8 @@ fn text_that_is_not_json_is_refused_with_line_and_column() {
         ("{\"seed\": 1,}", &format!("line 1, column 12: {NO_JSON}")),
         ("{\"seed\": 1e999}", &format!("line 1, column 14: {NO_JSON}")),
         ("{} {}", &format!("line 1, column 4: {NO_JSON}")),
-        ("[]", "scenario: [] is not allowed: an object"),
-        ("null", "scenario: null is not allowed: an object"),
+        ("[]", "scenario: [] is not allowed: expected an object"),
+        ("null", "scenario: null is not allowed: expected an object"),
     ] {
         assert_eq!(complaint(text), said, "{text}");
     }
@@ -177,7 +177,7 @@ fn a_value_beyond_its_limit_is_refused_with_place_value_and_limit() {
         ("end_ms", "-0.001", "0 to 1000000000 ms"),
         ("end_ms", "0.0005", FINER),
         ("end_ms", "\"soon\"", "0 to 1000000000 ms"),
-        ("raft.election_timeout_ms", "[300,150]", "the minimum must come first"),
+        ("raft.election_timeout_ms", "[300,150]", "the minimum first"),
         ("raft.election_timeout_ms", "[150]", "a list of two times, minimum and maximum"),
         ("raft.election_timeout_ms", "[1,2,3]", "a list of two times, minimum and maximum"),
         ("raft.election_timeout_ms", "150", "a list of two times, minimum and maximum"),
@@ -197,7 +197,7 @@ fn a_value_beyond_its_limit_is_refused_with_place_value_and_limit() {
         ("raft.resend_ms", "-1", "0 to 600000 ms"),
         ("raft.thrifty", "2", "true or false"),
         ("raft.commit_at_once", "\"yes\"", "true or false"),
-        ("network.latency_ms", "[2,1]", "the minimum must come first"),
+        ("network.latency_ms", "[2,1]", "the minimum first"),
         ("network.loss", "1.5", "0 to 1"),
         ("network.loss", "-0.1", "0 to 1"),
         ("network.loss", "\"lots\"", "a number from 0 to 1"),
@@ -219,16 +219,16 @@ fn a_value_beyond_its_limit_is_refused_with_place_value_and_limit() {
     ] {
         let said = complaint(&with(place, value));
         let value = if value == "1e300" { "1e+300" } else { value };
-        assert_eq!(said, format!("scenario.{place}: {value} is not allowed: {allowed}"));
+        assert_eq!(said, format!("scenario.{place}: {value} is not allowed: expected {allowed}"));
     }
     let zero = complaint(&with("network.latency_ms", "[0, 1]"));
-    assert_eq!(zero, "scenario.network.latency_ms[0]: 0 is not allowed: 0.001 to 60000 ms");
+    assert_eq!(zero, "scenario.network.latency_ms[0]: 0 is not allowed: expected 0.001 to 60000 ms");
     let long = complaint(&with("network.latency_ms", "[1, 60001]"));
-    assert_eq!(long, "scenario.network.latency_ms[1]: 60001 is not allowed: 0.001 to 60000 ms");
+    assert_eq!(long, "scenario.network.latency_ms[1]: 60001 is not allowed: expected 0.001 to 60000 ms");
     let short = complaint(&with("raft.election_timeout_ms", "[0.999, 2]"));
-    assert_eq!(short, "scenario.raft.election_timeout_ms[0]: 0.999 is not allowed: 1 to 600000 ms");
+    assert_eq!(short, "scenario.raft.election_timeout_ms[0]: 0.999 is not allowed: expected 1 to 600000 ms");
     let slow = complaint(&with("disk.sync_ms_of", r#"{"S3": 10001}"#));
-    assert_eq!(slow, "scenario.disk.sync_ms_of.S3: 10001 is not allowed: 0 to 10000 ms");
+    assert_eq!(slow, "scenario.disk.sync_ms_of.S3: 10001 is not allowed: expected 0 to 10000 ms");
     let whose = complaint(&with("disk.sync_ms_of", r#"{"S3": 1, "S6": 1}"#));
     assert_eq!(whose, "scenario.disk.sync_ms_of.S6: \"S6\" is not a replica of this cluster: S1 to S5");
 }
@@ -237,7 +237,10 @@ fn a_value_beyond_its_limit_is_refused_with_place_value_and_limit() {
 fn a_long_value_is_shown_shortened() {
     let said = complaint(&with("network.loss", &format!("\"{}\"", "é".repeat(100))));
     let shown = "é".repeat(39);
-    assert_eq!(said, format!("scenario.network.loss: \"{shown}… is not allowed: a number from 0 to 1"));
+    assert_eq!(
+        said,
+        format!("scenario.network.loss: \"{shown}… is not allowed: expected a number from 0 to 1")
+    );
 }
 
 #[test]
@@ -261,34 +264,34 @@ fn unknown_keys_are_refused_everywhere() {
     for (text, said) in [
         (
             r#"{"network": {"los": 0.2}}"#,
-            "scenario.network: unknown key \"los\"; known here: latency_ms, loss, duplication",
+            "scenario.network: unknown key \"los\"; valid keys: latency_ms, loss, duplication",
         ),
         (
             r#"{"disk": {"x": 0}}"#,
-            "scenario.disk: unknown key \"x\"; known here: sync_ms, sync_ms_of, blocks",
+            "scenario.disk: unknown key \"x\"; valid keys: sync_ms, sync_ms_of, blocks",
         ),
         (
             r#"{"raft": {"x": 0}}"#,
-            &format!("scenario.raft: unknown key \"x\"; known here: {}", raft_keys(|_| true).join(", ")),
+            &format!("scenario.raft: unknown key \"x\"; valid keys: {}", raft_keys(|_| true).join(", ")),
         ),
         (
             r#"{"asking": {"x": 0}}"#,
-            "scenario.asking: unknown key \"x\"; known here: retry_ms, sessions, sessions_kept",
+            "scenario.asking: unknown key \"x\"; valid keys: retry_ms, sessions, sessions_kept",
         ),
-        (r#"{"workload": {"x": 0}}"#, "scenario.workload: unknown key \"x\"; known here: course, rate, gets"),
+        (r#"{"workload": {"x": 0}}"#, "scenario.workload: unknown key \"x\"; valid keys: course, rate, gets"),
         (
             r#"{"network": {"a\nb": 0}}"#,
-            r#"scenario.network: unknown key "a\nb"; known here: latency_ms, loss, duplication"#,
+            r#"scenario.network: unknown key "a\nb"; valid keys: latency_ms, loss, duplication"#,
         ),
         (
             r#"{"actions": [{"at_ms": 1, "do": "crash", "replica": "S1", "node": 2}]}"#,
-            "scenario.actions[0]: unknown key \"node\"; known here: at_ms, do, replica, torn",
+            "scenario.actions[0]: unknown key \"node\"; valid keys: at_ms, do, replica, torn",
         ),
     ] {
         assert_eq!(complaint(text), said);
     }
     assert!(
-        complaint(r#"{"replica": 5}"#).starts_with("scenario: unknown key \"replica\"; known here: title, ")
+        complaint(r#"{"replica": 5}"#).starts_with("scenario: unknown key \"replica\"; valid keys: title, ")
     );
 }
 
@@ -310,7 +313,7 @@ fn a_heartbeat_interval_that_is_too_long_gives_a_warning() {
     assert_eq!(
         scenario.warnings,
         ["scenario.raft.heartbeat_ms is not below the minimum election timeout: followers will keep \
-         calling elections (§5.6)"]
+         starting elections (§5.6)"]
     );
 }
 
@@ -349,16 +352,20 @@ fn a_workload_of_the_course_needs_all_its_keys() {
         (
             "10,",
             "20001,",
-            "scenario.workload.course.requests: 20001 is not allowed: a whole number from 0 to 20000",
+            "scenario.workload.course.requests: 20001 is not allowed: expected a whole number from 0 to 20000",
         ),
         (
             "20000}",
             "900001}",
-            "scenario.workload.course.max_packets: 900001 is not allowed: a whole number from 0 to 900000",
+            "scenario.workload.course.max_packets: 900001 is not allowed: expected a whole number from 0 to 900000",
         ),
-        ("30000", "0", "scenario.workload.course.lifetime_ms: 0 is not allowed: 0.001 to 1000000000 ms"),
-        ("0.8", "1.1", "scenario.workload.course.mix: 1.1 is not allowed: 0 to 1"),
-        ("20000}", "20000}, \"rate\": 1", "scenario.workload: unknown key \"rate\"; known here: course"),
+        (
+            "30000",
+            "0",
+            "scenario.workload.course.lifetime_ms: 0 is not allowed: expected 0.001 to 1000000000 ms",
+        ),
+        ("0.8", "1.1", "scenario.workload.course.mix: 1.1 is not allowed: expected 0 to 1"),
+        ("20000}", "20000}, \"rate\": 1", "scenario.workload: unknown key \"rate\"; valid keys: course"),
     ] {
         assert_eq!(complaint(&whole.replacen(from, to, 1)), said);
     }
@@ -482,23 +489,23 @@ fn an_action_is_refused_with_place_value_and_what_is_allowed() {
             "action.replica: \"C1\" is not a replica of this cluster: S1 to S5",
         ),
         (r#"{"do": "crash", "replica": 1}"#, "action.replica: 1 is not a replica of this cluster: S1 to S5"),
-        (r#"{"do": "heal", "at_ms": 1}"#, "action: unknown key \"at_ms\"; known here: do, links"),
+        (r#"{"do": "heal", "at_ms": 1}"#, "action: unknown key \"at_ms\"; valid keys: do, links"),
         (
             r#"{"do": "partition", "groups": [["S1"]]}"#,
-            "action.groups: [[\"S1\"]] is not allowed: at least two groups",
+            "action.groups: [[\"S1\"]] is not allowed: expected at least two groups",
         ),
         (
             r#"{"do": "partition", "groups": [["S1"], []]}"#,
-            "action.groups[1]: [] is not allowed: at least one replica",
+            "action.groups[1]: [] is not allowed: expected at least one replica",
         ),
         (r#"{"do": "partition", "groups": [["S1"], ["S1"]]}"#, "action.groups[1][0]: S1 is listed twice"),
         (
             r#"{"do": "cut", "links": [["S1", "S1"]]}"#,
-            "action.links[0]: [\"S1\",\"S1\"] is not allowed: two different replicas",
+            "action.links[0]: [\"S1\",\"S1\"] is not allowed: expected two different replicas",
         ),
         (
             r#"{"do": "cut", "links": [["S1"]]}"#,
-            "action.links[0]: [\"S1\"] is not allowed: two replicas, from and to",
+            "action.links[0]: [\"S1\"] is not allowed: expected two replicas, from and to",
         ),
         (
             r#"{"do": "request", "client": "C3", "to": "S1", "op": "get", "key": "x"}"#,
@@ -510,7 +517,7 @@ fn an_action_is_refused_with_place_value_and_what_is_allowed() {
         ),
         (
             r#"{"do": "request", "client": "C1", "to": "S1", "op": "pop", "key": "x"}"#,
-            "action.op: \"pop\" is not allowed: get, put, delete or compare_and_set",
+            "action.op: \"pop\" is not allowed: expected get, put, delete or compare_and_set",
         ),
         (
             r#"{"do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x"}"#,
@@ -518,40 +525,49 @@ fn an_action_is_refused_with_place_value_and_what_is_allowed() {
         ),
         (
             r#"{"do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x", "value": "1"}"#,
-            "action: unknown key \"value\"; known here: do, client, to, op, key, read",
+            "action: unknown key \"value\"; valid keys: do, client, to, op, key, read",
         ),
         (
             r#"{"do": "request", "client": "C1", "to": "S1", "op": "delete", "key": "x", "read": "log"}"#,
-            "action: unknown key \"read\"; known here: do, client, to, op, key",
+            "action: unknown key \"read\"; valid keys: do, client, to, op, key",
         ),
         (
             r#"{"do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x", "read": "stale"}"#,
-            "action.read: \"stale\" is not allowed: log, read_index or lease",
+            "action.read: \"stale\" is not allowed: expected log, read_index or lease",
         ),
         (key.as_str(), "action.key: 10002 bytes are not allowed: at most 10000"),
         (
             r#"{"do": "drop", "message": -1}"#,
-            "action.message: -1 is not allowed: a whole number from 0 to 9007199254740991",
+            "action.message: -1 is not allowed: expected a whole number from 0 to 9007199254740991",
         ),
         (
             r#"{"do": "delay", "message": 1, "by_ms": -1000000001}"#,
-            "action.by_ms: -1000000001 is not allowed: -1000000000 to 1000000000 ms",
+            "action.by_ms: -1000000001 is not allowed: expected -1000000000 to 1000000000 ms",
         ),
-        (r#"{"do": "crash", "replica": "S1", "torn": 1}"#, "action.torn: 1 is not allowed: true or false"),
-        (r#"{"do": "tune", "network": {"loss": 2}}"#, "action.network.loss: 2 is not allowed: 0 to 1"),
+        (
+            r#"{"do": "crash", "replica": "S1", "torn": 1}"#,
+            "action.torn: 1 is not allowed: expected true or false",
+        ),
+        (
+            r#"{"do": "tune", "network": {"loss": 2}}"#,
+            "action.network.loss: 2 is not allowed: expected 0 to 1",
+        ),
         (
             r#"{"do": "tune", "raft": {"windows": 2}}"#,
-            &format!("action.raft: unknown key \"windows\"; known here: {}", tuned.join(", ")),
+            &format!("action.raft: unknown key \"windows\"; valid keys: {}", tuned.join(", ")),
         ),
         (
             r#"{"do": "tune", "asking": {"sessions_kept": 2}}"#,
-            "action.asking: unknown key \"sessions_kept\"; known here: retry_ms, sessions",
+            "action.asking: unknown key \"sessions_kept\"; valid keys: retry_ms, sessions",
         ),
     ] {
         assert_eq!(refusal(text), said, "{text}");
     }
     let unknown = refusal(r#"{"do": "crsh"}"#);
-    assert!(unknown.starts_with("action.do: \"crsh\" is not allowed: crash, restart, "), "{unknown}");
+    assert!(
+        unknown.starts_with("action.do: \"crsh\" is not allowed: expected crash, restart, "),
+        "{unknown}"
+    );
 }
 
 #[test]
@@ -581,22 +597,25 @@ fn configuration_changes_are_read_and_checked() {
     for (text, said) in [
         (
             r#"{"do": "add", "replica": "S4", "as": "leader"}"#,
-            "action.as: \"leader\" is not allowed: voter or learner",
+            "action.as: \"leader\" is not allowed: expected voter or learner",
         ),
         (
             r#"{"do": "replace", "replica": "S2", "by": "S2"}"#,
-            "action.by: \"S2\" is not allowed: another replica",
+            "action.by: \"S2\" is not allowed: expected another replica",
         ),
         (
             r#"{"do": "remove", "replica": "S2", "ask": "leader"}"#,
             "action.ask: \"leader\" is not a replica of this cluster: S1 to S5",
         ),
         (r#"{"do": "configure"}"#, "action: the key \"voters\" is missing"),
-        (r#"{"do": "configure", "voters": []}"#, "action.voters: [] is not allowed: at least one replica"),
+        (
+            r#"{"do": "configure", "voters": []}"#,
+            "action.voters: [] is not allowed: expected at least one replica",
+        ),
         (r#"{"do": "configure", "voters": ["S1", "S1"]}"#, "action.voters[1]: S1 is listed twice"),
         (
             r#"{"do": "configure", "voters": ["S1", "S2"], "learners": ["S2"]}"#,
-            "action.learners: [\"S2\"] is not allowed: replicas that are not among the voters",
+            "action.learners: [\"S2\"] is not allowed: expected replicas that are not among the voters",
         ),
     ] {
         assert_eq!(refusal(text), said, "{text}");
@@ -612,10 +631,10 @@ fn the_initial_voters_are_a_list_or_a_count_or_all_replicas() {
     assert_eq!(voters("null"), NodeSet::first(5));
     assert_eq!(read("{}").roster(), Roster::of(5));
     for (value, said) in [
-        ("0", "0 is not allowed: a list of replicas, or how many, 1 to 5"),
-        ("6", "6 is not allowed: a list of replicas, or how many, 1 to 5"),
-        ("[]", "[] is not allowed: a list of replicas, or how many, 1 to 5"),
-        ("\"S1\"", "\"S1\" is not allowed: a list of replicas, or how many, 1 to 5"),
+        ("0", "0 is not allowed: expected a list of replicas, or how many, 1 to 5"),
+        ("6", "6 is not allowed: expected a list of replicas, or how many, 1 to 5"),
+        ("[]", "[] is not allowed: expected a list of replicas, or how many, 1 to 5"),
+        ("\"S1\"", "\"S1\" is not allowed: expected a list of replicas, or how many, 1 to 5"),
     ] {
         assert_eq!(complaint(&with("voters", value)), format!("scenario.voters: {said}"));
     }
@@ -656,17 +675,17 @@ fn invalid_captions_are_refused_with_their_place() {
     let many = format!("[{}]", vec![r#"{"at_ms": 0, "text": ""}"#; 51].join(", "));
     let cue = "a caption has either \"at_ms\" or \"when\"";
     for (captions, said) in [
-        ("5", "captions: 5 is not allowed: a list"),
+        ("5", "captions: 5 is not allowed: expected a list"),
         (r#"[{"text": "x"}]"#, &format!("captions[0]: {cue}")),
         (r#"[{"at_ms": 1, "when": "S1.up", "text": "x"}]"#, &format!("captions[0]: {cue}")),
         (r#"[{"at_ms": 1}]"#, "captions[0]: the key \"text\" is missing"),
         (
             r#"[{"at_ms": 2, "text": ""}, {"when": "S1.up", "text": ""}, {"at_ms": 1, "text": ""}]"#,
-            "captions[2].at_ms: 1 is not allowed: captions must be in time order",
+            "captions[2].at_ms: 1 is not allowed: expected captions in time order",
         ),
         (
             r#"[{"when": "S1.up", "text": "x", "color": "red"}]"#,
-            "captions[0]: unknown key \"color\"; known here: at_ms, when, text",
+            "captions[0]: unknown key \"color\"; valid keys: at_ms, when, text",
         ),
         (&long, "captions[0].text: 281 characters are not allowed: at most 280"),
         (&many, "captions: 51 captions are not allowed: at most 50"),

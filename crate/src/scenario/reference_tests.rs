@@ -40,7 +40,7 @@ const BEFORE_SETTINGS: [[&str; 4]; 14] = [
             "properties": { "text": { "type": "string", "maxLength": 280 }, "at_ms": { "$ref": "#/$defs/moment" },
             "when": { "type": "string" } } } }"##,
     ],
-    ["captions[].text", "needed", "up to 280 characters", ""],
+    ["captions[].text", "required", "up to 280 characters", ""],
     ["captions[].at_ms", "`when`", "when it appears", ""],
     [
         "captions[].when",
@@ -51,20 +51,20 @@ const BEFORE_SETTINGS: [[&str; 4]; 14] = [
     [
         "replicas",
         "5",
-        "how many there are, 1 to 21: S1, S2 and so on",
+        "the number of replicas, 1 to 21: S1, S2 and so on",
         r#"{ "type": "integer", "minimum": 1, "maximum": 21 }"#,
     ],
     [
         "voters",
         "all",
-        "those that take part from the start: `[\"S1\", \"S2\", \"S3\"]`, or 3 for the first three. The others wait to be added",
+        "the initial voters: `[\"S1\", \"S2\", \"S3\"]`, or 3 for the first three. The others wait to be added",
         r##"{ "anyOf": [{ "$ref": "#/$defs/replicas" }, { "type": "integer", "minimum": 1, "maximum": 21 },
             { "type": "null" }] }"##,
     ],
     [
         "clients",
         "1",
-        "how many there are, 0 to 26: C1, C2 and so on",
+        "the number of clients, 0 to 26: C1, C2 and so on",
         r#"{ "type": "integer", "minimum": 0, "maximum": 26 }"#,
     ],
     [
@@ -99,7 +99,7 @@ const RULES_OFF: [&str; 4] = [
 const FURTHER: [[&str; 4]; 1] = [[
     "defences_off",
     "none",
-    "the names of the [defences](#pauses-clocks-and-disks) that are switched off: `[\"MonotonicClock\"]`",
+    "the names of the [defenses](#pauses-clocks-and-disks) that are switched off: `[\"MonotonicClock\"]`",
     r#"{ "type": "array", "items": { "type": "string" } }"#,
 ]];
 
@@ -113,31 +113,31 @@ const COURSE: [[&str; 4]; 7] = [
     ],
     [
         "workload.course.requests",
-        "needed",
+        "required",
         "how many requests",
         r#"{ "type": "integer", "minimum": 0, "maximum": 900000 }"#,
     ],
     [
         "workload.course.mix",
-        "needed",
+        "required",
         "the share of gets among them, 0 to 1",
         r#"{ "type": "number", "minimum": 0, "maximum": 1 }"#,
     ],
     [
         "workload.course.start_wait_ms",
-        "needed",
+        "required",
         "when the first request is sent",
         r##"{ "$ref": "#/$defs/moment" }"##,
     ],
     [
         "workload.course.lifetime_ms",
-        "needed",
+        "required",
         "the time over which requests are spread",
         r##"{ "$ref": "#/$defs/moment" }"##,
     ],
     [
         "workload.course.max_packets",
-        "needed",
+        "required",
         "the number of messages between replicas that ends the run",
         r#"{ "type": "integer", "minimum": 0, "maximum": 900000 }"#,
     ],
@@ -196,7 +196,7 @@ fn table_of_settings() -> String {
         let usual = if let Kind::Disks = row.kind { "none".into() } else { usual.to_string() };
         [format!("`{}.{}`", row.section, row.key), usual, help.trim_start().into()]
     });
-    let mut rows = vec![["key", "if left out", "what"].map(String::from)];
+    let mut rows = vec![["key", "default", "meaning"].map(String::from)];
     rows.extend(BEFORE_SETTINGS.iter().map(cells));
     rows.push(cells(&RULES_OFF));
     rows.extend(FURTHER.iter().map(cells));
@@ -476,7 +476,7 @@ fn row(name: &str) -> String {
 
 /// The keys that the reader names when it finds one that it does not know.
 fn known_keys(complaint: &str) -> Vec<&str> {
-    let (_, keys) = complaint.split_once("; known here: ").expect(complaint);
+    let (_, keys) = complaint.split_once("; valid keys: ").expect(complaint);
     keys.split(", ").collect()
 }
 
@@ -541,7 +541,7 @@ fn complaint_about(mut action: Value) -> String {
 #[test]
 fn the_reference_lists_every_action_with_its_keys() {
     let said = read_action(r#"{"do": "?"}"#, 3, 1).expect_err("there is no such action").to_string();
-    let (_, names) = said.split_once("is not allowed: ").expect("it names those that there are");
+    let (_, names) = said.split_once("is not allowed: expected ").expect("it names those that there are");
     for name in names.split(", ").flat_map(|names| names.split(" or ")) {
         let actions = match name {
             "request" => {

@@ -177,17 +177,17 @@ declare! {
 
     /// the replica's election timer fires
     time_out { replica: Replica }
-        for PerReplica(3, "Let an election timer run out");
+        for PerReplica(3, "Expire an election timer");
         (id,) = TimeOut(id) => cluster.at(*id, Replica::time_out);
 
     /// all election timers fire together, after the shortest election timeout, which splits the vote (§5.2)
     align_timers {}
-        for Anyone(4, "Let all timers run out together");
+        for Anyone(4, "Expire all timers together");
         () = AlignTimers => cluster.set_timers(true);
 
     /// election timers fire one after the other, S1 first, spread evenly between the shortest and the longest timeout
     spread_timers {}
-        for Anyone(5, "Let all timers run out in turn");
+        for Anyone(5, "Expire all timers in turn");
         () = SpreadTimers => cluster.set_timers(false);
 
     /// every link to and from the replica is cut
@@ -197,17 +197,17 @@ declare! {
 
     /// links between the groups are cut, and links within them healed: `[["S1", "S2"], ["S3", "S4", "S5"]]`
     partition { groups: Groups }
-        for Anyone(9, "Cut the network into groups");
+        for Anyone(9, "Partition the network");
         (groups,) = Partition(groups) => cluster.partition(groups);
 
     /// links are cut, each in one direction: `[["S1", "S2"]]`
     cut { links: Links }
-        for PerReplica(10, "Cut single links");
+        for PerReplica(10, "Cut individual links");
         (links,) = Cut(links) => cluster.set_cuts(links, true);
 
     /// the links are healed; without `links`, all of them
     heal { ; links: Links }
-        for PerReplica(11, "Heal cuts");
+        for PerReplica(11, "Heal the network");
         (Some(links),) = Heal(links) => cluster.set_cuts(links, false);
         (None,) = HealAll => cluster.heal_all();
 

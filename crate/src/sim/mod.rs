@@ -54,6 +54,7 @@ pub use crate::scenario::{
 pub use crate::trace::journal::{Form, Journal};
 pub use crate::trace::kept::Trace;
 pub use crate::trace::marks::{Landmark, Mark, Marked, marks};
+pub(crate) use crate::trace::narrate::spaced;
 pub use crate::trace::narrate::{Topic, describe};
 pub use crate::trace::narrate_message::fields;
 pub use crate::trace::record::{Answered, Handled, Record, What};

@@ -305,7 +305,7 @@ fn describe_rarer(who: &str, what: &What, cluster: &Cluster) -> String {
             format!("{who} is asked to finish the previous leader's configuration change")
         }
         What::AskedWhileDown => format!("{who} is asked to act as leader, but it is down"),
-        What::Broken { invariant } => format!("{} is violated", spaced(invariant)),
+        What::Broken { invariant } => describe_violation(invariant),
         What::TornTailCut { kept: 0 } => format!("{who} finds a torn record on its disk and discards it"),
         What::TornTailCut { kept } => {
             format!(
@@ -334,8 +334,26 @@ fn describe_rarer(who: &str, what: &What, cluster: &Cluster) -> String {
     }
 }
 
+/// Says what went wrong. Only the properties of Figure 3 have names that readers know.
+#[inline(never)]
+fn describe_violation(invariant: &str) -> String {
+    let what = match invariant {
+        "CommittedOnQuorum" => "commit without a majority",
+        "CommitOwnTerm" => "commit of an entry from an earlier term",
+        "VoteOnce" => "two votes in one term",
+        "PersistBeforeSend" => "state used before it was saved",
+        "Monotone" => "a term or index decreased",
+        "Order" => "indexes or terms out of order",
+        "ConfigSafety" => "unsafe membership change",
+        "ReadFresh" => "stale read",
+        "ExactlyOnce" => "command applied twice",
+        _ => return format!("{} is violated", spaced(invariant)),
+    };
+    format!("Safety violation: {what}")
+}
+
 /// "ElectionSafety" as "Election Safety".
-fn spaced(name: &str) -> String {
+pub(crate) fn spaced(name: &str) -> String {
     let mut words = String::new();
     for letter in name.chars() {
         if letter.is_ascii_uppercase() && !words.is_empty() {
@@ -358,7 +376,7 @@ fn describe_effect(who: &str, effect: Effect, index: LogIndex) -> String {
             format!("{who} does not carry out {command} again and repeats its first answer, entry {index}")
         }
         Effect::Refused(session, sequence) => {
-            format!("{who} refuses command {} of session {session}, which has expired", sequence.0)
+            format!("{who} rejects command {} of session {session}, which has expired", sequence.0)
         }
         Effect::Plain => format!("{who} applies entry {index}"),
     }

@@ -33,10 +33,10 @@ pub(super) fn describe_event(who: &str, event: &Event, cluster: &Cluster) -> Str
         }
         Event::VoteGranted { to, term } => format!("{who} votes for {to} in term {term}"),
         Event::VoteRefused { to, why } if to.to_string() == who => {
-            format!("{who} does not stand for election: {}", vote_refusal(who, to, why))
+            format!("{who} does not start an election: {}", vote_refusal(who, to, why))
         }
         Event::VoteRefused { to, why } => {
-            format!("{who} refuses its vote to {to}: {}", vote_refusal(who, to, why))
+            format!("{who} rejects the vote request from {to}: {}", vote_refusal(who, to, why))
         }
         Event::VoteNotCounted { from, term } => {
             format!("{who} does not count {from}'s vote of term {term}, which is late or a duplicate")
@@ -92,7 +92,7 @@ pub(super) fn describe_event(who: &str, event: &Event, cluster: &Cluster) -> Str
         | Event::LeaseOver { .. }
         | Event::ReadServed { .. }
         | Event::ReadDropped { .. } => describe_read(who, event),
-        Event::HeardNoLeader { .. } => format!("{who} has heard no leader in time"),
+        Event::HeardNoLeader { .. } => format!("{who} has not heard from a leader in time"),
         Event::TooLate { from, why } => format!("{who} ignores {from}'s late {}", lateness(why)),
     }
 }
@@ -108,7 +108,7 @@ const fn lateness(why: Lateness) -> &'static str {
         Lateness::NoLeader { .. } => "answer: it no longer leads",
         Lateness::NoMember => "answer: the sender was removed",
         Lateness::Overtaken { .. } => "answer: a newer one came first",
-        Lateness::OldRefusal { .. } => "refusal: it has sent other entries since",
+        Lateness::OldRefusal { .. } => "rejection: it has sent other entries since",
         Lateness::OldPart { .. } => "answer: that chunk was already answered",
     }
 }

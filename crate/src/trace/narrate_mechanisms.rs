@@ -20,7 +20,7 @@ pub(super) fn describe_transfer(who: &str, event: &Event) -> String {
         Event::TransferGivenUp { to, .. } => {
             format!("{who} stays leader: {to} has not taken over within an election timeout")
         }
-        Event::ToldToStand { by, .. } => format!("{who} is told by {by} to stand for election at once"),
+        Event::ToldToStand { by, .. } => format!("{who} is told by {by} to start an election at once"),
         Event::ProposalRefused { to } => format!("{who} accepts no commands while it hands over to {to}"),
         // Described elsewhere.
         _ => String::new(),

@@ -33,7 +33,7 @@ pub(super) fn describe_membership(who: &str, event: &Event) -> String {
                 "{who} no longer leads term {term}: it does not vote in the configuration of entry {index}"
             )
         }
-        Event::DoesNotStand => format!("{who} does not stand for election: it is not a voter"),
+        Event::DoesNotStand => format!("{who} does not start an election: it is not a voter"),
         _ => String::new(),
     }
 }

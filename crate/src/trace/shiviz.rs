@@ -45,7 +45,7 @@ impl Shiviz {
             self.clocks.entry(envelope.to).or_default().learn(&known);
         }
         let Envelope { from, to, body, .. } = envelope;
-        self.write(now, *to, &format!("{to} receives {} of {from}", body.kind().name()), log);
+        self.write(now, *to, &format!("{to} receives {} from {from}", body.kind().name()), log);
     }
 
     /// A message ended on its way.

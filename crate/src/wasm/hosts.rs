@@ -124,7 +124,7 @@ impl IncidentView {
         seen.filter_map(|incident| {
             let label = match incident.what {
                 Happened::Paused => "paused",
-                Happened::ClockRuns(Rate::RIGHT) => "clock right",
+                Happened::ClockRuns(Rate::RIGHT) => "clock normal",
                 Happened::ClockRuns(rate) if rate > Rate::RIGHT => "clock fast",
                 Happened::ClockRuns(_) => "clock slow",
                 Happened::ClockJumped(_) => "clock jumps",

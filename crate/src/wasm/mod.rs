@@ -80,5 +80,5 @@ pub fn start() {
 /// If the browser provides no random numbers.
 #[wasm_bindgen]
 pub fn fresh_seed() -> Result<u32, JsError> {
-    getrandom::u32().map_err(|_| JsError::new("the browser gives no random numbers"))
+    getrandom::u32().map_err(|_| JsError::new("the browser does not provide random numbers"))
 }

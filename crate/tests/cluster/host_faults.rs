@@ -269,22 +269,22 @@ fn a_file_keeps_its_faults_and_their_order_within_a_moment() {
 fn wrong_faults_are_refused_with_their_place() {
     for (off, action, said) in [
         ("", "1 clock S1", r#"scenario.actions[2].do: "clock" needs "rate" or "jump_ms""#),
-        ("", "1 clock S1 \"rate\": 0", "scenario.actions[2].rate: 0 is not allowed: 0.1 to 10"),
+        ("", "1 clock S1 \"rate\": 0", "scenario.actions[2].rate: 0 is not allowed: expected 0.1 to 10"),
         (
             "",
             "1 clock S1 \"rate\": 1.0005",
-            "scenario.actions[2].rate: 1.0005 is not allowed: at most 3 decimals",
+            "scenario.actions[2].rate: 1.0005 is not allowed: expected at most 3 decimals",
         ),
         ("", "1 pause S5", r#"scenario.actions[2].replica: "S5" is not a replica of this cluster: S1 to S4"#),
         (
             "",
             "1 wipe S1 \"index\": 1",
-            r#"scenario.actions[2]: unknown key "index"; known here: at_ms, do, replica"#,
+            r#"scenario.actions[2]: unknown key "index"; valid keys: at_ms, do, replica"#,
         ),
         (
             r#""Clock""#,
             "1 wipe S1",
-            r#"scenario.defences_off[0]: "Clock" is not allowed: ClockRunsInPause, "#,
+            r#"scenario.defences_off[0]: "Clock" is not allowed: expected ClockRunsInPause, "#,
         ),
     ] {
         let bad = ExtendedScenario::read(&file(off, action)).expect_err(action).to_string();

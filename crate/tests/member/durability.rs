@@ -105,21 +105,21 @@ fn missing_repeated_or_invalid_writes_are_refused_with_their_place() {
     let vote = |write: u64, term: u64| json!({ "write": write, "term": term, "votedFor": null });
     let entry = |term: u64| json!({ "term": term, "op": "no_op" });
     for (durable, complaint) in [
-        (json!([vote(2, 1)]), "options.durable[0].write: 2 is not allowed: 1 comes next"),
-        (json!([vote(1, 1), vote(3, 1)]), "options.durable[1].write: 3 is not allowed: 2 comes next"),
-        (json!([vote(1, 1), vote(1, 1)]), "options.durable[1].write: 1 is not allowed: 2 comes next"),
+        (json!([vote(2, 1)]), "options.durable[0].write: 2 is not allowed: expected 1 next"),
+        (json!([vote(1, 1), vote(3, 1)]), "options.durable[1].write: 3 is not allowed: expected 2 next"),
+        (json!([vote(1, 1), vote(1, 1)]), "options.durable[1].write: 1 is not allowed: expected 2 next"),
         (
             json!([vote(1, 5), vote(2, 4)]),
-            "options.durable[1].term: 4 is not allowed: a whole number from 5 to 9007199254740991",
+            "options.durable[1].term: 4 is not allowed: expected a whole number from 5 to 9007199254740991",
         ),
         (json!([{ "write": 1, "term": 1 }]), "options.durable[0]: the key \"votedFor\" is missing"),
         (
             json!([{ "write": 1, "term": 1, "votedFor": "0015" }]),
-            "options.durable[0].votedFor: \"0015\" is not allowed: 0000, 0001, 0002, 0003, 0004",
+            "options.durable[0].votedFor: \"0015\" is not allowed: expected 0000, 0001, 0002, 0003, 0004",
         ),
         (
             json!([{ "write": 1, "term": 1, "votedFor": null, "from": 2, "entries": [entry(1)] }]),
-            "options.durable[0].from: 2 is not allowed: a whole number from 1 to 1",
+            "options.durable[0].from: 2 is not allowed: expected a whole number from 1 to 1",
         ),
         (
             json!([{ "write": 1, "term": 1, "votedFor": null, "entries": [entry(1)] }]),
@@ -127,13 +127,13 @@ fn missing_repeated_or_invalid_writes_are_refused_with_their_place() {
         ),
         (
             json!([{ "write": 1, "term": 3, "votedFor": null, "from": 1, "entries": [entry(2), entry(1)] }]),
-            "options.durable[0].entries[1].term: 1 is not allowed: a whole number from 2 to 3",
+            "options.durable[0].entries[1].term: 1 is not allowed: expected a whole number from 2 to 3",
         ),
         (
             json!([{ "write": 1, "term": 3, "votedFor": null, "snapshot": {
                 "lastIncludedIndex": 5, "lastIncludedTerm": 2, "voters": ["0000"], "learners": [],
                 "outgoing": [], "data": "AQ==" } }]),
-            "options.durable[0].snapshot.data: these bytes are not a store: only what a replica wrote is allowed",
+            "options.durable[0].snapshot.data: these bytes are not a store: expected bytes that a replica wrote",
         ),
         (json!([{ "write": 1, "vote": "0001" }]), "options.durable[0]: unknown key \"vote\""),
     ] {

@@ -18,7 +18,7 @@ export function moment(name: string, text: string | undefined): number | undefin
   if (text === undefined) return undefined;
   const value = numeral(text);
   if (value >= 0 && value <= LATEST) return value;
-  throw new Failure(`--${name} is "${text}": a number from 0 to ${LATEST} is allowed`);
+  throw new Failure(`--${name} is "${text}": expected a number from 0 to ${LATEST}`);
 }
 
 /** Round and do not truncate: 1029.12 ms become 1029119.99… µs in floating point. */
@@ -28,7 +28,7 @@ export const microseconds = (ms: number): number => Math.round(ms * 1000);
 export function whole(name: string, text: string, least: number, most: number): number {
   const value = numeral(text);
   if (Number.isInteger(value) && value >= least && value <= most) return value;
-  throw new Failure(`--${name} is "${text}": a whole number from ${least} to ${most} is allowed`);
+  throw new Failure(`--${name} is "${text}": expected a whole number from ${least} to ${most}`);
 }
 
 export function seedOf(text: string | undefined): number | undefined {

@@ -5,7 +5,7 @@ import { expanded } from './globs';
 import type { Option, Options, Values } from './options';
 import { print } from './output';
 import { checkOutputs } from './overwrite';
-import { programName } from './shell';
+import { PROGRAM_NAME } from './shell';
 import { Failure, OK } from './status';
 
 /** What the help and the manual say about a command. Texts are plain paragraphs; the help wraps them. */
@@ -54,7 +54,7 @@ export function command<Declared extends Options>(declared: Declaration<Declared
     async run(args) {
       const { own, rest } = split(args, declared.afterDashes);
       const parser = parserOf(declared);
-      const help = parse(parser, own, `${programName()} help ${declared.name}`);
+      const help = parse(parser, own, `${PROGRAM_NAME} help ${declared.name}`);
       if (help !== undefined) {
         await print(help);
         return OK;
@@ -115,7 +115,7 @@ export const termOf = (name: string, { placeholder }: Option): string =>
   placeholder === undefined ? `--${name}` : `--${name} ${placeholder}`;
 
 function parserOf({ name, usage, description, operands = {}, options, examples, exitStatus }: About) {
-  const parser = new commander.Command(`${programName()} ${name}`)
+  const parser = new commander.Command(`${PROGRAM_NAME} ${name}`)
     .usage(usage)
     .description(description)
     .allowExcessArguments()
@@ -127,7 +127,7 @@ function parserOf({ name, usage, description, operands = {}, options, examples, 
     if (group !== undefined) option.helpGroup(`${group}:`);
     parser.addOption(option.hideHelp(isHidden));
   }
-  const calls = examples.map(([about, call]) => `  # ${about}\n  ${programName()} ${call}`);
+  const calls = examples.map(([about, call]) => `  # ${about}\n  ${PROGRAM_NAME} ${call}`);
   const ending = new commander.Help().boxWrap(`Exit status: ${exitStatus}`, helpWidth());
   return parser
     .configureHelp({ optionTerm: ({ flags }) => flags.replace(/[<>]/g, '') })

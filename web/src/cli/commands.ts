@@ -16,7 +16,7 @@ import { trace } from './runs/trace';
 import { parse, type Command } from './command';
 import { print, warn } from './output';
 import { serve } from './serve';
-import { programName } from './shell';
+import { PROGRAM_NAME } from './shell';
 import { verify } from './teach/verify';
 import { why } from './why';
 
@@ -63,15 +63,15 @@ function withHelpAsOption(args: string[]): string[] {
 
 /** The list of commands, or the version. Anything else is a typo, and the `Failure` suggests what was meant. */
 function overview(args: string[]): string {
-  const parser = new commander.Command(programName())
+  const parser = new commander.Command(PROGRAM_NAME)
     .usage('COMMAND [options]')
     .description('Find bugs in your Raft, explain server logs, and grade submissions.')
     .version(version)
     .helpCommand('help', "Show a command's options and examples: help COMMAND")
     .configureHelp({ subcommandTerm: (one) => one.name(), visibleOptions: () => [] })
-    .addHelpText('after', `\nStart here: run "${programName()} search" in the folder with your Raft.`);
+    .addHelpText('after', `\nStart here: run "${PROGRAM_NAME} search" in the folder with your Raft.`);
   for (const { about } of COMMANDS) parser.command(about.name).summary(about.summary);
-  const helpCall = `${programName()} help`;
+  const helpCall = `${PROGRAM_NAME} help`;
   const text = args[0] === '--' ? undefined : parse(parser, args, helpCall);
   if (text === undefined) throw new Failure(`the command must come first. For help, run: ${helpCall}`);
   return text;
@@ -79,7 +79,7 @@ function overview(args: string[]): string {
 
 function told(failure: unknown): string {
   if (failure instanceof RangeError && failure.message.includes('allocate Wasm memory')) {
-    return 'there is too little address space (ulimit -v): WebAssembly reserves 10 GB for each thread. Lift the limit, or call node --disable-wasm-trap-handler, which needs 2.5 GB in all';
+    return 'there is not enough address space (ulimit -v): WebAssembly reserves 10 GB for each thread. Raise the limit, or run node --disable-wasm-trap-handler, which needs 2.5 GB in total';
   }
   return failure instanceof Error ? (failure.stack ?? failure.message) : JSON.stringify(failure);
 }

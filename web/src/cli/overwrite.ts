@@ -95,7 +95,7 @@ function contentOfJson(text: string): Content | undefined {
     case 'hand-in':
       return { what: 'a submission' };
     case 'course':
-      return { what: 'a course' };
+      return { what: 'an assignment' };
     case 'exercise':
       return { what: 'an exercise' };
     case 'run':

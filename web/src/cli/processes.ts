@@ -35,7 +35,7 @@ function whyNot(program: string, code: string | undefined): string | undefined {
     return `it is not executable. Run chmod +x ${quoted(path)}${path === program ? '' : `, and name it as ${quoted(path)}`}`;
   if (code !== 'ENOENT') return undefined;
   return path === program
-    ? 'the interpreter in its first line (#!) was not found. Check its path, and that the line does not end in CRLF'
+    ? 'the interpreter on its first line (#!) was not found. Check its path, and that the line does not end in CRLF'
     : `name a file in this folder as ${quoted(path)}`;
 }
 
@@ -100,7 +100,7 @@ export class Processes {
       const how =
         signalCode === 'SIGKILL'
           ? 'closed its output, which the course treats as an exit,'
-          : 'ended by itself';
+          : 'exited on its own';
       return `${id} ${how} after ${(at / 1000).toFixed(1)} s: ${exitCode ?? signalCode}`;
     });
   }

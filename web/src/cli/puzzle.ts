@@ -14,20 +14,20 @@ const LARGEST_FILE = 100_000;
 
 export const puzzle = command({
   name: 'puzzle',
-  summary: 'Say whether logs can occur, who can win, and what is safe',
+  summary: 'Check whether logs can occur, who can win, and what is safe',
   usage: 'FILE [options]',
   description:
-    "Reads the logs of 3 to 7 replicas, and says whether they can occur in the paper's Raft, who can win the next election, and which entries are safe.",
+    "Reads the logs of 3 to 7 replicas, and reports whether they can occur in the paper's Raft, who can win the next election, and which entries are safe.",
   operands: {
     FILE: 'one log per line, such as "S1: 1 1 2", with ? for an unknown log and - for an empty one; or - for standard input',
   },
   options: {
     json: flag('print the answers as JSON'),
-    out: output('scenario', 'save a run that ends in these logs, as a scenario'),
+    out: output('scenario', 'save a scenario that ends in these logs'),
   },
   examples: [
     ['Answer all three questions', 'puzzle logs.txt'],
-    ['Save a run to watch on the page', 'puzzle logs.txt --out run.json'],
+    ['Save a run for the page', 'puzzle logs.txt --out run.json'],
   ],
   exitStatus: '0 if the logs can occur, 1 if not, 2 if that is unknown.',
   async run({ values: { json, out }, positionals }) {

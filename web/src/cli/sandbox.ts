@@ -26,7 +26,7 @@ const LIMITS = 'ulimit -c 0; ulimit -d 1500000; ulimit -t 1200; exec "$@"';
 export function startSandbox(): JudgeSandbox {
   if (!process.allowedNodeEnvironmentFlags.has('--allow-net')) {
     throw new Error(
-      `its code was not run: Node ${process.versions.node} cannot keep a program off the network. Use Node 25 or later (npx node@26 cli.mjs …), or the page`,
+      `its code was not run: Node ${process.versions.node} cannot keep a program off the network. Use Node 25 or later (npx node@26 downloads one), or the page`,
     );
   }
   const child = new Remote<Pick<JudgeSandbox, 'transcribe'>>(inProcess);
@@ -53,7 +53,7 @@ const inProcess: Connect = (hear) => {
   const shell = process.platform === 'win32' ? [] : ['/bin/sh', '-c', LIMITS, 'sh'];
   const [command, ...args] = [...shell, process.execPath, ...flags, script, IN_SANDBOX];
   const child = spawn(command, args, { env: {}, stdio: ['pipe', 'pipe', 'ignore'] });
-  const ended = (): void => hear({ failed: 'its process ended, as it does when memory runs out' });
+  const ended = (): void => hear({ failed: 'its process ended, which happens when memory runs out' });
   child.on('error', ({ message }) => hear({ failed: message })).on('exit', ended);
   child.stdin.on('error', ended);
   let line = '';

@@ -11,8 +11,8 @@ const script = (): string => process.argv[1] || 'cli.mjs';
 const isPackage = (): boolean => /raft-playground(\.mjs)?$/.test(script());
 
 /** The program's name in the help. */
-export const programName = (): string => (isPackage() ? 'raft-playground' : 'node cli.mjs');
+export const PROGRAM_NAME = 'raft-playground';
 
 /** Starts this program from any folder. npx does not leave a package on the PATH. */
 export const programCall = (): string =>
-  isPackage() && !/[/\\](_npx|\.bin)[/\\]/.test(script()) ? 'raft-playground' : `node ${quoted(script())}`;
+  isPackage() && !/[/\\](_npx|\.bin)[/\\]/.test(script()) ? PROGRAM_NAME : `node ${quoted(script())}`;

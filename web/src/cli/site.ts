@@ -47,7 +47,7 @@ const guarded =
       else
         response
           .writeHead(403, { 'content-type': 'text/plain' })
-          .end('This server answers only to the name localhost.\n');
+          .end('This server only accepts requests for localhost.\n');
     } catch {
       response.destroy();
     }

@@ -21,7 +21,7 @@ const resourceLimits = { maxOldGenerationSizeMb: 1200 };
 
 const failureOf = (error: unknown): string =>
   (error as NodeJS.ErrnoException | null)?.code === 'ERR_WORKER_OUT_OF_MEMORY'
-    ? `a run was stopped at the limit of ${resourceLimits.maxOldGenerationSizeMb} MB of memory. Something may grow without end`
+    ? `a run was stopped at the memory limit of ${resourceLimits.maxOldGenerationSizeMb} MB. Something may be growing without bound`
     : reasonOf(error);
 
 const inThread: Connect = (hear) => {

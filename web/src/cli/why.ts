@@ -18,17 +18,17 @@ export const why = command({
   summary: 'Explain from its logs why etcd, Consul or Vault has no leader',
   usage: 'LOG... [options]',
   description:
-    'Reads the server logs of etcd, Consul, Nomad or Vault. With the complete logs of the members, it says who leads at their end or why nobody does, and why each leader was lost. With an excerpt, it says what each line shows and what to check next.',
+    'Reads etcd, Consul, Nomad or Vault server logs. Given complete logs, it reports who leads at the end or why nobody does, and why each leader was lost. Given an excerpt, it explains each line and what to check next.',
   operands: { LOG: 'a file, a .gz, a folder, a zip, or - for standard input' },
   options: { json: flag('print one JSON object') },
   examples: [
-    ['Read the logs of three members', 'why m1.log m2.log m3.log'],
-    ['Read a folder of logs, for a script', 'why logs --json'],
+    ["Read three members' logs", 'why m1.log m2.log m3.log'],
+    ['Read a folder, for a script', 'why logs --json'],
   ],
   exitStatus:
-    '1 if nobody leads, or the logs show a lost leader, a member that cannot find a leader or cannot join, or a process that died of an error. Otherwise 0.',
+    '1 if there is no leader, or the logs show a lost leader, a member that cannot find a leader or cannot join, or a process that exited with an error. Otherwise 0.',
   async run({ values, positionals }) {
-    if (positionals.length === 0) throw new Failure('why wants logs: files, folders, or -');
+    if (positionals.length === 0) throw new Failure('why needs logs: files, folders, or -');
     const names = (await Promise.all(positionals.map(filesIn))).flat();
     const progress = new Progress();
     const inputs = await inputsOf(names, progress);

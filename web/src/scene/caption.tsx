@@ -8,7 +8,7 @@ import { selected } from '../state/selection';
 /** How long a caption stays, in µs of real time, unless another one replaces it. */
 const LINGERS = 8e6;
 
-/** Splits "S2 refuses its vote to S4: S4's last entry …" at the colon, into what happened and why. */
+/** Splits "S2 rejects the vote request from S4: S4's last entry …" at the colon, into what happened and why. */
 export function partsOf(text: string): { what: string; why: string } {
   const colon = text.indexOf(': ');
   return colon < 0

@@ -18,9 +18,9 @@ const PACKED_STEP = 16_384;
 const ARCHIVES: [name: string, offset: number, magic: string][] = [
   ['a zip archive: unpack it first', 0, 'PK\x03\x04'],
   ['a tar archive: unpack it first', 257, 'ustar'],
-  ['packed with xz: unpack it first', 0, '\xfd7zXZ'],
-  ['packed with zstd: unpack it first', 0, '\x28\xb5\x2f\xfd'],
-  ['packed with bzip2: unpack it first', 4, '1AY&SY'],
+  ['compressed with xz: unpack it first', 0, '\xfd7zXZ'],
+  ['compressed with zstd: unpack it first', 0, '\x28\xb5\x2f\xfd'],
+  ['compressed with bzip2: unpack it first', 4, '1AY&SY'],
   ['a binary journal: print it with journalctl --file', 0, 'LPKSHHRH'],
 ];
 
@@ -31,7 +31,7 @@ const hasMagic = (bytes: Uint8Array, offset: number, magic: string): boolean =>
 export async function* textOf({ name, bytes }: Input, notes: string[]): AsyncGenerator<string, void> {
   let decoder: TextDecoder | undefined;
   for await (const piece of unpacked(bytes, () =>
-    notes.push(`${name} is damaged or cut short: only its beginning was read.`),
+    notes.push(`${name} is damaged or truncated: only its beginning was read.`),
   )) {
     if (piece.length === 0) continue;
     if (!decoder) {

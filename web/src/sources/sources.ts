@@ -100,7 +100,7 @@ async function readEach(inputs: readonly Input[], read: (input: Input) => Promis
 async function scanLog(scan: Scan, name: string, text: AsyncIterable<string>): Promise<void> {
   if (await scan.read(name, text)) return;
   throw new Unreadable(
-    'no line tells of Raft in etcd, Consul, Nomad or Vault. Servers log their elections at level info',
+    'no line mentions Raft in etcd, Consul, Nomad or Vault. Servers log their elections at info level',
   );
 }
 
@@ -164,10 +164,10 @@ export async function openSources(inputs: readonly Input[], validate: Validate):
     return { ...rest, playback: playbackOfLogs(cluster, rest.report, rest.notes) };
   }
   notes.push(
-    ...leftOut([...others.slice(0, MOST_NAMED).map(({ name }) => `${name}: open it on its own`), ...wrong]),
+    ...leftOut([...others.slice(0, MOST_NAMED).map(({ name }) => `${name}: open it separately`), ...wrong]),
   );
   if (scan.streams.length > 0)
-    notes.push('There are server logs too: open them on their own to see why a leader was lost.');
+    notes.push('There are server logs too: open them separately to see why a leader was lost.');
   if ('playback' in first) return { playback: first.playback, notes };
   if (!first.history.isTimed) notes.push('This history has no times: its entries are shown 1 ms apart.');
   return {

@@ -69,7 +69,7 @@ test('a text trace has one line per event, whatever keys and values contain', as
 
 test('a broken invariant is exit status 1', async () => {
   const { status, stdout } = await call(['trace', `${scenarios}rules/majority-of-voters.json`]);
-  expect(stdout).toContain('Committed On Quorum is violated');
+  expect(stdout).toContain('Safety violation: commit without a majority');
   expect(status).toBe(1);
 });
 
@@ -80,20 +80,20 @@ test('bad arguments and bad files are reported with exit status 2', async () => 
   });
   expect(await call(['trace', '-', '--format', 'xml'])).toMatchObject({
     status: 2,
-    stderr: expect.stringContaining('ndjson, shiviz, playback and text are allowed') as string,
+    stderr: expect.stringContaining('expected ndjson, shiviz, playback or text') as string,
   });
   expect(await call(['trace', '-'], '{"replicas": 99}')).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('replicas: ') as string,
   });
   for (const [args, said] of [
-    [['grow'], "unknown command 'grow'\nFor help, run: node cli.mjs help"],
-    [['run', '-', '--slow'], "unknown option '--slow'\nFor help, run: node cli.mjs help run"],
+    [['grow'], "unknown command 'grow'\nFor help, run: raft-playground help"],
+    [['run', '-', '--slow'], "unknown option '--slow'\nFor help, run: raft-playground help run"],
     [['run', 'nowhere.json'], 'cannot read nowhere.json: no such file or directory'],
-    [['run', '-', '--until', '1e10'], '--until is "1e10": a number from 0 to 1000000000 is allowed'],
-    [['run', '-', '--seed', '1.5'], '--seed is "1.5": a whole number from 0 to 9007199254740991 is allowed'],
+    [['run', '-', '--until', '1e10'], '--until is "1e10": expected a number from 0 to 1000000000'],
+    [['run', '-', '--seed', '1.5'], '--seed is "1.5": expected a whole number from 0 to 9007199254740991'],
     [['trace', '-', '--json', '--format', 'text'], '--json and --format text cannot be used together'],
-    [['grade', '--seeds', 'ten'], '--seeds is "ten": a whole number from 1 to 100000 is allowed'],
+    [['grade', '--seeds', 'ten'], '--seeds is "ten": expected a whole number from 1 to 100000'],
     [['grade', '--json', '--markdown'], '--json and --markdown cannot be used together'],
     [
       ['grade', 'simple-9'],
@@ -190,7 +190,7 @@ test('a failed test is exit status 1, and a bad test file 2', async () => {
   expect(stdout).toContain('no put was acknowledged: at least 1 is required');
   expect(status).toBe(1);
   const wrong = '{"lifetime": 5, "replicas": 2, "requests": 20}';
-  const said = 'test.replicas: 2 is not allowed: a whole number from 3 to 21';
+  const said = 'test.replicas: 2 is not allowed: expected a whole number from 3 to 21';
   expect(await call(['grade', '-'], wrong)).toMatchObject({
     status: 2,
     stderr: expect.stringContaining(said) as string,
@@ -217,7 +217,7 @@ test('each command has its help', async () => {
     const help = await call([command, '--help']);
     expect(help).toMatchObject({
       status: 0,
-      stdout: expect.stringContaining(`node cli.mjs ${command}`) as string,
+      stdout: expect.stringContaining(`raft-playground ${command}`) as string,
     });
     expect(await call(['help', command])).toEqual(help);
   }
@@ -241,7 +241,7 @@ test('why prints the cause of a lost leader, and signals it in the exit status',
   const logs = fileURLToPath(new URL('../logs/', import.meta.url));
   const { status, stdout } = await call(['why', `${logs}zap-slow-disk`]);
   expect(status).toBe(1);
-  expect(stdout).toContain('The disk of the leader m1 took 3.0 s for one write');
+  expect(stdout).toContain('The leader m1’s disk took 3.0 s for one write');
   expect((await call(['why', `${logs}hashicorp-slow-disk`])).status).toBe(0);
   expect((await call(['why', `${logs}zap-slow-disk/none`])).status).toBe(2);
 });
@@ -250,7 +250,7 @@ test('why begins with the end of the logs, and puts advice that can lose data la
   const logs = fileURLToPath(new URL('../logs/', import.meta.url));
   const { status, stdout } = await call(['why', `${logs}etcd-second-failure`]);
   expect(status).toBe(1);
-  expect(stdout).toMatch(/^Nobody leads at the end of these logs/);
+  expect(stdout).toMatch(/^There is no leader at the end of these logs/);
   expect(stdout).toMatch(
     /What to do: Start the members.*\n.* https:\S+\n {2}Last resort: .*can lose committed writes.*\n.* https:\S+\/recovery\/\n/,
   );

@@ -43,8 +43,8 @@ test('it does not pass what it has not tried', async () => {
 });
 
 test.for([
-  ['--replicas 6', '--replicas is "6": a whole number from 2 to 5'],
-  ['--repeats maybe', '--repeats is "maybe": yes or no'],
+  ['--replicas 6', '--replicas is "6": expected a whole number from 2 to 5'],
+  ['--repeats maybe', '--repeats is "maybe": expected yes or no'],
   ['--rule VoteTwice', 'VoteTwice'],
 ] as const)('%s is refused', async ([args, message]) => {
   expect(await explore(args)).toEqual({

@@ -30,7 +30,7 @@ test.each(ALL)(
     const { stdout } = await call([name, 'some-file', '-h']);
     expect(examples.length).toBeGreaterThan(0);
     for (const [, example] of examples) {
-      expect(stdout).toContain(`node cli.mjs ${example}\n`);
+      expect(stdout).toContain(`raft-playground ${example}\n`);
       for (const [option] of example.split(' -- ')[0]!.matchAll(/--[\w-]+/g))
         expect(stdout).toContain(`\n  ${option} `);
     }
@@ -94,39 +94,44 @@ test('only output.ts writes to the terminal, so every text passes its filter', (
 const inMarkdown = (text: string): string =>
   text.replaceAll(/[*_<]/g, '\\$&').replaceAll(/(?<![\w-])--[\w-]*/g, '`$&`');
 
-const row = (...cells: string[]): string =>
-  `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+const item = (term: string, about: string): string => `- ${term}: ${inMarkdown(about)}`;
 
-function tableOf(heading: string, rows: [string, string][]): string {
-  return [
-    row(heading, 'Meaning'),
-    row('-', '-'),
-    ...rows.map(([term, about]) => row(term, inMarkdown(about))),
-  ].join('\n');
-}
+const optionsOf = ({ options }: About) =>
+  Object.entries(options)
+    .filter(([, { isHidden }]) => !isHidden)
+    .map(([long, option]) => ({
+      name: `\`--${long}\``,
+      group: option.group,
+      line: item(`\`${termOf(long, option)}\``, option.about),
+    }));
 
-function sectionOf({
-  name,
-  usage,
-  description,
-  operands = {},
-  options,
-  examples,
-  exitStatus,
-}: About): string[] {
-  const groups = new Map<string, [string, string][]>();
-  const add = (group: string, term: string, about: string) =>
-    groups.set(group, [...(groups.get(group) ?? []), [`\`${term}\``, about]]);
-  for (const [operand, about] of Object.entries(operands)) add('Argument', operand, about);
-  for (const [long, option] of Object.entries(options))
-    if (!option.isHidden) add(option.group ?? 'Option', termOf(long, option), option.about);
+const LINES = ALL.flatMap(optionsOf).map(({ line }) => line);
+
+/** Options that several commands declare alike. `--json` and `--seed` mean something else in other commands. */
+const SHARED = new Set(
+  LINES.filter((line, nth) => LINES.indexOf(line) < nth && !/^- `--(json|seed)\b/.test(line)),
+);
+
+function sectionOf(command: About): string[] {
+  const { name, usage, description, operands = {}, examples, exitStatus } = command;
+  const groups = new Map<string | undefined, string[]>();
+  const add = (group: string | undefined, line: string) =>
+    groups.set(group, [...(groups.get(group) ?? []), line]);
+  for (const [operand, about] of Object.entries(operands)) add(undefined, item(`\`${operand}\``, about));
+  const options = optionsOf(command);
+  for (const { group, line } of options) if (!SHARED.has(line)) add(group, line);
+  const shared = options.filter(({ line }) => SHARED.has(line));
+  for (const group of new Set(shared.map((one) => one.group))) {
+    const names = shared.filter((one) => one.group === group).map((one) => one.name);
+    add(group, `- ${names.join(', ')} ([shared](#shared-options))`);
+  }
   return [
     `## ${name}`,
     `    raft-playground ${name} ${usage}`,
     inMarkdown(description),
-    ...[...groups].map(([group, rows]) => tableOf(group, rows)),
-    examples.map(([about, example]) => `    # ${about}\n    raft-playground ${example}`).join('\n'),
+    ...[...groups].map(([group, lines]) => (group ? `${group}:\n\n` : '') + lines.join('\n')),
     `Exit status: ${inMarkdown(exitStatus)}`,
+    examples.map(([about, example]) => `    # ${about}\n    raft-playground ${example}`).join('\n'),
   ];
 }
 
@@ -134,19 +139,17 @@ test('the manual lists the commands as they are declared', () => {
   const blocks = [
     '# Commands and options',
     'This page is generated from the same declarations as `raft-playground help`. [The command line](command-line.md) describes files and output formats.',
-    tableOf(
-      'Command',
-      ALL.map(({ name, summary }) => [`[\`${name}\`](#${name})`, summary]),
-    ),
+    ALL.map(({ name, summary }) => item(`[\`${name}\`](#${name})`, summary)).join('\n'),
     ...ALL.flatMap(sectionOf),
+    '## Shared options',
+    [...SHARED].join('\n'),
   ];
   const [file, page] = [new URL('../../docs/commands.md', import.meta.url), `${blocks.join('\n\n')}\n`];
   if (process.env['RECORD'] === '1') writeFileSync(file, page);
-  // The formatter pads the tables, and may change which characters are escaped.
-  const unpadded = (text: string): string =>
-    text.replaceAll('\\', '').replaceAll(/ +/g, ' ').replaceAll(/-+ \|/g, '- |');
+  // The formatter may change which characters are escaped.
+  const unescaped = (text: string): string => text.replaceAll('\\', '');
   expect(
-    unpadded(readFileSync(file, 'utf8')),
+    unescaped(readFileSync(file, 'utf8')),
     'RECORD=1 npx vitest run --project cli help && npm run format',
-  ).toBe(unpadded(page));
+  ).toBe(unescaped(page));
 });

@@ -55,7 +55,7 @@ test('only a few of many misplaced operations are printed', async () => {
   const { stdout } = await lin(['-'], JSON.stringify({ operations }));
   expect(stdout.split('\n').slice(-3)).toEqual([
     '    #21 C2 at 42–43: get: "1"',
-    '    and 10 others: --json names all',
+    '    and 10 others: --json lists them all',
     '',
   ]);
 });
@@ -121,7 +121,7 @@ test('a register distinguishes null from "", and an exhausted budget gives no ve
   const { status, stdout } = await lin(['-', '--budget', '1'], JSON.stringify({ operations: puts }));
   expect(status).toBe(2);
   expect(stdout).toBe(
-    'unknown: 2 operations on 1 key, 1 step\n  key "x": the steps ran out\nTry more steps: --budget 10\n',
+    'unknown: 2 operations on 1 key, 1 step\n  key "x": ran out of steps\nTry more steps: --budget 10\n',
   );
 });
 
@@ -153,8 +153,8 @@ test('lin suggests --initial for a value that was read but never written', async
   const { status, stdout } = await lin(['-'], filled);
   expect(status).toBe(1);
   expect(stdout.split('\n').slice(1)).toEqual([
-    '  key "x": nobody had written "7" when it was found',
-    '  key "y": nobody had written "8" when it was found',
+    '  key "x": nobody had written "7" when it was read',
+    '  key "y": nobody had written "8" when it was read',
     'Nothing else is wrong. If these values were there before the first operation, add',
     '  --initial x=7 --initial y=8',
     '',
@@ -195,7 +195,7 @@ test('a bad history or argument is reported with its place', async () => {
   });
   expect(await lin(['-'], JSON.stringify([put]))).toMatchObject({
     status: 2,
-    stderr: expect.stringMatching(/^-: history: .* is not allowed: an object\n$/) as string,
+    stderr: expect.stringMatching(/^-: history: .* is not allowed: expected an object\n$/) as string,
   });
   expect(await lin(['-'], '\n'), 'that of a program that failed').toMatchObject({
     status: 2,
@@ -203,7 +203,7 @@ test('a bad history or argument is reported with its place', async () => {
   });
   expect(await lin(['-', '--model', 'queue'], '{}')).toMatchObject({
     status: 2,
-    stderr: '--model is "queue": store and register are allowed\n',
+    stderr: '--model is "queue": expected store or register\n',
   });
 });
 

@@ -45,7 +45,7 @@ test('incorrect datagrams are reported with their place, and without control cha
   expect(stdout).toMatch(
     /incorrect[^:]*: datagram: the key "leader" is missing\n {4}\{"src":"000\d","dst":"FFFF"/,
   );
-  expect(stdout).toMatch(/incorrect is \d+: 0 is allowed/);
+  expect(stdout).toMatch(/incorrect is \d+: it must be 0/);
   expect(stdout).toContain('invariants not seen');
   expect(status).toBe(1);
 });
@@ -54,8 +54,8 @@ test('a program that exits fails the test, which ends when no replica is left', 
   const program = join(folder, 'crashes.mjs');
   await writeFile(program, `console.log('step', 1);\nthrow new Error('term');`);
   const { status, stdout, stderr } = grade('--', process.execPath, program);
-  expect(stdout).toContain('died is 3: 0 is allowed');
-  expect(stdout).toMatch(/0001 ended by itself after \d+\.\d s: 1\n/);
+  expect(stdout).toContain('died is 3: it must be 0');
+  expect(stdout).toMatch(/0001 exited on its own after \d+\.\d s: 1\n/);
   expect(stderr).toMatch(/^\[\d+\.\d{4} {2}Replica 0001\]: step 1$/m);
   expect(stderr).toMatch(/^\[\d+\.\d{4} {2}Replica 0002\]: Error: term$/m);
   expect(status).toBe(1);
@@ -72,9 +72,9 @@ test('a datagram that is not UTF-8 kills its replica, and an odd one is reported
      socket.send(hello, port, '127.0.0.1', () => socket.send(Buffer.from([0xff]), port, '127.0.0.1'));`,
   );
   const { stdout } = grade('--', process.execPath, program);
-  expect(stdout).toContain('died is 3: 0 is allowed');
-  expect(stdout).toMatch(/incorrect, the first of 3 such: datagram: it is empty or not UTF-8/);
-  expect(stdout).toMatch(/odd, the first of 3 such: line 1, column \d+: NaN and Infinity are not JSON/);
+  expect(stdout).toContain('died is 3: it must be 0');
+  expect(stdout).toMatch(/incorrect, the first of 3 like it: datagram: it is empty or not UTF-8/);
+  expect(stdout).toMatch(/odd, the first of 3 like it: line 1, column \d+: NaN and Infinity are not JSON/);
 });
 
 test('a program that a script has started ends with the script', async () => {
@@ -107,6 +107,6 @@ test('a program that cannot start, and options that do not apply to programs, ar
   });
   expect(grade('--profile', 'default', '--', 'x')).toMatchObject({
     status: 2,
-    stderr: '--profile and --markdown are for our replicas, not for a program\n',
+    stderr: '--profile and --markdown are for the built-in Raft, not for a program\n',
   });
 });

@@ -97,9 +97,9 @@ describe('verify', () => {
   test('prints a line per hand-in and writes a table, without formulas or control characters', async () => {
     const table = join(folder, 'table.csv');
     const { stdout } = await called('verify', handIns, '--csv', table);
-    expect(stdout).toContain('ada.json: solved, two-leaders of ada\n');
+    expect(stdout).toContain('ada.json: solved, two-leaders by ada\n');
     expect(stdout.trim().split('\n').at(-1)).toBe(
-      '9 hand-ins: 4 unreadable, 2 solved, 1 truncated, 1 oversized, 1 tampered',
+      '9 submissions: 4 unreadable, 2 solved, 1 truncated, 1 oversized, 1 tampered',
     );
     expect(stdout).not.toContain('\u001b');
     const [head, ada, bob] = (await readFile(table, 'utf8')).split('\r\n');
@@ -134,7 +134,7 @@ describe('verify', () => {
     const odd = join(folder, 'odd');
     await mkdir(odd);
     const nothing = await called('verify', odd);
-    expect(nothing).toEqual({ status: 2, stdout: '', stderr: `there are no hand-ins in ${odd}\n` });
+    expect(nothing).toEqual({ status: 2, stdout: '', stderr: `there are no submissions in ${odd}\n` });
     const shard = await called('verify', odd, '--shard', '1/2');
     expect(shard.status).toBe(0);
     await writeFile(join(odd, 'ADA.JSON'), solved);
@@ -167,10 +167,10 @@ describe('verify', () => {
       await writeFile(join(week, name), text);
       const alone = await called('verify', week);
       expect(alone.stdout).toContain('1 unknown-exercise');
-      expect(alone.stderr).toContain(`${name} is not a hand-in; pass it with --exercise`);
+      expect(alone.stderr).toContain(`${name} is not a submission; pass it with --exercise`);
       const { status, stdout, stderr } = await called('verify', week, '--exercise', join(week, name));
       expect(stderr).not.toContain('no hand-in');
-      expect(stdout).toBe(`${join(week, 'ada.json')}: solved, of-ours of ada\n1 hand-in: 1 solved\n`);
+      expect(stdout).toBe(`${join(week, 'ada.json')}: solved, of-ours by ada\n1 submission: 1 solved\n`);
       expect(status).toBe(0);
       await rm(join(week, name));
     }
@@ -199,9 +199,9 @@ describe('verify', () => {
     const course = { title: 'Week 5', key, lessons: [], exercises: [{ id: 'two-leaders' }] };
     await writeFile(salted, JSON.stringify({ raft_playground_course: 1, course }));
     for (const [args, said] of [
-      [['verify'], 'verify needs files or folders of hand-ins'],
+      [['verify'], 'verify needs files or folders of submissions'],
       [['verify', join(folder, 'none')], 'there is no such file or folder'],
-      [['verify', handIns, '--shard', '3/2'], '--shard is "3/2": i/n is allowed'],
+      [['verify', handIns, '--shard', '3/2'], '--shard is "3/2": expected i/n'],
       [
         ['verify', handIns, '--exercise', join(handIns, 'ada.json')],
         'ada.json: exercise: the key "id" is missing',
@@ -213,7 +213,7 @@ describe('verify', () => {
       [['verify', handIns, '--exercise', salted], '"Week 5" has a salt: pass it with --salt or --salt-file'],
       [
         ['gradescope', join(folder, 'none.zip'), '--exercise', salted, '--salt', 'between you'],
-        '"Week 5" has another salt',
+        '"Week 5" has a different salt',
       ],
       [['gradescope', join(folder, 'none', 'x.zip')], 'x.zip: no such file or directory'],
       [['gradescope', join(handIns, 'note.txt')], 'note.txt: file already exists'],
@@ -348,12 +348,12 @@ test('an autograder for Gradescope runs in a bare folder and writes results.json
     tests: { name: string; score: number; status: string }[];
   };
   expect(graded.score, 'what was not asked for is worth nothing').toBe(10);
-  expect(graded.output).toMatch(/^3 hand-ins\n1 file was skipped: /);
+  expect(graded.output).toMatch(/^3 submissions\n1 file was skipped: /);
   expect(graded.tests).toMatchObject([
     { name: 'two-leaders', score: 10, max_score: 10, status: 'passed' },
     { name: 'stop-the-cluster', score: 0, max_score: 0 },
     // An exercise that a student submits does not count.
     { score: 0, max_score: 0, output: expect.stringContaining('unreadable') as string },
-    { name: 'figure-8', score: 0, max_score: 10, status: 'failed', output: 'nothing was handed in' },
+    { name: 'figure-8', score: 0, max_score: 10, status: 'failed', output: 'nothing was submitted' },
   ]);
 });

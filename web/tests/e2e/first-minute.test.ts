@@ -121,7 +121,7 @@ test('without a majority, the stage and a waiting replica say so', async ({ visi
   await she.clicks('S1');
   await she.page.keyboard.type('c2c3c4w');
   await she.stage.getByRole('button', { name: '2 of 5 are up; 3 are needed.' }).waitFor();
-  await she.inspector.getByText(/^S4 waits .* Nobody can lead/).waitFor();
+  await she.inspector.getByText(/^S4 is waiting .* No leader can be elected/).waitFor();
   const place = await she.placeOf('S5');
   await she.clicks('S5');
   await she.inspector.getByRole('heading', { name: 'S5', level: 2 }).waitFor();

@@ -208,7 +208,7 @@ test('on a phone a long caption above a sheet is fully readable, with no line cl
   await she.seesPictures(2);
   await she.page.keyboard.press('0');
   await she.diagram.waitFor();
-  const caption = she.page.locator('.scene-caption', { hasText: 'refuses its vote to S2' });
+  const caption = she.page.locator('.scene-caption', { hasText: 'rejects the vote request from S2' });
   const parts = [she.page.locator('.say'), caption, caption.locator('.scene-rule')];
   const [room, seen, rule] = await Promise.all(
     parts.map((part) => part.evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect)),

@@ -9,7 +9,7 @@ import { test } from './browser';
 const pathOf = (name: string) => fileURLToPath(new URL(name, import.meta.url));
 const FOLDER = pathOf('../logs/zap-slow-disk');
 const log = (member: string) => gunzipSync(readFileSync(`${FOLDER}/${member}.log.gz`)).toString();
-const WHY = 'The disk of the leader m1 took 3.0 s for one write';
+const WHY = 'The leader m1’s disk took 3.0 s for one write';
 
 test('an engineer learns which log is missing, adds it, and rebuilds what happened', async ({ visit }) => {
   const she = await visit();
@@ -18,7 +18,7 @@ test('an engineer learns which log is missing, adds it, and rebuilds what happen
     ['b.log', log('m2').replaceAll('m2', '<i>m2')],
     ['c.log', log('m3')],
   ]);
-  await expect.poll(() => answer.innerText()).toMatch(/<i>m2[^]*do not tell why[^]*Missing: the log of/);
+  await expect.poll(() => answer.innerText()).toMatch(/<i>m2[^]*do not show why[^]*Missing: .*’s log/);
   await answer.locator('input').setInputFiles(`${FOLDER}/m1.log.gz`);
   await expect.poll(() => answer.innerText()).toContain(WHY);
   await she.stage.getByRole('button', { name: 'm1, leader, term 2, up' }).waitFor();
@@ -107,7 +107,7 @@ test('an excerpt gets annotated lines and commands that only read', async ({ vis
     .toMatch(
       /not enough for a verdict[^]*What the lines show[^]*slow fdatasync[^]*Next steps[^]*endpoint status/,
     );
-  await expect.poll(() => answer.innerText()).not.toMatch(/Rebuild|Nobody leads/);
+  await expect.poll(() => answer.innerText()).not.toMatch(/Rebuild|There is no leader/);
 });
 
 test('the answer begins with the missing leader, and has advice that can lose data last', async ({

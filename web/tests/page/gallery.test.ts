@@ -73,7 +73,7 @@ test('a story opens with what happened, and ends with the cure', async ({ visit 
     await she.standsStill();
   }
   await next.click();
-  await tour.getByText('A candidate counts only votes of its own term').waitFor();
+  await tour.getByText('A candidate counts only votes from its own term').waitFor();
   await expect.poll(() => tour.getByRole('link').getAttribute('href')).toContain('xraft/issues/33');
   await tour.getByRole('button', { name: 'Previous caption' }).click();
   await tour.getByText('That term now has two leaders').waitFor();

@@ -317,7 +317,7 @@ test('exercise 3: the vote is split as the text describes, not by aligning all t
   await she.page.keyboard.press('h');
   await does(she, 'S1', 't');
   await stepsUntil(she, async () => (await met(she).count()) === 2);
-  await handsIn(she, 'Ada', /: solved, split-vote of Ada/);
+  await handsIn(she, 'Ada', /: solved, split-vote by Ada/);
 });
 
 test('exercise 4: two leaders, by mouse and keyboard, and the command line finds it solved', async ({
@@ -346,7 +346,7 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await stepsUntil(she, async () => (await met(she).count()) === 4);
   await exercise(she).getByRole('button', { name: 'Check' }).click();
   await exercise(she).getByText('Solved').waitFor();
-  await handsIn(she, 'Ada', /: solved, two-leaders of Ada/);
+  await handsIn(she, 'Ada', /: solved, two-leaders by Ada/);
   const next = exercise(she).getByRole('button', { name: /^Next exercise/ });
   await next.click();
   await exercise(she).getByRole('heading', { name: 'Tune the timeouts' }).waitFor();
@@ -384,7 +384,7 @@ test('exercise 9: Figure 8 overwrites a committed entry', async ({ visit }) => {
   await does(she, 'S5', 'c');
   for (let nth = 0; nth < 2; nth++) await does(she, 'S5', 't');
   await stepsUntil(she, async () => (await met(she).count()) === 3);
-  await handsIn(she, 'Ada', /: solved, figure-8 of Ada/);
+  await handsIn(she, 'Ada', /: solved, figure-8 by Ada/);
   // Saving the hand-in marks it as solved, without a check.
   await she.page.keyboard.press('j');
   await (await listed(she, 'Figure 8')).getByText('Solved').waitFor();
@@ -413,16 +413,16 @@ test('exercise 1: the run continues only after the prediction, then shows the re
   await goOn.click();
   await she.setSpeed('100');
   await expect.poll(() => card.getByText('Right.').count()).toBe(2);
-  await card.getByText('No. It is 4.').waitFor();
+  await card.getByText('No. The answer is 4.').waitFor();
   await expect.poll(() => she.clock()).toBe(4000);
   await expect
     .poll(() => card.getByLabel('In which term?').isEditable(), { message: 'what was said stays' })
     .toBe(false);
-  await handsIn(she, 'ada', /: unsolved, who-wins of ada.*In which term/);
+  await handsIn(she, 'ada', /: unsolved, who-wins by ada.*In which term/);
 
   // Reopening restores the exercise.
   await chooses(she, 'Who wins?');
-  await card.getByText('No. It is 4.').waitFor();
+  await card.getByText('No. The answer is 4.').waitFor();
   await expect.poll(() => she.clock()).toBe(4000);
   // Starting over gives another run, so the known answer is useless.
   await card.getByRole('button', { name: 'Start over' }).click();
@@ -436,7 +436,7 @@ test('exercise 1: the run continues only after the prediction, then shows the re
     .poll(() => save.isDisabled(), { message: 'what can still be changed is not handed in' })
     .toBe(true);
   await goOn.click();
-  await handsIn(she, 'ada', /: solved, who-wins of ada/);
+  await handsIn(she, 'ada', /: solved, who-wins by ada/);
 });
 
 test('exercise 5: settings are tried on practice seeds until they meet the limits', async ({ visit }) => {
@@ -445,7 +445,7 @@ test('exercise 5: settings are tried on practice seeds until they meet the limit
   await chooses(she, 'Tune the timeouts');
   const check = card.getByRole('button', { name: 'Check' });
   await check.click();
-  await card.getByText('Not met: A run takes at most 1250 messages.').waitFor();
+  await card.getByText('Not met: A run sends at most 1250 messages.').waitFor();
   await expect.poll(() => met(she).count(), { message: 'the usual timeouts say too much' }).toBe(2);
   const sets = async (label: string, ms: string): Promise<void> => {
     await card.getByLabel(label).fill(ms);
@@ -460,7 +460,7 @@ test('exercise 5: settings are tried on practice seeds until they meet the limit
   await expect.poll(() => card.getByText('Another run is on the stage').count()).toBe(0);
   await check.click();
   await card.getByText('Solved, on practice seeds').waitFor();
-  await handsIn(she, 'Ada', /: solved, tune-timeouts of Ada/);
+  await handsIn(she, 'Ada', /: solved, tune-timeouts by Ada/);
 
   const interval = card.getByLabel('Heartbeat interval');
   await interval.fill('abc');
@@ -489,7 +489,7 @@ test('exercise 13: an invariant breaks, the missing rule is named, and a guess d
   await rule.selectOption('VoteOncePerTerm');
   await exercise(she).getByRole('button', { name: 'Check' }).click();
   await exercise(she).getByText('Solved').waitFor();
-  await handsIn(she, 'student-0', /: solved, find-the-bug of student-0/);
+  await handsIn(she, 'student-0', /: solved, find-the-bug by student-0/);
   // The run never reveals the rule, even after the exercise is closed.
   await she.page.keyboard.press('l');
   await she.seesNotice(/would give away/);
@@ -518,7 +518,7 @@ test('exercise 14: removing an action shows at once whether the run still fails'
   await actions.nth(11).check();
   await actions.nth(12).check();
   await exercise(she).getByRole('button', { name: 'Check' }).click();
-  await exercise(she).getByText('Action 6 can be left out').waitFor();
+  await exercise(she).getByText('Action 6 can be removed').waitFor();
   await actions.nth(12).uncheck();
-  await handsIn(she, 'Ada', /: solved, shrink-it of Ada/);
+  await handsIn(she, 'Ada', /: solved, shrink-it by Ada/);
 });

@@ -40,11 +40,11 @@ test('explains why there is no leader, and since when there is one', async ({ vi
   const she = await visit();
   await she.standsAt(5, { ...ORDERLY, actions: [] });
   await she.page.keyboard.press('w');
-  await says(she, /^Nobody leads: the next election timer, S\d's, runs out at [\d.]+ ms\.$/);
+  await says(she, /^There is no leader: the next election timer, S\d's, runs out at [\d.]+ ms\.$/);
   await she.play();
   await she.seesLeader();
   // The answer stays fixed while the run plays.
-  await says(she, /^Nobody leads/);
+  await says(she, /^There is no leader/);
   await she.inspector.getByRole('button', { name: 'Ask again' }).click();
   await says(she, /^S\d leads/);
   await she.pause();
@@ -58,7 +58,7 @@ test('explains why an entry on a majority is not committed, with the rule and a 
   await she.standsAt(735, FIGURE_8);
   await she.page.keyboard.press('1');
   await she.inspector.getByRole('button', { name: 'What is it waiting for?' }).click();
-  await says(she, /^S1 waits for an entry of its own term, 3: /);
+  await says(she, /^S1 is waiting for an entry of its own term, 3: /);
   await she.page.keyboard.press('Escape');
   await she.logs.getByRole('application').focus();
   await she.page.keyboard.press('Home');
@@ -83,7 +83,7 @@ test('explains why a replica refused its vote', async ({ visit }) => {
   await she.standsAt(590, FIGURE_8);
   await she.page.keyboard.press('3');
   await she.inspector.getByRole('button', { name: 'How did it vote?' }).click();
-  await says(she, /^550\.000 ms: S3 refuses its vote to S1: S3 has voted for S5 in term 2\.$/);
+  await says(she, /^550\.000 ms: S3 rejects the vote request from S1: S3 has voted for S5 in term 2\.$/);
   await she.inspector.getByText('may vote only once per term (§5.2)').waitFor();
 });
 
@@ -100,7 +100,7 @@ test('a click on the event explains why a leader stepped down, even while anothe
   const she = await visit(WITH_EVENTS);
   await asksWhyS1SteppedDown(she);
   await says(she, /^[\d.]+ ms: S1 steps down: term 2 has begun\.$/);
-  await she.inspector.getByText('Earlier, S1 led, and handed over to S3.').waitFor();
+  await she.inspector.getByText('Earlier, S1 was the leader, and transferred leadership to S3.').waitFor();
   await she.events.getByText('S3 wins term 2').click();
   await says(she, /^[\d.]+ ms: S3 wins term 2/);
   // The click also selects the event's subject.
@@ -141,7 +141,7 @@ test("a replica's question can be asked directly on the stage", async ({ visit }
   await she.standsAt(590, FIGURE_8);
   await she.clicks('S3', 'right');
   await she.page.getByRole('menuitem', { name: 'What is it waiting for?' }).click();
-  await says(she, /^S3 waits /);
+  await says(she, /^S3 is waiting /);
   await she.clicks('S3', 'right');
   await she.page.getByRole('menuitem', { name: 'How did it vote?' }).click();
   await says(she, /S3 has voted for S5 in term 2\.$/);

@@ -180,7 +180,7 @@ test('a service is told where its Raft is', () => {
   write('next', 2025);
   add({ 'next/src/kvraft1/rsm/rsm.go': 'package rsm\n\nimport "6.5840/raftapi"\n' });
   const { stdout, stderr, status } = search(['--', 'next/src/kvraft1/rsm']);
-  expect(stdout + stderr).toMatch(/holds the service rsm, .* That Raft is in next\/src\/raft1\n/);
+  expect(stdout + stderr).toMatch(/contains the service rsm, .* That Raft is in next\/src\/raft1\n/);
   expect(status).toBe(2);
 });
 

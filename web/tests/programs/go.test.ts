@@ -114,7 +114,5 @@ test('errors of the compiler appear as Go prints them, and the lack of Go says w
     result: 'does not compile',
     complete: false,
   });
-  expect(search('-- typo', { PATH: cwd }).stderr).toMatch(
-    /^a Raft in Go needs Go 1\.24 or later.*go\.dev\/dl/,
-  );
+  expect(search('-- typo', { PATH: cwd }).stderr).toMatch(/^a Go Raft needs Go 1\.24 or later.*go\.dev\/dl/);
 });

@@ -221,7 +221,7 @@ test('the command line names the layer and the line, and runs the schedule again
   writeService(join(cwd, 'own'), 'versions');
   expect(search('--again found.json -- own/src/kvraft1/rsm').stdout).toMatch(/^Fixed\.\n/);
   expect(search('--again found.json -- own').stderr).toContain(
-    'holds a schedule for a key-value service in Go',
+    'contains a schedule for a key-value service in Go',
   );
 });
 
@@ -231,7 +231,7 @@ test('other folders are told what the search runs', async () => {
   expect(await notesOnService(root)).toEqual([
     expect.stringMatching(/key-value service too: search .*kvraft$/),
   ]);
-  await expect(readService(root)).rejects.toThrow('is not the folder of a key-value service');
+  await expect(readService(root)).rejects.toThrow('is not a key-value service');
 
   mkdirSync(join(root, 'src/shardkv'));
   writeFileSync(join(root, 'src/shardkv/server.go'), 'package shardkv\n\nimport "6.824/raft"\n');
@@ -240,6 +240,6 @@ test('other folders are told what the search runs', async () => {
   writeService(root, 'appends', {
     service: [['index, _, leads := kv.rf.Start(op)', '// Call kv.rf.Start(op).']],
   });
-  await expect(readService(folder)).rejects.toThrow('is not written yet');
+  await expect(readService(folder)).rejects.toThrow('is not implemented yet');
   expect(await notesOnService(root)).toEqual([]);
 });

@@ -123,10 +123,10 @@ test('a Raft that cannot be tried is told why', () => {
   expect(rows).toEqual(
     [
       /^old,not tried,.*older than 3\.6.*3\.6, 3\.7/,
-      /^other,not tried,.*interface is not one that the search knows/,
+      /^other,not tried,.*does not recognize its interface/,
       /^typo,does not compile,.*raft\.go:\d+:4: r\.elapse undefined/,
       /^skeleton,not tried,.*part 2A of TinyKV is not finished/,
-      /^loose,not tried,.*is in no Go module/,
+      /^loose,not tried,.*is not in a Go module/,
     ].map((row): unknown => expect.stringMatching(row)),
   );
 });

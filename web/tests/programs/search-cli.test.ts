@@ -219,7 +219,9 @@ test('a report has paths from the current folder, and short notes that name what
 
 test('the search names its languages', () => {
   write('start', '#!/bin/sh\nexec ./replica "$@"\n');
-  expect(cli('search -- ./start').stderr).toContain('neither Python nor JavaScript: the search runs only');
+  expect(cli('search -- ./start').stderr).toContain(
+    'neither Python nor JavaScript: the search supports only',
+  );
 });
 
 const SHORT = { lifetime: 5, replicas: 3, requests: 10, start_wait: 2 };
@@ -236,7 +238,7 @@ test('a run that max_packets ends says so, and a storm names its type of message
   );
   const { stdout } = cli('grade test.json --virtual -- echo.js');
   expect(stdout).toMatch(/ended early: .* 500 messages \(max_packets\)/);
-  expect(stdout).toMatch(/storm of messages.* have the type "echo"/);
+  expect(stdout).toMatch(/message storm.* have the type "echo"/);
 });
 
 test('an exit fails the test, and the report says that the older grader lets it pass', () => {

@@ -53,7 +53,7 @@ export function mock(): Sketch {
       at: NOW,
       subject: 'S2',
       kind: 'vote',
-      text: "S2 refuses its vote to S5: S5's last entry is from term 2, S2's is from term 3",
+      text: "S2 rejects the vote request from S5: S5's last entry is from term 2, S2's is from term 3",
       rule: 'CandidateLogUpToDate',
       section: '§5.4.1',
     },

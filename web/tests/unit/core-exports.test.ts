@@ -22,10 +22,10 @@ function refusal(call: () => unknown): string {
 test('an unknown name is refused, and does not stand for another one', () => {
   const run = instance.open('{}', 1);
   expect(refusal(() => run.keep_journal('csv' as never))).toBe(
-    'format: "csv" is not allowed: ndjson, text or shiviz',
+    'format: "csv" is not allowed: expected ndjson, text or shiviz',
   );
   expect(refusal(() => run.last_landmark('crash' as never, 0))).toBe(
-    'landmark: "crash" is not allowed: election, commit or violation',
+    'landmark: "crash" is not allowed: expected election, commit or violation',
   );
 });
 
@@ -38,10 +38,10 @@ test('a key that is undefined counts as absent, as it would in a file', () => {
 test('a wrong argument is refused with its place', () => {
   const whom = { exercise: 'two-leaders' };
   expect(refusal(() => core.open_exercise({ ...whom, tag: 7 as never }))).toBe(
-    'question.tag: 7 is not allowed: a string',
+    'question.tag: 7 is not allowed: expected a string',
   );
   expect(refusal(() => core.attempt_progress(whom, { actions: [], now_ms: -1 }))).toBe(
-    'question.now_ms: -1 is not allowed: 0 to 600000 ms',
+    'question.now_ms: -1 is not allowed: expected 0 to 600000 ms',
   );
   expect(refusal(() => core.refuse_actions(whom, [{ at_ms: 1, do: 'crash', replica: 'S9' }]))).toMatch(
     /^question\.actions\[0\]\.replica: "S9" is not a replica/,
@@ -55,7 +55,7 @@ test('a damaged hand-in is unreadable, and the reason names the place', () => {
   expect(judged({ added_later: 1 }).verdict).toBe('unsolved');
   expect(judged({ claim: [true, 5] })).toMatchObject({
     verdict: 'unreadable',
-    reason: 'hand-in.claim[1]: 5 is not allowed: true or false',
+    reason: 'hand-in.claim[1]: 5 is not allowed: expected true or false',
   });
   expect(judged({ tag: 'x'.repeat(201) }).reason).toBe(
     'hand-in.tag: 201 characters are not allowed: at most 200',

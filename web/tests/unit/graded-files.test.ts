@@ -111,7 +111,7 @@ describe('results', () => {
     const table = join(folder, 'table.csv');
     await outputResults(results, { csv: table });
     expect([...(await readFile(table))].slice(0, 4)).toEqual([0xef, 0xbb, 0xbf, 'f'.charCodeAt(0)]);
-    expect(printed).toContain('1 hand-in: 1 solved');
+    expect(printed).toContain('1 submission: 1 solved');
   });
 
   test('that differ for one file are reported when merged', async () => {
@@ -121,7 +121,7 @@ describe('results', () => {
     await merge.run(names.slice(0, 2));
     expect(told).toBe('');
     await merge.run(names);
-    expect(told).toBe('a.json has results that differ: the last one counts\n');
-    expect(printed).toContain('1 hand-in: 1 unsolved');
+    expect(told).toBe('a.json has conflicting results: the last one counts\n');
+    expect(printed).toContain('1 submission: 1 unsolved');
   });
 });

@@ -123,9 +123,13 @@ INFO  jepsen.util - 0\t:ok\t:write\t[1 2]`;
   expect(read(log)).toMatchObject([{ key: '1', value: '2', invoked: 2, returned: 4 }]);
   const long = '0 :invoke :write 1\n0 :info :write 1 no answer:\n  it took too long\n1 :invoke :read nil';
   expect(read(long)).toHaveLength(2);
-  expect(() => read('0 :invoke :write 1\n0 :o')).toThrow('history.edn: line 2, column 1: a line as');
-  expect(() => read('0 :invoke :write 1\nand then\n')).toThrow('history.edn: line 2, column 1: a line as');
-  expect(() => read('0 :invoke :write [1')).toThrow('history.edn: line 1, column 1: "[1" is no value');
+  expect(() => read('0 :invoke :write 1\n0 :o')).toThrow(
+    'history.edn: line 2, column 1: expected a line like',
+  );
+  expect(() => read('0 :invoke :write 1\nand then\n')).toThrow(
+    'history.edn: line 2, column 1: expected a line like',
+  );
+  expect(() => read('0 :invoke :write [1')).toThrow('history.edn: line 1, column 1: "[1" is not a value');
 });
 
 test('a whole jepsen.log is read, with the options before its operations and the analysis after them', () => {
@@ -167,17 +171,17 @@ test('values of any kind are told apart', () => {
 test('errors are reported with file, place and what is allowed', () => {
   for (const [text, said] of [
     ['{:process 0', 'line 1, column 1: no } closes this {'],
-    ['"open', 'this is no history: '],
-    ['7', 'this is no history: '],
-    ['', 'this is no history: '],
-    ['[{:process 0 :type :info} 7]', 'line 1, column 27: a map is allowed'],
+    ['"open', 'this is not a history: '],
+    ['7', 'this is not a history: '],
+    ['', 'this is not a history: '],
+    ['[{:process 0 :type :info} 7]', 'line 1, column 27: expected a map'],
     ['[{:process 0 :type :info}', 'line 1, column 26: the list is not closed: ] is missing'],
     ['{:type :invoke}', 'line 1, column 1: :process is missing'],
-    ['{:process 0 :type :done}', 'line 1, column 1: :type is "done": :invoke, :ok, :fail and :info'],
-    ['{:process 0 :type :invoke :f :txn}', 'line 1, column 1: :f is "txn": :read, :write, :cas'],
-    ['{:process 0 :type :ok :f :read :value 1}', 'line 1, column 1: process 0 has invoked nothing'],
+    ['{:process 0 :type :done}', 'line 1, column 1: :type is "done": expected :invoke, :ok, :fail or :info'],
+    ['{:process 0 :type :invoke :f :txn}', 'line 1, column 1: :f is "txn": expected :read, :write, :cas'],
+    ['{:process 0 :type :ok :f :read :value 1}', 'line 1, column 1: process 0 has not invoked an operation'],
     ['{:process 0 :type :invoke :f :append :value nil}', 'line 1, column 1: :value is nil'],
-    ['{:process 0 :type :invoke :f :cas :value 1}', 'line 1, column 1: :value is 1: a cas wants'],
+    ['{:process 0 :type :invoke :f :cas :value 1}', 'line 1, column 1: :value is 1: a cas needs'],
   ] as const) {
     expect(() => read(text), text).toThrow(`history.edn: ${said}`);
   }

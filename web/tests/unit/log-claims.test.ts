@@ -22,7 +22,7 @@ const lost = `08:00:00 raft.node: a1 lost leader ${B} at term 4`;
 
 test('a leader is given up for a while only if the member finds it again', async () => {
   const summaryOf = async (...lines: string[]) => (await open(led(lines))).report.summary;
-  expect(await summaryOf(lost, follows('08:00:03', 'a1'))).toContain('gave up for a while');
+  expect(await summaryOf(lost, follows('08:00:03', 'a1'))).toContain('stopped following for a while');
   expect(await summaryOf(lost)).not.toMatch(/for a while|no lost leader/);
 });
 
@@ -74,7 +74,7 @@ test('a member that dies because no peer answers its join gets advice on the pee
   const { report } = await answer(
     capnslog('08:00:00 C | etcdmain: cannot fetch cluster info from peer urls: …'),
   );
-  expect(report.problems[0]!.help).toContain('Check that one of them runs');
+  expect(report.problems[0]!.help).toContain('Check that one of them is running');
 });
 
 test('an unknown client’s failed request is quoted, with the log to open instead', async () => {

@@ -31,14 +31,14 @@ describe('at level warn', () => {
         `14:00:14 failed to heartbeat to: peer=10.1.0.7:4647 error="dial tcp 10.1.0.7:4647: ${TIMEOUT}"`,
       ),
     );
-    expect(end.headline).toBe('This member led at 14:00:14 or shortly before.');
+    expect(end.headline).toBe('This member was the leader at 14:00:14 or shortly before.');
     expect(text).not.toContain('no leader');
   });
 
   test('the cluster whose leader was killed ends with its successor', async () => {
     const { end, losses } = await excerpt(...sample('consul-killed').map(warningsOf));
-    expect(end.headline).toBe('m2 gave up the leader 127.0.0.1:23003, and later became the leader.');
-    expect(end.details[0]).toMatch(/^m2 led at 08:48:46/);
+    expect(end.headline).toBe('m2 gave up on the leader 127.0.0.1:23003, and later became the leader.');
+    expect(end.details[0]).toMatch(/^m2 was the leader at 08:48:46/);
     expect(losses).toMatchObject([{ successor: 'm2', leaderless: undefined }]);
   });
 
@@ -87,9 +87,9 @@ test('a restart on request is no death, whatever its exit status and its last wa
     ].join('\n'),
   );
   expect(statements).toEqual([
-    'systemd was asked to stop the service of host1.',
-    'The process of host1 exited after the request to stop.',
-    'systemd started the service of host1.',
+    'systemd was asked to stop host1’s service.',
+    'host1’s process exited after the request to stop.',
+    'systemd started host1’s service.',
     'host1 refused to vote for 10.1.0.9:4647, whose log was older.',
     'host1 found no leader: “No cluster leader”.',
   ]);
@@ -126,7 +126,7 @@ test('a vote request that fails after heartbeats shows no lost leader', async ()
       `02:00:01 failed to make requestVote RPC: target="{Voter n4 10.1.0.4:8201}" ${error} term=6`,
     ),
   );
-  expect(end.headline).toMatch(/^This member led/);
+  expect(end.headline).toMatch(/^This member was the leader/);
   expect(new Set(problems.map(({ cause, members }) => `${cause} ${members.join()}`))).toEqual(
     new Set(['peer-unreachable n4']),
   );
@@ -193,7 +193,7 @@ test('a statement says no more than its lines, and has their time', async () => 
   expect(statements.map((why) => why.split('. ')[0])).toEqual([
     'This member got no answer in time from 10.1.0.2:8300',
     'This member got no answer in time from 10.1.0.3:8300',
-    'This member led, and had no answer from n4 and n5 for up to 3.0 s.',
+    'This member was the leader, and had no answer from n4 and n5 for up to 3.0 s.',
     'This member logged a problem with its connection to a peer',
   ]);
 });
@@ -241,7 +241,7 @@ describe('a verdict', () => {
         '08:00:01 heartbeat timeout reached, starting election: last-leader=',
       ),
     ]);
-    expect(report.end.headline).toMatch(/^a seeks a leader/);
+    expect(report.end.headline).toMatch(/^a is looking for a leader/);
     expect(showsFailure(report)).toBe(false);
   });
 

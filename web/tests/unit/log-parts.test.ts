@@ -117,7 +117,7 @@ function* quotes(one: Case): Generator<string> {
       if (part.files.get(quote.file)!.texts[quote.line - 1]!.trim() !== quote.text) yield `misquoted: ${why}`;
       const { writer } = originOf(one, quote);
       // No reader could know better, so the answer must say what it has assumed.
-      if (part.isBlended && one.notes.join().includes('taken to come from')) continue;
+      if (part.isBlended && one.notes.join().includes('assumed to come from')) continue;
       if ((truth.memberOf(quote.member) ?? writer) !== writer)
         yield `${quote.member} did not write: ${quote.text}`;
     }
@@ -170,7 +170,9 @@ function* annotations(one: Case): Generator<string> {
   const day = new Date(end.at).toISOString().slice(0, 11);
   for (const sentence of [end.headline, ...end.details]) {
     const [, who = '', claim, leader, time] =
-      /^(\S+) (led|(?:had|found) no leader|took (\S+) for the leader) at ([\d:]{8})/.exec(sentence) ?? [];
+      /^(\S+) (was the leader|(?:had|found) no leader|considered (\S+) the leader) at ([\d:]{8})/.exec(
+        sentence,
+      ) ?? [];
     const [member, at] = [truth.memberOf(leader ?? who), Date.parse(`${day}${time ?? ''}Z`)];
     if (member === undefined) continue;
     const since = leader === undefined && !sentence.includes('shortly before') ? at - SLACK : at - LATE;
@@ -236,7 +238,7 @@ function* verdict({ report, truth, whole, name }: Case): Generator<string> {
       !real.some(({ leaderless: ms = Infinity }) => ms > leaderless! - SLACK)
     )
       yield outcome;
-    if (outcome.startsWith('Nobody led for about') && !real.some(isClose)) yield outcome;
+    if (outcome.startsWith('There was no leader for about') && !real.some(isClose)) yield outcome;
   }
 }
 
@@ -260,7 +262,7 @@ test.each(seeds(NAMES.length).map((seed, i) => [NAMES[i]!, seed] as const))(
       const part = partOf(truth, below);
       const files = [...part.files].map(([file, { texts }]): [string, string] => [file, texts.join('\n')]);
       const answer = await read(files).catch((thrown: unknown) => {
-        expect(String(thrown), part.description).toMatch(/no line tells of Raft|there is no log/);
+        expect(String(thrown), part.description).toMatch(/no line mentions Raft|there is no log/);
       });
       if (!answer) continue;
       const { report, notes } = answer;

@@ -46,7 +46,7 @@ describe('a gap', () => {
 
   test('before an election that is won leaves no failure', async () => {
     const { report } = await answer(zap(...early, `09:30:00 raft.node: a1 elected leader ${B} at term 901`));
-    expect(report.end.headline).toBe(`a1 took ${B} for the leader at 09:30:00.`);
+    expect(report.end.headline).toBe(`a1 considered ${B} the leader at 09:30:00.`);
     expect(showsFailure(report)).toBe(false);
   });
 });
@@ -62,7 +62,7 @@ describe('a follower', () => {
 
   test('of a named leader had one', async () => {
     const { report } = await answer(consul(...tries, `10:00:09 ${FOLLOWER} leader-address=10.0.0.2:8300`));
-    expect(report.end.headline).toBe('10.0.0.1:8300 took 10.0.0.2:8300 for the leader at 10:00:09.');
+    expect(report.end.headline).toBe('10.0.0.1:8300 considered 10.0.0.2:8300 the leader at 10:00:09.');
     expect(showsFailure(report)).toBe(false);
   });
 });
@@ -152,7 +152,7 @@ describe('advice fits the error', () => {
   test.each([
     [
       vault(sends('x509: certificate signed by unknown authority')),
-      /cluster port itself.*join.*unsealed/,
+      /certificates itself.*join.*unsealed/,
       /\bCA\b|expire/,
     ],
     [vault(joins('x509: certificate signed by unknown authority')), /leader_ca_cert_file/, /cluster port/],
@@ -182,7 +182,7 @@ describe('advice fits the error', () => {
     [consul(gossips("Member 'n2' part of wrong datacenter 'dc2'")), /other server’s log/, /\bport\b|Vault/],
     [
       nomad(sends('dial tcp: lookup n2.test: no such host')),
-      /^First check that the peer runs.*Then check the name/,
+      /^First check that the peer is running.*Then check the name/,
       /Correct/,
     ],
     [
@@ -190,7 +190,7 @@ describe('advice fits the error', () => {
         sends('dial tcp: lookup n2.test on 10.0.0.53:53: read udp 10.0.0.1:4->10.0.0.53:53: i/o timeout'),
       ),
       /DNS server/,
-      /peer runs/,
+      /peer is running/,
     ],
     [
       capnslog('10:00:00 C | etcdmain: listen tcp 10.0.0.1:2380: bind: cannot assign requested address'),
@@ -304,25 +304,25 @@ describe('a peer that refuses connections', () => {
   });
 });
 
-test('"Nobody leads" has a next step and is a failure', async () => {
+test('"There is no leader" has a next step and is a failure', async () => {
   const { report } = await open(sample('etcd-all-stopped'));
-  expect(report.end.headline).toMatch(/^Nobody leads/);
+  expect(report.end.headline).toMatch(/^There is no leader/);
   expect(report.problems[0]!.help).toContain('An election follows');
   expect(showsFailure(report)).toBe(true);
 });
 
 test.each([
-  ['This member led at 10:00:00.', consul('10:00:00 failed to contact: server-id=n2 time=2.5s')],
+  ['This member was the leader at 10:00:00.', consul('10:00:00 failed to contact: server-id=n2 time=2.5s')],
   [
-    'This member led at 10:00:00 or shortly before.',
+    'This member was the leader at 10:00:00 or shortly before.',
     zap('10:00:00 leader failed to send out heartbeat on time'),
   ],
   [
-    'This member took 10.0.0.3:8300 for the leader at 10:00:02.',
+    'This member considered 10.0.0.3:8300 the leader at 10:00:02.',
     consul('10:00:02 rejecting vote request since we have a leader: from=10.0.0.2:8300 leader=10.0.0.3:8300'),
   ],
   [
-    `a1 took ${B} for the leader at 08:00:00.`,
+    `a1 considered ${B} the leader at 08:00:00.`,
     zap(`08:00:00 a1 [term: 1] received a MsgHeartbeat message with higher term from ${B} [term: 5]`),
   ],
   [
@@ -365,7 +365,7 @@ describe('a line that no rule knows', () => {
     expect(linesOfWarnings(report).at(-1)).toMatch(/^ {4}file1\.log:2: [^{}]*odd thing 8: no luck$/);
   });
 
-  test('is not refused at level info, and not quoted if another program wrote it', async () => {
+  test('is not refused at info level, and not quoted if another program wrote it', async () => {
     const { report } = await answer(
       capnslog('10:00:00 I | mvcc: compacted'),
       '2025-02-03T10:00:01Z [ERROR] shop.cart: no luck',

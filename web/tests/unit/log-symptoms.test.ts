@@ -58,7 +58,7 @@ test.each([
   ],
   [
     'behind',
-    'from the log of 10.0.0.3:8300',
+    'from 10.0.0.3:8300’s log',
     consul(...thrice('AppendEntries to 10.0.0.3:8300 rejected, sending older logs (next: 5)')),
   ],
   ['gossip', 'probes of web7', consul('10:00:05 memberlist: Suspect web7 has failed, no acks received')],
@@ -129,9 +129,7 @@ test('a member whose log goes on after its death may run again', async () => {
   const textWith = async (...lines: string[]) =>
     (await open(trio({ a1: lines, b2: [], c3: [] }, capnslog))).report.end.details.join();
   expect(await textWith(death)).toContain('has been down since');
-  expect(await textWith(death, '08:09:00 I | mvcc: store.index: compact 7')).toContain(
-    'may have started again',
-  );
+  expect(await textWith(death, '08:09:00 I | mvcc: store.index: compact 7')).toContain('may have restarted');
 });
 
 test('an exit in the journal is told with the line just before it', async () => {
@@ -149,7 +147,7 @@ test('an exit in the journal is told with the line just before it', async () => 
 test('an error is read behind words that begin another message', async () => {
   const line =
     '08:00:00 E | runner: failed to join the others: failed to start etcd: bind: address already in use';
-  expect((await answer(capnslog(line))).text).toContain('Another process listens on that port');
+  expect((await answer(capnslog(line))).text).toContain('Another process is listening on that port');
 });
 
 test('a lost leadership is told, though the member soon follows another', async () => {
@@ -182,7 +180,7 @@ test('only a process that was killed points to the OOM killer', async () => {
   const after = async (how: string) =>
     (await answer(journal('systemd')(`08:00:05 etcd2.service: Main process exited, ${how}`))).text;
   expect(await after('code=killed, status=9/KILL')).toContain('OOM killer');
-  expect(await after('code=exited, status=1/FAILURE')).toContain('ended by itself');
+  expect(await after('code=exited, status=1/FAILURE')).toContain('exited on its own');
 });
 
 test('the raft lines of etcd 2.0 are not refused', async () => {

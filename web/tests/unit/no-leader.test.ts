@@ -97,7 +97,7 @@ test('an error that a restart has ended is still quoted, but the member is not d
   const fatal = '{"level":"fatal","ts":"2026-01-01T00:00:00.0Z","msg":"bad flag"}\n';
   const { report } = await open([m1!, fatal + m2!, m3!]);
   expect(report.end).toMatchObject({ leader: 'm1', down: [] });
-  expect(report.problems[0]!.why).toBe('m2 died of an error: “bad flag”. m2 has started again since.');
+  expect(report.problems[0]!.why).toBe('m2 died of an error: “bad flag”. m2 has restarted since.');
 });
 
 test('a panic takes its time from the members that saw it, not from the line before it', async () => {
@@ -120,7 +120,7 @@ test('a paste without times shows failed elections, unless a leader follows them
     { cause: 'unreachable', why: expect.stringContaining('no answer in time from b and c') as string },
   ]);
   const won = await open([`${paste}\n[INFO]  raft: election won: tally=2`]);
-  expect(won.report.end.headline).toBe('This member led.');
+  expect(won.report.end.headline).toBe('This member was the leader.');
   expect(showsFailure(won.report)).toBe(false);
 });
 
@@ -218,7 +218,7 @@ test.each([
   ],
   [
     '[logterm: 4, index: 7, vote: 0] ignored MsgPreVote from a1 [logterm: 4, index: 7] at term 4: lease is not expired',
-    'there still is a leader',
+    'there is still a leader',
   ],
 ])('the reason of a refused vote is read: %s', async (refusal, words) => {
   const tries = ['10:00:01', '10:00:02', '10:00:03'].map(
@@ -262,7 +262,7 @@ test.each([
   ['JRaft', '2025-02-03 10:00:00,1 INFO Node <naming/10.0.0.1:7848> term 3 start preVote.'],
   ['CockroachDB', 'I250203 10:00:00.100000 77 raft.go:1 [n1,s1,r7/1:/Table/3] 5  1 became leader at term 6'],
 ])('a log of %s is refused by name', async (system, text) => {
-  await expect(open([text])).rejects.toThrow(new RegExp(`log of ${system}, .*playback format`));
+  await expect(open([text])).rejects.toThrow(new RegExp(`log from ${system}, .*playback format`));
 });
 
 test('the playback has a band for each time that the answer names', async () => {

@@ -28,7 +28,7 @@ test('a salt is read as the page saves it, and as editors and shells do', async 
 test('an empty one is refused: it would count as none', async () => {
   for (const text of ['', '\n', '\ufeff \r\n'])
     await expect(inFile(text)).rejects.toThrow(/salt\.txt is empty/);
-  await expect(saltOf({ salt: '' })).rejects.toThrow(/^--salt is empty: leave the option out/);
+  await expect(saltOf({ salt: '' })).rejects.toThrow(/^--salt is empty: omit the option/);
 });
 
 test('an invalid salt is refused with the cause', async () => {

@@ -116,8 +116,8 @@ describe('terms', () => {
 
 describe('the caption', () => {
   it('says what happened, and after the colon why', () => {
-    expect(partsOf('S2 refuses its vote to S4: its log is behind')).toEqual({
-      what: 'S2 refuses its vote to S4:',
+    expect(partsOf('S2 rejects the vote request from S4: its log is behind')).toEqual({
+      what: 'S2 rejects the vote request from S4:',
       why: 'its log is behind',
     });
     expect(partsOf('S4 crashes')).toEqual({ what: 'S4 crashes', why: '' });

@@ -267,7 +267,7 @@ test('a search that is stopped, or whose worker fails, keeps the bugs so far', a
   const stopped = await searched(THREE, {}, { signal: interrupt.signal, onBugs });
   expect(listOf(stopped)).toEqual(['Stale read in ?', 'Entry removed in append']);
   expect(stopped).toMatchObject({ result: 'broken', isComplete: false, tried: 3 });
-  expect(stopped.notes.join(' ')).toMatch(/stopped after 3 schedules. Reason: enough\..*not shrunk/);
+  expect(stopped.notes.join(' ')).toMatch(/stopped after 3 schedules. Reason: enough\..*not been shrunk/);
 
   const hangsAt =
     (last: number): Script =>

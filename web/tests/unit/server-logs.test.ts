@@ -71,7 +71,7 @@ test('the sentences of HashiCorp’s raft before 2019 are read, with the times o
      Jan  1 00:00:01 cc consul[1]: raft: Node at 10.0.0.3:8300 [Follower] entering Follower state (Leader: "")`,
   ]);
   expect(report.losses).toMatchObject([
-    { cause: 'no-quorum', outcome: 'Nobody led for about 3.5 s, until bb was elected for term 9.' },
+    { cause: 'no-quorum', outcome: 'There was no leader for about 3.5 s, until bb was elected for term 9.' },
   ]);
 });
 
@@ -105,7 +105,7 @@ test('a flood of warnings is thinned out, and the answer stays', async () => {
 });
 
 test.each([
-  ['2024-01-01 10:00:00 GET /index.html', /level info/],
+  ['2024-01-01 10:00:00 GET /index.html', /info level/],
   ['PK\x03\x04', /zip archive/],
 ])('%j is refused with the reason', async (text, reason) => {
   await expect(open([text])).rejects.toThrow(reason);

@@ -59,7 +59,7 @@ test('annotations come in the history or beside it', async () => {
     JSON.stringify([{ Tag: 'n1', Start: 5, End: 7, Description: 'down' }]),
   );
   expect(bandsOf(tape.faults).map(({ text }) => text)).toEqual(['cut', 'n1: down']);
-  await expect(tapeOf('{"operations": [], "annotations": [1]}')).rejects.toThrow('annotations[0] must be');
+  await expect(tapeOf('{"operations": [], "annotations": [1]}')).rejects.toThrow('annotations[0] must look');
   await expect(tapeOf('{"operations": [{}]}')).rejects.toThrow('operations[0]');
 });
 

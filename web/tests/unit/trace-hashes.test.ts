@@ -10,7 +10,7 @@ const crate = new URL('../../../crate/', import.meta.url);
 const recorded = readFileSync(new URL('tests/trace_hashes.txt', crate), 'utf8').trim().split('\n');
 
 /** Informational events, which a run's hash and count ignore (`Record::is_aside`). */
-const ASIDE = /^S\d+ (has heard no leader in time$|ignores S\d+'s late )/;
+const ASIDE = /^S\d+ (has not heard from a leader in time$|ignores S\d+'s late )/;
 
 /** How long a scenario without an end is run, in ms. */
 const WITHOUT_END = 3000;

@@ -235,9 +235,9 @@ mod tests {
         for (initial, said) in [
             (
                 "0",
-                "options.initial: 0 is not allowed: a string, null, or an object with the value of each key",
+                "options.initial: 0 is not allowed: expected a string, null, or an object with the value of each key",
             ),
-            (r#"{"x": 0}"#, "options.initial.x: 0 is not allowed: a string"),
+            (r#"{"x": 0}"#, "options.initial.x: 0 is not allowed: expected a string"),
         ] {
             let options = format!(r#"{{"initial": {initial}}}"#);
             assert_eq!(Case::read(&history(&[]), &options).expect_err("it is refused").to_string(), said);

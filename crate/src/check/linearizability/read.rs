@@ -127,11 +127,11 @@ fn operation(item: Item<'_>) -> Result<Operation, BadInput> {
     let returned = object.need("returned")?;
     let returned = or_null(returned, |item| {
         let at = time(item)?;
-        if at < invoked { Err(item.refused("not before \"invoked\"")) } else { Ok(at) }
+        if at < invoked { Err(item.refused("a time that is not before \"invoked\"")) } else { Ok(at) }
     })?;
     let outcome = outcome(&mut object, &call)?;
     if returned.is_none() && outcome != Outcome::Unknown {
-        let message = "\"returned\" is null: then the outcome is \"unknown\"";
+        let message = "\"returned\" is null: the outcome must then be \"unknown\"";
         return Err(item.complaint(message.into()));
     }
     object.finish()?;
@@ -213,27 +213,35 @@ mod tests {
             (
                 "\"put\"",
                 "\"set\"",
-                "history.operations[0].op: \"set\" is not allowed: get, put, delete, compare_and_set or append",
+                "history.operations[0].op: \"set\" is not allowed: expected get, put, delete, compare_and_set or append",
             ),
             ("\"value\"", "\"val\"", "history.operations[0]: the key \"value\" is missing"),
-            ("\"1\"", "1", "history.operations[0].value: 1 is not allowed: a string"),
+            ("\"1\"", "1", "history.operations[0].value: 1 is not allowed: expected a string"),
             (
                 "5",
                 "-5",
-                "history.operations[0].invoked: -5 is not allowed: a whole number from 0 to 9007199254740991",
+                "history.operations[0].invoked: -5 is not allowed: expected a whole number from 0 to 9007199254740991",
             ),
-            ("9", "4", "history.operations[0].returned: 4 is not allowed: not before \"invoked\""),
-            ("9", "null", "history.operations[0]: \"returned\" is null: then the outcome is \"unknown\""),
+            (
+                "9",
+                "4",
+                "history.operations[0].returned: 4 is not allowed: expected a time that is not before \"invoked\"",
+            ),
+            (
+                "9",
+                "null",
+                "history.operations[0]: \"returned\" is null: the outcome must then be \"unknown\"",
+            ),
             (
                 "\"ok\"",
                 "\"done\"",
-                "history.operations[0].outcome: \"done\" is not allowed: ok, fail or unknown",
+                "history.operations[0].outcome: \"done\" is not allowed: expected ok, fail or unknown",
             ),
             ("\"put\"", "\"get\"", "history.operations[0]: the key \"result\" is missing"),
             (
                 "\"client\"",
                 "\"process\": 3, \"client\"",
-                "history.operations[0]: unknown key \"process\"; known here: ",
+                "history.operations[0]: unknown key \"process\"; valid keys: ",
             ),
         ] {
             let refused = one(&good.replace(from, to)).expect_err(to).to_string();
@@ -249,6 +257,6 @@ mod tests {
         let options = Options::read(r#"{"model": "register", "budget": 7}"#);
         assert_eq!(options, Ok(Options { model: Model::Register, budget: 7 }));
         let refused = Options::read(r#"{"model": "queue"}"#).expect_err("no model").to_string();
-        assert_eq!(refused, "options.model: \"queue\" is not allowed: \"store\" or \"register\"");
+        assert_eq!(refused, "options.model: \"queue\" is not allowed: expected \"store\" or \"register\"");
     }
 }

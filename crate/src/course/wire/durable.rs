@@ -50,7 +50,7 @@ impl Durable {
         } else {
             let next = self.last_write + 1;
             let follows = number.whole(next, next);
-            self.last_write = follows.map_err(|_| number.refused(&format!("{next} comes next")))?;
+            self.last_write = follows.map_err(|_| number.refused(&format!("{next} next")))?;
         }
         let from = if whole { None } else { self.read_from(&mut object)? };
         let write = self.read_write(&mut object, from, book)?;
@@ -169,9 +169,7 @@ fn read_snapshot(
     let data = object.need("data")?;
     let state = read_bytes(data)?.into();
     if Store::from_image(&state).is_err() {
-        return Err(
-            data.complaint("these bytes are not a store: only what a replica wrote is allowed".into())
-        );
+        return Err(data.complaint("these bytes are not a store: expected bytes that a replica wrote".into()));
     }
     object.finish()?;
     Ok(Rc::new(Snapshot { last_index, last_term, configuration, state }))

@@ -70,7 +70,7 @@ fn read_id(item: Item<'_>) -> Result<Mid, BadInput> {
         return item.text(LONGEST_ID).map(|text| Mid::Text(text.into()));
     }
     let number = item.whole(0, GREATEST_INTEGER).map(Mid::Number);
-    number.map_err(|_| item.refused(&format!("a text, or a whole number from 0 to {GREATEST_INTEGER}")))
+    number.map_err(|_| item.refused(&format!("a string, or a whole number from 0 to {GREATEST_INTEGER}")))
 }
 
 /// The course knows only `ok`, `fail` and `redirect`. Extra fields report an opened or expired session.

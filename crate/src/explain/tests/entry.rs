@@ -46,8 +46,8 @@ fn an_entry_without_a_quorum_explains_each_missing_voter() {
         &[
             "Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 5.",
             "S1 counts S1: 1 of 5. It needs 3. [MajorityOfVoters, §5.2]",
-            "It is on its way to S2, and would arrive at 240.000 ms.",
-            "It is on its way to S3, and would arrive at 240.000 ms.",
+            "It is in flight to S2, and would arrive at 240.000 ms.",
+            "It is in flight to S3, and would arrive at 240.000 ms.",
             "S4 has been down since 205.000 ms. <- 205.000 S4 crashes",
             "The link from S1 to S5 is cut. <- 206.000 The link from S1 to S5 is cut",
         ],
@@ -77,14 +77,14 @@ fn answers_in_flight_show_their_arrival_time() {
 fn an_entry_of_an_earlier_term_waits_for_one_of_the_leaders_own() {
     // §5.4.2, Figure 8
     let run = after(735, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.", "S1 does not commit an entry of term 1 by counting copies: it commits along with the next entry of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 720.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1", "S1 has no entry of term 3 yet: it needs a client request."]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.", "S1 does not commit an entry from term 1 by counting copies: it commits along with the next entry of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 720.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1", "S1 has no entry of term 3 yet: it needs a client request."]);
 }
 
 #[test]
 fn a_pending_entry_of_the_leaders_term_is_named() {
     // §5.4.2, Figure 8 (e)
     let run = after(765, &figure_8_e());
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.", "S1 does not commit an entry of term 1 by counting copies: it commits along with entry 2 of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 745.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1", "Entry 2 is on 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S2 has it, and its answer would arrive at S1 at 785.000 ms.", "S3 has it, and its answer would arrive at S1 at 785.000 ms.", "S4 has it, and its answer would arrive at S1 at 785.000 ms.", "S5 has been down since 500.000 ms. <- 500.000 S5 crashes"]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.", "S1 does not commit an entry from term 1 by counting copies: it commits along with entry 2 of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 745.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1", "Entry 2 is on 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S2 has it, and its answer would arrive at S1 at 785.000 ms.", "S3 has it, and its answer would arrive at S1 at 785.000 ms.", "S4 has it, and its answer would arrive at S1 at 785.000 ms.", "S5 has been down since 500.000 ms. <- 500.000 S5 crashes"]);
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn without_a_leader_nothing_is_committed() {
         400,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 235, "do": "crash", "replica": "S1" }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: nobody leads, and only a leader commits.", "It is on 3 of 3: S1, S2 and S3.", "S1 has been down since 235.000 ms. <- 235.000 S1 crashes", "S3 stands for election at 2,420.341 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 led until it crashed. <- 235.000 S1 crashes"]);
+    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: there is no leader, and only a leader can commit.", "It is on 3 of 3: S1, S2 and S3.", "S1 has been down since 235.000 ms. <- 235.000 S1 crashes", "S3 starts an election at 2,420.341 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader until it crashed. <- 235.000 S1 crashes"]);
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn a_compacted_entry_is_committed() {
         600,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 500, "do": "compact", "replica": "S1" }"#,
     );
-    run.says(r#"{ "about": "entry", "replica": "S1", "index": 2 }"#, &["Entry 2 is committed, and compacted at S1.", "S1's snapshot covers all entries up to 2, which are committed. <- 500.000 S1 compacts its log up to entry 2 into a snapshot of 22 bytes"]);
+    run.says(r#"{ "about": "entry", "replica": "S1", "index": 2 }"#, &["Entry 2 is committed, and compacted on S1.", "S1's snapshot covers all entries up to 2, which are committed. <- 500.000 S1 compacts its log up to entry 2 into a snapshot of 22 bytes"]);
 }
 
 #[test]
@@ -209,7 +209,7 @@ fn a_leader_that_is_no_voter_and_learners_do_not_count() {
 fn a_follower_whose_log_differs_is_probed_first() {
     // §5.3: the consistency check.
     let run = after(900, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 2, put x=2, is not committed: as far as S5 knows it is on 1 of 5.", "S5 counts S5: 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S1 has been down since 740.000 ms. <- 740.000 S1 crashes", "S5 is probing for where S2's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S2 rejects entries from S5: they follow entry 1 of term 2, and S2's is from term 1", "S5 is probing for where S3's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S3 rejects entries from S5: they follow entry 1 of term 2, and S3's is from term 1", "S5 is probing for where S4's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S4 rejects entries from S5: they follow entry 1 of term 2, and S4's is from term 1", "S5 does not commit an entry of term 2 by counting copies: it commits along with the next entry of term 4. [CommitOnlyCurrentTerm, §5.4.2] <- 870.000 S5 wins term 4 with votes from S2, S3, S5"]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 2, put x=2, is not committed: as far as S5 knows it is on 1 of 5.", "S5 counts S5: 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S1 has been down since 740.000 ms. <- 740.000 S1 crashes", "S5 is probing for where S2's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S2 rejects entries from S5: they follow entry 1 of term 2, and S2's is from term 1", "S5 is probing for where S3's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S3 rejects entries from S5: they follow entry 1 of term 2, and S3's is from term 1", "S5 is probing for where S4's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S4 rejects entries from S5: they follow entry 1 of term 2, and S4's is from term 1", "S5 does not commit an entry from term 2 by counting copies: it commits along with the next entry of term 4. [CommitOnlyCurrentTerm, §5.4.2] <- 870.000 S5 wins term 4 with votes from S2, S3, S5"]);
 }
 
 #[test]

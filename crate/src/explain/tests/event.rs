@@ -25,19 +25,19 @@ impl Asked {
 #[test]
 fn stepping_down_names_who_started_the_later_term_and_why() {
     let run = after(1400, &of_the_menu("minority-leader"));
-    run.tells_why("S1 steps down", &["1,293.346 ms: S1 steps down: term 2 has begun.", "Earlier, S1 led, but S3 could not hear it: S1, S2 are cut off from the rest. <- 320.000 S1, S2 are cut off from the rest", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 485.134 S3 starts an election in term 2"]);
+    run.tells_why("S1 steps down", &["1,293.346 ms: S1 steps down: term 2 has begun.", "Earlier, S1 was the leader, but S3 could not hear it: S1, S2 are cut off from the rest. <- 320.000 S1, S2 are cut off from the rest", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 485.134 S3 starts an election in term 2"]);
 }
 
 #[test]
 fn later_events_do_not_explain_stepping_down() {
     let run = after(2500, &of_the_menu("returning-replica"));
-    run.tells_why("S1 steps down", &["1,552.242 ms: S1 steps down: term 6 has begun.", "Earlier, S1 led, but S5 could not hear it: S5 is cut off from the rest. <- 400.000 S5 is cut off from the rest", "S5 had started that term. [StepDownOnHigherTerm, §5.1] <- 1,443.453 S5 starts an election in term 6"]);
+    run.tells_why("S1 steps down", &["1,552.242 ms: S1 steps down: term 6 has begun.", "Earlier, S1 was the leader, but S5 could not hear it: S5 is cut off from the rest. <- 400.000 S5 is cut off from the rest", "S5 had started that term. [StepDownOnHigherTerm, §5.1] <- 1,443.453 S5 starts an election in term 6"]);
 }
 
 #[test]
 fn a_transfer_explains_stepping_down() {
     let run = after(700, &of_the_menu("leadership-transfer"));
-    run.tells_why("S1 steps down", &["539.570 ms: S1 steps down: term 2 has begun.", "Earlier, S1 led, and handed over to S3. <- 500.000 S1 begins to hand over to S3", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 521.130 S3 starts an election in term 2"]);
+    run.tells_why("S1 steps down", &["539.570 ms: S1 steps down: term 2 has begun.", "Earlier, S1 was the leader, and transferred leadership to S3. <- 500.000 S1 begins to hand over to S3", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 521.130 S3 starts an election in term 2"]);
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn an_election_explains_how_the_previous_leadership_ended() {
         500,
         r#"{ "at_ms": 200, "do": "crash", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" }"#,
     );
-    run.tells_why("S2 wins term 2", &["340.000 ms: S2 wins term 2 with votes from S2, S3.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 led until it crashed. <- 200.000 S1 crashes"]);
+    run.tells_why("S2 wins term 2", &["340.000 ms: S2 wins term 2 with votes from S2, S3.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 was the leader until it crashed. <- 200.000 S1 crashes"]);
     run.tells_why("S1 wins term 1", &["90.000 ms: S1 wins term 1 with votes from S1, S2.", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2"]);
 }
 
@@ -80,8 +80,8 @@ fn commit_loss_and_request_events_get_the_same_answer_as_a_direct_question() {
     run.tells_why("S1 commits up to entry 2", &["Entry 2 of term 1, put x=3, is committed.", "S1 committed it at 300.000 ms. <- 300.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
     run.tells_why("S2 commits up to entry 2", &["Entry 2 of term 1, put x=3, is committed.", "S2 took its commit index from S1, which it followed in term 1. [CommitToLastNewEntry, Figure 2] <- 480.000 S2 commits up to entry 2", "S1 committed it at 300.000 ms. <- 300.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
     run.tells_why("to S3 is blocked by a cut link", &["470.000 ms: S1's heartbeat to S3 is blocked by a cut link.", "The link from S1 to S3 was cut when it was sent or when it was due. <- 290.000 The link from S1 to S3 is cut <- 470.000 S1's heartbeat to S3 is blocked by a cut link"]);
-    run.tells_why("S2's answer reaches C1: redirect", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 led, and carried it out. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader carries out requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
-    run.tells_why("C1 asks S2", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 led, and carried it out. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader carries out requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
+    run.tells_why("S2's answer reaches C1: redirect", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 was the leader, and applied it. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
+    run.tells_why("C1 asks S2", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 was the leader, and applied it. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
 }
 
 #[test]

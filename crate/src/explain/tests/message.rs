@@ -8,7 +8,7 @@ fn a_message_in_flight_shows_its_arrival_time() {
     let run = led(3, 60, "");
     run.says(
         r#"{ "about": "message", "message": 1 }"#,
-        &["S1's RequestVote to S2 is on its way, and would arrive at 70.000 ms."],
+        &["S1's RequestVote to S2 is in flight, and would arrive at 70.000 ms."],
     );
 }
 
@@ -18,7 +18,7 @@ fn a_message_heading_for_a_cut_link_says_so() {
     run.says(
         r#"{ "about": "message", "message": 1 }"#,
         &[
-            "S1's RequestVote to S2 is on its way, and would arrive at 70.000 ms.",
+            "S1's RequestVote to S2 is in flight, and would arrive at 70.000 ms.",
             "The link from S1 to S2 is cut. <- 55.000 S2 is cut off from the rest",
         ],
     );
@@ -53,7 +53,7 @@ fn a_message_that_was_dropped_was_dropped_by_hand() {
         r#"{ "about": "message", "message": 1 }"#,
         &[
             "55.000 ms: S1's RequestVote to S2 is dropped.",
-            "It was dropped by hand. <- 55.000 S1's RequestVote to S2 is dropped",
+            "It was dropped manually. <- 55.000 S1's RequestVote to S2 is dropped",
         ],
     );
 }

@@ -12,11 +12,11 @@ fn a_question_must_name_its_subject() {
     assert_eq!(refused("{}"), "question: the key \"about\" is missing");
     assert_eq!(
         refused(r#"{ "about": "weather" }"#),
-        r#"question.about: "weather" is not allowed: entry, vote, leader, election, request, replica, message or event"#
+        r#"question.about: "weather" is not allowed: expected entry, vote, leader, election, request, replica, message or event"#
     );
     assert_eq!(
         refused(r#"{ "about": "leader", "replica": "S1" }"#),
-        r#"question: unknown key "replica"; known here: about"#
+        r#"question: unknown key "replica"; valid keys: about"#
     );
 }
 
@@ -40,11 +40,11 @@ fn a_question_must_name_existing_replicas_and_clients() {
 fn an_entry_and_a_message_have_numbers() {
     assert_eq!(
         refused(r#"{ "about": "entry", "index": 0 }"#),
-        "question.index: 0 is not allowed: a whole number from 1 to 9007199254740991"
+        "question.index: 0 is not allowed: expected a whole number from 1 to 9007199254740991"
     );
     assert_eq!(
         refused(r#"{ "about": "message", "message": "1" }"#),
-        r#"question.message: "1" is not allowed: a whole number from 1 to 9007199254740991"#
+        r#"question.message: "1" is not allowed: expected a whole number from 1 to 9007199254740991"#
     );
     assert_eq!(refused(r#"{ "about": "entry" }"#), "question: the key \"index\" is missing");
 }

@@ -14,7 +14,7 @@ fn a_completed_request_shows_its_latency() {
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S1 answered C1's put x=3: ok, at 280.000 ms, 80.000 ms after the request.",
-            "S1 led, and carried it out. <- 280.000 S1's answer reaches C1: ok",
+            "S1 was the leader, and applied it. <- 280.000 S1's answer reaches C1: ok",
         ],
     );
 }
@@ -23,7 +23,7 @@ fn a_completed_request_shows_its_latency() {
 fn a_redirect_in_flight_is_explained() {
     // §8
     let run = after(500, &of_the_menu("leadership-transfer"));
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=1: ok, at 354.318 ms, 104.318 ms after the request.", "S1 led, and carried it out. <- 354.318 S1's answer reaches C1: ok", "S3 redirected C1 to S1, which it followed in term 1: only a leader carries out requests. <- 113.025 S3 follows S1 in term 1 <- 286.073 S3's answer reaches C1: redirect"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=1: ok, at 354.318 ms, 104.318 ms after the request.", "S1 was the leader, and applied it. <- 354.318 S1's answer reaches C1: ok", "S3 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 113.025 S3 follows S1 in term 1 <- 286.073 S3's answer reaches C1: redirect"]);
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn a_follower_redirects_clients() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S2", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S2 answered C1's put x=3: redirect, at 240.000 ms, 40.000 ms after the request.", "S2 redirected C1 to S1, which it followed in term 1: only a leader carries out requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S2 answered C1's put x=3: redirect, at 240.000 ms, 40.000 ms after the request.", "S2 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
 }
 
 #[test]
@@ -44,7 +44,13 @@ fn a_compare_and_set_that_failed_was_carried_out() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "compare_and_set", "key": "x", "expect": "1", "value": "2" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's compare-and-set x: 1→2: fail, at 280.000 ms, 80.000 ms after the request.", r#"S1 carried it out in log order, and x was not "1" there. <- 280.000 S1's answer reaches C1: fail"#]);
+    run.says(
+        r#"{ "about": "request", "client": "C1" }"#,
+        &[
+            "S1 answered C1's compare-and-set x: 1→2: fail, at 280.000 ms, 80.000 ms after the request.",
+            r#"S1 applied it in log order, and x was not "1" there. <- 280.000 S1's answer reaches C1: fail"#,
+        ],
+    );
 }
 
 #[test]
@@ -54,7 +60,7 @@ fn a_session_that_expired_says_so() {
         900,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "asking": { "sessions": true, "sessions_kept": 1 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "1" }, { "at_ms": 400, "do": "request", "client": "C2", "to": "leader", "op": "put", "key": "x", "value": "2" }, { "at_ms": 600, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "3" }] }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: expired, at 680.000 ms, 80.000 ms after the request.", "Its session is not among the 1 that are kept open, so nobody knows whether it was carried out before. [ApplyOnce, §8] <- 680.000 S1's answer reaches C1: session expired"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: expired, at 680.000 ms, 80.000 ms after the request.", "Its session is not among the 1 that are kept open, so nobody knows whether it was applied before. [ApplyOnce, §8] <- 680.000 S1's answer reaches C1: session expired"]);
 }
 
 #[test]
@@ -66,7 +72,7 @@ fn a_request_in_flight_shows_its_arrival_time() {
     );
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
-        &["C1's put x=3 is on its way to S1, and would arrive at 220.000 ms."],
+        &["C1's put x=3 is in flight to S1, and would arrive at 220.000 ms."],
     );
 }
 
@@ -94,7 +100,7 @@ fn a_request_waits_for_its_entry() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "C1's put x=3 waits at S1 until its entry 2 of term 1 is committed there.",
+            "C1's put x=3 is waiting at S1 until its entry 2 of term 1 is committed there.",
             "Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.",
             "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]",
             "S2 has been down since 205.000 ms. <- 205.000 S2 crashes",
@@ -112,7 +118,7 @@ fn a_request_waits_while_no_leader_is_known() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S2", "op": "put", "key": "x", "value": "3" }, { "at_ms": 10, "do": "crash", "replica": "S1" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 waits at S2, which knows no leader to send it to.", "Nobody leads: the next election timer, S3's, runs out at 1,590.040 ms.", "S1 has been down since 10.000 ms. <- 10.000 S1 crashes", "S3 stands for election at 1,590.040 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "C1 does not retry elsewhere: the request was for this replica only."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 is waiting at S2, which does not know of a leader to redirect it to.", "There is no leader: the next election timer, S3's, runs out at 1,590.040 ms.", "S1 has been down since 10.000 ms. <- 10.000 S1 crashes", "S3 starts an election at 1,590.040 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "C1 does not retry elsewhere: the request was for this replica only."]);
 }
 
 #[test]
@@ -123,14 +129,14 @@ fn a_request_waits_while_the_leader_hands_over() {
         322,
         r#"{ "at_ms": 300, "do": "transfer", "replica": "S2" }, { "at_ms": 301, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 waits at S1, which accepts no requests while it hands over to S2.", "S1 leads term 1, since 90.000 ms.", "S2 is in term 2: S1 steps down as soon as it hears of that. [StepDownOnHigherTerm, §5.1] <- 320.000 S2 starts an election in term 2", "It hands over to S2, but stays leader if the transfer is not done by 1,800.000 ms. <- 300.000 S1 begins to hand over to S2", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2", "C1 does not retry elsewhere: the request was for this replica only."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 is waiting at S1, which accepts no requests while it transfers leadership to S2.", "S1 leads term 1, since 90.000 ms.", "S2 is in term 2: S1 steps down as soon as it hears of that. [StepDownOnHigherTerm, §5.1] <- 320.000 S2 starts an election in term 2", "It is transferring leadership to S2, but stays leader if the transfer is not done by 1,800.000 ms. <- 300.000 S1 begins to hand over to S2", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2", "C1 does not retry elsewhere: the request was for this replica only."]);
 }
 
 #[test]
 fn a_request_waits_while_the_leader_is_silent() {
     // Dissertation §6.2
     let run = after(1000, &of_the_menu("check-quorum"));
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put color=red waits at S1, which knows no leader to send it to.", "The link from S5 to S1 is cut. <- 420.000 S1, S2 are cut off from the rest", "S5 leads term 2, since 676.034 ms.", "It won term 2 with votes from S3, S4 and S5: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 676.034 S5 wins term 2 with votes from S3, S4, S5", "Earlier, S1 led, but S5 could not hear it: S1, S2 are cut off from the rest. <- 420.000 S1, S2 are cut off from the rest", "Earlier, S1 led: S1 steps down in term 1: no majority answered within an election timeout, only S1, S2. <- 574.378 S1 steps down in term 1: no majority answered within an election timeout, only S1, S2", "C1 sends each request once and follows redirects."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put color=red is waiting at S1, which does not know of a leader to redirect it to.", "The link from S5 to S1 is cut. <- 420.000 S1, S2 are cut off from the rest", "S5 leads term 2, since 676.034 ms.", "It won term 2 with votes from S3, S4 and S5: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 676.034 S5 wins term 2 with votes from S3, S4, S5", "Earlier, S1 was the leader, but S5 could not hear it: S1, S2 are cut off from the rest. <- 420.000 S1, S2 are cut off from the rest", "Earlier, S1 was the leader: S1 steps down in term 1: no majority answered within an election timeout, only S1, S2. <- 574.378 S1 steps down in term 1: no majority answered within an election timeout, only S1, S2", "C1 sends each request once and follows redirects."]);
 }
 
 #[test]
@@ -140,7 +146,7 @@ fn a_read_waits_for_its_round() {
         230,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "reads": "read_index" }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x" }] }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's get x waits at S1 until S1 confirms that it still leads.", "Read 1 waits until a quorum has answered the heartbeats of round 1: so far S1. Then the store is read at entry 1 or later. [ReadAfterConfirmation, §8]", "C1 does not retry elsewhere: the request was for this replica only."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's get x is waiting at S1 until S1 confirms that it is still the leader.", "Read 1 is waiting until a quorum has answered the heartbeats of round 1: so far S1. Then the store is read at entry 1 or later. [ReadAfterConfirmation, §8]", "C1 does not retry elsewhere: the request was for this replica only."]);
 }
 
 #[test]
@@ -150,7 +156,7 @@ fn a_read_waits_for_the_first_commit_of_the_term() {
         120,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "reads": "read_index" }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 95, "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x" }] }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's get x waits at S1 until S1 confirms that it still leads.", "Read 1 waits until an entry of S1's own term 1 is committed. [ReadAfterOwnCommit, dissertation §6.4]", "C1 does not retry elsewhere: the request was for this replica only."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's get x is waiting at S1 until S1 confirms that it is still the leader.", "Read 1 is waiting until an entry of S1's own term 1 is committed. [ReadAfterOwnCommit, dissertation §6.4]", "C1 does not retry elsewhere: the request was for this replica only."]);
 }
 
 #[test]
@@ -163,7 +169,7 @@ fn a_request_that_names_the_leader_waits_for_another() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "C1's get x waits at S3: its client had no answer from S1, but S3 knows no other leader.",
+            "C1's get x is waiting at S3: its client had no answer from S1, but S3 knows of no other leader.",
             "S1 has been down since 300.000 ms. <- 300.000 S1 crashes",
             "S3 redirects it when it hears from S1 again or gives up on it, at 2,460.341 ms at the earliest.",
             "C1 sends each request once and follows redirects.",
@@ -235,7 +241,7 @@ fn a_request_waits_for_its_session() {
     run.says(
         r#"{ "about": "request", "client": "C1", "number": 0 }"#,
         &[
-            "C1's put x=1 has been queued since 200.000 ms: C1 waits for its session to be opened.",
+            "C1's put x=1 has been queued since 200.000 ms: C1 is waiting for its session to be opened.",
             "S2 has answered C1's open a session: the answer would arrive at 240.000 ms. [ApplyOnce, §8]",
         ],
     );
@@ -302,7 +308,7 @@ fn a_get_names_the_put_it_read_and_later_puts_in_the_log() {
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S1 answered C1's get x: ok, at 250.000 ms, 80.000 ms after the request.",
-            "S1 led, and carried it out. <- 250.000 S1's answer reaches C1: ok",
+            "S1 was the leader, and applied it. <- 250.000 S1's answer reaches C1: ok",
             "It is in the log at index 4, after put x=3 at 2, which it read, and before put x=4 at 5.",
         ],
     );
@@ -310,7 +316,7 @@ fn a_get_names_the_put_it_read_and_later_puts_in_the_log() {
         r#"{ "about": "request", "client": "C1", "number": 1 }"#,
         &[
             "S1 answered C1's get y: ok, at 240.000 ms, 80.000 ms after the request.",
-            "S1 led, and carried it out. <- 240.000 S1's answer reaches C1: ok",
+            "S1 was the leader, and applied it. <- 240.000 S1's answer reaches C1: ok",
         ],
     );
 }
@@ -325,7 +331,7 @@ fn a_leader_whose_entry_was_overwritten_had_accepted_the_request() {
            { "at_ms": 235, "do": "isolate", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" },
            { "at_ms": 400, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: redirect, at 580.000 ms, 380.000 ms after the request.", "S1 led, and wrote it to its log as entry 2 of term 1, but a different entry was committed there. <- 220.000 S1 appends put x=3 at 2, term 1", "S1 redirected C1 to S2, which it followed in term 2: only a leader carries out requests. <- 560.000 S1 follows S2 in term 2 <- 580.000 S1's answer reaches C1: redirect"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: redirect, at 580.000 ms, 380.000 ms after the request.", "S1 was the leader, and wrote it to its log as entry 2 of term 1, but a different entry was committed there. <- 220.000 S1 appends put x=3 at 2, term 1", "S1 redirected C1 to S2, which it followed in term 2: only a leader handles requests. <- 560.000 S1 follows S2 in term 2 <- 580.000 S1's answer reaches C1: redirect"]);
 }
 
 #[test]
@@ -375,7 +381,7 @@ fn a_get_did_not_find_a_put_that_was_repeated() {
         r#"{ "about": "request", "client": "C2" }"#,
         &[
             "S1 answered C2's get x: ok, at 800.000 ms, 80.000 ms after the request.",
-            "S1 led, and carried it out. <- 800.000 S1's answer reaches C2: ok",
+            "S1 was the leader, and applied it. <- 800.000 S1's answer reaches C2: ok",
             "It is in the log at index 9, after put x=4 at 7, which it read.",
         ],
     );
@@ -392,12 +398,12 @@ fn a_get_did_not_find_a_compare_and_set_that_failed() {
            { "at_ms": 215, "do": "request", "client": "C1", "to": "S1", "op": "compare_and_set", "key": "x", "expect": "3", "value": "5" },
            { "at_ms": 220, "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C2" }"#, &["S1 answered C2's get x: ok, at 290.000 ms, 80.000 ms after the request.", "S1 led, and carried it out. <- 290.000 S1's answer reaches C2: ok", "It is in the log at index 4, after put x=3 at 2, which it read, and before compare-and-set x: 3→5 at 5."]);
+    run.says(r#"{ "about": "request", "client": "C2" }"#, &["S1 answered C2's get x: ok, at 290.000 ms, 80.000 ms after the request.", "S1 was the leader, and applied it. <- 290.000 S1's answer reaches C2: ok", "It is in the log at index 4, after put x=3 at 2, which it read, and before compare-and-set x: 3→5 at 5."]);
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S1 answered C1's get x: ok, at 320.000 ms, 100.000 ms after the request.",
-            "S1 led, and carried it out. <- 320.000 S1's answer reaches C1: ok",
+            "S1 was the leader, and applied it. <- 320.000 S1's answer reaches C1: ok",
             "It is in the log at index 6, after compare-and-set x: 3→5 at 5, which it read.",
         ],
     );

@@ -10,7 +10,7 @@ fn a_leader_says_that_it_leads() {
         r#"{ "replicas": 3, "network": { "latency_ms": [20, 20] }, "raft": { "pre_vote": true }, "actions": [
             { "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 350, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S1", "candidate": "S3" }"#, &["370.000 ms: S1 would not vote for S3: S1 leads.", "S1 is the leader, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 370.000 S1 would not vote for S3: S1 leads"]);
+    run.says(r#"{ "about": "vote", "voter": "S1", "candidate": "S3" }"#, &["370.000 ms: S1 would not vote for S3: S1 leads.", "S1 is the leader, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 370.000 S1 would not vote for S3: S1 leads"]);
 }
 
 #[test]
@@ -24,7 +24,7 @@ fn explains_why_a_vote_was_granted() {
 fn a_vote_in_flight_shows_its_arrival_time() {
     // §5.2
     let run = led(3, 75, "");
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "It is on its way, and would arrive at S1 at 90.000 ms."]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "It is in flight, and would arrive at S1 at 90.000 ms."]);
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn a_vote_leaves_when_it_is_durable() {
         75,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "disk": { "sync_ms_of": { "S2": 40 } }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "It leaves when it is durable: S2's disk is ready at 110.000 ms. [PersistBeforeReply, Figure 2]"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 votes for S1 in term 1.", "S2 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S2 votes for S1 in term 1", "It is sent once it is durable: S2's disk is ready at 110.000 ms. [PersistBeforeReply, Figure 2]"]);
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_candidate_is_not_asked_for_its_own_vote() {
 fn a_second_candidate_of_a_term_is_refused() {
     // §5.2: one vote a term.
     let run = led(3, 75, r#"{ "at_ms": 50, "do": "time_out", "replica": "S2" }"#);
-    run.says(r#"{ "about": "vote", "voter": "S3", "candidate": "S2" }"#, &["70.000 ms: S3 refuses its vote to S2: S3 has voted for S1 in term 1.", "S3 has one vote in term 1, and S1 has it. [VoteOncePerTerm, §5.2] <- 70.000 S3 votes for S1 in term 1 <- 70.000 S3 refuses its vote to S2: S3 has voted for S1 in term 1"]);
+    run.says(r#"{ "about": "vote", "voter": "S3", "candidate": "S2" }"#, &["70.000 ms: S3 rejects the vote request from S2: S3 has voted for S1 in term 1.", "S3 has one vote in term 1, and S1 has it. [VoteOncePerTerm, §5.2] <- 70.000 S3 votes for S1 in term 1 <- 70.000 S3 rejects the vote request from S2: S3 has voted for S1 in term 1"]);
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn a_candidate_whose_log_is_behind_is_refused() {
         560,
         r#"{ "at_ms": 150, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 500, "do": "heal" }, { "at_ms": 500, "do": "crash", "replica": "S1" }, { "at_ms": 501, "do": "time_out", "replica": "S3" }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["521.000 ms: S2 refuses its vote to S3: S3's log ends at entry 1, S2's at entry 2.", "S3's log ends with entry 1 of term 1, S2's with entry 2 of term 1: the later term is more up to date, or the longer log if the terms are equal. [CandidateLogUpToDate, §5.4.1] <- 240.000 S2 appends put x=3 at 2, term 1 <- 110.000 S3 appends no-op at 1, term 1 <- 521.000 S2 refuses its vote to S3: S3's log ends at entry 1, S2's at entry 2"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["521.000 ms: S2 rejects the vote request from S3: S3's log ends at entry 1, S2's at entry 2.", "S3's log ends with entry 1 of term 1, S2's with entry 2 of term 1: the later term is more up to date, or the longer log if the terms are equal. [CandidateLogUpToDate, §5.4.1] <- 240.000 S2 appends put x=3 at 2, term 1 <- 110.000 S3 appends no-op at 1, term 1 <- 521.000 S2 rejects the vote request from S3: S3's log ends at entry 1, S2's at entry 2"]);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn a_candidate_of_an_earlier_term_is_refused() {
         95,
         r#"{ "at_ms": 40, "do": "time_out", "replica": "S2" }, { "at_ms": 45, "do": "time_out", "replica": "S2" }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &["70.000 ms: S2 refuses its vote to S1: S1 is in term 1, S2 in term 2.", "S1 asked in term 1, but S2 was already in term 2. [RefuseStaleTerm, §5.1] <- 45.000 S2 starts an election in term 2 <- 70.000 S2 refuses its vote to S1: S1 is in term 1, S2 in term 2"]);
+    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &["70.000 ms: S2 rejects the vote request from S1: S1 is in term 1, S2 in term 2.", "S1 asked in term 1, but S2 was already in term 2. [RefuseStaleTerm, §5.1] <- 45.000 S2 starts an election in term 2 <- 70.000 S2 rejects the vote request from S1: S1 is in term 1, S2 in term 2"]);
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn a_replica_that_hears_its_leader_refuses_candidates() {
         560,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true, "check_quorum": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["520.000 ms: S2 would not vote for S3: S2 has heard from S1 as leader.", "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 520.000 S2 would not vote for S3: S2 has heard from S1 as leader"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["520.000 ms: S2 would not vote for S3: S2 has heard from S1 as leader.", "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 520.000 S2 would not vote for S3: S2 has heard from S1 as leader"]);
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn a_replica_votes_for_no_one_while_a_lease_may_last() {
         560,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "reads": "lease" }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S3" }"#, &["500.000 ms: S3 does not stand for election: until 1,810.000 ms a recent leader may still hold a lease.", "S3 has promised not to vote before 1,810.000 ms, because a leader may be serving reads under its lease. [LeaseShorterThanTimeout, dissertation §6.4.1] <- 110.000 S3 follows S1 in term 1 <- 500.000 S3 does not stand for election: until 1,810.000 ms a recent leader may still hold a lease"]);
+    run.says(r#"{ "about": "vote", "voter": "S3" }"#, &["500.000 ms: S3 does not start an election: until 1,810.000 ms a recent leader may still hold a lease.", "S3 has promised not to vote before 1,810.000 ms, because a leader may be serving reads under its lease. [LeaseShorterThanTimeout, dissertation §6.4.1] <- 110.000 S3 follows S1 in term 1 <- 500.000 S3 does not start an election: until 1,810.000 ms a recent leader may still hold a lease"]);
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn nobody_votes_before_somebody_stands() {
     run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["Nobody has asked S2 for its vote yet."]);
     run.says(
         r#"{ "about": "vote", "voter": "S2", "candidate": "S3" }"#,
-        &["S3 has not stood for election yet, so S2 was not asked."],
+        &["S3 has not started an election yet, so S2 was not asked."],
     );
 }
 
@@ -237,7 +237,7 @@ fn a_leader_that_nobody_hears_still_refuses_candidates() {
             { "at_ms": 50, "do": "time_out", "replica": "S1" },
             { "at_ms": 500, "do": "cut", "links": [["S1", "S2"], ["S1", "S3"], ["S2", "S3"], ["S3", "S2"]] }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &["1,873.969 ms: S1 would not vote for S2: S1 leads.", "S1 is the leader, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 1,873.969 S1 would not vote for S2: S1 leads"]);
+    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &["1,873.969 ms: S1 would not vote for S2: S1 leads.", "S1 is the leader, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 1,873.969 S1 would not vote for S2: S1 leads"]);
 }
 
 #[test]
@@ -247,7 +247,7 @@ fn a_restarted_leader_that_asks_for_votes_was_last_heard_as_leader() {
         545,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "crash", "replica": "S1" }, { "at_ms": 510, "do": "restart", "replica": "S1" }, { "at_ms": 520, "do": "time_out", "replica": "S1" }, { "at_ms": 542, "do": "tune", "raft": { "election_timeout_ms": [300, 600] } }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &["540.000 ms: S2 would not vote for S1: S2 has heard from S1 as leader.", "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it refuses other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 540.000 S2 would not vote for S1: S2 has heard from S1 as leader"]);
+    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &["540.000 ms: S2 would not vote for S1: S2 has heard from S1 as leader.", "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 540.000 S2 would not vote for S1: S2 has heard from S1 as leader"]);
 }
 
 #[test]
@@ -259,5 +259,5 @@ fn a_candidate_with_an_empty_log_is_refused_for_that() {
         r#"{ "at_ms": 55, "do": "isolate", "replica": "S3" }, { "at_ms": 300, "do": "heal" },
         { "at_ms": 301, "do": "time_out", "replica": "S3" }, { "at_ms": 301, "do": "time_out", "replica": "S3" }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S3" }"#, &["321.000 ms: S2 refuses its vote to S3: S3's log is empty.", "S3's log is empty, and S2's ends with entry 1 of term 1. [CandidateLogUpToDate, §5.4.1] <- 110.000 S2 appends no-op at 1, term 1 <- 321.000 S2 refuses its vote to S3: S3's log is empty"]);
+    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S3" }"#, &["321.000 ms: S2 rejects the vote request from S3: S3's log is empty.", "S3's log is empty, and S2's ends with entry 1 of term 1. [CandidateLogUpToDate, §5.4.1] <- 110.000 S2 appends no-op at 1, term 1 <- 321.000 S2 rejects the vote request from S3: S3's log is empty"]);
 }

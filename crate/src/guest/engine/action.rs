@@ -113,7 +113,7 @@ impl Action {
     fn read_own(json: &Json, names: &Names) -> Result<Self, String> {
         let replica = |name: &str| match Address::named(name) {
             Some(Address::Replica(id)) if names.all().iter().any(|known| known == id) => Ok(id),
-            _ => Err(format!("{name:?} is not allowed: S1 to S{}", names.replicas.len())),
+            _ => Err(format!("{name:?} is not allowed: expected S1 to S{}", names.replicas.len())),
         };
         if matches!(json.get("do"), Some(Json::Text(name)) if client_action::NAMES.contains(&name.as_str())) {
             let action = serde_json::from_str(&written(json)).map_err(|error| error.to_string())?;

@@ -67,7 +67,7 @@ impl ClientAction {
     ) -> Result<Self, String> {
         let client_named = |name: &str| match Address::named(name) {
             Some(Address::Client(id)) if id.index() < names.clients.len() => Ok(id),
-            _ => Err(format!("{name:?} is not allowed: C1 to C{}", names.clients.len())),
+            _ => Err(format!("{name:?} is not allowed: expected C1 to C{}", names.clients.len())),
         };
         Ok(match written {
             Written::Call { count, .. } if !(1..=MOST_CALLS).contains(&count) => {

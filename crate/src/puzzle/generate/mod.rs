@@ -136,7 +136,7 @@ pub fn grade(spec: &PuzzleSpec, given: &PuzzleAnswer) -> Result<PuzzleGrade, Bad
         }
         (PuzzleAnswer::Safe { index }, PuzzleAnswer::Safe { index: said }) => {
             if *said > MOST_ENTRIES {
-                return refuse(format!("index {said} is not allowed: 0 to {MOST_ENTRIES}"));
+                return refuse(format!("index {said} is not allowed: expected 0 to {MOST_ENTRIES}"));
             } else if said == index {
                 (1.0, String::new())
             } else if said > index {
@@ -145,7 +145,7 @@ pub fn grade(spec: &PuzzleSpec, given: &PuzzleAnswer) -> Result<PuzzleGrade, Bad
                 (if said + 1 == *index { 0.5 } else { 0.0 }, format!(" Index {} is safe too.", said + 1))
             }
         }
-        _ => return refuse("this answers another type of question".into()),
+        _ => return refuse("this answer is for a different type of question".into()),
     };
     let text = match score {
         1.0 => "Correct.".to_owned(),

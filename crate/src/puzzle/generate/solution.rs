@@ -154,8 +154,8 @@ fn safe(puzzle: &Puzzle, logs: &[Log]) -> Solution {
         PuzzleNote::new(safety::threat(puzzle, &safe).unwrap_or_default(), next),
     ];
     Solution {
-        prompt: "There is no leader, and no message is on its way. Up to which index are entries safe, so that no later \
-                 leader can overwrite them? Answer 0 if none is.",
+        prompt: "There is no leader, and no message is in flight. Up to which index are entries safe, so \
+                 that no later leader can overwrite them? Answer 0 if none is.",
         choices: Vec::new(),
         answer_text: format!("Up to index {index}."),
         notes,

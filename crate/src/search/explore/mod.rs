@@ -127,7 +127,8 @@ impl Explorer {
     /// If a bound or the limit of memory is out of range.
     pub fn new(bounds: Bounds, rules: Rules, megabytes: u32) -> Result<Self, BadInput> {
         let check = |name: &str, value: u32, least: u32, most: u32| {
-            let refusal = || BadInput::new(name.into(), format!("{value} is not allowed: {least} to {most}"));
+            let refusal =
+                || BadInput::new(name.into(), format!("{value} is not allowed: expected {least} to {most}"));
             if (least..=most).contains(&value) { Ok(()) } else { Err(refusal()) }
         };
         let limits = Bounds::LEAST.numbers().into_iter().zip(Bounds::MOST.numbers());

@@ -134,7 +134,7 @@ declare! {
             );
     }
 
-    /// How clients ask.
+    /// How clients send requests.
     asking AskingSettings {
         /// how long a client waits for an answer before it asks again; the time doubles with each try; 0: it never
         /// asks again
@@ -151,7 +151,7 @@ declare! {
         sessions_kept Always Whole(1, 1_000) at (asking.sessions_kept);
     }
 
-    /// What the clients do of themselves.
+    /// The requests that clients send on their own.
     workload WorkloadSettings {
         /// the number of requests per second from all clients together
         rate Always Rate(10_000) at (rate) => rate: f64, "Requests", WORKLOAD.unit("per second");

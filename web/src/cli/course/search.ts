@@ -18,7 +18,7 @@ export const COURSE_SEARCH: ProgramKind = {
     const chosen = values.faults?.split(',').map((one) => one.trim()) as FaultKind[] | undefined;
     const unknown = chosen?.find((one) => !OFFERED_FAULTS.includes(one));
     if (unknown !== undefined)
-      throw new Failure(`--faults has "${unknown}": ${OFFERED_FAULTS.join(', ')} are allowed`);
+      throw new Failure(`--faults has "${unknown}": choose from ${OFFERED_FAULTS.join(', ')}`);
     if (kept) return planFor(kept.found, variables);
     return COURSE.plan({
       ...{ faults: chosen ?? FAULTS, probes: !chosen, seeds, variables },
@@ -28,7 +28,7 @@ export const COURSE_SEARCH: ProgramKind = {
   notes: ({ faults, rulesOff }, plan) => [
     ...(faults.length < plan.faults.length ? [`${NO_RESTARTS} --faults restarts forces them.`] : []),
     ...(rulesOff.length > 0 && plan.protocol.name === 'course' && !plan.protocol.amongOurs
-      ? ['To point at a variable: --variables term=NAME,log=NAME']
+      ? ['To specify a variable: --variables term=NAME,log=NAME']
       : []),
   ],
   fixedStandsAlone: true,

@@ -19,16 +19,16 @@ export function failureOf(output: string, replaced: string[]): Failure {
     return name !== undefined && replaced.some((text) => new RegExp(`\\b${name}\\b`).test(text));
   };
   const causeOf = (line: string): string | null => {
-    if (NOT_IN_WASM.test(line)) return 'this Raft uses a part of the system that WebAssembly lacks';
+    if (NOT_IN_WASM.test(line)) return 'this Raft uses a system feature that WebAssembly does not support';
     if (NOT_DOWNLOADED.test(line)) return 'Go cannot download a module that this Raft imports';
     if (isReplaced(line))
-      return 'this Raft uses a part of the course’s network or tester that the search lacks';
+      return 'this Raft uses a part of the course’s network or tester that the search does not provide';
     if (!IN_OUR_FILE.test(line)) return null;
     return line.includes('playground.Raft')
       ? 'the result of Make lacks Start(command interface{}) (int, int, bool) or GetState() (int, bool)'
-      : 'the search’s own Go does not compile together with this Raft';
+      : 'the search’s own Go code does not compile together with this Raft';
   };
   const causes = errors.map(causeOf);
   if (OF_PACKAGE.test(output) || causes.includes(null)) return new CompileError(printable(output));
-  return new Failure(`${causes[0] ?? 'go build has failed'}:\n${printable(output)}`);
+  return new Failure(`${causes[0] ?? 'go build failed'}:\n${printable(output)}`);
 }

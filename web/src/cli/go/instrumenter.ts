@@ -31,7 +31,7 @@ export async function instrumenterOf(go: Toolchain, workspace: Workspace): Promi
       const { isOk, output } = await workspace
         .run(program, [], { cwd: workspace.folder, input: JSON.stringify(request) })
         .catch((failure: unknown) => ({ isOk: false, output: why(failure) }));
-      if (!isOk) throw new Failure(`the search's instrumenter for Go has failed: ${printable(output)}`);
+      if (!isOk) throw new Failure(`the search's Go instrumenter failed: ${printable(output)}`);
       return JSON.parse(output) as PreparedPackage;
     };
   // A cached program that is missing or damaged is built again.

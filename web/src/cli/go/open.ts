@@ -18,11 +18,10 @@ export const open = command({
   name: 'open',
   summary: 'Watch your Go Raft on the page, rebuilt whenever you save',
   usage: '[FOLDER] [options]',
-  description:
-    'Builds your Raft in Go and opens it on the page. It builds again whenever you save, and serves only this machine.',
+  description: 'Opens your Go Raft on the page, and rebuilds it whenever you save. Serves only this machine.',
   operands: {
     FOLDER:
-      'a Raft or key-value service for MIT 6.5840 (6.824), etcd-io/raft, or a TinyKV solution (default: the current folder)',
+      'a Raft or key-value service for MIT 6.5840 (6.824), etcd-io/raft or TinyKV (default: the current folder)',
   },
   options: { variables: VARIABLES_OPTION, ...SITE_OPTIONS },
   examples: [
@@ -33,7 +32,7 @@ export const open = command({
   async run({ values, positionals }) {
     const variables = variablesOf(values.variables);
     const [path = '.', ...more] = positionals;
-    if (more.length > 0) throw new Failure('open needs one folder with a Raft in Go');
+    if (more.length > 0) throw new Failure('open needs one folder with a Go Raft');
     const read = await readerOf(path, variables);
     const [project, progress] = [await read(path), new Progress()];
     warnOfUnknown(variables, project);
@@ -49,12 +48,12 @@ export const open = command({
     );
     const address = `${site}#go.${secret}`;
     await print(
-      `Your ${project.name} is at ${address}\nIt is built again whenever you save. Ctrl+C stops this.\n`,
+      `Your ${project.name} is at ${address}\nIt is rebuilt whenever you save. Press Ctrl+C to stop.\n`,
     );
     if (!values['no-open']) openInBrowser(address);
     // The server would keep the process alive.
     return builds.follow().catch((failure: unknown) => {
-      warn(`open has stopped: ${(failure as Error).message}`);
+      warn(`open stopped: ${(failure as Error).message}`);
       process.exit(WRONG);
     });
   },
@@ -67,7 +66,7 @@ async function readerOf(path: string, variables: Record<string, string>): Promis
   const { open: read } = await protocolAt(path);
   if (read === undefined)
     throw new Failure(
-      `${path} has no Raft in Go that open can build. It looks for func Make or StartKVServer (MIT 6.5840), or NewRawNode (etcd, TinyKV). To watch a Python or JavaScript program, drop it on the page.`,
+      `${path} has no Go Raft that open can build. It looks for func Make or StartKVServer (MIT 6.5840), or NewRawNode (etcd, TinyKV). To watch a Python or JavaScript program, drop it on the page.`,
     );
   return (now) => read(now, variables);
 }

@@ -8,7 +8,7 @@ import type { Ended, RunOptions, Workspace } from './workspace';
 import { plain, warn } from '../output';
 import { Failure, NoCompiler } from '../status';
 
-const NEEDS_GO = `a Raft in Go needs Go 1.${OLDEST} or later`;
+const NEEDS_GO = `a Go Raft needs Go 1.${OLDEST} or later`;
 
 export const misfit = (version: string): Failure =>
   new NoCompiler(`the search cannot patch the runtime of ${plain(version)}. ${GET_GO}`);

@@ -55,7 +55,7 @@ export class Workspace {
     try {
       this.folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
     } catch (failure) {
-      throw new Failure(`cannot make a temporary folder in ${tmpdir()}: ${why(failure)}`);
+      throw new Failure(`cannot create a temporary folder in ${tmpdir()}: ${why(failure)}`);
     }
   }
 

@@ -32,21 +32,21 @@ export const grade = command({
   summary: 'Run the CS 3700 tests on your program, in any language',
   usage: '[TEST...] [options] [-- PROGRAM [ARG...]]',
   description:
-    "Runs the tests of Northeastern's CS 3700 on your program, or without one on the built-in Raft. Prints how many seeds pass, the tier of each measurement, and the checks that the course's grader lacks.\n\nYour program starts as in the course: one process per replica, with PORT ID OTHER_ID... after its own arguments, over UDP. That takes 37 s per test. The processes' output goes to standard error.",
+    "Runs Northeastern's CS 3700 tests on your program, or on the built-in Raft if you name none. Prints how many seeds pass, each measurement's tier, and checks that the course's grader lacks.\n\nAs in the course, each replica is a process that gets PORT ID OTHER_ID... after its own arguments and uses UDP. Each test takes 37 s. Replica output goes to standard error.",
   operands: {
-    TEST: "a test's name, a test file, - for standard input, or all (the default) for all 17",
-    PROGRAM: 'the command that starts one replica. With --virtual, you can leave out the --',
+    TEST: 'a test name or file, - for standard input, or all for all 17 (the default)',
+    PROGRAM: 'the command that starts one replica. With --virtual, -- is optional',
   },
   options: {
     seeds: value('N', 'run each test with N seeds (default: 1)'),
     first: value('SEED', "the first seed (default: the test's, or 1)"),
-    json: flag('print one JSON report per run and line'),
+    json: flag('print one line of JSON per run'),
     ...grouped('For your program', {
       virtual: flag(
-        'run a Python or JavaScript file in virtual time: a test takes seconds, and the same seed gives the same run. This is not a sandbox. Python needs Node 24',
+        'run a Python or JavaScript file in virtual time: tests take seconds, and each seed is reproducible. There is no sandbox. Python needs Node 24',
       ),
       variables: VARIABLES_OPTION,
-      record: output('playback', 'write the run of one test and seed to a file that opens on the page'),
+      record: output('playback', "save one test and seed's run for the page"),
     }),
     ...grouped('For the built-in Raft', {
       profile: {
@@ -57,18 +57,18 @@ export const grade = command({
     }),
   },
   examples: [
-    ['Run all tests on a Python program, in seconds', 'grade --virtual replica.py'],
-    ['Run one test on a program in any language', 'grade simple-1 -- ./3700kvstore'],
-    ['See how the built-in Raft does', 'grade crash-3 --seeds 20'],
+    ['Run all tests in seconds', 'grade --virtual replica.py'],
+    ['Test a program in any language', 'grade simple-1 -- ./3700kvstore'],
+    ['Grade the built-in Raft', 'grade crash-3 --seeds 20'],
   ],
   exitStatus:
-    '0 if all runs passed and nothing else was wrong with them, 1 if not, 2 if the program needs what --virtual lacks, such as asyncio.',
+    '0 if all runs passed with no other problems, 1 if not, 2 if the program needs something --virtual lacks, such as asyncio.',
   afterDashes: 'call',
   async run({ values, positionals, rest }) {
     const { names, program } = testsAndProgram(positionals, rest, values.virtual === true);
     if (program?.length === 0) throw new Failure('-- must be followed by a program and its arguments');
     if (program && (values.profile !== undefined || values.markdown === true)) {
-      throw new Failure('--profile and --markdown are for our replicas, not for a program');
+      throw new Failure('--profile and --markdown are for the built-in Raft, not for a program');
     }
     const seeds = whole('seeds', values.seeds ?? '1', 1, MOST_SEEDS);
     const first =

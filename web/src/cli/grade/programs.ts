@@ -17,7 +17,7 @@ const SHOWN = 200;
 
 /** We cannot see inside these programs, so this only lists the usual causes. */
 const NO_HELLO =
-  'No replica said hello over UDP. Programs for the course’s Unix socket of 2021 and before cannot run here. For a Python file, --virtual tells whether it is one of those, or Python 2.';
+  'No replica said hello over UDP. Programs for the course’s Unix socket (2021 and earlier) cannot run here. For a Python file, --virtual tells you whether it is one of those, or Python 2.';
 
 /** The result of testing a program. */
 export interface Examined {
@@ -170,7 +170,9 @@ class Complaints {
     const kinds = [...this.#kinds.values()].sort((one, other) => one.what.localeCompare(other.what));
     const told = kinds
       .slice(0, MOST_KINDS)
-      .map(({ what, first, times }) => `${what}${times > 1 ? `, the first of ${times} such` : ''}: ${first}`);
+      .map(
+        ({ what, first, times }) => `${what}${times > 1 ? `, the first of ${times} like it` : ''}: ${first}`,
+      );
     return kinds.length > MOST_KINDS ? [...told, `and ${kinds.length - MOST_KINDS} other kinds`] : told;
   }
 }

@@ -41,7 +41,7 @@ function why({ name, bounds }: FigureTally, work: Work): string {
     case 'failures':
       return 'a request fails or is never answered';
     case 'duplicates':
-      return 'an answer comes twice';
+      return 'an answer arrives twice';
   }
 }
 
@@ -69,5 +69,5 @@ function whyMessages(bonus: number, { replicas, requests, mix = MIX, drops = 0 }
   const each = 1 / (arrives * arrives) + 1 / arrives;
   const least = Math.round(puts * followers * each);
   const sum = `one by one, ${puts} puts × ${followers} followers × ${Number(each.toFixed(2))} messages = ${least}`;
-  return least >= bonus ? sum : `${sum}, and heartbeats and elections come on top`;
+  return least >= bonus ? sum : `${sum}, plus heartbeats and elections`;
 }

@@ -36,7 +36,7 @@ export class Row {
     const objections = [
       opinion.violation,
       opinion.linearizable === 'not linearizable' ? 'the client history is not linearizable' : null,
-      opinion.storm ? 'a storm of messages' : null,
+      opinion.storm ? 'a message storm' : null,
     ].filter((why) => why !== null);
     if ((!passed || objections.length > 0) && this.failed.length < MOST_NAMED)
       this.failed.push({ seed, why: [...reasons, ...objections].join('; ') });

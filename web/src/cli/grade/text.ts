@@ -54,13 +54,13 @@ function opinion(row: Row): string {
       : unknown > 0
         ? `linearizable or not: unknown on ${unknown}`
         : 'linearizable';
-  const storm = storms > 0 ? `a storm of messages on ${storms}` : 'no storm';
+  const storm = storms > 0 ? `a message storm on ${storms}` : 'no storm';
   return `${history}, ${invariants(row)}, ${storm}`;
 }
 
 function invariants({ tally, seenInside, withBrokenRule }: Row): string {
   if (withBrokenRule !== null && withBrokenRule > tally.violated)
-    return `a rule of Raft broken on ${withBrokenRule}`;
+    return `a Raft rule broken on ${withBrokenRule}`;
   if (tally.violated > 0) return `an invariant broken on ${tally.violated}`;
   if (seenInside) return 'invariants held';
   // In virtual time, a rule is only checked if the variables that it needs were found.

@@ -46,7 +46,7 @@ export async function examineVirtually(
 }
 
 const NOT_TRIED =
-  'Virtual time lacks what the program needs, so this says nothing about its Raft. Without --virtual, grade runs any program that speaks the course’s protocol over UDP.';
+  'Virtual time does not support something that the program needs, so this says nothing about its Raft. Without --virtual, grade runs any program that speaks the course’s protocol over UDP.';
 
 /** Bugs that break no rule of the monitor, but show in one message. */
 const OF_A_MESSAGE = ['Two leaders', 'Lost put', 'Wrong answer', 'Overlapping put'];

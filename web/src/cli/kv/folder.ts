@@ -59,16 +59,16 @@ async function importedRaft(folder: string, sources: Sources): Promise<string | 
 export async function readService(path: string): Promise<LabOnDisk> {
   await reading(path, () => stat(path));
   const found = await serviceAt(path);
-  if (!found)
-    throw new Failure(`${path} is not the folder of a key-value service, with the lab’s StartKVServer`);
+  if (!found) throw new Failure(`${path} is not a key-value service folder with the lab’s StartKVServer`);
   const { sources } = found;
   const folder = besideLabrpc(found.folder);
   if (!/^func\s+MakeClerk\s*\(/m.test(codeIn(sources)))
     throw new Failure(`${path} has StartKVServer, but not the lab’s MakeClerk`);
   if (!isBegun(sources))
-    throw new Failure(`the service in ${path} is not written yet: it never calls Start or Submit`);
+    throw new Failure(`the service in ${path} is not implemented yet: it never calls Start or Submit`);
   const raft = (await importedRaft(folder, sources)) ?? (await raftNear(folder));
-  if (raft === undefined) throw new Failure(`there is no folder raft or raft1 with func Make beside ${path}`);
+  if (raft === undefined)
+    throw new Failure(`there is no raft or raft1 folder with func Make next to ${path}`);
   const lab = await readLab(raft);
   return { ...lab, service: { folder: relative(lab.root, folder), sources } };
 }
@@ -80,7 +80,7 @@ export async function notesOnService(path: string): Promise<string[]> {
   const sources = await sourcesOf(folder).catch(() => ({}));
   return isService(sources) && isBegun(sources)
     ? [
-        `This search has only tried the Raft. To try the key-value service too: search ${relative('.', folder) || '.'}`,
+        `This search tested only Raft. To test the key-value service too: search ${relative('.', folder) || '.'}`,
       ]
     : [];
 }

@@ -9,7 +9,7 @@ import { readService } from './folder';
 
 export const KV_SEARCH: ProgramKind = {
   ...LAB_SEARCH,
-  title: 'the key-value service of MIT 6.5840 with its Raft, Go',
+  title: 'MIT 6.5840 key-value service and its Raft, Go',
   options: [],
   protocol: KV,
   read: async (path, variables) => buildRaft(await readService(path), variables),

@@ -14,7 +14,7 @@ const DEPTH_OF_SERVICE = 3;
 const USUAL_NAME = /^raft1?$/;
 
 export const LOOKED_FOR =
-  'The search runs the Go of MIT’s 6.824 or 6.5840, and looks for func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg), with or without the Persister.';
+  'The search supports MIT 6.5840 or 6.824 (Go). It looks for func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg), with or without the Persister.';
 
 const textsOf = (folder: Folder): string[] => Object.values(folder.sources);
 
@@ -126,10 +126,10 @@ async function noRaft(path: string, all: Folder[]): Promise<Failure> {
   if (raft && service)
     return new Failure(
       /shard/i.test(service + basename(all[0]!.path))
-        ? `${path} belongs to the sharded lab, which the search does not run yet. It runs the key-value service in kvraft or kvraft1, and the Raft in ${raft}`
-        : `${path} holds the service ${service}, but no StartKVServer, so the search can only try the Raft below it. That Raft is in ${raft}`,
+        ? `${path} belongs to the sharded lab, which the search does not support yet. It supports the key-value service in kvraft or kvraft1, and the Raft in ${raft}`
+        : `${path} contains the service ${service}, but no StartKVServer, so the search can only test the Raft below it. That Raft is in ${raft}`,
     );
-  const hint = raft ? `\nThere is such a Raft in ${raft}` : otherConstructor(all);
+  const hint = raft ? `\nThere is a supported Raft in ${raft}` : otherConstructor(all);
   return new Failure(`${path} has no Raft that the search can run. ${LOOKED_FOR}${hint}`);
 }
 

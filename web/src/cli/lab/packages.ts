@@ -102,7 +102,7 @@ export async function preparePackages(
     );
   // The testers that read Index only start integers, so there such a cast is no bug.
   if (!service && has('Index') && !has('CommandIndex') && raft.prepared.castsCommandToInt)
-    throw new Failure('this Raft casts its commands to int, but the commands of the search are strings');
+    throw new Failure('this Raft casts its commands to int, but the search’s commands are strings');
   return packages;
 }
 

@@ -12,7 +12,7 @@ import { Failure } from '../status';
 
 export const notesOnVariables = ({ rulesOff, variables }: ProgramResult): string[] =>
   rulesOff.length > 0 && ['term', 'log', 'commitIndex'].some((meaning) => !(meaning in variables))
-    ? ['To point at a field of Raft: --variables term=NAME,log=NAME']
+    ? ['To specify a Raft field: --variables term=NAME,log=NAME']
     : [];
 
 const notesOnRawNode = async (path: string): Promise<string[]> =>
@@ -32,9 +32,9 @@ export const LAB_SEARCH: ProgramKind = {
   plan(values, seeds, kept) {
     const given = values.part?.toUpperCase().replace(/^[23]/, '');
     const part = LAB.parts.find(([one]) => one === given)?.[0];
-    if (given !== part) throw new Failure(plain(`--part is "${values.part!}": A, B, C or D is allowed`));
+    if (given !== part) throw new Failure(plain(`--part is "${values.part!}": expected A, B, C or D`));
     if (kept && part !== undefined)
-      throw new Failure('--again runs the part that its file names, so it takes no --part');
+      throw new Failure('--again runs the part saved in its file, so it cannot be used with --part');
     return kept ? planFor(kept.found, {}) : LAB.plan({ seeds, part });
   },
   notes: async (result, _, path) => [

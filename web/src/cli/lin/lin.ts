@@ -34,7 +34,7 @@ export const lin = command({
       'the value before the first operation: VALUE for every key, KEY=VALUE for one, or @FILE with a JSON object',
     ),
     budget: value('STEPS', 'give up after this many steps (default: 1000000, or ten per operation)'),
-    all: flag('print every operation of the order'),
+    all: flag('print the full order'),
     json: flag('print the report and its operations as JSON'),
   },
   examples: [
@@ -65,7 +65,7 @@ export const lin = command({
 
 function model(name: string): 'store' | 'register' {
   if (name === 'store' || name === 'register') return name;
-  throw new Failure(`--model is "${name}": store and register are allowed`);
+  throw new Failure(`--model is "${name}": expected store or register`);
 }
 
 /** The report on a history, and the operations that it refers to. */

@@ -36,10 +36,10 @@ export function unexplained(
   all = false,
 ): string[] {
   const lines = keys.flatMap((key) => {
-    if (key.verdict === 'unknown') return [`${named(key)}: the ${key.lacks ?? 'steps'} ran out`];
+    if (key.verdict === 'unknown') return [`${named(key)}: ran out of ${key.lacks ?? 'steps'}`];
     if (key.verdict === 'linearizable') return [];
     return Object.hasOwn(unwritten, key.key)
-      ? [`${named(key)}: nobody had written ${quoted(unwritten[key.key]!, all)} when it was found`]
+      ? [`${named(key)}: nobody had written ${quoted(unwritten[key.key]!, all)} when it was read`]
       : misplaced(key, operations, all);
   });
   return lines.map(plain);
@@ -57,7 +57,7 @@ function misplaced(key: KeyReport, operations: readonly HistoryOperation[], all:
     ...prefix.map(tell),
     '  and then there is no place for',
     ...placeless.map(tell),
-    ...(others > 0 ? [`    and ${count(others, 'other')}: --json names all`] : []),
+    ...(others > 0 ? [`    and ${count(others, 'other')}: --json lists them all`] : []),
   ];
 }
 

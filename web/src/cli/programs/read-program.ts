@@ -55,7 +55,7 @@ export async function programAt(
   const program = isWhole ? programIn(texts, main) : programOf(Object.fromEntries(texts), main);
   if ('place' in program) throw refusal(program);
   const notes = [
-    isWhole ? `Starting ${program.main} of ${path === '.' ? 'the current folder' : path}.` : null,
+    isWhole ? `Starting ${program.main} in ${path === '.' ? 'the current folder' : path}.` : null,
     toldOfLeftOut(leftOut),
   ];
   return { program, notes: notes.filter((note) => note !== null) };
@@ -75,16 +75,14 @@ async function ofMainFile(path: string, user: User): Promise<Gathered | BadInput
   const main = { path: isSource(basename(path), text) ? basename(path) : target, text };
   if (!isSource(main.path, text)) {
     const advice =
-      user === 'search'
-        ? 'the search runs only these, and the Go of MIT’s lab'
-        : 'grade it without --virtual';
+      user === 'search' ? 'the search supports only these and MIT 6.5840 (Go)' : 'grade it without --virtual';
     throw new Failure(
       `${path} is neither Python nor JavaScript: ${advice}. ${await gradeAdvice(path, languageOfFile(path))}`,
     );
   }
   if (startsPrograms(text))
     throw new Failure(
-      `${path} starts other programs, like the course's grader, so it is no replica. Name the replica's file or its folder`,
+      `${path} starts other programs, like the course's grader, so it is not a replica. Name the replica's file or its folder`,
     );
   if (languageOf({ main: main.path }) !== 'python') return gather([main], main.path, []);
   const { files, environments } = await withImported(main, path);
@@ -124,7 +122,7 @@ const VARIABLES = ['term', 'role', 'votedFor', 'log', 'commitIndex'];
 
 export const VARIABLES_OPTION = value(
   'LIST',
-  `name the variables that hold Raft's state if they are not found, as in term=epoch,log=entries. The keys are ${VARIABLES.join(', ')}`,
+  `name Raft's state variables if detection fails, as in term=epoch,log=entries. The keys are ${VARIABLES.join(', ')}`,
 );
 
 /** Reads `--variables term=state.epoch,log=entries`. An empty name says that there is no such variable. */

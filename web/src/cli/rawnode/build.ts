@@ -15,11 +15,11 @@ import type { RawNodeOnDisk } from './folder';
 import { standIns, withStandIns, type Module } from './stand-ins';
 import { CompileError, Failure } from '../status';
 
-const VERSIONS = 'The search runs etcd-io/raft 3.6, 3.7, and its main of August 2026';
+const VERSIONS = 'The search supports etcd-io/raft 3.6, 3.7, and its main branch as of August 2026';
 
 const MISFITS = {
-  etcd: `this Raft compiles, but its interface is not one that the search knows. ${VERSIONS}`,
-  tinykv: 'this Raft compiles, but RawNode, Ready, Config or Storage differs from the skeleton of TinyKV',
+  etcd: `this Raft compiles, but the search does not recognize its interface. ${VERSIONS}`,
+  tinykv: 'this Raft compiles, but RawNode, Ready, Config or Storage differs from the TinyKV skeleton',
 };
 
 async function moduleOf(go: Toolchain, folder: string): Promise<Module> {
@@ -27,7 +27,9 @@ async function moduleOf(go: Toolchain, folder: string): Promise<Module> {
   const [goMod = '', path = ''] = output.split(/\r?\n/);
   if (!isOk) throw new Failure(printable(output));
   if (!goMod.endsWith('go.mod'))
-    throw new Failure(`${folder} is in no Go module. The search needs the whole repository, with its go.mod`);
+    throw new Failure(
+      `${folder} is not in a Go module. The search needs the whole repository, with its go.mod`,
+    );
   return { folder: dirname(goMod), path };
 }
 

@@ -15,7 +15,7 @@ export const RAW_NODE_SEARCH: ProgramKind = {
   secondsPerRun: 120,
   async read(path, variables) {
     if (Object.keys(variables).length > 0)
-      throw new Failure('--variables is not needed here: a RawNode tells its state itself');
+      throw new Failure('--variables is not needed here: a RawNode reports its own state');
     return buildRawNode(await readRawNode(path));
   },
   codeAt: (path) => readRawNode(path).then(({ folder }) => folder),
@@ -24,12 +24,12 @@ export const RAW_NODE_SEARCH: ProgramKind = {
     const part = RAW_NODE.parts.find(([one]) => one === values.part?.toUpperCase())?.[0];
     const network = (['in-order', 'any'] as const).find((one) => one === values.network);
     if (values.part !== undefined && part === undefined)
-      throw new Failure(plain(`--part is "${values.part}": 2A, 2C or 3A is allowed`));
+      throw new Failure(plain(`--part is "${values.part}": expected 2A, 2C or 3A`));
     if (values.network !== network)
-      throw new Failure(plain(`--network is "${values.network!}": in-order or any is allowed`));
+      throw new Failure(plain(`--network is "${values.network!}": expected in-order or any`));
     if (kept && (part ?? network) !== undefined)
       throw new Failure(
-        '--again runs the part and the network that its file names, so it takes no --part or --network',
+        '--again runs the part and the network saved in its file, so it cannot be used with --part or --network',
       );
     return kept ? planFor(kept.found, {}) : RAW_NODE.plan({ seeds, part, network });
   },

@@ -28,23 +28,23 @@ export const explore = command({
   summary: 'Try every schedule of a small cluster of the built-in Raft',
   usage: '[options]',
   description:
-    'Tries every order of messages, timeouts, requests and crashes on a small cluster of the built-in Raft, and reports a shortest schedule that breaks an invariant. The default bounds are 3 replicas, 2 terms, 1 put and 1 crash. With --rule, the defaults are bounds within which that rule matters.',
+    'Tries every order of messages, timeouts, requests and crashes on a small cluster of the built-in Raft, and reports a shortest schedule that breaks an invariant. The default bounds are 3 replicas, 2 terms, 1 put and 1 crash. With --rule, they default to bounds where that rule matters.',
   options: {
-    rule: list('NAME', 'switch this rule of Raft off'),
-    memory: value('MB', `stop at this much memory (default: ${MEGABYTES})`),
+    rule: list('NAME', 'turn off this Raft rule'),
+    memory: value('MB', `memory limit (default: ${MEGABYTES})`),
     out: output('bug', 'write the failing run as a scenario'),
     json: flag('print one JSON object'),
     ...grouped('Bounds', {
-      replicas: value('N', 'the size of the cluster'),
-      terms: value('N', 'the highest term'),
-      puts: value('N', 'the most puts'),
-      gets: value('N', 'the most gets'),
-      crashes: value('N', 'the most crashes'),
-      removals: value('N', 'the most members that are removed'),
+      replicas: value('N', 'cluster size'),
+      terms: value('N', 'highest term'),
+      puts: value('N', 'maximum puts'),
+      gets: value('N', 'maximum gets'),
+      crashes: value('N', 'maximum crashes'),
+      removals: value('N', 'maximum member removals'),
       'no-op': value('yes|no', 'whether a new leader appends a no-op'),
       'stale-requests': value('yes|no', 'whether requests may arrive in a later term'),
       repeats: value('yes|no', 'whether a message may arrive any number of times'),
-      'harm-only': value('yes|no', 'whether only stale reads and the properties in Figure 3 count'),
+      'harm-only': value('yes|no', "whether only stale reads and Figure 3's properties count"),
     }),
   },
   examples: [
@@ -54,7 +54,7 @@ export const explore = command({
   exitStatus: '0 if nothing breaks within the bounds, 1 if something does, 2 if it cannot tell.',
   async run({ values, positionals }) {
     if (positionals.length > 0)
-      throw new Failure('explore takes no file: --rule and the bounds describe the cluster');
+      throw new Failure('explore does not take a file: --rule and the bounds describe the cluster');
     await loadCore();
     const rulesOff = values.rule ?? [];
     const bounds = boundsOf(values, rulesOff);
@@ -83,7 +83,7 @@ function boundsOf(given: Given, [first]: string[]): Bounds {
   for (const [option, name] of SWITCHES) {
     const text = given[option];
     if (text === 'yes' || text === 'no') bounds[name] = text === 'yes';
-    else if (text !== undefined) throw new Failure(`--${option} is "${plain(text)}": yes or no is allowed`);
+    else if (text !== undefined) throw new Failure(`--${option} is "${plain(text)}": expected yes or no`);
   }
   return bounds;
 }

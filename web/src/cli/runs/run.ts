@@ -43,18 +43,18 @@ export const run = command({
   summary: 'Run a scenario on the built-in Raft and print the outcome',
   usage: 'SCENARIO [options]',
   description:
-    "Runs a scenario on the built-in Raft. Prints its counts, whether the invariants held, whether the client history is linearizable, any stalls, and the run's hash. A run that you saved on the page stops where you saved it.",
+    "Runs a scenario on the built-in Raft. Prints its counts, whether the invariants held, whether the client history is linearizable, any stalls, and the run's hash. A saved run stops where you saved it.",
   operands: { SCENARIO: 'a scenario, a saved run (.raft.json), or - for standard input' },
   options: {
     seed: value('N', "the seed (default: the scenario's)"),
     until: value(
       'MS|PREDICATE',
-      "stop after MS milliseconds of virtual time, or when the predicate becomes true (default: the scenario's end, or 10000)",
+      "stop after MS virtual milliseconds, or when the predicate becomes true (default: the scenario's end, or 10000)",
     ),
     json: flag('print one JSON object'),
   },
   examples: [
-    ['Run a scenario with another seed', 'run scenario.json --seed 7'],
+    ['Use another seed', 'run scenario.json --seed 7'],
     ['Stop when S3 leads', 'run scenario.json --until "S3.role = leader"'],
   ],
   exitStatus:
@@ -152,7 +152,7 @@ function stalled({ stalls, until_ms: end }: Outcome): [string, string][] {
     .filter((stall) => longest.has(stall))
     .map((stall) => stallText(stall, Math.round(end * 1000)));
   if (stalls.length > MOST_STALLS)
-    lines.push(`${stalls.length - MOST_STALLS} shorter ones are left out; --json has all.`);
+    lines.push(`${stalls.length - MOST_STALLS} shorter ones are omitted; --json lists them all.`);
   return lines.map((line, i) => [i === 0 ? 'stalled' : '', line]);
 }
 

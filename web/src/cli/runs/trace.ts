@@ -17,7 +17,7 @@ export const trace = command({
   summary: 'Print every event of a scenario',
   usage: 'SCENARIO [options]',
   description:
-    'Runs a scenario on the built-in Raft and prints its events in order. A run that you saved on the page stops where you saved it.',
+    'Runs a scenario on the built-in Raft and prints its events in order. A saved run stops where you saved it.',
   operands: { SCENARIO: 'a scenario, a saved run (.raft.json), or - for standard input' },
   options: {
     format: value(
@@ -25,7 +25,7 @@ export const trace = command({
       'text (the default), ndjson for trace checkers, shiviz with vector clocks, or playback for the page',
     ),
     json: flag('the same as --format ndjson'),
-    until: value('MS', "stop after MS milliseconds of virtual time (default: the scenario's end, or 10000)"),
+    until: value('MS', "stop after MS virtual milliseconds (default: the scenario's end, or 10000)"),
     seed: value('N', "the seed (default: the scenario's)"),
   },
   examples: [
@@ -37,7 +37,7 @@ export const trace = command({
     const file = oneFile('trace', 'scenario', positionals);
     const { format = values.json === true ? 'ndjson' : 'text' } = values;
     if (format !== 'ndjson' && format !== 'shiviz' && format !== 'playback' && format !== 'text') {
-      throw new Failure(`--format is "${format}": ndjson, shiviz, playback and text are allowed`);
+      throw new Failure(`--format is "${format}": expected ndjson, shiviz, playback or text`);
     }
     if (values.json === true && format !== 'ndjson')
       throw new Failure(`--json and --format ${format} cannot be used together`);

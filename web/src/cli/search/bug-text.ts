@@ -33,7 +33,7 @@ export function bugText(
   const { terminal, isVerbose } = printing;
   const { title, headline, excerpts, facts, goroutines, rule, manual, cluster, events, logs, notes } = report;
   const waits = goroutines.map(
-    ({ state, place }) => `A goroutine waits in ${state} at ${placeText(place, printing)}`,
+    ({ state, place }) => `A goroutine is blocked in ${state} at ${placeText(place, printing)}`,
   );
   const told = events.map(({ at, kind, text }) =>
     terminal.paragraph(text, {

@@ -25,7 +25,7 @@ export async function inBuiltIn(values: SearchValues, positionals: string[], sta
   const faults = (values.faults?.split(',') ?? []).map((word) => {
     const kind = HOST_FAULTS.find((one) => one === word.trim());
     if (kind === undefined)
-      throw new Failure(`--faults has "${word.trim()}": ${HOST_FAULTS.join(', ')} are allowed`);
+      throw new Failure(`--faults has "${word.trim()}": choose from ${HOST_FAULTS.join(', ')}`);
     return kind;
   });
   const off = { rules_off: [values.rule ?? []].flat(), defences_off: [values.defence ?? []].flat() };

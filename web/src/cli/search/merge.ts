@@ -36,7 +36,7 @@ export async function outputSearched(
   hasLostLine: boolean,
 ): Promise<number> {
   if (gradescope !== undefined)
-    throw new Failure('--gradescope takes results of verify, and these are of search');
+    throw new Failure('--gradescope takes results from verify, but these are from search');
   const table = new Table(
     all.map(({ folder }) => folder),
     csv === '-' ? 'csv' : 'text',
@@ -49,7 +49,7 @@ export async function outputSearched(
   if (expected === 0 && hasLostLine) return WRONG;
   if (all.length >= expected) return all.reduce((worst, { result }) => Math.max(worst, STATUS[result]), 0);
   warn(
-    `No result for ${expected - all.length} of ${expected} programs: is a shard missing, or was it ended early?`,
+    `No result for ${expected - all.length} of ${expected} programs: is a shard missing, or was it stopped early?`,
   );
   return WRONG;
 }

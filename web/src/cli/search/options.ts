@@ -11,10 +11,10 @@ const COMMON = {
     'N',
     `try N schedules (default: ${DEFAULT_SCHEDULES}; ${BUILT_IN_SCHEDULES} for the built-in Raft)`,
   ),
-  out: output('bug', 'write the top bug to a file that you can drop on the page'),
+  out: output('bug', 'save the top bug, to open on the page'),
   faults: value(
     'LIST',
-    `for Python and JavaScript, choose among ${OFFERED_FAULTS.join(', ')}. For the built-in Raft, add ${HOST_FAULTS.join(', ')}`,
+    `for Python and JavaScript, choose from ${OFFERED_FAULTS.join(', ')}. For the built-in Raft, add ${HOST_FAULTS.join(', ')}`,
   ),
 };
 
@@ -25,9 +25,9 @@ const FOR_PROGRAMS = {
       'TEST',
       'use the cluster, faults and load of one test, such as crash-3 or TestFigure8Unreliable3C',
     ),
-    ignore: list('WORD', 'skip the bugs with this rule, title or function'),
+    ignore: list('WORD', 'skip bugs with this rule, title or function'),
     bug: value('N', 'print bug N in full, and make --out write it'),
-    all: flag('print every bug in full, also in a terminal'),
+    all: flag('print every bug in full, even in a terminal'),
     again: input('rerun the bug that --out saved, to check a fix'),
     variables: VARIABLES_OPTION,
     verbose: flag('print all notes on variables and rules'),
@@ -35,24 +35,24 @@ const FOR_PROGRAMS = {
   }),
   ...grouped('For Go', {
     part: value('PART', "stop at this part: A, B, C or D of MIT's lab, or 2A, 2C or 3A of TinyKV"),
-    network: value('in-order|any', 'for etcd and TinyKV: whether messages may be reordered and repeated'),
+    network: value('in-order|any', 'for etcd and TinyKV: whether messages may be reordered and duplicated'),
   }),
   ...grouped('For Python and JavaScript', {
-    'among-ours': flag('run one replica of yours among built-in ones'),
-    'unput-keys': flag('also get keys that nobody has put'),
+    'among-ours': flag('run one of your replicas among built-in ones'),
+    'unput-keys': flag('also get keys that were never written'),
   }),
   ...grouped('For a class', {
     csv: flag('print the table as CSV'),
     'csv-file': output('table', 'also write the table as CSV for Excel'),
-    shard: value('I/N', 'search only part I of N of the programs; merge joins the parts'),
+    shard: value('I/N', 'search part I of N of the programs; merge combines the parts'),
   }),
 };
 
 const FOR_BUILT_IN = grouped('For the built-in Raft', {
-  'built-in': flag('search the built-in Raft, even if this folder holds yours'),
-  rule: value('NAME', 'switch this rule of Raft off'),
-  defence: value('NAME', 'switch this defense off'),
-  'keep-cluster': flag('with a rule or a defense off, do not vary the cluster and its settings'),
+  'built-in': flag('search the built-in Raft, even if this folder contains yours'),
+  rule: value('NAME', 'turn off this Raft rule'),
+  defence: value('NAME', 'turn off this defense'),
+  'keep-cluster': flag('with a rule or defense off, keep the cluster and its settings fixed'),
 });
 
 export const SEARCH_OPTIONS = { ...COMMON, ...FOR_PROGRAMS, ...FOR_BUILT_IN };

@@ -63,8 +63,7 @@ function checkOptions(values: SearchValues, paths: readonly string[]): void {
   if (json && csv) throw new Failure('search takes --json or --csv, not both');
   if (out !== undefined && paths.length > 1) throw new Failure('--out takes only one folder or program');
   if (out !== undefined && shard !== undefined) throw new Failure('search takes --out or --shard, not both');
-  if (values['csv-file'] === '-')
-    throw new Failure('--csv-file takes the name of a file. --csv prints the table');
+  if (values['csv-file'] === '-') throw new Failure('--csv-file takes a file name. --csv prints the table');
   const printsReports = paths.length === 1 && !json && !csv && shard === undefined;
   if (bug !== undefined && out === undefined && !printsReports)
     throw new Failure(
@@ -165,7 +164,8 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
   const code = { path: shortPath(await kind.codeAt(path, program)), protocol: kind.protocol.name };
   const { bug, all, json } = search.values;
   const last = bug !== undefined || all ? lastSearch(searchKey(program, search)) : undefined;
-  if (last) warn('The code and the options are the same as in the last search, so this is its result.');
+  if (last)
+    warn('The code and options have not changed since the last search, so this is the cached result.');
   const result = last ?? (await searched(path, program, search).catch(unsearched));
   if ('error' in result) return result;
   // A search that was stopped cannot be repeated, and neither can one of standard input.
@@ -181,7 +181,8 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
       out,
       programFile({ ...program, ...replayOf(saved.found, program.files), meanings: variables }),
     );
-    if (result.bugs.length > 1) result.notes.push(`${out} holds bug ${bugToSave}. --bug N chooses another.`);
+    if (result.bugs.length > 1)
+      result.notes.push(`${out} contains bug ${bugToSave}. --bug N chooses another.`);
   } else if (result.found && out !== undefined)
     result.notes.push(`There is no bug ${bugToSave}, so ${out} was not written.`);
   else if (result.found && !saved) result.notes.push(`There is no bug ${bugToSave}.`);
@@ -191,7 +192,7 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
 /** Each program gets threads of its own, so that its memory is freed. Reading Python also sets a flag that they need. */
 async function searched(path: string, program: Program, search: Search): Promise<ProgramResult> {
   const { kind, plan, kept, stage, interrupt } = search;
-  const why = `the search was stopped: one run took more than ${kind.secondsPerRun} seconds. A loop may never end`;
+  const why = `the search was stopped: one run took more than ${kind.secondsPerRun} seconds. There may be an infinite loop`;
   const limit = { ms: kind.secondsPerRun * 1000, why };
   const trial = (thread: Thread, job: TrialJob) => thread.call('trial', [program, job], { limit });
   const pool = startThreads(MOST_THREADS);
@@ -215,7 +216,7 @@ function announcer(path: string, { plan, hasRows }: Search): (bugs: ProgramBug[]
       const { name } = newest.found.fault;
       const news =
         before === 0
-          ? `Found a bug: ${name}. The search goes on; Ctrl+C prints the bugs so far.`
+          ? `Found a bug: ${name}. The search continues; Ctrl+C prints the bugs so far.`
           : `Found another bug: ${name}.`;
       warn(plain(hasRows ? `${path}: ${news}` : news));
     }

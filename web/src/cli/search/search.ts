@@ -19,17 +19,17 @@ export const search = command({
   summary: 'Find bugs in your Raft, in Go, Python or JavaScript',
   usage: '[PATH...] [options]',
   description:
-    'Runs your Raft under crashes, partitions and late messages, and reports each bug with its line and a small schedule that shows it. It ends with a summary, the most likely bug first. A terminal gets only that bug in full. Ctrl+C prints the bugs so far. Several paths give a table.\n\nWithout a path, it searches the Raft in the current folder, or the built-in Raft if there is none. The code runs on your machine without a sandbox.',
+    "Runs your Raft under crashes, partitions and delays, and reports each bug with its line and a small schedule that reproduces it. A final summary lists the most likely bug first; a terminal shows only that one in full. Ctrl+C prints the bugs so far. Several paths produce a table.\n\nWithout a path, it searches the current folder's Raft, or else the built-in one. Your code runs without a sandbox.",
   operands: {
     PATH: 'a folder with a Raft or key-value service for MIT 6.5840 (6.824), etcd-io/raft or TinyKV; a Python or JavaScript program for CS 3700, as a file, folder or zip; or a scenario for the built-in Raft',
   },
   options: SEARCH_OPTIONS,
   examples: [
-    ['Search the Raft in this folder', 'search'],
-    ['Save the top bug of a program', 'search replica.py --out bug.json'],
+    ['Search this folder', 'search'],
+    ['Save the top bug', 'search replica.py --out bug.json'],
     ['Check the fix', 'search replica.py --again bug.json'],
     ['Search a whole class', 'search submissions/* --csv-file class.csv'],
-    ['See why Raft needs one of its rules', 'search --rule CandidateLogUpToDate'],
+    ['See why Raft needs a rule', 'search --rule CandidateLogUpToDate'],
   ],
   exitStatus:
     '0 if nothing broke, 1 if a bug was found, 2 if a program does not compile or was not tried, 130 after Ctrl+C.',
@@ -100,7 +100,7 @@ async function asksForHostFaults({ faults }: SearchValues, path: string): Promis
 }
 
 function whyMisplaced(option: string, { values, positionals }: SearchCall, isProgram: boolean): string {
-  if (isProgram) return `--${option} is for the built-in Raft, so it takes no program`;
+  if (isProgram) return `--${option} is for the built-in Raft, so it cannot be used with a program`;
   if (positionals.length > 0 || builtInOption(values) !== undefined)
     return `--${option} is for your own code, not for the built-in Raft`;
   return `--${option} is for your own code, but this folder has no Raft that the search recognizes. Name its folder or file: search PATH`;

@@ -51,7 +51,7 @@ export function bugsText(
 export function notesOf({ notes, details, summary }: ProgramResult, isVerbose: boolean): string[] {
   if (isVerbose || summary.length === 0) return notes;
   const others = notes.filter((note) => !details.includes(note));
-  return [...others, ...summary.with(-1, `${summary.at(-1)!} --verbose says more.`)];
+  return [...others, ...summary.with(-1, `${summary.at(-1)!} Use --verbose for details.`)];
 }
 
 const findingAsJson = ({ rule, name, replica, at, text, place, also, goroutines, layer }: FindingReport) => ({
@@ -116,9 +116,11 @@ export async function scheduleIn(file: string, protocol: Descriptor): Promise<Ke
   const read = readProgramFile(await readText(file, LARGEST_PROGRAM_FILE));
   if (!('files' in read)) throw new Failure(`${file}: ${read.place}: ${read.message}`);
   const found = foundIn(read);
-  if (found === null) throw new Failure(`${file} holds no found schedule: search --out writes one`);
+  if (found === null) throw new Failure(`${file} does not contain a saved bug: search --out writes one`);
   if (protocolOf(found) !== protocol)
-    throw new Failure(`${file} holds a schedule for ${protocolOf(found).programName}, which this is not`);
+    throw new Failure(
+      `${file} contains a schedule for ${protocolOf(found).programName}, not for this kind of program`,
+    );
   const lines = actionLinesOf(found);
   if ('place' in lines) throw new Failure(plain(`${file}: ${lines.place}: ${lines.message}`));
   return { found, variables: variablesIn(read.meanings) };

@@ -53,7 +53,7 @@ async function spellingIn({ key, title }: Course, file: string, salt: string): P
   await loadCore();
   const spelling = await spellingFor(key, salt, (one) => course_key({ salt: one }));
   if (spelling !== undefined) return spelling;
-  const wrong = salt === '' ? 'has a salt: pass it with --salt or --salt-file' : 'has another salt';
+  const wrong = salt === '' ? 'has a salt: pass it with --salt or --salt-file' : 'has a different salt';
   throw new Failure(`${file}: "${title}" ${wrong}`);
 }
 

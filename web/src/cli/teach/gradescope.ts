@@ -38,8 +38,8 @@ export const gradescope = command({
   options: {
     ...saltOptions,
     expect: list('ID', 'a required exercise, which scores 0 if it is missing'),
-    exercise: inputs('your own exercise or step, or a course that contains them'),
-    points: value('N', 'points per exercise, unless the course has points (default: 10)'),
+    exercise: inputs('your own exercise or step, or an assignment containing them'),
+    points: value('N', 'points per exercise, unless the assignment sets them (default: 10)'),
     minutes: value('N', "the autograder's timeout in Gradescope (default: 10)"),
     grade: hidden(input('the submission to grade')),
     out: hidden(output('grades', 'the results')),
@@ -143,7 +143,7 @@ export async function judgedUntil(
   const inTurn = read.toSorted((one, other) => Number(runsCode(one)) - Number(runsCode(other)));
   const done = new Map<string, Result>();
   for await (const result of resultsOf(inTurn, course, stop)) done.set(result.file, result);
-  const late = 'the autograder ran out of time before it had judged this. Ask your teacher to judge it';
+  const late = 'the autograder ran out of time before it graded this. Ask your teacher to grade it';
   return read.map(
     ({ file, text }) => done.get(file) ?? { ...unjudged(file, late), exercise: exerciseNamedIn(text) },
   );

@@ -106,7 +106,7 @@ export interface Read {
 export function handInsAmong(read: readonly Read[]): Read[] {
   return read.filter(({ file, text }) => {
     const isOne = file === '-' || isJudged(text);
-    if (!isOne) warn(`${plain(file)} is not a hand-in; pass it with --exercise to use it`);
+    if (!isOne) warn(`${plain(file)} is not a submission; pass it with --exercise to use it`);
     return isOne;
   });
 }
@@ -125,7 +125,7 @@ export function shardOf(files: readonly string[], shard: string | undefined): st
   const [, which, of] = /^(\d{1,6})\/(\d{1,6})$/.exec(shard) ?? [];
   const [nth, count] = [Number(which), Number(of)];
   if (!(nth >= 1 && nth <= count)) {
-    throw new Failure(`--shard is "${shard}": i/n is allowed, with i from 1 to n, such as 1/4`);
+    throw new Failure(`--shard is "${shard}": expected i/n, with i from 1 to n, such as 1/4`);
   }
   return files.filter((_, place) => place % count === nth - 1);
 }

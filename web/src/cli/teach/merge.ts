@@ -15,17 +15,17 @@ import { Failure, OK, WRONG } from '../status';
 
 export const merge = command({
   name: 'merge',
-  summary: 'Join the results of several machines',
+  summary: 'Combine results from several machines',
   usage: 'SHARD... [options]',
   description:
-    'Joins what verify, search or test printed with --json, and prints or writes it as that command does. If a submission has several results, the last one counts. A line that was cut off is skipped with a warning.',
-  operands: { SHARD: 'a file with results, or - for standard input' },
-  options: { ...resultOptions, junit: output('other', 'write the results of test as JUnit XML') },
-  examples: [['Join all shards into one table', 'merge shard-*.jsonl --csv class.csv']],
-  exitStatus: 'that of verify, search or test on all results, or 2 if results are missing.',
+    'Combines --json output from verify, search or test, and reports it as that command would. If a submission has several results, the last one counts. Truncated lines are skipped with a warning.',
+  operands: { SHARD: 'a results file, or - for standard input' },
+  options: { ...resultOptions, junit: output('other', "write test's results as JUnit XML") },
+  examples: [['Combine shards into one table', 'merge shard-*.jsonl --csv class.csv']],
+  exitStatus: 'the same as verify, search or test on all results, or 2 if results are missing.',
   async run({ values, positionals }) {
     if (positionals.length === 0)
-      throw new Failure('merge needs files that verify, search or test has printed with --json');
+      throw new Failure('merge needs files that verify, search or test printed with --json');
     await checkFiles(values);
     const results = new Map<string, Result | Searched>();
     const tested: Part[] = [];
@@ -35,26 +35,26 @@ export const merge = command({
       cutOff.push(...shard.cutOff);
       // An empty file may come from an empty shard, or from one that was killed.
       if (shard.results.length + shard.tested.length === 0)
-        warn(`${name} has no results: was its shard ended early?`);
+        warn(`${name} has no results: was its shard stopped early?`);
       for (const result of shard.tested) tested.push({ file: name, result });
       for (const result of shard.results) {
         const key = pathKey(nameOf(result));
         const before = results.get(key);
         if (before !== undefined && withoutPaths(before) !== withoutPaths(result))
-          warn(`${plain(nameOf(result))} has results that differ: the last one counts`);
+          warn(`${plain(nameOf(result))} has conflicting results: the last one counts`);
         results.set(key, result);
       }
     }
     if (tested.length > 0 && results.size > 0)
-      throw new Failure('merge cannot join results of test with those of verify or search');
+      throw new Failure('merge cannot combine results from test with results from verify or search');
     if (tested.length > 0) return outputTested(tested, values, cutOff.length > 0);
     if (results.size === 0) throw new Failure('there are no results');
-    if (values.junit !== undefined) throw new Failure('--junit takes results of test');
+    if (values.junit !== undefined) throw new Failure('--junit takes results from test');
     const sorted = [...results.keys()].sort().map((key) => results.get(key)!);
     const isLost = cutOff.some((name) => name === undefined || !results.has(pathKey(name)));
     if (sorted.every(isResult)) return Math.max(await outputResults(sorted, values), isLost ? WRONG : OK);
     if (sorted.every(isSearched)) return outputSearched(sorted, values, isLost);
-    throw new Failure('merge takes results of verify or of search, not both');
+    throw new Failure('merge takes results from verify or from search, not both');
   },
 });
 

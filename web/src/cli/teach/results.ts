@@ -74,7 +74,7 @@ export function asGradescope(
         score: Number((result.score * worth).toFixed(2)),
         max_score: worth,
         status: solved(result) ? 'passed' : 'failed',
-        output: `${counts(name) ? '' : 'not asked for, and worth no points\n'}${inDetail(result)}`,
+        output: `${counts(name) ? '' : 'not assigned, and worth no points\n'}${inDetail(result)}`,
       };
     }),
     ...missing.map((name) => ({
@@ -82,7 +82,7 @@ export function asGradescope(
       score: 0,
       max_score: pointsOf(pointsByTask, name, points),
       status: 'failed',
-      output: 'nothing was handed in',
+      output: 'nothing was submitted',
     })),
   ];
   const score = Number(tests.reduce((sum, test) => sum + test.score, 0).toFixed(2));
@@ -109,7 +109,7 @@ function inDetail(result: Result): string {
     ({ says, met, measured }) =>
       `${met ? 'met' : 'not met'}: ${says}${measured === undefined ? '' : ` (${measured})`}`,
   );
-  const whose = result.tag === '' ? '' : `, of ${plain(result.tag)}`;
+  const whose = result.tag === '' ? '' : `, by ${plain(result.tag)}`;
   const why = result.reason === '' ? '' : `: ${result.reason}`;
   return [`${result.verdict}${whose}${why}`, ...parts].join('\n');
 }
@@ -118,7 +118,7 @@ function inDetail(result: Result): string {
 function inWords(results: readonly Result[]): string {
   const lines = results.map(
     ({ file, tag, exercise, verdict, reason }) =>
-      `${plain(file)}: ${verdict}${exercise === '' ? '' : `, ${plain(exercise)}`}${tag === '' ? '' : ` of ${plain(tag)}`}${
+      `${plain(file)}: ${verdict}${exercise === '' ? '' : `, ${plain(exercise)}`}${tag === '' ? '' : ` by ${plain(tag)}`}${
         reason === '' ? '' : `: ${plain(reason)}`
       }`,
   );
@@ -126,4 +126,4 @@ function inWords(results: readonly Result[]): string {
   return `${lines.join('\n')}${lines.length > 0 ? '\n' : ''}${handIns(results.length)}: ${all}\n`;
 }
 
-const handIns = (many: number): string => `${many} hand-in${many === 1 ? '' : 's'}`;
+const handIns = (many: number): string => `${many} submission${many === 1 ? '' : 's'}`;

@@ -4,7 +4,7 @@ import { Failure } from '../status';
 
 /** On a shared machine, `--salt-file` keeps the salt out of the process list. */
 export const saltOptions = {
-  salt: value('SALT', "the course's salt, if it has one"),
+  salt: value('SALT', "the assignment's salt, if it has one"),
   'salt-file': input('read the salt from this file'),
 };
 
@@ -27,7 +27,7 @@ export async function saltOf(values: {
 /** An empty salt is probably a mistake: anyone with the page could then work out the hidden answers. */
 function checked(text: string, name: string): string {
   const salt = text.trim();
-  if (salt === '') throw new Failure(`${name} is empty: leave the option out for a course without a salt`);
-  if (/[\r\n]/.test(salt)) throw new Failure(`${name} has several lines: a salt is a single line`);
+  if (salt === '') throw new Failure(`${name} is empty: omit the option for an assignment without a salt`);
+  if (/[\r\n]/.test(salt)) throw new Failure(`${name} has several lines: a salt must be a single line`);
   return salt;
 }

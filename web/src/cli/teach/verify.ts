@@ -14,24 +14,24 @@ import { startThreads, TWO_THREADS } from '../threads';
 
 export const verify = command({
   name: 'verify',
-  summary: "Grade students' submissions to exercises",
+  summary: 'Grade student submissions',
   usage: 'PATH... [options]',
   description:
-    'Replays submissions and grades them, without trusting what they claim. In a folder or a zip, such as a Canvas or Gradescope export, it grades all .json files, also in nested folders and zips. Submissions with code need Node 25 or later.',
+    'Replays and grades submissions without trusting their claims. Grades every .json file in a folder or zip, such as a Canvas or Gradescope export, including nested folders and zips. Code submissions need Node 25 or later.',
   operands: { PATH: 'a submission, a folder, a zip, or - for standard input' },
   options: {
     ...saltOptions,
-    exercise: inputs('your own exercise or step, or a course that contains them'),
+    exercise: inputs('your own exercise or step, or an assignment containing them'),
     shard: value('I/N', 'grade only part I of N'),
     ...resultOptions,
   },
   examples: [
-    ['Grade an export, and write a table', 'verify submissions.zip --salt-file salt.txt --csv grades.csv'],
+    ['Grade an export', 'verify submissions.zip --salt-file salt.txt --csv grades.csv'],
     ['Grade a quarter of the class', 'verify submissions --shard 1/4 --json > shard-1.jsonl'],
   ],
   exitStatus: '0 if all are solved, 1 if not.',
   async run({ values, positionals }) {
-    if (positionals.length === 0) throw new Failure('verify needs files or folders of hand-ins');
+    if (positionals.length === 0) throw new Failure('verify needs files or folders of submissions');
     await checkFiles(values);
     const course = await exercises(values.exercise ?? [], await saltOf(values));
     const found = await filesIn(positionals);
@@ -41,7 +41,7 @@ export const verify = command({
     const results = await judged({ ...found, files: shardOf(handedIn, values.shard) }, course);
     // Finding no hand-ins must not count as "all solved". A shard of a few files may be empty, though.
     if (results.length === 0 && values.shard === undefined) {
-      throw new Failure(`there are no hand-ins in ${positionals.join(', ')}`);
+      throw new Failure(`there are no submissions in ${positionals.join(', ')}`);
     }
     if (course.pointsByTask) {
       // A task that the course does not have is worth nothing.
@@ -91,7 +91,7 @@ export async function* resultsOf(
     try {
       return { file, ...(await thread.call('judge', [text, salts, own])) };
     } catch (failure) {
-      return stop?.aborted ? null : unjudged(file, `the judge failed: ${(failure as Error).message}`);
+      return stop?.aborted ? null : unjudged(file, `the grader failed: ${(failure as Error).message}`);
     }
   });
   if (stop?.aborted) pool.close();

@@ -180,7 +180,7 @@ function Field({ next }: { next(): void }) {
     <ExpressionField
       first={!areBottomPanelsRestored()}
       label={predicates ? 'Predicate' : 'Words'}
-      placeholder={predicates ? 'S3.role = leader and S3.commitIndex >= 5' : 'refuses its vote'}
+      placeholder={predicates ? 'S3.role = leader and S3.commitIndex >= 5' : 'rejects the vote'}
       value={typed.value}
       complaint={wrong.value}
       complete={predicates ? complete : null}

@@ -54,7 +54,7 @@ export class Edn {
 
   next(): unknown {
     if (!this.hasNext()) {
-      const what = this.at < this.#text.length ? 'this bracket closes nothing' : 'a value is missing';
+      const what = this.at < this.#text.length ? 'unmatched closing bracket' : 'a value is missing';
       throw this.wrong(this.at, what);
     }
     const first = this.#text[this.at]!;
@@ -127,7 +127,7 @@ export class Edn {
     let end = begin;
     let isPlain = true;
     for (let code; (code = this.#text.charCodeAt(end)) !== 0x22; end++) {
-      if (Number.isNaN(code)) throw this.wrong(this.at, 'no quote closes this one');
+      if (Number.isNaN(code)) throw this.wrong(this.at, 'this quote is never closed');
       if (code === 0x5c) {
         isPlain = false;
         end++;

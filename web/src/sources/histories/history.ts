@@ -35,7 +35,7 @@ export function bandsOfAnnotations(list: unknown): Band[] {
     const { start, end = start, description, tag } = Object.fromEntries(fields);
     if (!Number.isSafeInteger(start) || !Number.isSafeInteger(end) || typeof description !== 'string') {
       throw new Unreadable(
-        `annotations[${i}] must be like {"start": 100, "end": 250, "description": "n1 is down"}`,
+        `annotations[${i}] must look like {"start": 100, "end": 250, "description": "n1 is down"}`,
       );
     }
     const text = typeof tag === 'string' && tag !== '' ? `${tag}: ${description}` : description;

@@ -70,22 +70,23 @@ function pairsOf(text: string, onEntry?: (entry: Entry) => void): Pair[] {
     onEntry?.(entry);
     const invocation = open.get(entry.process);
     if (entry.type === 'invoke') {
-      if (invocation) throw wrong(text, entry, `process ${entry.process} has not completed its last one`);
+      if (invocation)
+        throw wrong(text, entry, `process ${entry.process} has not completed its previous operation`);
       if (!Object.hasOwn(ops, entry.f))
-        throw wrong(text, entry, `:f is ${shown(entry.f)}: ${KNOWN} are allowed`);
+        throw wrong(text, entry, `:f is ${shown(entry.f)}: expected ${KNOWN}`);
       open.set(entry.process, entry);
     } else if (invocation) {
       open.delete(entry.process);
       if (entry.type !== 'fail') pairs.push([invocation, entry]);
     } else if (entry.type !== 'info') {
-      throw wrong(text, entry, `process ${entry.process} has invoked nothing`);
+      throw wrong(text, entry, `process ${entry.process} has not invoked an operation`);
     }
     // An :info without an invocation is what a nemesis does.
   }
   return [...pairs, ...[...open.values()].map((invocation): Pair => [invocation])];
 }
 
-const KNOWN = ':read, :write, :cas, :get, :put, :append and :delete';
+const KNOWN = ':read, :write, :cas, :get, :put, :append or :delete';
 
 /** How a line begins with which a list of maps does, or the first of them. */
 const BEGINS_MAPS = /^[\s,]*(?:[[(][\s,]*)?(?:#[\w.]+[\s,]*)?\{|^[\s,]*[[(][\s,]*(?:$|[\])])/;
@@ -101,7 +102,7 @@ function entries(text: string): Iterable<Entry> {
     if (entryOf(line)) return lines(text, false);
   }
   throw new Unreadable(
-    'this is no history: JSON, maps as {:process 0, :type :invoke, :f :read, :value nil}, or lines as 0 :invoke :read nil are allowed',
+    'this is not a history: expected JSON, maps like {:process 0, :type :invoke, :f :read, :value nil}, or lines like 0 :invoke :read nil',
   );
 }
 
@@ -114,14 +115,14 @@ function* maps(text: string, begin: number): Generator<Entry> {
     const offset = edn.at;
     const map = edn.next();
     if (!(map instanceof Map)) {
-      throw edn.wrong(offset, 'a map is allowed, as {:process 0, :type :invoke, :f :read, :value nil}');
+      throw edn.wrong(offset, 'expected a map like {:process 0, :type :invoke, :f :read, :value nil}');
     }
     const [process, type, f] = [map.get('process'), map.get('type'), map.get('f')] as unknown[];
     if (typeof process !== 'number' && typeof process !== 'string') {
-      throw edn.wrong(offset, ':process is missing: a number or a name');
+      throw edn.wrong(offset, ':process is missing: expected a number or a name');
     }
     const known = types.find((name) => name === type);
-    if (!known) throw edn.wrong(offset, `:type is ${shown(type)}: :invoke, :ok, :fail and :info are allowed`);
+    if (!known) throw edn.wrong(offset, `:type is ${shown(type)}: expected :invoke, :ok, :fail or :info`);
     const [key, value] = [map.get('key'), map.get('value') ?? null] as unknown[];
     const nanoseconds: unknown = map.get('time');
     yield {
@@ -141,7 +142,7 @@ function* maps(text: string, begin: number): Generator<Entry> {
   const end = edn.at;
   if (closing !== '' && !edn.pass(closing))
     throw edn.wrong(end, `the list is not closed: ${closing} is missing`);
-  if (edn.hasNext() || edn.at < text.length) throw edn.wrong(edn.at, 'nothing is allowed behind the list');
+  if (edn.hasNext() || edn.at < text.length) throw edn.wrong(edn.at, 'unexpected text after the list');
 }
 
 /** Process, type and function, between tabs, spaces, or what a spreadsheet puts there. */
@@ -178,7 +179,7 @@ function* lines(text: string, isJepsensLog: boolean): Generator<Entry> {
       yield last;
     } else if (last && !isLog && line.trim() !== '') {
       const isOfError = (last.type === 'fail' || last.type === 'info') && !/^\s*\d+[\t ,;]/.test(line);
-      if (!isOfError) throw new Edn(text).wrong(offset, 'a line as 0 :invoke :read nil is allowed');
+      if (!isOfError) throw new Edn(text).wrong(offset, 'expected a line like 0 :invoke :read nil');
     }
   }
 }
@@ -189,7 +190,7 @@ function first(rest: string, text: string, offset: number): unknown {
   try {
     return edn.hasNext() ? edn.next() : null;
   } catch {
-    throw new Edn(text).wrong(offset, `${shown(rest)} is no value`);
+    throw new Edn(text).wrong(offset, `${shown(rest)} is not a value`);
   }
 }
 
@@ -234,8 +235,7 @@ function operation([invocation, completion]: Pair, isKeyed: boolean, text: strin
 function answer(completion: Entry, isKeyed: boolean, text: string): unknown {
   const { value } = completion;
   if (!isKeyed || value === null) return value;
-  if (!Array.isArray(value))
-    throw wrong(text, completion, `:value is ${shown(value)}: [key value] is allowed`);
+  if (!Array.isArray(value)) throw wrong(text, completion, `:value is ${shown(value)}: expected [key value]`);
   return value[1] ?? null;
 }
 
@@ -246,13 +246,13 @@ function written(
 ): Pick<HistoryOperation, 'value' | 'expected'> {
   const needed = (one: unknown): string => {
     const found = textOf(one);
-    if (found === null) throw complain(':value is nil: a value is allowed');
+    if (found === null) throw complain(':value is nil: expected a value');
     return found;
   };
   if (op === 'get' || op === 'delete') return {};
   if (op !== 'compare_and_set') return { value: needed(value) };
   if (!Array.isArray(value) || value.length !== 2) {
-    throw complain(`:value is ${shown(value)}: a cas wants [expected new]`);
+    throw complain(`:value is ${shown(value)}: a cas needs [expected new]`);
   }
   const [expected, then] = value as unknown[];
   return { expected: textOf(expected), value: needed(then) };

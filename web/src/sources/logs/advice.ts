@@ -26,8 +26,8 @@ export function replacing(product: Product): string {
     product === 'etcd'
       ? 'remove it (etcdctl member remove), add it again (etcdctl member add), and start it with an empty data directory and --initial-cluster-state=existing'
       : runsEtcd(product)
-        ? 'remove it from etcd’s members, and let it join again without its server/db directory'
-        : `remove it${product === 'unknown' ? '' : ' (operator raft remove-peer)'}, and let it join again with an empty data directory`;
+        ? 'remove it from etcd’s members, and let it rejoin without its server/db directory'
+        : `remove it${product === 'unknown' ? '' : ' (operator raft remove-peer)'}, and let it rejoin with an empty data directory`;
   return `Replace a member only while the others have a leader without it: stop it, copy its data directory, ${steps}. Data that only this member has is lost. ${ONE_OF_TWO}`;
 }
 
@@ -50,12 +50,12 @@ const ADVERTISED: Partial<Record<Product, string>> = {
 /** For a peer that is listed under an address such as 127.0.0.1. */
 export const ADVERTISE = advice(
   (product) =>
-    `Check the address that this peer advertises${ADVERTISED[product] ? ` (${ADVERTISED[product]})` : ''}: it must be one that the others can reach. Raft keeps the old address in its list of members, so look at that list afterwards.`,
+    `Check the address that this peer advertises${ADVERTISED[product] ? ` (${ADVERTISED[product]})` : ''}: it must be one that the others can reach. Raft keeps the old address in its member list, so look at that list afterward.`,
   'address',
 );
 
 const FIX_TAKEOVER = advice(
-  'Fix what the error names, on every server, and restart them one at a time. Until then, each new leader meets the same error.',
+  'Fix the problem that the error describes, on every server, and restart them one at a time. Until then, each new leader hits the same error.',
 );
 
 const FASTER_DISK = advice(
@@ -64,7 +64,7 @@ const FASTER_DISK = advice(
   'timing',
 );
 
-const KEEP_DATA = 'Delete nothing from the data directory.';
+const KEEP_DATA = 'Do not delete anything from the data directory.';
 
 interface Entry {
   label: string;
@@ -78,19 +78,21 @@ export const CAUSES = entries({
   removed: {
     label: 'Removed',
     advice: advice(
-      `Nothing, if it was meant. Transfer the leadership before you remove a leader. ${ONE_OF_TWO}`,
+      `Nothing, if it was intentional. Transfer leadership before you remove a leader. ${ONE_OF_TWO}`,
       'membership',
     ),
   },
   shutdown: {
     label: 'Shut down',
     advice: advice(
-      'Nothing, if it was meant. If not, find out who stopped it: a service manager, a failed liveness probe, a deployment.',
+      'Nothing, if it was intentional. If not, find out who stopped it: a service manager, a failed liveness probe, a deployment.',
     ),
   },
   transfer: {
     label: 'Hand-over',
-    advice: advice('Nothing, if somebody asked for it. A leader also hands over when it is shut down.'),
+    advice: advice(
+      'Nothing, if somebody asked for it. A leader also transfers leadership when it is shut down.',
+    ),
   },
   'disk-error': {
     label: 'Disk error',
@@ -114,7 +116,7 @@ export const CAUSES = entries({
   gone: {
     label: 'Stopped or crashed',
     advice: advice(
-      'Read the end of that member’s own log, or its machine’s journal: only these tell a stop from a crash.',
+      'Read the end of that member’s own log, or its machine’s journal: only these can distinguish a shutdown from a crash.',
     ),
   },
   'not-established': { label: 'Failed to establish leadership', advice: FIX_TAKEOVER },
@@ -134,7 +136,7 @@ export const CAUSES = entries({
   'no-quorum': {
     label: 'Lost quorum',
     advice: advice(
-      'Check that the other members ran at that time, the network between them, and the load on their machines.',
+      'Check that the other members were running at that time. Then check the network between them, and the load on their machines.',
       'timing',
     ),
   },
@@ -142,13 +144,13 @@ export const CAUSES = entries({
     label: 'Later term',
     advice: advice(
       (product) =>
-        `Read that member’s log to see who began the term. If one member did so alone, PreVote prevents this (${runsEtcd(product) ? 'etcd: --pre-vote, the default since 3.5' : 'HashiCorp’s raft has it since 1.7'}); find out why it heard no heartbeats.`,
+        `Read that member’s log to see who started the term. If one member did so alone, PreVote prevents this (${runsEtcd(product) ? 'etcd: --pre-vote, the default since 3.5' : 'HashiCorp’s raft has it since 1.7'}); find out why it heard no heartbeats.`,
       'preVote',
     ),
   },
   unknown: {
     label: 'Cause unknown',
-    advice: advice('Open the logs of all members from that time together, above all that of the old leader.'),
+    advice: advice('Open the logs of all members from that time together, especially the old leader’s.'),
   },
 });
 
@@ -174,7 +176,7 @@ export const PROBLEMS = entries({
     label: 'Damaged data',
     advice: advice(
       (product) =>
-        `Copy the data directory before you try anything. After a downgrade, run the newer version again. Otherwise, if the others have a leader, replace this member. If no majority has sound data, restore a snapshot into a new cluster, with all old members stopped. That loses the writes since the snapshot. ${replacing(product)}`,
+        `Copy the data directory before you try anything. After a downgrade, run the newer version again. Otherwise, if the others have a leader, replace this member. If no majority has intact data, restore a snapshot into a new cluster, with all old members stopped. That loses the writes since the snapshot. ${replacing(product)}`,
       'damage',
       'membership',
       'recovery',
@@ -184,7 +186,7 @@ export const PROBLEMS = entries({
     label: 'Removed member',
     advice: advice(
       (product) =>
-        `If it should be a member, check that the others have a leader and the data that you need. Then stop it, and move its data directory aside: data that only this member has is lost to the cluster. ${product === 'etcd' ? 'Add it again (etcdctl member add), and start it with an empty data directory and --initial-cluster-state=existing.' : 'Let it join again with an empty server/db directory.'}`,
+        `If it should be a member, check that the others have a leader and the data that you need. Then stop it, and move its data directory aside: data that only this member has is lost to the cluster. ${product === 'etcd' ? 'Add it again (etcdctl member add), and start it with an empty data directory and --initial-cluster-state=existing.' : 'Let it rejoin with an empty server/db directory.'}`,
       'membership',
     ),
   },
@@ -192,7 +194,7 @@ export const PROBLEMS = entries({
     label: 'Wrong address',
     advice: advice(
       (product) =>
-        `Give the server its old address again, and keep that fixed. If you cannot, replace the member. ${replacing(product)}`,
+        `Restore the server’s old address, and make it static. If you cannot, replace the member. ${replacing(product)}`,
       'membership',
     ),
   },
@@ -201,7 +203,7 @@ export const PROBLEMS = entries({
     advice: advice(
       (product) =>
         product === 'etcd'
-          ? 'Compare --name, --initial-advertise-peer-urls and --initial-cluster with each other, and with etcdctl member list on a member that runs. A new member needs etcdctl member add first, and then exactly the settings that this command prints.'
+          ? 'Compare --name, --initial-advertise-peer-urls and --initial-cluster with each other, and with etcdctl member list on a running member. A new member needs etcdctl member add first, and then exactly the settings that this command prints.'
           : `Check whether the server’s name or address has changed, or whether it was removed. If you cannot undo that, replace it. ${replacing(product)}`,
       'membership',
     ),
@@ -209,7 +211,7 @@ export const PROBLEMS = entries({
   'node-id': {
     label: 'Same node ID twice',
     advice: advice(
-      'Give each server its own node ID. Look for the same node_id in both configurations, for a node-id file that was copied with a data directory or a machine image, and for IDs that are made from the host (disable_host_node_id). Change the ID on the server that has not joined yet.',
+      'Give each server its own node ID. Look for the same node_id in both configurations, for a node-id file that was copied with a data directory or a machine image, and for IDs that are derived from the host (disable_host_node_id). Change the ID on the server that has not joined yet.',
       'nodeId',
     ),
   },
@@ -217,67 +219,67 @@ export const PROBLEMS = entries({
   overloaded: {
     label: 'Slow member',
     advice: advice(
-      'The lines do not tell why. The usual reasons are a slow disk, too little CPU, large requests and a slow network. Measure the disk first: the 99th percentile should be under 10 ms for wal_fsync_duration_seconds, and under 25 ms for backend_commit_duration_seconds.',
+      'The lines do not show why. The usual reasons are a slow disk, too little CPU, large requests and a slow network. Measure the disk first: the 99th percentile should be under 10 ms for wal_fsync_duration_seconds, and under 25 ms for backend_commit_duration_seconds.',
       'slowRequests',
     ),
   },
   'peer-unreachable': {
     label: 'Peer does not answer',
     advice: advice(
-      'Check that this peer runs, and read its log. If it runs, check that it still has that address and listens on it, then the firewall. If it is gone for good, remove it while the others have a leader, and before you add another.',
+      'Check that this peer is running, and read its log. If it is, check that it still has that address and listens on it, then the firewall. If it is gone for good, remove it while the others have a leader, and before you add another.',
       'membership',
     ),
   },
   'lost-contact': {
     label: 'Leader and follower lost contact',
     advice: advice(
-      'Read the other member’s log at that time: did it stop, or was it slow? If it ran, check the network between the two, and the CPU and disk of both.',
+      'Read the other member’s log at that time: did it stop, or was it slow? If it was running, check the network between the two, and the CPU and disk of both.',
       'timing',
     ),
   },
   'buffer-full': {
     label: 'Messages dropped',
     advice: advice(
-      'That peer takes messages more slowly than they come, or not at all. Check that it runs and can be reached, then its disk, the network to it, and the rate of writes. Raft sends again what it needs.',
+      'That peer accepts messages more slowly than they arrive, or not at all. Check that it is running and reachable, then its disk, the network to it, and the write rate. Raft resends what it needs.',
       'timing',
     ),
   },
   timeouts: {
     label: 'Requests time out',
     advice: advice(
-      'The member may have no leader, may not reach a majority, or may be slow. Run etcdctl endpoint status on each member. If more than half run, check the peer URLs and the firewall between them, then their disks.',
+      'The member may have no leader, may not reach a majority, or may be slow. Run etcdctl endpoint status on each member. If more than half are running, check the peer URLs and the firewall between them, then their disks.',
       'failures',
     ),
   },
   stranger: {
     label: 'Unknown member connects',
     advice: advice(
-      'This is harmless for a moment at a start or a shutdown, or after a member was added. If it lasts, compare etcdctl member list on each member. The caller may be a removed member that still runs, or this member may have old or empty data.',
+      'This is harmless if it happens briefly during startup or shutdown, or after a member was added. If it persists, compare etcdctl member list on each member. The caller may be a removed member that is still running, or this member may have old or empty data.',
       'membership',
     ),
   },
   candidate: {
     label: 'A peer asks for votes',
     advice: advice(
-      'Read the candidate’s log: it has not heard from the leader. If that happens once, the leader may just have failed. If it repeats, check the network from the leader to the candidate, the load on both, and that the leader has the candidate in its list of members.',
+      'Read the candidate’s log: it has not heard from the leader. If that happens once, the leader may just have failed. If it repeats, check the network from the leader to the candidate, the load on both, and that the leader has the candidate in its member list.',
     ),
   },
   behind: {
     label: 'Follower behind',
     advice: advice(
-      'This is normal after a start, a join or an election: the leader goes back, or sends a snapshot. If it keeps repeating, read both logs for a snapshot that fails, or that takes so long that the next one is due.',
+      'This is normal after a start, a join or an election: the leader backs up, or sends a snapshot. If it keeps repeating, read both logs for a snapshot that fails, or that takes so long that the next one is due.',
     ),
   },
   gossip: {
     label: 'Gossip probes fail',
     advice: advice(
-      'This is gossip, not Raft. Check that those agents run and are not overloaded, and that this one is not. Then check that the gossip port is open in both directions, for UDP and TCP, at the addresses that the agents advertise.',
+      'This is gossip, not Raft. Check that those agents are running and are not overloaded, and that this one is not. Then check that the gossip port is open in both directions, for UDP and TCP, at the addresses that the agents advertise.',
     ),
   },
   'request-fails': {
     label: 'Request to a server fails',
     advice: advice(
-      'Check that this server runs, and listens at an address that can be reached from here. Then open its own log: these lines do not tell what is wrong with it.',
+      'Check that this server is running, and listens at an address that can be reached from here. Then open its own log: these lines do not show what is wrong with it.',
     ),
   },
   'storage-backend': {
@@ -289,7 +291,7 @@ export const PROBLEMS = entries({
   'no-votes': {
     label: 'Elections fail',
     advice: advice(
-      'Check that the other servers run, and read their logs: they say why they refuse a vote, and whether they have a leader. If no request reaches them, check their addresses, the network and the firewall.',
+      'Check that the other servers are running, and read their logs: they say why they reject a vote request, and whether they have a leader. If no request reaches them, check their addresses, the network and the firewall.',
       'failures',
     ),
   },
@@ -300,13 +302,16 @@ export const PROBLEMS = entries({
       'lease',
     ),
   },
-  fatal: { label: 'Fatal error', advice: advice('Fix what the error names, then start the process again.') },
+  fatal: {
+    label: 'Fatal error',
+    advice: advice('Fix the problem that the error describes, then start the process again.'),
+  },
   'not-established': { label: 'Failed to establish leadership', advice: FIX_TAKEOVER },
   'cluster-id': {
     label: 'Cluster ID mismatch',
     advice: advice(
       (product) =>
-        `First look for a member of an old cluster that still runs, and stop it. Then check that all members first started with the same --initial-cluster and --initial-cluster-token. etcd keeps the cluster ID on disk, so a member with the wrong ID must be replaced. ${replacing(product)}`,
+        `First look for a member of an old cluster that is still running, and stop it. Then check that all members first started with the same --initial-cluster and --initial-cluster-token. etcd keeps the cluster ID on disk, so a member with the wrong ID must be replaced. ${replacing(product)}`,
       'clusterId',
       'membership',
     ),
@@ -321,13 +326,13 @@ export const PROBLEMS = entries({
   unresolved: {
     label: 'Name does not resolve',
     advice: advice(
-      'First check that the peer runs: in the DNS of Kubernetes, Docker or Consul, a name goes when its server does. Then check the name in the configuration, and its DNS record. In Kubernetes, the headless service needs publishNotReadyAddresses: true.',
+      'First check that the peer is running: in the DNS of Kubernetes, Docker or Consul, a name disappears when its server does. Then check the name in the configuration, and its DNS record. In Kubernetes, the headless service needs publishNotReadyAddresses: true.',
       'headlessService',
     ),
   },
   'cannot-join': {
     label: 'Cannot join',
-    advice: advice('Check that a server runs at that address, and that its port is open.', 'joining'),
+    advice: advice('Check that a server is running at that address, and that its port is open.', 'joining'),
   },
   'no-peers': {
     label: 'No known peers',
@@ -342,21 +347,21 @@ export const PROBLEMS = entries({
   'non-voter': {
     label: 'Not a voter',
     advice: advice(
-      'Only a leader can add or promote it. If there is a leader, look at its list of members. If there is none, bring the voters back first.',
+      'Only a leader can add or promote it. If there is a leader, look at its member list. If there is none, bring the voters back first.',
       'membership',
     ),
   },
   'no-majority': {
     label: 'No majority',
     advice: advice(
-      'Start the members that are down, with their data and their old addresses. If they run, check their listen addresses and the firewall. An election follows as soon as more than half can talk to each other.',
+      'Start the members that are down, with their data and their old addresses. If they are running, check their listen addresses and the firewall. An election follows as soon as more than half can talk to each other.',
       'failures',
     ),
   },
   unreachable: {
     label: 'Peers do not answer',
     advice: advice(
-      'Check that the other members run and still have these addresses, then the network and firewall between them. Read their logs before you change anything: they may still have a leader.',
+      'Check that the other members are running and still have these addresses, then the network and firewall between them. Read their logs before you change anything: they may still have a leader.',
       'failures',
     ),
   },
@@ -369,7 +374,7 @@ export const PROBLEMS = entries({
   'votes-refused': {
     label: 'Votes refused',
     advice: advice(
-      'A member does not vote for an older log, so check that the one with the newest log runs and can reach the others. If the others still have a leader, check the network from that leader to this member.',
+      'A member does not vote for an older log, so check that the one with the newest log is running and can reach the others. If the others still have a leader, check the network from that leader to this member.',
     ),
   },
   quota: {
@@ -388,7 +393,7 @@ export const PROBLEMS = entries({
   unknown: {
     label: 'Cause unknown',
     advice: advice(
-      'Check that more than half of the servers run, and open their logs from before this time, all together.',
+      'Check that more than half of the servers are running, and open their logs from before this time, all together.',
       'failures',
     ),
   },
@@ -408,6 +413,6 @@ function forcing(product: Product): string {
 /** Forces a new cluster. Only for logs that show a majority down. */
 export const LAST_RESORT = advice(
   (product) =>
-    `This can lose committed writes. Do it only if you have confirmed that the members that are down cannot come back. Stop all other members first, and copy their data directories. ${forcing(product)} The members that you leave out must never start again with their old data.`,
+    `This can lose committed writes. Do it only if you have confirmed that the members that are down cannot come back. Stop all other members first, and copy their data directories. ${forcing(product)} The members that you exclude must never start again with their old data.`,
   'recovery',
 );

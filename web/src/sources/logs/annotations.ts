@@ -111,7 +111,7 @@ function explainedExit(line: Fact, { earlier }: Context): Statement | undefined 
   if (!before || before.kind.endsWith('starts')) return undefined;
   if (line.at - before.at > (before.kind === 'stops' ? STOPPING : LATE_EXIT)) return undefined;
   return {
-    why: `The process of ${line.self} exited${before.kind === 'stops' ? ' after the request to stop' : ''}.`,
+    why: `${line.self}’s process exited${before.kind === 'stops' ? ' after the request to stop' : ''}.`,
   };
 }
 

@@ -98,7 +98,7 @@ function shutdown(change: Change): Finding | undefined {
   if (cluster.members.length > 1 && cluster.members.every((member) => stops.some(by(member)))) {
     return {
       cause: 'shutdown',
-      why: `The whole cluster was shut down while ${leader} led.`,
+      why: `The whole cluster was shut down while ${leader} was the leader.`,
       evidence: stops,
       fault: outage(change, cluster.members, ended.at),
     };
@@ -107,7 +107,11 @@ function shutdown(change: Change): Finding | undefined {
   const others = stops.map(({ self }) => self).filter((member) => member !== leader);
   const handed = change.next && handOver(change);
   const how =
-    others.length > 0 ? ` together with ${listed(others)}` : handed ? ', and handed over first' : '';
+    others.length > 0
+      ? ` together with ${listed(others)}`
+      : handed
+        ? ', and transferred leadership first'
+        : '';
   return {
     cause: 'shutdown',
     why: `The leader ${leader} was ${ended.reason === 'sealed' ? 'sealed or shut down' : back ? 'restarted' : 'shut down'}${how}.`,
@@ -128,8 +132,8 @@ function notEstablished(change: Change): Finding | undefined {
     line && {
       cause: 'not-established',
       why: own
-        ? `The new leader ${leader} failed to establish leadership, and gave it up: ${errorIn(line.text)}.`
-        : `${leader} led only for a moment, probably because the new leaders fail to establish leadership: ${errorIn(line.text)}.`,
+        ? `The new leader ${leader} failed to establish leadership, and stepped down: ${errorIn(line.text)}.`
+        : `${leader} was the leader only briefly, probably because the new leaders fail to establish leadership: ${errorIn(line.text)}.`,
       evidence: [line],
     }
   );
@@ -141,7 +145,7 @@ function transfer(change: Change): Finding | undefined {
   if (gone) {
     return {
       cause: 'shutdown',
-      why: `The leader ${change.leader} was probably shut down: it handed over, and then its connections closed.`,
+      why: `The leader ${change.leader} was probably shut down: it transferred leadership, and then its connections closed.`,
       evidence: [line, gone],
       missing: missingLogs(change.cluster, [change.leader]),
       fault: { members: [change.leader], from: line.at },
@@ -151,7 +155,7 @@ function transfer(change: Change): Finding | undefined {
   return (
     line && {
       cause: 'transfer',
-      why: `${change.leader} ${change.next || change.ended ? 'handed' : 'began to hand'} the leadership over${to === undefined ? '' : ` to ${to}`}.`,
+      why: `${change.leader} ${change.next || change.ended ? 'transferred' : 'began to transfer'} leadership${to === undefined ? '' : ` to ${to}`}.`,
       evidence: [line],
       missing: missingLogs(change.cluster, [change.leader]),
       // Consul and Nomad write the same line when they give up by themselves.
@@ -195,7 +199,7 @@ function slowDisk(change: Change): Finding | undefined {
   return (
     sync && {
       cause: 'slow-disk',
-      why: `The disk of the leader ${leader} took ${span(sync.ms!)} for one write, which held up its heartbeats.`,
+      why: `The leader ${leader}’s disk took ${span(sync.ms!)} for one write, which held up its heartbeats.`,
       evidence: [sync, lateHeartbeat(change), delay(change, 'slow-write', leader, 0)],
       fault: during([leader], sync, sync.ms!),
     }
@@ -222,7 +226,7 @@ function stalled(change: Change): Finding | undefined {
       }
     : {
         cause: 'stalled',
-        why: `${silent}: its process stood still, was overloaded or waited for its disk.`,
+        why: `${silent}: its process stalled, was overloaded or was waiting for its disk.`,
         evidence: [late],
         fault,
       };
@@ -239,7 +243,7 @@ function missedChecks(change: Change): Finding | undefined {
   if (contacts.some(({ text }) => !/debug/i.test(text))) return undefined;
   return {
     cause: 'stalled',
-    why: `The leader ${leader} probably stood still: when it next checked on its followers, their answers were long overdue.`,
+    why: `The leader ${leader} probably stalled: when it next checked on its followers, their answers were long overdue.`,
     evidence: [contacts.at(-1), ended],
     fault: { members: [leader], from: noticed.at - MEAN_TIMEOUTS * cluster.timeout, to: ended.at },
   };
@@ -260,7 +264,7 @@ function overslept(change: Change): Finding | undefined {
   if (change.doubts.size < WITNESSES) return undefined;
   return {
     cause: 'stalled',
-    why: `The leader ${leader} probably stood still: it noticed only ${span(ended.at - next.began.at)} after the election that it had been replaced.`,
+    why: `The leader ${leader} probably stalled: it noticed only ${span(ended.at - next.began.at)} after the election that it had been replaced.`,
     evidence: [ended],
     fault: { members: [leader], from: noticed.at - cluster.timeout, to: ended.at },
   };
@@ -320,11 +324,11 @@ function noQuorum(change: Change): Finding | undefined {
       }
     : {
         cause: 'no-quorum',
-        why: `${steps} because no majority answered it in time; the logs do not tell whether the network or a machine was at fault.`,
+        why: `${steps} because no majority answered it in time; the logs do not show whether the network or a machine was at fault.`,
         evidence,
         missing:
           missingLogs(cluster, others) ??
-          (cluster.logged.length < 2 ? 'the logs of the other members.' : undefined),
+          (cluster.logged.length < 2 ? 'the other members’ logs.' : undefined),
         fault: { members: [leader], from, to: ended.at },
       };
 }
@@ -360,8 +364,8 @@ function laterTerm(change: Change): Finding | undefined {
   return {
     cause: 'later-term',
     why: campaign
-      ? `${peer} ${away ? `had heard nothing from the leader ${leader} and came back` : 'stood for election'} with ${later}, which made ${leader} step down.`
-      : `The leader ${leader} stepped down when ${peer} ${line.detail === 'Vote' ? `asked for votes in ${later}` : `answered with ${later}; the logs do not tell who began that term`}.`,
+      ? `${peer} ${away ? `had heard nothing from the leader ${leader} and came back` : 'started an election'} with ${later}, which made ${leader} step down.`
+      : `The leader ${leader} stepped down when ${peer} ${line.detail === 'Vote' ? `asked for votes in ${later}` : `answered with ${later}; the logs do not show who began that term`}.`,
     evidence: [away, campaign, line],
     missing: missingLogs(cluster, [peer]),
     fault: {
@@ -387,9 +391,9 @@ function silentTransfer(change: Change): Finding | undefined {
     return undefined;
   return {
     cause: 'transfer',
-    why: `${leader} probably handed the leadership over: ${won.self} stood for election without having missed a heartbeat.`,
+    why: `${leader} probably transferred leadership: ${won.self} started an election without having missed a heartbeat.`,
     evidence: [stood[0], ended],
-    missing: `the log of ${leader} at level debug, which names transfers.`,
+    missing: `${leader}’s log at debug level, which records transfers.`,
   };
 }
 
@@ -402,14 +406,14 @@ function unknown(change: Change): Finding {
   const isCovered = ended !== undefined || outlived(change, leader, change.noticed.at);
   return {
     cause: 'unknown',
-    why: `${what}, and these logs do not tell why${ended || next?.began ? '' : ', or whether it still led the others'}.`,
+    why: `${what}, and these logs do not show why${ended || next?.began ? '' : ', or whether it still led the others'}.`,
     evidence: [around(change, 'peer-silent', BEFORE, CLOCK_ERROR).find(about(leader)), ended],
     missing:
       missingLogs(cluster, [leader]) ??
       (isCovered
         ? (missingLogs(cluster, othersOf(change)) ??
-          `the log of ${leader} at level debug, and the metrics of its machine.`)
-        : `the log of ${leader} at that time. If it has none, its machine probably went down or hung.`),
+          `${leader}’s log at debug level, and its machine’s metrics.`)
+        : `${leader}’s log at that time. If it has none, its machine probably went down or hung.`),
   };
 }
 

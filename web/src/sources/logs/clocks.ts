@@ -203,7 +203,7 @@ export function align(facts: readonly Fact[], notes: string[]): Fact {
       if (Math.abs(by) <= CLOSE) continue;
       for (const fact of log) fact.at -= by;
       notes.push(
-        `The clock of ${log[0]!.self} seems to be ${span(Math.abs(by))} ${by > 0 ? 'ahead of' : 'behind'} that of ${reference.log[0]!.self}; its times are corrected.`,
+        `${log[0]!.self}’s clock seems to be ${span(Math.abs(by))} ${by > 0 ? 'ahead of' : 'behind'} ${reference.log[0]!.self}’s; its times are corrected.`,
       );
     }
     return reference.log[0]!;

@@ -24,7 +24,7 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
   );
   const { dialect } = streams![0]!;
   for (const [other] of others)
-    notes.push(`Lines of ${other!.dialect.name} were left out: open them on their own.`);
+    notes.push(`Lines from ${other!.dialect.name} were skipped: open them separately.`);
   notes.push(...foreignFatalLines([...(known === scan.strays ? [] : scan.strays), ...others.flat()]));
   const all = streams!.flatMap(({ facts }) => facts);
   const timed = all.filter(({ at }) => !Number.isNaN(at));
@@ -35,7 +35,7 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
   const { facts: written, areWritersKnown, bystanders } = identify(streams!);
   const everyones = withoutFalseLeaders(withoutCopies(written.sort(byTime)));
   if (writersOf(everyones).size > MOST_LOGS)
-    throw new Unreadable(`these logs come from more than ${MOST_LOGS} members: open those of one cluster`);
+    throw new Unreadable(`these logs come from more than ${MOST_LOGS} members: open one cluster’s logs`);
   markLoopbacks(everyones);
 
   const ofMembers = everyones.filter((fact) => !bystanders.has(fact));
@@ -87,7 +87,7 @@ function assumedWriters(streams: readonly Stream[]): string[] {
   // The journal names the host of each line.
   return program === undefined && facts.length > 2 && writersOf(facts).size === 1
     ? [
-        'All lines are taken to come from one member. If they do not, open each member’s lines as a file of its own.',
+        'All lines are assumed to come from one member. If they do not, open each member’s lines as a separate file.',
       ]
     : [];
 }
@@ -95,7 +95,7 @@ function assumedWriters(streams: readonly Stream[]): string[] {
 function unknownWriters(bystanders: ReadonlySet<Fact>): string[] {
   const files = new Set([...bystanders].filter(({ kind }) => kind !== 'ends').map(({ file }) => file));
   return [...files].map(
-    (file) => `Nothing shows that a member wrote some lines of ${file}, so they were left out.`,
+    (file) => `Nothing shows that a member wrote some lines of ${file}, so they were skipped.`,
   );
 }
 

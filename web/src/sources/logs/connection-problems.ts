@@ -70,7 +70,7 @@ function certificates(one: Case): Found[] {
       };
     // etcd checks the address of a caller only on its peer port.
     const isPeerPort = /on peer endpoint|does not match any of/.test(best.text);
-    const why = `TLS fails on some connections that come in to ${listed(writers(lines))}: ${errorIn(best.text)}. They ${isPeerPort ? 'come in on its peer port' : 'may come from clients or from peers'}.`;
+    const why = `TLS fails on some incoming connections to ${listed(writers(lines))}: ${errorIn(best.text)}. They ${isPeerPort ? 'come in on its peer port' : 'may come from clients or from peers'}.`;
     return { why, help, ...(one.seekers.length === 0 && { isDoubtful: true }) };
   });
 }

@@ -44,11 +44,11 @@ function allDown(change: Change, ended: Fact, gone: Fact | undefined): Finding |
   const isStartUnknown = from !== gone?.at;
   return {
     cause: 'crash',
-    why: `${who} down for ${isStartUnknown ? 'up to' : 'about'} ${span(to - from)}, and started again without having logged a shutdown.`,
+    why: `${who} down for ${isStartUnknown ? 'up to' : 'about'} ${span(to - from)}, and restarted without logging a shutdown.`,
     evidence: [...ends, gone, ...starts],
     help:
       members.length > 1
-        ? advice('Look for what they share: a host, its power, or a command that killed them all.')
+        ? advice('Look for what they have in common: a host, its power, or a command that killed them all.')
         : undefined,
     isStartUnknown,
     fault: { members, from, to },
@@ -73,12 +73,12 @@ export function crash(change: Change): Finding | undefined {
     missing,
   });
   if (ended?.kind === 'dies' && ended.at < noticed.at + NEAR)
-    return found(`The process of the leader ${leader} died.`, ended);
+    return found(`The leader ${leader}’s process died.`, ended);
   if (ended) {
     const together = allDown(change, ended, gone);
     if (together) return together;
     const what = gone || ended === noticed ? 'crashed or was killed' : 'crashed or hung';
-    return found(`The leader ${leader} ${what}: it started again without having logged a shutdown.`, ended);
+    return found(`The leader ${leader} ${what}: it restarted without logging a shutdown.`, ended);
   }
   if (!gone || outlived(change, leader, noticed.at + BEFORE / 2)) return undefined;
   const last = change.lines('ends', change.began?.at ?? -Infinity, Infinity).findLast(by(leader));
@@ -93,7 +93,7 @@ export function crash(change: Change): Finding | undefined {
     evidence: [gone],
     // A leader that is stopped hands over first, and closes its connections after that.
     fault: { ...fault, from: gone.at > (change.next?.began?.at ?? Infinity) ? noticed.at : from },
-    missing: `the log of ${leader} at that time.`,
+    missing: `${leader}’s log at that time.`,
   };
 }
 

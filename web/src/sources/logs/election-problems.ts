@@ -44,7 +44,7 @@ export function noPeers(one: Case): Found[] {
     {
       cause: 'no-peers',
       members: who,
-      why: `${agreeing(who, 'starts', 'start')} no election: ${errorIn(said[0]!.text)}. ${cluster.product === 'vault' ? 'A new server waits until it has joined a cluster' : 'A new cluster waits like this for the expected number of servers, and so does a server that has left its cluster or lost its data'}.${count}${failed}`,
+      why: `${agreeing(who, 'does', 'do')} not start an election: ${errorIn(said[0]!.text)}. ${cluster.product === 'vault' ? 'A new server waits until it has joined a cluster' : 'A new cluster waits like this for the expected number of servers, and so does a server that has left its cluster or lost its data'}.${count}${failed}`,
       evidence: [expects, ...said, ...failures],
       help:
         isEnough && cluster.product !== 'vault'
@@ -72,7 +72,7 @@ export function nonVoters(one: Case): Found[] {
   const who = sorted([...writers(said), ...peers(refusals)]);
   if (who.length === 0) return [];
   const evidence = [...said, ...lastOfEach(refusals)];
-  const why = `${agreeing(who, 'is not a voter', 'are not voters')} in ${said.length > 0 ? `${said.length === 1 ? 'its own list' : 'their own lists'} of members` : `the list of members that ${agreeing(writers(refusals), 'has', 'have')}`}: ${errorIn(evidence[0]!.text)}.`;
+  const why = `${agreeing(who, 'is not a voter', 'are not voters')} in ${said.length > 0 ? (said.length === 1 ? 'its own member list' : 'their own member lists') : `the member list that ${agreeing(writers(refusals), 'has', 'have')}`}: ${errorIn(evidence[0]!.text)}.`;
   const age = said.length > 0 ? '' : ageOf(one, evidence);
   return [
     {
@@ -101,7 +101,7 @@ export function noMajority(one: Case): Found[] {
       )} already down when the leader ${lost.leader!} went down too`
     : isSeen
       ? agreeing(namesOf(down), 'is down', 'are down')
-      : agreeing(namesOf(down), 'does not take connections', 'do not take connections');
+      : agreeing(namesOf(down), 'does not accept connections', 'do not accept connections');
   const [left, needed] = [Math.max(0, cluster.size - down.length), Math.floor(cluster.size / 2) + 1];
   const count = `That leaves ${left} of ${counted(cluster.size, 'member')}`;
   return [
@@ -117,19 +117,19 @@ export function noMajority(one: Case): Found[] {
 }
 
 const REFUSALS: Partial<Record<Reason, string>> = {
-  'has-leader': 'there still is a leader',
+  'has-leader': 'there is still a leader',
   'older-log': 'the candidate’s log is older',
   voted: 'the vote has gone to another member',
 };
 
 /** For a member that has the newer log, and so can be elected once a majority answers it. */
 const NEWER_LOG = advice(
-  'Check that all other members run, and bring back those that do not answer. The member with the older log cannot win, but it can vote: read its log to see why it does not vote for this one.',
+  'Check that all other members are running, and bring back those that do not answer. The member with the older log cannot win, but it can vote: read its log to see why it does not vote for this one.',
   'failures',
 );
 
 const REACH_THE_OTHERS = advice(
-  'Check that the other members run and still have these addresses, then the network and firewall between them. An election follows as soon as more than half can talk to each other.',
+  'Check that the other members are running and still have these addresses, then the network and firewall between them. An election follows as soon as more than half can talk to each other.',
   'failures',
 );
 
@@ -149,7 +149,7 @@ export function unanswered(one: Case): Found[] {
   );
   const missing =
     missingLogs(cluster, cluster.members) ??
-    (cluster.logged.length < cluster.size ? 'the logs of the other members.' : undefined);
+    (cluster.logged.length < cluster.size ? 'the other members’ logs.' : undefined);
   const found = (cause: ProblemCause, why: string, more: Fact[], help?: Advice): Found[] => [
     {
       cause,
@@ -194,8 +194,8 @@ export function unanswered(one: Case): Found[] {
     const guess =
       elections < IN_VAIN
         ? 'The logs may end before an election does.'
-        : `The network may be cut, or the other members may be down or ${isEtcd ? 'still have a leader' : 'refuse their votes'}.`;
-    const why = `${agreeing(who, 'stands', 'stand')} for election, and no line shows a majority that ${isEtcd ? 'answers' : 'votes for it'}.${history}${unreached} ${guess}`;
+        : `The network may be partitioned, or the other members may be down or ${isEtcd ? 'still have a leader' : 'reject the vote requests'}.`;
+    const why = `${agreeing(who, 'starts', 'start')} an election, and no line shows a majority that ${isEtcd ? 'answers' : 'votes for it'}.${history}${unreached} ${guess}`;
     // The answers to a single request may just lie after the end of the paste.
     const isUnderWay =
       failures.length === 0 &&
@@ -212,20 +212,20 @@ export function unanswered(one: Case): Found[] {
   if (failures.length > 0)
     return found(
       'unreachable',
-      `${agreeing(who, 'knows', 'know')} no leader.${unreached}`,
+      `${agreeing(who, 'knows', 'know')} of no leader.${unreached}`,
       failures,
       peerAdvice(failures),
     );
   // The loss of the leader says more than that nothing is known.
   if (one.lost && one.lost.cause !== 'unknown' && end.state !== 'no-leader') return [];
-  const why = `${listed(who)} knew no leader, and these lines do not tell why: ${errorIn(tries[0]!.text)}.`;
+  const why = `${listed(who)} knew of no leader, and these lines do not show why: ${errorIn(tries[0]!.text)}.`;
   return [
     {
       cause: 'unknown',
       members: who,
       why,
       evidence: tries,
-      missing: missing ?? 'the lines of the servers’ raft logger, at level info.',
+      missing: missing ?? 'the lines of the servers’ raft logger, at info level.',
     },
   ];
 }

@@ -96,7 +96,7 @@ export function endOf(scene: Scene): End {
     if (own.every(({ down: line }) => line!.reason === 'sealed' && line!.kind === 'stops'))
       return `${names} ${isWere} sealed${at}. A sealed Vault takes no part in Raft.`;
     if (own.some(({ last, down: line }) => last!.at - line!.at > (how === 'died' ? NEAR : RECENT)))
-      return `${names} ${how === 'died' ? 'died' : 'began to stop'}${at}. Later lines follow, so ${isOne ? 'it' : 'they'} may have started again.`;
+      return `${names} ${how === 'died' ? 'died' : 'began to stop'}${at}. Later lines follow, so ${isOne ? 'it' : 'they'} may have restarted.`;
     // The problem that follows tells the death.
     if (how === 'died') return `${names} ${isOne ? 'has' : 'have'} been down${times}.`;
     return `${names} ${isOne ? 'is down: it was' : 'are down: they were'} stopped${times}.`;
@@ -152,7 +152,7 @@ export function endOf(scene: Scene): End {
       const who = blocksMajority(cluster, fresh.length)
         ? 'the cluster has'
         : `${listed(fresh.map(({ name }) => name))} ${fresh.length === 1 ? 'has' : 'have'}`;
-      return result('no-leader', from, `Nobody leads ${ending}: ${who} never had a leader.`);
+      return result('no-leader', from, `There is no leader ${ending}: ${who} never had a leader.`);
     }
     const signs = out.map((member) => (member.down ?? member.seeking[0]!).at).sort((a, b) => a - b);
     // After a gap in the logs, the loss before it says nothing about the end.
@@ -167,12 +167,10 @@ export function endOf(scene: Scene): End {
     const from = isUnbroken
       ? Math.min(lost.at, lost.isStartUnknown ? Infinity : (lost.fault?.from ?? Infinity))
       : signs[Math.ceil(cluster.size / 2) - 1]!;
-    const lasting = `, and nobody has since ${time(from)}${isUnbroken ? '' : ' or earlier'}`;
-    const answer = result('no-leader', from, `Nobody leads ${ending}${lasting}.`);
+    const lasting = `, and there has been none since ${time(from)}${isUnbroken ? '' : ' or earlier'}`;
+    const answer = result('no-leader', from, `There is no leader ${ending}${lasting}.`);
     if (cluster.logged.length === 1 && down.some(({ how }) => how === 'inferred'))
-      answer.details.push(
-        'If it is a firewall that refuses these connections, the others may have a leader.',
-      );
+      answer.details.push('If a firewall is refusing these connections, the others may have a leader.');
     return answer;
   }
   if (seekers.length > 0 && seekers.every((member) => member.isUnsure || isSilent(member, cluster))) {
@@ -201,8 +199,8 @@ export function endOf(scene: Scene): End {
       undefined,
       `${agreeing(
         electing.map(({ name }) => name),
-        'seeks',
-        'seek',
+        'is looking for',
+        'are looking for',
       )} a leader ${ending}.`,
       'The election may still be under way. Later lines would show whether it fails.',
     );
@@ -212,7 +210,7 @@ export function endOf(scene: Scene): End {
     lost
       ? `${lost.leader!} no longer leads ${ending}, and they show no successor.`
       : latest
-        ? `${latest.leader} led last, but no line tells whether it still leads ${ending}.`
-        : `No line tells who leads ${ending}.`,
+        ? `${latest.leader} was the last leader, but no line shows whether it still leads ${ending}.`
+        : `No line shows who leads ${ending}.`,
   );
 }

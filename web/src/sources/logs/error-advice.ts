@@ -22,7 +22,7 @@ const TLS: Table = [
     /unknown (?:certificate )?authority/,
     advice(
       (product) =>
-        `One side does not trust the CA that signed the other’s certificate. Give both the same CA${product === 'vault' ? ' (leader_ca_cert_file in retry_join)' : ''}, and look for certificates that are left from an older one.`,
+        `One side does not trust the CA that signed the other’s certificate. Give both the same CA${product === 'vault' ? ' (leader_ca_cert_file in retry_join)' : ''}, and look for certificates that are left over from an older one.`,
       'tls',
     ),
   ],
@@ -37,14 +37,14 @@ const TLS: Table = [
     /is valid for|not valid for|any IP SANs/,
     advice(
       (product) =>
-        `The certificate lacks the name or address that the error shows. If that is the right one to connect to, issue the certificate again with it. ${EXPECTED_NAMES[product] ?? ''}`.trim(),
+        `The certificate lacks the name or address that the error shows. If that is the right one to connect to, reissue the certificate with it. ${EXPECTED_NAMES[product] ?? ''}`.trim(),
       'tls',
     ),
   ],
   [
     /first record does not look like|HTTP response to HTTPS client|HTTP request to an HTTPS|oversized record/,
     advice(
-      'One side uses TLS and the other does not. The caller may be a mere health check. If it is a member or a client, give both the same TLS settings and URL scheme.',
+      'One side uses TLS and the other does not. The caller may just be a health check. If it is a member or a client, give both the same TLS settings and URL scheme.',
       'tls',
     ),
   ],
@@ -73,7 +73,7 @@ const TLS: Table = [
 ];
 
 const VAULT_CLUSTER_PORT = advice(
-  'Vault makes the certificates of its cluster port itself, and a server gets them when it joins. Read the peer’s log, and run vault status there: has it finished its join, and is it unsealed? If so, check that its cluster_addr leads to it, with no proxy that ends TLS.',
+  'Vault generates its cluster port’s certificates itself, and a server gets them when it joins. Read the peer’s log, and run vault status there: has it finished its join, and is it unsealed? If so, check that its cluster_addr leads to it, with no proxy that terminates TLS.',
   'tls',
 );
 
@@ -83,7 +83,9 @@ export const tlsAdvice = ({ kind, text }: Fact, product: Product): Advice | unde
 
 export const dnsAdvice = ({ text }: Fact): Advice | undefined =>
   /lookup \S+ on \S+: (?:read|write|dial) (?:udp|tcp)|lookup [^"]*i\/o timeout/.test(text)
-    ? advice('The DNS server did not answer, so the name may be right. Check that server, and the way to it.')
+    ? advice(
+        'The DNS server did not answer, so the name may be right. Check that server, and the route to it.',
+      )
     : undefined;
 
 const ASK_THE_PEER = advice(
@@ -102,7 +104,7 @@ const JOINING: Table = [
   [
     /keys could decrypt|[Ee]ncryption is (?:not )?configured|state is (?:not )?encrypted/,
     advice(
-      'Give all agents the same gossip key (encrypt). A keyring in the data directory wins over that setting.',
+      'Give all agents the same gossip key (encrypt). A keyring in the data directory overrides that setting.',
       'gossipKey',
     ),
   ],
@@ -125,32 +127,32 @@ const FATAL: Table = [
   [
     /runtime error: |concurrent map |unexpected signal|SIGSEGV|SIGBUS/,
     advice(
-      'This is a bug in the program, which damaged data may set off. Copy the data directory, and look for the first frames of the stack trace in the program’s bug tracker and release notes.',
+      'This is a bug in the program, which damaged data may trigger. Copy the data directory, and look for the first frames of the stack trace in the program’s bug tracker and release notes.',
     ),
   ],
   [
     /bolt[^"]*: timeout|file already locked/,
     advice(
-      'Another process has this data directory open, perhaps an older copy of this one. Stop it. Delete nothing.',
+      'Another process has this data directory open, perhaps an older copy of this one. Stop it. Do not delete anything.',
     ),
   ],
   [
     /cannot fetch cluster info from peer urls/,
     advice(
-      'This member tries to join, and gets the list of members from none of the others in --initial-cluster. The warnings before this line have each error. Check that one of them runs, and can be reached at that peer URL.',
+      'This member is trying to join, but cannot get the member list from any of the others in --initial-cluster. The warnings before this line have each error. Check that one of them is running, and can be reached at that peer URL.',
       'membership',
     ),
   ],
   [
     /address already in use/,
     advice(
-      'Another process listens on that port, perhaps an older copy of this one. Stop it, or choose another port. Check too that the settings do not name the port twice.',
+      'Another process is listening on that port, perhaps an older copy of this one. Stop it, or choose another port. Also check that the settings do not name the port twice.',
     ),
   ],
   [
     /cannot assign requested address/,
     advice(
-      'This machine does not have that address. Give it its old address again, or correct the listen address.',
+      'This machine does not have that address. Restore its old address, or correct the listen address.',
     ),
   ],
   [

@@ -44,8 +44,8 @@ const MOST_WRITERS = 7;
 
 const LACKS: Record<Lack, string> = {
   writers: 'the address or ID of each writer',
-  roles: 'each writer’s role changes at level info',
-  membership: 'a full list of the members',
+  roles: 'each writer’s role changes at info level',
+  membership: 'a full member list',
   majority: 'the logs of a majority of the members',
   times: 'times',
   continuity: 'the parts that were left out',
@@ -58,13 +58,13 @@ function summaryOf({ facts, lacks }: Cluster): string {
 }
 
 const FOR_A_VERDICT: Step = {
-  text: 'For a verdict, open the complete logs of all members together: one file each, at level info, with times and real addresses.',
+  text: 'For a verdict, open the complete logs of all members together: one file each, at info level, with times and real addresses.',
 };
 
 function sentenceOn({ line, shows }: Sign, when: string): string {
   const { self, peer, kind, detail, alias } = line;
-  if (shows === 'led') return `${self} led${when}.`;
-  if (shows === 'was-elected') return `${self} led${when && `${when} or shortly before`}.`;
+  if (shows === 'led') return `${self} was the leader${when}.`;
+  if (shows === 'was-elected') return `${self} was the leader${when && `${when} or shortly before`}.`;
   // A client agent only repeats a server's answer.
   if (kind === 'no-leader' && detail === undefined) return `${self} found no leader${when}.`;
   if (shows === 'no-leader') return `${self} had no leader${when}.`;
@@ -73,7 +73,7 @@ function sentenceOn({ line, shows }: Sign, when: string): string {
   if (detail === 'gossip')
     return `${self} heard${when} that ${peer ?? alias ?? 'a server'} had been elected.`;
   const isNamed = peer !== undefined && kind !== 'refuses';
-  return `${self} ${isNamed ? `took ${peer} for the leader` : 'had a leader'}${when}.`;
+  return `${self} ${isNamed ? `considered ${peer} the leader` : 'had a leader'}${when}.`;
 }
 
 /** The most telling statement first, then the last that each writer knew of a leader. */
@@ -93,7 +93,7 @@ function opening(cluster: Cluster, all: readonly Annotated[], losses: readonly L
   if (states.length > 0) return states;
   return [
     (all.findLast(({ problem }) => problem) ?? all.at(-1))?.why ??
-      'We recognize no line about a leader or an election here.',
+      'We did not recognize any lines about a leader or an election.',
   ];
 }
 

@@ -20,11 +20,11 @@ export const KNOWN: Partial<Record<Reason, Known>> = {
   'lost-data': { cause: 'lost-data', how: 'because it lacked data that the others expected it to have' },
   damaged: {
     cause: 'damaged',
-    how: 'because its data directory was damaged, or not readable for this version',
+    how: 'because its data directory was damaged, or not readable by this version',
   },
-  'member-list': { cause: 'member-list', how: 'because its settings did not fit the list of members' },
+  'member-list': { cause: 'member-list', how: 'because its settings did not match the member list' },
   'cluster-id': { cause: 'cluster-id', how: 'of a cluster ID mismatch' },
-  certificate: { cause: 'certificate', how: 'of an error in TLS', help: tlsAdvice },
+  certificate: { cause: 'certificate', how: 'of a TLS error', help: tlsAdvice },
   unresolved: { cause: 'unresolved', how: 'because a name did not resolve', help: dnsAdvice },
   'node-id': { cause: 'node-id', how: 'because another server had its node ID' },
   quota: { cause: 'quota', how: 'because etcd’s database had reached its quota' },
@@ -36,7 +36,7 @@ const UNKNOWN: Known = { cause: 'fatal', how: 'of an error', help: fatalAdvice }
 export const exitAdvice = ({ text }: Fact): Advice =>
   advice(
     text.includes('code=exited')
-      ? 'The process ended by itself, with an error status. Look for the reason in all its lines before the exit.'
+      ? 'The process exited on its own with an error status. Look for the reason in all its lines before the exit.'
       : 'Look for the reason in its lines before the exit, and in the machine’s journal: the OOM killer, a signal, a failed check.',
   );
 
@@ -92,8 +92,8 @@ export function fatalErrors({ cluster, lines, members, last }: Scene): Found[] {
     const { cause, how, help } = knownOf(line) ?? (line.detail === 'error' ? UNKNOWN : SILENT);
     const deaths = Math.max(...byMember.map(([, own]) => own.length));
     const back = who.filter((member) => !members.find(({ name }) => name === member)!.down);
-    let after = back.length > 0 ? ` ${agreeing(back, 'has', 'have')} started again since.` : '';
-    if (line.kind !== 'dies') after = ' Its etcd runs in a pod of its own, and may still be up.';
+    let after = back.length > 0 ? ` ${agreeing(back, 'has', 'have')} restarted since.` : '';
+    if (line.kind !== 'dies') after = ' Its etcd runs in its own pod, and may still be up.';
     const words = line.detail === 'error' ? undefined : last('last-words', line.self, line.at + 1);
     if (words && line.at - words.at <= NEAR) {
       const known = knownOf(words) ?? UNKNOWN;

@@ -103,7 +103,7 @@ function lossOf(change: Change): Loss {
   const leaderless = elected && elected !== noticed && !gap ? Math.max(0, elected.at - from) : undefined;
   const failed =
     campaigns(change, noticed.at, next?.at ?? Infinity).length > FUTILE
-      ? ' Election after election found no majority.'
+      ? ' Repeated elections failed to reach a majority.'
       : '';
   const left = cluster.facts.at(-1)!.at - noticed.at;
   let outcome =
@@ -116,7 +116,7 @@ function lossOf(change: Change): Loss {
     const won = `${next.leader} was elected${next.leader === leader ? ' again' : ''}${next.term === undefined ? '' : ` for term ${next.term}`}`;
     const nobody =
       elected?.kind === 'leader' && (cluster.logged.length > 1 || cluster.size === 1)
-        ? 'Nobody led'
+        ? 'There was no leader'
         : `${elected?.self ?? ''} saw no leader`;
     // The leader may have failed well before a vote request found that, or before the members with a log here did.
     const isNoticedLate =
@@ -129,7 +129,7 @@ function lossOf(change: Change): Loss {
         : `${bound} ${span(Math.max(ms, 1))}`;
     outcome =
       leaderless === undefined
-        ? `${won}; the logs ${gap ? `have a gap of ${span(gap)}, and ` : ''}do not tell for how long nobody led.`
+        ? `${won}; the logs ${gap ? `have a gap of ${span(gap)}, and ` : ''}do not show how long there was no leader.`
         : `${nobody} for ${long(leaderless)}, until ${won}.${failed}`;
   }
   const help = worded(found.help ?? CAUSES[found.cause].advice, cluster.product);
@@ -173,14 +173,14 @@ function leaderlessAtFirst(index: LineIndex, first: Leadership | undefined): Los
   return [
     {
       cause: 'no-majority',
-      why: `${self} stood for election again and again, and found no majority${reason}.`,
+      why: `${self} kept starting elections, but never got a majority${reason}.`,
       at,
       leader: undefined,
       successor: first.leader,
       elected: first.at,
       leaderless: long,
       outcome: `It saw no leader for at least ${span(long)}, until ${first.leader} was elected.`,
-      missing: `earlier lines, which show how it began${cluster.logged.length < 2 ? ', and the logs of the other members' : ''}.`,
+      missing: `earlier lines, which show how it began${cluster.logged.length < 2 ? ', and the other members’ logs' : ''}.`,
       help: help.text,
       docs: help.docs,
       evidence: quoted([tries[0], ...unreached, last, first.began]),

@@ -46,7 +46,7 @@ export function notEstablished(one: Case): Found[] {
 export function wiped({ seekers }: Case): Found[] {
   const members = seekers.filter(({ wasWiped }) => wasWiped);
   if (members.length === 0) return [];
-  const why = `${listed(namesOf(members))} started again with an empty data directory, and ${members.length === 1 ? 'has' : 'have'} not rejoined yet.`;
+  const why = `${listed(namesOf(members))} restarted with an empty data directory, and ${members.length === 1 ? 'has' : 'have'} not rejoined yet.`;
   const evidence = members.flatMap(({ emptyStart, seeking }) => [emptyStart, seeking[0]]);
   return [{ cause: 'lost-data', members: namesOf(members), why, evidence }];
 }
@@ -54,12 +54,12 @@ export function wiped({ seekers }: Case): Found[] {
 export function removed({ members }: Case): Found[] {
   const lines = members.flatMap((member) => member.removed ?? []);
   if (lines.length === 0) return [];
-  const why = `${agreeing(writers(lines), 'was', 'were')} removed from the cluster: ${errorIn(lines[0]!.text)}. A removed member stops at each start with its old data.`;
+  const why = `${agreeing(writers(lines), 'was', 'were')} removed from the cluster: ${errorIn(lines[0]!.text)}. A removed member stops whenever it starts with its old data.`;
   return [{ cause: 'removed', members: writers(lines), why, evidence: lines }];
 }
 
 const RESET_ONLY_SERVER = advice(
-  'Give the server its old address again, and keep that fixed. If you cannot: this is the only member, so stop it, copy its data directory, run it once with --cluster-reset, and start it again without that flag.',
+  'Restore the server’s old address, and make it static. If you cannot: this is the only member, so stop it, copy its data directory, run it once with --cluster-reset, and start it again without that flag.',
   'recovery',
 );
 
@@ -76,7 +76,7 @@ export function unlisted(line: Fact): Pick<Found, 'cause' | 'why' | 'help'> {
     };
   return {
     cause: 'wrong-address',
-    why: `The server ${name} had the address ${own!}, but etcd’s list of members had it at ${old}.`,
+    why: `The server ${name} had the address ${own!}, but etcd’s member list had it at ${old}.`,
     help: entries.length === 1 ? RESET_ONLY_SERVER : undefined,
   };
 }
@@ -91,7 +91,7 @@ export function quota(one: Case): Found[] {
   const raised = lines('quota', (lines('quota-cleared').at(-1)?.at ?? -Infinity) + NEAR);
   if (raised.length === 0) return [];
   const why =
-    'etcd’s database has reached its quota. etcd refuses writes until its NOSPACE alarm is cleared, which these logs do not show.';
+    'etcd’s database has reached its quota. etcd rejects writes until its NOSPACE alarm is cleared, which these logs do not show.';
   return [
     {
       cause: 'quota',
@@ -111,7 +111,7 @@ export function clockDrift(one: Case): Found[] {
   return drifts.slice(0, MOST_CLOCKS).map(([peer = 'a peer', all]) => {
     const evidence = lastOfEach(all);
     const { ms } = all.at(-1)!;
-    const why = `etcd finds the clock of ${peer} ${ms === undefined ? 'more than a second' : span(ms)} behind that of ${listed(writers(evidence))}. Slow answers to its probes can look the same.${ageOf(one, evidence)}`;
+    const why = `etcd reports that ${peer}’s clock is ${ms === undefined ? 'more than a second' : span(ms)} behind the clock on ${listed(writers(evidence))}. Slow answers to its probes can look the same.${ageOf(one, evidence)}`;
     return { cause: 'clock-drift', severity: 'warning', members: [peer], why, evidence };
   });
 }
@@ -131,7 +131,7 @@ export function slowDisks(one: Case): Found[] {
   const worst = slowest(syncs);
   if (!worst || isExplained(one)) return [];
   const took = worst.ms === undefined ? 'more than a second' : `up to ${span(worst.ms)}`;
-  const why = `One write to the disk of ${worst.self} took ${took}.${ageOf(one, lastOfEach(syncs))}`;
+  const why = `One write to ${worst.self}’s disk took ${took}.${ageOf(one, lastOfEach(syncs))}`;
   return [{ cause: 'slow-disk', severity: 'warning', members: [worst.self], why, evidence: [worst] }];
 }
 

@@ -28,9 +28,9 @@ const VAULT_STATUS: Step = {
 
 const COMMANDS: Record<Product, Step[]> = {
   etcd: ETCD,
-  k3s: [{ text: 'On each server, see whether k3s runs.', command: 'systemctl status k3s' }, ...ETCD],
+  k3s: [{ text: 'On each server, see whether k3s is running.', command: 'systemctl status k3s' }, ...ETCD],
   rke2: [
-    { text: 'On each server, see whether rke2 runs.', command: 'systemctl status rke2-server' },
+    { text: 'On each server, see whether rke2 is running.', command: 'systemctl status rke2-server' },
     ...ETCD,
   ],
   consul: CONSUL,

@@ -59,7 +59,7 @@ export class Axis {
 const REFUSALS: Partial<Record<Reason, string>> = {
   'has-leader': ': it still has a leader',
   'older-log': ', whose log is older',
-  voted: ': it has voted for another',
+  voted: ': it has voted for another member',
   'not-member': ', which is not in its configuration',
   'not-voter': ', which is not a voter',
 };
@@ -69,25 +69,25 @@ const NOTES: Partial<Record<Kind, [EventKind, (peer: string, long: string, fact:
   refuses: [
     'vote',
     (peer, _, { detail = 'vote', reason }) =>
-      `refuses its ${detail} to ${peer}${(reason && REFUSALS[reason]) ?? ''}`,
+      `denies its ${detail} to ${peer}${(reason && REFUSALS[reason]) ?? ''}`,
   ],
-  refused: ['vote', (peer) => `is refused by ${peer}`],
-  'no-leader': ['election', () => 'knows no leader'],
-  'no-peers': ['election', () => 'starts no election: it knows no other member'],
-  'non-voter': ['election', () => 'starts no election: it is not a voter'],
+  refused: ['vote', (peer) => `is rejected by ${peer}`],
+  'no-leader': ['election', () => 'knows of no leader'],
+  'no-peers': ['election', () => 'does not start an election: it knows no other member'],
+  'non-voter': ['election', () => 'does not start an election: it is not a voter'],
   'not-established': ['fault', () => 'fails to establish leadership'],
   'supervisor-dies': ['fault', () => 'loses its rke2 process'],
   quota: ['fault', () => 'has the NOSPACE alarm'],
-  'clock-drift': ['network', (peer, long) => `finds the clock of ${peer} ${long} behind`],
+  'clock-drift': ['network', (peer, long) => `reports that ${peer}’s clock is ${long} behind`],
   'buffer-full': ['network', (peer) => `drops a message to ${peer}: its send buffer is full`],
-  'wrong-cluster': ['network', (peer) => `has another cluster ID than ${peer}`],
+  'wrong-cluster': ['network', (peer) => `has a different cluster ID from ${peer}`],
   'bad-certificate': ['network', (peer) => `cannot connect to ${peer}: TLS fails`],
   'rejects-certificate': ['network', () => 'rejects a connection: TLS fails'],
   'cannot-join': ['network', () => 'cannot join the others'],
-  counts: ['vote', (peer) => `receives the vote of ${peer}`],
+  counts: ['vote', (peer) => `receives a vote from ${peer}`],
   'later-term': ['election', (peer) => `learns of a later term from ${peer}`],
   'no-quorum': ['election', () => 'steps down: no majority answers it'],
-  'hands-over': ['election', (peer) => `hands the leadership over to ${peer}`],
+  'hands-over': ['election', (peer) => `transfers leadership to ${peer}`],
   'takes-over': ['election', (peer) => `is asked by ${peer} to take over`],
   'disk-error': ['fault', () => 'cannot write to its disk'],
   'slow-sync': ['fault', (_, long) => `has waited ${long} for its disk`],
@@ -124,7 +124,7 @@ function stateIn({ kind, self, peer, term }: Fact): (MemberState & { text?: stri
         ? undefined
         : {
             leader: null,
-            text: `${self} ${peer === undefined ? 'hears from no leader' : `gives up on the leader ${peer}`}`,
+            text: `${self} ${peer === undefined ? 'does not hear from a leader' : `gives up on the leader ${peer}`}`,
           };
     default:
       return undefined;
@@ -154,7 +154,7 @@ export function playbackOfLogs(cluster: Cluster, report: Report, notes: string[]
   const facts = cluster.facts.slice(-MOST_SHOWN);
   if (members.length < cluster.members.length) notes.push(`The stage shows ${MOST_MEMBERS} of the members.`);
   if (facts.length < cluster.facts.length)
-    notes.push('The stage shows the last 30,000 events; the answers rest on all.');
+    notes.push('The stage shows the last 30,000 events; the answers are based on all of them.');
   // The stage infers nothing from an excerpt.
   const losses = report.excerpt ? [] : report.losses.filter(({ at }) => at >= facts[0]!.at);
   const revivals = new Set(report.excerpt ? signsOfRestart(facts) : []);
@@ -179,7 +179,7 @@ export function playbackOfLogs(cluster: Cluster, report: Report, notes: string[]
     if (!present.has(member) || !present.has(peer ?? member) || axis.isSkipped(fact.at)) continue;
     const common = { at: axis.of(fact.at), member, place: { file, line } };
     const [state, note] = [stateIn(fact), NOTES[kind]];
-    if (revivals.has(fact)) events.push({ type: 'restart', ...common, text: `${member} runs again` });
+    if (revivals.has(fact)) events.push({ type: 'restart', ...common, text: `${member} is running again` });
     if (state) events.push({ type: 'state', ...common, ...state });
     else if (kind === 'starts') events.push({ type: 'restart', ...common, text: `${member} starts` });
     else if (kind === 'stops' || kind === 'dies')

@@ -48,7 +48,7 @@ export function linesOfProblem(problem: Problem, clock: Cluster['clock']): strin
 export const TITLES = { annotations: 'What the lines show', steps: 'Next steps (these change nothing)' };
 
 export const earlierLines = (count: number): string =>
-  `${counted(count, 'earlier statement')} ${count === 1 ? 'is' : 'are'} left out.`;
+  `${counted(count, 'earlier statement')} ${count === 1 ? 'is' : 'are'} omitted.`;
 
 function linesOfExcerpt({ end, clock }: Report, excerpt: Excerpt): string[] {
   const lines = ['', `${TITLES.annotations}:`];

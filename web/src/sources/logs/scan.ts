@@ -144,7 +144,7 @@ export class Scan {
     if (text === undefined) return false;
     if (!lines.some(isOfEtcdClient))
       throw new Unreadable(
-        `no line tells of Raft, but a client’s request fails with ${errorIn(text)}. Check that its server runs, and open the server’s own log`,
+        `no line mentions Raft, but a client’s request fails with ${errorIn(text)}. Check that its server is running, and open the server’s own log`,
       );
     const stream = new Stream(name, '', etcd);
     const stamp = stampOf(text, text) ?? NO_TIME;
@@ -274,7 +274,7 @@ export class Scan {
   #keep(fact: Fact, stream: Stream): void {
     if (!stream.add(fact)) this.repeats++;
     else if (++this.#kept > MOST_FACTS)
-      throw new TooMany('these logs have more than 600,000 lines about elections: open a shorter stretch');
+      throw new TooMany('these logs have more than 600,000 lines about elections: open a shorter time range');
   }
 }
 
@@ -309,7 +309,7 @@ function refuseOtherSystem({ start, streams }: File): void {
   const isOurs = [...streams.values()].some(({ facts }) => facts.some(({ self }) => self !== ''));
   if (isOurs && system !== USES_ETCD_RAFT) return;
   throw new Unreadable(
-    `this looks like a log of ${system}, which we do not read: only those of etcd, Consul, Nomad and Vault. To watch another system on the page, write its events in the playback format (docs/playback.md)`,
+    `this looks like a log from ${system}, but we only support etcd, Consul, Nomad and Vault. To watch another system on the page, write its events in the playback format (docs/playback.md)`,
   );
 }
 

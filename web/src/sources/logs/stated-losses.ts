@@ -21,9 +21,7 @@ const REASONS: [Kind, Cause][] = [
 /** More lines than a leader writes while it steps down. */
 const LOOKED_BACK = 20;
 
-const READ_ALL = advice(
-  'Open the logs of all members from that time together, above all that of the old leader.',
-);
+const READ_ALL = advice('Open the logs of all members from that time together, especially the old leader’s.');
 
 type Stated = Pick<Loss, 'cause' | 'why' | 'leader' | 'successor'> & { lines: Fact[] };
 
@@ -60,7 +58,7 @@ function lossesOfWriter(own: readonly Fact[], product: Product): Stated[] {
     const successor = isWin ? self : kind === 'follows' && line.detail !== 'gossip' ? peer : undefined;
     if (successor === undefined || !givenUp) continue;
     if (successor !== givenUp.peer) {
-      const why = `${self} gave up the leader ${givenUp.peer!}, and later ${isWin ? 'became the leader' : `followed ${successor}`}.`;
+      const why = `${self} gave up on the leader ${givenUp.peer!}, and later ${isWin ? 'became the leader' : `followed ${successor}`}.`;
       losses.push({ cause: 'unknown', why, leader: givenUp.peer, successor, lines: [givenUp, line] });
     }
     givenUp = undefined;
@@ -80,7 +78,7 @@ export function statedLosses({ facts, product }: Cluster): Loss[] {
     at: lines.at(loss.successor === undefined ? -1 : 0)!.at,
     elected: undefined,
     leaderless: undefined,
-    outcome: 'These lines do not show for how long nobody led.',
+    outcome: 'These lines do not show how long there was no leader.',
     missing: 'the complete logs of all members.',
     help: help.text,
     docs: help.docs,

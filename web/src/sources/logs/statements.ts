@@ -41,7 +41,7 @@ function named(cause: ProblemCause, why: string, help?: Advice): Statement {
 const namedWarning = (cause: ProblemCause, why: string): Statement => ({ why, cause, isNamed: true });
 
 const CHECK_PEER = advice(
-  'Check that the peer runs, and read its log. If it runs, check that it still has that address and listens on it, then the firewall.',
+  'Check that the peer is running, and read its log. If it is, check that it still has that address and listens on it, then the firewall.',
 );
 
 /** The failures of a connection or a join whose error names the cause. */
@@ -90,7 +90,7 @@ function cannotJoin(subject: Subject): Statement {
 
 function death({ line, who, product }: Subject): Statement {
   const what = line.kind === 'dies' ? who : `rke2 on ${who}`;
-  let after = line.kind === 'dies' ? '' : ' That did not stop its etcd, which has a pod of its own.';
+  let after = line.kind === 'dies' ? '' : ' That did not stop its etcd, which has its own pod.';
   if (product === 'unknown') after = ' No line shows that this process was a member of the cluster.';
   if (line.detail !== 'error') {
     const why = `systemd reported an exit of ${what}: ${errorIn(line.text)}.${after}`;
@@ -114,12 +114,12 @@ const REFUSALS: Partial<Record<Reason, string>> = {
   'has-leader': ', because it still had a leader',
   'older-log': ', whose log was older',
   voted: ', because it had voted for another member',
-  'not-member': ', which was not in its list of members',
-  'not-voter': ', which was not a voter in its list of members',
+  'not-member': ', which was not in its member list',
+  'not-voter': ', which was not a voter in its member list',
 };
 
 const OLDER_LOG = advice(
-  'Read the candidate’s log. Refusing an older log is correct. If that repeats, no leader reaches the candidate: there is none, the network fails in one direction, or the leader does not list it as a member.',
+  'Read the candidate’s log. Rejecting an older log is correct. If that repeats, no leader reaches the candidate: there is none, the network fails in one direction, or the leader does not list it as a member.',
 );
 
 function refusal({ line, who, whom }: Subject): Statement {
@@ -157,7 +157,7 @@ function stop({ line, who }: Subject): Statement {
   return {
     why:
       line.detail === 'service'
-        ? `systemd was asked to stop the service of ${who}.`
+        ? `systemd was asked to stop ${who}’s service.`
         : `${who} began to shut down.`,
   };
 }
@@ -188,7 +188,7 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
       ? `${whom} had a later term, so ${who} stepped down as the leader.`
       : `${who} learned of the later term ${line.term} from ${whom}.`,
   'hands-over': ({ line, who }) =>
-    `${who} began to hand its leadership over${line.peer ? ` to ${line.peer}` : ''}.`,
+    `${who} began to transfer leadership${line.peer ? ` to ${line.peer}` : ''}.`,
   'takes-over': ({ who, whom }) => `${whom} asked ${who} to take over as the leader.`,
   grants: ({ line, who, whom }) => `${who} voted for ${whom}${inTerm(line)}.`,
   refuses: refusal,
@@ -198,9 +198,15 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
       ? { why: `${who} did not win an election that it had started.`, cause: 'no-votes', isError: true }
       : { why: `${who} found no leader: ${errorIn(line.text)}.`, cause: 'unknown', isError: true },
   'no-peers': ({ line, who }) =>
-    named('no-peers', `${who} started no election, because it knew no other member: ${errorIn(line.text)}.`),
+    named(
+      'no-peers',
+      `${who} did not start an election, because it knew no other member: ${errorIn(line.text)}.`,
+    ),
   'non-voter': ({ line, who }) =>
-    named('non-voter', `${who} started no election, because it was not a voter: ${errorIn(line.text)}.`),
+    named(
+      'non-voter',
+      `${who} did not start an election, because it was not a voter: ${errorIn(line.text)}.`,
+    ),
   'not-established': ({ line, who }) =>
     named('not-established', `${who} failed to establish leadership: ${errorIn(line.text)}.`),
   expects: ({ line, who }) =>
@@ -210,11 +216,11 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
       ? { why: `${who} got entries from a leader that did not follow on from its own log.`, cause: 'behind' }
       : `${who} made contact with its cluster.`,
   lags: ({ who, whom }) => ({
-    why: `${who} had been elected, and its entries did not follow on from the log of ${whom}.`,
+    why: `${who} had been elected, and its entries did not follow on from ${whom}’s log.`,
     cause: 'behind',
   }),
   'no-contact': ({ line, who, whom, longest }) => ({
-    why: `${who} led, and had no answer from ${whom} for ${longest === undefined ? lasting(line, 'a while') : `up to ${span(longest)}`}.`,
+    why: `${who} was the leader, and had no answer from ${whom} for ${longest === undefined ? lasting(line, 'a while') : `up to ${span(longest)}`}.`,
     cause: 'lost-contact',
   }),
   'late-heartbeat': ({ line, who }) => ({
@@ -223,13 +229,13 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
   }),
 
   starts: ({ line, who }) => `${who} started${line.detail === 'empty' ? ' without any Raft data' : ''}.`,
-  'service-starts': ({ who }) => `systemd started the service of ${who}.`,
+  'service-starts': ({ who }) => `systemd started ${who}’s service.`,
   stops: stop,
   dies: death,
   'supervisor-dies': death,
   'last-words': lastWords,
   removed: ({ line, who, product }) => {
-    if (line.peer !== undefined) return `${who} removed ${line.peer} from its list of members.`;
+    if (line.peer !== undefined) return `${who} removed ${line.peer} from its member list.`;
     // In Consul and Nomad, a leader also removes itself when it merely leaves.
     if (!runsEtcd(product)) return `${who} removed itself from the cluster.`;
     return named('removed', `${who} had been removed from the cluster: ${errorIn(line.text)}.`);
@@ -240,15 +246,15 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
       ? namedWarning('full-disk', `${who} ran out of disk space: ${errorIn(line.text)}.`)
       : `${who} failed to store its Raft state: ${errorIn(line.text)}.`,
   quota: () =>
-    namedWarning('quota', 'etcd’s database had reached its quota (NOSPACE), so etcd refused writes.'),
+    namedWarning('quota', 'etcd’s database had reached its quota (NOSPACE), so etcd rejected writes.'),
   'quota-cleared': () => 'The NOSPACE alarm was cleared.',
   'clock-drift': ({ line, who, whom }) =>
     namedWarning(
       'clock-drift',
-      `${who} measured the clock of ${whom} ${lasting(line, 'more than a second')} behind its own. Slow answers to its probes can look the same.`,
+      `${who} measured ${whom}’s clock ${lasting(line, 'more than a second')} behind its own. Slow answers to its probes can look the same.`,
     ),
   'slow-sync': ({ line, who }) =>
-    namedWarning('slow-disk', `One write to the disk of ${who} took ${lasting(line, 'more than a second')}.`),
+    namedWarning('slow-disk', `One write to ${who}’s disk took ${lasting(line, 'more than a second')}.`),
   'slow-write': ({ line, who }) => ({
     why: `${who} took ${lasting(line, 'too long')} to apply a request.`,
     cause: 'overloaded',
@@ -297,7 +303,7 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
     cause: 'request-fails',
   }),
   'backend-fails': ({ line, who }) => ({
-    why: `${who} warned of its storage backend, ${BACKEND_NAMES[line.detail!] ?? line.detail!}: ${errorIn(line.text)}.`,
+    why: `${who} warned about its storage backend, ${BACKEND_NAMES[line.detail!] ?? line.detail!}: ${errorIn(line.text)}.`,
     cause: 'storage-backend',
   }),
 };

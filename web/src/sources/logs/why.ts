@@ -139,22 +139,22 @@ function withoutLoss({ cluster, lines, members, latest }: Scene, end: End, probl
   if (doubters.length > 0) {
     const areBack = doubters.every(({ self, at }) => members.find(({ name }) => name === self)!.ledAt >= at);
     seen.push(
-      `a leader that ${listed(doubters.map(({ self }) => self))} gave up${areBack ? ' for a while' : ''}`,
+      `a leader that ${listed(doubters.map(({ self }) => self))} stopped following${areBack ? ' for a while' : ''}`,
     );
   } else if (end.state === 'leader' && end.seeking.length === 0 && lines('no-leader').length > 0)
     seen.push('an earlier time without a leader');
-  const warned = seen.length > 0 ? ` They do warn of ${listed(seen)}.` : '';
+  const warned = seen.length > 0 ? ` They do warn about ${listed(seen)}.` : '';
   const absent = missingLogs(cluster, cluster.members);
   if (last !== undefined && end.state === 'no-leader')
-    return `${last} led last, and these logs do not show its end as the leader.${warned}${absent ? ` Missing: ${absent}` : ''}`;
+    return `${last} was the last leader, and these logs do not show it losing leadership.${warned}${absent ? ` Missing: ${absent}` : ''}`;
   if (last !== undefined) {
     const state =
       end.state === 'leader'
-        ? `show no lost leader${cluster.logged.length > 1 ? `: ${last} leads to their end` : ''}`
-        : `do not tell whether ${last} still leads`;
+        ? `show no lost leader${cluster.logged.length > 1 ? `: ${last} is still the leader at the end` : ''}`
+        : `do not show whether ${last} still leads`;
     return `These logs ${state}.${warned}${absent ? ` Missing: ${absent}` : ''}`;
   }
   if (end.state === 'no-leader') return `These lines show no leader.${warned}`;
-  if (problems.length > 0) return `These lines do not tell who led.${warned}`;
-  return `These logs do not tell who led.${warned} Missing: the lines around an election, at level info${absent ? `, and ${absent}` : '.'}`;
+  if (problems.length > 0) return `These lines do not show who the leader was.${warned}`;
+  return `These logs do not show who the leader was.${warned} Missing: the lines around an election, at info level${absent ? `, and ${absent}` : '.'}`;
 }
