@@ -419,7 +419,7 @@ fn errors_name_the_column_and_what_is_allowed() {
         ("S3.log = 3", "column 8: '[' is expected here"),
         ("S3.log[5] = 3", "column 11: '.' is expected here"),
         ("S3.log[5].index = 3", "column 11: an entry has no \"index\", only term and text"),
-        ("S3.log[\"x\"].term", "column 8: this is a string, but it must be a number"),
+        ("S3.log[\"x\"].term", "column 8: this is a text, but it must be a number"),
         ("S3.store[x]", "column 10: \"x\" is not known here; in quotes, such as \"x\""),
         ("S3.term + leader", "column 11: this is a replica, but it must be a number"),
         ("leader + 1", "column 1: this is a replica: only numbers can be added"),

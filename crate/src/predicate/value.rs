@@ -39,7 +39,7 @@ impl Kind {
             Self::Role => "a role",
             Self::Rule => "a rule",
             Self::Invariant => "an invariant",
-            Self::Text => "a string",
+            Self::Text => "a text",
             Self::Nothing => "none",
         }
     }

@@ -169,7 +169,7 @@ describe('verify', () => {
       expect(alone.stdout).toContain('1 unknown-exercise');
       expect(alone.stderr).toContain(`${name} is not a submission; pass it with --exercise`);
       const { status, stdout, stderr } = await called('verify', week, '--exercise', join(week, name));
-      expect(stderr).not.toContain('no hand-in');
+      expect(stderr).not.toContain('no submission');
       expect(stdout).toBe(`${join(week, 'ada.json')}: solved, of-ours by ada\n1 submission: 1 solved\n`);
       expect(status).toBe(0);
       await rm(join(week, name));

@@ -101,7 +101,7 @@ describe('results', () => {
   test('are printed as a table for "-", with nothing else', async () => {
     await outputResults(results, { csv: '-' });
     expect(printed).toMatch(/^file,tag,.*\r\na\.json,José,/);
-    expect(printed).not.toContain('1 hand-in');
+    expect(printed).not.toContain('1 submission');
     await expect(checkFiles({ csv: '-', json: true })).rejects.toThrow(
       'only one of --json, --csv - and --gradescope - can be printed',
     );

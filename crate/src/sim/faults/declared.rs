@@ -92,7 +92,7 @@ declare! {
     /// the process stops and keeps its memory; messages to it wait
     pause => Pause;
 
-    /// a paused process goes on. It reads the waiting requests of clients first, then the messages of replicas
+    /// a paused process resumes. It reads the waiting requests of clients first, then the messages of replicas
     resume => Resume;
 
     /// the replica's clock runs at `rate` from now on, where 1 is right; its wall clock jumps by `jump_ms`, back if
