@@ -26,21 +26,21 @@ export const MOST_SCHEDULES = 500;
 
 /** The methods to write, by their names in both languages. */
 const PARTS: Record<string, [title: string, methods: string]> = {
-  vote: ['Handle a vote request', 'onRequestVote on_request_vote'],
-  election: ['Start an election', 'startElection onVote start_election on_vote'],
+  vote: ['Answer a vote', 'onRequestVote on_request_vote'],
+  election: ['Stand for election', 'startElection onVote start_election on_vote'],
   heartbeats: ['Send heartbeats', 'replicate sendEntries send_entries'],
   append: ['Check and append entries', 'onAppendEntries takeEntries on_append_entries take_entries'],
   commit: ['Commit and apply', 'advanceCommit advance_commit commit'],
   crash: ['Survive a crash', 'persist restore save load'],
   clients: ['Answer clients once', 'onRequest on_request'],
-  all: ['Put it all together', ''],
+  all: ['All of it', ''],
   'figure-8': ['Commit only your own term', 'advanceCommit advance_commit'],
 };
 
 function checksOf(name: string): Check[] {
   // In Figure 8 a leader has entries that it never sends, which the check of AppendEntries cannot follow.
   if (name === 'figure-8') return ['commits', 'clients'];
-  // In "Put it all together" a student may also change the code between her methods.
+  // In "All of it" a student may also change the code between her methods.
   return CHECKS.filter((check) => name !== 'all' || check !== 'conventions');
 }
 
@@ -117,7 +117,7 @@ export function withBodies(
   return { main, files: { [main]: text, ...others } };
 }
 
-/** The starter of a bundled step. "Put it all together" takes what the student has written in the steps before it. */
+/** The starter of a bundled step. "All of it" takes what the student has written in the steps before it. */
 export function starterOf(
   step: Step,
   language: Language,

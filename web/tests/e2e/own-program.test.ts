@@ -102,13 +102,7 @@ throw new Error([origin, ...[() => indexedDB.open('x'), () => caches.keys(), () 
 
 test('the check of a step shows the smallest schedule in which its starter fails', async ({ visit }) => {
   const she = await visit();
-  for (const name of [
-    'Write',
-    'Learn by writing it',
-    'JavaScript',
-    'Handle a vote request Start here',
-    'Check',
-  ])
+  for (const name of ['Write', 'Learn by writing it', 'JavaScript', 'Answer a vote Start here', 'Check'])
     await she.page.getByRole('button', { name, exact: true }).first().click();
   await she.seesRun('write-vote.js · found schedule');
   await expect

@@ -9,7 +9,7 @@ const RUN = { test: null, seed: 1, amongOurs: true, meanings: {}, actions: [], n
 const STEP = { id: 'week-2', title: 'Votes', text: 'Vote.', checks: [], faults: [], schedules: 1 };
 const STARTER = { ...RUN, main: 'week-2.js', files: { 'week-2.js': '// TODO' }, step: STEP };
 
-const FIRST_STEP = 'Handle a vote request Start here';
+const FIRST_STEP = 'Answer a vote Start here';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first().click();
 

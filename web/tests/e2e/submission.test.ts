@@ -71,7 +71,7 @@ test('the submission has the checked answer and the latest code, under the name 
     .getByRole('button', { name: 'Add to submission' })
     .click();
   await page.getByRole('button', { name: 'Show all tasks' }).click();
-  await list.getByRole('button', { name: /^Handle a vote request/ }).click();
+  await list.getByRole('button', { name: /^Answer a vote/ }).click();
   await page.getByRole('button', { name: 'JavaScript', exact: true }).click();
   await page.locator('.cm-content').click();
   await page.keyboard.insertText('/* Ada was here */');

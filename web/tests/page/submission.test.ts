@@ -69,7 +69,7 @@ test('each task says how long it takes and what protects it, and has a preview',
   const dialog = await dialogOf(await open({ at: '#teach' }));
   const task = (title: string) => dialog.locator('.task', { hasText: title });
   await expect.poll(() => task('Stop the cluster').innerText()).toMatch(/5 min.*Same for all/s);
-  await expect.poll(() => task('Handle a vote request').innerText()).toContain('Page can reveal it');
+  await expect.poll(() => task('Answer a vote').innerText()).toContain('Page can reveal it');
   await expect.poll(() => task('Find the bug').innerText()).toMatch(/Varies by student.*Page can reveal it/s);
   await dialog.getByLabel('Salt', { exact: true }).fill(SALT);
   await expect.poll(() => task('Find the bug').innerText()).toContain('Page hides the solution');

@@ -19,7 +19,7 @@ async function linkOfTeacher(page: Page): Promise<string> {
   await dialog.getByLabel('Salt', { exact: true }).fill(SALT);
   await dialog.getByRole('checkbox', { name: /^Two leaders at once/ }).check();
   await dialog.getByRole('textbox', { name: 'Actions' }).fill('5');
-  await dialog.getByRole('checkbox', { name: /^Handle a vote request/ }).check();
+  await dialog.getByRole('checkbox', { name: /^Answer a vote/ }).check();
   await dialog.getByRole('button', { name: 'Copy link' }).click();
   await dialog.getByText('Link copied.').waitFor();
   return page.evaluate(() => navigator.clipboard.readText());
@@ -95,8 +95,8 @@ test('a teacher makes a link, a student solves its exercise, and the hand-in is 
   await dialog.getByText('1 file without a student or an exercise.').waitFor();
   const sheet = await saved(teacher, () => dialog.getByRole('button', { name: 'Grades as CSV' }).click());
   const [head, ada] = (await readFile(sheet, 'utf8')).split('\r\n');
-  expect(head).toBe('\ufeffStudent,Two leaders at once,Handle a vote request,Total,Out of,Missing,Notes');
-  expect(ada).toBe('ada,1,missing,1,2,Handle a vote request,');
+  expect(head).toBe('\ufeffStudent,Two leaders at once,Answer a vote,Total,Out of,Missing,Notes');
+  expect(ada).toBe('ada,1,missing,1,2,Answer a vote,');
 
   await dialog.getByRole('radio', { name: 'Files' }).check();
   await expect
@@ -126,11 +126,10 @@ test('a teacher adds a step of her own to a course, and a student opens it from 
   await dialog.getByRole('radio', { name: 'Create an assignment' }).check();
   const link = await linkOfTeacher(teacher);
 
-  for (const title of ['Vote with care', 'Handle a vote request']) {
+  for (const title of ['Vote with care', 'Answer a vote']) {
     const page = await open({ at: new URL(link).hash });
     await page.getByRole('region', { name: 'Assignment' }).getByRole('button', { name: title }).click();
-    if (title === 'Handle a vote request')
-      await page.getByRole('button', { name: 'Python', exact: true }).click();
+    if (title === 'Answer a vote') await page.getByRole('button', { name: 'Python', exact: true }).click();
     await page.getByRole('region', { name: 'Task' }).waitFor();
     await page.getByRole('region', { name: 'Assignment' }).waitFor({ state: 'detached' });
     await page.getByRole('heading', { name: title }).first().waitFor();

@@ -95,8 +95,8 @@ test('the task folds away, and a solved step offers the next', async ({ visit })
   await she.page.evaluate(() => localStorage.setItem('raft-playground.steps-solved', 'write-vote'));
   await she.loadsAgain();
   await writes(she, 'Learn by writing it', 'Python');
-  await button(she, /^Start an election\s+Up next/).waitFor();
-  await button(she, /^Handle a vote request\s+Solved/).click();
+  await button(she, /^Stand for election\s+Up next/).waitFor();
+  await button(she, /^Answer a vote\s+Solved/).click();
   const task = bench(she).getByRole('region', { name: 'Task' });
   await expect.poll(() => task.innerText()).toContain('A candidate sends');
   await button(she, 'Task').click();
@@ -104,7 +104,7 @@ test('the task folds away, and a solved step offers the next', async ({ visit })
   // The code in the editor has not passed yet.
   await expect.poll(() => primary(she)).toEqual(['Check']);
 
-  await button(she, 'Next step: Start an election').click();
+  await button(she, 'Next step: Stand for election').click();
   await expect.poll(() => task.innerText()).toContain('Your timer has fired');
   await expect.poll(() => button(she, /^Next step/).count()).toBe(0);
 });
@@ -118,7 +118,7 @@ test('in a course, a solved step offers the course’s next step', async ({ visi
   await she.page.evaluate(() => localStorage.setItem('raft-playground.steps-solved', 'write-vote week-2'));
   await she.drops('a.course.json', courseFileOf({ title: 'Week 2', lessons: [], exercises: [], steps }));
   await she.page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).click();
-  await writes(she, 'Learn by writing it', 'JavaScript', /^Handle a vote request/, 'Next step: Our own');
+  await writes(she, 'Learn by writing it', 'JavaScript', /^Answer a vote/, 'Next step: Our own');
   await button(she, 'Next step: Survive a crash').click();
   await expect.poll(() => heading(she)).toBe('6. Survive a crash');
 });
