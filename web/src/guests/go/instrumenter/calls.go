@@ -24,6 +24,26 @@ func (f *file) instrument(watchesAssignments bool) {
 	}
 }
 
+// watchHandlers makes each return of an RPC handler call us, so that a report can mark the one that rejected a request.
+func (f *file) watchHandlers() {
+	for _, decl := range f.tree.Decls {
+		method, is := decl.(*ast.FuncDecl)
+		if !is || method.Recv == nil || !method.Name.IsExported() {
+			continue
+		}
+		if method.Type.Params.NumFields() != 2 || method.Type.Results.NumFields() != 0 {
+			continue
+		}
+		ast.Inspect(method, func(node ast.Node) bool {
+			if _, is := node.(*ast.ReturnStmt); is {
+				f.insert(node.Pos(), fmt.Sprintf("playgroundLeaving(%q); ", method.Name.Name))
+			}
+			_, isClosure := node.(*ast.FuncLit)
+			return !isClosure
+		})
+	}
+}
+
 func (f *file) countRounds(node ast.Node) {
 	switch node := node.(type) {
 	case *ast.ForStmt:

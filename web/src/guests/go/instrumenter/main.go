@@ -124,6 +124,9 @@ func prepare(asked request) response {
 		}
 		plain := f.edited()
 		f.instrument(asked.HasRawNode || asked.IsRaft || asked.IsService)
+		if asked.IsRaft {
+			f.watchHandlers()
+		}
 		if asked.IsService {
 			f.watchReturns()
 			f.watchSelects()

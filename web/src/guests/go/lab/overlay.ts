@@ -54,6 +54,7 @@ export function callsFile(prepared: PreparedPackage, playground: string, persist
     `package ${prepared.name}`,
     `import playgroundHost "${playground}"`,
     'func playgroundLoop() { playgroundHost.Loop() }',
+    'func playgroundLeaving(method string) { playgroundHost.Leaving(method) }',
     'func playgroundAssigning() { playgroundHost.Assigning() }',
     'func playgroundAssigned(fields string, breaks int) bool { playgroundHost.Assigned(fields, breaks); return true }',
   ];

@@ -5,6 +5,7 @@ package playground
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 )
 
@@ -102,4 +103,32 @@ func (h *handler) firstLine() int {
 		h.place = placeOf(stack{h.method.Func.Pointer() + 1}, 0)
 	}
 	return h.place
+}
+
+// A call of a handler that has not returned yet.
+type handlerCall struct {
+	goroutine  uint64
+	method     string
+	returnedAt int
+}
+
+var handlerCalls []*handlerCall
+
+// run calls the handler, and returns the place of the return that it took. If it ran to its end, that is its first line.
+func (h *handler) run(args, reply reflect.Value) int {
+	own := &handlerCall{self().id, h.name, h.firstLine()}
+	handlerCalls = append(handlerCalls, own)
+	h.call.Call([]reflect.Value{args, reply})
+	nth := slices.Index(handlerCalls, own)
+	handlerCalls = slices.Delete(handlerCalls, nth, nth+1)
+	return own.returnedAt
+}
+
+// Leaving is called before each return of a method that may be a handler.
+func Leaving(method string) {
+	for _, open := range handlerCalls {
+		if open.goroutine == self().id && open.method == method {
+			open.returnedAt = place()
+		}
+	}
 }

@@ -118,14 +118,14 @@ func handle(id, from int, called, text string) {
 		ahead[goroutine] = request{from, term, handler, asked}
 	}
 	beginInstall(handler, args)
-	handler.call.Call([]reflect.Value{args.Elem(), reply})
+	returnedAt := handler.run(args.Elem(), reply)
 	endInstall(handler)
 	handled := append(host.AppendValue([]byte{'['}, observeBeforeMessage(noPlace)), ',')
 	handled = append(host.AppendValue(handled, watched.cuts != cuts), ']')
 	delete(ahead, goroutine)
 	checkSent(reply.Interface(), handler.firstLine())
 	wire := "reply " + strconv.Itoa(id) + " " + encode(reply.Interface())
-	report("reply", "to", from, "method", handler.name, "args", asked, "reply", summary(reply.Interface(), false, true), "place", handler.firstLine(),
+	report("reply", "to", from, "method", handler.name, "args", asked, "reply", summary(reply.Interface(), false, true), "place", returnedAt,
 		"handled", host.Raw(handled), "wire", wire)
 }
 
