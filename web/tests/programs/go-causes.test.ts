@@ -57,6 +57,17 @@ beforeAll(async () => {
       'keeps its old snapshot',
       'rf.log, rf.base, rf.commitIndex = log, args.Index, args.Index; rf.persist(); rf.changed.Signal(); return',
     ),
+    before(
+      'rf.log = append(rf.log, Entry{rf.term, command})',
+      'never saves its own entries',
+      'rf.log = append(rf.log, Entry{rf.term, command}); rf.broadcast(); return rf.last(), rf.term, true',
+    ),
+    before('for nth, entry := range', 'rejects below its snapshot', 'if args.Index < rf.base { return }'),
+    before(
+      'if reply.Success = rf.obeys(args, reply); !reply.Success',
+      'drops its log for any snapshot',
+      'if rf.obeys(args, reply) && args.Index == rf.base { rf.log = rf.log[:1] }',
+    ),
     // Only a follower that is many snapshots ahead of its leader gets such a request.
     before(
       'for nth, entry := range',
@@ -108,6 +119,7 @@ test('a second vote names the line that cleared the vote for itself', async () =
 
 test.each([
   ['resets its vote', 'Vote forgotten', /loaded the saved state.*reset votedFor/],
+  ['never saves its own entries', 'Committed entry lost', /committed it as leader, but restarted without/],
   ['keeps its old snapshot', 'Wrong snapshot', /received the snapshot with index \d+, but its disk/],
 ])('the report on a Raft that %s begins with that line', async (variant, title, cause) => {
   const found = (await search(variant)).found!;
@@ -120,6 +132,20 @@ test.each([
   expect(excerpts.findLast(({ intro }) => intro !== undefined)!.intro).toContain('may well be correct');
   expect(events.find(({ kind }) => kind === 'cause')!.at).toBe(found.fault.causedAt);
   expect(replayOf(found).now).toBeLessThan(found.fault.causedAt!);
+});
+
+test('a follower that rejects entries below its snapshot is shown at that return', async () => {
+  const variant = 'rejects below its snapshot';
+  const { fault, inTests } = (await search(variant, 40)).found!;
+  expect(fault).toMatchObject({ name: 'No progress', also: [expect.any(String), { line: lineOf(variant) }] });
+  expect(fault.text).toContain('backing up cannot help');
+  expect(inTests!.messages).toEqual(['one(…) failed to reach agreement']);
+});
+
+test('entries that a snapshot removes get advice about snapshots', async () => {
+  const found = (await search('drops its log for any snapshot')).found!;
+  expect(found.fault.name).toBe('Entry removed');
+  expect(fullReportOf(found, program.files)!.rule).toContain('Ignore a snapshot that is no newer');
 });
 
 test('a second vote that no field shows is named in its handler', async () => {

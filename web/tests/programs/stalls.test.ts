@@ -234,8 +234,9 @@ describe('a Raft of the lab', () => {
     expect(textAt(program, fault.place)).toContain(line);
     if (variant === 'only heartbeats match') {
       // The same handler also accepts heartbeats, which must not be shown as the rejected request.
-      const { earlier } = JSON.parse(evidence!) as { earlier: { label: string } };
+      const { earlier, events } = JSON.parse(evidence!) as { earlier: { label: string }; events: object[] };
       expect(earlier.label).toContain('Success: false');
+      expect(JSON.stringify(events)).not.toContain('Success: true');
     }
   });
 

@@ -43,6 +43,7 @@ interface Planted {
   after?: number;
   stall?: BugReport['stall'];
   formerly?: string[];
+  more?: Partial<BugReport>;
 }
 
 const REMOVED: Planted = { title: 'Entry removed', in: 'append', rule: 'TruncateOnlyOnConflict' };
@@ -66,6 +67,7 @@ function outcomeOf({ plan }: TrialJob, planted: Planted[]): TrialOutcome {
     },
     ...(bug.formerly && { formerly: bug.formerly }),
     ...(bug.stall && { stall: bug.stall }),
+    ...bug.more,
     ...(bug.harm !== undefined && { consequence: finding(bug.harm, bug.harmIn ?? 'correct') }),
     followers: (bug.followers ?? []).map((name) => finding(name, 'correct')),
     severity: bug.severity ?? (bug.harm === undefined ? 'latent' : 'visible'),
@@ -205,6 +207,20 @@ test('a bug that is traced back to the line of another is listed under that one'
   expect((await searched((nth) => ({ 0: [{ ...obeys, after: 41 }], 3: [sends] })[nth])).bugs).toHaveLength(2);
 });
 
+test.each([
+  [1, 1],
+  [2, 2],
+])(
+  'after the log became unreadable at line %i, a panic and a removal at line 1 make %i bugs',
+  async (line, count) => {
+    const more = { logLostAt: { file: 'raft.py', line } };
+    const panic: Planted = { title: 'Error', in: 'apply', line: 9, severity: 'visible', more };
+    const result = await searched((nth) => ({ 0: [panic], 3: [REMOVED] })[nth]);
+    expect(listOf(result)).toContain('Entry removed in append');
+    expect(result.bugs).toHaveLength(count);
+  },
+);
+
 test('the same mistake in Get and Put, or two stalls with one cause, are one bug with both lines', async () => {
   const functionsOf = async (first: Planted, second: Planted) => {
     const { bugs } = await searched((nth) => [nth < 3 ? first : second]);
@@ -216,6 +232,9 @@ test('the same mistake in Get and Put, or two stalls with one cause, are one bug
   expect(await functionsOf(early, { ...early, in: 'KVServer.Put', line: 20 })).toEqual([
     ['KVServer.Get', 'KVServer.Put'],
   ]);
+  const sends: Planted = { title: 'No majority', in: 'append', more: { sendsUnelected: true } };
+  expect(await functionsOf(sends, { ...sends, in: 'install', line: 20 })).toEqual([['append', 'install']]);
+  expect(await functionsOf(sends, { title: 'No majority', in: 'count', line: 20 })).toHaveLength(2);
   const stall: Planted = { title: 'No progress', in: 'send', severity: 'visible', stall: 'Rejected' };
   expect(await functionsOf(stall, { ...stall, in: 'reply', line: 20 })).toEqual([['reply', 'send']]);
   expect(await functionsOf(stall, { ...stall, in: 'apply', stall: 'NotApplied' })).toHaveLength(2);

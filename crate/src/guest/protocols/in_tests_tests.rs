@@ -18,7 +18,7 @@ use super::rawnode::RawNode;
 /// The first kind is the bug, and the others follow it. Times are in ms.
 fn told(protocol: &dyn Protocol, kinds: &[Kind], actions: &[(u64, Action)]) -> InTests {
     let mut findings = kinds.iter().map(|kind| Finding::new(Micros::ZERO, NodeId(0), kind.clone(), None));
-    let bug = Bug { finding: findings.next().unwrap(), followers: findings.collect() };
+    let bug = Bug { finding: findings.next().unwrap(), followers: findings.collect(), log_lost_at: None };
     let timed = |(ms, action): &(u64, Action)| Timed { at: Micros::from_millis(*ms), action: action.clone() };
     let schedule = Schedule::new(1, 5, actions.iter().map(timed).collect());
     protocol.in_tests(&bug.report(&protocol.wording(5).unwrap().names), &schedule).unwrap()

@@ -26,6 +26,8 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
             "Keep nextIndex between your first entry and one past your last. Replies can arrive late or twice, so compute it from the request that a reply answers (§5.3).",
         Explanation::FalseReply { .. } => ACKNOWLEDGE_ONLY_HELD,
         Explanation::CommitPastLog { .. } => COMMIT_ONLY_WHAT_MATCHES,
+        Explanation::OwnEntryNotSaved { .. } =>
+            "A leader counts its own copy toward the majority, so it must save a new entry before it commits that entry (Figure 2).",
         Explanation::ResetAtStart { .. } =>
             "Set the initial values first, and load the saved state after that, so that the saved values win (Figure 2).",
         Explanation::SnapshotNotSaved { .. } =>

@@ -79,6 +79,13 @@ pub struct BugReport {
     /// Why the cluster stalls, if the bug is a stall with a known cause.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stall: Option<StallKind>,
+    /// Whether a replica sends like a leader in a term that it has not won. A miscounted election has the same title.
+    #[serde(default, rename = "sendsUnelected", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(target_arch = "wasm32", tsify(optional))]
+    pub sends_unelected: bool,
+    /// See [`Bug::log_lost_at`].
+    #[serde(default, rename = "logLostAt", skip_serializing_if = "Option::is_none")]
+    pub log_lost_at: Option<Place>,
     /// What the run's journal shows about the bug, if it has kept one. Only [`super::full`] reads this text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub evidence: Option<String>,
@@ -110,6 +117,8 @@ impl Bug {
             formerly: self.former_titles(names),
             evidence: None,
             stall: self.stall(),
+            sends_unelected: matches!(kind, Kind::SendsWithoutWinning { .. }),
+            log_lost_at: self.log_lost_at.as_deref().cloned(),
             severity: match kind {
                 Kind::StaleRead(_) => Severity::StaleRead,
                 _ if kind.is_consequence() => Severity::ConsequenceOnly,
@@ -204,6 +213,8 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
             let kept = if on_disk == 0 { "still had no snapshot".into() } else { format!("kept the one with index {on_disk}") };
             format!("{} received the snapshot with index {index}, but its disk {kept}", names.of(replica))
         }
+        Explanation::OwnEntryNotSaved { leader, entry } =>
+            format!("{} appended entry {entry} and later committed it as leader, but restarted without it", names.of(leader)),
         Explanation::FalseReply { follower, entry } =>
             format!("{} accepted an AppendEntries without holding entry {entry}", names.of(follower)),
     }

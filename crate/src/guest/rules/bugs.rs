@@ -3,6 +3,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::guest::engine::process::Line;
+
 use super::finding::{Finding, Kind};
 use super::list::MonitorRule;
 use super::ready_bug::{ReadyBug, Stall};
@@ -65,6 +67,10 @@ fn explains(earlier: &Kind, later: &Kind) -> bool {
     part_of(earlier).unwrap_or(Part::Terms) <= part_of(later).unwrap_or(Part::Progress)
 }
 
+pub fn may_follow_damaged_log(later: &Kind) -> bool {
+    explains(&Kind::RemovedWithoutConflict { entry: 1 }, later)
+}
+
 /// The cause of a stall without its numbers and replicas, so that the stalls of two runs can be compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -78,6 +84,10 @@ pub enum StallKind {
 }
 
 impl StallKind {
+    pub const fn has_leader(self) -> bool {
+        !matches!(self, Self::NoElection | Self::FailedElections)
+    }
+
     /// None if two stalls with this pattern may well have different causes.
     const fn of(pattern: &Pattern) -> Option<Self> {
         Some(match pattern {
@@ -100,6 +110,8 @@ pub struct Bug {
     pub finding: Finding,
     /// The later findings that this one can explain.
     pub followers: Vec<Finding>,
+    /// The line that had changed a log in a way that we could not follow, if a damaged log can explain this bug.
+    pub log_lost_at: Line,
 }
 
 impl Bug {
@@ -138,7 +150,7 @@ pub fn add(bugs: &mut Vec<Bug>, finding: Finding) -> bool {
     let cause = rule.or_else(|| bugs.iter().position(can_explain));
     match cause {
         Some(nth) => bugs[nth].followers.push(finding),
-        None => bugs.push(Bug { finding, followers: Vec::new() }),
+        None => bugs.push(Bug { finding, followers: Vec::new(), log_lost_at: None }),
     }
     cause.is_none()
 }

@@ -71,6 +71,11 @@ pub enum Explanation {
     CommitPastLog {
         commit: usize,
     },
+    /// `leader` appended the entry at this line, committed it, and no longer had it after a restart.
+    OwnEntryNotSaved {
+        leader: NodeId,
+        entry: usize,
+    },
     /// A restart has loaded the saved state in the line `loaded_in`, and has then assigned to the variable.
     ResetAtStart {
         variable: Meaning,
@@ -99,6 +104,7 @@ impl Explanation {
                 | Self::FalseReply { .. }
                 | Self::CommitPastLog { .. }
                 | Self::ResetAtStart { .. }
+                | Self::OwnEntryNotSaved { .. }
                 | Self::SnapshotNotSaved { .. }
         )
     }

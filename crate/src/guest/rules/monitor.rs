@@ -81,14 +81,18 @@ impl Monitor {
 
     pub fn crashed(&mut self, id: NodeId) {
         let replica = &mut self.replicas[id.index()];
+        replica.promises.crashed(&replica.state);
         (replica.state, replica.incarnation) = (State::default(), replica.incarnation + 1);
-        (replica.promises.is_loading, replica.beliefs) = (true, Beliefs::default());
+        replica.beliefs = Beliefs::default();
         self.services.crashed(id);
         self.trail.crashed(id);
     }
 
     /// Adds the line that wrote a bad value, if one explains the finding.
     pub fn explain(&self, finding: Finding) -> Finding {
+        if let Kind::CommittedLost { entry, .. } = finding.kind {
+            return self.with_unsaved_entry(finding, entry);
+        }
         let Some(Address::Replica(id)) = finding.process else { return finding };
         let (Replica { state, beliefs, .. }, voters) = (&self.replicas[id.index()], self.voters[id.index()]);
         // A former leader keeps its indexes, but most no longer act on them.
@@ -97,6 +101,16 @@ impl Monitor {
             return finding;
         }
         beliefs.explain(&Suspect { id, state, voters, logs: &self.logs, followers: &self.followers }, finding)
+    }
+
+    fn with_unsaved_entry(&self, finding: Finding, entry: usize) -> Finding {
+        for (id, replica) in (0..).zip(&self.replicas) {
+            if let Some(place) = replica.promises.lost_own_entries.get(&entry) {
+                return finding
+                    .after(Explanation::OwnEntryNotSaved { leader: NodeId(id), entry }, place.clone());
+            }
+        }
+        finding
     }
 
     /// Takes what a replica has done at once, with at most one change of its state. Returns causes before consequences.

@@ -1,5 +1,6 @@
 //! What a replica must still know after a restart (Figure 2). It may lose whatever no message has promised.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::guest::engine::process::{Line, Place};
@@ -32,12 +33,23 @@ pub struct Promises {
     first_start: Option<Vec<(Meaning, Rc<Place>)>>,
     last_start: Vec<(Meaning, Rc<Place>)>,
     /// From a crash until the next process has loaded its state.
-    pub is_loading: bool,
+    is_loading: bool,
+    /// The lines that wrote the entries which the replica had committed when it last crashed as leader.
+    committed_at_crash: Vec<Line>,
+    /// Those of them that a restart has lost, by their index from 1. That is safe if a majority of the others has them.
+    pub lost_own_entries: BTreeMap<usize, Line>,
 }
 
 impl Promises {
     pub const fn acknowledged(&self) -> usize {
         self.entries.len()
+    }
+
+    pub fn crashed(&mut self, state: &State) {
+        self.is_loading = true;
+        if state.leads {
+            self.committed_at_crash = self.entries_set_at.iter().take(state.commit).cloned().collect();
+        }
     }
 
     pub fn check(&mut self, step: &Transition<'_>, elections: &Elections, findings: &mut Vec<Finding>) {
@@ -53,6 +65,8 @@ impl Promises {
                 return;
             }
             self.is_loading = false;
+            let committed = std::mem::take(&mut self.committed_at_crash);
+            self.lost_own_entries.extend((1..).zip(committed).skip(log.len()));
             // The process may have loaded its state in this very step, and the step may have changed that state.
             let forgotten = |state| self.forgotten(step, state, elections);
             findings.extend(forgotten(step.before).filter(|_| forgotten(step.after).is_some()));

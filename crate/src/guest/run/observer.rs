@@ -73,9 +73,15 @@ impl Observer {
             *known == title && (failed.is_none() || first.process == finding.process)
         };
         if !self.findings.iter().any(is_same) {
+            let is_own_bug = bugs::add(&mut self.bugs, finding.clone());
+            if is_own_bug
+                && bugs::may_follow_damaged_log(&finding.kind)
+                && let Some(bug) = self.bugs.last_mut()
+            {
+                bug.log_lost_at.clone_from(&self.monitor.trail.log_lost_at);
+            }
             // The stage must not point at correct code that only follows an earlier bug.
-            let is_shown = bugs::add(&mut self.bugs, finding.clone()) || !finding.kind.is_cause();
-            if is_shown {
+            if is_own_bug || !finding.kind.is_cause() {
                 self.tracer.record(|names| {
                     let name = failed.map_or_else(|| title.text().into(), |name| format!("Error in {name}"));
                     // In a playback, a client is no member.

@@ -5,6 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::raft::NodeId;
 use crate::sim::Action;
 
 use super::targeted::Stage;
@@ -57,6 +58,7 @@ pub enum Case {
     SnapshotOfHead,
     SnapshotOverConflict,
     LateSnapshot,
+    SnapshotAheadOfLeader,
     CrashAfterVote,
     CrashAfterAppend,
     CrashAfterCommit,
@@ -115,6 +117,7 @@ impl Case {
             Self::SnapshotOfHead => ("a snapshot at a follower that holds later entries", &[Cuts], SNAPSHOT_OF_HEAD),
             Self::SnapshotOverConflict => ("a snapshot at a replaced leader", &[Cuts], SNAPSHOT_OVER_CONFLICT),
             Self::LateSnapshot => ("an old InstallSnapshot that arrives late", &[Cuts, Delay, Restarts], LATE_SNAPSHOT),
+            Self::SnapshotAheadOfLeader => ("a follower whose snapshot is ahead of its leader's nextIndex", &[Cuts], SNAPSHOT_AHEAD_OF_LEADER),
             Self::CrashAfterVote => ("a crash right after a vote", &[Restarts], CRASH_AFTER_VOTE),
             Self::CrashAfterAppend => ("a crash right after an entry is acknowledged", &[Restarts], CRASH_AFTER_APPEND),
             Self::CrashAfterCommit => ("a leader that crashes right after a commit", &[Cuts, Restarts], CRASH_AFTER_COMMIT),
@@ -288,7 +291,8 @@ const CRASH_AFTER_COMMIT: &[Stage] = &[
     ACKNOWLEDGED,
     |run| run.restart(run.targets.old) && run.act(Action::HealAll),
     |run| run.split(&[run.targets.followers[0], run.targets.followers[1]]) && run.reach(),
-    |run| run.newest_leader().is_some_and(|(_, id)| run.pick(id)),
+    // The restarted leader is the only one on its side that has held the entry.
+    |run| run.newest_leader().is_some_and(|(_, id)| run.began_to_lead(id) && run.pick(id)),
     |run| run.waited(200) && run.get(run.targets.new, "x"),
     |run| run.waited(200),
 ];
@@ -355,6 +359,24 @@ const SNAPSHOT_OF_HEAD: &[Stage] = &[
     |run| run.sends_snapshot(run.targets.old, run.targets.followers[0]) && run.reach(),
     HEAL,
     |run| run.waited(200),
+];
+
+/// With uneven snapshots, the first of these replicas takes every snapshot, and the second hardly any.
+const COMPACTS_OFTEN: NodeId = NodeId(0);
+const COMPACTS_RARELY: NodeId = NodeId(2);
+
+const SNAPSHOT_AHEAD_OF_LEADER: &[Stage] = &[
+    |run| run.waited(200) && run.pick(COMPACTS_RARELY) && run.connect_only(COMPACTS_RARELY, 2),
+    |run| run.newest_leader().is_some_and(|(_, id)| id == COMPACTS_RARELY) && run.target(COMPACTS_RARELY),
+    // The follower applies and compacts entries, but the leader never learns that it has them.
+    |run| {
+        let others = run.targets.followers.iter().copied().filter(|&id| id != COMPACTS_OFTEN);
+        let links = others.chain([COMPACTS_RARELY]).map(|to| (COMPACTS_OFTEN, to)).collect();
+        run.act(Action::HealAll) && run.act(Action::Cut(links))
+    },
+    PUTS,
+    ACKNOWLEDGED,
+    |run| run.waited(400) && run.reach(),
 ];
 
 /// For a leader that only sends a snapshot when it has something new.

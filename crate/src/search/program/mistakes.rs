@@ -8,8 +8,8 @@ use crate::guest::rules::list::MonitorRule;
 
 use super::sighting::{BugKey, outermost};
 
-/// Whether two bugs are the same mistake: both go back to one line, they are stalls with one cause, or they have one
-/// title in Get and in Put.
+/// Whether two bugs are the same mistake: both go back to one line, they are stalls with one cause, both send without
+/// checking who leads, or they have one title in Get and in Put.
 pub fn are_twins(one: &BugReport, other: &BugReport) -> bool {
     let origins = one.finding.blamed().zip(other.finding.blamed());
     let are_traced_back = one.finding.blames_also && other.finding.blames_also;
@@ -18,6 +18,9 @@ pub fn are_twins(one: &BugReport, other: &BugReport) -> bool {
     }
     if one.finding.name != other.finding.name || one.finding.layer != other.finding.layer {
         return false;
+    }
+    if one.sends_unelected && other.sends_unelected {
+        return true;
     }
     if one.stall.is_some() || other.stall.is_some() {
         return one.stall == other.stall;
@@ -38,9 +41,12 @@ fn handles_operation(finding: &FindingReport) -> bool {
 
 /// Whether the run of `later` has traced its finding back to the very line of `cause`.
 pub fn follows_from(later: &BugReport, cause: &BugReport) -> bool {
-    let (Some((_, earlier)), Some(place)) = (&later.finding.also, cause.finding.blamed()) else {
-        return false;
-    };
+    let Some(place) = cause.finding.blamed() else { return false };
+    // The rules of logs went off at that line, just as they might have caught it.
+    if later.log_lost_at.as_ref().is_some_and(|lost_at| is_same_line(lost_at, place)) {
+        return cause.finding.name == Title::EntryRemoved;
+    }
+    let Some((_, earlier)) = &later.finding.also else { return false };
     // The second line of a stall or a deadlock shows where it happens, and not what went wrong before.
     let is_broken_rule = |bug: &BugReport| bug.finding.rule.is_some_and(|rule| rule != MonitorRule::Progress);
     later.finding.name != cause.finding.name

@@ -150,9 +150,9 @@ impl SearchState {
         if self.findings.is_empty() {
             self.detail(format!("Rules checked: {}.", watched.join("; ")));
         }
-        self.notes.extend(
-            scope.note_on_stall.filter(|_| broken.contains(&MonitorRule::Progress)).map(String::from),
-        );
+        if self.findings.iter().any(|found| found.bug.finding.name == Title::Agreement) {
+            self.notes.extend(scope.note_on_stall.map(String::from));
+        }
         self.variables.clone_from(variables);
         let read: Vec<String> =
             variables

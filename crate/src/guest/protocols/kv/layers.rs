@@ -92,7 +92,7 @@ pub fn bugs_of<'a>(
         } else if let Some(nth) = of_raft.iter().position(|bug| bug.all().any(is_cause)) {
             consequences.push((nth, finding));
         } else {
-            above.push(Bug { finding: finding.clone(), followers: Vec::new() });
+            above.push(Bug { finding: finding.clone(), followers: Vec::new(), log_lost_at: None });
         }
     }
     let in_layer = |report: FindingReport, layer| FindingReport { layer: Some(layer), ..report };

@@ -137,6 +137,11 @@ impl Inspector {
             baseline.take(id.0, report, &self.processes[id.index()].variables);
         }
         if self.placement.is_lost {
+            if monitor.sight.has(Need::LOG)
+                && let Some(Observation::StateChanged { lines, .. }) = seen.first()
+            {
+                monitor.trail.log_lost_at.clone_from(&lines.removal);
+            }
             monitor.sight.lose(Need::LOG);
         }
         seen

@@ -53,7 +53,7 @@ pub fn nth(nth: usize, part: Part) -> Drawn {
     let first = 2 * cases.len();
     let later = nth.saturating_sub(first);
     if cases.is_empty() || nth >= first && later % 3 < 2 {
-        return random(later as u64, part, is_brief(nth));
+        return rare_case(later, part).unwrap_or_else(|| random(later as u64, part, is_brief(nth)));
     }
     let targeted = nth.min(first) + later / 3;
     let (round, case) = (targeted / cases.len(), cases[targeted % cases.len()]);
@@ -66,6 +66,16 @@ pub fn nth(nth: usize, part: Part) -> Drawn {
     let needs_five = matches!(case, Case::LateVoteRequest | Case::LateResponses);
     let replicas = if needs_five { 5 } else { [3, 3, 5, 5][round % if is_brief(nth) { 2 } else { 4 }] };
     Drawn { schedule: Schedule::targeted(round as u64, replicas, case), snapshot_every }
+}
+
+/// These cases need five peers, and few Rafts get them wrong. Each takes the place of one random schedule in 24.
+fn rare_case(later: usize, part: Part) -> Option<Drawn> {
+    let (case, snapshot_every) = match later % 36 {
+        12 if part == Part::D => (Case::SnapshotAheadOfLeader, 2),
+        15 if part >= Part::C => (Case::CrashAfterCommit, 0),
+        _ => return None,
+    };
+    Some(Drawn { schedule: Schedule::targeted(later as u64 / 36, 5, case), snapshot_every })
 }
 
 pub fn random(seed: u64, part: Part, is_brief: bool) -> Drawn {

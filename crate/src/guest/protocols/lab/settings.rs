@@ -181,8 +181,10 @@ impl Protocol for Lab {
     fn draw(&mut self, nth: usize, _: &[FaultKind], _: Option<Case>) -> Schedule {
         let mut drawn = schedules::nth(nth, self.part());
         self.service_delay_ms = slow_service::add_to(&mut drawn, self.part());
-        let is_uneven =
-            drawn.snapshot_every > 0 && drawn.schedule.case.is_none() && drawn.schedule.seed % 4 == 2;
+        let is_uneven = match drawn.schedule.case {
+            Some(case) => case == Case::SnapshotAheadOfLeader,
+            None => drawn.snapshot_every > 0 && drawn.schedule.seed % 4 == 2,
+        };
         self.uneven_snapshots = is_uneven.then_some(true);
         let mut schedule = self.adopt(drawn);
         if is_brief(nth) && schedule.case.is_none() {

@@ -2,6 +2,7 @@
 
 use crate::guest::report::findings::{BugReport, Severity};
 use crate::guest::report::title::Title;
+use crate::guest::rules::bugs::StallKind;
 use crate::guest::rules::list::MonitorRule;
 use crate::guest::schedules::in_tests::{Symptom, Tester};
 use crate::raft::Micros;
@@ -49,6 +50,7 @@ pub fn symptom(bug: &BugReport, part: Part) -> Symptom {
         _ if seen.rule == Some(MonitorRule::Progress) && part == Part::A => {
             noticed(&[NO_LEADER, "servers disagree on term"])
         }
+        _ if bug.stall.is_some_and(StallKind::has_leader) => noticed(&[NO_AGREEMENT]),
         _ if seen.rule == Some(MonitorRule::Progress) => noticed(&[NO_AGREEMENT, NO_LEADER]),
         _ if bug.severity != Severity::Latent => noticed(&[]),
         _ if part == Part::A => possible(&[TWO_LEADERS]),

@@ -65,12 +65,18 @@ pub fn nth(nth: usize, settings: &mut RawNode) -> Schedule {
     }
     let targeted = nth.min(cases.len()) + later / 4;
     let (round, case) = (targeted / cases.len(), cases[targeted % cases.len()]);
+    // The follower's crash and the leader's take turns.
+    let case = if case == Case::CrashAfterAppend && round % 2 == 1 { Case::CrashAfterCommit } else { case };
     // The cases need a leader that goes on alone, and a candidate whose term rises.
     settings.options.retain(|option| !matches!(option, RawNodeOption::PreVote | RawNodeOption::CheckQuorum));
     settings.compact_every = if OF_SNAPSHOTS.contains(&case) { 2 } else { 0 };
     let needs_five = matches!(
         case,
-        Case::LateVoteRequest | Case::LateResponses | Case::LaggingVoter | Case::VoteAfterSnapshot
+        Case::LateVoteRequest
+            | Case::LateResponses
+            | Case::LaggingVoter
+            | Case::VoteAfterSnapshot
+            | Case::CrashAfterCommit
     );
     Schedule::targeted(round as u64, if needs_five { 5 } else { [3, 3, 5, 5][round % 4] }, case)
 }

@@ -33,6 +33,15 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
             saved_but_forgotten(past, finding, moment?, end, has_cause)
         }
         _ if has_cause => None,
+        Kind::RemovedWithoutConflict { .. } => {
+            handled(past, finding, moment?, RpcKind::InstallSnapshot)?;
+            Some(Doubt {
+                why: None,
+                advice: Some(
+                    "Ignore a snapshot that is no newer than your own. If your log holds the snapshot's last entry, with the same term, keep the entries after it (Figure 13).",
+                ),
+            })
+        }
         Kind::CommitPastMatch { entry, .. } => commit_within_request(past, finding, moment?, entry),
         Kind::VoteForOlderLog { candidate, theirs, own } => {
             misleading_request(past, finding, moment?, candidate, [theirs, own])

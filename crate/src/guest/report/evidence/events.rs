@@ -281,6 +281,16 @@ fn applies(past: &Past<'_>, process: Address, end: usize) -> Vec<Placed> {
     past.back_in(process, end).filter_map(told).take(MOST_APPLIES).collect()
 }
 
+/// Whether a received message is an AppendEntries or a reply that went well, in a stall that is about rejected ones.
+fn hides_rejection(past: &Past<'_>, subject: &Subject, receipt: usize) -> bool {
+    let is_append = past.message(receipt).is_some_and(|message| message.rpc.kind == RpcKind::AppendEntries);
+    if !is_append || !subject.is_rejection {
+        return false;
+    }
+    let reply = messages::reply_to(past, receipt).unwrap_or(receipt);
+    past.message(reply).is_some_and(|reply| reply.rpc.accepted == Some(true))
+}
+
 /// The last message of each type between replicas in a stall. With a leader, only those to and from its slowest follower.
 fn last_messages(past: &Past<'_>, subject: &Subject, end: usize) -> Vec<Placed> {
     let pair = subject
@@ -295,6 +305,7 @@ fn last_messages(past: &Past<'_>, subject: &Subject, end: usize) -> Vec<Placed> 
         !known.contains(&message.name)
             && is_of_pair(record.process)
             && past.sender_of(nth).is_some_and(is_of_pair)
+            && !hides_rejection(past, subject, nth)
             && known.insert(message.name.clone())
     };
     let recent = past.back(end).take_while(|(_, record)| record.at.0 + 2_000_000 >= now);

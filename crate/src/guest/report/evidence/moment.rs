@@ -126,6 +126,12 @@ pub fn of_earlier(
             let Happening::SkipsSnapshot { index: skipped, place, .. } = what else { return false };
             (record.process, *skipped) == (replica.into(), index) && place.as_ref() == Some(&earlier.place)
         }
+        (Explanation::OwnEntryNotSaved { leader, entry }, what) => {
+            let Happening::Changes(change) = what else { return false };
+            record.process == leader.into()
+                && change.touches(entry)
+                && ran_at(past, nth, &earlier.place, subject)
+        }
         (Explanation::ResetAtStart { .. }, what) => {
             matches!(what, Happening::Initializes) && Some(record.process) == finding.process
         }

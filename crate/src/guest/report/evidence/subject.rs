@@ -25,6 +25,8 @@ pub struct Subject {
     pub shows_later: bool,
     pub is_restart: bool,
     pub is_stall: bool,
+    /// Whether the stall is that of a follower that keeps rejecting entries.
+    pub is_rejection: bool,
     /// Whether it is about what a replica hands to its service.
     pub is_about_service: bool,
 }
@@ -109,7 +111,8 @@ impl Subject {
             _ => (leader, None),
         };
         let samples = why.map(|why| why.samples.clone()).unwrap_or_default();
-        Self { leader, follower, samples, is_stall: true, ..Self::default() }
+        let is_rejection = why.is_some_and(|why| why.rejection.is_some());
+        Self { leader, follower, samples, is_rejection, is_stall: true, ..Self::default() }
     }
 
     /// The follower that a stall is about, or else the one that is furthest behind.

@@ -76,7 +76,7 @@ impl<'a> Rejections<'a> {
             reason,
             Rejection::BelowSnapshot { .. } | Rejection::AfterSnapshot { .. } | Rejection::BacksUpInVain
         );
-        let (line_of, place) = match self.lowering_line() {
+        let (line_of, place) = match self.lowering_line().or_else(|| self.lowered_too_far(reason)) {
             Some(line) if is_about_backing_up => (LineOf::LowersNextIndex, Some(line)),
             _ => (LineOf::RejectedCall, request.and_then(|one| one.place.clone())),
         };
@@ -102,6 +102,13 @@ impl<'a> Rejections<'a> {
     fn lowering_line(&self) -> Line {
         let link = self.monitor.trail.links.get(&(self.leader, self.follower))?;
         link.lowered.clone().filter(|_| link.rejections_since_lowered < LEAST_REPEATS)
+    }
+
+    /// A leader that backs up below the follower's snapshot may reach the start of its log long before the stall is
+    /// diagnosed.
+    fn lowered_too_far(&self, reason: Rejection) -> Line {
+        let link = self.monitor.trail.links.get(&(self.leader, self.follower))?;
+        link.lowered.clone().filter(|_| link.is_lowered && matches!(reason, Rejection::BelowSnapshot { .. }))
     }
 
     fn reason(&self) -> Rejection {

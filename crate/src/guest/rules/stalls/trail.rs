@@ -27,6 +27,8 @@ pub struct Link {
     /// The line that lowered nextIndex, and how many requests the follower has rejected since then.
     pub lowered: Line,
     pub rejections_since_lowered: usize,
+    /// Whether nextIndex has not risen since then.
+    pub is_lowered: bool,
     /// The term and the last command of the latest AppendEntries with entries that the follower accepted.
     pub accepted: Option<(i64, String)>,
 }
@@ -54,6 +56,8 @@ pub struct Trail {
     pub timer: Line,
     /// The last line that changed a variable while a leader handled a successful response. The adapter fills this in, too.
     pub acknowledgement: Line,
+    /// The line that cut a log in a way that the adapter could not follow.
+    pub log_lost_at: Line,
     pub asks_for_votes: Line,
     pub match_index: Line,
     pub commit_of_leader: Line,
@@ -155,6 +159,9 @@ impl Trail {
                 if link.next_index.is_some_and(|before| tracked.value < before) {
                     link.lowered.clone_from(&tracked.place);
                     link.rejections_since_lowered = 0;
+                    link.is_lowered = true;
+                } else if link.next_index != Some(tracked.value) {
+                    link.is_lowered = false;
                 }
                 link.next_index = Some(tracked.value);
             }
