@@ -123,7 +123,9 @@ test('the answer begins with the missing leader, and has advice that can lose da
   );
   await expect
     .poll(() => answer.innerText())
-    .toMatch(/^Why is there no leader\?\s+Nobody leads[^]*m2 was already down[^]*What to do[^]*Last resort/);
+    .toMatch(
+      /^Why is there no leader\?\s+There is no leader[^]*m2 was already down[^]*What to do[^]*Last resort/,
+    );
   await expect
     .poll(() => answer.getByRole('link', { name: 'etcd: Disaster recovery' }).getAttribute('href'))
     .toMatch(/^https:\/\/etcd\.io\/.*\/recovery\/$/);

@@ -9,7 +9,7 @@ const [B, C] = ['b2b2b2b2', 'c3c3c3c3'];
 
 /** Words of a verdict, and of advice that changes the cluster. */
 const VERDICT =
-  /Nobody le|\bleads at|has no leader|(?:is|are|to be) down|\d of \d members|Last resort|peers\.json|force-new|remove it/;
+  /There (?:is|was) no leader|\bleads at|has no leader|(?:is|are|to be) down|\d of \d members|Last resort|peers\.json|force-new|remove it/;
 
 async function excerpt(...files: string[]) {
   const { report, playback } = await open(files, 'm');
