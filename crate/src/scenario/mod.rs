@@ -20,7 +20,7 @@ mod read_object;
 #[cfg(test)]
 mod read_tests;
 #[cfg(test)]
-mod reference_tests;
+pub(crate) mod reference_tests;
 mod write;
 #[cfg(test)]
 mod write_tests;

@@ -151,7 +151,7 @@ const COURSE: [[&str; 4]; 7] = [
 ];
 
 /// Compares a file with its expected content, or records it.
-fn hold(file: &str, expected: &str) {
+pub fn hold(file: &str, expected: &str) {
     let place = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/docs").join(file);
     if std::env::var_os("RECORD").is_some() {
         fs::write(&place, expected).expect("the file can be written");
@@ -171,7 +171,7 @@ fn defaults() -> impl Iterator<Item = Setting> {
 }
 
 /// A table as oxfmt lays it out.
-fn table<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
+pub fn table<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or_default();
     let widths: [usize; COLUMNS] = std::array::from_fn(width);
     let line = |cells: Vec<String>| format!("| {} |\n", cells.join(" | "));
@@ -184,7 +184,7 @@ fn table<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
 }
 
 /// Replaces the table that begins with this column.
-fn with_table(text: &str, column: &str, table: &str) -> String {
+pub fn with_table(text: &str, column: &str, table: &str) -> String {
     let begins = text.find(&format!("\n| {column} ")).expect("the table is there") + 1;
     let ends = begins + text[begins..].find("\n\n").expect("something follows it") + 1;
     format!("{}{table}{}", &text[..begins], &text[ends..])

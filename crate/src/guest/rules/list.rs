@@ -40,7 +40,7 @@ pub struct Listed {
     pub rule: MonitorRule,
     /// What people call the rule.
     pub title: &'static str,
-    needs: &'static [Need],
+    pub needs: &'static [Need],
 }
 
 const fn listed(rule: MonitorRule, title: &'static str, needs: &'static [Need]) -> Listed {

@@ -5,6 +5,8 @@ pub mod cases;
 pub mod in_tests;
 pub mod like;
 pub mod protocol;
+#[cfg(test)]
+mod reference_tests;
 pub mod schedule;
 pub mod targeted;
 pub mod trial;
