@@ -168,6 +168,12 @@ describe('in the course', () => {
     expect(fault.text).toMatch(/nobody starts an election\. .* election timer .* on receiving put/);
   });
 
+  test('a candidate that ignores its votes is told to count them', async () => {
+    const program = edited('javascript', '  becomeLeader() {\n', '  const forgets = 'this.waitingreturn;\n');
+    const { fault } = (await foundIn('course', program))!;
+    expect(fault.text).toContain('a majority seems to vote for one candidate');
+  });
+
   const forgets = 'this.waiting.clear(); // forgets';
   const forgetful = edited('javascript', "    this.role = 'candidate';\n", `$&${forgets}\n`);
 

@@ -58,6 +58,10 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
             "{elections} elections in a row end in a split vote: each has several candidates, and none gets a majority. \
              Election timeouts must be random, and chosen again for each election (§5.2)."
         ),
+        Pattern::UnusedVotes { elections } => format!(
+            "a majority seems to vote for one candidate in {elections} elections in a row, but nobody sends AppendEntries. \
+             Check that a candidate handles and counts those votes, and then starts to lead (§5.2)."
+        ),
         Pattern::Elections { terms, led: 0 } => {
             format!("the replicas hold elections in {terms} terms, and no winner sends AppendEntries.")
         }

@@ -92,7 +92,9 @@ impl StallKind {
     const fn of(pattern: &Pattern) -> Option<Self> {
         Some(match pattern {
             Pattern::NobodyStands { .. } => Self::NoElection,
-            Pattern::SplitVotes { .. } | Pattern::Elections { .. } => Self::FailedElections,
+            Pattern::SplitVotes { .. } | Pattern::UnusedVotes { .. } | Pattern::Elections { .. } => {
+                Self::FailedElections
+            }
             Pattern::Repeats { is_snapshot: false, .. }
             | Pattern::Stuck { stage: Stage::Rejected { .. }, .. } => Self::Rejected,
             Pattern::Stuck { stage: Stage::NoCalls | Stage::NotSent, .. } => Self::NotReplicated,

@@ -8,7 +8,7 @@ use crate::guest::observe::naming::{names_last_index, names_last_term, names_pre
 use crate::guest::observe::sight::Need;
 use crate::guest::observe::state::LogEnd;
 use crate::guest::report::advice::CHECK_AND_REPLACE;
-use crate::guest::rules::finding::{Finding, Kind};
+use crate::guest::rules::finding::{Finding, Kind, MissedPut};
 use crate::raft::NodeId;
 use crate::sim::Address;
 
@@ -42,6 +42,7 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
                 ),
             })
         }
+        Kind::StaleRead(MissedPut { by, .. }) => misses_own_put(past, finding, by, end),
         Kind::CommitPastMatch { entry, .. } => commit_within_request(past, finding, moment?, entry),
         Kind::VoteForOlderLog { candidate, theirs, own } => {
             misleading_request(past, finding, moment?, candidate, [theirs, own])
@@ -85,6 +86,23 @@ fn is_follower(past: &Past<'_>, finding: &Finding, end: usize) -> bool {
         return false;
     };
     !past.leads(process, end) && !past.leads(process, past.step_around(end - 1).start)
+}
+
+/// A replica that has acknowledged the put itself needs no other replica to know about it.
+fn misses_own_put(past: &Past<'_>, finding: &Finding, by: NodeId, end: usize) -> Option<Doubt> {
+    // A follower may only have passed the leader's answers on.
+    if finding.process != Some(by.into()) || !past.leads(by, end) || past.last_crash(by, end).is_some() {
+        return None;
+    }
+    Some(Doubt {
+        advice: Some(
+            "Apply each committed entry once and in order, and apply a put before you acknowledge it (§5.3).",
+        ),
+        ..surfaced(&format!(
+            "{} acknowledged that put itself, so its store should have the value.",
+            past.names.of(by)
+        ))
+    })
 }
 
 /// The first command of a new process depends on how the restart has set lastApplied.

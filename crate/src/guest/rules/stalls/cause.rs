@@ -74,6 +74,10 @@ pub enum Pattern {
     SplitVotes {
         elections: usize,
     },
+    /// In each election, a majority answers one candidate without rejecting it, but nobody leads.
+    UnusedVotes {
+        elections: usize,
+    },
     /// There are elections in `terms` terms, and a leader sends AppendEntries in `led` of them.
     Elections {
         terms: usize,

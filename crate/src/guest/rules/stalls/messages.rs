@@ -149,9 +149,13 @@ impl Window<'_> {
         terms.pop_last();
         let most_votes =
             |votes: &BTreeMap<NodeId, NodeSet>| votes.values().map(|all| all.len()).max().unwrap_or(0);
-        if terms.len() < LEAST_ELECTIONS || terms.values().any(|votes| 2 * most_votes(votes) > self.replicas)
-        {
+        if terms.len() < LEAST_ELECTIONS {
             return None;
+        }
+        let won = terms.values().filter(|votes| 2 * most_votes(votes) > self.replicas).count();
+        if won > 0 {
+            return (won == terms.len())
+                .then(|| self.diagnosis(Pattern::UnusedVotes { elections: won }, place));
         }
         // The votes that nobody got would not have made a winner either.
         let is_split = |votes: &BTreeMap<NodeId, NodeSet>| {

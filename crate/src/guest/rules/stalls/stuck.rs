@@ -10,7 +10,7 @@ use crate::guest::observe::sight::Need;
 use crate::guest::rules::monitor::Monitor;
 use crate::raft::{Micros, NodeId, NodeSet};
 
-use super::cause::{Diagnosis, LineOf, Pattern, Stage};
+use super::cause::{Diagnosis, LineOf, Pattern, Sample, Stage};
 use super::messages::{LEAST_ELECTIONS, LEAST_REPEATS, Window};
 use super::rejections::Rejections;
 
@@ -53,7 +53,7 @@ impl Stall<'_> {
             Pattern::NobodyStands { losers, reset: None } => {
                 self.without_election(found.cause.pattern, losers)
             }
-            Pattern::SplitVotes { .. } => {
+            Pattern::SplitVotes { .. } | Pattern::UnusedVotes { .. } => {
                 self.diagnosis(found.cause.pattern, [(LineOf::VoteRequest, found.place)])
             }
             Pattern::Repeats { leader, follower, is_snapshot: false, .. } => {
@@ -74,6 +74,10 @@ impl Stall<'_> {
         if let Some((line_of, place)) = lines.into_iter().find(|(_, place)| place.is_some()) {
             found.cause.line_of = Some(line_of);
             found.place = place;
+            // One line may send every kind of message.
+            if line_of == LineOf::VoteRequest {
+                found.cause.samples.extend(self.requests(RpcKind::RequestVote).map(Sample::of));
+            }
         }
         found
     }

@@ -118,7 +118,7 @@ fn elections(candidates: u8, grants: fn(u8, u8) -> bool) -> Option<Pattern> {
 #[test]
 fn elections_split_only_if_the_candidates_take_each_others_votes() {
     assert_eq!(elections(3, |_, _| false), Some(Pattern::SplitVotes { elections: 4 }));
-    assert_eq!(elections(2, |from, to| (from, to) == (0, 2)), None);
+    assert_eq!(elections(2, |from, to| (from, to) == (0, 2)), Some(Pattern::UnusedVotes { elections: 4 }));
     for count in [1, 2] {
         let losers = NodeSet::first(count);
         assert_eq!(elections(count, |_, _| false), Some(Pattern::NobodyStands { losers, reset: None }));
