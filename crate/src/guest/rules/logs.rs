@@ -41,6 +41,11 @@ impl Logs {
         self.held_by(index, entry).len()
     }
 
+    /// The term of the first entry that was committed at this index.
+    pub fn committed_term(&self, index: usize) -> Option<i64> {
+        self.committed.get(index)?.entry.term
+    }
+
     pub(super) fn held_by(&self, index: usize, entry: Entry) -> NodeSet {
         let alike = self.holders.get(index).into_iter().flatten().filter(|(known, _)| known.matches(entry));
         alike.fold(NodeSet::default(), |all, &(_, some)| all.with(some))

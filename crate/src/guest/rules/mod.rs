@@ -14,7 +14,7 @@ pub mod finding;
 mod followers;
 pub mod key_value;
 pub mod list;
-mod logs;
+pub mod logs;
 pub mod monitor;
 pub mod origins;
 mod ready;

@@ -133,7 +133,7 @@ fn own_lines(replay: &Replay, failure: &TestFailure) -> Culprit {
 fn reported_finding(id: u32, group: &Group, symptom: &Symptom) -> Option<Culprit> {
     let position = group.findings.reported(symptom)?;
     let (reported, names) = (&group.findings.all[position].finding, &group.observer.names);
-    let Some((cause, shared)) = group.findings.cause_of(position) else {
+    let Some((cause, shared)) = group.findings.cause_of(position, &group.observer.monitor.logs) else {
         let link = match reported.kind {
             Kind::TwoLeaders { .. } | Kind::ApplyDiffers { .. } => {
                 "This is what the test saw. No broken rule could be linked to it, and the line may well be correct."
@@ -143,7 +143,7 @@ fn reported_finding(id: u32, group: &Group, symptom: &Symptom) -> Option<Culprit
         return Some(Culprit::linked(Some(id), reported.clone(), link));
     };
     let link = format!(
-        "This bug led to the failure. It affects {}, and the run shows a chain from there to what the test saw, at {}: {}",
+        "This bug most likely caused the failure. It affects {}, which connects it to what the test saw at {}: {}",
         shared.words(names),
         seconds(reported.at),
         reported.report(names).text

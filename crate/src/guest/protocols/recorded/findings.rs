@@ -9,6 +9,7 @@ use std::ops::RangeInclusive;
 use crate::guest::engine::message::Names;
 use crate::guest::rules::bugs::{self, Bug};
 use crate::guest::rules::finding::{Finding, Kind};
+use crate::guest::rules::logs::Logs;
 use crate::guest::rules::monitor::Monitor;
 use crate::raft::NodeId;
 use crate::sim::Address;
@@ -121,6 +122,12 @@ impl Seen {
             let is_lost = matches!(self.finding.kind, Kind::SnapshotLost { .. });
             return (is_lost && self.finding.process == later.finding.process).then_some(Shared::Peer(peer));
         }
+        if let (Kind::RemovedWithoutConflict { .. }, Kind::RemovedWithoutConflict { .. }) =
+            (&self.finding.kind, &later.finding.kind)
+        {
+            // The second removal repeats the mistake, and does not follow from the first.
+            return None;
+        }
         if let (Some(own), Some(other)) = (&self.entries, &later.entries) {
             let first = *own.start().max(other.start());
             if own.contains(&first) && other.contains(&first) {
@@ -133,6 +140,14 @@ impl Seen {
             None => later.term.into_iter().chain(later.terms_of_entries.iter().copied()).collect(),
         };
         terms.into_iter().find(|term| elections.contains(term)).map(Shared::Election)
+    }
+
+    /// Losing an entry only does harm if that entry gets committed. Another one may have taken its index since.
+    fn has_lost_another_entry(&self, shared: Shared, logs: &Logs) -> bool {
+        let Shared::Entry(entry) = shared else { return false };
+        let committed = entry.checked_sub(1).and_then(|index| logs.committed_term(index));
+        let is_newer = committed.zip(self.term).is_some_and(|(committed, own)| committed > own);
+        is_newer && matches!(self.finding.kind, Kind::RemovedWithoutConflict { .. })
     }
 
     /// Whether this is what the test has reported.
@@ -163,9 +178,12 @@ impl Findings {
         let is_alike = |known: &Seen| discriminant(&known.finding.kind) == discriminant(&seen.finding.kind);
         let alike = Vec::from_iter((0..self.all.len()).filter(|&nth| is_alike(&self.all[nth])));
         // A false leader breaks its rule again with every heartbeat.
-        let is_same =
-            |known: &Finding| known.process == seen.finding.process && known.kind == seen.finding.kind;
-        if !seen.matches(symptom) && alike.iter().any(|&nth| is_same(&self.all[nth].finding)) {
+        let is_same = |known: &Seen| {
+            known.finding.process == seen.finding.process
+                && known.finding.kind == seen.finding.kind
+                && known.term == seen.term
+        };
+        if !seen.matches(symptom) && alike.iter().any(|&nth| is_same(&self.all[nth])) {
             return;
         }
         if alike.len() >= MOST_KEPT {
@@ -192,11 +210,14 @@ impl Findings {
     }
 
     /// The earliest broken rule from which a chain leads to the finding at this position.
-    pub fn cause_of(&self, position: usize) -> Option<(&Seen, Shared)> {
+    pub fn cause_of(&self, position: usize, logs: &Logs) -> Option<(&Seen, Shared)> {
         let mut chain = vec![&self.all[position]];
         let mut cause = None;
         for earlier in self.all[..position].iter().rev() {
-            let Some(shared) = chain.iter().find_map(|later| earlier.shares_with(later)) else { continue };
+            let mut links = chain.iter().filter_map(|later| earlier.shares_with(later));
+            let Some(shared) = links.find(|&shared| !earlier.has_lost_another_entry(shared, logs)) else {
+                continue;
+            };
             chain.push(earlier);
             if earlier.finding.kind.is_cause() {
                 cause = Some((earlier, shared));

@@ -278,6 +278,32 @@ fn a_broken_rule_is_linked_by_the_index_in_the_message() {
 }
 
 #[test]
+fn the_removal_of_an_earlier_entry_at_that_index_is_not_the_cause() {
+    let mut tape = Tape::new();
+    tape.append(0, "102");
+    tape.replicate(0, 1);
+    tape.peers[1].log.pop();
+    tape.state(1, BACKS_UP);
+
+    tape.elect(2, &[1]);
+    tape.append(2, "103");
+    tape.replicate(2, 1);
+    tape.commit(2, 2);
+    tape.peers[1].log.pop();
+    tape.state(1, STORES);
+
+    tape.peers[0].term = 2;
+    tape.elect(0, &[1]);
+    tape.append(0, "104");
+    tape.replicate(0, 1);
+    tape.peers[0].commit = 3;
+    tape.state(0, COMMITS);
+    tape.apply(0, 2);
+    let explanation = tape.fail("apply error: commit index=2 server=0 102 != server=2 103");
+    assert_eq!(reports(&explanation), [("Entry removed", true, STORES)]);
+}
+
+#[test]
 fn a_broken_rule_at_another_index_is_not_linked() {
     let explanation =
         commit_without_majority().fail("apply error: commit index=7 server=1 103 != server=0 102");
