@@ -71,7 +71,7 @@ fn raw_node() -> Outcome {
 fn service() -> Outcome {
     bundle("tests/bench/kv-speed.ts")?;
     let lines = script("tests/bench/kv-bugs.ts", &[])?;
-    println!("  The key-value service of MIT's lab");
+    println!("  MIT 6.5840: key-value service");
     for (design, speed) in of_kind(&lines, "speed-") {
         at_least(&format!("schedules a processor second, with {design}"), speed, "", LEAST_SERVICE_SPEED);
     }
@@ -84,7 +84,7 @@ fn go() -> Outcome {
     bundle("tests/bench/go-speed.ts")?;
     let lines = script("tests/bench/go-bugs.ts", &[])?;
     let figure = |kind| of_kind(&lines, kind).next().map_or(f64::NAN, |(_, number)| number);
-    println!("  The Go of MIT's lab");
+    println!("  MIT 6.5840: Raft");
     at_most("a build after an edit", figure("build-"), "s", GO_BUILD_TIME_LIMIT);
     at_least("virtual seconds a processor second, with three replicas", figure("speed-"), "", LEAST_GO_SPEED);
     classic_bugs(&lines, SEARCH_TIME_LIMIT);

@@ -103,7 +103,7 @@ func (n *node) receive(words []string) {
 		n.step(number(words[1]))
 	case n.raft == nil:
 		if words[0] == "propose" {
-			n.refuse(words[1], "it is no member")
+			n.refuse(words[1], "it is not a member")
 		}
 	case words[0] == "tick":
 		n.tick()
