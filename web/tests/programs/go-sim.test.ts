@@ -77,7 +77,7 @@ test('a seed gives the same run again and with debug prints, and another seed gi
 
 test('sockets, gob, timers and loops behave as in plain Go', async () => {
   const likeGo = binary.tests.filter((name) => name.startsWith('TestLikeGo'));
-  expect(likeGo).toHaveLength(6);
+  expect(likeGo).toHaveLength(7);
   const others = [
     'DialAfterClose',
     'EqualTimersDrift',

@@ -85,6 +85,34 @@ func TestLikeGoGobLogs(t *testing.T) {
 	}
 }
 
+func TestLikeGoGobChangingLog(t *testing.T) {
+	gob.Register(Operation{})
+	gob.Register(Position{})
+	type Message struct {
+		Kind     uint8
+		Snapshot []byte
+		Command  any
+		Sign     int8
+		Term     uint
+	}
+	random := rand.New(rand.NewSource(1))
+	log := make([]Message, 400)
+	snapshot := []byte{0}
+	log[40].Snapshot = snapshot
+	// The later chunk is cached while the first entry defines its command's type. Later it has to define the type itself.
+	log[0].Command, log[399-32].Command = Position{Term: 1}, Position{Term: 2}
+	for round := range 100 {
+		var decoded []Message
+		must(0, gob.NewDecoder(bytes.NewReader(encode(log))).Decode(&decoded))
+		if !reflect.DeepEqual(decoded, log) {
+			t.Fatalf("the log came back different in round %d", round)
+		}
+		snapshot[0]++
+		log[0].Command = nil
+		log[64+random.Intn(256)] = Message{uint8(3 * round), nil, randomCommand(random), int8(-round), uint(round)}
+	}
+}
+
 // The caches must not hide a student's mistakes.
 func TestLikeGoGobErrors(t *testing.T) {
 	decode := func(data []byte, into any) error { return gob.NewDecoder(bytes.NewReader(data)).Decode(into) }

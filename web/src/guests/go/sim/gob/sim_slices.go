@@ -8,10 +8,12 @@ import (
 	"internal/race"
 	"math/bits"
 	"reflect"
+	"runtime"
+	"slices"
 	"unsafe"
 )
 
-// A simLayout describes a value that is made of integers, booleans, strings, structs and empty interfaces.
+// A simLayout describes a value that is made of integers, booleans, strings, structs, empty interfaces and empty slices.
 type simLayout struct {
 	kind reflect.Kind
 	// offset is from the start of the struct that has this field.
@@ -37,7 +39,8 @@ func simNewLayout(t reflect.Type) *simLayout {
 	}
 	layout := &simLayout{kind: t.Kind()}
 	switch t.Kind() {
-	case reflect.Bool, reflect.String, reflect.Int, reflect.Int32, reflect.Int64, reflect.Uint32, reflect.Uint64:
+	case reflect.Bool, reflect.String, reflect.Slice, reflect.Int, reflect.Int8, reflect.Int32, reflect.Int64,
+		reflect.Uint, reflect.Uint8, reflect.Uint32, reflect.Uint64:
 		return layout
 	case reflect.Interface:
 		if t.NumMethod() == 0 {
@@ -66,10 +69,13 @@ type simSliceEncoder struct {
 	lastLayout *simLayout
 	// lastHeader has the type's name and ID.
 	lastHeader []byte
+	// types has the types of the interface values in the current chunk.
+	types []reflect.Type
 }
 
 // simEncodeSlice encodes the elements of a slice, or returns false and does nothing. op is Go's way to encode one.
 func (enc *Encoder) simEncodeSlice(state *encoderState, slice reflect.Value, op encOp) bool {
+	runtime.SimEncodesSlice(slice.Len())
 	if race.Enabled || slice.Kind() != reflect.Slice {
 		return false
 	}
@@ -79,12 +85,30 @@ func (enc *Encoder) simEncodeSlice(state *encoderState, slice reflect.Value, op 
 		return false
 	}
 	fast, first, size := simSliceEncoder{enc: enc}, slice.UnsafePointer(), element.Size()
-	for i := range slice.Len() {
-		fast.data = state.b.data
-		if fast.appendStruct(layout, unsafe.Add(first, uintptr(i)*size)) {
-			state.b.data = fast.data
-		} else {
-			op(nil, state, slice.Index(i))
+	for from := 0; from < slice.Len(); from += simChunkLength {
+		to, start := min(from+simChunkLength, slice.Len()), unsafe.Add(first, uintptr(from)*size)
+		chunk, isCacheable := simChunkAt(start), to-from == simChunkLength
+		if isCacheable && chunk.matches(enc, slice.Type(), start) {
+			// Making room for the remaining chunks at once saves most of the copying.
+			if cap(state.b.data)-state.b.Len() < len(chunk.encoded) {
+				state.b.data = slices.Grow(state.b.data, len(chunk.encoded)*(slice.Len()-from)/simChunkLength*9/8)
+			}
+			state.b.Write(chunk.encoded)
+			continue
+		}
+		offset := state.b.Len()
+		fast.lastType, fast.types = nil, fast.types[:0]
+		for i := from; i < to; i++ {
+			fast.data = state.b.data
+			if fast.appendStruct(layout, unsafe.Add(first, uintptr(i)*size)) {
+				state.b.data = fast.data
+			} else {
+				op(nil, state, slice.Index(i))
+				isCacheable = false
+			}
+		}
+		if isCacheable {
+			chunk.store(slice.Slice(from, to), state.b.data[offset:], fast.types)
 		}
 	}
 	return true
@@ -110,10 +134,16 @@ func simNumberAt(kind reflect.Kind, value unsafe.Pointer) uint64 {
 	switch kind {
 	case reflect.Int:
 		return simUnsigned(int64(*(*int)(value)))
+	case reflect.Int8:
+		return simUnsigned(int64(*(*int8)(value)))
 	case reflect.Int32:
 		return simUnsigned(int64(*(*int32)(value)))
 	case reflect.Int64:
 		return simUnsigned(*(*int64)(value))
+	case reflect.Uint:
+		return uint64(*(*uint)(value))
+	case reflect.Uint8:
+		return uint64(*(*uint8)(value))
 	case reflect.Uint32:
 		return uint64(*(*uint32)(value))
 	case reflect.Uint64:
@@ -154,6 +184,12 @@ func (e *simSliceEncoder) appendStruct(layout *simLayout, start unsafe.Pointer) 
 			if !e.appendInterface(*(*any)(value)) {
 				return false
 			}
+		case reflect.Slice:
+			// Some logs hold ApplyMsgs, whose Snapshot field is empty.
+			if len(*(*[]struct{})(value)) > 0 {
+				return false
+			}
+			continue
 		default:
 			number := simNumberAt(field.kind, value)
 			if number == 0 {
@@ -201,12 +237,15 @@ func (e *simSliceEncoder) learnType(value any) bool {
 	t := reflect.TypeOf(value)
 	layout := simLayoutOf(t)
 	id, isSent := e.enc.sent[t]
-	if layout == nil || !isSent {
+	if layout == nil || layout.kind == reflect.Slice || !isSent {
 		return false
 	}
 	registered, isRegistered := concreteTypeToName.Load(t)
 	if !isRegistered {
 		return false
+	}
+	if !slices.Contains(e.types, t) {
+		e.types = append(e.types, t)
 	}
 	name := registered.(string)
 	header := append(simAppendUint(e.lastHeader[:0], uint64(len(name))), name...)

@@ -67,6 +67,21 @@ func SimDeliverRPC() { timeSleep(simCostOfRPC) }
 // simClientPause is the least time between two requests of a key-value client to one server.
 var simClientPause int64
 
+// SimEncodesSlice slows the clients down as the log grows. On a real machine, saving a long log does that. Here it takes
+// no virtual time, so the log would keep growing at full speed, and the processor time with its square.
+func SimEncodesSlice(length int) {
+	const (
+		// The speed tests stop at 1,000 operations, and are not affected.
+		freeEntries   = 1200
+		pausePerEntry = 50 * simMicrosecond
+		// A clerk that times its calls must not give up on them.
+		longestPause = 40 * simMillisecond
+	)
+	if !simIsQuiet() {
+		simClientPause = max(simClientPause, min(int64(length-freeEntries)*pausePerEntry, longestPause))
+	}
+}
+
 // SimPaceClient is called at the start of labrpc's Call, with a field that we add to ClientEnd.
 //
 // The key-value tests run their clients flat out for a fixed time. Each operation costs real processor time but hardly
