@@ -234,6 +234,19 @@ func (f *file) chargeForModelSteps(literal *ast.CompositeLit) {
 	}
 }
 
+// backOffPolling edits the loop in which labrpc checks, every 100 ms, whether a handler's server was killed. Thousands of
+// handlers pile up behind a deadlock, and checking them all would use up the processor time before the hang is reported.
+// So every 10 s that a handler has been stuck add 5 s to its interval.
+func (f *file) backOffPolling(body *ast.BlockStmt) {
+	for node := range ast.Preorder(body) {
+		if call, is := node.(*ast.CallExpr); is && f.source(call.Pos(), call.End()) == "time.After(100 * time.Millisecond)" {
+			f.insert(body.Lbrace+1, " simArrival := time.Now();")
+			f.insert(call.Rparen, " + time.Since(simArrival)/(10*time.Second)*(5*time.Second)")
+			return
+		}
+	}
+}
+
 // slowDownLabRPC makes the RPCs of MIT's labrpc take virtual time.
 func (f *file) slowDownLabRPC() {
 	for _, decl := range f.tree.Decls {
@@ -244,6 +257,7 @@ func (f *file) slowDownLabRPC() {
 		switch receiverType(function) + "." + function.Name.Name {
 		case "Network.processReq", "Network.ProcessReq":
 			f.callAtStart(function.Body, "SimDeliverRPC()")
+			f.backOffPolling(function.Body)
 		case "ClientEnd.Call":
 			fields := f.structs()["ClientEnd"]
 			receiver, parameters := fieldNames(function.Recv), fieldNames(function.Type.Params)

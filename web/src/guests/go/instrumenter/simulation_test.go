@@ -61,6 +61,14 @@ func TestSimulationTurnsOnDebugSwitches(t *testing.T) {
 	}
 }
 
+func TestSimulationPollsStuckHandlersLessOften(t *testing.T) {
+	source := "package labrpc\nimport \"time\"\nfunc (rn *Network) processReq() { <-time.After(100 * time.Millisecond) }"
+	edited := simulate(map[string]string{"labrpc.go": source}, simulationRequest{}).Edited["labrpc.go"]
+	if _, err := parse("labrpc.go", edited); err != nil || strings.Count(edited, "simArrival") != 2 {
+		t.Errorf("the file became (%v):\n%s", err, edited)
+	}
+}
+
 func TestSimulationListsTests(t *testing.T) {
 	code := "func TestB(t *testing.T) {}\nfunc Test2A(t *testing.T) {}\nfunc Tester(t *testing.T) {}\nfunc TestMain(m *testing.M) {}"
 	answer, _ := simulateFile(t, "a_test.go", code, false)
