@@ -188,7 +188,7 @@ test('--against compares with a saved result', async () => {
     verdict: 'fails more often',
   });
   expect((await run('test raft -race --against before.json')).stderr).toContain(
-    'another --race or --timeout',
+    'a different --race or --timeout',
   );
 });
 
@@ -207,7 +207,7 @@ test("a lab's root means its Raft, or the package that has the test", async () =
   expect(await run('test raft -run Typo')).toEqual({
     status: 2,
     stdout: 'Not tried.\n',
-    stderr: 'no test matches --run. raft has these:\n  TestBasic\n  TestRare\n',
+    stderr: 'no test matches --run. raft has these tests:\n  TestBasic\n  TestRare\n',
   });
 });
 

@@ -197,11 +197,19 @@ test.each([
   expect(await buildTests(copy, workspace)).toMatchObject(expected);
 });
 
+test('the WebAssembly fallback gives the same run', async () => {
+  const fallback = await build(folder, { wasm: true });
+  expect(fallback.platform).toBe('wasip1/wasm');
+  for (const name of ['TestEqualTimersDrift', 'TestDialAfterClose', 'TestFails']) {
+    const { outcome, traceHash } = await binary.run({ test: name, seed: 1 });
+    expect(await fallback.run({ test: name, seed: 1 })).toMatchObject({ outcome, traceHash });
+  }
+}, 600_000);
+
 /** Package net imports every patched package that differs between systems. */
 test.each([
   ['darwin', 'arm64'],
   ['windows', 'amd64'],
-  ['wasip1', 'wasm'],
 ])('the patched library compiles for %s', async (GOOS, GOARCH) => {
   const go = await findGo(folder, workspace);
   const library = libraryFor(go, GOOS);

@@ -35,7 +35,7 @@ test("a replay's pattern selects just its test", () => {
 });
 
 test.each(['(', 'Agree/*', '(?=Test)'])('--run "%s" is rejected, as in Go', (pattern) => {
-  expect(() => selectorOf(pattern)).toThrow('is not a regular expression in Go');
+  expect(() => selectorOf(pattern)).toThrow('is not a valid Go regular expression');
 });
 
 test("Go's spellings become ours, up to the dashes", () => {

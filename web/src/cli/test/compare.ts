@@ -42,13 +42,13 @@ export async function earlierResult(file: string, folder: string, plan: Plan): P
     throw new Failure(`${file} has several results for ${folder}. Join them with merge --json`);
   if (earlier.plan.race !== plan.race || earlier.plan.timeout !== plan.timeout)
     throw new Failure(
-      `${file} was made with another --race or --timeout, so its failure rates do not compare`,
+      `${file} was made with a different --race or --timeout, so its failure rates are not comparable`,
     );
   const hasSubtests = [earlier.plan, plan].some(({ run }) => run.includes('/'));
   if (hasSubtests && earlier.plan.run !== plan.run)
     throw new Failure(`${file} was made with --run "${earlier.plan.run}", which may select other subtests`);
   if (earlier.plan.count === 1)
-    throw new Failure(`${file} has a single seed, which gives no failure rate. Make it again with --count`);
+    throw new Failure(`${file} has a single seed, which gives no failure rate. Regenerate it with --count`);
   return earlier;
 }
 

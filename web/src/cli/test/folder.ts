@@ -61,7 +61,7 @@ export async function testFolder(
   if (tests.length === 0)
     return untested(
       'not tried',
-      `no test matches --run. ${folder} has these:\n  ${binary.tests.join('\n  ')}`,
+      `no test matches --run. ${folder} has these tests:\n  ${binary.tests.join('\n  ')}`,
     );
 
   const start = `${programCall()} test ${quoted(folder.startsWith('-') ? `./${folder}` : folder)}`;
@@ -116,7 +116,7 @@ async function build(
   } catch (failure) {
     // Without Go, every folder would say the same.
     if (failure instanceof NoCompiler && !live.interrupt.aborted) throw failure;
-    const message = failure instanceof Failure ? failure.message : `the build has failed: ${String(failure)}`;
+    const message = failure instanceof Failure ? failure.message : `the build failed: ${String(failure)}`;
     built =
       failure instanceof CompileError
         ? { kind: 'compile error', output: message }

@@ -56,7 +56,7 @@ export class Live {
   announce(test: string, seed: number, problem: Problem): void {
     if (this.#announced.has(test)) return;
     if (this.#announced.size === 0)
-      warn('A test has failed. The runs go on; Ctrl+C prints the results so far.');
+      warn('A test failed. The remaining runs continue; press Ctrl+C to see the results so far.');
     this.#announced.add(test);
     warn(plain(`  ${test}, seed ${seed}: ${withPlace(problem)}`));
   }

@@ -153,7 +153,7 @@ export async function outputTested(
 ): Promise<number> {
   const { csv, gradescope, junit, json } = wanted;
   if (gradescope !== undefined)
-    throw new Failure('--gradescope takes results of verify, and these are of test');
+    throw new Failure('--gradescope needs results from verify, but these are from test');
   if (junit === '-') throw new Failure('--junit takes the name of a file');
   const merged = mergeParts(parts);
   const { results, repeated } = merged;

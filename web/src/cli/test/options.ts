@@ -33,7 +33,7 @@ export const TEST_OPTIONS = {
   }),
   ...grouped('Limits', {
     jobs: value('N', 'run N tests at once (default: one per core)'),
-    timeout: value('TIME', 'a test hangs after this much virtual time, such as 90s (default: 10m)'),
+    timeout: value('TIME', 'report a hang after this much virtual time, such as 90s (default: 10m)'),
     'cpu-limit': value(
       'SECONDS',
       `give up on a run after this much processor time (default: ${DEFAULT_LIMITS.processorSeconds})`,
@@ -47,8 +47,8 @@ export const TEST_OPTIONS = {
     json: flag('print one JSON object per folder'),
     junit: output('other', 'also write the results as JUnit XML'),
     'csv-file': output('table', 'also write a row per folder and test as CSV for Excel'),
-    logs: value('FOLDER', "save the logs of failures here (default: in your user's cache)"),
-    shard: value('I/N', 'run only part I of N of the folders, or of the seeds of one; merge joins the parts'),
+    logs: value('FOLDER', "save failure logs here (default: your cache folder)"),
+    shard: value('I/N', 'run shard I of N, split by folder (or by seed for one folder); merge joins them'),
   }),
 };
 
@@ -90,7 +90,7 @@ function secondsOf(text: string): number {
     seconds += Number(amount) * SECONDS_IN[unit as keyof typeof SECONDS_IN];
   const isWhollyRead = parts.map(([part]) => part).join('') === text;
   if (isWhollyRead && seconds >= 1 && seconds <= SECONDS_IN_A_DAY) return Math.ceil(seconds);
-  throw new Failure(`--timeout is "${text}": a time from 1s to 24h is allowed, such as 90s or 10m`);
+  throw new Failure(`--timeout is "${text}": expected a duration from 1s to 24h, such as 90s or 10m`);
 }
 
 export function settingsOf(values: TestValues): Settings {

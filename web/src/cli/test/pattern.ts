@@ -38,7 +38,7 @@ function compiled(level: string, pattern: string): RE2JS {
     return RE2JS.compile(level.replace(/\s/g, '_'));
   } catch (failure) {
     const reason = (failure as Error).message.replace(/^error parsing regexp: /, '');
-    throw new Failure(`--run is "${pattern}", which is not a regular expression in Go: ${reason}`);
+    throw new Failure(`--run is "${pattern}", which is not a valid Go regular expression: ${reason}`);
   }
 }
 

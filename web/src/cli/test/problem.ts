@@ -59,9 +59,9 @@ function withoutValues(message: string): string {
 function limitText(limit: 'processor time' | 'memory' | 'output', limits: Limits): string {
   switch (limit) {
     case 'processor time':
-      return `the run needed over ${limits.processorSeconds} s of processor time; --cpu-limit allows more`;
+      return `the run needed over ${limits.processorSeconds} s of processor time; raise --cpu-limit to allow more`;
     case 'memory':
-      return `the run needed over ${limits.memoryMegabytes} MB of memory; --memory-limit allows more`;
+      return `the run needed over ${limits.memoryMegabytes} MB of memory; raise --memory-limit to allow more`;
     case 'output':
       return `the run printed over ${limits.outputMegabytes} MB`;
   }
@@ -91,13 +91,13 @@ function hangOf(
     case 'timeout':
       return problem(
         'hang',
-        `the test did not end in ${limits.virtualSeconds} s of virtual time`,
+        `the test did not finish in ${limits.virtualSeconds} s of virtual time`,
         undefined,
         details,
       );
     case 'busy loop': {
       const frame = hang.goroutines[0]?.frames[0];
-      return problem('hang', 'a loop runs on and on without waiting', frame && placeOf(frame), details);
+      return problem('hang', 'a loop spins forever without blocking', frame && placeOf(frame), details);
     }
   }
 }

@@ -68,7 +68,7 @@ export async function readResults(file: string): Promise<FolderResult[]> {
       // The message below fits this case too.
     }
     if (!isFolderResult(result))
-      throw new Failure(`${file}: line ${nth + 1}: this is not a whole result of test --json`);
+      throw new Failure(`${file}: line ${nth + 1}: this is not a complete result from test --json`);
     results.push(result);
   }
   return results;

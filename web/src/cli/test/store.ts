@@ -39,7 +39,7 @@ export class Logs {
       return path;
     } catch (failure) {
       if (!this.#hasWarned)
-        warn(`cannot save logs in ${this.#folder}: ${why(failure)}. --logs chooses a folder`);
+        warn(`cannot save logs in ${this.#folder}: ${why(failure)}. Choose another folder with --logs`);
       this.#hasWarned = true;
       return undefined;
     }

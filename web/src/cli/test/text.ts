@@ -139,7 +139,7 @@ function conclusionOf({ verdict, runsNeeded }: Comparison, runs: Tally): string 
       return 'It fails more often, and that is very unlikely to be chance.';
     case 'too few runs':
       return runsNeeded === undefined
-        ? 'That is too few runs to tell, and the failure was so rare that even a million would be.'
+        ? 'That is too few runs to tell, and the failure was so rare that even a million runs would not be enough.'
         : `That is too few runs to tell: ${runsNeeded} would have to pass (--count ${runsNeeded}).`;
     case 'unclear':
       return runs.failed > 0

@@ -66,7 +66,7 @@ async function listWith(
     cwd: folder,
     env: { ...env, CGO_ENABLED: '1' },
   });
-  if (!isOk) return { env, packages: [], withCgo: [], errors: output || 'go list has failed' };
+  if (!isOk) return { env, packages: [], withCgo: [], errors: output || 'go list failed' };
   // Go prints one object after another, and indents everything inside them.
   const listed = JSON.parse(`[${output.replace(/^\}\r?\n\{/gm, '},{')}]`) as Listed[];
   const isOwn = ({ Dir }: Listed): boolean =>

@@ -81,7 +81,7 @@ export function outcomeOfExit(report: Report, status: number, test: string): Out
       return { kind: 'not tried', reason: `Go's runtime crashed in the simulation: ${crash}` };
     const hasStarted = output.includes('=== RUN') || output.includes('stack overflow');
     if (!hasStarted)
-      return { kind: 'not tried', reason: `the test binary exited with status ${status} at its start` };
+      return { kind: 'not tried', reason: `the test binary exited with status ${status} on startup` };
   }
   return { kind: 'failed' };
 }

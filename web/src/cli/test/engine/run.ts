@@ -169,5 +169,5 @@ function outcomeOf(end: ProcessEnd, report: Report, test: string, mayBeOutOfTime
   // The kernel enforces the limit with one of these signals.
   if (end.kind === 'too slow' || (mayBeOutOfTime && ['SIGKILL', 'SIGXCPU'].includes(end.signal)))
     return { kind: 'limit reached', limit: 'processor time', goroutines: [] };
-  return { kind: 'not tried', reason: `the test process was ended by ${end.signal}` };
+  return { kind: 'not tried', reason: `the test process was killed by ${end.signal}` };
 }

@@ -105,7 +105,7 @@ async function record(
   path: string,
 ): Promise<string | undefined> {
   const { outcome, traceHash } = await binary.run({ ...request, recording: path });
-  if (outcome.kind === 'limit reached') return `the recorded run reached its limit of ${outcome.limit}`;
+  if (outcome.kind === 'limit reached') return `the recorded run reached its ${outcome.limit} limit`;
   if (traceHash === '' || traceHash !== plain.traceHash)
     return 'recording changed the run, so the recording may not show this failure';
   return existsSync(path) ? undefined : 'the test wrote no recording';

@@ -23,6 +23,6 @@ export async function serveRun(file: string, values: SiteValues): Promise<void> 
   }, values.port);
   const address = `${site}#test.${secret}`;
   // Standard output may hold the JSON.
-  warn(`The run is at ${address}\nCtrl+C stops this.`);
+  warn(`The run is at ${address}\nPress Ctrl+C to stop.`);
   if (!values['no-open']) openInBrowser(address);
 }
