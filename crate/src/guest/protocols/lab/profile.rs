@@ -268,7 +268,7 @@ impl BaselineRun {
     fn applied(&mut self, command: usize, now: &Variables) {
         let (dummies, no_commit) = self.initial.unwrap_or_default();
         let slot = now.slots.iter().position(|entry| entry.value == Some(command));
-        let has_led = |term| self.leaders.iter().any(|&(_, led)| Some(led) == term);
+        let has_led = |term| self.leaders.iter().chain(&self.senders).any(|&(_, led)| Some(led) == term);
         let fits = |&slot: &usize| dummies <= 1 && slot >= dummies && has_led(now.slots[slot].term);
         let slot = slot.filter(fits);
         self.test(Meaning::Log, slot.is_some());

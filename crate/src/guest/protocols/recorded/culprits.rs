@@ -74,15 +74,22 @@ fn direct_cause(replay: &Replay, failure: &TestFailure) -> Option<Culprit> {
     if let FailureKind::Panic | FailureKind::BusyLoop | FailureKind::Race = failure.kind {
         return Some(own_lines(replay, failure));
     }
-    // What the peers did at the end of a recording that stops early says nothing about the failure.
-    if !replay.has_failed {
-        return None;
-    }
     let symptom = failure.symptom();
     let of_groups = |find: &dyn Fn(u32, &Group) -> Option<Culprit>| {
         replay.groups.iter().find_map(|(&id, group)| find(id, group))
     };
+    if !replay.has_failed {
+        // This finds nothing unless the recording covers the start of the test's wait.
+        let stall = of_groups(&|id, group| {
+            group.waiting.period?;
+            lack_of_progress(id, group, &symptom, replay)
+        })?;
+        let link =
+            "This happened while the test was waiting, but the recording ends before the test gave up.";
+        return Some(Culprit { is_linked: false, link: link.into(), ..stall });
+    }
     of_groups(&|id, group| reported_finding(id, group, &symptom))
+        .or_else(|| of_groups(&|id, group| commit_in_minority(id, group, &symptom)))
         .or_else(|| of_groups(&|id, group| long_hold(id, group, &symptom, replay.now)))
         .or_else(|| of_groups(&|id, group| lack_of_progress(id, group, &symptom, replay)))
 }
@@ -115,6 +122,14 @@ fn own_lines(replay: &Replay, failure: &TestFailure) -> Culprit {
     if let Some((id, peer)) = culprit
         && let Some(group) = replay.groups.get(&id)
     {
+        // This panic is inside labrpc, so its stack has none of the student's lines.
+        if place.is_none() && message.starts_with("reflect: Call using") {
+            let sent_at = group.origins.last_requests.get(&peer).cloned().flatten();
+            let finding = Finding { place: sent_at, ..Finding::of_cluster(replay.now, kind) };
+            let link = "This is what ended the test. The arguments of Call must have the type that the handler takes.";
+            return Culprit::linked(Some(id), finding, link)
+                .worded(title, format!("An RPC to Peer {} {what}.", peer.0));
+        }
         let finding = group.observer.monitor.explain(Finding::new(replay.now, peer, kind, place));
         return Culprit::linked(Some(id), finding, link);
     }
@@ -152,6 +167,28 @@ fn reported_finding(id: u32, group: &Group, symptom: &Symptom) -> Option<Culprit
         consequence: Some(reported.clone()),
         ..Culprit::linked(Some(id), cause.finding.clone(), link)
     })
+}
+
+/// The monitor's rule needs the log, which we do not recognize in every Raft. The partition alone can show this bug too.
+fn commit_in_minority(id: u32, group: &Group, symptom: &Symptom) -> Option<Culprit> {
+    let command = group.origins.last_command.as_ref()?;
+    let (at, place) = command.applied.clone()?;
+    let has_majority =
+        group.connected.contains(command.leader) && 2 * group.connected.len() > group.servers.len();
+    if *symptom != Symptom::CommitWithoutMajority || has_majority || command.at < group.disturbed {
+        return None;
+    }
+    let text = format!(
+        "{} commits entry {}, although it has been cut off from the majority since before it got that command. \
+         An entry is only committed once a majority has stored it (§5.3).",
+        group.observer.names.of(command.leader),
+        command.index
+    );
+    let finding = Finding::new(at, command.leader, Kind::Failed { text: text.clone(), cause: None }, place);
+    Some(
+        Culprit::linked(Some(id), finding, "This is what the test saw.")
+            .worded("Commit without a majority", text),
+    )
 }
 
 fn long_hold(id: u32, group: &Group, symptom: &Symptom, now: Micros) -> Option<Culprit> {

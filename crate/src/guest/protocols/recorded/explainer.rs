@@ -78,7 +78,8 @@ impl Explainer {
             !replay.is_over()
         });
         if let Err(why) = read {
-            replay.stopped = Some(why);
+            replay.stopped.get_or_insert(why);
+            return false;
         }
         !replay.is_over()
     }
@@ -112,10 +113,13 @@ impl Explainer {
         let (symptom, end) = (symptom_of(self.failure.as_ref()), self.replay.now);
         self.plan.profile = Some(best_profile(&self.replay));
         for (&id, group) in &self.replay.groups {
-            let from = group.waiting.start_of_wait(&symptom, end);
+            let from = group.waiting.start_of_wait(&symptom, self.replay.failed_at.unwrap_or(end));
             let quiet_from = from.max(group.disturbed).max(Micros(end.0.saturating_sub(LONGEST_WAIT.0)));
             let period = Period { from, quiet_from, to: end, connected: group.connected };
-            let period = self.replay.has_failed.then_some(period);
+            // A leader that retries without a pause fills the recording while the test is still waiting for its command.
+            let is_cut_during_wait =
+                self.replay.failed_at.is_some() && group.waiting.accepted.iter().any(|one| one.at >= from);
+            let period = (self.replay.has_failed || is_cut_during_wait).then_some(period);
             self.plan.surveys.insert(id, GroupSurvey { period, ..group.survey });
         }
     }

@@ -121,8 +121,8 @@ fn actions_around(culprit: &Culprit, all: &[ActionLine]) -> Vec<ActionLine> {
         let ActionLine { at, text } = &all[nth];
         let text = match left_out {
             0 => text.clone(),
-            1 => format!("{text} (One earlier action of the test is left out.)"),
-            _ => format!("{text} ({left_out} earlier actions of the test are left out.)"),
+            1 => format!("{text} (One earlier test action is not shown.)"),
+            _ => format!("{text} ({left_out} earlier test actions are not shown.)"),
         };
         ActionLine { at: *at, text }
     };
@@ -139,7 +139,16 @@ fn report(
     let mut group = culprit.group.and_then(|id| replay.groups.get_mut(&id));
     let no_names = Names { replicas: Vec::new(), clients: Vec::new() };
     let names = group.as_ref().map_or(no_names, |group| group.observer.names.clone());
-    let fault = worded(culprit, failure, &names);
+    let mut fault = worded(culprit, failure, &names);
+    if let Some(boot) = group.as_ref().and_then(|group| group.origins.boot_behind(&culprit.finding))
+        && fault.finding.also.is_none()
+    {
+        let what = format!(
+            "it restarted with a saved snapshot of index {}, and set up its state here",
+            boot.snapshot
+        );
+        fault.finding.also = boot.place.as_deref().map(|place| (what, place.clone()));
+    }
     let harm = culprit.consequence.as_ref().map(|finding| finding.report(&names));
 
     if let Some(group) = &mut group {
@@ -179,6 +188,12 @@ fn rules_sentence(replay: &Replay) -> Option<String> {
         if replay.has_service && replay.has_failed { " Look at your service and clerk first." } else { "" };
     Some(match (all.len(), broken.len()) {
         (0, _) => return None,
+        (_, 0) if replay.stopped.is_some() => {
+            format!(
+                "Raft followed all the rules that were checked until the recording ended at {}.",
+                seconds(replay.now)
+            )
+        }
         (1, 0) => format!("Raft followed all the rules that were checked.{advice}"),
         (groups, 0) => {
             format!("Raft followed all the rules that were checked, in all {groups} groups.{advice}")
@@ -212,6 +227,9 @@ fn summary(replay: &Replay, failure: Option<&TestFailure>, culprits: &[Culprit])
         if let Symptom::NoAgreement { command: Some(_) } = symptom {
             all.extend(group.waiting.sentence_about_command(&group.observer).map(of_group));
         }
+        if symptom == Symptom::StateTooLarge && group.saves_snapshot_at.is_none() {
+            all.push(of_group("No peer ever saved a snapshot. Snapshot has to trim the log, and save the snapshot along with Raft's state (§7).".into()));
+        }
         if let (FailureKind::Panic, Some((peer, index))) = (failure.kind, group.in_snapshot) {
             let saved = group.observer.monitor.services.of_replicas[peer.index()].saved;
             let peer = group.observer.names.of(peer);
@@ -230,8 +248,8 @@ fn summary(replay: &Replay, failure: Option<&TestFailure>, culprits: &[Culprit])
             seconds(at)
         ));
     }
-    if culprits.is_empty() {
-        all.push("Nothing that was checked explains the test's message.".into());
+    if culprits.is_empty() && symptom != Symptom::StateTooLarge {
+        all.push("None of the checks explains this failure.".into());
     }
     all
 }
@@ -247,7 +265,7 @@ fn unchecked_rules(group: &Group) -> Vec<String> {
     // The search learns the variables from a run of its own, but here the test's run has to do.
     let sentence = |(why, titles): (&str, Vec<&str>)| {
         format!(
-            "These rules, because {}: {}.",
+            "Because {}, these rules were skipped: {}.",
             why.replace("the baseline run", "this run"),
             titles.join("; ")
         )

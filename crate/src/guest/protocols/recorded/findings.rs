@@ -46,7 +46,7 @@ impl Shared {
         match self {
             Self::Entry(entry) => format!("entry {entry}"),
             Self::Election(term) => format!("the election of term {term}"),
-            Self::Peer(peer) => format!("the snapshot of {}", names.of(peer)),
+            Self::Peer(peer) => format!("{}'s snapshot", names.of(peer)),
         }
     }
 }
@@ -118,9 +118,12 @@ impl Seen {
     fn shares_with(&self, later: &Self) -> Option<Shared> {
         if let Kind::ApplyOutOfOrder { .. } | Kind::WrongSnapshot { .. } = later.finding.kind {
             // Even a damaged log is applied in order, so only a lost snapshot excuses the applier.
-            let Some(Address::Replica(peer)) = later.finding.process else { return None };
-            let is_lost = matches!(self.finding.kind, Kind::SnapshotLost { .. });
-            return (is_lost && self.finding.process == later.finding.process).then_some(Shared::Peer(peer));
+            let Some(Address::Replica(peer)) = self.finding.process else { return None };
+            let Kind::SnapshotLost { index } = self.finding.kind else { return None };
+            // A leader that lost its snapshot sends an empty one.
+            let is_passed_on = later.finding.kind == Kind::WrongSnapshot { index, holds: 0 };
+            return (is_passed_on || self.finding.process == later.finding.process)
+                .then_some(Shared::Peer(peer));
         }
         if let (Kind::RemovedWithoutConflict { .. }, Kind::RemovedWithoutConflict { .. }) =
             (&self.finding.kind, &later.finding.kind)

@@ -25,6 +25,7 @@ use super::failure::Symptom;
 use super::findings::{Findings, Seen};
 use super::locks::LongHold;
 use super::network::Links;
+use super::origins::Origins;
 use super::waiting::{Accepted, LONGEST_WAIT, Period, Waiting};
 use super::window::JournalSize;
 
@@ -99,6 +100,7 @@ pub struct Group {
     pub learned_profile: Option<Profile>,
     pub findings: Findings,
     pub waiting: Waiting,
+    pub origins: Origins,
     pub holds: Vec<LongHold>,
     /// What the tester has done to this group.
     pub actions: Vec<ActionLine>,
@@ -157,6 +159,7 @@ impl Group {
             learned_profile: None,
             findings: Findings::default(),
             waiting: Waiting::new(peers, survey.period),
+            origins: Origins::default(),
             holds: Vec::new(),
             actions: Vec::new(),
             running: NodeSet::default(),
@@ -328,6 +331,7 @@ impl Group {
     /// Notes what a report says beyond the monitor's rules.
     fn read_report(&mut self, now: Moment<'_>, peer: NodeId, report: &Report) {
         let process = &self.lab.inspector.processes[peer.index()];
+        self.origins.take(now.at, peer, report, |place| process.line(place));
         let other = match *report {
             Report::Call { to, .. } | Report::Reply { to, .. } => self.peer(to),
             _ => None,
@@ -570,6 +574,7 @@ impl Group {
         let Some(open) = self.calls.get_mut(&call) else { return };
         let (callee, shown, is_of_raft) = (open.callee, open.shown.take(), open.caller != CLERKS);
         let request = Rc::clone(&open.request);
+        self.origins.last_requests.insert(callee, request.place.clone());
         if let Some(id) = shown {
             self.show(|_| ProgramEvent::Receive { at: now.at.0, id });
         }

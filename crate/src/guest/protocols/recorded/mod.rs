@@ -22,6 +22,7 @@ mod findings;
 mod group;
 mod locks;
 mod network;
+mod origins;
 mod replay;
 mod service_calls;
 #[cfg(test)]

@@ -57,6 +57,10 @@ pub struct Replay {
     pub failed_in: Option<Instance>,
     /// Why the rest of the recording was not read, as a clause.
     pub stopped: Option<String>,
+    /// Whether the recorder stopped before the test did.
+    is_cut: bool,
+    /// When the test failed. The recorder writes that even after it has stopped.
+    pub failed_at: Option<Micros>,
     /// When the logs became too long to follow.
     pub logs_given_up: Option<Micros>,
     /// The last index that a killed instance has applied, and when.
@@ -85,6 +89,8 @@ impl Replay {
             has_failed: false,
             failed_in: None,
             stopped: None,
+            is_cut: false,
+            failed_at: None,
             logs_given_up: None,
             late_apply: None,
             service_calls: topic.map(ServiceCalls::new),
@@ -107,12 +113,18 @@ impl Replay {
 
     /// What follows the failure is the tester's cleanup.
     pub const fn is_over(&self) -> bool {
-        self.has_failed || self.stopped.is_some()
+        self.failed_at.is_some() || self.stopped.is_some() && !self.is_cut
     }
 
     pub fn take(&mut self, entry: Entry) {
         // Times stay exact in JavaScript, and sums of them cannot overflow.
         const LATEST: u64 = 1 << 52;
+        if entry.failed.is_some() {
+            self.failed_at = Some(self.now.max(Micros(entry.at.min(LATEST))));
+        }
+        if self.is_cut {
+            return;
+        }
         self.line += 1;
         if entry.at.min(LATEST) > self.now.0 {
             self.now = Micros(entry.at.min(LATEST));
@@ -285,7 +297,8 @@ impl Replay {
             (self.has_failed, self.failed_in) = (true, instance);
         }
         if let Some(cut) = &entry.cut {
-            self.stopped = Some(format!("the recorder stopped: {}", cut.why));
+            self.stopped = Some(cut.why.clone());
+            self.is_cut = true;
         }
     }
 

@@ -463,6 +463,84 @@ fn a_recording_that_stops_early_links_nothing_and_says_so() {
 }
 
 #[test]
+fn a_full_recording_explains_a_stall_only_if_the_test_was_already_waiting() {
+    for (unrecorded_ms, expected) in [(7_000, vec![("No progress", false, SENDS)]), (60_000, vec![])] {
+        let mut tape = Tape::new();
+        tape.wait(20_000);
+        tape.append(0, "104");
+        for _ in 0..30 {
+            tape.reject(0, 2, 7);
+            tape.wait(100);
+        }
+        tape.add(json!({"cut": {"why": "it is full"}}));
+        tape.wait(unrecorded_ms);
+        let explanation = tape.fail("one(104) failed to reach agreement");
+        assert_eq!(reports(&explanation), expected);
+        assert!(explanation.summary[0].contains("until the recording ended at 23.0"));
+    }
+}
+
+#[test]
+fn a_commit_in_a_minority_is_shown_even_if_the_log_is_not_recognized() {
+    for (is_connected, expected) in
+        [(false, vec![("Commit without a majority", true, APPLIES)]), (true, vec![])]
+    {
+        let mut tape = Tape::new();
+        for name in tape.lines.iter_mut().filter_map(|line| line.pointer_mut("/report/variables/log")) {
+            *name = "".into();
+        }
+        tape.connect(0, is_connected);
+        tape.append(0, "102");
+        tape.commit(0, 2);
+        assert_eq!(reports(&tape.fail("1 committed but no majority")), expected);
+    }
+}
+
+#[test]
+fn the_log_is_recognized_in_a_test_that_never_asks_who_leads() {
+    let mut tape = commit_without_majority();
+    tape.lines.retain(|line| line.pointer("/report/polled").is_none());
+    let explanation = tape.fail("1 committed but no majority");
+    assert!(!explanation.not_checked.concat().contains("did not show log"), "{:?}", explanation.not_checked);
+}
+
+#[test]
+fn an_empty_snapshot_is_traced_to_the_peer_that_lost_it() {
+    let mut tape = Tape::new();
+    tape.report(0, json!({"saved": {"snapshot": 1, "place": COMMITS}}));
+    tape.report(0, json!({"saved": {"snapshot": 0, "place": STORES}}));
+    tape.wait(100);
+    tape.replicate(0, 1);
+    tape.report(2, json!({"installed": {"index": 1, "holds": 0, "wasAsked": false, "place": APPLIES}}));
+    assert_eq!(reports(&tape.fail("nil snapshot")), [("Snapshot lost", true, STORES)]);
+}
+
+#[test]
+fn a_snapshot_that_is_ignored_after_a_restart_shows_where_the_state_was_loaded() {
+    let mut tape = Tape::new();
+    tape.start(1);
+    tape.report(1, json!({"boots": {"snapshot": 1}}));
+    tape.report(1, json!({"made": {"assignments": [["log", STORES]]}}));
+    tape.apply(1, 1);
+    let explanation = tape.fail("server 1 apply out of order, expected index 2, got 1");
+    let lines = explanation.reports[0].report.excerpts.iter().map(|excerpt| excerpt.place.line as i32);
+    assert_eq!(Vec::from_iter(lines), [APPLIES, STORES]);
+}
+
+#[test]
+fn arguments_of_the_wrong_type_are_shown_at_their_call() {
+    let mut tape = Tape::new();
+    tape.add_of(2, json!({"failed": {"how": "panic"}}));
+    let panic = TestFailure { kind: FailureKind::Panic, ..failure("reflect: Call using Args as type *Args") };
+    assert_eq!(reports(&explain(&tape.bytes(), Some(panic), 1_000).0), [("Error", true, SENDS)]);
+}
+
+#[test]
+fn a_log_that_is_too_large_is_explained_by_the_missing_snapshot() {
+    assert!(Tape::new().fail("Log size too large").summary[1].starts_with("No peer ever saved a snapshot."));
+}
+
+#[test]
 fn a_long_run_keeps_the_evidence_of_a_late_bug() {
     let mut tape = Tape::new();
     for nth in 0..2_900 {

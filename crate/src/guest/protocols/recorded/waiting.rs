@@ -272,7 +272,7 @@ impl Waiting {
                 Phase::NoMajority => "with no majority running and connected",
                 Phase::NoLeader => "without a leader",
                 Phase::BackingUp => "with a follower rejecting the leader's AppendEntries",
-                Phase::Led => "with a leader that no follower was rejecting",
+                Phase::Led => "with a leader and no rejected AppendEntries",
             };
             format!("{} {what}", seconds(Micros(length)))
         });
@@ -450,9 +450,9 @@ impl Waiting {
             (text, call)
         } else {
             let text = format!(
-                "The leader takes too long to find where the log of {follower} matches its own: {follower} rejects \
+                "The leader takes too long to find where {follower}'s log matches its own: {follower} rejects \
                  {count} AppendEntries while the test waits. A rejection should let the leader skip a whole term, and \
-                 the leader should try again at once (§5.3).",
+                 the leader should retry right away (§5.3).",
                 follower = names.of(peer)
             );
             (text, call)

@@ -108,6 +108,8 @@ impl Subject {
         let (leader, follower) = match why.map(|why| &why.pattern) {
             Some(&Pattern::Repeats { leader, follower, .. }) => (Some(leader), Some(follower)),
             Some(&Pattern::Stuck { leader, peer, .. }) => (Some(leader), (peer != leader).then_some(peer)),
+            // A replica that still thinks it leads is cut off, and has no part in these elections.
+            Some(Pattern::Elections { led: 0, .. }) => (None, None),
             _ => (leader, None),
         };
         let samples = why.map(|why| why.samples.clone()).unwrap_or_default();
