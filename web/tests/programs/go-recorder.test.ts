@@ -25,7 +25,8 @@ test('a recorded run is the same run, and a correct Raft breaks no rule in it', 
     expect(Object.keys(recorded.files)).toEqual(['raft/raft.go', 'raft/util.go']);
 
     for (const name of ['TestPersist3C', 'TestFigure8Unreliable3C', 'TestSnapshot3D']) {
-      const request = { test: name, seed: 1 };
+      // Seed 4 also preempts goroutines.
+      const request = { test: name, seed: name === 'TestSnapshot3D' ? 4 : 1 };
       const { traceHash, output } = await plain.binary.run(request);
       expect(traceHash).not.toBe('');
       const run = await recorded.binary.run({ ...request, recording });

@@ -98,6 +98,38 @@ test('sockets, gob, timers and loops behave as in plain Go', async () => {
   expect(plain).toContain('PASS');
 });
 
+/** These make the calls that the instrumenter adds to labrpc. */
+const LAB_FILES = {
+  'go.mod': 'module lab\n\ngo 1.22\n',
+  'raft.go': 'package lab\nfunc send(c chan int) { for range cap(c) { c <- 1 } }',
+  'lab_test.go': `package lab
+import ("encoding/gob"; "io"; "runtime"; "testing")
+func TestStudent(t *testing.T) { runtime.SimDeliverRPC(); send(make(chan int, 2000)) }
+func TestTester(t *testing.T) { runtime.SimDeliverRPC(); c := make(chan int, 2000); for range cap(c) { c <- 1 } }
+func callAfterSaving(entries int) {
+	gob.NewEncoder(io.Discard).Encode(make([]struct{ Term int }, entries))
+	runtime.SimPaceClient("ShardKV.Get", nil)
+}
+func TestShortLog(t *testing.T) { callAfterSaving(1000) }
+func TestLongLog(t *testing.T) { callAfterSaving(5000) }`,
+};
+
+test("in a lab, every fourth seed preempts the student's code, and a long log slows the clients", async () => {
+  const lab = mkdtempSync(join(workspace.folder, 'lab-'));
+  for (const [name, text] of Object.entries(LAB_FILES)) writeFileSync(join(lab, name), text);
+  const built = await build(lab);
+  for (const [name, seed, isDelayed] of [
+    ['TestStudent', 4, true],
+    ['TestStudent', 5, false],
+    ['TestTester', 4, false],
+    ['TestShortLog', 1, false],
+    ['TestLongLog', 1, true],
+  ] as const) {
+    const { outcome, virtualMs } = await built.run({ test: name, seed });
+    expect([outcome.kind, virtualMs > 30], `${name}, seed ${seed}`).toEqual(['passed', isDelayed]);
+  }
+});
+
 test('time is virtual', async () => {
   const { virtualMs } = await binary.run({ test: 'TestSleepsForMinutes', seed: 1 });
   expect(Math.round(virtualMs / 1000)).toBe(300);

@@ -63,7 +63,7 @@ const RUNTIME: Patches = {
     replace('return casi, recvOK', 'if recvOK { simReceived(scases[casi].c, scases[casi].elem, true) }; $&'),
   ],
   'runtime/chan.go': [
-    begin('chansend1', 'simSends(c, elem)'),
+    begin('chansend1', 'simMayPreempt(sys.GetCallerPC()); simSends(c, elem)'),
     replace(
       '\tchanrecv(c, elem, true)',
       '\t_, received := chanrecv(c, elem, true); simReceived(c, elem, received)',

@@ -62,7 +62,10 @@ func SimUnixNano(reading int64) int64 {
 }
 
 // SimDeliverRPC is called for each request in MIT's labrpc. It stands for the time that encoding takes.
-func SimDeliverRPC() { timeSleep(simCostOfRPC) }
+func SimDeliverRPC() {
+	simPreemption.isOn = simPreemption.isBusySeed
+	timeSleep(simCostOfRPC)
+}
 
 // simClientPause is the least time between two requests of a key-value client to one server.
 var simClientPause int64

@@ -33,31 +33,34 @@ func simFileOf(pc uintptr) string {
 
 func simIsInLibrary(file string) bool { return stringslite.HasPrefix(file, simLibrary) }
 
-// simCallers caches simCounts, because finding a file is slow.
-var simCallers [4096]struct {
-	pc     uintptr
-	counts bool
+type simCaller struct {
+	pc                 uintptr
+	counts, isStudents bool
 }
 
-// simCounts reports whether a lock operation that returns to pc is the program's own.
-func simCounts(pc uintptr) bool {
-	if simIsQuiet() {
-		return false
-	}
+// simCallers is a cache, because finding a file is slow.
+var simCallers [4096]simCaller
+
+func simCallerAt(pc uintptr) simCaller {
 	cached := &simCallers[(pc^pc>>12)%uintptr(len(simCallers))]
 	if cached.pc != pc {
 		file := simFileOf(pc - 1)
 		// Cond.Wait releases and takes the program's lock.
-		cached.pc, cached.counts = pc, !simIsInLibrary(file) || file[len(simLibrary):] == "sync/cond.go"
+		counts := !simIsInLibrary(file) || file[len(simLibrary):] == "sync/cond.go"
+		*cached = simCaller{pc, counts, simIsStudentFile(file)}
 	}
-	return cached.counts
+	return *cached
 }
+
+// simCounts reports whether a lock operation that returns to pc is the program's own.
+func simCounts(pc uintptr) bool { return !simIsQuiet() && simCallerAt(pc).counts }
 
 // SimBeforeLock returns whether the operation counts. Only then does package sync call SimAfterLock.
 func SimBeforeLock(mutex unsafe.Pointer, caller uintptr) bool {
 	if !simCounts(caller) {
 		return false
 	}
+	simMayPreempt(caller)
 	simTellLock(SimLocking, mutex, caller)
 	simClock.now += simCostOfLock
 	simMayYield()

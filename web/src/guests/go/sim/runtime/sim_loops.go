@@ -56,10 +56,17 @@ func SimWork(nanoseconds int64) {
 	self := &getg().sim
 	self.unpaid += nanoseconds
 	if self.unpaid >= simSmallestPayment {
-		simTellPause(true)
-		self.isPayingForWork = true
-		timeSleep(self.unpaid)
-		self.unpaid, self.isPayingForWork = 0, false
-		simTellPause(false)
+		simPause(self.unpaid)
+		self.unpaid = 0
 	}
+}
+
+// simPause lets virtual time pass for a goroutine that still counts as running.
+func simPause(nanoseconds int64) {
+	self := &getg().sim
+	simTellPause(true)
+	self.isPayingForWork = true
+	timeSleep(nanoseconds)
+	self.isPayingForWork = false
+	simTellPause(false)
 }

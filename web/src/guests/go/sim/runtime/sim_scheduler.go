@@ -46,7 +46,9 @@ var simScheduler struct {
 
 // simStart runs on the main goroutine, before the first package is initialized.
 func simStart() {
-	simSeed(uint64(simSetting("RAFT_PLAYGROUND_SEED")))
+	seed := uint64(simSetting("RAFT_PLAYGROUND_SEED"))
+	simSeed(seed)
+	simPreemption.isBusySeed = seed%simBusySeeds == 0
 	simStartClock()
 	simStartLimits()
 	simFindLibrary()
