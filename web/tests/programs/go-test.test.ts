@@ -127,10 +127,7 @@ test('a failure is traced to the rule that broke, and is saved with its code and
 });
 
 test('Ctrl+C prints the results so far, and leaves nothing behind', async () => {
-  const { stdout, status } = await run(
-    [raft, '--run', 'Panic|Busy', '--count', '100000'],
-    'A test failed',
-  );
+  const { stdout, status } = await run([raft, '--run', 'Panic|Busy', '--count', '100000'], 'A test failed');
   expect(status).toBe(130);
   expect(stdout).toMatch(/FAIL .* TestOtherPanic .* not run\n +UNFINISHED .* TestBusyClients3D /);
   expect(readdirSync(temporary)).toEqual([]);

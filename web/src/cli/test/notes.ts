@@ -14,7 +14,9 @@ const givesRate = (work: Work, test: TestResult): boolean =>
 /** Adds the comparisons of `--against` to the tests, and returns them as sentences. */
 export function compareAgainst(earlier: FolderResult, result: FolderResult, work: Work): string[] {
   if (earlier.code === result.code)
-    return ['The code has not changed since the --against results were saved, so there is no edit to compare.'];
+    return [
+      'The code has not changed since the --against results were saved, so there is no edit to compare.',
+    ];
   const notes: string[] = [];
   for (const test of result.tests) {
     const before = earlier.tests.find(({ name }) => name === test.name)?.runs;

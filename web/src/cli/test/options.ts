@@ -47,7 +47,7 @@ export const TEST_OPTIONS = {
     json: flag('print one JSON object per folder'),
     junit: output('other', 'also write the results as JUnit XML'),
     'csv-file': output('table', 'also write a row per folder and test as CSV for Excel'),
-    logs: value('FOLDER', "save failure logs here (default: your cache folder)"),
+    logs: value('FOLDER', 'save failure logs here (default: your cache folder)'),
     shard: value('I/N', 'run shard I of N, split by folder (or by seed for one folder); merge joins them'),
   }),
 };

@@ -507,6 +507,7 @@ fn the_log_is_recognized_in_a_test_that_never_asks_who_leads() {
 #[test]
 fn an_empty_snapshot_is_traced_to_the_peer_that_lost_it() {
     let mut tape = Tape::new();
+    tape.report(0, json!({"snapshot": {"index": 1, "returned": false}}));
     tape.report(0, json!({"saved": {"snapshot": 1, "place": COMMITS}}));
     tape.report(0, json!({"saved": {"snapshot": 0, "place": STORES}}));
     tape.wait(100);

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"sync"
+	"time"
 )
 
 // A playgroundDaemon has what a real process would have to itself.
@@ -56,6 +57,9 @@ func playgroundStart(command *exec.Cmd) error {
 	})
 	go func() {
 		runtime.SimJoinProcess(process)
+		// A real process takes longer to start than the tester's first dial. Without this delay, that dial can arrive
+		// after the server listens but before it has registered its service.
+		time.Sleep(5 * time.Millisecond)
 		main()
 		playgroundExit()
 	}()
