@@ -107,7 +107,9 @@ test('the check of a step shows the smallest schedule in which its starter fails
   await she.seesRun('write-vote.js · found schedule');
   await expect
     .poll(() => she.page.getByRole('region', { name: 'Report' }).innerText())
-    .toMatch(/0000 does not respond to the RequestVote.*3 replicas, seed 1\.\s+\d+ ms\s+No response\s+Keep/s);
+    .toMatch(
+      /0000 does not respond to the RequestVote.*3 replicas, seed 1\.\s+\d+ ms\s+No response\s+Save as a test/s,
+    );
 });
 
 test('the search leaves restarts out for a program that never loads, and says so', async ({ visit }) => {

@@ -18,7 +18,7 @@ test('an engineer learns which log is missing, adds it, and rebuilds what happen
     ['b.log', log('m2').replaceAll('m2', '<i>m2')],
     ['c.log', log('m3')],
   ]);
-  await expect.poll(() => answer.innerText()).toMatch(/<i>m2[^]*do not show why[^]*Missing: .*’s log/);
+  await expect.poll(() => answer.innerText()).toMatch(/<i>m2[^]*do not show why[^]*Missing: the log of m1/);
   await answer.locator('input').setInputFiles(`${FOLDER}/m1.log.gz`);
   await expect.poll(() => answer.innerText()).toContain(WHY);
   await she.stage.getByRole('button', { name: 'm1, leader, term 2, up' }).waitFor();

@@ -50,7 +50,7 @@ test("a goal built in the form appears in the exercise's JSON", async ({ open })
   const dialog = await dialogOf(await open({ at: '#teach' }));
   await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
   await dialog.getByRole('button', { name: 'New, from the run on the stage' }).click();
-  for (const [name, option] of Object.entries({ Whose: 'S2', Field: 'up', Value: 'false' }))
+  for (const [name, option] of Object.entries({ Subject: 'S2', Field: 'up', Value: 'false' }))
     await dialog.getByRole('combobox', { name }).selectOption(option);
   await dialog.getByRole('button', { name: 'Insert' }).click();
   await dialog.getByRole('radio', { name: 'JSON' }).check();
