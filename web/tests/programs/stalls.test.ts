@@ -169,7 +169,7 @@ describe('in the course', () => {
   });
 
   test('a candidate that ignores its votes is told to count them', async () => {
-    const program = edited('javascript', '  becomeLeader() {\n', '  const forgets = 'this.waitingreturn;\n');
+    const program = edited('javascript', '  becomeLeader() {\n', '$&return;\n');
     const { fault } = (await foundIn('course', program))!;
     expect(fault.text).toContain('a majority seems to vote for one candidate');
   });
