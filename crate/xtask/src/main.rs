@@ -30,16 +30,17 @@ cargo xtask <command>
   test [SUITE ...]     run all suites, or those named: lint native wasm go web page cli programs build e2e browsers install
   lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
-                       run all benches, or those named: work length page program search go-test explore grade linearizability.
+                       run all benches, or those named: work length page program search go-test explore grade
+                       linearizability puzzles.
                        Prints medians of N runs (default 5). --whole watches the heap for 10 minutes
                        instead of 3. FOLDER is a checkout of RaftScope to compare the page with
-  search --seeds A..B [--rule NAME] [--invariant NAME]
+  search --seeds A..B [--rule NAME] [--defence NAME] [--faults A,B] [--invariant NAME]
                        find a random run that breaks an invariant, with the rule NAME switched off,
                        and shrink it. Prints a scenario to stdout, progress to stderr
   fuzz [TARGET] [--seconds N]
                        run all fuzz targets, or the one named: facade (arbitrary texts), cluster
-                       (arbitrary messages and schedules) or program (whatever a student's program
-                       could send), each for N seconds (default 60)
+                       (arbitrary messages and schedules), program (whatever a student's program
+                       could send) or puzzle (logs as text), each for N seconds (default 60)
   mutants [rules] [ARGUMENT ...]
                        check that the tests notice when the algorithm or the store is broken in one
                        place (hours). Arguments of cargo mutants select places: -F log.rs.
