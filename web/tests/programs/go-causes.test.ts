@@ -68,6 +68,11 @@ beforeAll(async () => {
       'drops its log for any snapshot',
       'if rf.obeys(args, reply) && args.Index == rf.base { rf.log = rf.log[:1] }',
     ),
+    before('if index > rf.base {', 'compacts too much', 'rf.log, rf.base = []Entry{{}}, index'),
+    [
+      'if index > rf.base {',
+      'if variant() == "compacts too much" { rf.log[0].Term, rf.snapshot = rf.term, snapshot; rf.persist() }\n$&',
+    ],
     // Only a follower that is many snapshots ahead of its leader gets such a request.
     before(
       'for nth, entry := range',
@@ -146,6 +151,12 @@ test('entries that a snapshot removes get advice about snapshots', async () => {
   const found = (await search('drops its log for any snapshot')).found!;
   expect(found.fault.name).toBe('Entry removed');
   expect(fullReportOf(found, program.files)!.rule).toContain('Ignore a snapshot that is no newer');
+});
+
+test('a Snapshot call that drops later entries is shown at the cut, not where the dummy gets its term', async () => {
+  const found = (await search('compacts too much')).found!;
+  expect(found.fault.place!.line).toBe(lineOf('compacts too much'));
+  expect(fullReportOf(found, program.files)!.rule).toContain('must keep all later ones');
 });
 
 test('a second vote that no field shows is named in its handler', async () => {

@@ -5,6 +5,7 @@ import { fullReportOf } from '../../src/grading/full-report';
 import { programFile, readProgramFile, type SharedProgram } from '../../src/share/shared-program';
 import { BUGS } from './rafts/rafts';
 import { planForCourse, searched } from './run';
+import { edited } from './wrong-solutions';
 
 async function reportOf(id: string) {
   const { program } = BUGS.find((bug) => bug.name === `javascript-${id}`)!;
@@ -42,6 +43,17 @@ test('a vote of an old term comes with the request that it answers', async () =>
   expect(Number(then)).toBeLessThan(Number(now));
   expect(report.headline).toContain(`leads term ${now!}`);
   expect(report.excerpts.map(({ place }) => place.function)).toEqual(['countVote', 'promote']);
+});
+
+test('a leader that misses its own put is told to check how it applies entries', async () => {
+  const program = edited(
+    'javascript',
+    "if (op === 'put') this.store",
+    "if (op === 'put' && !this.store.has(key)) this.store",
+  );
+  const found = (await searched(program, planForCourse({ seeds: 8, faults: [] }))).found!;
+  const { title, rule } = fullReportOf(found, program.files)!;
+  expect([title, rule]).toEqual(['Stale read', expect.stringContaining('Apply each committed entry once')]);
 });
 
 test('a forgotten vote comes with the state before the crash and after it', async () => {

@@ -235,6 +235,8 @@ test('the same mistake in Get and Put, or two stalls with one cause, are one bug
   const sends: Planted = { title: 'No majority', in: 'append', more: { sendsUnelected: true } };
   expect(await functionsOf(sends, { ...sends, in: 'install', line: 20 })).toEqual([['append', 'install']]);
   expect(await functionsOf(sends, { title: 'No majority', in: 'count', line: 20 })).toHaveLength(2);
+  expect(await functionsOf(REMOVED, { title: 'Leader overwrites', in: 'append' })).toHaveLength(1);
+  expect(await functionsOf(REMOVED, { title: 'Leader overwrites', in: 'append', line: 20 })).toHaveLength(2);
   const stall: Planted = { title: 'No progress', in: 'send', severity: 'visible', stall: 'Rejected' };
   expect(await functionsOf(stall, { ...stall, in: 'reply', line: 20 })).toEqual([['reply', 'send']]);
   expect(await functionsOf(stall, { ...stall, in: 'apply', stall: 'NotApplied' })).toHaveLength(2);

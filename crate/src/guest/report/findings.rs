@@ -302,7 +302,7 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
             (Title::WrongSnapshot, format!("{who} sends a snapshot with index {index} on applyCh, but its bytes {what} (§7)."))
         }
         Kind::BusyLoop =>
-            (Title::BusyLoop, format!("{who} loops without ever waiting. A loop that polls needs a sleep, a channel or a condition variable.")),
+            (Title::BusyLoop, format!("{who} loops without ever waiting. A loop that polls needs a sleep, a channel or a condition variable. If it has a sleep, check the unit: time.Sleep(50) lasts only 50 ns.")),
         Kind::Deadlock { holds, .. } =>
             (Title::Deadlock, format!("{who} is deadlocked: GetState never returns, although the network has healed.{}", who_holds("GetState", holds))),
         Kind::ServiceDeadlock { holds, .. } =>

@@ -13,7 +13,10 @@ use super::sighting::{BugKey, outermost};
 pub fn are_twins(one: &BugReport, other: &BugReport) -> bool {
     let origins = one.finding.blamed().zip(other.finding.blamed());
     let are_traced_back = one.finding.blames_also && other.finding.blames_also;
-    if are_traced_back && origins.is_some_and(|(one, other)| is_same_line(one, other)) {
+    // The same removal breaks one rule in a leader, and another in a follower.
+    let removes = |bug: &BugReport| matches!(bug.finding.name, Title::EntryRemoved | Title::LeaderOverwrites);
+    let both_remove = one.finding.name != other.finding.name && removes(one) && removes(other);
+    if (are_traced_back || both_remove) && origins.is_some_and(|(one, other)| is_same_line(one, other)) {
         return true;
     }
     if one.finding.name != other.finding.name || one.finding.layer != other.finding.layer {

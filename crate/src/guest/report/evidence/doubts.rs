@@ -33,6 +33,14 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
             saved_but_forgotten(past, finding, moment?, end, has_cause)
         }
         _ if has_cause => None,
+        Kind::RemovedWithoutConflict { .. } | Kind::LeaderOverwrites { .. } if is_compacting(finding) => {
+            Some(Doubt {
+                why: None,
+                advice: Some(
+                    "Snapshot discards the entries up to its index, and must keep all later ones (§7).",
+                ),
+            })
+        }
         Kind::RemovedWithoutConflict { .. } => {
             handled(past, finding, moment?, RpcKind::InstallSnapshot)?;
             Some(Doubt {
@@ -78,6 +86,12 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
 
 fn surfaced(reason: &str) -> Doubt {
     Doubt { why: Some(format!("{SURFACED} {reason}")), advice: None }
+}
+
+/// Whether the line ran because the service called `Snapshot`.
+fn is_compacting(finding: &Finding) -> bool {
+    let Some(place) = finding.place.as_deref() else { return false };
+    place.callers.last().unwrap_or(place).function.as_deref() == Some("Snapshot")
 }
 
 fn is_follower(past: &Past<'_>, finding: &Finding, end: usize) -> bool {

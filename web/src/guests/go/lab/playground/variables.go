@@ -132,8 +132,10 @@ func Assigned(selectors string, breaks int) {
 		}
 	}
 	if v.Log.IsAmong(selectors) || v.Commands.IsAmong(selectors) {
+		length := len(v.entries)
 		hasCut, hasAdded := v.refreshLog()
-		if hasCut {
+		// After a cut, many Rafts fill in their dummy entry. That line removes nothing.
+		if hasCut && (len(v.entries) != length || v.lines[cutLine] == noPlace) {
 			blame(cutLine)
 		}
 		if hasAdded {
