@@ -112,6 +112,12 @@ test('the results do not depend on the number of jobs', async () => {
   expect(await json('test raft --count 200 --jobs 50')).toEqual(await json('test raft --count 200 --jobs 1'));
 });
 
+test('the replay has every option that can cause the failure', async () => {
+  expect((await run('test raft -race --debug -timeout 90s --jobs 1')).stdout).toContain(
+    'test raft --run TestRare --seed 7 --race --debug --timeout 90s\n',
+  );
+});
+
 test('a failure that a second run does not repeat is not called replayable', async () => {
   let calls = 0;
   behavior = () => ({ ...failed('oops'), traceHash: String(calls++) });
@@ -192,6 +198,16 @@ test('--against compares with a saved result', async () => {
   );
 });
 
+test('--against does not take lucky seeds for a fix', async () => {
+  behavior = () => failed('oops');
+  write({ 'before.json': JSON.stringify(await json('test raft --run Rare')) });
+  write({ 'raft/a_test.go': `${TESTS}// An edit.` });
+  behavior = flaky;
+  await run('test raft --count 30');
+  const { stdout } = await run('test raft --count 6 --against before.json');
+  expect(stdout).toContain('failed 5 of 30 runs of this same code earlier');
+});
+
 test("a lab's root means its Raft, or the package that has the test", async () => {
   write({
     'lab/src/raft1/a_test.go': testFile('TestBasic3A'),
@@ -259,6 +275,15 @@ test('the shards of one folder merge into what one machine finds', async () => {
   expect(partial).toMatchObject({ status: 2, stderr: 'Results are missing from shard 2/3.\n' });
   expect(partial.stdout).toMatch(/UNFINISHED .* 133 runs passed, 67 not run/);
   expect(readFileSync('out.xml', 'utf8')).toContain('Results are missing');
+});
+
+test('a shard that could not build no longer counts once it has run again', async () => {
+  behavior = () => PASSED;
+  vi.mocked(engine.buildTests).mockResolvedValueOnce({ kind: 'not tried', reason: 'the disk is full' });
+  write({ 'broken.jsonl': (await run('test raft --json --shard 2/2')).stdout });
+  await writeShards('test raft', 2);
+  expect((await run('merge 1.jsonl broken.jsonl')).status).toBe(2);
+  expect((await run('merge 1.jsonl broken.jsonl 2.jsonl')).status).toBe(0);
 });
 
 test('shards that do not belong together are named', async () => {

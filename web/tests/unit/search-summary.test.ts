@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { keepSearch, lastSearch, searchKey } from '../../src/cli/search/last-search';
 import { commandForBug, summaryText } from '../../src/cli/search/summary';
+import { programCall } from '../../src/cli/shell';
 import { Terminal } from '../../src/cli/terminal';
 import type { ProgramBug, ProgramResult, SearchPlan } from '../../src/grading/search-program';
 
@@ -40,7 +41,7 @@ test('the summary has a line for each bug, with its places and what it takes', (
 test.skipIf(process.platform === 'win32')('the hint repeats the search, but writes no file again', () => {
   const values = { seeds: '40', ignore: ['Two votes', 'tick'], verbose: true, out: 'bug.json', bug: '2' };
   expect(commandForBug(3, "Ann's 实验", values)).toBe(
-    String.raw`raft-playground search 'Ann'\''s 实验' --seeds 40 --ignore 'Two votes' --ignore tick --verbose --bug 3`,
+    String.raw`${programCall()} search 'Ann'\''s 实验' --seeds 40 --ignore 'Two votes' --ignore tick --verbose --bug 3`,
   );
 });
 

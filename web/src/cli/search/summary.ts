@@ -3,6 +3,7 @@ import type { Place } from '../../engine/playback/events';
 import { blamedPlace, placeWithCallers } from '../../grading/report';
 import type { ProgramBug } from '../../grading/search-program';
 import { plain } from '../output';
+import { programCall } from '../shell';
 import type { Printing } from './bug-text';
 import type { SearchValues } from './options';
 
@@ -40,7 +41,7 @@ export function commandForBug(bug: number, path: string, values: SearchValues): 
     return [given].flat().flatMap((one) => [`--${name}`, quoted(one)]);
   });
   const operand = quoted(path.startsWith('-') ? `./${path}` : path);
-  return plain(['raft-playground search', operand, ...options, `--bug ${bug}`].join(' '));
+  return plain([programCall(), 'search', operand, ...options, `--bug ${bug}`].join(' '));
 }
 
 /** As one word for the shell. */

@@ -29,6 +29,8 @@ export interface Merged {
   results: FolderResult[];
   /** A sentence for each result that came twice. */
   repeated: string[];
+  /** The shards of one folder that could not build its tests, and were not run again. */
+  unbuilt: Part[];
   /** A sentence that names the shards whose results are not all there. */
   missing?: string;
 }
@@ -62,7 +64,10 @@ export function mergeParts(parts: readonly Part[]): Merged {
   const { shard } = first.result;
   const missing = shard && missingShards(shard, all);
   const results = splitsSeeds(first.result) ? [joinSeeds(all)] : all.map(withoutShard);
-  return { results, repeated, ...(missing !== undefined && { missing }) };
+  const unbuilt = [...unique.values()].filter(
+    ({ result }) => splitsSeeds(result) && result.error !== undefined,
+  );
+  return { results, repeated, unbuilt, ...(missing !== undefined && { missing }) };
 }
 
 const mismatch = (one: Part, other: Part, reason: string): Failure =>
@@ -156,7 +161,7 @@ export async function outputTested(
     throw new Failure('--gradescope needs results from verify, but these are from test');
   if (junit === '-') throw new Failure('--junit takes the name of a file');
   const merged = mergeParts(parts);
-  const { results, repeated } = merged;
+  const { results, repeated, unbuilt } = merged;
   // Shards say how many results there are in all. Without that number, a lost line may be the only sign.
   const isLost = hasLostLine && parts[0]!.result.shard === undefined;
   const missing = isLost ? 'A line of results was cut off.' : merged.missing;
@@ -166,7 +171,6 @@ export async function outputTested(
   else if (csv !== '-') await printColored(textOf(results));
 
   for (const sentence of repeated) warn(sentence);
-  const unbuilt = parts.filter(({ result }) => splitsSeeds(result) && result.error !== undefined);
   for (const { file, result } of unbuilt) warn(`${file} has no runs: ${result.error!}`);
   if (missing === undefined) return unbuilt.length > 0 ? WRONG : statusOf(results);
   warn(missing);

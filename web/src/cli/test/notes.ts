@@ -18,7 +18,11 @@ export function compareAgainst(earlier: FolderResult, result: FolderResult, work
       'The code has not changed since the --against results were saved, so there is no edit to compare.',
     ];
   const notes: string[] = [];
-  for (const test of result.tests) {
+  const history = new History(result.folder, work.code.hash, work.settings.plan);
+  for (const [nth, test] of result.tests.entries()) {
+    const sameCode = history.now(work.tests[nth]!);
+    if (sameCode && sameCode.failed > 0 && test.runs.failed === 0 && test.runs.passed > 0)
+      notes.push(sameCodeText(test.name, sameCode));
     const before = earlier.tests.find(({ name }) => name === test.name)?.runs;
     const comparison = before && givesRate(work, test) ? comparisonOf(before, test) : undefined;
     if (comparison === undefined) continue;

@@ -114,6 +114,8 @@ export function settingsOf(values: TestValues): Settings {
     timeout: limits.virtualSeconds,
   };
   const replayOptions = plan.race ? ['--race'] : [];
+  // A debug print can itself panic, race or take a lock.
+  if (values.debug) replayOptions.push('--debug');
   for (const name of ['timeout', 'cpu-limit', 'memory-limit'] as const)
     if (values[name] !== undefined) replayOptions.push(`--${name}`, quoted(values[name]));
   return {
