@@ -69,7 +69,7 @@ const json = async (line: string) => JSON.parse((await run(`${line} --json`)).st
 test('the report has a row per test, and a log and a replay for each message', async () => {
   const { stdout, stderr, status } = await run('test raft -count=30 --logs logs');
   expect(status).toBe(1);
-  expect(stderr).toContain('Ctrl+C prints the results so far');
+  expect(stderr).toContain('Ctrl+C to see the results so far');
   const stable = stdout
     .replace(/raft-[\da-f]{8}/g, 'raft')
     .replace(/Replay: .*? test /g, 'Replay: test ')
