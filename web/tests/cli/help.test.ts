@@ -138,7 +138,7 @@ function sectionOf(command: About): string[] {
 test('the manual lists the commands as they are declared', () => {
   const blocks = [
     '# Commands and options',
-    'This page is generated from the same declarations as `raft-playground help`. [The command line](command-line.md) describes files and output formats.',
+    'This page is generated from the same declarations as `raft-playground help`. [Command-line conventions](command-line.md) describes files and output formats.',
     ALL.map(({ name, summary }) => item(`[\`${name}\`](#${name})`, summary)).join('\n'),
     ...ALL.flatMap(sectionOf),
     '## Shared options',

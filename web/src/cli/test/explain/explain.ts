@@ -107,7 +107,7 @@ async function record(
   const { outcome, traceHash } = await binary.run({ ...request, recording: path });
   if (outcome.kind === 'limit reached') return `the recorded run reached its ${outcome.limit} limit`;
   if (traceHash === '' || traceHash !== plain.traceHash)
-    return 'recording changed the run, so the recording may not show this failure';
+    return 'the recorded run differs from the original, because recording changed it or the code was edited meanwhile';
   return existsSync(path) ? undefined : 'the test wrote no recording';
 }
 
