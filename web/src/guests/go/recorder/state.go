@@ -214,8 +214,10 @@ func (l *life) assigned(selectors string, breaks int) {
 		}
 	}
 	if s.Log.IsAmong(selectors) || s.Commands.IsAmong(selectors) {
+		length := len(s.entries)
 		hasCut, hasAdded := s.refreshLog()
-		if hasCut {
+		// After a cut, many Rafts fill in their dummy entry. That line removes nothing.
+		if hasCut && (len(s.entries) != length || s.lines[cutLine] == nil) {
 			l.blame(cutLine, breaks)
 		}
 		if hasAdded {
