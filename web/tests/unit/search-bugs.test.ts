@@ -37,6 +37,8 @@ interface Planted {
   harm?: string;
   harmIn?: string;
   followers?: string[];
+  /** A finding between this one and its consequence. */
+  between?: Planted;
   severity?: BugReport['severity'];
   /** The line of the finding, and the earlier line that explains it. */
   line?: number;
@@ -69,7 +71,10 @@ function outcomeOf({ plan }: TrialJob, planted: Planted[]): TrialOutcome {
     ...(bug.stall && { stall: bug.stall }),
     ...bug.more,
     ...(bug.harm !== undefined && { consequence: finding(bug.harm, bug.harmIn ?? 'correct') }),
-    followers: (bug.followers ?? []).map((name) => finding(name, 'correct')),
+    followers: [
+      ...(bug.between ? [{ ...finding(bug.between.title, bug.between.in), at: 8_999_999 }] : []),
+      ...(bug.followers ?? []).map((name) => finding(name, 'correct')),
+    ],
     severity: bug.severity ?? (bug.harm === undefined ? 'latent' : 'visible'),
   }));
   return {
@@ -196,6 +201,14 @@ test.each([0, 9])('a bug does not claim the symptom of one that schedule %i show
   expect(listOf(result)).toEqual(['Applied out of order in apply', 'Entry removed in append']);
   expect(result.bugs[1]!.found).not.toHaveProperty('harm');
   expect(result.bugs[1]!.found.inTests?.noticed).toBe(false);
+});
+
+test('a bug does not claim a consequence that another listed bug also precedes', async () => {
+  const votes = { ...VOTES, harm: 'Committed entry lost', between: REMOVED };
+  const harmOfVotes = ({ bugs }: ProgramResult) =>
+    bugs.find(({ found }) => found.fault.name === VOTES.title)!.found.harm?.name;
+  expect(harmOfVotes(await searched((nth) => ({ 0: [votes] })[nth]))).toBe(votes.harm);
+  expect(harmOfVotes(await searched((nth) => ({ 0: [votes], 3: [REMOVED] })[nth]))).toBeUndefined();
 });
 
 test('a bug that is traced back to the line of another is listed under that one', async () => {

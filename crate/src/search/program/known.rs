@@ -7,7 +7,7 @@ use crate::guest::report::title::Title;
 use crate::guest::schedules::trigger::Likelihood;
 
 use super::ignored::Ignored;
-use super::mistakes::{are_twins, blames_its_line, drop_borrowed_symptom, follows_from};
+use super::mistakes::{are_twins, blames_its_line, drop_borrowed_symptom, drop_shared_symptom, follows_from};
 use super::ranking::{Listed, Occurrences};
 use super::result::SearchFinding;
 use super::sighting::{BugKey, Sighting};
@@ -143,6 +143,10 @@ impl Known {
         // The better of two twins gets the report, and then counts the schedules of both.
         self.sort(&mut all);
         let mut all = self.merged(all);
+        let mistakes = Vec::from_iter(all.iter().map(|one| BugKey::of(&one.sighting.bug.finding)));
+        for one in &mut all {
+            drop_shared_symptom(&mut one.sighting.bug, &mistakes);
+        }
         self.sort(&mut all);
         let titles = BTreeSet::from_iter(all.iter().map(|one| one.sighting.bug.finding.name));
         all.iter().map(|one| SearchFinding { later: self.later_of(one, &titles), ..one.finding() }).collect()

@@ -90,3 +90,14 @@ pub fn drop_borrowed_symptom(bug: &mut BugReport, others: &[BugKey]) {
         bug.severity = Severity::Latent;
     }
 }
+
+/// Takes a consequence away from a bug if one of `others` also happened before it in that run: either may have caused it.
+pub fn drop_shared_symptom(bug: &mut BugReport, others: &[BugKey]) {
+    let Some(consequence) = &bug.consequence else { return };
+    // A finding of the same instant is only another view of the consequence.
+    let mut between = bug.followers.iter().filter(|later| later.at < consequence.at);
+    if between.any(|later| others.iter().any(|other| other.fits(later))) {
+        bug.consequence = None;
+        bug.severity = Severity::Latent;
+    }
+}
