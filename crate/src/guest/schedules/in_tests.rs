@@ -162,7 +162,9 @@ impl Tester {
         let shown = match symptom {
             Symptom { messages: [], .. } => format!("We know of no message by which {name} would show it."),
             Symptom { is_noticed: true, .. } => format!("If {name} meet this bug, they print {quoted}."),
-            _ => format!("In this run {name} would notice nothing. In a worse one they may print {quoted}."),
+            _ => format!(
+                "We did not see this bug alone do anything that {name} check. If it does, they may print {quoted}."
+            ),
         };
         let network = if differences.is_empty() {
             "We reproduced it on a network like theirs.".into()
