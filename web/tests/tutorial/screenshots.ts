@@ -53,10 +53,11 @@ test('the tutorial leads from a failing test to "Fixed"', async ({ visit }) => {
   await presses('Tests');
   await presses('Test partition-2');
   await reads('.program-tests .fails', 'failed');
-  await page
-    .locator('.program-tests li:has(.fails)')
-    .evaluate((row) => row.previousElementSibling!.scrollIntoView());
-  await save(page, 'debug-test', { ...BENCH, height: 330 });
+  const failed = page.locator('.program-tests li:has(.fails)');
+  await failed.evaluate((row) => row.scrollIntoView({ block: 'center' }));
+  const { y: top, height } = (await failed.boundingBox())!;
+  // With one row above it and one below.
+  await save(page, 'debug-test', { ...BENCH, y: top - 34, height: height + 68 });
 
   await presses('Bugs');
   await presses('Search options');
