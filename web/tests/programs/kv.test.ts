@@ -111,7 +111,7 @@ describe.each(['appends', 'versions'] as Design[])('a service with %s', (design)
       bugs[name]!.found,
     );
     if (name === 'snapshotWithoutDuplicates') {
-      expect(fault.text).toContain('has restored a snapshot without its field lastSeq');
+      expect(fault.text).toContain('restored a snapshot without its field lastSeq');
       expect(fault.also?.[1].function).toBe('compact');
     }
   });
