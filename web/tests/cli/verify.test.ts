@@ -97,7 +97,7 @@ describe('verify', () => {
   test('prints a line per hand-in and writes a table, without formulas or control characters', async () => {
     const table = join(folder, 'table.csv');
     const { stdout } = await called('verify', handIns, '--csv', table);
-    expect(stdout).toContain('ada.json: solved, two-leaders by ada\n');
+    expect(stdout).toContain('ada.json: solved, two-leaders of ada\n');
     expect(stdout.trim().split('\n').at(-1)).toBe(
       '9 submissions: 4 unreadable, 2 solved, 1 truncated, 1 oversized, 1 tampered',
     );
@@ -170,7 +170,7 @@ describe('verify', () => {
       expect(alone.stderr).toContain(`${name} is not a submission; pass it with --exercise`);
       const { status, stdout, stderr } = await called('verify', week, '--exercise', join(week, name));
       expect(stderr).not.toContain('no submission');
-      expect(stdout).toBe(`${join(week, 'ada.json')}: solved, of-ours by ada\n1 submission: 1 solved\n`);
+      expect(stdout).toBe(`${join(week, 'ada.json')}: solved, of-ours of ada\n1 submission: 1 solved\n`);
       expect(status).toBe(0);
       await rm(join(week, name));
     }

@@ -317,7 +317,7 @@ test('exercise 3: the vote is split as the text describes, not by aligning all t
   await she.page.keyboard.press('h');
   await does(she, 'S1', 't');
   await stepsUntil(she, async () => (await met(she).count()) === 2);
-  await handsIn(she, 'Ada', /: solved, split-vote by Ada/);
+  await handsIn(she, 'Ada', /: solved, split-vote of Ada/);
 });
 
 test('exercise 4: two leaders, by mouse and keyboard, and the command line finds it solved', async ({
@@ -346,7 +346,7 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await stepsUntil(she, async () => (await met(she).count()) === 4);
   await exercise(she).getByRole('button', { name: 'Check' }).click();
   await exercise(she).getByText('Solved').waitFor();
-  await handsIn(she, 'Ada', /: solved, two-leaders by Ada/);
+  await handsIn(she, 'Ada', /: solved, two-leaders of Ada/);
   const next = exercise(she).getByRole('button', { name: /^Next exercise/ });
   await next.click();
   await exercise(she).getByRole('heading', { name: 'Tune the timeouts' }).waitFor();
@@ -384,7 +384,7 @@ test('exercise 9: Figure 8 overwrites a committed entry', async ({ visit }) => {
   await does(she, 'S5', 'c');
   for (let nth = 0; nth < 2; nth++) await does(she, 'S5', 't');
   await stepsUntil(she, async () => (await met(she).count()) === 3);
-  await handsIn(she, 'Ada', /: solved, figure-8 by Ada/);
+  await handsIn(she, 'Ada', /: solved, figure-8 of Ada/);
   // Saving the hand-in marks it as solved, without a check.
   await she.page.keyboard.press('j');
   await (await listed(she, 'Figure 8')).getByText('Solved').waitFor();
@@ -418,7 +418,7 @@ test('exercise 1: the run continues only after the prediction, then shows the re
   await expect
     .poll(() => card.getByLabel('In which term?').isEditable(), { message: 'what was said stays' })
     .toBe(false);
-  await handsIn(she, 'ada', /: unsolved, who-wins by ada.*In which term/);
+  await handsIn(she, 'ada', /: unsolved, who-wins of ada.*In which term/);
 
   // Reopening restores the exercise.
   await chooses(she, 'Who wins?');
@@ -436,7 +436,7 @@ test('exercise 1: the run continues only after the prediction, then shows the re
     .poll(() => save.isDisabled(), { message: 'what can still be changed is not handed in' })
     .toBe(true);
   await goOn.click();
-  await handsIn(she, 'ada', /: solved, who-wins by ada/);
+  await handsIn(she, 'ada', /: solved, who-wins of ada/);
 });
 
 test('exercise 5: settings are tried on practice seeds until they meet the limits', async ({ visit }) => {
@@ -460,7 +460,7 @@ test('exercise 5: settings are tried on practice seeds until they meet the limit
   await expect.poll(() => card.getByText('Another run is on the stage').count()).toBe(0);
   await check.click();
   await card.getByText('Solved, on practice seeds').waitFor();
-  await handsIn(she, 'Ada', /: solved, tune-timeouts by Ada/);
+  await handsIn(she, 'Ada', /: solved, tune-timeouts of Ada/);
 
   const interval = card.getByLabel('Heartbeat interval');
   await interval.fill('abc');
@@ -489,7 +489,7 @@ test('exercise 13: an invariant breaks, the missing rule is named, and a guess d
   await rule.selectOption('VoteOncePerTerm');
   await exercise(she).getByRole('button', { name: 'Check' }).click();
   await exercise(she).getByText('Solved').waitFor();
-  await handsIn(she, 'student-0', /: solved, find-the-bug by student-0/);
+  await handsIn(she, 'student-0', /: solved, find-the-bug of student-0/);
   // The run never reveals the rule, even after the exercise is closed.
   await she.page.keyboard.press('l');
   await she.seesNotice(/would give away/);
@@ -520,5 +520,5 @@ test('exercise 14: removing an action shows at once whether the run still fails'
   await exercise(she).getByRole('button', { name: 'Check' }).click();
   await exercise(she).getByText('Action 6 can be removed').waitFor();
   await actions.nth(12).uncheck();
-  await handsIn(she, 'Ada', /: solved, shrink-it by Ada/);
+  await handsIn(she, 'Ada', /: solved, shrink-it of Ada/);
 });

@@ -109,7 +109,7 @@ test('a teacher makes a link, a student solves its exercise, and the hand-in is 
   expect(lines).toMatch(/,ada,two-leaders,solved,1,4,/);
 
   const { status, stdout } = await call(['verify', handIn, '--exercise', course, '--salt', SALT]);
-  expect(stdout).toMatch(/: solved, two-leaders by ada/);
+  expect(stdout).toMatch(/: solved, two-leaders of ada/);
   expect(status).toBe(0);
 });
 

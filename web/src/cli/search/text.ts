@@ -116,7 +116,7 @@ export async function scheduleIn(file: string, protocol: Descriptor): Promise<Ke
   const read = readProgramFile(await readText(file, LARGEST_PROGRAM_FILE));
   if (!('files' in read)) throw new Failure(`${file}: ${read.place}: ${read.message}`);
   const found = foundIn(read);
-  if (found === null) throw new Failure(`${file} does not contain a saved bug: search --out writes one`);
+  if (found === null) throw new Failure(`${file} holds no found schedule: search --out writes one`);
   if (protocolOf(found) !== protocol)
     throw new Failure(
       `${file} contains a schedule for ${protocolOf(found).programName}, not for this kind of program`,

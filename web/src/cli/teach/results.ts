@@ -118,7 +118,7 @@ function inDetail(result: Result): string {
 function inWords(results: readonly Result[]): string {
   const lines = results.map(
     ({ file, tag, exercise, verdict, reason }) =>
-      `${plain(file)}: ${verdict}${exercise === '' ? '' : `, ${plain(exercise)}`}${tag === '' ? '' : ` by ${plain(tag)}`}${
+      `${plain(file)}: ${verdict}${exercise === '' ? '' : `, ${plain(exercise)}`}${tag === '' ? '' : ` of ${plain(tag)}`}${
         reason === '' ? '' : `: ${plain(reason)}`
       }`,
   );
