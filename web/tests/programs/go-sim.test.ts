@@ -1,8 +1,8 @@
 /** The engine under `raft-playground test`: Go's runtime with a seed and a virtual clock. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { findGo } from '../../src/cli/go/toolchain';
@@ -115,7 +115,9 @@ func TestLongLog(t *testing.T) { callAfterSaving(5000) }`,
 };
 
 test("in a lab, every fourth seed preempts the student's code, and a long log slows the clients", async () => {
-  const lab = mkdtempSync(join(workspace.folder, 'lab-'));
+  // A folder above the package may have any name, even that of a package of the lab.
+  const lab = join(mkdtempSync(join(workspace.folder, 'lab-')), 'tester1', 'raft');
+  mkdirSync(lab, { recursive: true });
   for (const [name, text] of Object.entries(LAB_FILES)) writeFileSync(join(lab, name), text);
   const built = await build(lab);
   for (const [name, seed, isDelayed] of [
@@ -228,6 +230,27 @@ test.each([
   writeFileSync(join(copy, 'more.go'), `package simulated\n\n${code}\n`);
   expect(await buildTests(copy, workspace)).toMatchObject(expected);
 });
+
+test('a downloaded Go gives the same run, although the build cache has its library from another folder', async () => {
+  const { root } = await findGo(folder, workspace);
+  const rootOfNextCall = (): Promise<string> =>
+    Workspace.with(async (own) => (await findGo(folder, own)).root);
+  vi.stubEnv('GOMODCACHE', dirname(root));
+  try {
+    const linked = await rootOfNextCall();
+    expect(linked).not.toBe(root);
+    // Otherwise each call would compile the library again.
+    expect(await rootOfNextCall()).toBe(linked);
+
+    const downloaded = await build(folder);
+    for (const name of ['TestDeadlocks', 'TestPrintsEverythingRandom']) {
+      const { outcome, traceHash } = await binary.run({ test: name, seed: 1 });
+      expect(await downloaded.run({ test: name, seed: 1 })).toMatchObject({ outcome, traceHash });
+    }
+  } finally {
+    vi.unstubAllEnvs();
+  }
+}, 600_000);
 
 test('the WebAssembly fallback gives the same run', async () => {
   const fallback = await build(folder, { wasm: true });

@@ -1,30 +1,22 @@
 /** Builds the instrumenter with the user's Go, keeps it in the user's cache, and runs it. */
 import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { dirname, isAbsolute, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { INSTRUMENTER, type PackageRequest, type PreparedPackage } from '../../guests/go/instrument';
 import { why } from '../files';
 import { printable, type Toolchain } from './toolchain';
 import type { Workspace } from './workspace';
 import { Failure, NoCompiler } from '../status';
+import { inCache } from '../user-cache';
 
 export type Instrumenter = (request: PackageRequest) => Promise<PreparedPackage>;
 
 const EXTENSION = process.platform === 'win32' ? '.exe' : '';
 
-/** The folder that Go's `os.UserCacheDir` names. */
-export function userCache(): string {
-  const { XDG_CACHE_HOME = '', LOCALAPPDATA } = process.env;
-  if (process.platform === 'win32') return LOCALAPPDATA ?? join(homedir(), 'AppData', 'Local');
-  if (process.platform === 'darwin') return join(homedir(), 'Library', 'Caches');
-  return isAbsolute(XDG_CACHE_HOME) ? XDG_CACHE_HOME : join(homedir(), '.cache');
-}
-
 export async function instrumenterOf(go: Toolchain, workspace: Workspace): Promise<Instrumenter> {
   const hash = createHash('sha256').update(JSON.stringify([INSTRUMENTER, go.version, go.host]));
   const name = `instrumenter-${hash.digest('hex').slice(0, 24)}${EXTENSION}`;
-  const cached = join(userCache(), 'raft-playground', name);
+  const cached = inCache(name);
   const running =
     (program: string): Instrumenter =>
     async (request) => {

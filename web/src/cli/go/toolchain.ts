@@ -1,12 +1,14 @@
 /** The Go that builds a Raft: the user's own, or a supported one that it switches to. */
-import { existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
-import { basename, delimiter, join, sep } from 'node:path';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
+import { delimiter, dirname, join, sep } from 'node:path';
 import { overlayOfGo, type Overlay } from '../../guests/go/library-patches';
 import { why } from '../files';
 import { chooseGo, GET_GO, isSupported, isTooOld, NEWEST, OLDEST } from './versions';
 import type { Ended, RunOptions, Workspace } from './workspace';
 import { plain, warn } from '../output';
 import { Failure, NoCompiler } from '../status';
+import { inCache } from '../user-cache';
 
 const NEEDS_GO = `a Go Raft needs Go 1.${OLDEST} or later`;
 
@@ -132,17 +134,30 @@ async function supportedGo(folder: string, workspace: Workspace): Promise<Instal
   return own;
 }
 
+/** The link is kept, because `test` compiles Go's library again for each new GOROOT. */
+function linkTo(installed: string, workspace: Workspace): string {
+  const name = `goroot-${createHash('sha256').update(installed).digest('hex').slice(0, 16)}`;
+  const kept = inCache(name);
+  try {
+    mkdirSync(dirname(kept), { recursive: true, mode: 0o700 });
+    symlinkSync(installed, kept, 'junction');
+  } catch {
+    // The link is there already, or the cache cannot be written.
+  }
+  if (existsSync(kept) && realpathSync(kept) === realpathSync(installed)) return kept;
+  const temporary = join(workspace.folder, name);
+  // Several builds may share the workspace.
+  if (!existsSync(temporary)) symlinkSync(installed, temporary, 'junction');
+  return temporary;
+}
+
 export async function findGo(folder: string, workspace: Workspace): Promise<Toolchain> {
   const { root: installed, version, moduleCache: cache, host } = await supportedGo(folder, workspace);
   const overlay = overlayOfGo((path) => textOf(join(installed, 'src', path)));
   if (overlay === null) throw misfit(version);
   // Go refuses overlays beneath its module cache, where downloaded toolchains live. It judges by the path alone.
-  const root =
-    cache !== '' && installed.startsWith(cache + sep)
-      ? join(workspace.folder, basename(installed))
-      : installed;
-  // Several builds may share the workspace.
-  if (!existsSync(root)) symlinkSync(installed, root, 'junction');
+  const isInModuleCache = cache !== '' && installed.startsWith(cache + sep);
+  const root = isInModuleCache ? linkTo(installed, workspace) : installed;
   const run: Toolchain['run'] = (args, options) =>
     workspace.run(join(root, 'bin', 'go'), args, {
       ...options,

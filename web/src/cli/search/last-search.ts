@@ -1,13 +1,13 @@
 /** Keeps the result of the last search that printed only some of its bugs, so that `--bug` and `--all` need no new one. */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import type { ProgramResult } from '../../grading/search-program';
 import type { Program } from '../../guests/guest';
-import { userCache } from '../go/instrumenter';
+import { inCache } from '../user-cache';
 import type { Planned } from './plans';
 
-const fileOfLast = (): string => join(userCache(), 'raft-playground', 'last-search');
+const fileOfLast = (): string => inCache('last-search');
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 

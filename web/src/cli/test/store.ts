@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { why } from '../files';
-import { userCache } from '../go/instrumenter';
 import { harmless, warn } from '../output';
+import { inCache } from '../user-cache';
 
 /** A folder's logs from earlier calls are deleted, the oldest first, until they take no more bytes than this. */
 const MOST_KEPT = 20_000_000;
@@ -17,8 +17,7 @@ function nameFor(folder: string): string {
   return `${safeName(basename(path))}-${createHash('sha256').update(path).digest('hex').slice(0, 8)}`;
 }
 
-export const cacheOf = (folder: string): string =>
-  join(userCache(), 'raft-playground', 'tests', nameFor(folder));
+export const cacheOf = (folder: string): string => inCache('tests', nameFor(folder));
 
 export class Logs {
   readonly #folder: string;

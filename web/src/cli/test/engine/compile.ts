@@ -33,9 +33,12 @@ export function libraryFor(go: Toolchain, system: string): LibraryOverlay {
     existsSync(inLibrary(path)) ? readFileSync(inLibrary(path), 'utf8') : '';
   const library = simulatedLibrary(system, textOf);
   if ('misfit' in library) return library;
-  return {
-    files: Object.fromEntries(Object.entries(library.files).map(([path, text]) => [inLibrary(path), text])),
-  };
+  // Go compiles the full path of an overlaid file into its package, but leaves GOROOT out of the key in its build cache.
+  // A Go in another folder would reuse the old paths, by which the simulation tells Go's library from the user's code.
+  const cacheKey = `\n// GOROOT: ${JSON.stringify(go.root)}\n`;
+  const files: Record<string, string> = {};
+  for (const [path, text] of Object.entries(library.files)) files[inLibrary(path)] = text + cacheKey;
+  return { files };
 }
 
 /** Returns the file for `-overlay`, and the copy that stands for each path. */

@@ -25,12 +25,28 @@ var simLabFiles = [...]string{
 }
 
 func simIsStudentFile(file string) bool {
+	// The folders above the package are named by the user, and must not change the run.
+	name := simFolderAndName(file)
 	for _, part := range simLabFiles {
-		if stringslite.Index(file, part) >= 0 {
+		if stringslite.Index(name, part) >= 0 {
 			return false
 		}
 	}
 	return !simIsInLibrary(file)
+}
+
+// simFolderAndName returns "/raft/raft.go" for "/lab/src/raft/raft.go".
+func simFolderAndName(file string) string {
+	slashes := 0
+	for at := len(file) - 1; at >= 0; at-- {
+		if file[at] == '/' {
+			slashes++
+		}
+		if slashes == 2 {
+			return file[at:]
+		}
+	}
+	return file
 }
 
 // simMayPreempt is called before a goroutine takes a lock or sends on a channel.
