@@ -1,7 +1,7 @@
 /** Serves the page on this machine only, and opens it in a browser. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer, type RequestListener, type Server } from 'node:http';
+import type { RequestListener, Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
@@ -60,6 +60,8 @@ export async function serveSite(
   signal?: AbortSignal,
 ): Promise<string> {
   const chosen = port === undefined ? undefined : whole('port', port, 0, 65_535);
+  // Importing this also loads Node's whole HTTP client, which would slow the start of every command and worker.
+  const { createServer } = await import('node:http');
   const server = createServer(guarded(answer));
   signal?.addEventListener('abort', () => server.close().closeAllConnections());
   await listen(server, chosen ?? PORTS[0], chosen ?? PORTS[1]);

@@ -14,6 +14,7 @@ export type Overlay = Record<string, string | null>;
 const PATCHES: Record<string, [string, string][]> = {
   'encoding/gob/type.go': [
     ['func RegisterName(name string, value any) {', '$& playgroundRegisters(name, value);'],
+    ['func validUserType(', 'func replacedValidUserType('],
   ],
   'net/net_fake.go': [['(*netFD, error) {', '$& playgroundOpens(sotype, raddr);']],
   'os/proc.go': [['func Exit(code int) {', '$& playgroundExits();']],

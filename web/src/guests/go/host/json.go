@@ -16,7 +16,13 @@ type Raw string
 // AppendText appends a string. Line breaks and tabs become spaces, and other control characters become question marks.
 func AppendText(to []byte, text string) []byte {
 	to = append(to, '"')
-	for _, letter := range text {
+	// Most texts need no escapes, and copying them at once is faster.
+	plain := 0
+	for plain < len(text) && isPlain(text[plain]) {
+		plain++
+	}
+	to = append(to, text[:plain]...)
+	for _, letter := range text[plain:] {
 		switch {
 		case letter == '"' || letter == '\\':
 			to = append(to, '\\', byte(letter))
@@ -29,6 +35,10 @@ func AppendText(to []byte, text string) []byte {
 		}
 	}
 	return append(to, '"')
+}
+
+func isPlain(letter byte) bool {
+	return ' ' <= letter && letter < utf8.RuneSelf && letter != '"' && letter != '\\'
 }
 
 // AppendValue appends an int, a bool, a string or a Raw. Any other value becomes null.
@@ -59,6 +69,8 @@ func List(items []string) string { return "[" + strings.Join(items, ",") + "]" }
 type Object []byte
 
 func NewObject() Object { return Object("{") }
+
+func NewObjectWithRoom(bytes int) Object { return append(make(Object, 0, bytes), '{') }
 
 func (o Object) Closed() string { return string(o) + "}" }
 

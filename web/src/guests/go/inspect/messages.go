@@ -23,7 +23,8 @@ type Summary struct {
 // A reply may qualify its yes in a string, a slice or an inner struct. Those go into one more number, so that such a reply
 // differs from a plain yes. That number is negative, and so is never taken for an index.
 func (s Summary) Of(message reflect.Value) host.Raw {
-	var numbers, flags []any
+	// This runs several times for each RPC, so the buffers start with room for a usual message.
+	numbers, flags := host.NewObjectWithRoom(96), host.NewObjectWithRoom(32)
 	var others []byte
 	var command any
 	var add func(value reflect.Value, depth int)
@@ -35,9 +36,9 @@ func (s Summary) Of(message reflect.Value) host.Raw {
 			switch field := value.Field(nth); {
 			case name == "":
 			case field.Kind() == reflect.Bool:
-				flags = append(flags, name, field.Bool())
+				flags = flags.Flag(name, field.Bool())
 			case IsInteger(field):
-				numbers = append(numbers, name, Integer(field))
+				numbers = numbers.With(name, Integer(field))
 			case s.IsReply && !value.Type().Field(nth).Anonymous:
 				others = appendContent(others, field, 0)
 			case field.Kind() == reflect.Slice && field.Len() > 0:
@@ -52,13 +53,13 @@ func (s Summary) Of(message reflect.Value) host.Raw {
 	}
 	add(message, 0)
 	if len(others) > 0 {
-		numbers = append(numbers, "(others)", -2-int(crc32.ChecksumIEEE(others)))
+		numbers = numbers.With("(others)", -2-int(crc32.ChecksumIEEE(others)))
 	}
 	if s.IsPreVote {
-		flags = append(flags, "prevote", true)
+		flags = flags.Flag("prevote", true)
 	}
-	object := func(keysAndValues ...any) host.Raw { return host.Raw(host.AppendObject(nil, keysAndValues...)) }
-	return object("numbers", object(numbers...), "flags", object(flags...), "command", command)
+	whole := host.NewObjectWithRoom(192).JSON("numbers", numbers.Closed()).JSON("flags", flags.Closed())
+	return host.Raw(whole.With("command", command).Closed())
 }
 
 // appendContent appends a text that is the same for equal values. Of a map it has only the size.
