@@ -178,10 +178,11 @@ impl Judge<'_> {
             let first = requests.find(|request| request.get == get && request.answer.is_none());
             let at = first.map(|request| request.asked);
             let most = most(share, generated);
-            self.reason(
-                format!("{unanswered} of {generated} {name} went unanswered: {most} are allowed"),
-                at,
-            );
+            let mut text = format!("{unanswered} of {generated} {name} went unanswered: {most} are allowed");
+            if !get && unanswered > generated {
+                text.push_str(" (the total leaves out puts that were sent in place of a get)");
+            }
+            self.reason(text, at);
         }
     }
 
@@ -328,6 +329,17 @@ mod tests {
         let said = "4 of 7 gets went unanswered: at most 3.5, 0.5 of them, are allowed";
         assert_eq!(clerk.reasons(), [(said.into(), Some(5_000_000))]);
         assert_eq!((clerk.verdict(ENOUGH).unanswered_gets, clerk.verdict(ENOUGH).unanswered_puts), (4, 0));
+    }
+
+    #[test]
+    fn more_unanswered_puts_than_generated_ones_are_explained() {
+        let mut clerk = Clerk::with(0, 0);
+        clerk.asks(false, None);
+        clerk.finds_no_key();
+        clerk.counters.ask(crate::sim::ClientId(0), RequestId(2), &op(false), clerk.now());
+        let reasons = clerk.reasons();
+        let said = reasons.iter().find(|(text, _)| text.starts_with("2 of 1 puts went unanswered"));
+        assert!(said.is_some_and(|(text, _)| text.ends_with("in place of a get)")), "{reasons:?}");
     }
 
     #[test]

@@ -137,7 +137,7 @@ test('the manual has a section for the title of every rule, and its runs exist',
     ),
   );
   // Only the course's own tests give these, and they have no report.
-  const ofTests = ['No answer', 'Overlapping put', 'Test failed'];
+  const ofTests = ['Overlapping put', 'Test failed'];
   const used = [...read('../../../crate/src/guest/report/findings.rs').matchAll(/\(Title::(\w+),/g)];
   expect(used.length).toBeGreaterThan(30);
   const headings = [...sections.map(({ heading }) => heading), ...ofTests];

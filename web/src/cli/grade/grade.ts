@@ -32,7 +32,7 @@ export const grade = command({
   summary: 'Run the CS 3700 tests on your program, in any language',
   usage: '[TEST...] [options] [-- PROGRAM [ARG...]]',
   description:
-    "Runs Northeastern's CS 3700 tests on your program, or on the built-in Raft if you name none. Prints how many seeds pass, each measurement's tier, and checks that the course's grader lacks.\n\nAs in the course, each replica is a process that gets PORT ID OTHER_ID... after its own arguments and uses UDP. Each test takes 37 s. Replica output goes to standard error.",
+    "Runs Northeastern's CS 3700 tests on your program, or on the built-in Raft if you name none. Prints how many seeds pass, each measurement's tier, and checks that the course's grader lacks.\n\nAs in the course, each replica is a process that gets PORT ID OTHER_ID... after its own arguments and uses UDP. Each test takes 37 to 45 s. Replica output goes to standard error.",
   operands: {
     TEST: 'a test name or file, - for standard input, or all for all 17 (the default)',
     PROGRAM: 'the command that starts one replica. With --virtual, -- is optional',
@@ -62,7 +62,7 @@ export const grade = command({
     ['Grade the built-in Raft', 'grade crash-3 --seeds 20'],
   ],
   exitStatus:
-    '0 if all runs passed with no other problems, 1 if not, 2 if the program needs something --virtual lacks, such as asyncio.',
+    '0 if all runs passed, 1 if one failed, had a message storm or was not linearizable, 2 if the program needs something --virtual lacks, such as asyncio.',
   afterDashes: 'call',
   async run({ values, positionals, rest }) {
     const { names, program } = testsAndProgram(positionals, rest, values.virtual === true);
