@@ -232,7 +232,7 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::TermFalls { from, to } =>
             (Title::TermFalls, format!("{who} goes back from term {from} to term {to}. A term must never decrease (§5.1).")),
         Kind::TermNotAdopted { leader, term, own } =>
-            (Title::TermNotAdopted, format!("{who} accepts a message that {} sent as the leader of term {term}, but stays in term {own}. A replica must first adopt the higher term and become a follower (§5.1).", names.of(*leader))),
+            (Title::TermNotAdopted, format!("{who} accepts a message that {} sent as the leader of term {term}, but does not move from term {own} to that term. A replica must first adopt the higher term and become a follower (§5.1).", names.of(*leader))),
         Kind::VoteWithoutTerm { candidate, term, own } =>
             (Title::TermNotAdopted, format!("{who} votes for {} in term {term}, but stays in term {own}. It will still obey the leader of an older term. A replica must adopt a higher term before it votes (§5.1).", names.of(*candidate))),
         Kind::NoStepDown { leader, term } =>
