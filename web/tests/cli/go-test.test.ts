@@ -108,6 +108,16 @@ test('the most frequent failure is explained, and a passing run only on request'
   ]);
 });
 
+test('a passing run that cannot be saved gives status 2, and a failing one still gives 1', async () => {
+  const statusWith = async (seeds: string) =>
+    (await run(`test raft --run Rare --out run.jsonl ${seeds}`)).status;
+  expect(await statusWith('--seed 4')).toBe(2);
+  expect(await statusWith('--seed 7')).toBe(1);
+  expect(await statusWith('--count 3'), 'there is no failure to save').toBe(0);
+  vi.mocked(explain.explainFailure).mockResolvedValue({ text: '', hasPlayback: true });
+  expect(await statusWith('--seed 4')).toBe(0);
+});
+
 test('the results do not depend on the number of jobs', async () => {
   expect(await json('test raft --count 200 --jobs 50')).toEqual(await json('test raft --count 200 --jobs 1'));
 });
@@ -299,6 +309,15 @@ test('shards that do not belong together are named', async () => {
   expect(await errorWith('--shard 2/2')).toBe('');
   write({ 'raft/a_test.go': `${TESTS}// An edit.` });
   expect(await errorWith('--shard 2/2')).toBe(`${start} they tested different code\n`);
+});
+
+test('shards of one folder must come from the same Go', async () => {
+  await writeShards('test raft', 2);
+  write({ '2.jsonl': readFileSync('2.jsonl', 'utf8').replace('go1 fake', 'go2 fake') });
+  expect(await run('merge 1.jsonl 2.jsonl')).toMatchObject({
+    status: 2,
+    stderr: '1.jsonl and 2.jsonl do not belong together: Go differs (go1 fake and go2 fake)\n',
+  });
 });
 
 test('the shards of a class split its folders', async () => {

@@ -63,8 +63,21 @@ func TestOtherParts(t *testing.T) {
 }
 `;
 
+const TWO_LINES = `package raft
+
+import "testing"
+
+func TestTwoLines(t *testing.T) {
+	cfg := make_config(t, 3, false, false)
+	defer cfg.cleanup()
+	cfg.one(101, 3)
+	t.Fatal("expected:\\nx")
+}
+`;
+
 const raft = writeTestedLab(join(top, 'my 实验'), BUGS.longerLogWins.edit);
 writeFileSync(join(raft, 'other_test.go'), OTHER_TESTS);
+writeFileSync(join(raft, 'lines_test.go'), TWO_LINES);
 
 test('each kind of failure gets its message, and a rare one replays with debug prints on', async () => {
   const files = readdirSync(join(top, 'my 实验'), { recursive: true });
@@ -124,6 +137,12 @@ test('a failure is traced to the rule that broke, and is saved with its code and
   expect(events.some((event) => event.type === 'note' && event.text.includes('starts an election'))).toBe(
     true,
   );
+});
+
+test("a saved run has every line of the test's message", async () => {
+  await run([raft, '--run', 'TestTwoLines', '--seed', '1', '--out', 'lines.jsonl']);
+  const saved = readRecordedTest(readPlayback(readFileSync(join(top, 'lines.jsonl'), 'utf8')) as Playback);
+  expect(saved).toMatchObject({ test: { message: 'expected:\nx' } });
 });
 
 test('Ctrl+C prints the results so far, and leaves nothing behind', async () => {

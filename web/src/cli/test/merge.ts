@@ -52,6 +52,9 @@ export function mergeParts(parts: readonly Part[]): Merged {
     const bySeeds = splitsSeeds(result);
     if (bySeeds && built && result.code !== undefined && !hasSameTests(built.result, result))
       throw mismatch(built, part, 'they tested different code');
+    // A seed may give another run with another Go, and the merged result names only one.
+    if (bySeeds && built && result.go !== undefined && result.go !== built.result.go)
+      throw mismatch(built, part, `Go differs (${built.result.go ?? 'unknown'} and ${result.go})`);
     const key = bySeeds ? String(result.shard!.index) : pathKey(result.folder);
     const before = unique.get(key);
     if (before) {

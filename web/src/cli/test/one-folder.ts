@@ -19,7 +19,7 @@ export async function inOneFolder(
   call: Call,
   values: TestValues,
   save: (result: FolderResult) => Promise<void>,
-): Promise<{ result: FolderResult; serve: (() => Promise<void>) | undefined }> {
+): Promise<{ result: FolderResult; explained: Explained | undefined }> {
   const { settings, live, shard } = call;
   const { json = false, verbose = false, against } = values;
   const terminal = new Terminal();
@@ -65,7 +65,7 @@ export async function inOneFolder(
       await printColored(terminal.paragraphs([...notes, ...caveatsOf(result, work, notes.length > 0)]));
     }
     if (result.error !== undefined) warn(result.error);
-    return { result, serve: explained?.serve };
+    return { result, explained };
   }, live.interrupt);
 }
 

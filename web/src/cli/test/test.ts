@@ -4,8 +4,9 @@ import { writeText } from '../files';
 import { Workspace } from '../go/workspace';
 import { print, warn } from '../output';
 import { pathKey } from '../search/paths';
-import { Failure, INTERRUPTED } from '../status';
+import { Failure, INTERRUPTED, OK, WRONG } from '../status';
 import { shardOf } from '../teach/hand-ins';
+import type { Explained } from './explain/explain';
 import { testFolder, type Call } from './folder';
 import { targetsOf, type Target } from './folders';
 import { asJunit } from './junit';
@@ -42,14 +43,14 @@ const declared = command({
     await loadCore();
     const live = new Live();
     let results: FolderResult[];
-    let serve: (() => Promise<void>) | undefined;
+    let explained: Explained | undefined;
     try {
       const call: Call = { settings, seeds, shard, live };
       if (all.length > 1) results = await inFolders(targets, call, values);
       else {
         const report = await inOneFolder(all[0]!, call, values, (result) => writeFiles([result], 1, values));
         results = [report.result];
-        serve = report.serve;
+        explained = report.explained;
       }
     } finally {
       live.end();
@@ -59,8 +60,11 @@ const declared = command({
       return INTERRUPTED;
     }
     // By now Ctrl+C ends the process again, which is how the user stops the server.
-    await serve?.();
-    return statusOf(results);
+    await explained?.serve?.();
+    const status = statusOf(results);
+    // A passing run is only recorded for --open or --out.
+    const lacksPlayback = status === OK && explained !== undefined && !explained.hasPlayback;
+    return lacksPlayback ? WRONG : status;
   },
 });
 

@@ -48,6 +48,7 @@ export async function explainTopRun(context: Context): Promise<Explained | undef
       request: requestOf(work, test, seed),
       run,
       message: top?.group.message ?? '',
+      details: top?.group.details ?? [],
       terminal,
       out,
       open,

@@ -188,6 +188,10 @@ impl Group {
     /// "group 100" for the server "server-100-0".
     pub fn name(&self) -> String {
         let first = self.servers.first().map_or("", String::as_str);
+        // The sharded lab's names for its controllers: "master0" in 2020, "ctrler0" later, and then "ctlr-" and random letters.
+        if ["master", "ctrler", "ctlr-"].iter().any(|prefix| first.starts_with(prefix)) {
+            return "the shard controller".into();
+        }
         match first.strip_prefix("server-").and_then(|rest| rest.split_once('-')) {
             Some((number, _)) => format!("group {number}"),
             None => format!("the group of server {first}"),

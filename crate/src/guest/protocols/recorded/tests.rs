@@ -433,6 +433,17 @@ fn a_panic_leads_with_its_own_line() {
 }
 
 #[test]
+fn the_shard_controller_is_not_named_after_a_server() {
+    for server in ["master0", "ctrler0", "ctlr-MgDg_B63"] {
+        let mut tape = Tape::new();
+        tape.lines[1]["group"]["servers"][0] = server.into();
+        tape.add_group(1);
+        let names = Vec::from_iter(tape.fail("wrong value").groups.into_iter().map(|group| group.name));
+        assert_eq!(names, ["the shard controller", "group 101"]);
+    }
+}
+
+#[test]
 fn each_group_has_its_own_monitor_and_the_calls_on_the_key_are_listed() {
     let mut tape = Tape::new();
     tape.add_group(1);

@@ -25,6 +25,8 @@ export interface ExplainRequest {
   run: TestRun;
   /** The test's own message, which the caller prints. Empty if the test has passed. */
   message: string;
+  /** The lines that follow the message, such as the expected and the received value. */
+  details: string[];
   terminal: Terminal;
   /** The file for the page. */
   out?: string | undefined;
@@ -42,12 +44,14 @@ export interface Explained {
   /** Empty for a package that is not one of MIT's labs, unless its run was to be shown. */
   text: string;
   json?: ExplanationJson;
+  /** Whether the run was saved or can be shown, as `out` or `open` asked. */
+  hasPlayback?: boolean;
   /** Shows the run on the page. It does not need the workspace. */
   serve?: () => Promise<void>;
 }
 
 export async function explainFailure(explain: ExplainRequest): Promise<Explained> {
-  const { folder, workspace, build, request, run, message, terminal, out, open } = explain;
+  const { folder, workspace, build, request, run, message, details, terminal, out, open } = explain;
   const { test, seed } = request;
   const wantsPlayback = open || out !== undefined;
   const notExplained = (reason: string): Explained => {
@@ -88,7 +92,10 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
     );
     return explained;
   }
-  const file = fileOf(analysis, request, failure && message, files);
+  // The details of other failures are stacks, which the reports already show.
+  const wholeMessage = failure?.kind === 'message' ? [message, ...details].join('\n') : message;
+  const file = fileOf(analysis, request, failure && wholeMessage, files);
+  explained.hasPlayback = true;
   if (out !== undefined) {
     await writeText(out, file);
     explained.text += `\n${terminal.paragraph(`Saved the run to ${out}. Drop that file on the page to watch it. It includes your code.`)}`;
