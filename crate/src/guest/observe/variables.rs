@@ -87,7 +87,8 @@ pub fn fit_of_field(meaning: &str, name: &str) -> Option<Fit> {
         _ => Meaning::ALL.into_iter().find(|known| known.name() == meaning)?,
     };
     // A count of votes, or the leader's number, can pass for the vote or the role by chance.
-    let is_count = ["votes", "count", "num", "receiv", "grant", "got"].iter().any(|part| word.contains(part));
+    let of_counts = ["votes", "count", "num", "receiv", "grant", "got", "voteget", "getvote"];
+    let is_count = of_counts.iter().any(|part| word.contains(part));
     let is_risky = meaning == Meaning::Role || meaning == Meaning::VotedFor && is_count;
     fit(meaning, &word, std::iter::empty()).filter(|&fit| fit == Fit::Usual || !is_risky)
 }
@@ -137,6 +138,8 @@ mod tests {
             ("term", ".latestTerm.", Some(Fit::Possible)),
             ("votedFor", ".ballot.", Some(Fit::Possible)),
             ("votedFor", ".voteCount.", None),
+            ("votedFor", ".voteGet.", None),
+            ("votedFor", ".voteTarget.", Some(Fit::Possible)),
             ("role", ".currentLeader.", None),
             ("match", ".matchIndex.", Some(Fit::Usual)),
             ("next", ".nextHeartbeat.", None),

@@ -47,6 +47,8 @@ pub struct Incarnation {
     /// The line that gave the dummy slot another term than that of the snapshot's last entry. That is no bug as long as
     /// nothing reads it.
     wrong_dummy_set_at: Line,
+    /// Whether its last state had a snapshot and no slot at all, not even a dummy.
+    is_empty_after_snapshot: bool,
     /// From an InstallSnapshot until the process saves a snapshot. Its commit index may run ahead of its log meanwhile.
     may_install: bool,
 }
@@ -400,6 +402,10 @@ impl Inspector {
         let Variables { term, vote, commit, end, ref slots, .. } = process.variables;
         let now = monitor.services.of_replicas[id.index()].saved;
         let saved = Snapshots { before: std::mem::replace(&mut process.snapshot, now), now };
+        // A no-op that is appended to an empty slice looks like a dummy, and we would read one entry too few.
+        let may_be_no_op = slots.first().is_some_and(|slot| slot.value.is_none());
+        self.placement.is_lost |= may_be_no_op && process.is_empty_after_snapshot;
+        process.is_empty_after_snapshot = now > 0 && slots.is_empty();
         let mut log = monitor
             .sight
             .has(Need::LOG)

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use crate::guest::engine::process::{Failure, Output, Step};
 use crate::guest::engine::traffic::STORM;
+use crate::guest::observe::sight::Need;
 use crate::guest::observe::variables::Meaning;
 use crate::guest::report::findings::FindingReport;
 use crate::guest::report::title::Title;
@@ -465,6 +466,22 @@ fn asks_for_votes(id: u8, term: i64, last_index: i64) -> Reports {
     let mut reports = stands(id, term);
     reports[0].1["call"]["args"]["numbers"]["lastlogindex"] = last_index.into();
     reports
+}
+
+#[test]
+fn a_no_op_right_after_a_snapshot_is_not_taken_for_a_dummy() {
+    let with_slots = |slots: Value| {
+        let mut reports = state(2, [1, 0, 0, 1], &[]);
+        reports[0].1["state"]["added"] = slots;
+        reports
+    };
+    let sees_logs = |first: Value, then: Value| {
+        let run = fed(&[replicated(), saved(2, 1), with_slots(first), with_slots(then)], None);
+        run.observer.monitor.sight.has(Need::LOG)
+    };
+    assert!(!sees_logs(json!([]), json!([[1, ""]])));
+    assert!(sees_logs(json!([]), json!([[1, "v2"]])));
+    assert!(sees_logs(json!([[1, ""]]), json!([[1, ""], [1, "v2"]])));
 }
 
 #[test]
