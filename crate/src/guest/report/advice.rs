@@ -17,7 +17,7 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
         Explanation::WrongLastTerm =>
             "When a snapshot has replaced the whole log, the last log term is the term of the snapshot's last entry (§7).",
         Explanation::MatchTooHigh { .. } =>
-            "Set matchIndex to the last entry of the request that succeeded, and only if that request is from your current term. Your log and nextIndex may have grown since you sent it, and a new leader starts from 0 (§5.3).",
+            "Raise matchIndex only after a successful reply to a request of your current term, and only to that request's last entry: your log and nextIndex may have grown since. If the value comes from the reply, check the follower, which may only name entries that it has compared with yours. A new leader starts from 0 (§5.3).",
         Explanation::MatchNotReset { .. } =>
             "Reset matchIndex for every follower each time you win an election. Other leaders may have changed their logs in the meantime (Figure 2).",
         Explanation::SentSnapshot =>

@@ -388,7 +388,25 @@ fn fields_between(past: &Past<'_>, process: Address, start: usize, end: usize) -
     let matters = |(name, _): &(&String, &String)| {
         has_led || !["next", "match"].iter().any(|word| name.to_lowercase().contains(word))
     };
-    Vec::from_iter(after.iter().filter(matters).take(MOST_FIELDS).map(told)).join(", ")
+    let stale = stale_indexes(past, process, end);
+    let is_current =
+        |(name, _): &(&String, &String)| !stale.iter().any(|word| name.to_lowercase().contains(word));
+    Vec::from_iter(after.iter().filter(matters).filter(is_current).take(MOST_FIELDS).map(told)).join(", ")
+}
+
+/// Which of "next" and "match" have been assigned since the fields were last reported, as happens without a lock.
+fn stale_indexes(past: &Past<'_>, process: Address, end: usize) -> Vec<&'static str> {
+    let mut stale = Vec::new();
+    for (_, record) in past.back_in(process, end) {
+        match &record.what {
+            Happening::Fields(_) => return stale,
+            Happening::Tracks(one) if one.index == PeerIndex::Next => stale.push("next"),
+            Happening::Tracks(_) => stale.push("match"),
+            _ => {}
+        }
+    }
+    // Without reported fields, the assignments themselves are shown.
+    Vec::new()
 }
 
 /// When and where the leader of a stalled cluster has last changed its indexes for its slowest follower.
