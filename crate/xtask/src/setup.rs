@@ -126,9 +126,15 @@ pub fn cargo_mutants() -> Outcome {
 
 /// The generator of the JavaScript around the wasm; its version must be the library's.
 pub fn wasm_bindgen() -> Outcome {
-    // It only talks to a local driver, and TLS would add half again to the compile time.
-    let without = ["--no-default-features"];
-    cargo_tool("wasm-bindgen-cli", &["wasm-bindgen"], &wasm_bindgen_version()?, &without)
+    let options = [
+        // It only talks to a local driver, and TLS would add half again to the compile time.
+        "--no-default-features",
+        // These read and write the core. Unoptimized, they take a third of a development build.
+        "--config=profile.release.package.walrus.opt-level=1",
+        "--config=profile.release.package.wasmparser.opt-level=1",
+        "--config=profile.release.package.wasm-encoder.opt-level=1",
+    ];
+    cargo_tool("wasm-bindgen-cli", &["wasm-bindgen"], &wasm_bindgen_version()?, &options)
 }
 
 /// The version of the library wasm-bindgen in Cargo.lock.
