@@ -142,7 +142,11 @@ test('a failure is traced to the rule that broke, and is saved with its code and
 test("a saved run has every line of the test's message", async () => {
   await run([raft, '--run', 'TestTwoLines', '--seed', '1', '--out', 'lines.jsonl']);
   const saved = readRecordedTest(readPlayback(readFileSync(join(top, 'lines.jsonl'), 'utf8')) as Playback);
-  expect(saved).toMatchObject({ test: { message: 'expected:\nx' } });
+  if (typeof saved === 'string') throw new Error(saved);
+  expect(saved.test.message).toBe('expected:\nx');
+  expect(saved.playbacks[0]!.events).toContainEqual(
+    expect.objectContaining({ type: 'violation', text: 'expected:\nx' }),
+  );
 });
 
 test('Ctrl+C prints the results so far, and leaves nothing behind', async () => {

@@ -70,6 +70,10 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
   }
   const names = new Map(Object.entries(built.files).map(([name, path]) => [normalize(path), name]));
   const failure = failureOf(run, message, (path) => names.get(normalize(path)));
+  // The details of other failures are stacks, which the reports already show.
+  const wholeMessage = failure?.kind === 'message' ? [message, ...details].join('\n') : message;
+  // The stage has room for a short message, but "Get(a): expected:" says nothing without its values.
+  if (failure?.kind === 'message' && message.endsWith(':')) failure.message = wholeMessage;
   const path = join(workspace.folder, 'recording.jsonl');
   const difference = await record(built.binary, request, run, path);
   // A data race has its own lines, whatever the recorded run has done.
@@ -92,8 +96,6 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
     );
     return explained;
   }
-  // The details of other failures are stacks, which the reports already show.
-  const wholeMessage = failure?.kind === 'message' ? [message, ...details].join('\n') : message;
   const file = fileOf(analysis, request, failure && wholeMessage, files);
   explained.hasPlayback = true;
   if (out !== undefined) {
