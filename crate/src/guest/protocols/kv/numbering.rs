@@ -100,8 +100,12 @@ impl Numbering {
     /// The index of the slice's first slot, if the slice follows this snapshot.
     fn first_index(&self, replica: NodeId, snapshot: i64) -> i64 {
         let has_dummy = self.dummies.is_some_and(|dummies| dummies > 0);
-        let is_dummy = match self.slices[replica.index()].slots.first() {
+        let slice = &self.slices[replica.index()];
+        let was_empty = slice.snapshot == snapshot && slice.numbered.is_empty();
+        let is_dummy = match slice.slots.first() {
             _ if snapshot <= 0 => has_dummy,
+            // A retry can repeat the snapshot's last command, and would then look like a dummy.
+            Some((_, Some(_))) if was_empty && !has_dummy => false,
             Some(&(_, Some(id))) => {
                 let is_at = |index| self.commands[id].number_at(index).is_some();
                 is_at(snapshot) && (has_dummy || !is_at(snapshot.saturating_add(1)))
@@ -152,6 +156,33 @@ impl Numbering {
         match (self.end_start(replica, id), self.commands[id].numbers.first()) {
             (false, Some(&(_, first))) => first,
             _ => self.number_at(id, index),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LEADER: NodeId = NodeId(0);
+
+    /// Replaces the leader's slice, and returns the numbers of the slots that have changed.
+    fn set_slice(numbering: &mut Numbering, snapshot: i64, commands: &[&str]) -> Vec<String> {
+        let slots = Vec::from_iter(commands.iter().map(|&command| Slot { term: 1, command: command.into() }));
+        numbering.change(LEADER, 0, &slots);
+        numbering.renumber(LEADER, 0, snapshot).1.into_iter().map(|slot| slot.command).collect()
+    }
+
+    #[test]
+    fn a_retry_right_after_a_snapshot_is_a_new_entry_with_or_without_a_dummy() {
+        for dummy in [&[][..], &["put"]] {
+            let mut numbering = Numbering::new(1);
+            set_slice(&mut numbering, 0, &[]);
+            numbering.starts(LEADER, "put".into(), String::new());
+            assert_eq!(set_slice(&mut numbering, 0, &["put"]), ["v1"]);
+            set_slice(&mut numbering, 1, dummy);
+            numbering.starts(LEADER, "put".into(), String::new());
+            assert_eq!(set_slice(&mut numbering, 1, &[dummy, &["put"]].concat()), ["v2"], "{dummy:?}");
         }
     }
 }

@@ -402,9 +402,10 @@ impl Inspector {
         let Variables { term, vote, commit, end, ref slots, .. } = process.variables;
         let now = monitor.services.of_replicas[id.index()].saved;
         let saved = Snapshots { before: std::mem::replace(&mut process.snapshot, now), now };
-        // A no-op that is appended to an empty slice looks like a dummy, and we would read one entry too few.
-        let may_be_no_op = slots.first().is_some_and(|slot| slot.value.is_none());
-        self.placement.is_lost |= may_be_no_op && process.is_empty_after_snapshot;
+        let snapshot = usize::try_from(now).unwrap_or_default();
+        // A no-op or a retry that is appended to an empty slice can look like a dummy. We would read one entry too few.
+        self.placement.is_lost |=
+            process.is_empty_after_snapshot && self.placement.begins_with_dummy(slots, snapshot);
         process.is_empty_after_snapshot = now > 0 && slots.is_empty();
         let mut log = monitor
             .sight
@@ -415,7 +416,7 @@ impl Inspector {
         let length = profile.no_end.map(|no_end| end.saturating_sub(no_end));
         self.placement.is_lost |=
             log.take_if(|log| length.is_some_and(|length| length < log.len() as i64)).is_some();
-        let (log, snapshot) = (log.unwrap_or_default(), usize::try_from(now).unwrap_or_default());
+        let log = log.unwrap_or_default();
         process.lengths.note(term, before.log.len(), log.len());
         let has_wrong_dummy = slots.len().saturating_add(snapshot) == log.len() + 1
             && log

@@ -89,6 +89,12 @@ impl Placement {
         self.is_lost |= self.has_snapshots && index.saturating_sub(entries) > self.most_excess;
     }
 
+    /// Whether the first slot after a snapshot has no command, or the last one that the snapshot covers.
+    pub fn begins_with_dummy(&self, slots: &[Entry], covered: usize) -> bool {
+        let Some(first) = slots.first() else { return false };
+        first.value.is_none_or(|command| self.index_of(command) == Some(covered))
+    }
+
     /// `before` is the same replica's last whole log.
     pub fn place(
         &mut self,
@@ -111,10 +117,7 @@ impl Placement {
     ) -> Option<Vec<Entry>> {
         let covered = usize::try_from(saved.now).ok()?;
         // Some slices get their dummy with the first snapshot, and some lose it.
-        let is_dummy =
-            |slot: &Entry| slot.value.is_none_or(|command| self.index_of(command) == Some(covered));
-        let dummies =
-            if covered > 0 { slots.first().map_or(0, |slot| is_dummy(slot).into()) } else { dummies };
+        let dummies = if covered > 0 { self.begins_with_dummy(slots, covered).into() } else { dummies };
         let (dummy, entries) = slots.split_at_checked(dummies)?;
         if dummy.iter().filter_map(|entry| entry.value).any(|command| self.index_of(command) != Some(covered))
         {

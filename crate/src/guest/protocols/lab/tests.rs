@@ -480,6 +480,7 @@ fn a_no_op_right_after_a_snapshot_is_not_taken_for_a_dummy() {
         run.observer.monitor.sight.has(Need::LOG)
     };
     assert!(!sees_logs(json!([]), json!([[1, ""]])));
+    assert!(!sees_logs(json!([]), json!([[1, "v1"]])));
     assert!(sees_logs(json!([]), json!([[1, "v2"]])));
     assert!(sees_logs(json!([[1, ""]]), json!([[1, ""], [1, "v2"]])));
 }
