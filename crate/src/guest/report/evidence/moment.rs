@@ -385,13 +385,10 @@ fn fields_between(past: &Past<'_>, process: Address, start: usize, end: usize) -
     };
     // Only a leader uses nextIndex and matchIndex.
     let has_led = past.leads(process, start) || past.leads(process, end);
-    let matters = |(name, _): &(&String, &String)| {
-        has_led || !["next", "match"].iter().any(|word| name.to_lowercase().contains(word))
-    };
-    let stale = stale_indexes(past, process, end);
-    let is_current =
-        |(name, _): &(&String, &String)| !stale.iter().any(|word| name.to_lowercase().contains(word));
-    Vec::from_iter(after.iter().filter(matters).filter(is_current).take(MOST_FIELDS).map(told)).join(", ")
+    let hidden = if has_led { stale_indexes(past, process, end) } else { vec!["next", "match"] };
+    let is_shown =
+        |(name, _): &(&String, &String)| !hidden.iter().any(|word| name.to_lowercase().contains(word));
+    Vec::from_iter(after.iter().filter(is_shown).take(MOST_FIELDS).map(told)).join(", ")
 }
 
 /// Which of "next" and "match" have been assigned since the fields were last reported, as happens without a lock.
