@@ -118,6 +118,11 @@ test('a passing run that cannot be saved gives status 2, and a failing one still
   expect(await statusWith('--seed 4')).toBe(0);
 });
 
+test('a long value below a message is marked as cut', async () => {
+  behavior = () => failed(`expected:\n        ${'x'.repeat(400)}`);
+  expect((await run('test raft --run Rare --json')).stdout).toContain(`"details":["${'x'.repeat(300)}…"]`);
+});
+
 test('the results do not depend on the number of jobs', async () => {
   expect(await json('test raft --count 200 --jobs 50')).toEqual(await json('test raft --count 200 --jobs 1'));
 });

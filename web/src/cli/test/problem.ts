@@ -35,10 +35,13 @@ export function problemOf({ outcome, output }: TestRun, code: Code, limits: Limi
 
 function problem(kind: Problem['kind'], text: string, place?: string, details: string[] = []): Problem {
   const trimmed = text.trim().replaceAll('\t', ' ') || '(no message)';
-  const message = trimmed.length > LONGEST_MESSAGE ? `${trimmed.slice(0, LONGEST_MESSAGE)}…` : trimmed;
+  const message = cut(trimmed);
   const key = [kind, place ?? '', withoutValues(message)].join(' | ');
   return { kind, message, ...(place !== undefined && { place }), key, details: shortened(details) };
 }
+
+const cut = (line: string): string =>
+  line.length > LONGEST_MESSAGE ? `${line.slice(0, LONGEST_MESSAGE)}…` : line;
 
 const shortened = (lines: string[]): string[] =>
   lines.length > MOST_DETAILS
@@ -201,7 +204,7 @@ function testingAt(lines: string[], at: number, code: Code): Candidate | undefin
     return undefined;
   const more: string[] = [];
   while (more.length < 100 && lines[at + 1 + more.length]?.startsWith(' '.repeat(8)))
-    more.push(lines[at + 1 + more.length]!.trim().replace(/\s+/g, ' ').slice(0, LONGEST_MESSAGE));
+    more.push(cut(lines[at + 1 + more.length]!.trim().replace(/\s+/g, ' ')));
   // Testify leaves the first line empty.
   const message = text.trim() || more.find((one) => one.startsWith('Error:')) || 'the test failed';
   const details = more.filter((one) => one !== '' && one !== message);
