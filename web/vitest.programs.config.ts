@@ -2,6 +2,14 @@ import { defineConfig } from 'vitest/config';
 
 /** Students' programs in virtual time. Hand-ins need Node 25 or later, which `cargo xtask test programs` brings. */
 export default defineConfig({
-  // One interpreter for all files. The timeout only ends a test that hangs.
-  test: { include: ['tests/programs/*.test.ts'], maxWorkers: 1, isolate: false, testTimeout: 600_000 },
+  test: {
+    include: ['tests/programs/*.test.ts'],
+    // One interpreter for all files.
+    maxWorkers: 1,
+    isolate: false,
+    // Most builds run for a second, and V8 would count their calls for inlining that never pays off.
+    execArgv: ['--no-wasm-inlining'],
+    // Only ends a test that hangs.
+    testTimeout: 600_000,
+  },
 });

@@ -1,11 +1,11 @@
 import { defineConfig } from 'vitest/config';
 import e2e from './vitest.e2e.config.ts';
 
-/** `npm run screenshots` goes through the tutorial on the built page, and writes its pictures to `docs`. */
+/** `npm run screenshots` writes the tutorials' pictures and the README's animation to `docs`. */
 export default defineConfig({
   test: {
     ...e2e.test,
-    include: ['tests/tutorial/screenshots.ts'],
+    include: ['tests/tutorial/{screenshots,animation}.ts'],
     retry: 0,
     env: { OPTIMISE: 'yes' },
     testTimeout: 1_200_000,

@@ -14,10 +14,22 @@ type Outcome<T = ()> = Result<T, Box<dyn Error>>;
 const SITE: &str = "RAFT_PLAYGROUND_SITE";
 
 fn main() {
-    if let Err(error) = list_site() {
+    if let Err(error) = pass_version().and_then(|()| list_site()) {
         // Unlike a panic, this shows the message and nothing else.
         error.to_string().lines().for_each(|line| println!("cargo::error={line}"));
     }
+}
+
+/// Gives `main.rs` the version that the page and the npm package show.
+fn pass_version() -> Outcome {
+    const MANIFEST: &str = "../../web/package.json";
+    let manifest =
+        fs::read_to_string(MANIFEST).map_err(|error| format!("cannot read {MANIFEST}: {error}"))?;
+    let value = manifest.lines().find_map(|line| line.trim().strip_prefix("\"version\":"));
+    let version = value.ok_or("web/package.json has no version")?.trim_matches([' ', '"', ',']);
+    println!("cargo::rerun-if-changed={MANIFEST}");
+    println!("cargo::rustc-env=PRODUCT_VERSION={version}");
+    Ok(())
 }
 
 fn list_site() -> Outcome {

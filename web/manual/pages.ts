@@ -1,10 +1,10 @@
 /** The manual's files, from whatever Markdown files `web/docs` has. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { CHINESE } from '../src/state/language.ts';
+import { CHINESE, type Language } from '../src/state/language.ts';
 import { glossaryOf } from '../src/ui/glossary-entries.ts';
 import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '../translations/pages.ts';
 import chineseWords from '../translations/zh/words.json' with { type: 'json' };
-import { FLAKY_LAB, flakyLab } from './flaky-lab.ts';
+import { FLAKY_LAB, flakyLab, withoutLabLink } from './flaky-lab.ts';
 import { documentOf, groupsOf, HOME } from './layout.ts';
 import { escaped, pageOf, type Page } from './markdown.ts';
 import type { Entry } from './search.ts';
@@ -26,9 +26,9 @@ function glossary(): Page {
 }
 
 /** Its `file` is still that of the English page. Reports name a rule in English, so a `###` shows both names. */
-function chinesePage(name: string): Page {
+function chinesePage(name: string, text: string): Page {
   const original = pageOf(name, readText(`docs/${name}`, 'en'));
-  const page = pageOf(name, readText(`docs/${name}`, CHINESE));
+  const page = pageOf(name, text);
   for (const section of page.sections) {
     const english = original.sections.find(({ id }) => id === section.id)?.heading ?? '';
     section.html = withTermsMarked(section.html)
@@ -40,14 +40,18 @@ function chinesePage(name: string): Page {
 }
 
 /** The HTML pages, the files that they link to, and the text for the search, by name. */
-export function manualFiles(): Map<string, string | Uint8Array> {
+export function manualFiles({ withLab } = { withLab: true }): Map<string, string | Uint8Array> {
+  const read = (name: string, language: Language): string => {
+    const text = readText(`docs/${name}`, language);
+    return withLab ? text : withoutLabLink(text, language);
+  };
   const names = readdirSync(DOCS).sort();
-  const pages = names
-    .filter((name) => name.endsWith('.md'))
-    .map((name) => pageOf(name, readFileSync(new URL(name, DOCS), 'utf8')));
+  const pages = names.filter((name) => name.endsWith('.md')).map((name) => pageOf(name, read(name, 'en')));
   const listed = [...pages, glossary()];
   const groups = groupsOf(listed);
-  const chinese = names.filter((name) => TRANSLATED.has(`docs/${name}`)).map(chinesePage);
+  const chinese = names
+    .filter((name) => TRANSLATED.has(`docs/${name}`))
+    .map((name) => chinesePage(name, read(name, CHINESE)));
   // In the navigation, a later page replaces an earlier one with the same file.
   const chineseGroups = groupsOf([...listed, ...chinese, { ...glossary(), title: chineseWords.glossary }]);
   const linked = new Set(pages.flatMap(({ sections }) => sections.flatMap(({ links }) => links)));
@@ -56,7 +60,7 @@ export function manualFiles(): Map<string, string | Uint8Array> {
     ...pages.map((page) => [page.file, documentOf(page, groups)] as const),
     ...chinese.map((page) => [linkIn(CHINESE, page.file), documentOf(page, chineseGroups, CHINESE)] as const),
     ...attached.map((name) => [name, readFileSync(new URL(name, DOCS))] as const),
-    [FLAKY_LAB, flakyLab()],
+    ...(withLab ? [[FLAKY_LAB, flakyLab()] as const] : []),
     ['search.json', JSON.stringify(listed.flatMap(entriesOf))],
   ]);
 }

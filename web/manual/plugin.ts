@@ -3,6 +3,9 @@ import { build, type Plugin } from 'vite';
 import { BUILD_TARGET } from '../oldest-browsers.ts';
 import { manualFiles } from './pages.ts';
 
+/** `cargo xtask package --without-lab` sets the variable. */
+const WITH_LAB = process.env['RAFT_PLAYGROUND_WITHOUT_LAB'] === undefined;
+
 /** Writes the manual to `manual/`. The page only links to it, so it adds nothing to the first load. */
 export function manual(): Plugin {
   return {
@@ -44,7 +47,7 @@ async function allFiles(): Promise<Map<string, string | Uint8Array>> {
       },
     },
   });
-  const files = manualFiles();
+  const files = manualFiles({ withLab: WITH_LAB });
   for (const file of [built].flat().flatMap((result) => ('output' in result ? result.output : [])))
     files.set(file.fileName, file.type === 'chunk' ? file.code : file.source);
   return files;

@@ -1,13 +1,15 @@
-/** Writes the built site as a zip and as an npm package. `cargo xtask package` runs this in `web`, with a folder for them. */
+/** Writes the built site as a folder, a zip and an npm package. `cargo xtask package` runs this in `web`, with a folder for them. */
+import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { cp, rm } from 'node:fs/promises';
 import { basename, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { zipSync } from 'fflate';
+import { zipSync, type Zippable } from 'fflate';
 import { engines, license, version } from '../package.json';
 import { IS_QUICK, SITE } from '../quick-build';
 import { thirdPartyLicences } from './licences';
 import { outputOf } from './output-of';
+import { CURRENT_NAME, OFFERED_NAMES } from './package-names';
 
 const HOSTING = `\
 To publish Raft Playground, copy this folder to any path of any static web host.
@@ -48,16 +50,35 @@ const LICENCES = {
 };
 
 /** The site offers the npm package. The service worker's list of files was made before, so browsers do not cache it. */
-function writeZip(folder: string, npmPackage: string): void {
-  const names = readdirSync(SITE, { recursive: true, encoding: 'utf8' }).sort();
-  const files: Record<string, Uint8Array> = {};
-  for (const name of names.filter((name) => statSync(join(SITE, name)).isFile()))
-    files[`raft-playground/${name.replaceAll(sep, '/')}`] = readFileSync(join(SITE, name));
+async function writeSite(folder: string, npmPackage: string): Promise<string> {
+  const site = join(folder, 'site');
+  await cp(SITE, site, { recursive: true });
+  for (const name of OFFERED_NAMES) await cp(npmPackage, join(site, name));
   for (const [name, text] of Object.entries({ ...LICENCES, 'README.txt': HOSTING }))
-    files[`raft-playground/${name}`] = Buffer.from(text);
-  files[`raft-playground/${basename(npmPackage)}`] = readFileSync(npmPackage);
+    writeFileSync(join(site, name), text);
+  return site;
+}
+
+function writeZip(folder: string, site: string): string {
+  const names = readdirSync(site, { recursive: true, encoding: 'utf8' }).sort();
+  const files: Zippable = {};
+  for (const name of names.filter((name) => statSync(join(site, name)).isFile())) {
+    // The package is compressed already.
+    const level = name.endsWith('.tgz') ? 0 : 6;
+    files[`raft-playground/${name.replaceAll(sep, '/')}`] = [readFileSync(join(site, name)), { level }];
+  }
   const zip = join(folder, `raft-playground-site-${version}.zip`);
   writeFileSync(zip, zipSync(files));
+  return zip;
+}
+
+/** In the format that `sha256sum --check` reads. */
+function writeChecksums(folder: string, files: string[]): void {
+  const lines = files.map((file) => {
+    const digest = createHash('sha256').update(readFileSync(file)).digest('hex');
+    return `${digest}  ${basename(file)}\n`;
+  });
+  writeFileSync(join(folder, 'SHA256SUMS'), lines.join(''));
 }
 
 async function writeNpmPackage(folder: string): Promise<string> {
@@ -75,11 +96,14 @@ async function writeNpmPackage(folder: string): Promise<string> {
   for (const [name, text] of Object.entries(texts)) writeFileSync(join(stage, name), text);
   const pack = ['pack', '--loglevel=error', '--pack-destination', folder];
   outputOf('npm', pack, stage);
-  return join(folder, `${MANIFEST.name}-${version}.tgz`);
+  return join(folder, CURRENT_NAME);
 }
 
 const folder = process.argv[2]!;
 mkdirSync(folder, { recursive: true });
 const npmPackage = await writeNpmPackage(folder);
 // A quick build is not for publishing.
-if (!IS_QUICK) writeZip(folder, npmPackage);
+if (!IS_QUICK) {
+  const site = await writeSite(folder, npmPackage);
+  writeChecksums(folder, [npmPackage, writeZip(folder, site)]);
+}

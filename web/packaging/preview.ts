@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
+import { CURRENT_NAME, OFFERED_NAMES } from './package-names.ts';
 
 /**
  * Lets `cargo xtask serve` offer the npm package, as the zip does. The package holds the site, so it cannot be part of
@@ -12,8 +13,8 @@ export function offerPackage(): Plugin {
     configurePreviewServer({ middlewares }) {
       const folder = process.env['RAFT_PLAYGROUND_PACKAGES'];
       middlewares.use(({ url = '' }, response, next) => {
-        if (folder !== undefined && /^\/raft-playground-[\d.]+\.tgz$/.test(url))
-          readFile(join(folder, url)).then(
+        if (folder !== undefined && OFFERED_NAMES.includes(url.slice(1)))
+          readFile(join(folder, CURRENT_NAME)).then(
             (bytes) => response.setHeader('Content-Type', 'application/gzip').end(bytes),
             () => next(),
           );

@@ -40,7 +40,7 @@ fn run(arguments: &[&str]) -> Result<(), String> {
             serve(port, port)?;
         }
         ["help" | "--help" | "-h"] => println!("{USAGE}"),
-        ["--version"] => println!("{}", env!("CARGO_PKG_VERSION")),
+        ["--version"] => println!("{}", env!("PRODUCT_VERSION")),
         _ => return Err(USAGE.into()),
     }
     Ok(())

@@ -12,8 +12,8 @@ use crate::setup::{self, WASM_TARGET, prerequisites};
 use crate::{Outcome, imports, project, stamp, wasm_tool};
 
 /// For cargo: inlines only functions that are small or marked `#[inline]`, and unrolls only tiny loops. The core is
-/// about as fast as without these options, and the first load 8 kB smaller. An inline threshold of 100 would add
-/// 1.2 kB and no speed where the engine reads branch hints.
+/// about as fast as without these options, and the first load smaller. An inline threshold of 100 would add
+/// size and no speed where the engine reads branch hints.
 pub const INLINE_LITTLE: [&str; 2] = [
     "--config",
     "target.wasm32-unknown-unknown.rustflags=[\"-Cllvm-args=-inline-threshold=70 -unroll-threshold=40 \
@@ -192,12 +192,18 @@ impl Build {
         // A quick site gets its types later, with its npm package.
         let written = if self == Self::Quick { self.site().join("assets") } else { self.site() };
         stamp::unless_unchanged(&format!("site-{}", self.name()), &self.unread(), &[written], || {
-            // The command line and the library load the same files of the core as the page.
-            for config in ["vite.config.ts", "cli.vite.config.ts"] {
-                finish(self.command("vite").args(["build", "--config", config, "--logLevel", "warn"]))?;
-            }
-            if self == Self::Full { self.bundle_types() } else { Ok(()) }
+            self.bundle_with(&[])
         })
+    }
+
+    /// Bundles with these environment variables. If they change the site, the next build bundles it again.
+    pub fn bundle_with(self, variables: &[(&str, &str)]) -> Outcome {
+        // The command line and the library load the same files of the core as the page.
+        for config in ["vite.config.ts", "cli.vite.config.ts"] {
+            let arguments = ["build", "--config", config, "--logLevel", "warn"];
+            finish(self.command("vite").args(arguments).envs(variables.iter().copied()))?;
+        }
+        if self == Self::Full { self.bundle_types() } else { Ok(()) }
     }
 
     /// Writes the library's types into the site.

@@ -54,14 +54,12 @@ fn with_types(linter: &str, arguments: &[&str]) -> Outcome {
 /// Patches of Go's own packages, and the Go around a RawNode, only compile in their place. The tests vet them there.
 fn go() -> Outcome {
     setup::go()?;
-    let (guest, tests) = (project::web().join("src/guests/go"), project::web().join("tests/programs"));
+    let (guest, tests) = (project::go_module(), project::web().join("tests/programs"));
     let unformatted = output("gofmt", &["-l", &guest.to_string_lossy(), &tests.to_string_lossy()]);
     if unformatted.as_deref() != Some("") {
         return Err(format!("gofmt would change or cannot read: {}", unformatted.unwrap_or_default()));
     }
-    for module in project::go_modules()? {
-        finish(command("go", &module).args(["vet", "./..."]))?;
-    }
+    finish(command("go", &guest).arg("vet").args(project::GO_PACKAGES))?;
     // This package has a file that only WebAssembly compiles.
     let for_wasm = [("GOOS", "wasip1"), ("GOARCH", "wasm")];
     finish(command("go", &guest.join("host")).args(["vet", "./..."]).envs(for_wasm))

@@ -1,4 +1,4 @@
-//! The project's own commands: `cargo xtask serve | test | lint | bench | search | fuzz | mutants | build | package`.
+//! The project's own commands: `cargo xtask serve | test | lint | bench | search | fuzz | mutants | build | package | release`.
 //!
 //! Each command has a file of its own. It installs what it needs and does not find ([`setup`]), so a fresh clone
 //! needs only Rust and Node.
@@ -10,6 +10,7 @@ mod imports;
 mod lint;
 mod mutants;
 mod package;
+mod release;
 mod search;
 mod serve;
 mod setup;
@@ -30,12 +31,15 @@ cargo xtask <command>
                        --release serves the fully optimized site, --no-build the last one built
   build [--dev]        write the fully optimized site to web/dist and check its size. --dev writes an
                        unoptimized one there, to try single tests after an edit
-  package              build, then write the site as a zip and as an npm package to target/package
+  package [--without-lab]
+                       build, then write the site, its zip, the npm package and checksums to
+                       target/package. --without-lab leaves out the Go tutorial's lab
+  release TAG          publish those files as a release on GitHub, with its command gh
   test [SUITE ...]     run all suites, or those named: lint native wasm go web page cli programs
                        oldest-go build e2e browsers install
   lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
-                       run all benches, or those named: work length page program search go-test explore grade
+                       run all benches, or those named: work length page program search mistakes go-test explore grade
                        linearizability quick puzzles what-if.
                        Prints medians of N runs (default 5). --whole watches the heap for 10 minutes
                        instead of 3. FOLDER is a checkout of RaftScope to compare the page with
@@ -63,7 +67,9 @@ fn main() -> ExitCode {
         ["serve", options @ ..] => serve::with_options(options),
         ["build"] => Build::Full.run(),
         ["build", "--dev"] => Build::Dev.run(),
-        ["package"] => package::release(),
+        ["package"] => package::with_lab(),
+        ["package", "--without-lab"] => package::without_lab(),
+        ["release", tag] => release::publish(tag),
         ["lint"] => lint::everything(),
         ["test", suites @ ..] => test::named_suites(suites),
         ["bench", names @ ..] => bench::named_benches(names),

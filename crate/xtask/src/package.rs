@@ -12,11 +12,26 @@ pub fn folder(build: Build) -> PathBuf {
     project::target().join(if build == Build::Full { "package" } else { "quick/package" })
 }
 
-/// Builds and packs the full site, and prints the paths of the two files.
-pub fn release() -> Outcome {
+pub fn with_lab() -> Outcome {
     Build::Full.run()?;
+    write_and_list()
+}
+
+/// The Go tutorial's lab is nearly a solution to MIT's, which a teacher may not want to publish.
+pub fn without_lab() -> Outcome {
+    Build::Full.run()?;
+    println!("Bundling the page without the lab");
+    Build::Full.bundle_with(&[("RAFT_PLAYGROUND_WITHOUT_LAB", "1")])?;
+    write_and_list()
+}
+
+fn write_and_list() -> Outcome {
     write(Build::Full)?;
     for file in project::entries(&folder(Build::Full)) {
+        if file.extension().is_none() {
+            println!("{}", file.display());
+            continue;
+        }
         let bytes = file.metadata().map_or(0, |file| file.len());
         println!("{} ({:.1} MB)", file.display(), bytes as f64 / 1e6);
     }

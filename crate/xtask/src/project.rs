@@ -33,15 +33,13 @@ pub fn tools() -> PathBuf {
     target().join("tools")
 }
 
-/// The folders of web/src/guests/go that are Go modules.
-pub fn go_modules() -> Outcome<Vec<PathBuf>> {
-    let top = web().join("src/guests/go");
-    let entries = fs::read_dir(&top).map_err(|error| format!("cannot read {}: {error}", top.display()))?;
-    let folders = entries.flatten().map(|entry| entry.path());
-    let mut modules = Vec::from_iter(folders.filter(|folder| folder.join("go.mod").exists()));
-    modules.sort();
-    Ok(modules)
+/// The folder of our Go module.
+pub fn go_module() -> PathBuf {
+    web().join("src/guests/go")
 }
+
+/// Its packages that compile on their own. web/tests/programs/go-vet.test.ts checks the others.
+pub const GO_PACKAGES: [&str; 5] = ["./host", "./instrumenter", "./lab/...", "./observe", "./recorder"];
 
 /// The files and folders in a folder, sorted. A missing folder has none.
 pub fn entries(folder: &Path) -> Vec<PathBuf> {

@@ -1,4 +1,5 @@
 /** The header's buttons and menus. */
+import { version } from '../../package.json';
 import { openDialog, type DialogName } from '../ui/dialogs';
 import {
   splitBottomPanel,
@@ -121,7 +122,7 @@ export function Navigation() {
       ],
     },
     {
-      title: 'This page',
+      title: `This page (version ${version})`,
       items: [
         { text: 'Read “Raft from scratch”', run: () => location.assign(ESSAY_LINK) },
         { text: 'Play the introduction', run: playStory },

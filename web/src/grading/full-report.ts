@@ -3,6 +3,7 @@ import { refusable } from '../engine/core';
 import {
   full_report,
   type FullReport,
+  type Story,
   type LogTable,
   type SourceLine,
 } from '../engine/pkg/raft_playground.js';
@@ -17,6 +18,8 @@ export interface ShownReport extends FullReport {
   notes: string[];
   /** For a recorded test: whether the run links this bug to the test's failure. */
   link?: string;
+  /** For a recorded test of a service, what happened to the key or the call. */
+  story?: Story;
 }
 
 /** `files` must be the code in which the bug was found. Null if the schedule or its finding is damaged. */

@@ -12,7 +12,7 @@ export const labelOf = ({ isLinked }: TestReport, nth: number): string =>
   `Finding ${nth + 1}${isLinked ? '' : ' (possibly unrelated)'}`;
 
 export function shownReport(
-  { report, group, link }: TestReport,
+  { report, group, link, story }: TestReport,
   { groups }: TestExplanation,
   seed?: number,
 ): ShownReport {
@@ -21,8 +21,12 @@ export function shownReport(
   const cluster = [peers, seed === undefined ? undefined : `seed ${seed}`].filter(
     (part) => part !== undefined,
   );
-  return { ...report, cluster: `${cluster.join(', ')}.`, notes: [], link };
+  return { ...report, cluster: `${cluster.join(', ')}.`, notes: [], link, ...(story && { story }) };
 }
+
+/** A story says more than the list of a key's RPCs. */
+export const hasStory = ({ reports }: TestExplanation): boolean =>
+  reports.some(({ story }) => story !== undefined);
 
 export const OTHER_FINDINGS =
   'The checks also found the following. Some may only be consequences of an earlier bug.';

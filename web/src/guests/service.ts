@@ -142,6 +142,8 @@ export class Service {
   async #trial(program: Program, job: TrialJob, onStep: (step: Step) => unknown): Promise<TrialOutcome> {
     const guest = await this.#guestOf(program);
     const trial = new Trial(job);
+    if (job.plan.explains)
+      for (const [name, text] of Object.entries(program.files)) trial.add_file(name, text);
     const driver = new Driver(guest, trial.names(), trial.launch());
     await driver.drive(
       () => trial.next(),

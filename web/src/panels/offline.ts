@@ -10,22 +10,31 @@ export async function keepOffline(): Promise<void> {
   try {
     const registration = await navigator.serviceWorker.register(new URL(WORKER, document.baseURI));
     if (registration.waiting) offer(registration.waiting);
-    registration.addEventListener('updatefound', () => {
-      const fresh = registration.installing;
-      fresh?.addEventListener('statechange', () => {
-        // Without a controller this is the first install, not an update.
-        if (fresh.state === 'installed' && navigator.serviceWorker.controller) offer(fresh);
-      });
+    // The browser looks for a new version as the page loads, so one may be on its way already.
+    offerOnceInstalled(registration.installing);
+    registration.addEventListener('updatefound', () => offerOnceInstalled(registration.installing));
+    // A tab can stay open for weeks without loading the page again.
+    document.addEventListener('visibilitychange', () => {
+      if (!document.hidden && navigator.onLine) registration.update().catch(() => undefined);
     });
   } catch {
     // A browser may refuse to cache, as in a private window. The page then needs the network.
   }
 }
 
+function offerOnceInstalled(fresh: ServiceWorker | null): void {
+  fresh?.addEventListener('statechange', () => {
+    // Without a controller this is the first install, not an update.
+    if (fresh.state === 'installed' && navigator.serviceWorker.controller) offer(fresh);
+  });
+}
+
 function offer(fresh: ServiceWorker): void {
   tell('A new version of this page is available.', 'info', {
     text: 'Reload',
     press: () => {
+      // Another tab may have switched to this version already, or a newer one may have replaced it.
+      if (fresh.state !== 'installed') location.reload();
       navigator.serviceWorker.addEventListener('controllerchange', () => location.reload());
       fresh.postMessage('take over');
     },

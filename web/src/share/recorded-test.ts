@@ -89,6 +89,8 @@ function mistakeInTest(test: unknown): string | null {
   const groups = isObject(test) && Array.isArray(test['groups']) ? test['groups'].length : 0;
   const group: Rule = ['the index of a group', (value) => WHOLE[1](value) && Number(value) < groups];
   const finding = objectOf({ name: TEXT, at: WHOLE, text: TEXT, place: optional(PLACE) });
+  const line = objectOf({ at: WHOLE, group: optional(group), kind: TEXT, text: TEXT });
+  const story = objectOf({ heading: TEXT, lines: listOf(line) });
   return mistakeInFields(test, {
     name: TEXT,
     message: optional(TEXT),
@@ -96,7 +98,14 @@ function mistakeInTest(test: unknown): string | null {
     firstGroup: group,
     files: ['an object of strings', (value) => isObject(value) && Object.values(value).every(TEXT[1])],
     reports: listOf(
-      objectOf({ group: optional(group), at: WHOLE, isLinked: FLAG, link: TEXT, report: REPORT }),
+      objectOf({
+        group: optional(group),
+        at: WHOLE,
+        isLinked: FLAG,
+        link: TEXT,
+        report: REPORT,
+        story: optional(story),
+      }),
     ),
     summary: TEXTS,
     serviceCalls: optional(

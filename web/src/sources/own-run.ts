@@ -1,7 +1,15 @@
 /** A run of our own replicas as a playback, for `trace --format playback`. */
 import type { Core } from '../engine/core';
-import type { EventOf, Playback, PlaybackEvent, Role } from '../engine/playback/events';
+import type {
+  EventOf,
+  LogEntry,
+  MemberState,
+  Playback,
+  PlaybackEvent,
+  Role,
+} from '../engine/playback/events';
 import { eventsOf } from './histories/history';
+import { TracedRpcs, type TracedMessage } from './traced-rpcs';
 
 /** A line of `trace --format ndjson`. */
 export interface Traced {
@@ -14,8 +22,11 @@ export interface Traced {
   commit: number;
   last_index: number;
   last_term: number;
+  durable_index: number;
+  voters?: string[];
+  outgoing?: string[];
   entries?: [number, number];
-  message?: { id: number; from: string; to: string; type: string };
+  message?: TracedMessage;
   text?: string;
 }
 
@@ -30,46 +41,62 @@ export function playbackOfRun(core: Core, step: () => boolean, end: number): Pla
   const members = numbered('S', replicas);
   const events: PlaybackEvent[] = [];
   const sent = new Map<number, EventOf<'send'>>();
-  const known = new Map<string, { state: string; length: number }>();
+  const rpcs = new TracedRpcs();
+  const states = new Map<string, string>();
+  const logs = new Map(members.map((member): [string, LogEntry[]] => [member, []]));
+  /** The entries that a snapshot may stand for. */
+  const committed: LogEntry[] = [];
+  let changesMembers = false;
 
-  function takeMessage(
-    { at, event }: Traced,
-    { id, from, to, type, ...body }: NonNullable<Traced['message']>,
-  ): void {
+  function takeMessage({ at, event }: Traced, message: TracedMessage): void {
+    const { id, from, to, type, ...body } = message;
     if (event === 'Send' || event === 'Duplicate') {
-      sent.set(id, { at, type: 'send', id, from, to, name: type, body: JSON.stringify(body) });
+      sent.set(id, {
+        at,
+        type: 'send',
+        id,
+        from,
+        to,
+        name: type,
+        body: JSON.stringify(body),
+        rpc: rpcs.sent(message),
+      });
       events.push(sent.get(id)!);
       return;
     }
     const send = sent.get(id);
     if (send && event === 'Receive') send.arrives = at;
+    if (event === 'Receive') rpcs.received(message);
     sent.delete(id);
     events.push(event === 'Receive' ? { at, type: 'receive', id } : { at, type: 'lose', id, why: 'lost' });
   }
 
-  function takeState(
-    { at, term, vote, commit, entries, last_index: length, last_term }: Traced,
-    member: string,
-    role: Role,
-  ): void {
-    const before = known.get(member) ?? { state: '', length: 0 };
-    const state = [role, term, vote, commit].join();
-    if (state !== before.state)
-      events.push({ at, type: 'state', member, role, term, votedFor: vote, commitIndex: commit });
-    known.set(member, { state, length });
-    if (!entries && length === before.length) return;
-    const from = Math.min(entries?.[0] ?? Infinity, before.length + 1, length + 1);
-    const added = Array.from({ length: length + 1 - from }, (_, i) => core.entry(member, from + i));
-    events.push({
-      at,
-      type: 'log',
-      member,
-      from,
-      entries: added.map((entry) => ({
-        term: entry?.term ?? last_term,
-        text: entry?.text ?? 'in a snapshot',
-      })),
-    });
+  function takeState(line: Traced, member: string, role: Role): void {
+    const { at, term, vote, commit, voters = members, outgoing } = line;
+    const state: MemberState = { role, term, votedFor: vote, commitIndex: commit };
+    changesMembers ||= outgoing !== undefined || voters.length < members.length;
+    if (changesMembers) state.voters = outgoing ? [voters, outgoing] : [voters];
+    if (role === 'leader') state.durableIndex = line.durable_index;
+    const text = JSON.stringify(state);
+    if (text !== states.get(member)) events.push({ at, type: 'state', member, ...state });
+    states.set(member, text);
+  }
+
+  function takeLog({ at, commit, entries, last_index: length, last_term }: Traced, member: string): void {
+    const log = logs.get(member)!;
+    const entryAt = (index: number): LogEntry => {
+      const entry = core.entry(member, index) ?? committed[index - 1];
+      return { term: entry?.term ?? last_term, text: entry?.text ?? 'in a snapshot' };
+    };
+    if (entries || length !== log.length || last_term !== (log.at(-1)?.term ?? 0)) {
+      let from = Math.min(entries?.[0] ?? Infinity, log.length + 1, length + 1);
+      // A snapshot or a restored disk replaces entries without naming them.
+      while (from > 1 && log[from - 2]!.term !== entryAt(from - 1).term) from--;
+      log.length = from - 1;
+      while (log.length < length) log.push(entryAt(log.length + 1));
+      events.push({ at, type: 'log', member, from, entries: log.slice(from - 1) });
+    }
+    for (const entry of log.slice(committed.length, commit)) committed.push(entry);
   }
 
   for (let done = false; !done;) {
@@ -81,9 +108,10 @@ export function playbackOfRun(core: Core, step: () => boolean, end: number): Pla
       if (node === null) continue;
       if (event === 'Crash' || event === 'Restart') {
         events.push({ at, type: event === 'Crash' ? 'crash' : 'restart', member: node });
-        known.get(node)!.state = '';
+        states.delete(node);
       }
       if (role !== undefined && role !== 'down') takeState(line, node, role);
+      if (role !== undefined) takeLog(line, node);
       if (line.text !== undefined) events.push({ at, type: 'note', member: node, text: line.text });
     }
   }

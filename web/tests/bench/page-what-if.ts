@@ -19,6 +19,7 @@ async function measure(bench: Bench, { id, change, verdict }: WhatIfQuestion) {
   await page.goto(bench.address + (await whatIfFragment({ view: 'rules', change })));
   const button = page.getByRole('button', { name: 'See what breaks' });
   await button.click({ trial: true });
+  const mbBefore = await peakMemory(bench);
   const { seconds, headline } = await button.evaluate((element: HTMLElement) => {
     const began = performance.now();
     element.click();
@@ -34,7 +35,7 @@ async function measure(bench: Bench, { id, change, verdict }: WhatIfQuestion) {
   const steps = await page.locator('.whatif-steps button').count();
   const mb = await peakMemory(bench);
   await page.close();
-  return { verdict, seconds, steps, mb };
+  return { verdict, seconds, steps, mb, addedMb: mb - mbBefore };
 }
 
 /** Asks each question once: the medians are over the questions. */
@@ -51,5 +52,6 @@ export async function whatIf(bench: Bench): Promise<Record<string, number>> {
     steps: median(found.map(({ steps }) => steps)),
     'nothing-seconds': Math.max(...empty.map(({ seconds }) => seconds)),
     mb: Math.max(...all.map(({ mb }) => mb)),
+    'added-mb': Math.max(...all.map(({ addedMb }) => addedMb)),
   };
 }

@@ -8,6 +8,7 @@ import { call } from '../command-line';
 import { writeService } from '../programs/kv-folders';
 import { writeLab } from '../programs/lab-folders';
 import { writeRawNode } from '../programs/rawnode-folders';
+import { IS_WINDOWS } from '../scripts';
 import { inEmptyFolders, write } from './scratch';
 
 inEmptyFolders();
@@ -137,7 +138,10 @@ test.each<[string, Record<string, string | Uint8Array>, string]>([
   const { stdout, stderr, status } = await call(['search', 'ada l']);
   expect([stdout, status]).toEqual(['Not tried.\n', 2]);
   expect(stderr).toContain(`is written in ${language},`);
-  expect(stderr).toContain(`run: cd 'ada l' && ${step} && node `);
+  // Windows has other quotes, and no execute bit.
+  const steps = [IS_WINDOWS ? 'cd "ada l"' : "cd 'ada l'"];
+  if (!IS_WINDOWS || !step.startsWith('chmod')) steps.push(step);
+  expect(stderr).toContain(`run: ${steps.join(' && ')} && node `);
   expect(stderr).toMatch(/ grade simple-1 -- \.\/3700kvstore\n$/);
 });
 

@@ -22,8 +22,10 @@ const ended = (outcome: Outcome, output = ''): TestRun => ({
   traceHash: 'same',
 });
 const PASSED = ended({ kind: 'passed' }, 'a print\nPASS\n');
-const failed = (message: string): TestRun =>
-  ended({ kind: 'failed' }, `    config.go:7: ${message}\n--- FAIL: T (1s)\n`);
+const failed = (message: string): TestRun => ({
+  ...ended({ kind: 'failed' }, `    config.go:7: ${message}\n--- FAIL: T (1s)\n`),
+  linesBeforeError: 0,
+});
 
 /** TestRare fails with every seventh seed, and in another way with seed 10. */
 function flaky({ test: name, seed }: RunRequest): TestRun {
@@ -57,7 +59,15 @@ beforeEach(() => {
     const tests = text.match(/Test\w+/g)!;
     return {
       kind: 'built',
-      binary: { folder, tests, goVersion: 'go1', platform: 'fake', debugSwitches: [], run },
+      binary: {
+        folder,
+        importPath: 'lab/raft',
+        tests,
+        goVersion: 'go1',
+        platform: 'fake',
+        debugSwitches: [],
+        run,
+      },
     };
   });
   return () => vi.unstubAllEnvs();
@@ -314,6 +324,49 @@ test('shards that do not belong together are named', async () => {
   expect(await errorWith('--shard 2/2')).toBe('');
   write({ 'raft/a_test.go': `${TESTS}// An edit.` });
   expect(await errorWith('--shard 2/2')).toBe(`${start} they tested different code\n`);
+});
+
+test('results without a scheduler version still merge, and work with --against', async () => {
+  await writeShards('test raft --count 30', 2);
+  for (const name of ['1.jsonl', '2.jsonl'])
+    write({ [`old-${name}`]: readFileSync(name, 'utf8').replace(/"(scheduler|package)":[^,]*,/g, '') });
+  write({ 'old.json': JSON.stringify(await json('merge old-1.jsonl old-2.jsonl')) });
+  expect((await run('merge old-1.jsonl 2.jsonl')).stderr).toContain('scheduler version differs (1 and 2)');
+  write({ 'raft/a_test.go': `${TESTS}// An edit.` });
+  const { stdout } = await run('test raft --against old.json');
+  expect(stdout).toContain('failed 5 of 30 runs before your edit');
+  expect(stdout).toContain('another scheduler version');
+});
+
+test("the files of each failure's first seed are kept next to its log", async () => {
+  const picture = join('tmp', 'history.html');
+  behavior = ({ seed }) => ({
+    ...failed(`see ${join('SCRATCH', picture)}`),
+    written: { contents: new Map([[picture, Buffer.from(`seed ${seed}`)]]), leftOut: 0 },
+  });
+  const { log, files } = (await json('test raft --run Rare --jobs 5')).tests[0]!.groups[0]!;
+  expect(readFileSync(join(files!, picture), 'utf8')).toBe('seed 1');
+  expect(readFileSync(log!, 'utf8')).toContain(join(files!, picture));
+  expect(readdirSync(dirname(log!)).filter((name) => name.endsWith('.files'))).toHaveLength(1);
+});
+
+test.each([
+  [500, 2, true],
+  [500, 1, false],
+  [5, 2, false],
+])('a pass that lags by %i ms and fails %i timed runs gets a warning: %s', async (lagMs, failures, warns) => {
+  let left = failures;
+  behavior = ({ isTimed }) => (isTimed && left-- > 0 ? failed('too slow') : { ...PASSED, lagMs });
+  const { stdout, status } = await run('test raft --run Rare');
+  expect([status, stdout.includes('computing takes no virtual time')]).toEqual([0, warns]);
+});
+
+test("JUnit names the current folder's package, and has only the totals that Jenkins allows", async () => {
+  write({ 'a_test.go': TESTS });
+  await run('test --junit out.xml');
+  const xml = readFileSync('out.xml', 'utf8');
+  expect(xml).toMatch(/<testsuites( (name|tests|failures|errors|time)="[^"]*")+>/);
+  expect(xml).toContain('classname="lab/raft"');
 });
 
 test('shards of one folder must come from the same Go', async () => {

@@ -112,8 +112,23 @@ const SHARED = new Set(
   LINES.filter((line, nth) => LINES.indexOf(line) < nth && !/^- `--(json|seed)\b/.test(line)),
 );
 
+/** A guide describes these commands, so this page links to it instead. */
+const GUIDES: Partial<Record<string, string>> = {
+  search: 'search.md',
+  test: 'go-test.md',
+  open: 'go.md#watch-it-on-the-page',
+  grade: 'course-tests.md',
+  serve: 'install.md#install-the-command',
+  why: 'logs.md',
+  lin: 'histories.md',
+  puzzle: 'puzzles.md',
+  'what-if': 'what-if.md',
+  verify: 'teaching.md#grade-on-the-command-line',
+};
+
 function sectionOf(command: About): string[] {
-  const { name, usage, description, operands = {}, examples, exitStatus } = command;
+  const { name, usage, summary, description, operands = {}, exitStatus } = command;
+  const guide = GUIDES[name];
   const groups = new Map<string | undefined, string[]>();
   const add = (group: string | undefined, line: string) =>
     groups.set(group, [...(groups.get(group) ?? []), line]);
@@ -128,18 +143,17 @@ function sectionOf(command: About): string[] {
   return [
     `## ${name}`,
     `    raft-playground ${name} ${usage}`,
-    inMarkdown(description),
+    guide === undefined ? inMarkdown(description) : `[${inMarkdown(summary)}](${guide}).`,
     ...[...groups].map(([group, lines]) => (group ? `${group}:\n\n` : '') + lines.join('\n')),
     `Exit status: ${inMarkdown(exitStatus)}`,
-    examples.map(([about, example]) => `    # ${about}\n    raft-playground ${example}`).join('\n'),
   ];
 }
 
 test('the manual lists the commands as they are declared', () => {
   const blocks = [
     '# Commands and options',
-    'This page is generated from the same declarations as `raft-playground help`. [Command-line conventions](command-line.md) describes files and output formats.',
-    ALL.map(({ name, summary }) => item(`[\`${name}\`](#${name})`, summary)).join('\n'),
+    'This page is generated from the same declarations as `raft-playground help COMMAND`, which adds examples. [Command-line conventions](command-line.md) describes files and output formats.',
+    ALL.map(({ name }) => `[\`${name}\`](#${name})`).join(', '),
     ...ALL.flatMap(sectionOf),
     '## Shared options',
     [...SHARED].join('\n'),

@@ -150,7 +150,7 @@ test('notices cover nothing, even during an exercise', async ({ visit }) => {
   await worksAt(she, 'Stop the cluster');
   for (const [name, [width, height]] of Object.entries({ ...SIZES, '844×390': [844, 390] as const })) {
     await she.page.setViewportSize({ width, height });
-    await she.page.keyboard.press('Control+z');
+    await she.page.keyboard.press('ControlOrMeta+z');
     await she.seesNotice(/nothing to undo before this moment/);
     const covered = () => overlaps(she.page, '.notice', '.guide-head, .guide-body, .scene, .transport');
     await expect.poll(covered, { message: name }).toEqual([]);

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-const DIST = new URL('../../dist/', import.meta.url);
+export const DIST = new URL('../../dist/', import.meta.url);
 
 /** The minimum that any host must know to serve a page. */
 const TYPES: Record<string, string> = {
@@ -20,17 +20,20 @@ export interface PlainHost {
   address: string;
   /** Rewrites a file's content, keyed by its path below the folder. */
   instead: Map<string, (file: string) => string>;
+  /** Replaces the whole site with another folder. */
+  publish: (site: URL) => void;
   close: () => Promise<void>;
 }
 
 /** The simplest static host: serves `web/dist` with no MIME type for wasm and no other headers. */
 export async function plainHost(): Promise<PlainHost> {
   const instead: PlainHost['instead'] = new Map();
+  let site = DIST;
   const server = createServer((request, response) => {
     const path = decodeURIComponent(new URL(request.url ?? '/', 'http://host').pathname);
     const name = path.slice(FOLDER.length) || 'index.html';
     const given = path.startsWith(FOLDER) && !name.includes('..');
-    const read = given ? readFile(new URL(name, DIST)) : Promise.reject(new Error('not below the folder'));
+    const read = given ? readFile(new URL(name, site)) : Promise.reject(new Error('not below the folder'));
     read.then(
       (file) => {
         const type = TYPES[name.split('.').at(-1)!] ?? 'application/octet-stream';
@@ -46,6 +49,7 @@ export async function plainHost(): Promise<PlainHost> {
   return {
     address: `http://localhost:${port}${encodeURI(FOLDER)}`,
     instead,
+    publish: (next) => (site = next),
     close: async () => {
       server.closeAllConnections();
       await new Promise((closed) => server.close(closed));

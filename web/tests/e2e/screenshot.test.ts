@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import leaderCrash from '../../../crate/scenarios/leader-crash.json';
 import { test } from './browser';
 
-/** The picture in README.md. `UPDATE_SCREENSHOT=1` regenerates it. */
+/** The picture in docs/page.md. `UPDATE_SCREENSHOT=1` regenerates it. */
 const PICTURE = new URL('../../docs/screenshot.png', import.meta.url);
 
 /**
@@ -18,7 +18,7 @@ const GRID = { width: 60, height: 38 };
 const TOLERANCE = 24;
 const MOST_OTHER = 0.05;
 
-test("the README's screenshot is up to date", async ({ visit }) => {
+test("the manual's screenshot is up to date", async ({ visit }) => {
   const she = await visit({ panels: '', colorScheme: 'light', painted: true });
   await she.standsAt(MOMENT, leaderCrash);
   await she.clicks((await she.seesLeader()).name);

@@ -3,6 +3,7 @@
  * `cargo xtask test install`.
  */
 import { exec } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import {
   cpSync,
@@ -33,6 +34,8 @@ const ROOT = resolve('..');
 const DIST = resolve('dist');
 const TARGET = process.env['CARGO_TARGET_DIR'] ?? join(ROOT, 'target');
 const TARBALL = join(TARGET, `package/raft-playground-${version}.tgz`);
+/** Hosted sites have offered the package under this name. */
+const FIRST_PACKAGE_FILE = 'raft-playground-0.1.0.tgz';
 const SITE = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter((name) =>
   statSync(join(DIST, name)).isFile(),
 );
@@ -124,11 +127,18 @@ test('the zip has the whole site, and says in three lines how to host it', async
     ).toBe(true);
   expect(read('raft-playground/README.txt')).toMatch(/^.+\n.+python3 -m http.server.+\n.+\n$/);
   expectLicences('raft-playground');
-  expect(readFileSync(join(folder, 'raft-playground', PACKAGE_FILE)).equals(readFileSync(TARBALL))).toBe(
-    true,
-  );
+  for (const name of [PACKAGE_FILE, FIRST_PACKAGE_FILE])
+    expect(readFileSync(join(folder, 'raft-playground', name)).equals(readFileSync(TARBALL))).toBe(true);
   expect(read('raft-playground/service-worker.js')).not.toContain(PACKAGE_FILE);
   expect(await run('node', ['raft-playground/cli.mjs', 'grade', 'simple-1'])).toMatch(/pass/i);
+});
+
+test('the checksums cover the package and the zip', () => {
+  const packaged = (name: string) => readFileSync(join(TARGET, 'package', name));
+  const lines = [PACKAGE_FILE, `raft-playground-site-${version}.zip`].map(
+    (name) => `${createHash('sha256').update(packaged(name)).digest('hex')}  ${name}\n`,
+  );
+  expect(packaged('SHA256SUMS').toString()).toBe(lines.join(''));
 });
 
 describe('the npm package', () => {
@@ -170,6 +180,7 @@ describe('the npm package', () => {
     onTestFinished(() => server.close());
     const address = packageAddress(server.resolvedUrls!.local[0]!);
     expect([await isOffered(address), await isOffered(`${address}x`)]).toEqual([true, false]);
+    expect(await isOffered(new URL(FIRST_PACKAGE_FILE, address).href)).toBe(true);
     const env = {
       npm_config_cache: join(folder, 'cache'),
       npm_config_audit: 'false',
@@ -243,6 +254,7 @@ describe('from a git URL', () => {
       IS_WINDOWS ? 'raft-playground.exe' : 'raft-playground',
     ]);
     const program = join(folder, 'bin/raft-playground');
+    expect(await run(program, ['--version'])).toBe(`${version}\n`);
     await expectSite(program, await start(program, {}));
   });
 
@@ -255,6 +267,8 @@ describe('from a git URL', () => {
     // With the project's versions and profile, its compiled dependencies are reused.
     cpSync(join(ROOT, 'Cargo.lock'), join(folder, 'Cargo.lock'));
     await run('cargo', ['add', '--git', url, 'raft-playground']);
+    // Dependents ask for this version.
+    expect(read('Cargo.toml')).toMatch(/^raft-playground = .*version = "0\.1\./m);
     writeFileSync(join(folder, 'src/main.rs'), `fn main() {\n${example}\nprint!("{reply:?}"); }`);
     const profile = {
       CARGO_TARGET_DIR: TARGET,

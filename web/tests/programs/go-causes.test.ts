@@ -43,6 +43,17 @@ beforeAll(async () => {
       'if reply.Outcome.IsPartial = len(args.Entries) > 2 && time.Now().UnixMilli()%3 == 0; reply.Outcome.IsPartial { reply.Success = true; return }',
     ),
     before('handle(reply.Success)', 'qualifies its yes', 'if reply.Outcome.IsPartial { return }'),
+    before(
+      'if !rf.obeys(args, reply) ||',
+      'accepts any heartbeat',
+      'if len(args.Entries) == 0 { reply.Success = rf.obeys(args, reply); if !rf.holds(args.Index, args.LogTerm) { return } }',
+    ),
+    before(
+      'if !rf.obeys(args, reply) ||',
+      'never resets its timer',
+      'defer func(old time.Time) { rf.deadline = old }(rf.deadline)',
+    ),
+    before('if index > rf.base {', 'snapshots at lastApplied', 'index = rf.applied'),
     before('rf.commit()\n', 'match from length', 'rf.match[to] = rf.last()'),
     before(
       'rf.next[to] = rf.match[to] + 1',
@@ -137,6 +148,16 @@ test.each([
   expect(excerpts.findLast(({ intro }) => intro !== undefined)!.intro).toContain('may well be correct');
   expect(events.find(({ kind }) => kind === 'cause')!.at).toBe(found.fault.causedAt);
   expect(replayOf(found).now).toBeLessThan(found.fault.causedAt!);
+});
+
+test.each([
+  ['accepts any heartbeat', /did not match at prevLogIndex/, 'AppendEntries'],
+  ['never resets its timer', /did not put off the election/, 'AppendEntries'],
+  ['snapshots at lastApplied', /seems to have noted \d+ as their index/, 'Snapshot'],
+])('the journal shows the cause in a Raft that %s', async (variant, cause, name) => {
+  const [first] = fullReportOf((await search(variant)).found!, program.files)!.excerpts;
+  expect(first!.intro).toMatch(cause);
+  expect(first!.place.function).toBe(name);
 });
 
 test('a follower that rejects entries below its snapshot is shown at that return', async () => {

@@ -1,4 +1,4 @@
-/** What must stay the same for Rafts in Go: a stored build's run, and what the search calls each planted bug. */
+/** What must stay the same for Rafts in Go: a stored build's run, and what `search` and `test` call each planted bug. */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,12 +7,14 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { buildRaft } from '../../src/cli/lab/build';
 import { readLab } from '../../src/cli/lab/folder';
 import { foundIn } from '../../src/grading/found-schedule';
+import { fullReportOf } from '../../src/grading/full-report';
 import { planFor } from '../../src/grading/search-program';
 import type { Program } from '../../src/guests/guest';
 import { testOf } from '../../src/protocols/descriptor';
 import { readProgramFile } from '../../src/share/shared-program';
-import { BUGS, writeLab } from './lab-folders';
+import { bug as planted, BUGS, writeLab } from './lab-folders';
 import { asVariants, inVariant, VARIANT } from './lab-variants';
+import { reported, reportsOfTest, type Reported } from './recorded-bugs';
 import { goTo, planForLab, searched, staged } from './run';
 
 describe('the stored build of a Raft that votes for the longer log', () => {
@@ -67,16 +69,23 @@ test.each([
   expect(events.find(({ type }) => type === 'violation')).toMatchObject({ name: title, at });
 });
 
+/** A loop that releases its lock in each round only slows a test down. */
+const REACHED = Object.fromEntries(Object.entries(BUGS).filter(([name]) => name !== 'busyLoop'));
+const WHOLE_ENTRY = planted('apply', '.Command}', '}');
+
 describe('a planted bug', () => {
   type Name = keyof typeof BUGS;
   const names = Object.keys(BUGS) as Name[];
   let program: Required<Program>;
+  let source: string;
+  let ofTest: Map<string, Reported>;
 
   // A build takes seconds, so one build holds all bugs.
   beforeAll(async () => {
     const folder = mkdtempSync(join(tmpdir(), 'raft-go-'));
-    writeLab(folder, 2025, ...asVariants(BUGS), VARIANT);
+    source = writeLab(folder, 2025, ...asVariants(BUGS), VARIANT);
     program = await buildRaft(await readLab(folder)).finally(() => rmSync(folder, { recursive: true }));
+    ofTest = await reportsOfTest({ ...REACHED, wholeEntry: WHOLE_ENTRY });
   }, 600_000);
 
   /** The title, and the function of the report's first line. */
@@ -98,10 +107,24 @@ describe('a planted bug', () => {
     busyLoop: ['Busy loop', 'apply'],
   };
 
-  test.each(names)('%s has its title and function', async (name) => {
-    const { fault } = (await searched(inVariant(program, name), planForLab(100))).found!;
-    expect([fault.name, fault.place?.function]).toEqual(REPORTS[name]);
-    const places = [fault.place, fault.also?.[1]].flatMap((place) => [place, ...(place?.callers ?? [])]);
-    expect(places.map((place) => place?.function)).toContain(BUGS[name].inFunction);
+  test.each(names)(
+    '%s has its title and function, and the same line wherever `test` reaches it',
+    async (name) => {
+      const found = (await searched(inVariant(program, name), planForLab(100))).found!;
+      const { fault } = found;
+      expect([fault.name, fault.place?.function]).toEqual(REPORTS[name]);
+      const places = [fault.place, fault.also?.[1]].flatMap((place) => [place, ...(place?.callers ?? [])]);
+      expect(places.map((place) => place?.function)).toContain(BUGS[name].inFunction);
+      if (name in REACHED)
+        expect(ofTest.get(name)).toEqual(reported(fullReportOf(found, program.files)!, source));
+    },
+  );
+
+  test('`test` reports a wrong value on applyCh at its send', () => {
+    expect(ofTest.get('wholeEntry')).toEqual({
+      title: 'Applied command differs',
+      inFunction: 'apply',
+      line: 'applyCh <- message',
+    });
   });
 });

@@ -14,12 +14,22 @@ const top = mkdtempSync(join(tmpdir(), 'raft-recorder-'));
 beforeAll(async () => (await realCore())());
 afterAll(() => rmSync(top, { recursive: true }));
 
+/** The text of each line that a reply is attributed to. */
+function linesOfReplies(recording: string, folder: string): string[] {
+  const text = readFileSync(recording, 'utf8');
+  const source = readFileSync(join(folder, 'raft.go'), 'utf8').split('\n');
+  const ids = new Set([...text.matchAll(/"place":(\d+),"handled"/g)].map(([, id]) => id));
+  const places = [...text.matchAll(/"place":{"id":(\d+),.*?"line":(\d+)/g)];
+  return places.filter(([, id]) => ids.has(id)).map(([, , line]) => source[Number(line) - 1]!.trim());
+}
+
 test('a recorded run is the same run, and a correct Raft breaks no rule in it', async () => {
-  const folder = writeTestedLab(join(top, '实验 3'));
+  // Nobody could guess this name, so the commit rules are only checked if the recorder obeys `variables`.
+  const folder = writeTestedLab(join(top, '实验 3'), ['commitIndex', 'mark']);
   const recording = join(top, 'recording.jsonl');
   await Workspace.with(async (workspace) => {
     const plain = await buildTests(folder, workspace);
-    const recorded = await buildRecorded(folder, workspace);
+    const recorded = await buildRecorded(folder, workspace, { variables: { commitIndex: 'mark' } });
     if (plain.kind !== 'built' || recorded.kind !== 'built')
       throw new Error(JSON.stringify([plain, recorded]));
     expect(Object.keys(recorded.files)).toEqual(['raft/raft.go', 'raft/util.go']);
@@ -32,6 +42,7 @@ test('a recorded run is the same run, and a correct Raft breaks no rule in it', 
       const run = await recorded.binary.run({ ...request, recording });
       expect(run).toMatchObject({ outcome: { kind: 'passed' }, traceHash, output });
       expect(readFileSync(recording, 'utf8')).toContain('{"applied":{"index":1,"command":"v');
+      if (name === 'TestFigure8Unreliable3C') expect(linesOfReplies(recording, folder)).toContain('return');
 
       const { explanation } = await analyze({
         recording,

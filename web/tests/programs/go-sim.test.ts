@@ -1,5 +1,5 @@
 /** The engine under `raft-playground test`: Go's runtime with a seed and a virtual clock. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -7,9 +7,18 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { findGo } from '../../src/cli/go/toolchain';
 import { Workspace } from '../../src/cli/go/workspace';
+import { Code } from '../../src/cli/test/code';
+import { computesHeavily } from '../../src/cli/test/computing';
 import { buildTests } from '../../src/cli/test/engine/build';
 import { libraryFor, writeOverlay } from '../../src/cli/test/engine/compile';
-import type { BuildOptions, Limits, Outcome, TestBinary } from '../../src/cli/test/engine/types';
+import {
+  DEFAULT_LIMITS,
+  type BuildOptions,
+  type Limits,
+  type Outcome,
+  type TestBinary,
+} from '../../src/cli/test/engine/types';
+import { problemOf } from '../../src/cli/test/problem';
 
 let workspace: Workspace;
 let closeWorkspace: () => void;
@@ -74,37 +83,98 @@ test('a seed gives the same run again and with debug prints, and another seed gi
   expect(hashes.size).toBe(4);
 });
 
-test('sockets, gob, timers and loops behave as in plain Go', async () => {
-  const likeGo = binary.tests.filter((name) => name.startsWith('TestLikeGo'));
-  expect(likeGo).toHaveLength(7);
-  const others = [
-    'DialAfterClose',
-    'EqualTimersDrift',
-    'ClockSeedsDiffer',
-    'ComputingIsCheap',
-    'ParallelSubtests',
-  ];
-  for (const name of [...likeGo, ...others.map((other) => `Test${other}`)]) {
-    const { outcome, output } = await binary.run({ test: name, seed: 1 });
-    expect(outcome, output).toEqual({ kind: 'passed' });
-  }
+test('files, maps, time, sync, context, sockets, gob and testing behave as in plain Go', async () => {
+  const plain = join(workspace.folder, 'plain.exe');
   const env = { ...process.env, CGO_ENABLED: '0' };
-  const plain = execFileSync('go', ['test', '-vet=off', '-run', 'TestLikeGo'], {
-    cwd: folder,
-    env,
-    encoding: 'utf8',
-  });
-  expect(plain).toContain('PASS');
+  execFileSync('go', ['test', '-c', '-vet=off', '-o', plain], { cwd: folder, env });
+  const likeGo = binary.tests.filter((name) => name.startsWith('TestLikeGo'));
+  expect(likeGo.length).toBeGreaterThan(100);
+  for (const name of likeGo) {
+    const mustFail = name.startsWith('TestLikeGoFails');
+    const cwd = name.startsWith('TestLikeGoFiles') ? copyOf('simulated') : folder;
+    const args = ['-test.v', '-test.timeout=10m', `-test.run=^${name}$`];
+    const { status, stdout } = spawnSync(plain, args, { cwd, encoding: 'utf8' });
+    expect.soft(status !== 0, `plain Go: ${stdout}`).toBe(mustFail);
+    const otherwise = stdout.includes('--- SKIP') ? 'skipped' : 'passed';
+    // Seed 20 has the latest wake-ups.
+    for (const seed of [1, 20]) {
+      const run = await binary.run({ test: name, seed });
+      expect.soft(run.outcome.kind, `seed ${seed}: ${run.output}`).toBe(mustFail ? 'failed' : otherwise);
+      const message = problemOf(run, new Code(folder, {}), DEFAULT_LIMITS)?.message ?? '';
+      expect.soft(message, name).toMatch(mustFail ? /no leader$/ : /^$/);
+    }
+  }
+}, 600_000);
+
+test.each([
+  'DialAfterClose',
+  'EqualTimersDrift',
+  'ClockSeedsDiffer',
+  'ComputingIsCheap',
+  'LockedLoopsAreCheap',
+  'ParallelSubtests',
+])('Test%s passes in virtual time', async (name) => {
+  const { outcome, output } = await binary.run({ test: `Test${name}`, seed: 1 });
+  expect(outcome, output).toEqual({ kind: 'passed' });
+});
+
+test('a failed run returns the files that it wrote, but not those that it read', async () => {
+  const { written } = await binary.run({ test: 'TestFailsWithFiles', seed: 1 });
+  expect([...written!.contents.keys()]).toEqual([join('tmp/history.html'), join('testdata/state/vote')]);
+});
+
+test('build tags and go.work choose the code', async () => {
+  const top = mkdtempSync(join(workspace.folder, 'work-'));
+  const files = {
+    'go.work': 'go 1.24\nuse ./app\nuse ./library\n',
+    'library/go.mod': 'module library\ngo 1.24\n',
+    'library/library.go': 'package library\nconst Message = "no leader"',
+    'app/go.mod': 'module app\ngo 1.24\n',
+    'app/app_test.go': `//go:build integration\n\npackage app
+import ("library"; "testing")
+func TestCluster(t *testing.T) { t.Fatal(library.Message) }`,
+  };
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(top, path)), { recursive: true });
+    writeFileSync(join(top, path), text);
+  }
+  vi.stubEnv('GOFLAGS', '-tags=integration');
+  const built = await build(join(top, 'app')).finally(() => vi.unstubAllEnvs());
+  expect((await built.run({ test: 'TestCluster', seed: 1 })).output).toContain('no leader');
 });
 
 /** These make the calls that the instrumenter adds to labrpc. */
 const LAB_FILES = {
   'go.mod': 'module lab\n\ngo 1.22\n',
-  'raft.go': 'package lab\nfunc send(c chan int) { for range cap(c) { c <- 1 } }',
+  'raft.go': `package lab
+func send(c chan int) { for range cap(c) { c <- 1 } }
+type Raft struct{}
+func (rf *Raft) Kill() {}
+func receive(c chan int) { for range c {} }`,
   'lab_test.go': `package lab
-import ("encoding/gob"; "io"; "runtime"; "testing")
-func TestStudent(t *testing.T) { runtime.SimDeliverRPC(); send(make(chan int, 2000)) }
-func TestTester(t *testing.T) { runtime.SimDeliverRPC(); c := make(chan int, 2000); for range cap(c) { c <- 1 } }
+import ("encoding/gob"; "io"; "runtime"; "testing"; "time")
+func TestPromptReceiver(t *testing.T) {
+	runtime.SimStartLab()
+	c := make(chan int, 2)
+	go receive(c)
+	for range 100 { c <- 1; c <- 2; time.Sleep(time.Millisecond); if len(c) > 0 { t.Fatal("late") } }
+}
+func TestNothingAppliesAfterKill(t *testing.T) {
+	runtime.SimStartLab()
+	c := make(chan int, 2000)
+	go send(c)
+	time.Sleep(time.Millisecond)
+	new(Raft).Kill()
+	if len(c) < cap(c) { t.Fatal("still sending") }
+}
+func TestSlowCode(t *testing.T) {
+	start, used := time.Now(), runtime.SimSystem.ProcessorTime
+	end := used() + 100e6
+	for range 1 << 30 { if used() > end { break } }
+	if time.Since(start) > 50*time.Millisecond { t.Fatal("slow") }
+}
+func TestStudent(t *testing.T) { runtime.SimStartLab(); send(make(chan int, 2000)) }
+func TestTester(t *testing.T) { runtime.SimStartLab(); c := make(chan int, 2000); for range cap(c) { c <- 1 } }
 func callAfterSaving(entries int) {
 	gob.NewEncoder(io.Discard).Encode(make([]struct{ Term int }, entries))
 	runtime.SimPaceClient("ShardKV.Get", nil)
@@ -113,7 +183,7 @@ func TestShortLog(t *testing.T) { callAfterSaving(1000) }
 func TestLongLog(t *testing.T) { callAfterSaving(5000) }`,
 };
 
-test("in a lab, every fourth seed preempts the student's code, and a long log slows the clients", async () => {
+test("in a lab, some seeds delay the student's code, a long log slows the clients, and computing is measured", async () => {
   // A folder above the package may have any name, even that of a package of the lab.
   const lab = join(mkdtempSync(join(workspace.folder, 'lab-')), 'tester1', 'raft');
   mkdirSync(lab, { recursive: true });
@@ -122,6 +192,7 @@ test("in a lab, every fourth seed preempts the student's code, and a long log sl
   for (const [name, seed, isDelayed] of [
     ['TestStudent', 4, true],
     ['TestStudent', 5, false],
+    ['TestNothingAppliesAfterKill', 4, false],
     ['TestTester', 4, false],
     ['TestShortLog', 1, false],
     ['TestLongLog', 1, true],
@@ -129,6 +200,11 @@ test("in a lab, every fourth seed preempts the student's code, and a long log sl
     const { outcome, virtualMs } = await built.run({ test: name, seed });
     expect([outcome.kind, virtualMs > 30], `${name}, seed ${seed}`).toEqual(['passed', isDelayed]);
   }
+  const [passed, failed] = [{ outcome: { kind: 'passed' } }, { outcome: { kind: 'failed' } }];
+  expect(await built.run({ test: 'TestPromptReceiver', seed: 1 })).toMatchObject(passed);
+  expect(await built.run({ test: 'TestPromptReceiver', seed: 2 })).toMatchObject(failed);
+  expect(computesHeavily(await built.run({ test: 'TestSlowCode', seed: 1 }))).toBe(true);
+  expect(await built.run({ test: 'TestSlowCode', seed: 1, isTimed: true })).toMatchObject(failed);
 });
 
 test('time is virtual', async () => {

@@ -1,6 +1,14 @@
 /** Some of our Go only compiles inside a library or inside Go itself, so `cargo xtask lint` cannot check it. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -70,7 +78,8 @@ func Size(Message) int { return 0 }`,
 });
 
 const library = join(go(['env', 'GOROOT'], top).trim(), 'src');
-const inLibrary = (path: string): string => readFileSync(join(library, path), 'utf8');
+const inLibrary = (path: string): string =>
+  existsSync(join(library, path)) ? readFileSync(join(library, path), 'utf8') : '';
 
 /** Writes an overlay of Go's library, and returns the options of `go vet` for it and the patched packages. */
 function patched(overlay: Overlay): { options: string[]; packages: string[] } {

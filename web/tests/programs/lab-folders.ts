@@ -72,8 +72,8 @@ export interface Bug {
 }
 
 /** Edits only within the named method, so a bug is always where its entry says. */
-function bug(inFunction: string, right: string, wrong: string): Bug {
-  const body = new RegExp(`^func \\(rf \\*Raft\\) ${inFunction}\\(.*?\\n}\\n`, 'ms').exec(RAFT)?.[0];
+export function bug(inFunction: string, right: string, wrong: string): Bug {
+  const body = new RegExp(`^func (?:\\(rf \\*Raft\\) )?${inFunction}\\(.*?\\n}\\n`, 'ms').exec(RAFT)?.[0];
   if (body?.split(right).length !== 2) throw new Error(`${inFunction} does not have exactly one ${right}`);
   return { inFunction, edit: [body, body.replace(right, wrong)] };
 }

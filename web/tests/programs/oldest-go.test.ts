@@ -1,7 +1,8 @@
 /** The tests that need the oldest supported Go, whose `go` the variable OLDEST_GO names. */
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
-import { extname, join } from 'node:path';
+import { dirname, extname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { OLDEST } from '../../src/cli/go/versions';
 import { simulatedLibrary } from '../../src/guests/go/sim/library';
@@ -27,6 +28,20 @@ test('Go 1.23 switches to the oldest supported Go on the PATH, says so first, an
   expect(stdout).toContain('Two votes');
   expect(status).toBe(1);
 });
+
+test('`test` works with the oldest supported Go, whose maps have other internals', () => {
+  fs.cpSync(fileURLToPath(new URL('rafts/simulated', import.meta.url)), join(cwd, 'simulated'), {
+    recursive: true,
+  });
+  const { stdout, stderr, status } = callWith(
+    dirname(oldest),
+    cwd,
+    'test simulated --run LikeGoMaps --count 1',
+    { GOTOOLCHAIN: 'local' },
+  );
+  expect(stdout, stderr).toContain(`(go1.${OLDEST}.`);
+  expect(status, stdout).toBe(0);
+}, 600_000);
 
 test.each(['linux', 'darwin', 'windows', 'wasip1'])(
   'the patches for %s fit the oldest supported Go',

@@ -47,6 +47,10 @@ const IN_LAB_RAFT: Edit[] = [
   ['rf.applied >= rf.commitIndex', `$& || ${is('never applies')}`],
   ['time.Now().After(rf.deadline)', `$& && !(${is('never retries')} && rf.role == candidate)`],
   ['holders := 1', `$&\nif ${is('leaves itself out')} { holders = 0 }`],
+  [
+    '\t\trf.mu.Unlock()\n\t\tapplyCh <-',
+    `if ${is('applies the entry')} { message.Command = Entry{1, message.Command} }\n$&`,
+  ],
   VARIANT,
 ];
 

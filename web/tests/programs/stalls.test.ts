@@ -59,10 +59,12 @@ $&`,
     '\tif reply.Term = rf.term; args.Term == rf.term {\n\t\trf.role = follower\n',
     `$&if ${is('ignores heartbeats')} { return false }\n`,
   ],
+  ['args.Index >= rf.last()', `$& && !(${is('denies equal logs')})`],
   [
-    '\t\trf.mu.Unlock()\n\t\tapplyCh <-',
-    `if ${is('applies the entry')} { message.Command = Entry{1, message.Command} }\n$&`,
+    '\t\trf.term, rf.votedFor, rf.role = term, -1, follower',
+    `if ${is('keeps its vote')} { rf.term, rf.role = term, follower; return } // keeps\n$&`,
   ],
+  ['rf.commitIndex = index\n', `$&if ${is('leader does not signal')} { return }\n`],
   ['if index > rf.base {', `if index > rf.base || ${is('stale snapshot')} {`],
   [
     'func (rf *Raft) Start(command interface{}) (int, int, bool) {\n',
@@ -166,7 +168,7 @@ describe.each(['course', 'lab', 'kv', 'rawNode'] as const)('in the protocol %s',
   });
 });
 
-describe.each(['course', 'lab', 'rawNode'] as const)('the search for %s', (protocol) => {
+describe.each(['course', 'lab', 'kv', 'rawNode'] as const)('the search for %s', (protocol) => {
   test('forces a split vote, which a candidate that never retries does not survive', async () => {
     const { text } = (await findingsIn(await planted(protocol, 'never retries'), SPLIT_VOTE))[0]!;
     expect(text).toContain('every replica is still a candidate');
@@ -176,6 +178,7 @@ describe.each(['course', 'lab', 'rawNode'] as const)('the search for %s', (proto
 
 test.each([
   ['lab', 'commit'],
+  ['kv', 'commit'],
   ['rawNode', 'maybeCommit'],
 ] as const)(
   'a leader in %s that leaves itself out is found before the network heals',
@@ -230,6 +233,13 @@ describe('in the course', () => {
     expect(fault.text).toContain('a majority seems to vote for one candidate');
   });
 
+  test('a branch that misspells the type of a vote is the cause', async () => {
+    const program = edited('javascript', /(?<=(?:===|case) )'RequestVoteResponse'/, "'VoteResponse'");
+    const { fault } = (await foundIn('course', program))!;
+    expect(fault).toMatchObject({ blamesAlso: true, also: [expect.any(String), { function: 'receive' }] });
+    expect(textAt(program, fault.also![1])).toContain("'VoteResponse'");
+  });
+
   const forgets = 'this.waiting.clear(); // forgets';
   const forgetful = edited('javascript', "    this.role = 'candidate';\n", `$&${forgets}\n`);
 
@@ -271,7 +281,23 @@ test.each([
   expect(textAt(program, fault.place)).toContain(line);
 });
 
+test('a service is not blamed if its Raft applies something other than the command', async () => {
+  const program = await planted('kv', 'applies the entry');
+  const { fault } = (await foundIn('kv', program))!;
+  expect(fault).toMatchObject({
+    layer: 'raft',
+    text: expect.stringContaining('its Start returned') as string,
+  });
+  expect(textAt(program, fault.place)).toContain('applyCh <- message');
+});
+
 describe('a Raft of the lab', () => {
+  test('keeps its vote in a new term', async () => {
+    const program = await planted('lab', 'keeps its vote');
+    const [stall] = await findingsIn(program, SPLIT_VOTE);
+    expect(textAt(program, stall!.place)).toContain('// keeps');
+  });
+
   test.each([
     ['same timeout', /\d+ elections in a row end in a split vote/, '.Call('],
     ['ignores heartbeats', /hold elections in \d+ terms, and \d+ of those have a leader/, '.Call('],
@@ -287,6 +313,8 @@ describe('a Raft of the lab', () => {
       /Peer \d holds a new command, but it does not raise/,
       'rf.commitIndex = commit',
     ],
+    ['denies equal logs', /deny each other their votes/, 'RequestVote('],
+    ['leader does not signal', /Followers do apply the entry/, 'rf.commitIndex = index'],
     ['applier sleeps', /although its commit index has reached it/, 'rf.changed.Wait()'],
   ])('stalls with a cause: %s', async (variant, text, line) => {
     // Most of these variants get their first command through.

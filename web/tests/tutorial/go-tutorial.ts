@@ -6,6 +6,7 @@ import { unzipSync } from 'fflate';
 import { onTestFinished } from 'vitest';
 import { FLAKY_LAB } from '../../manual/flaky-lab';
 import { freshCache } from '../fresh-cache';
+import { writeProgram } from '../scripts';
 
 export const TUTORIAL = new URL('../../docs/go-tutorial.md', import.meta.url);
 
@@ -31,6 +32,10 @@ export function unpackLab() {
   return {
     argumentsOf: (command: string) => [program, ...command.trim().split(' ').slice(1)],
     cwd: join(top, /^cd (.*)/m.exec(quoted('sh')[0]!)![1]!),
-    env: { ...process.env, ...freshCache(join(top, 'cache')), BROWSER: 'true' },
+    env: {
+      ...process.env,
+      ...freshCache(join(top, 'cache')),
+      BROWSER: writeProgram(join(top, 'browser'), ''),
+    },
   };
 }

@@ -1,6 +1,7 @@
 /** What `test` makes of a pattern, and of the output of a run. */
 import { expect, test } from 'vitest';
 import { Code } from '../../src/cli/test/code';
+import { readGoFlags } from '../../src/cli/test/engine/go-flags';
 import { DEFAULT_LIMITS, type Goroutine, type Outcome } from '../../src/cli/test/engine/types';
 import { settingsOf, withOurSpellings } from '../../src/cli/test/options';
 import { patternFor, selectorOf } from '../../src/cli/test/pattern';
@@ -47,13 +48,30 @@ test("Go's spellings become ours, up to the dashes", () => {
     expect(() => settingsOf({ timeout })).toThrow('--timeout');
 });
 
+test('GOFLAGS is honored, refused or ignored, flag by flag', () => {
+  expect(readGoFlags(`-count=1 -tags=a '--tags=b c' -mod=vendor -short=false`, {})).toEqual({
+    tags: ['b', 'c'],
+    others: ['-mod=vendor'],
+  });
+  expect(readGoFlags('-tags=a -race -mod=mod', { tags: 'd,e', race: true })).toEqual({
+    tags: ['d', 'e'],
+    others: [],
+  });
+  for (const flag of ['-race', '-short', '-test.skip=A', '-overlay=a.json'])
+    expect(readGoFlags(flag, {}), flag).toHaveProperty('refusal');
+});
+
 const CODE = new Code('/my lab/raft', {
   '/my lab/raft/config.go': 'cfg.t.Fatalf("one")\nt.Logf("hello")\nmustAgree(t)\n',
   '/my lab/raft/raft.go': '',
 });
 
-const problem = (output: string, outcome: Outcome = { kind: 'failed' }) =>
-  problemOf({ outcome, output, virtualMs: 0, processorMs: 0, traceHash: '' }, CODE, DEFAULT_LIMITS)!;
+/** Lines 1 and 3 of config.go report errors, and the others only log. */
+function problem(output: string, outcome: Outcome = { kind: 'failed' }) {
+  const linesBeforeError = output.split('\n').findIndex((line) => /config\.go:[13]:/.test(line));
+  const run = { outcome, output, virtualMs: 0, processorMs: 0, traceHash: '' };
+  return problemOf(linesBeforeError < 0 ? run : { ...run, linesBeforeError }, CODE, DEFAULT_LIMITS)!;
+}
 
 const FAIL = '--- FAIL: TestA (1.00s)\nFAIL\n';
 const STACK = `

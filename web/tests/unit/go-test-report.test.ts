@@ -8,6 +8,7 @@ test('the report is taken out of the output, even in the middle of a line', () =
   expect(readReport(`unfinished${SUMMARY}panic: no\n`)).toEqual({
     output: 'unfinishedpanic: no\n',
     outcome: null,
+    notes: {},
     summary: { virtualMs: 1.5, processorMs: 0.25, traceHash: 'ab' },
   });
 });

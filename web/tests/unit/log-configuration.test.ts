@@ -76,3 +76,45 @@ test.each([
 ])('the address is not blamed if the server %s', async (_, lines) => {
   expect((await read(consul(...lines))).causes).not.toContain('wrong-address');
 });
+
+const NO_VOTE = 'not part of stable configuration, aborting election';
+
+test('a server without a vote, whose address is listed as a voter, probably has a new ID', async () => {
+  const { headline, fails } = await read(consul(...starts(A, A), `10:00:07 ${NO_VOTE}`));
+  expect(headline).toMatch(/with the ID id-10\.0\.0\.1\. Its own ID probably changed/);
+  expect(fails).toBe(true);
+});
+
+test.each([
+  ['says so much later', [...starts(A, A, B), `10:20:00 ${NO_VOTE}`]],
+  [
+    'is a non-voter',
+    [...starts(A, A, B).map((line) => line.replace('Voter', 'Nonvoter')), `10:00:07 ${NO_VOTE}`],
+  ],
+])('the ID is not blamed if the server %s', async (_, lines) => {
+  expect((await read(consul(...lines))).text).not.toContain('own ID');
+});
+
+const SERVERS = [`{Suffrage:Voter ID:a Address:${A}:8300}`, `{Suffrage:Nonvoter ID:b Address:${B}:8300}`];
+
+test.each([
+  [
+    'wrapped',
+    `2018/01/24 19:03:14 [INFO] raft: Initial configuration (index=7): [\r\n${SERVERS.join('\r\n  ')}]`,
+  ],
+  ['from consul info', `raft:\n\tlatest_configuration = [${SERVERS.join(' ')}]\n`],
+])('a member list is read: %s', async (_, paste) => {
+  expect((await read(paste)).text).toContain('1 voter (10.0.0.1:8300) and 1 non-voter (10.0.0.2:8300)');
+});
+
+test('a listed server that gossip does not know is named', async () => {
+  const line = `10:00:00 unable to get address for server, using fallback address: id=b fallback=${B}:8300 error="Could not find address for server id b"`;
+  expect((await read(consul(line))).text).toContain(
+    'a server at 10.0.0.2:8300, but gossip knew no live server',
+  );
+});
+
+test('a failed vote request is read without the start of its line', async () => {
+  const line = `requestVote RPC: target="{Voter ${B}:4647 ${B}:4647}" error="dial tcp ${B}:4647: connect: no route to host"`;
+  expect((await read(line)).headline).toContain('10.0.0.2:4647');
+});

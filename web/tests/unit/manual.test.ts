@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { groupsOf } from '../../manual/layout';
 import { isSource, pageOf } from '../../manual/markdown';
@@ -75,6 +75,28 @@ test('the links of the panels and the README into the manual resolve', () => {
     ([, name, anchor]) => `${name!}.html${anchor!}`,
   );
   expect([...Object.values(MANUAL_TOPICS), ...fromReadme].filter((target) => !resolves(target))).toEqual([]);
+});
+
+test("the README's links work on a repository's page, and its animation is under 1 MB", () => {
+  const readme = new URL('../../README.md', DOCS);
+  const links = readFileSync(readme, 'utf8').match(/(?<=\]\()[^)]+/g) ?? [];
+  expect(links[0]).toBe('web/docs/stage.webp');
+  expect(statSync(new URL('stage.webp', DOCS)).size).toBeLessThan(1_000_000);
+  const local = links.filter((link) => !link.startsWith('https://'));
+  expect(local.filter((link) => !existsSync(new URL(link, readme)))).toEqual([]);
+});
+
+test('the manual has at most 35,000 words, as `wc -w docs/*.md` counts them', () => {
+  const words = sources.flatMap((name) => readFileSync(new URL(name, DOCS), 'utf8').match(/\S+/g) ?? []);
+  expect(words.length).toBeLessThanOrEqual(35_000);
+});
+
+test('a manual without the lab says so in both languages, and lacks nothing else', () => {
+  const without = manualFiles({ withLab: false });
+  expect([...files.keys()].filter((name) => !without.has(name))).toEqual(['flaky-lab.zip']);
+  for (const page of pages) expect(without.get(page), page).not.toContain('href="flaky-lab.zip"');
+  expect(without.get('go-tutorial.html')).toContain('<strong>not on this site</strong>');
+  expect(without.get('go-tutorial-zh.html')).toContain('<strong>本站不提供</strong>');
 });
 
 test('the source files that the manual names exist', () => {

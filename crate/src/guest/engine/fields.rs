@@ -15,7 +15,7 @@ pub fn integer(value: &Json) -> Option<i64> {
 }
 
 /// Adds the whole numbers of a message with their names, including those in nested objects.
-pub fn add_numbers(value: &Json, numbers: &mut Vec<(String, i64)>) {
+fn add_numbers(value: &Json, numbers: &mut Vec<(String, i64)>) {
     let Json::Object(fields) = value else { return };
     for (key, field) in fields.iter().filter(|(key, _)| key != "MID") {
         if let Some(number) = integer(field) {
@@ -47,6 +47,49 @@ pub fn entry_count(message: &Json) -> Option<usize> {
     Some(items.iter().map(|item| omitted_items(item).unwrap_or(1)).fold(0, usize::saturating_add))
 }
 
+/// The whole numbers of a message. Only stalls and reports need their meanings, so those are read on demand.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Numbers(Vec<(String, i64)>);
+
+impl FromIterator<(String, i64)> for Numbers {
+    fn from_iter<I: IntoIterator<Item = (String, i64)>>(named: I) -> Self {
+        Self(named.into_iter().collect())
+    }
+}
+
+impl Numbers {
+    pub fn of(message: &Json) -> Self {
+        let mut numbers = Vec::new();
+        add_numbers(message, &mut numbers);
+        Self(numbers)
+    }
+
+    /// With the program's own names, as a report quotes them.
+    pub fn named(&self) -> &[(String, i64)] {
+        &self.0
+    }
+
+    /// The first one whose name fits.
+    pub fn find(&self, fits: fn(&str) -> bool) -> Option<i64> {
+        self.0.iter().find(|(name, _)| fits(name)).map(|&(_, number)| number)
+    }
+
+    pub fn of_append(&self) -> AppendFields {
+        AppendFields::read(&self.0)
+    }
+
+    /// lastLogIndex and lastLogTerm of a RequestVote.
+    pub fn last_entry(&self) -> Option<(i64, i64)> {
+        self.find(names_last_index).zip(self.find(names_last_term))
+    }
+
+    /// Drops those that change even while a follower makes no progress.
+    pub fn keep_log_position(&mut self) {
+        let moves = |word: String| ["commit", "time", "seq", "round"].iter().any(|part| word.contains(part));
+        self.0.retain(|(name, _)| !moves(letters(name)));
+    }
+}
+
 /// The numbers in an AppendEntries (Figure 2), counted as the program counts. Each is None unless exactly one field fits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct AppendFields {
@@ -56,7 +99,7 @@ pub struct AppendFields {
 }
 
 impl AppendFields {
-    pub fn read(numbers: &[(String, i64)]) -> Self {
+    fn read(numbers: &[(String, i64)]) -> Self {
         let words = Vec::from_iter(numbers.iter().map(|(name, number)| (letters(name), *number)));
         let only = |fits: &dyn Fn(&str) -> bool| {
             let mut fitting = words.iter().filter(|(word, _)| fits(word));
@@ -82,6 +125,20 @@ impl AppendFields {
             as_in_etcd
         }
     }
+}
+
+/// Whether a field of RequestVote holds the index of the candidate's last entry, as lastLogIndex does.
+pub fn names_last_index(field: &str) -> bool {
+    let word = letters(field);
+    ["lastlogindex", "lastlogidx", "lastindex", "lastidx", "lastentryindex"]
+        .iter()
+        .any(|end| word.ends_with(end))
+}
+
+/// Whether a field of RequestVote holds the term of the candidate's last entry, as lastLogTerm does.
+fn names_last_term(field: &str) -> bool {
+    let word = letters(field);
+    ["lastlogterm", "lastterm", "lastentryterm"].iter().any(|end| word.ends_with(end))
 }
 
 fn names_previous(word: &str) -> bool {

@@ -3,7 +3,9 @@
 
 use serde::Serialize;
 
-use super::fields::AppendFields;
+use crate::scenario::Json;
+
+use super::fields::{AppendFields, Numbers, entry_count};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -30,13 +32,40 @@ pub struct Rpc {
     pub accepted: Option<bool>,
     /// The same for a request and its response, if the protocol has calls.
     pub call: Option<u64>,
-    /// The request's whole numbers, such as prevLogIndex, by the program's own names. A response has those of its
-    /// request, if the protocol pairs the two.
-    pub indexes: Vec<(String, i64)>,
+    /// The request's whole numbers. A response has those of its request, if the protocol pairs the two.
+    pub numbers: Numbers,
     /// The last command that a request carries, or that a response answers.
-    pub last_command: Option<String>,
+    pub last_command: Option<Command>,
     /// Whether the message has etcd's format, which counts entries from 1 and omits fields that are zero.
     pub is_raftpb: bool,
+}
+
+/// What an AppendEntries says (Figure 2), counted as the program counts. Each is None if the message does not show it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Append {
+    pub previous_index: Option<i64>,
+    pub previous_term: Option<i64>,
+    pub entries: Option<usize>,
+    pub leader_commit: Option<i64>,
+}
+
+/// What tells a command from others in its protocol: the value of a put, or the name that a Go harness has given it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Command(String);
+
+impl Command {
+    pub fn named(name: impl Into<String>) -> Self {
+        Self(name.into())
+    }
+
+    /// One of the commands that schedules and the recorder number.
+    pub fn numbered(number: u64) -> Self {
+        Self(format!("v{number}"))
+    }
+
+    pub fn name(&self) -> &str {
+        &self.0
+    }
 }
 
 impl Rpc {
@@ -53,9 +82,24 @@ impl Rpc {
         self.kind == kind && self.is_response
     }
 
-    /// Only stalls and reports need these, so they are read on demand.
-    pub fn append_fields(&self) -> AppendFields {
-        AppendFields::read(&self.indexes)
+    /// Decodes an AppendEntries from its whole body, which only runs that are shown or explained have.
+    pub fn append(&self, body: &Json) -> Append {
+        let AppendFields { previous_index, previous_term, commit } = Numbers::of(body).of_append();
+        let has_fields = matches!(body, Json::Object(fields) if !fields.is_empty());
+        let omitted = (self.is_raftpb && self.kind == RpcKind::AppendEntries && has_fields).then_some(0);
+        Append {
+            previous_index: previous_index.or(omitted),
+            previous_term: previous_term.or(omitted),
+            entries: entry_count(body),
+            leader_commit: commit,
+        }
+    }
+
+    /// Whether this answers a heartbeat that asks nothing about the log. A follower accepts that even while it is behind.
+    pub fn answers_without_check(&self) -> bool {
+        self.call.is_some()
+            && self.last_command.is_none()
+            && self.numbers.of_append().previous_index <= Some(0)
     }
 
     pub fn refuses(&self) -> bool {

@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::scenario::Json;
 use crate::sim::Address;
 
-use super::fields::{AppendFields, add_numbers, entry_count, integer};
+use super::fields::integer;
 use super::message::Message;
 use super::rpc::RpcKind;
 
@@ -56,19 +56,16 @@ impl ShownRpc {
             return Some(shown);
         }
 
-        let mut numbers = Vec::new();
-        add_numbers(fields, &mut numbers);
-        let AppendFields { previous_index, previous_term, commit } = AppendFields::read(&numbers);
-        shown.entries = entry_count(fields);
-        shown.commit = commit;
-        shown.previous = previous_index.zip(previous_term);
+        let append = rpc.append(fields);
+        shown.entries = append.entries;
+        shown.commit = append.leader_commit;
+        shown.previous = append.previous_index.zip(append.previous_term);
         if rpc.kind == RpcKind::Other {
             // Whatever its name, a request with entries and the entry before them is an AppendEntries.
             if shown.previous.is_some() && shown.entries.is_some() {
                 shown.kind = RpcKind::AppendEntries;
             }
         } else if rpc.is_raftpb && body.is_some() {
-            shown.previous = Some((previous_index.unwrap_or(0), previous_term.unwrap_or(0)));
             shown.first_index = Some(1);
         }
         Some(shown)

@@ -28,7 +28,7 @@ pub struct Exchange {
     pub from: NodeId,
     pub to: NodeSet,
     pub name: String,
-    /// Its `indexes` are only those that say which part of the log a request is about.
+    /// Its `numbers` are only those that say which part of the log a request is about.
     pub rpc: Rpc,
     /// The commit index that it announces, if exactly one field has such a name.
     pub commit: Option<i64>,
@@ -37,12 +37,9 @@ pub struct Exchange {
 
 impl Exchange {
     fn new(Posted { at, from, message }: &Posted, place: Line) -> Self {
-        // These fields change even while a follower makes no progress.
-        let moves =
-            |name: &str| ["commit", "time", "seq", "round"].iter().any(|part| letters(name).contains(part));
         let mut rpc = message.rpc.clone();
-        let commit = rpc.append_fields().commit;
-        rpc.indexes.retain(|(name, _)| !moves(name));
+        let commit = rpc.numbers.of_append().commit;
+        rpc.numbers.keep_log_position();
         let replica = |to: &Address| if let Address::Replica(id) = *to { Some(id) } else { None };
         let to = message.receivers.iter().filter_map(replica).collect();
         Self { at: *at, from: *from, to, name: message.name.clone(), rpc, commit, place }

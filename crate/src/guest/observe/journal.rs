@@ -1,5 +1,6 @@
 //! What each process received, changed and sent in one run. Only the run that explains a bug keeps a journal.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::guest::engine::message::Message;
@@ -93,6 +94,8 @@ impl Change {
 #[derive(Default)]
 pub struct Journal {
     pub records: Vec<Record>,
+    /// The program's source by file, if the driver has supplied it.
+    pub files: BTreeMap<String, String>,
     pub now: Micros,
     step: usize,
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-pub use crate::guest::engine::fields::{integer, letters};
+pub use crate::guest::engine::fields::{integer, letters, names_last_index};
 use crate::guest::engine::message::Message;
 use crate::guest::engine::process::{Line, Place};
 
@@ -29,21 +29,8 @@ pub fn names_outcome(field: &str) -> bool {
         || ["vote", "ok", "ack", "result", "status", "value", "response"].contains(&field.as_str())
 }
 
-/// Whether a field of RequestVote holds the index of the candidate's last entry, as lastLogIndex does.
-pub fn names_last_index(field: &str) -> bool {
-    let word = letters(field);
-    ["lastlogindex", "lastlogidx", "lastindex", "lastidx", "lastentryindex"]
-        .iter()
-        .any(|end| word.ends_with(end))
-}
-
-/// Whether a field of RequestVote holds the term of the candidate's last entry, as lastLogTerm does.
-pub fn names_last_term(field: &str) -> bool {
-    let word = letters(field);
-    ["lastlogterm", "lastterm", "lastentryterm"].iter().any(|end| word.ends_with(end))
-}
-
-/// Whether a field of AppendEntries holds the index of the entry before the new ones, as prevLogIndex does.
+/// Whether a field of AppendEntries holds the index of the entry before the new ones, as prevLogIndex does. Only these
+/// names are certain enough to put our reading of a log in doubt.
 pub fn names_previous_index(field: &str) -> bool {
     let word = letters(field);
     word.starts_with("pre") && (word.ends_with("index") || word.ends_with("idx"))

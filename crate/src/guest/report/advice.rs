@@ -24,6 +24,18 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
             "After a snapshot, the next command on applyCh is the one after the snapshot's index. Send both from one goroutine, update lastApplied, and drop any entries that you copied before the snapshot (§7).",
         Explanation::NextOutsideLog { .. } =>
             "Keep nextIndex between your first entry and one past your last. Replies can arrive late or twice, so compute it from the request that a reply answers (§5.3).",
+        Explanation::WentOnAfterRejecting =>
+            "When a check of AppendEntries fails, reply and return. None of the later steps may run (Figure 2).",
+        Explanation::TimerNotReset =>
+            "Reset the election timer on every AppendEntries from the current leader, and make the timeout several times as long as the heartbeat interval (§5.2, §5.6).",
+        Explanation::MisspelledType =>
+            "Compare this string with the type that a voter sends. A candidate must count its votes, and lead once it has a majority (§5.2).",
+        Explanation::TermFromLog =>
+            "Save and load the current term itself. It can be higher than the term of every entry (Figure 2).",
+        Explanation::UncheckedRequest { .. } =>
+            "Reject an AppendEntries unless your log has an entry at prevLogIndex with the term prevLogTerm. That also goes for heartbeats, and for an index past the end of your log (Figure 2).",
+        Explanation::SnapshotAtOtherIndex { .. } =>
+            "A snapshot covers exactly the index that the service passes with it, even if Raft has applied more since (§7).",
         Explanation::FalseReply { .. } => ACKNOWLEDGE_ONLY_HELD,
         Explanation::CommitPastLog { .. } => COMMIT_ONLY_WHAT_MATCHES,
         Explanation::OwnEntryNotSaved { .. } =>

@@ -6,13 +6,16 @@ use crate::guest::engine::message::Names;
 use crate::guest::engine::process::{Cause, Place};
 use crate::guest::engine::traffic::STORM;
 use crate::guest::observe::state::LogEnd;
-use crate::guest::rules::bugs::{Bug, StallKind};
+use crate::guest::rules::bugs::{Bug, KeptConflict, StallKind};
 use crate::guest::rules::finding::{Explanation, Finding, Goroutine, Kind, MissedPut};
 use crate::guest::rules::key_value::Layer;
 use crate::guest::rules::list::MonitorRule;
+use crate::guest::rules::stalls::{LineOf, StallCause};
 
 use super::key_value;
-use super::stalls::{Delivery, about_storm, dropped_request, late_apply, who_holds, why_stalled};
+use super::stalls::{
+    Delivery, about_storm, dropped_request, late_apply, needless_elections, who_holds, why_stalled,
+};
 use super::title::Title;
 use super::words::{seconds, short};
 
@@ -83,10 +86,9 @@ pub struct BugReport {
     #[serde(default, rename = "sendsUnelected", skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     pub sends_unelected: bool,
-    /// The titles of the bugs that the evidence points to, if it shows that this bug only surfaced at its line.
-    #[serde(default, rename = "pointsTo", skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(target_arch = "wasm32", tsify(optional, type = "string[]"))]
-    pub points_to: Vec<Title>,
+    /// Only if the evidence shows that a follower has kept a conflicting entry.
+    #[serde(default, rename = "keptConflict", skip_serializing_if = "Option::is_none")]
+    pub kept_conflict: Option<KeptConflict>,
     /// See [`Bug::log_lost_at`].
     #[serde(default, rename = "logLostAt", skip_serializing_if = "Option::is_none")]
     pub log_lost_at: Option<Place>,
@@ -120,7 +122,7 @@ impl Bug {
             followers: others.map(|finding| finding.report(names)).collect(),
             formerly: self.former_titles(names),
             evidence: None,
-            points_to: Vec::new(),
+            kept_conflict: None,
             stall: self.stall(),
             sends_unelected: matches!(kind, Kind::SendsWithoutWinning { .. }),
             log_lost_at: self.log_lost_at.as_deref().cloned(),
@@ -154,12 +156,20 @@ impl Bug {
                     ]);
                 }
                 Kind::StaysLeader { .. } => titles.push(Title::NoMajority),
-                _ if finding != first => titles.push(finding.report(names).name),
+                _ if finding != first || finding.kind.stall_cause().is_some_and(has_new_line) => {
+                    titles.push(finding.report(names).name);
+                }
                 _ => {}
             }
         }
         titles
     }
+}
+
+/// Whether release 2c034bfa marked another line for this stall.
+const fn has_new_line(cause: &StallCause) -> bool {
+    use LineOf::{CommitWithoutApply, CountsVote, DeniedFreeVote, KeptVote};
+    matches!(cause.line_of, Some(CommitWithoutApply | CountsVote | DeniedFreeVote | KeptVote))
 }
 
 impl Finding {
@@ -203,6 +213,14 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         Explanation::Replied => "the handler filled in its reply".into(),
         Explanation::TookSnapshot => "the service took that snapshot".into(),
         Explanation::StoredAgain => "a server stored the write again".into(),
+        Explanation::WentOnAfterRejecting => "the handler rejected the request here, but went on and stored its entries".into(),
+        Explanation::TimerNotReset => "accepting this message did not put off the election".into(),
+        Explanation::MisspelledType => "candidates get enough votes, but no message has the type that this line looks for".into(),
+        Explanation::TermFromLog => "the replica saved its state in the higher term, but the restart set the term to that of its last entry".into(),
+        Explanation::UncheckedRequest { follower, previous } =>
+            format!("{} accepted an AppendEntries although its log did not match at prevLogIndex {previous}, so the leader's matchIndex became too high", names.of(follower)),
+        Explanation::SnapshotAtOtherIndex { given, noted } =>
+            format!("Snapshot saved the bytes for index {given}, but seems to have noted {noted} as their index"),
         Explanation::AnsweredRepeat => "the follower answered such a request".into(),
         Explanation::MatchTooHigh { follower, value } =>
             format!("its matchIndex for {} was set to {value}, which is too high", names.of(follower)),
@@ -295,7 +313,7 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::ApplyDiffers { index, command, other, theirs } =>
             (Title::ApplyDiffers, format!("{who} applies {} at index {index}, where {} has applied {} (§5.4.3).", short(command), names.of(*other), short(theirs))),
         Kind::AppliesOtherCommand { index, command, given } =>
-            (Title::ApplyDiffers, format!("{who} applies {} at index {index}, but its Start returned that index for the command {}. An ApplyMsg must carry exactly the command that Start was given, with the index that Start returned.", short(command), short(given))),
+            (Title::ApplyDiffers, format!("{who} applies {} at index {index}, but its Start returned that index for the command {}. An ApplyMsg must carry exactly the command that Start was given, with the index that Start returned.", if command.is_empty() { "something else".into() } else { short(command) }, short(given))),
         Kind::NotCommitted { why } =>
             (Title::NoProgress, format!("A leader keeps hearing from a majority, but commits nothing.{}", why_stalled(why.as_ref(), names, Delivery::ApplyCh))),
         Kind::SnapshotLost { index } =>
@@ -343,6 +361,7 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
             (Title::Linearizability, format!("No order of operations explains this answer: {who} answers {} {} with {}.", request.op(), short(&request.key), short(result)))
         }
         Kind::Storm(busiest) => (Title::Storm, format!("The replicas have sent {STORM} messages. {busiest}{}", about_storm(busiest))),
+        Kind::NeedlessElections => (Title::NeedlessElections, needless_elections(who)),
         Kind::LateApply(late) => (Title::LateApply, late_apply(late, names)),
         Kind::RequestDropped(dropped) => (Title::NoAnswer, dropped_request(dropped, names)),
         Kind::NeverServed { faults_end, why } =>

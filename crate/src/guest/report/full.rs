@@ -96,7 +96,7 @@ fn first_sentence(text: &str) -> (&str, Option<&str>) {
     end.map_or((text, None), |end| (&text[..end], Some(&text[end + 1..])))
 }
 
-const fn in_layer(layer: Layer) -> &'static str {
+pub const fn in_layer(layer: Layer) -> &'static str {
     match layer {
         Layer::Raft => "In Raft: ",
         Layer::Service => "In the service: ",

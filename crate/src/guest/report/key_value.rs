@@ -81,7 +81,7 @@ pub fn told(bug: &ServiceBug, who: &str, names: &Names) -> (Title, String) {
 
 /// The title, what has happened, and what the rule asks for.
 #[rustfmt::skip]
-fn parts(wrong: &Wrong, who: &str, names: &Names) -> (Title, String, &'static str) {
+pub fn parts(wrong: &Wrong, who: &str, names: &Names) -> (Title, String, &'static str) {
     let of = |op: &ClerkOp| format!("{} by {}", call(op), names.of(op.clerk));
     match wrong {
         Wrong::Twice { write, indexes } => {
@@ -153,7 +153,7 @@ fn parts(wrong: &Wrong, who: &str, names: &Names) -> (Title, String, &'static st
 }
 
 /// What happened at the index that a handler waits for, and what the handler must do about that.
-const fn fate_of_index(fate: Option<Fate>) -> (&'static str, &'static str) {
+pub const fn fate_of_index(fate: Option<Fate>) -> (&'static str, &'static str) {
     match fate {
         Some(Fate::OwnCommand) => (
             "applyCh delivered its own command at that index, but the handler missed it",

@@ -8,7 +8,7 @@ pub mod findings;
 pub mod full;
 pub mod key_value;
 mod ready;
-mod source;
+pub mod source;
 pub mod stalls;
 pub mod title;
 pub mod words;

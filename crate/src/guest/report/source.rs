@@ -176,6 +176,13 @@ impl Source {
             || is_short && (!is_guarded || plain_names(value).any(is_parameter))
     }
 
+    /// The name of the Python or JavaScript function that has the line of this number.
+    pub fn function_around(&self, number: usize) -> Option<&str> {
+        let first = *self.blocks(self.line(number)?).last()?;
+        let (head, _) = self.code(first).split_once('(')?;
+        words(head).last().filter(|_| !self.is_branch(first) && !self.begins_with(first, &["for", "while"]))
+    }
+
     fn line(&self, number: usize) -> Option<usize> {
         number.checked_sub(1).filter(|&line| line < self.0.len())
     }

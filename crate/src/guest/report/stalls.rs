@@ -4,9 +4,10 @@ use crate::guest::engine::message::Names;
 use crate::guest::engine::process::Place;
 use crate::guest::engine::traffic::Busiest;
 use crate::guest::rules::finding::{Hold, Holder};
+use crate::guest::rules::stalls::heartbeats::{NEEDLESS_ELECTIONS, SHORTEST_TIMEOUT};
 use crate::guest::rules::stalls::requests::{DroppedRequest, Handling, TIME_TO_REDIRECT};
 use crate::guest::rules::stalls::{
-    HeldEntry, LateApply, LineOf, Pattern, Rejection, Reset, Stage, StallCause,
+    HeldEntry, LateApply, LineOf, Pattern, Rejection, Reset, SmallSteps, Stage, StallCause,
 };
 use crate::raft::NodeSet;
 
@@ -33,12 +34,27 @@ pub enum Delivery {
 pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery) -> String {
     let Some(cause) = cause else { return String::new() };
     let about_line = about_line(cause.line_of, delivery);
+    // The first sentence becomes the headline.
+    if let (Pattern::Stuck { peer, .. }, Some(Rejection::BacksUpByOne(steps))) =
+        (&cause.pattern, cause.rejection)
+    {
+        return format!(" {}{about_line}", backs_up_by_one(names.of(*peer), steps));
+    }
     let what = match &cause.pattern {
         Pattern::Unsent { field } => {
             return format!(
                 " The field {} starts with a lowercase letter, so RPCs do not carry it, and the receiver \
                  always reads zero. Fix that first: capitalize the field.{about_line}",
                 name(field)
+            );
+        }
+        &Pattern::NeedlessElection { candidate, leader, at } => {
+            return format!(
+                " {} starts an election at {}, although it is connected to its leader {}, which has the new command. \
+                 Heartbeats have to come more often than the election timeout, and each one has to reset the timer (§5.2).",
+                names.of(candidate),
+                seconds(at),
+                names.of(leader)
             );
         }
         Pattern::Repeats { leader, follower, name: rpc, numbers, times, is_snapshot } => {
@@ -68,6 +84,13 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
         Pattern::UnusedVotes { elections } => format!(
             "a majority seems to vote for one candidate in {elections} elections in a row, but nobody sends AppendEntries. \
              Check that a candidate handles and counts those votes, and then starts to lead (§5.2)."
+        ),
+        &Pattern::DeniedVotes { voter, candidate } => format!(
+            "no election has a winner. {} and {} deny each other their votes, even in terms in which they vote for nobody \
+             else, although one of their logs must be at least as up to date as the other. Adopt a higher term and clear \
+             the vote before you decide, and grant the vote to an equal log too (§5.1, §5.4.1).",
+            names.of(voter),
+            names.of(candidate)
         ),
         Pattern::Elections { terms, led: 0 } => {
             format!("the replicas hold elections in {terms} terms, and no winner sends AppendEntries.")
@@ -136,6 +159,7 @@ fn stuck(leader: &str, peer: &str, stage: Stage, delivery: Delivery) -> String {
         Stage::Rejected { times } => {
             format!("{peer} rejects {times} requests from {leader}, and gets no new command.")
         }
+        Stage::Repairing { rejections } => format!("{peer} rejects {rejections} AppendEntries."),
         Stage::NotSent => format!(
             "{peer} answers the leader {leader} and rejects nothing, but accepts no AppendEntries with a new command."
         ),
@@ -146,6 +170,13 @@ fn stuck(leader: &str, peer: &str, stage: Stage, delivery: Delivery) -> String {
         }
         Stage::NotCommittedOrApplied => format!("{holds} {does_not_deliver}."),
     }
+}
+
+pub fn backs_up_by_one(follower: &str, SmallSteps { count, highest, lowest }: SmallSteps) -> String {
+    format!(
+        "The leader backs up one entry per round trip: {follower} rejects AppendEntries at {count} indexes, \
+         from {highest} down to {lowest}. A rejection can say where the conflict begins (§5.3)."
+    )
 }
 
 fn why_rejected(rejection: Rejection) -> String {
@@ -170,6 +201,12 @@ fn why_rejected(rejection: Rejection) -> String {
         Rejection::BacksUpInVain => {
             " The leader backs up, but never gets to an entry that the follower accepts (§5.3).".into()
         }
+        Rejection::BacksUpByOne(steps) => format!(" {}", backs_up_by_one("the follower", steps)),
+        Rejection::BacksUpSlowly => {
+            " The leader takes too long to find where the two logs match. A rejection should let it skip a whole term, and \
+             it should retry right away (§5.3)."
+                .into()
+        }
         Rejection::NeverBacksUp => {
             " The leader never tries an earlier entry. When the logs do not match, it must back up until they do (§5.3).".into()
         }
@@ -187,6 +224,9 @@ fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
         LineOf::VoteRequest => "last asked for votes",
         LineOf::StartsElection => "started the last election",
         LineOf::DeniedVote => "denies those votes, which must not reset the election timer (Figure 2)",
+        LineOf::DeniedFreeVote => "answers one of those requests",
+        LineOf::KeptVote => "adopts the new term, while what seems to be votedFor keeps the old term's vote",
+        LineOf::CountsVote => "seems to count a vote",
         LineOf::WaitingTimer => "is where the goroutine that seems to start elections is waiting",
         LineOf::Timer if delivery == Delivery::Ready => "is the first assignment when a follower ticks",
         LineOf::Timer => "last set what seems to be the election timer",
@@ -197,6 +237,9 @@ fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
         LineOf::Acknowledgement => "is the last one that changes a variable when a follower accepts entries",
         LineOf::Acceptance => "is where the follower accepts the leader's requests",
         LineOf::Commit => "last raised the commit index in that role",
+        LineOf::CommitWithoutApply => {
+            "raises the leader's commit index. Followers do apply the entry, so check that a leader's commit also gets it applied"
+        }
         LineOf::Apply if delivery == Delivery::Ready => "last moved the applied index",
         LineOf::Apply => "last sent a command on applyCh",
         LineOf::WaitingApplier => "is where the goroutine that seems to send on applyCh is waiting",
@@ -210,6 +253,14 @@ pub fn about_storm(busiest: &Busiest) -> String {
     format!(
         " The marked line sends the most frequent request, {}. The line itself may be correct, so check what makes it run so often.",
         name(request)
+    )
+}
+
+pub fn needless_elections(who: &str) -> String {
+    format!(
+        "{who} starts an election less than {} ms after it accepted a message from its leader, and {NEEDLESS_ELECTIONS} \
+         leaders in a row are deposed that way. A leader's heartbeats must keep its followers from timing out (§5.2).",
+        SHORTEST_TIMEOUT.0 / 1_000
     )
 }
 

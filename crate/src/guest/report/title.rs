@@ -93,6 +93,7 @@ titles! {
     BusyLoop = "Busy loop",
     Deadlock = "Deadlock",
     NoProgress = "No progress",
+    NeedlessElections = "Needless elections",
     LateApply = "Committed entry not applied",
     WriteTwice = "Write applied twice",
     WriteLost = "Write lost",

@@ -1,5 +1,5 @@
 //! Sorts the findings of one run into bugs. After one broken rule, correct code breaks others, so a later finding is only a
-//! bug of its own if no earlier one can explain it.
+//! bug of its own if no earlier one can explain it. For a stall or a failure, the run has to show the connection.
 
 use serde::{Deserialize, Serialize};
 
@@ -49,6 +49,10 @@ const fn part_of(kind: &Kind) -> Option<Part> {
 }
 
 fn explains(earlier: &Kind, later: &Kind) -> bool {
+    // Raft is safe under any timing, and a follower's timer depends on nothing but heartbeats.
+    if matches!(earlier, Kind::NeedlessElections) {
+        return later.stall_cause().is_some_and(|cause| matches!(cause.pattern, Pattern::Elections { .. }));
+    }
     // No input excuses these.
     if matches!(later, Kind::TermFalls { .. } | Kind::SnapshotLost { .. } | Kind::Deadlock { .. }) {
         return false;
@@ -72,12 +76,25 @@ fn explains(earlier: &Kind, later: &Kind) -> bool {
             | Kind::VoteForOlderLog { .. }
             | Kind::CommitOfOldTerm { .. }
     );
-    let stops = later.rule() == Some(MonitorRule::Progress) || matches!(later, Kind::Failed { .. });
-    if leaves_state_intact && stops {
+    if leaves_state_intact && later.is_stall_or_failure() {
         return false;
     }
     // A damaged log can make a process fail, and a process that has failed can have left anything undone.
     part_of(earlier).unwrap_or(Part::Terms) <= part_of(later).unwrap_or(Part::Progress)
+}
+
+/// Whether the effect of an earlier broken rule had ended before a stall or a failure, or has nothing to do with it.
+fn is_unconnected(earlier: &Kind, later: &Finding) -> bool {
+    let Some((rule, damage)) = earlier.rule().filter(|_| earlier.is_cause()).zip(later.damage.as_ref())
+    else {
+        return false;
+    };
+    // In these stalls, the replica has all that it needs to go on.
+    let has_own_cause = later.kind.stall_cause().is_some_and(|cause| {
+        cause.held.is_some_and(|held| held.is_bare_majority)
+            || matches!(cause.pattern, Pattern::NoRetry | Pattern::DeniedVotes { .. })
+    });
+    has_own_cause || !damage.contains(&rule)
 }
 
 pub fn may_follow_damaged_log(later: &Kind) -> bool {
@@ -109,11 +126,14 @@ impl StallKind {
         }
         Some(match cause.pattern {
             Pattern::NobodyStands { .. } | Pattern::NoRetry => Self::NoElection,
-            Pattern::SplitVotes { .. } | Pattern::UnusedVotes { .. } | Pattern::Elections { .. } => {
-                Self::FailedElections
-            }
+            Pattern::DeniedVotes { .. }
+            | Pattern::SplitVotes { .. }
+            | Pattern::UnusedVotes { .. }
+            | Pattern::Elections { .. } => Self::FailedElections,
             Pattern::Repeats { is_snapshot: false, .. }
-            | Pattern::Stuck { stage: Stage::Rejected { .. }, .. } => Self::Rejected,
+            | Pattern::Stuck { stage: Stage::Rejected { .. } | Stage::Repairing { .. }, .. } => {
+                Self::Rejected
+            }
             Pattern::Stuck { stage: Stage::NoCalls | Stage::NotSent, .. } => Self::NotReplicated,
             Pattern::Stuck { stage: Stage::NotCommitted, .. } => Self::NotCommitted,
             Pattern::Stuck { stage: Stage::NotApplied | Stage::CommitsWithoutApplying, .. } => {
@@ -122,6 +142,15 @@ impl StallKind {
             _ => return None,
         })
     }
+}
+
+/// What a follower does after it has kept an entry that conflicts with the leader's. Each step leads to the later ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum KeptConflict {
+    StoresAfterIt,
+    Acknowledges,
+    Commits,
 }
 
 #[derive(Clone, Debug)]
@@ -152,13 +181,19 @@ impl Bug {
 
     /// Whether the cluster is so damaged that this bug would explain almost any later finding.
     pub fn ends_the_run(&self) -> bool {
-        self.all().any(|one| !one.kind.is_cause() && part_of(&one.kind) != Some(Part::Gets))
+        let goes_on = |kind: &Kind| {
+            kind.is_cause() || matches!(kind, Kind::NeedlessElections) || part_of(kind) == Some(Part::Gets)
+        };
+        !self.all().all(|one| goes_on(&one.kind))
     }
 }
 
 /// Adds a finding that is later than all in `bugs`. Returns whether it is a bug of its own.
 pub fn add(bugs: &mut Vec<Bug>, finding: Finding) -> bool {
-    let can_explain = |bug: &Bug| bug.all().any(|earlier| explains(&earlier.kind, &finding.kind));
+    let can_explain = |bug: &Bug| {
+        bug.all()
+            .any(|earlier| explains(&earlier.kind, &finding.kind) && !is_unconnected(&earlier.kind, &finding))
+    };
     // A broken rule is a better explanation than an earlier symptom of something else.
     let rule = bugs.iter().position(|bug| bug.finding.kind.is_cause() && can_explain(bug));
     let cause = rule.or_else(|| bugs.iter().position(can_explain));

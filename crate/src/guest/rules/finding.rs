@@ -29,6 +29,8 @@ pub struct Finding {
     pub earlier: Option<Earlier>,
     /// The number of voters that a count in `kind` is out of; none for all replicas.
     pub among: Option<usize>,
+    /// For a stall or a failure, the broken rules that still affected a replica then. None if nobody has looked.
+    pub damage: Option<Vec<MonitorRule>>,
     pub kind: Kind,
 }
 
@@ -50,6 +52,20 @@ pub enum Explanation {
     Replied,
     TookSnapshot,
     StoredAgain,
+    WentOnAfterRejecting,
+    TimerNotReset,
+    MisspelledType,
+    /// A restart has set the term to that of the last entry, although a higher one had been saved.
+    TermFromLog,
+    /// `follower` has accepted an AppendEntries although the logs differ at its prevLogIndex.
+    UncheckedRequest {
+        follower: NodeId,
+        previous: i64,
+    },
+    SnapshotAtOtherIndex {
+        given: i64,
+        noted: i64,
+    },
     MatchTooHigh {
         follower: NodeId,
         value: i64,
@@ -98,6 +114,12 @@ impl Explanation {
             Self::VoteCleared
                 | Self::SentWithoutWinning
                 | Self::WrongLastTerm
+                | Self::WentOnAfterRejecting
+                | Self::TimerNotReset
+                | Self::MisspelledType
+                | Self::TermFromLog
+                | Self::UncheckedRequest { .. }
+                | Self::SnapshotAtOtherIndex { .. }
                 | Self::MatchTooHigh { .. }
                 | Self::MatchNotReset { .. }
                 | Self::NextOutsideLog { .. }
@@ -201,6 +223,7 @@ pub enum Kind {
     NoProgress { faults_end: Micros, terms: Vec<i64>, leaders: Vec<NodeId>, applied: Option<Vec<i64>>, why: Option<StallCause> },
     /// A leader commits nothing while only a bare majority is connected.
     NotCommitted { why: Option<StallCause> },
+    NeedlessElections,
     LateApply(Box<LateApply>),
     RequestDropped(Box<DroppedRequest>),
 
@@ -261,6 +284,7 @@ impl Kind {
             Self::NeverServed { .. }
             | Self::NoProgress { .. }
             | Self::NotCommitted { .. }
+            | Self::NeedlessElections
             | Self::LateApply(_)
             | Self::RequestDropped(_) => MonitorRule::Progress,
             Self::Service(bug) => return bug.wrong.rule(),
@@ -301,6 +325,10 @@ impl Kind {
         }
     }
 
+    pub const fn is_stall_or_failure(&self) -> bool {
+        matches!(self.rule(), Some(MonitorRule::Progress)) || matches!(self, Self::Failed { .. })
+    }
+
     /// Whether a consequence may follow.
     pub const fn is_cause(&self) -> bool {
         match self.rule() {
@@ -313,11 +341,11 @@ impl Kind {
 
 impl Finding {
     pub fn new(at: Micros, process: impl Into<Address>, kind: Kind, place: Line) -> Self {
-        Self { at, process: Some(process.into()), place, earlier: None, among: None, kind }
+        Self { at, process: Some(process.into()), place, earlier: None, among: None, damage: None, kind }
     }
 
     pub const fn of_cluster(at: Micros, kind: Kind) -> Self {
-        Self { at, process: None, place: None, earlier: None, among: None, kind }
+        Self { at, process: None, place: None, earlier: None, among: None, damage: None, kind }
     }
 
     pub fn failed(at: Micros, process: Address, Failure { text, place, cause }: Failure) -> Self {

@@ -56,6 +56,14 @@ impl Logs {
         self.led.get(&term).filter(|led| led.leader == leader).map(|led| &led.log[..])
     }
 
+    pub(super) fn of_latest_leader(&self) -> &[Entry] {
+        self.led.last_key_value().map_or(&[], |(_, led)| &led.log)
+    }
+
+    pub(super) fn commit_past_log(&self, replica: NodeId) -> Line {
+        self.commits_past_log.get(&replica).cloned().flatten()
+    }
+
     /// This rule needs no commit index. It goes by the command, since `applyCh` may not count no-ops.
     pub(super) fn check_applied(&self, step: &Transition<'_>) -> Option<Finding> {
         step.observations.iter().find_map(|observation| {
@@ -137,7 +145,7 @@ impl Logs {
     /// The line that made an entry count as committed, and the earlier line that had prepared that, if there is one.
     fn lines_of_commit(&self, step: &Transition<'_>, index: usize) -> (Line, Line) {
         if index < step.before.commit {
-            (step.lines.of_entry(index), self.commits_past_log.get(&step.replica).cloned().flatten())
+            (step.lines.of_entry(index), self.commit_past_log(step.replica))
         } else {
             (step.lines.of_commit(index), None)
         }

@@ -9,6 +9,7 @@
 pub mod bugs;
 pub mod clients;
 pub mod conformance;
+mod damage;
 mod elections;
 pub mod finding;
 mod followers;

@@ -10,14 +10,16 @@ use crate::raft::{Micros, NodeId};
 use crate::sim::Address;
 
 use super::clients::Copies;
+use super::damage::Damage;
 use super::elections::Elections;
 use super::finding::{Explanation, Finding, Kind};
 use super::followers::Followers;
 use super::logs::Logs;
-use super::origins::{Beliefs, Suspect};
+use super::origins::{Beliefs, Suspect, fails_to_apply};
 use super::ready::Readies;
 use super::restarts::Promises;
 use super::service::Services;
+use super::stalls::heartbeats::HeartbeatWatch;
 use super::stalls::trail::Trail;
 use super::transition::Transition;
 
@@ -39,6 +41,8 @@ pub struct Monitor {
     pub journal: Option<Journal>,
     pub readies: Readies,
     pub trail: Trail,
+    pub heartbeats: HeartbeatWatch,
+    damage: Damage,
     copies: Copies,
     followers: Followers,
     /// The configuration that each replica has applied. All replicas vote, unless the adapter changes this.
@@ -61,6 +65,8 @@ impl Monitor {
             services,
             readies: Readies::default(),
             trail: Trail::default(),
+            heartbeats: HeartbeatWatch::new(voters.len()),
+            damage: Damage::default(),
             copies,
             followers,
             voters,
@@ -86,15 +92,24 @@ impl Monitor {
         replica.beliefs = Beliefs::default();
         self.services.crashed(id);
         self.trail.crashed(id);
+        self.heartbeats.excuse();
     }
 
-    /// Adds the line that wrote a bad value, if one explains the finding.
-    pub fn explain(&self, finding: Finding) -> Finding {
+    /// Adds the damage that a stall or a failure has met, and the line that wrote a bad value, if one explains the finding.
+    pub fn explain(&self, mut finding: Finding) -> Finding {
+        if finding.kind.is_stall_or_failure() {
+            let states = Vec::from_iter(self.replicas.iter().map(|replica| &replica.state));
+            finding.damage = Some(self.damage.behind(&finding, &states, self.logs.of_latest_leader()));
+        }
         if let Kind::CommittedLost { entry, .. } = finding.kind {
             return self.with_unsaved_entry(finding, entry);
         }
         let Some(Address::Replica(id)) = finding.process else { return finding };
         let (Replica { state, beliefs, .. }, voters) = (&self.replicas[id.index()], self.voters[id.index()]);
+        if self.sight.has(Need::LOG) && state.commit > state.log.len() && fails_to_apply(&finding) {
+            let past_log = Explanation::CommitPastLog { commit: state.commit };
+            finding = finding.after(past_log, self.logs.commit_past_log(id));
+        }
         // A former leader keeps its indexes, but most no longer act on them.
         let is_idle = self.sight.has(Need::ROLE) && !state.leads && !beliefs.has_strayed_as_follower;
         if !self.sight.has(Need::LOG) || is_idle {
@@ -166,6 +181,9 @@ impl Monitor {
         // An ok in the very step of its put shows without any variable, so this rule is never wholly off.
         findings.extend(self.copies.check(&step));
         findings.sort_by_key(|found| found.kind.is_consequence());
+        for finding in &findings {
+            self.damage.note(id, step.after, finding);
+        }
         findings
     }
 }

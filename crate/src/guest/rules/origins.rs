@@ -25,6 +25,13 @@ pub fn is_out_of_range(error: &str) -> bool {
     OUT_OF_RANGE.iter().any(|words| error.contains(words))
 }
 
+/// Whether an index was out of range in a function whose name says that it applies entries.
+pub(super) fn fails_to_apply(finding: &Finding) -> bool {
+    let (Kind::Failed { text, .. }, Some(place)) = (&finding.kind, &finding.place) else { return false };
+    let mut functions = place.callers.iter().chain([&**place]).filter_map(|frame| frame.function.as_ref());
+    is_out_of_range(text) && functions.any(|name| name.to_ascii_lowercase().contains("appl"))
+}
+
 /// What one process believes about each follower.
 #[derive(Default)]
 pub struct Beliefs {

@@ -27,7 +27,7 @@ pub struct Stall {
     pub members: Vec<Standing>,
     pub leader: Option<NodeId>,
     /// What the last call of `Propose` has returned, if that was an error.
-    pub refusal: Option<String>,
+    pub refusal: Option<Box<str>>,
     /// The replica to which the leader still wants to hand over.
     pub transferee: Option<NodeId>,
     pub why: Option<StallCause>,

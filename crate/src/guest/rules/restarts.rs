@@ -126,7 +126,11 @@ impl Promises {
         let (term, now) = self.term.zip(state.term)?;
         if now < term {
             let found = step.finding(Kind::TermForgotten { term, now }, self.term_line.clone());
-            return Some(self.with_reset(Meaning::Term, found));
+            let found = self.with_reset(Meaning::Term, found);
+            let is_from_log = self.is_saved && now > 0 && state.end().term == Some(now);
+            let load =
+                self.last_start.iter().rfind(|(assigned, _)| is_from_log && *assigned == Meaning::Term);
+            return Some(found.after(Explanation::TermFromLog, load.map(|(_, place)| Rc::clone(place))));
         }
         // In a later term the old vote no longer matters.
         let lacks_vote = self.has_vote && now == term && state.vote.is_none();

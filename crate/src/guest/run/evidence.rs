@@ -25,7 +25,8 @@ impl Reader for ByAdapter<'_> {
 pub fn add_evidence(bugs: &mut [BugReport], late: &[Finding], adapter: &dyn Adapter, observer: &Observer) {
     let Some(journal) = &observer.monitor.journal else { return };
     let (names, sight) = (&observer.names, &observer.monitor.sight);
-    let past = Past { records: &journal.records, names, sight, reader: &ByAdapter(adapter) };
+    let past =
+        Past { records: &journal.records, files: &journal.files, names, sight, reader: &ByAdapter(adapter) };
     let numbered = |told: &FindingReport| {
         let kept =
             observer.findings().enumerate().map(|(nth, finding)| Numbered { finding, number: Some(nth) });
@@ -36,8 +37,11 @@ pub fn add_evidence(bugs: &mut [BugReport], late: &[Finding], adapter: &dyn Adap
         let consequence = bug.consequence.as_ref().and_then(numbered);
         let Some(own) = numbered(&bug.finding) else { continue };
         let evidence = Evidence::of(&past, own, consequence);
+        if let Some(traced) = &evidence.traced {
+            bug.finding = FindingReport { layer: bug.finding.layer, ..traced.report(names) };
+        }
         bug.finding.caused_at = evidence.caused_at;
         bug.evidence = Some(written(&evidence));
-        bug.points_to = evidence.points_to;
+        bug.kept_conflict = evidence.kept_conflict;
     }
 }

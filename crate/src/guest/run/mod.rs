@@ -414,6 +414,7 @@ impl Run {
                     self.network.transmit(now, routed.delay, datagram, dropped, &mut self.observer.tracer);
                 }
                 self.observer.activity.add(now, from, &message);
+                self.observer.watch_heartbeats(now, from, &message);
                 // The course's runs only need the trail for its lines, and most of them are not traced.
                 if self.recovery.is_some() || message.place.is_some() {
                     let line = self.adapter.line_of(&message);

@@ -102,6 +102,14 @@ impl Observer {
         }
     }
 
+    /// A replica has sent a message, which may start one needless election too many.
+    pub fn watch_heartbeats(&mut self, at: Micros, from: NodeId, message: &Message) {
+        if self.monitor.heartbeats.take(at, from, message) && MonitorRule::Progress.is_on(&self.monitor.sight)
+        {
+            self.found(Finding::new(at, from, Kind::NeedlessElections, deciding_line(message)));
+        }
+    }
+
     pub fn printed(&mut self, at: Micros, process: Address, text: String, place: Option<Place>) {
         let member = |names: &Names| Some(names.of(process).into());
         self.tracer.record(|names| ProgramEvent::Note {

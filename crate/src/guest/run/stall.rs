@@ -1,4 +1,4 @@
-//! Diagnoses a stall from what an observer has seen. Every protocol calls this, and it needs no run.
+//! Diagnoses a stall from what an observer has seen. Every protocol calls this, and so does a recorded `go test`.
 
 use crate::guest::engine::message::Message;
 use crate::guest::engine::process::Line;
@@ -24,11 +24,21 @@ pub struct StallFacts<'a> {
     pub line_of: fn(&Message) -> Line,
 }
 
+/// The part of a run that is examined. Nothing may have disturbed the cluster in it.
+#[derive(Clone, Copy)]
+pub struct Scope {
+    pub from: Micros,
+    /// A disconnected replica starts elections forever, and that is correct.
+    pub disconnected: NodeSet,
+    /// The leader that took the only new command, if nobody retries that command.
+    pub only_taker: Option<NodeId>,
+}
+
 /// What counts as progress.
 #[derive(Clone, Copy)]
 pub enum Needs {
     Leader,
-    /// A new command has to reach a majority, or every member.
+    /// A new command has to reach a majority, or every connected member.
     Majority,
     AllMembers,
 }
@@ -41,21 +51,31 @@ pub fn sending_line(message: &Message) -> Line {
 impl Observer {
     /// Looks at all the messages that [`Observer::activity`] has kept. Nothing may have disturbed the cluster in that time.
     pub fn diagnose_stall(&self, facts: &StallFacts<'_>) -> Option<Diagnosis> {
-        let (from, replicas) = (self.activity.start(facts.now), facts.members.len());
+        let from = self.activity.start(facts.now);
+        self.diagnose_stall_in(Scope { from, disconnected: NodeSet::default(), only_taker: None }, facts)
+    }
+
+    pub fn diagnose_stall_in(&self, scope: Scope, facts: &StallFacts<'_>) -> Option<Diagnosis> {
+        let Scope { from, disconnected, only_taker } = scope;
+        let replicas = facts.members.len();
+        let connected = facts.members.without(disconnected);
+        let mut exchanges = self.activity.exchanges(from, facts.line_of);
+        exchanges.retain(|one| !disconnected.contains(one.from) && !one.to.without(disconnected).is_empty());
         let window = Window {
             from,
             to: facts.now,
-            up: facts.members.without(self.down),
+            up: connected.without(self.down),
             replicas,
             needed: match facts.needs {
                 Needs::Leader => None,
                 Needs::Majority => Some(replicas / 2 + 1),
-                Needs::AllMembers => Some(replicas),
+                Needs::AllMembers => Some(connected.len()),
             },
             has_leader: facts.leader.is_some(),
-            exchanges: &self.activity.exchanges(from, facts.line_of),
+            exchanges: &exchanges,
             resets: facts.resets,
         };
-        Stall { window: &window, monitor: &self.monitor, leader: facts.leader, late: facts.late }.diagnose()
+        let stall = Stall { window: &window, monitor: &self.monitor, leader: facts.leader, late: facts.late };
+        stall.diagnose().or_else(|| window.needless_election(only_taker?))
     }
 }

@@ -4,7 +4,7 @@ use std::ops::{Deref, DerefMut};
 
 use crate::guest::engine::action::{Action, Timed, put};
 use crate::guest::engine::random::Random;
-use crate::guest::engine::rpc::RpcKind;
+use crate::guest::engine::rpc::{Command, RpcKind};
 use crate::guest::observe::history::Operation;
 use crate::guest::run::{Run, Sent};
 use crate::raft::{Micros, NodeId, NodeSet};
@@ -324,7 +324,7 @@ impl Moment<'_> {
     }
 
     pub fn sends_last_put(&self, replica: NodeId) -> bool {
-        let value = Some(format!("v{}", self.puts));
+        let value = Some(Command::numbered(self.puts.into()));
         self.sent.iter().any(|sent| sent.from == replica.into() && sent.message.rpc.last_command == value)
     }
 

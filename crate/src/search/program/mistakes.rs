@@ -44,7 +44,8 @@ fn handles_operation(finding: &FindingReport) -> bool {
 
 /// Whether the run of `later` has traced its finding back to the mistake or the very line of `cause`.
 pub fn follows_from(later: &BugReport, cause: &BugReport) -> bool {
-    if later.points_to.contains(&cause.finding.name) {
+    let steps = cause.kept_conflict.zip(later.kept_conflict);
+    if steps.is_some_and(|(first, second)| first < second) && share_function(&cause.finding, &later.finding) {
         return true;
     }
     let Some(place) = cause.finding.blamed() else { return false };
@@ -59,6 +60,16 @@ pub fn follows_from(later: &BugReport, cause: &BugReport) -> bool {
         && (later.finding.blames_also || is_broken_rule(later))
         && is_broken_rule(cause)
         && is_same_line(earlier, place)
+}
+
+/// Whether one finding's line ran in a function that led to the other's too.
+fn share_function(one: &FindingReport, other: &FindingReport) -> bool {
+    let functions = |finding: &FindingReport| {
+        let frames = finding.place.iter().flat_map(|place| place.callers.iter().chain([place]));
+        Vec::from_iter(frames.filter_map(|frame| frame.function.clone()))
+    };
+    let others = functions(other);
+    functions(one).iter().any(|function| others.contains(function))
 }
 
 /// A line in a helper only counts as the same if the same line has called it.

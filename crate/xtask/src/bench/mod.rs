@@ -5,6 +5,7 @@ mod go_test;
 mod grade;
 mod length;
 mod linearizability;
+mod mistakes;
 mod page;
 mod program;
 mod puzzles;
@@ -30,12 +31,13 @@ struct Options {
 
 type Bench = (&'static str, fn(&Options) -> Outcome);
 
-const BENCHES: [Bench; 12] = [
+const BENCHES: [Bench; 13] = [
     ("work", work::run),
     ("length", length::run),
     ("page", page::run),
     ("program", program::run),
     ("search", search::run),
+    ("mistakes", mistakes::run),
     ("go-test", go_test::run),
     ("explore", explore::run),
     ("puzzles", puzzles::run),

@@ -14,5 +14,6 @@ pub fn run(options: &Options) -> Outcome {
     at_most("steps of a counterexample, median", of("steps"), "", 12.0);
     at_most("\"nothing found\", the longest", of("nothing-seconds"), "s", 10.0);
     at_most("peak memory of the page and its workers", of("mb"), "MB", 200.0);
+    println!("    the most that a search and its answer added to that: {:.0} MB", of("added-mb"));
     Ok(())
 }

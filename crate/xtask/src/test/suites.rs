@@ -68,7 +68,7 @@ fn webdriver_options(browser: &Path) -> Outcome<PathBuf> {
 /// The unit tests of our own Go.
 pub fn go() -> Outcome {
     setup::go()?;
-    project::go_modules()?.iter().try_for_each(|module| run("go", &["test", "./..."], module))
+    run("go", &[&["test"][..], &project::GO_PACKAGES].concat(), &project::go_module())
 }
 
 /// The unit tests of the page.
@@ -105,6 +105,10 @@ fn program_tests() -> Outcome<Command> {
     setup::go()?;
     let mut vitest = command(setup::node_for_python()?, &project::web());
     vitest.args(["node_modules/vitest/vitest.mjs", "run", "--config", "vitest.programs.config.ts"]);
+    // The tests start the command line hundreds of times, and these share its compiled code.
+    vitest.env("NODE_COMPILE_CACHE", project::target().join("node-cache"));
+    // Go's compiler then spends less time on collecting garbage.
+    vitest.env("GOGC", "400");
     Ok(vitest)
 }
 

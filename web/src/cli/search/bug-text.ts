@@ -1,5 +1,5 @@
 /** The report of a bug in a program, for a terminal or a pipe. */
-import type { EventKind, Excerpt, LogTable } from '../../engine/pkg/raft_playground.js';
+import type { EventKind, Excerpt, LogTable, ReportEvent } from '../../engine/pkg/raft_playground.js';
 import type { Place } from '../../engine/playback/events';
 import { followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
 import { MAY_FOLLOW, placeWithCallers } from '../../grading/report';
@@ -35,11 +35,14 @@ export function bugText(
   const waits = goroutines.map(
     ({ state, place }) => `A goroutine is blocked in ${state} at ${placeText(place, printing)}`,
   );
-  const told = events.map(({ at, kind, text }) =>
+  const eventText = ({ at, kind, text }: ReportEvent): string =>
     terminal.paragraph(text, {
       ...{ lead: `${(at / 1000).toFixed(3).padStart(11)} ms  `, leadColour: 'dim', colour: COLOURS[kind] },
-    }),
-  );
+    });
+  const told = events.map(eventText);
+  const story = report.story
+    ? `\n${terminal.paragraph(`${report.story.heading}:`, INDENTED)}${report.story.lines.map(eventText).join('')}\n`
+    : '';
   const followers = isVerbose
     ? [MAY_FOLLOW, ...later.map(({ name, text }) => `${name}: ${text}`)]
     : [`${MAY_FOLLOW} ${later.map(({ name }) => name).join('; ')}.`];
@@ -51,6 +54,7 @@ export function bugText(
       colour: 'bold',
     }) +
       (report.link === undefined ? '' : terminal.paragraph(report.link, INDENTED)) +
+      story +
       excerpts.map((excerpt) => excerptText(excerpt, printing)).join('') +
       terminal.paragraphs([...facts, ...waits], INDENTED),
     (rule === undefined ? '' : terminal.paragraph(rule, { ...INDENTED, colour: 'green' })) +

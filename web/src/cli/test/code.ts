@@ -1,13 +1,12 @@
 /** The Go files that a test binary was built from, as they are on disk. */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, relative } from 'node:path';
+import { relative } from 'node:path';
 
 const slashed = (path: string): string => path.replaceAll('\\', '/');
 
 export class Code {
-  /** By absolute path. The files of the package under test come first. */
-  readonly #texts = new Map<string, string>();
+  readonly #paths: Set<string>;
   /** The same on every machine, wherever the folder lies and whichever line ends Git has given it. */
   readonly hash: string;
 
@@ -18,8 +17,7 @@ export class Code {
     const hash = createHash('sha256');
     for (const { name, text } of files) hash.update(JSON.stringify([name, text.replaceAll('\r\n', '\n')]));
     this.hash = hash.digest('hex').slice(0, 16);
-    files.sort((one, other) => Number(one.name.includes('/')) - Number(other.name.includes('/')));
-    for (const { path, text } of files) this.#texts.set(slashed(path), text);
+    this.#paths = new Set(files.map(({ path }) => slashed(path)));
   }
 
   static read(folder: string, files: readonly string[]): Code {
@@ -29,13 +27,6 @@ export class Code {
 
   /** Whether a path in a stack trace is one of these files, and not part of Go or of a downloaded module. */
   has(path: string): boolean {
-    return this.#texts.has(slashed(path));
-  }
-
-  /** Go's `testing` prints only the name of a file, so several files may have the line. */
-  linesAt(name: string, line: number): string[] {
-    return [...this.#texts]
-      .filter(([path]) => basename(path) === name)
-      .flatMap(([, text]) => text.split('\n')[line - 1] ?? []);
+    return this.#paths.has(slashed(path));
   }
 }

@@ -127,7 +127,7 @@ export class History {
   }
 
   #keyOf({ name, subtests = '' }: SelectedTest): string {
-    return JSON.stringify([name, subtests, this.#plan.race, this.#plan.timeout]);
+    return JSON.stringify([name, subtests, this.#plan.race, this.#plan.timeout, this.#plan.scheduler]);
   }
 }
 

@@ -72,6 +72,7 @@ export async function testFolder(
     seeds,
     settings,
     logs: new Logs(folder, settings.logs),
+    longRuns: new Map(),
     interrupt: live.interrupt,
     replayOf: (test, seed) =>
       [
@@ -90,7 +91,12 @@ export async function testFolder(
   await hooks.onBuilt?.(work);
   live.beginRuns(tests.length * seeds.length);
   const results = await runTests(work);
-  const about = { code: code.hash, go: `${binary.goVersion} ${binary.platform}`, tests: results };
+  const about = {
+    package: binary.importPath,
+    code: code.hash,
+    go: `${binary.goVersion} ${binary.platform}`,
+    tests: results,
+  };
   return { result: resultOf(verdictOfTests(results), about), work };
 }
 
@@ -104,6 +110,7 @@ async function build(
   try {
     built = await buildTests(folder, workspace, {
       debug: settings.debug,
+      tags: settings.tags,
       race: settings.plan.race,
       // This edits nothing. It reads the files now, since the user may go on editing while the tests run.
       extend(sources) {

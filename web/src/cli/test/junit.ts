@@ -1,4 +1,4 @@
-/** The results as JUnit XML: a suite for each folder, and a case for each test with all its seeds. */
+/** The results as JUnit XML: a suite for each folder, and a case for each test with all its seeds. It fits Jenkins's junit-10.xsd. */
 import { verdictOfTest, withPlace, type FolderResult, type Group, type TestResult } from './results';
 import { firstError } from './table';
 import { replayLines, runsText, seedsText } from './text';
@@ -6,6 +6,7 @@ import { replayLines, runsText, seedsText } from './text';
 interface Case {
   name: string;
   seconds: number;
+  warning?: string | undefined;
   /** Absent for a pass. What has no verdict is an error, so that CI shows it neither as a pass nor as a failure. */
   problem?: { element: 'failure' | 'error' | 'skipped'; type: string; message: string; text: string };
 }
@@ -25,7 +26,7 @@ const groupText = (group: Group): string =>
   [withPlace(group), ...group.details, seedsText(group), ...replayLines(group)].join('\n');
 
 function caseOf(test: TestResult): Case {
-  const passed = { name: test.name, seconds: test.processorMs / 1000 };
+  const passed = { name: test.name, seconds: test.processorMs / 1000, warning: test.warning };
   const verdict = verdictOfTest(test);
   if (verdict === 'passed') return passed;
   const [top] = test.groups;
@@ -43,22 +44,25 @@ const errorCase = (name: string, type: string, text: string): Case => ({
   problem: { element: 'error', type, message: firstError(text), text },
 });
 
+const countOf = (cases: readonly Case[], element: string): number =>
+  cases.filter(({ problem }) => problem?.element === element).length;
+
 function totalsOf(cases: readonly Case[]): Record<string, string | number> {
-  const count = (element: string): number =>
-    cases.filter(({ problem }) => problem?.element === element).length;
   const time = cases.reduce((sum, { seconds }) => sum + seconds, 0).toFixed(3);
   return {
     tests: cases.length,
-    failures: count('failure'),
-    errors: count('error'),
-    skipped: count('skipped'),
+    failures: countOf(cases, 'failure'),
+    errors: countOf(cases, 'error'),
     time,
   };
 }
 
-function caseXml({ name, seconds, problem }: Case, classname: string): string {
+function caseXml({ name, seconds, warning, problem }: Case, classname: string): string {
   const start = `    <testcase${attributes({ name, classname, time: seconds.toFixed(3) })}`;
-  if (problem === undefined) return `${start}/>\n`;
+  if (problem === undefined) {
+    if (warning === undefined) return `${start}/>\n`;
+    return `${start}>\n      <system-err>${escaped(warning)}</system-err>\n    </testcase>\n`;
+  }
   const { element, type, message, text } = problem;
   const about = attributes(element === 'skipped' ? { message } : { type, message });
   return `${start}>\n      <${element}${about}>${escaped(text)}</${element}>\n    </testcase>\n`;
@@ -66,15 +70,17 @@ function caseXml({ name, seconds, problem }: Case, classname: string): string {
 
 /** `missing` says which results are not there, so that a partial report cannot look green. */
 export function asJunit(results: readonly FolderResult[], missing?: string): string {
-  const suites = results.map(({ folder, result, error = '', tests }) => ({
-    name: folder,
+  const suites = results.map(({ folder, package: importPath, result, error = '', tests }) => ({
+    // In a class, only the folders differ. But "." names nothing.
+    name: /^[./\\]+$/.test(folder) ? (importPath ?? '(package)') : folder,
     cases: tests.length > 0 ? tests.map(caseOf) : [errorCase('(all tests)', result, error)],
   }));
   if (missing !== undefined)
     suites.push({ name: '(missing)', cases: [errorCase('(missing)', 'unfinished', missing)] });
   const body = suites.map(({ name, cases }) => {
     const inner = cases.map((one) => caseXml(one, name)).join('');
-    return `  <testsuite${attributes({ name, ...totalsOf(cases) })}>\n${inner}  </testsuite>\n`;
+    const about = attributes({ name, ...totalsOf(cases), skipped: countOf(cases, 'skipped') });
+    return `  <testsuite${about}>\n${inner}  </testsuite>\n`;
   });
   const totals = attributes({
     name: 'raft-playground test',

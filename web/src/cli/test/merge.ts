@@ -8,6 +8,7 @@ import { asJunit } from './junit';
 import {
   byImportance,
   joined,
+  schedulerOf,
   statusOf,
   sumOf,
   verdictOfTests,
@@ -79,6 +80,7 @@ const mismatch = (one: Part, other: Part, reason: string): Failure =>
 function checkMatches(one: Part, other: Part): void {
   const settingsOf = ({ result: { plan, shard } }: Part): Record<string, unknown> => ({
     'the version of raft-playground': plan.version,
+    'the scheduler version': schedulerOf(plan),
     '--run': plan.run,
     '--seed': plan.seed,
     '--count': plan.count,
@@ -135,12 +137,14 @@ function joinSeeds(shards: readonly FolderResult[]): FolderResult {
       const known = groups.get(group.key);
       groups.set(group.key, known ? joined(known, group) : group);
     }
+    const warning = parts.find((part) => part.warning !== undefined)?.warning;
     return {
       name,
       planned: first.plan.count,
       runs: sumOf(parts.map(({ runs }) => runs)),
       processorMs: parts.reduce((sum, { processorMs }) => sum + processorMs, 0),
       groups: [...groups.values()].sort(byImportance),
+      ...(warning !== undefined && { warning }),
     };
   });
   return { ...withoutShard(first), result: verdictOfTests(tests), tests };

@@ -1,6 +1,6 @@
 /** What the report says about a fix, and about what passing runs do not show. */
 import { comparisonOf, History } from './compare';
-import { runsIn, type FolderResult, type TestResult } from './results';
+import { runsIn, schedulerOf, type FolderResult, type TestResult } from './results';
 import type { Work } from './runs';
 import { comparisonText, sameCodeText } from './text';
 
@@ -29,6 +29,10 @@ export function compareAgainst(earlier: FolderResult, result: FolderResult, work
     test.comparison = comparison;
     notes.push(comparisonText(test, comparison));
   }
+  if (notes.length > 0 && schedulerOf(earlier.plan) !== schedulerOf(result.plan))
+    notes.push(
+      'The --against results come from another scheduler version, which can also change a failure rate.',
+    );
   return notes;
 }
 

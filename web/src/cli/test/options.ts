@@ -1,8 +1,10 @@
 /** The options of `test`, and the settings that they add up to. */
 import { availableParallelism } from 'node:os';
 import { version } from '../../../package.json';
+import { SCHEDULER_VERSION } from '../../guests/go/sim/library';
 import { whole } from '../arguments';
 import { flag, grouped, input, output, value, type Values } from '../options';
+import { VARIABLES_OPTION, variablesOf } from '../programs/read-program';
 import { quoted } from '../shell';
 import { SITE_OPTIONS } from '../site';
 import { Failure } from '../status';
@@ -22,6 +24,7 @@ export const TEST_OPTIONS = {
   count: value('N', `run each test with N seeds (default: ${DEFAULT_COUNT}, or 1 with --seed)`),
   seed: value('N', 'start with this seed (default: 1); without --count, replay just this seed'),
   race: flag("use Go's race detector, which needs a C compiler"),
+  tags: value('LIST', 'build with these tags (default: those in GOFLAGS)'),
   debug: flag('turn on constants such as Debug = false; a replay then prints its output'),
   verbose: flag('print the output of a replay, and every kind of failure'),
   against: input('compare the failure rates with those that --json saved earlier'),
@@ -29,11 +32,15 @@ export const TEST_OPTIONS = {
     open: flag('show the top failure, or the run of --seed, on the page'),
     out: output('playback', 'write that run to a file that you can drop on the page'),
     ...SITE_OPTIONS,
-    'no-explain': flag('do not look for the Raft rule that broke'),
+    variables: VARIABLES_OPTION,
+    'no-explain': flag('do not look for the cause of a failure'),
   }),
   ...grouped('Limits', {
     jobs: value('N', 'run N tests at once (default: one per core)'),
-    timeout: value('TIME', 'report a hang after this much virtual time, such as 90s (default: 10m)'),
+    timeout: value(
+      'TIME',
+      'report a hang after this much virtual time, such as 90s (default: 10m, or 2m in a clerk)',
+    ),
     'cpu-limit': value(
       'SECONDS',
       `give up on a run after this much processor time (default: ${DEFAULT_LIMITS.processorSeconds})`,
@@ -60,6 +67,9 @@ export interface Settings {
   limits: Limits;
   jobs: number;
   debug: boolean;
+  tags: string | undefined;
+  /** The fields of `Raft` that the recorder is told to read. */
+  variables: Record<string, string>;
   /** A few runs from a seed that the user chose, probably because it fails. They give no failure rate. */
   isReplay: boolean;
   logs: string | undefined;
@@ -67,11 +77,11 @@ export interface Settings {
   replayOptions: string[];
 }
 
-/** Rewrites `-run X`, `-count=5`, `-race`, `-timeout 30s` and `-v` as our options. */
+/** Rewrites `-run X`, `-count=5`, `-race`, `-tags X`, `-timeout 30s` and `-v` as our options. */
 export function withOurSpellings(args: readonly string[]): string[] {
   const dashes = args.includes('--') ? args.indexOf('--') : args.length;
   const options = args.slice(0, dashes).flatMap((word) => {
-    if (/^-(run|count|timeout)(=|$)/.test(word)) return [`-${word}`];
+    if (/^-(run|count|tags|timeout)(=|$)/.test(word)) return [`-${word}`];
     const [, name, isOn = 'true'] = /^--?(race|v)(?:=(true|false))?$/.exec(word) ?? [];
     if (name === undefined) return [word];
     if (isOn === 'false') return [];
@@ -102,11 +112,13 @@ export function settingsOf(values: TestValues): Settings {
   const limits: Limits = {
     ...DEFAULT_LIMITS,
     virtualSeconds: values.timeout === undefined ? DEFAULT_LIMITS.virtualSeconds : secondsOf(values.timeout),
+    stuckSeconds: values.timeout === undefined ? DEFAULT_LIMITS.stuckSeconds : 0,
     processorSeconds: number('cpu-limit', 1, SECONDS_IN_A_DAY) ?? DEFAULT_LIMITS.processorSeconds,
     memoryMegabytes: number('memory-limit', 64, 1_000_000) ?? DEFAULT_LIMITS.memoryMegabytes,
   };
   const plan: Plan = {
     version,
+    scheduler: SCHEDULER_VERSION,
     run: values.run ?? '',
     seed: number('seed', 0, LAST_SEED) ?? 1,
     count: number('count', 1, MOST_RUNS) ?? (values.seed === undefined ? DEFAULT_COUNT : 1),
@@ -116,7 +128,7 @@ export function settingsOf(values: TestValues): Settings {
   const replayOptions = plan.race ? ['--race'] : [];
   // A debug print can itself panic, race or take a lock.
   if (values.debug) replayOptions.push('--debug');
-  for (const name of ['timeout', 'cpu-limit', 'memory-limit'] as const)
+  for (const name of ['tags', 'variables', 'timeout', 'cpu-limit', 'memory-limit'] as const)
     if (values[name] !== undefined) replayOptions.push(`--${name}`, quoted(values[name]));
   return {
     plan,
@@ -124,6 +136,8 @@ export function settingsOf(values: TestValues): Settings {
     limits,
     jobs: number('jobs', 1, MOST_JOBS) ?? availableParallelism(),
     debug: values.debug === true,
+    tags: values.tags,
+    variables: variablesOf(values.variables),
     isReplay: values.seed !== undefined && plan.count < FEWEST_FOR_A_RATE,
     logs: values.logs,
     replayOptions,

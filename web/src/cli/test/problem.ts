@@ -1,5 +1,6 @@
 /** Says why a run did not pass, from its outcome and the output of `go test -v`. */
 import type { Code } from './code';
+import { runsTest } from './engine/stuck';
 import type { Frame, Goroutine, Limits, Outcome, TestRun } from './engine/types';
 import type { Problem } from './results';
 
@@ -8,7 +9,8 @@ const WORDS_IN_KEY = 12;
 const MOST_DETAILS = 8;
 
 /** Returns nothing for a run that passed or was skipped. */
-export function problemOf({ outcome, output }: TestRun, code: Code, limits: Limits): Problem | undefined {
+export function problemOf(run: TestRun, code: Code, limits: Limits): Problem | undefined {
+  const { outcome, output } = run;
   switch (outcome.kind) {
     case 'passed':
       // Go counts a test as passed if the pattern matches none of its subtests.
@@ -18,9 +20,9 @@ export function problemOf({ outcome, output }: TestRun, code: Code, limits: Limi
     case 'skipped':
       return undefined;
     case 'failed':
-      return failureIn(output.split(/\r?\n/), code);
+      return reportedIn(run, code) ?? unreportedIn(output.split(/\r?\n/));
     case 'hang':
-      return hangOf(outcome, output, code, limits);
+      return hangOf(outcome, run, code, limits);
     case 'limit reached':
       return problem(
         'no verdict',
@@ -78,15 +80,10 @@ const placeOf = ({ file, line }: Frame): string => `${nameOf(file)}:${line}`;
 const frameText = (frame: Frame): string =>
   `${placeOf(frame)} in ${nameOf(frame.function).replace(/^[^.]*\./, '')}`;
 
-function hangOf(
-  hang: Extract<Outcome, { kind: 'hang' }>,
-  output: string,
-  code: Code,
-  limits: Limits,
-): Problem {
-  const details = blockedLines(hang.goroutines);
+function hangOf(hang: Extract<Outcome, { kind: 'hang' }>, run: TestRun, code: Code, limits: Limits): Problem {
+  const details = hangLines(hang);
   // A test that has failed may then hang in its cleanup, and its message says more than the hang does.
-  const earlier = reportedIn(output.split(/\r?\n/), code).find(({ isCertain }) => isCertain)?.problem;
+  const earlier = reportedIn(run, code);
   if (earlier) return { ...earlier, details: shortened(['After this failure, the test hung:', ...details]) };
   switch (hang.cause) {
     case 'deadlock':
@@ -98,11 +95,33 @@ function hangOf(
         undefined,
         details,
       );
+    case 'stuck call':
+      return problem(
+        'hang',
+        `the service answered none of the test's calls for ${limits.stuckSeconds} s of virtual time; set --timeout to wait longer`,
+        undefined,
+        details,
+      );
     case 'busy loop': {
       const frame = hang.goroutines[0]?.frames[0];
       return problem('hang', 'a loop spins forever without blocking', frame && placeOf(frame), details);
     }
   }
+}
+
+/** Starts with the test's own line, unless a loop spins. */
+function hangLines({ cause, goroutines }: Extract<Outcome, { kind: 'hang' }>): string[] {
+  const test = goroutines.find(runsTest);
+  const own = test?.frames.findLast(({ file }) => file.endsWith('_test.go'));
+  if (!test || !own || cause === 'busy loop') return blockedLines(goroutines);
+  const called = test.frames[test.frames.findIndex(({ file }) => file.endsWith('_test.go')) - 1];
+  const call = called ? `a call of ${called.function.split('.').at(-1)}` : test.state;
+  // A service has dozens of goroutines that are idle, as they should be.
+  const isBlocked = ({ state, waitedMs }: Goroutine): boolean =>
+    waitedMs >= 1000 && (WAITS_FOR_LOCK.test(state) || state === 'chan send');
+  const others = goroutines.filter((one) => one.frames[0] !== own);
+  const shown = cause === 'stuck call' ? others.filter(isBlocked) : others;
+  return [`The test waits at ${frameText(own)}, in ${call}.`, ...blockedLines(shown)];
 }
 
 const WAITS_FOR_LOCK = /Mutex|semacquire/;
@@ -144,24 +163,12 @@ export function logOf({ outcome, output }: TestRun): string {
   return output + stacks.join('');
 }
 
-/** A line of the output that may be the reason for the failure. */
-interface Candidate {
-  problem: Problem;
-  /** False for a line that may just be a `t.Log`. */
-  isCertain: boolean;
-}
-
-/** The first thing that went wrong, since whatever follows it may be its consequence. */
-function failureIn(lines: string[], code: Code): Problem {
-  const candidates = reportedIn(lines, code);
-  const certain = candidates.find(({ isCertain }) => isCertain);
-  const hasEnded = lines.some((line) => line.includes('--- FAIL: '));
-  const hasCrashed = candidates.some(({ problem: { kind } }) => kind === 'panic');
-  // The test has run to its end, so a line that a helper function reported is as good as any.
-  const first = hasEnded && !hasCrashed ? candidates[0] : certain;
-  if (first) return first.problem;
-  if (hasEnded) return problem('failure', 'the test failed without a message');
-  return exitIn(lines);
+/** The test called `t.Fail`, or the process exited. */
+function unreportedIn(lines: string[]): Problem {
+  if (!lines.some((line) => line.includes('--- FAIL: '))) return exitIn(lines);
+  const logged = lines.findLast((line) => FROM_TESTING.test(line));
+  const details = logged === undefined ? [] : [cut(`Its last log line: ${logged.trim()}`)];
+  return problem('failure', 'the test failed without a message', undefined, details);
 }
 
 const LOG_PREFIX = /^(\d{4}\/\d\d\/\d\d )?(\d\d:\d\d:\d\d(\.\d+)? )?/;
@@ -179,36 +186,28 @@ function exitIn(lines: string[]): Problem {
 
 /** What `t.Log`, `t.Error` and `t.Fatal` print. A print of the program's without a line end may come before it. */
 const FROM_TESTING = / {4}([^\s:/\\]+\.go):(\d+): ?(.*)/;
-const LOG_CALL = /\.(Logf?|Skipf?)\(/;
-const FAILING_CALL = /\b(t|tb|ts|tt)\.(Fatal|Error)f?\(|\b(assert|require)\.\w+\(/;
-const LOG_LEVEL = /\[(TRACE|DEBUG|INFO|WARN|ERROR|ERR)\]|\blevel=|\t(DEBUG|INFO|WARN)\t/;
 
-function reportedIn(lines: string[], code: Code): Candidate[] {
-  const candidates: Candidate[] = [];
+/** The first thing that went wrong, since whatever follows it may be its consequence. */
+function reportedIn({ output, linesBeforeError = Infinity }: TestRun, code: Code): Problem | undefined {
+  const lines = output.split(/\r?\n/);
   for (let at = 0; at < lines.length; at++) {
-    const certain = raceAt(lines, at, code) ?? panicAt(lines, at, code) ?? fatalAt(lines, at);
-    const candidate = certain ? { problem: certain, isCertain: true } : testingAt(lines, at, code);
-    // One uncertain line is enough, and a test may log millions.
-    if (candidate && (candidate.isCertain || candidates.length === 0)) candidates.push(candidate);
-    if (certain?.kind === 'panic' || candidates.length > 100) break;
+    const error = at >= linesBeforeError ? testingAt(lines, at) : undefined;
+    const found = error ?? raceAt(lines, at, code) ?? panicAt(lines, at, code) ?? fatalAt(lines, at);
+    if (found) return found;
   }
-  return candidates;
+  return undefined;
 }
 
-function testingAt(lines: string[], at: number, code: Code): Candidate | undefined {
+function testingAt(lines: string[], at: number): Problem | undefined {
   const [, file, line, text] = FROM_TESTING.exec(lines[at]!) ?? [];
   if (file === undefined || text === undefined) return undefined;
-  const sources = code.linesAt(file, Number(line));
-  const isCertain = sources.some((source) => FAILING_CALL.test(source));
-  if (!isCertain && (LOG_LEVEL.test(text) || sources.some((source) => LOG_CALL.test(source))))
-    return undefined;
   const more: string[] = [];
   while (more.length < 100 && lines[at + 1 + more.length]?.startsWith(' '.repeat(8)))
     more.push(cut(lines[at + 1 + more.length]!.trim().replace(/\s+/g, ' ')));
   // Testify leaves the first line empty.
   const message = text.trim() || more.find((one) => one.startsWith('Error:')) || 'the test failed';
   const details = more.filter((one) => one !== '' && one !== message);
-  return { problem: problem('failure', message, `${file}:${line}`, details), isCertain };
+  return problem('failure', message, `${file}:${line}`, details);
 }
 
 /** Since 2025, MIT's tester prints "Fatal: ", the message, and the lines of the test that led there. */

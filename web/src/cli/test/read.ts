@@ -20,6 +20,7 @@ const isGroup = objectOf({
   replay: isText,
   isReplayable: optional(isFlag),
   log: optional(isText),
+  files: optional(isText),
 });
 
 const hasShape = objectOf({
@@ -29,6 +30,7 @@ const hasShape = objectOf({
   error: optional(isText),
   plan: objectOf({
     version: isText,
+    scheduler: optional(wholeNumber(1)),
     run: isText,
     seed: wholeNumber(0),
     count: isCount,
@@ -36,6 +38,7 @@ const hasShape = objectOf({
     timeout: wholeNumber(1),
   }),
   shard: optional(objectOf({ index: wholeNumber(1), of: wholeNumber(1, 999_999), folders: wholeNumber(1) })),
+  package: optional(isText),
   code: optional(isText),
   go: optional(isText),
   tests: listOf(
@@ -44,6 +47,7 @@ const hasShape = objectOf({
       planned: isCount,
       runs: isTally,
       processorMs: wholeNumber(0),
+      warning: optional(isText),
       groups: listOf(isGroup),
     }),
   ),

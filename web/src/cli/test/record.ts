@@ -10,6 +10,8 @@ import type { BuildOptions, SourcePackage, Sources, TestBinary } from './engine/
 
 /** A longer recording ends with a line that says so. It is below the engine's limit, which would end the run. */
 export const MOST_RECORDED_MEGABYTES = 60;
+/** What a service does is recorded up to this size. */
+export const MOST_MEGABYTES_WITH_SERVICE = 180;
 
 export type BuiltForRecording =
   /** `files` has the path of each of the student's files, by its name in the recording: "raft1/raft.go". */
@@ -36,6 +38,11 @@ interface Instrumented {
   recorded: RecordedPackage;
 }
 
+interface RecordingOptions extends Pick<BuildOptions, 'debug' | 'tags' | 'wasm'> {
+  /** The fields of `Raft` that a person has pointed at, by their meaning. */
+  variables?: Record<string, string>;
+}
+
 class NotRecorded extends Error {}
 
 /**
@@ -45,11 +52,11 @@ class NotRecorded extends Error {}
 export async function buildRecorded(
   folder: string,
   workspace: Workspace,
-  options: Pick<BuildOptions, 'debug' | 'wasm'> = {},
+  { variables = {}, ...options }: RecordingOptions = {},
 ): Promise<BuiltForRecording> {
   let files: Record<string, string> = {};
   const extend = async (sources: Sources): Promise<void> => {
-    files = await addRecorder(sources);
+    files = await addRecorder(sources, variables);
   };
   try {
     const built = await buildTests(folder, workspace, { ...options, race: false, extend });
@@ -62,7 +69,10 @@ export async function buildRecorded(
 }
 
 /** Returns the student's files. */
-async function addRecorder(sources: Sources): Promise<Record<string, string>> {
+async function addRecorder(
+  sources: Sources,
+  chosen: Record<string, string>,
+): Promise<Record<string, string>> {
   const [labrpc, another] = sources.packages.filter(({ name }) => name === 'labrpc');
   if (!labrpc) throw new NotRecorded("the tests do not use labrpc, the network of MIT's labs");
   if (another) throw new NotRecorded('the tests use two copies of labrpc');
@@ -91,9 +101,11 @@ async function addRecorder(sources: Sources): Promise<Record<string, string>> {
 
   const overlay = overlayOfRecorder(importFrom(folder), {
     fits: fitsOf(all),
+    chosen,
     ownFiles: Object.keys(files),
     asksBeforeInstall: asksBeforeInstall(all, sources.folder),
     mostBytes: MOST_RECORDED_MEGABYTES * 2 ** 20,
+    mostBytesWithService: MOST_MEGABYTES_WITH_SERVICE * 2 ** 20,
   });
   for (const [path, text] of Object.entries(overlay)) sources.write(join(folder, path), text);
   return files;

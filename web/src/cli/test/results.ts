@@ -39,6 +39,8 @@ export interface Group extends Problem {
   /** Whether a second run of the first seed was the same. Absent if it was not rerun. */
   isReplayable?: boolean;
   log?: string;
+  /** The folder with the files that the run wrote. */
+  files?: string;
 }
 
 export const MOST_SEEDS = 20;
@@ -55,6 +57,8 @@ export interface TestResult {
   processorMs: number;
   /** The most frequent first. */
   groups: Group[];
+  /** Why plain `go test` may fail, although these runs passed. */
+  warning?: string;
   /** With `--against`. */
   comparison?: Comparison;
 }
@@ -63,6 +67,8 @@ export interface TestResult {
 export interface Plan {
   /** The version of the command line. */
   version: string;
+  /** A seed gives the same run only with the same scheduler. Read it with `schedulerOf`. */
+  scheduler?: number;
   run: string;
   seed: number;
   count: number;
@@ -70,6 +76,9 @@ export interface Plan {
   /** In virtual seconds. */
   timeout: number;
 }
+
+/** The first scheduler did not record its version. */
+export const schedulerOf = ({ scheduler = 1 }: Plan): number => scheduler;
 
 export interface Shard {
   /** From 1 to `of`. */
@@ -98,6 +107,8 @@ export interface FolderResult {
   error?: string;
   plan: Plan;
   shard?: Shard;
+  /** The import path. */
+  package?: string;
   /** A hash of the Go files. */
   code?: string;
   /** Such as "go1.26.3 linux/amd64". */

@@ -1,5 +1,7 @@
 /** Runs the tests of one binary with many seeds on all cores. The results do not depend on the order in which runs end. */
 import type { Code } from './code';
+import { computesHeavily, slowCodeWarning } from './computing';
+import { hasSameTrace, isStuck, repeatOf } from './engine/stuck';
 import type { RunRequest, TestBinary, TestRun } from './engine/types';
 import type { Settings } from './options';
 import type { SelectedTest } from './pattern';
@@ -24,6 +26,8 @@ export interface Work {
   seeds: number[];
   settings: Settings;
   logs: Logs;
+  /** For each test, the first failure that was stuck or took long. Its explanation need not run it again. */
+  longRuns: Map<SelectedTest, { seed: number; run: TestRun }>;
   /** Aborted by Ctrl+C. */
   interrupt: AbortSignal;
   replayOf(test: SelectedTest, seed: number): string;
@@ -36,6 +40,8 @@ interface Progress {
   groups: Map<string, Group>;
   /** The trace of each group's first seed, by the group's key. */
   traces: Map<string, string>;
+  /** The first seed that passed, but computed more than would fit into its virtual time. */
+  heavySeed?: number;
 }
 
 export const requestOf = ({ settings, interrupt }: Work, test: SelectedTest, seed: number): RunRequest => ({
@@ -59,7 +65,9 @@ export async function runTests(work: Work): Promise<TestResult[]> {
     const progress = all[nth % all.length]!;
     const seed = work.seeds[Math.floor(nth / all.length)]!;
     const run = await runOnce(work, progress.test, seed);
-    if (run) count(work, progress, seed, run);
+    if (!run) return;
+    count(work, progress, seed, run);
+    if (computesHeavily(run)) progress.heavySeed = Math.min(seed, progress.heavySeed ?? seed);
   });
 
   const failures = all.flatMap((progress) =>
@@ -67,12 +75,29 @@ export async function runTests(work: Work): Promise<TestResult[]> {
   );
   await inParallel(work, failures.length, async (nth) => {
     const { progress, group } = failures[nth]!;
+    const kept = work.longRuns.get(progress.test);
+    if (kept?.seed === firstSeed(group) && isStuck(kept.run)) {
+      const request = repeatOf(requestOf(work, progress.test, kept.seed), kept.run);
+      const start = await work.binary.run(request).catch(notStarted);
+      if (!work.interrupt.aborted) group.isReplayable = hasSameTrace(kept.run, start);
+      return;
+    }
     const again = await runOnce(work, progress.test, firstSeed(group));
     if (!again) return;
     const key = problemOf(again, work.code, work.settings.limits)?.key;
     group.isReplayable = key === group.key && again.traceHash === progress.traces.get(group.key);
   });
+  await inParallel(work, all.length, (nth) => checkComputing(work, all[nth]!));
   return all.map(({ result, groups }) => ({ ...result, groups: [...groups.values()].sort(byImportance) }));
+}
+
+async function checkComputing(work: Work, { test, result, heavySeed }: Progress): Promise<void> {
+  if (heavySeed === undefined || result.runs.failed > 0) return;
+  const request = { ...requestOf(work, test, heavySeed), isTimed: true };
+  const warning = await slowCodeWarning(test.name, async () =>
+    problemOf(await work.binary.run(request).catch(notStarted), work.code, work.settings.limits),
+  );
+  if (warning !== undefined) result.warning = warning;
 }
 
 async function inParallel(work: Work, total: number, job: (nth: number) => Promise<void>): Promise<void> {
@@ -104,6 +129,8 @@ function count(work: Work, { test, result, groups, traces }: Progress, seed: num
     return;
   }
   result.runs[ENDING_OF_KIND[problem.kind]]++;
+  const isLong = isStuck(run) || (isFailure(problem) && run.processorMs > 1000);
+  if (isLong && seed < (work.longRuns.get(test)?.seed ?? Infinity)) work.longRuns.set(test, { seed, run });
   const group: Group = { ...problem, count: 1, seeds: [seed], replay: work.replayOf(test, seed) };
   const known = groups.get(problem.key);
   if (known === undefined || seed < firstSeed(known)) {
@@ -111,8 +138,8 @@ function count(work: Work, { test, result, groups, traces }: Progress, seed: num
     work.logs.delete(known?.log);
     const variant = `${work.settings.plan.race ? '-race' : ''}${work.settings.debug ? '-debug' : ''}`;
     const text = logOf(run);
-    const log = text === '' ? undefined : work.logs.save(`${test.name}-${seed}${variant}`, text);
-    if (log !== undefined) group.log = log;
+    if (text !== '')
+      Object.assign(group, work.logs.save(`${test.name}-${seed}${variant}`, text, run.written));
     traces.set(problem.key, run.traceHash);
   }
   groups.set(problem.key, known ? joined(known, group) : group);

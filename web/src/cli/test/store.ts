@@ -1,11 +1,13 @@
 /** Keeps logs and earlier results in the user's cache, so that no file in their repository changes. */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, realpathSync, statSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { why } from '../files';
 import { harmless, warn } from '../output';
 import { removeSync } from '../remove';
 import { inCache } from '../user-cache';
+import { SCRATCH, type WrittenFiles } from './engine/types';
+import type { Group } from './results';
 
 /** A folder's logs from earlier calls are deleted, the oldest first, until they take no more bytes than this. */
 const MOST_KEPT = 20_000_000;
@@ -20,6 +22,10 @@ function nameFor(folder: string): string {
 
 export const cacheOf = (folder: string): string => inCache('tests', nameFor(folder));
 
+type Saved = Pick<Group, 'log' | 'files'>;
+
+const filesBeside = (log: string): string => log.replace(/\.log$/, '.files');
+
 export class Logs {
   readonly #folder: string;
   #hasWarned = false;
@@ -30,24 +36,47 @@ export class Logs {
     if (chosen === undefined) deleteOldLogs(this.#folder);
   }
 
-  /** Returns the path, or nothing if the log cannot be written. The results are worth more than their logs. */
-  save(name: string, text: string): string | undefined {
-    const path = join(this.#folder, `${name}.log`);
+  /** Returns the paths of what could be written. The results are worth more than their logs. */
+  save(name: string, output: string, written: WrittenFiles | undefined): Saved {
+    const log = join(this.#folder, `${name}.log`);
+    const files = filesBeside(log);
+    const saved: Saved = {};
+    let text = output;
+    if (written?.contents.size) text = text.replaceAll(SCRATCH + sep, () => files + sep);
+    if (written?.leftOut)
+      text += `\nFiles that were too many, too large or unreadable to keep: ${written.leftOut}\n`;
     try {
       mkdirSync(this.#folder, { recursive: true });
-      writeFileSync(path, harmless(text));
-      return path;
+      writeFileSync(log, harmless(text));
+      saved.log = log;
+      removeSync(files);
+      for (const [path, content] of written?.contents ?? []) {
+        mkdirSync(dirname(join(files, path)), { recursive: true });
+        writeFileSync(join(files, path), content);
+        saved.files = files;
+      }
     } catch (failure) {
       if (!this.#hasWarned)
         warn(`cannot save logs in ${this.#folder}: ${why(failure)}. Choose another folder with --logs`);
       this.#hasWarned = true;
-      return undefined;
     }
+    return saved;
   }
 
-  delete(path: string | undefined): void {
-    if (path !== undefined) removeSync(path);
+  delete(log: string | undefined): void {
+    if (log !== undefined) deleteLog(log);
   }
+}
+
+function deleteLog(log: string): void {
+  removeSync(filesBeside(log));
+  removeSync(log);
+}
+
+function bytesIn(path: string): number {
+  const entry = statSync(path, { throwIfNoEntry: false });
+  if (!entry?.isDirectory()) return entry?.size ?? 0;
+  return readdirSync(path).reduce((sum, name) => sum + bytesIn(join(path, name)), 0);
 }
 
 function deleteOldLogs(folder: string): void {
@@ -58,8 +87,8 @@ function deleteOldLogs(folder: string): void {
       .sort((one, other) => other.file.mtimeMs - one.file.mtimeMs);
     let bytes = 0;
     for (const { path, file } of logs) {
-      bytes += file.size;
-      if (bytes > MOST_KEPT) removeSync(path);
+      bytes += file.size + bytesIn(filesBeside(path));
+      if (bytes > MOST_KEPT) deleteLog(path);
     }
   } catch {
     // There are no logs yet, or another call is deleting them.

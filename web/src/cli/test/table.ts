@@ -37,12 +37,13 @@ export class Table {
     const passed = tests.filter((test) => verdictOfTest(test) === 'passed').length;
     const total = sumOf(tests.map(({ runs }) => runs));
     const [top] = groupsOf(tests);
+    const warning = tests.find((test) => test.warning !== undefined)?.warning ?? '';
     return this.#line([
       folder,
       result,
       `${passed} of ${tests.length}`,
       `${total.failed} of ${total.passed + total.failed}`,
-      top ? `${top.test.name}, seed ${firstSeed(top.group)}: ${withPlace(top.group)}` : '',
+      top ? `${top.test.name}, seed ${firstSeed(top.group)}: ${withPlace(top.group)}` : warning,
     ]);
   }
 
@@ -71,7 +72,9 @@ export function asCsvFile(results: readonly FolderResult[]): string {
       rows.push([plain(folder), null, result, ...ENDINGS.map(() => null), null, plain(firstError(error))]);
     for (const test of tests) {
       const [top] = test.groups;
-      const problem = top ? [firstSeed(top), plain(withPlace(top))] : [null, null];
+      const problem = top
+        ? [firstSeed(top), plain(withPlace(top))]
+        : [null, test.warning === undefined ? null : plain(test.warning)];
       const counts = ENDINGS.map((ending) => test.runs[ending]);
       rows.push([plain(folder), plain(test.name), verdictOfTest(test), ...counts, ...problem]);
     }

@@ -81,6 +81,7 @@ export function seedsText({ seeds, count }: Group): string {
 /** The log and the replay of a group's first seed. */
 export function replayLines(group: Group): string[] {
   const log = group.log === undefined ? [] : [`Log:    ${group.log}`];
+  if (group.files !== undefined) log.push(`Files:  ${group.files}`);
   if (group.kind === 'not tried') return log;
   if (!isFailure(group)) return [...log, `Rerun:  ${group.replay}`];
   if (group.isReplayable === true) return [...log, `Replay: ${group.replay}`];
@@ -100,6 +101,13 @@ export function groupsText(tests: readonly TestResult[], terminal: Terminal, isV
   const hidden = blocks.size - shown.length;
   if (hidden > 0)
     texts.push(`\n${counted(hidden, 'rarer message')} not shown. --verbose prints all of them.\n`);
+  for (const { warning } of tests) {
+    if (warning === undefined) continue;
+    texts.push(
+      '\n',
+      terminal.paragraph(warning, { lead: 'warning: ', hang: INDENT.length, leadColour: 'yellow' }),
+    );
+  }
   return texts.join('');
 }
 

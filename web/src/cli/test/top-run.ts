@@ -39,12 +39,14 @@ export async function explainTopRun(context: Context): Promise<Explained | undef
   const seed = top ? firstSeed(top.group) : work.seeds[0]!;
   live.set(`Recording ${test.name} with seed ${seed}`);
   try {
-    const run = await runOnce(work, test, seed);
+    const kept = work.longRuns.get(test);
+    const run = kept?.seed === seed ? kept.run : await runOnce(work, test, seed);
     if (run === undefined) return undefined;
     return await explainFailure({
       folder: result.folder,
       workspace,
-      build: { debug: work.settings.debug, race: work.settings.plan.race },
+      build: { debug: work.settings.debug, race: work.settings.plan.race, tags: work.settings.tags },
+      variables: work.settings.variables,
       request: requestOf(work, test, seed),
       run,
       message: top?.group.message ?? '',

@@ -63,6 +63,8 @@ export interface MemberState {
   votedFor?: string | null;
   leader?: string | null;
   commitIndex?: number;
+  /** The last entry on its disk. A leader counts its own copy only up to there. */
+  durableIndex?: number;
   /** Without it, every member votes. */
   membership?: 'voter' | 'learner' | 'none';
   /** The voters that it goes by itself: one set, or the new and the old set of a joint configuration. */

@@ -164,6 +164,8 @@ export class Tape {
       case 'state': {
         const { role, term, votedFor, leader, commitIndex, membership, voters } = event;
         const known = Object.entries({ role, term, votedFor, leader, commitIndex, membership, voters });
+        // An older file may use this name for a field of its own.
+        if (Number.isSafeInteger(event.durableIndex)) known.push(['durableIndex', event.durableIndex]);
         this.#change(
           event.member,
           Object.fromEntries(known.filter(([, value]) => value !== undefined)),

@@ -6,6 +6,7 @@ import runtime from './patches/runtime.go?raw';
 import stacks from './patches/stacks.go?raw';
 import sync from './patches/sync.go?raw';
 import time from './patches/time.go?raw';
+import { applyPatches, replaceFirst } from './sim/patch';
 
 /** Texts by their paths; null hides a file. */
 export type Overlay = Record<string, string | null>;
@@ -80,9 +81,9 @@ export function overlayOfGo(textOf: (path: string) => string): Overlay | null {
     'time/playground.go': time,
   };
   for (const [path, patches] of Object.entries(PATCHES)) {
-    const text = textOf(path);
-    if (!patches.every(([from]) => text.includes(from))) return null;
-    overlay[path] = patches.reduce((patched, [from, to]) => patched.replace(from, to), text);
+    const edits = patches.map(([from, to]) => replaceFirst(from, to));
+    overlay[path] = applyPatches(textOf(path), edits);
+    if (overlay[path] === null) return null;
   }
   return overlay;
 }

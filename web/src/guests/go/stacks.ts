@@ -55,5 +55,6 @@ const LIBRARY =
 /** Whether the first goroutine was last in `lab/playground`, apart from Go's library. */
 export function isInHarness(text: string): boolean {
   const innermost = [...firstIn(text).matchAll(FRAME)].find(([, name]) => !LIBRARY.test(name!));
-  return /(^|\/)playground(\/host|\/inspect)?\.[^/]*$/.test(innermost?.[1] ?? '');
+  // In stored builds, the package `observe` is called `inspect`.
+  return /(^|\/)playground(\/host|\/observe|\/inspect)?\.[^/]*$/.test(innermost?.[1] ?? '');
 }

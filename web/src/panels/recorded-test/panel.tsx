@@ -4,6 +4,7 @@ import { adopt } from '../../adopt';
 import type { TestReport } from '../../engine/pkg/raft_playground.js';
 import {
   callText,
+  hasStory,
   headingOfCalls,
   labelOf,
   OTHER_FINDINGS,
@@ -69,6 +70,9 @@ export function TestPanel() {
 function Explanation({ shown }: { shown: ShownTest }) {
   const { message, end, summary, reports, serviceCalls, notChecked } = shown.test;
   const others = otherFindings(shown.test);
+  // The story has to be in view without scrolling.
+  const startsWithStory = reports[0]?.story !== undefined;
+  const sentences = summary.map((sentence, nth) => <p key={nth}>{sentence}</p>);
   const time = (at: number, group = shown.group) => (
     <button class="go" title="Go to this moment" onClick={() => void showGroup(shown, group, at)}>
       {count(Math.round(at / 1000))} ms
@@ -80,16 +84,21 @@ function Explanation({ shown }: { shown: ShownTest }) {
         <p class="passes">The test did not fail with this seed.</p>
       ) : (
         <p>
-          The test failed at {time(end)}: <samp class="fails">{message}</samp>
+          The test failed at {time(end)}:{' '}
+          <samp
+            class={startsWithStory ? 'fails brief' : 'fails'}
+            title={startsWithStory ? message : undefined}
+          >
+            {message}
+          </samp>
         </p>
       )}
-      {summary.map((sentence, nth) => (
-        <p key={nth}>{sentence}</p>
-      ))}
+      {startsWithStory ? null : sentences}
       {reports.map((report, nth) => (
         <Report key={nth} shown={shown} report={report} nth={nth} />
       ))}
-      {serviceCalls ? (
+      {startsWithStory ? <section>{sentences}</section> : null}
+      {serviceCalls && !hasStory(shown.test) ? (
         <section>
           <p>{headingOfCalls(serviceCalls)}</p>
           <ol>
@@ -142,7 +151,7 @@ function Report({ shown, report, nth }: { shown: ShownTest; report: TestReport; 
       <ReportView
         report={shownReport(report, shown.test, shown.player.header.seed)}
         linkTo={(place) => <CodeLink place={place} />}
-        onGoTo={(at) => void showGroup(shown, report.group ?? shown.group, at, report)}
+        onGoTo={(at, group) => void showGroup(shown, group ?? report.group ?? shown.group, at, report)}
       />
     </section>
   );

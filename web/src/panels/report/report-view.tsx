@@ -1,7 +1,7 @@
 /** Draws the report of a bug, below its title. `cli/search/bug-text.ts` prints the same report. */
 import type { ComponentChildren } from 'preact';
 import { adopt } from '../../adopt';
-import type { Excerpt, LogTable } from '../../engine/pkg/raft_playground.js';
+import type { Excerpt, LogTable, StoryLine } from '../../engine/pkg/raft_playground.js';
 import type { Place } from '../../engine/playback/events';
 import { followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
 import { MAY_FOLLOW } from '../../grading/report';
@@ -18,10 +18,28 @@ interface Props {
   /** The findings that came after this bug. */
   later?: { name: string; text: string }[];
   linkTo: LinkTo;
-  /** Shows this moment of the run, in µs. */
-  onGoTo(at: number): void;
+  /** Shows this moment of the run, in µs. A story's line also names its group. */
+  onGoTo(at: number, group?: number): void;
   /** Stands in for the source if the bug has no line. */
   children?: ComponentChildren;
+}
+
+function Events({ all, onGoTo }: { all: StoryLine[] } & Pick<Props, 'onGoTo'>) {
+  return (
+    <ol>
+      {all.map(({ at, group, kind, text }, nth) => (
+        <li
+          key={nth}
+          class={kind === 'bug' || kind === 'cause' ? 'broke' : kind === 'consequence' ? 'harm' : kind}
+        >
+          <button class="go" title="Go to this moment" onClick={() => onGoTo(at, group)}>
+            {count(Math.round(at / 1000))} ms
+          </button>
+          <span>{text}</span>
+        </li>
+      ))}
+    </ol>
+  );
 }
 
 export function ReportView({ report, later = [], linkTo, onGoTo, children }: Props) {
@@ -29,6 +47,12 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
   return (
     <div class="bug-report">
       <p class="bug-headline">{headline}</p>
+      {report.story ? (
+        <>
+          <h4>{report.story.heading}</h4>
+          <Events all={report.story.lines} onGoTo={onGoTo} />
+        </>
+      ) : null}
       {report.link === undefined ? null : <p class="bug-link">{report.link}</p>}
       {excerpts.map((excerpt, nth) => (
         <Source key={nth} excerpt={excerpt} linkTo={linkTo} />
@@ -49,20 +73,11 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
       <h4 hidden={events.length === 0}>
         What happened <small>{cluster}</small>
       </h4>
-      <ol>
-        {events.map(({ at, kind, text }, nth) => (
-          <li
-            key={nth}
-            class={kind === 'bug' || kind === 'cause' ? 'broke' : kind === 'consequence' ? 'harm' : kind}
-          >
-            <button class="go" title="Go to this moment" onClick={() => onGoTo(at)}>
-              {count(Math.round(at / 1000))} ms
-            </button>
-            {/* The headline has the bug's sentence. */}
-            <span>{kind === 'bug' ? title : text}</span>
-          </li>
-        ))}
-      </ol>
+      {/* The headline has the bug's sentence. */}
+      <Events
+        all={events.map((event) => (event.kind === 'bug' ? { ...event, text: title } : event))}
+        onGoTo={onGoTo}
+      />
       {logs ? <Logs table={logs} /> : null}
       {notes.map((note) => (
         <p key={note} class="quiet-text">

@@ -8,7 +8,7 @@ import { EditorView, keymap } from '@codemirror/view';
 const WORDS = [
   {
     autocomplete: ifNotIn(['Comment', 'LineComment', 'BlockComment', 'String'], (context) =>
-      context.explicit || context.matchBefore(/\.\w+/) ? completeAnyWord(context) : null,
+      context.explicit || context.matchBefore(/\.[A-Za-z_]\w*/) ? completeAnyWord(context) : null,
     ),
   },
 ];

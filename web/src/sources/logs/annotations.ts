@@ -50,7 +50,7 @@ function topicOf(line: Fact, product: Product): string {
   if (kind.endsWith('dies')) return `${kind} ${reason || shapeOf(errorIn(text))}`;
   if (isConnection(line))
     return shapeOf(statementOn({ line, who: self, whom: '', product }).why.split('“')[0]!);
-  const hasVariants = /^(?:no-leader|times-out|joined|stops|follows)$/.test(kind);
+  const hasVariants = /^(?:no-leader|times-out|joined|stops|follows|absent-server)$/.test(kind);
   return [kind, reason, hasVariants ? detail : '', BY_PEER.has(kind) ? peer : ''].join(' ').trim();
 }
 

@@ -91,7 +91,7 @@ function opening(cluster: Cluster, all: readonly Annotated[], losses: readonly L
   const named = all.filter(({ isNamed, problem }) => isNamed && problem);
   const telling =
     named.findLast(({ line }) => line.kind.endsWith('dies'))?.why ??
-    named.findLast(({ line }) => line.kind === 'separate-cluster' || line.kind === 'unlisted-address')?.why ??
+    named.findLast(({ line }) => /^(?:separate-cluster|unlisted-address|other-id)$/.test(line.kind))?.why ??
     named.findLast(({ problem }) => problem!.severity === 'error')?.why ??
     all.findLast(({ line }) => isVaultLock(line))?.why ??
     losses.at(-1)?.why ??

@@ -99,6 +99,10 @@ export type Kind =
   | 'members'
   /** The address in this line is missing from the writer's own member list, which is `detail`. */
   | 'unlisted-address'
+  /** The writer has no vote, although its member list has a voter at its address. `detail` is that voter's ID. */
+  | 'other-id'
+  /** The writer's member list has a server that gossip does not know as alive. `detail` is its stored address. */
+  | 'absent-server'
   /** The writer and `peer` lead clusters that share no server. `detail` describes both. */
   | 'separate-cluster'
   /** A leader does not add a server, because that one and another are both in bootstrap mode. */

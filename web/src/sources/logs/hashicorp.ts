@@ -164,6 +164,15 @@ export const hashicorp: Dialect = {
     'failed to appendentries to': failed('replication'),
     'failed to make requestvote rpc to': failed('vote'),
     'failed to make requestvote rpc': failed('vote'),
+    // People cut off the start of this long line.
+    'requestvote rpc: target=': failed('vote'),
+    'unable to get address for ': (_, __, after) => {
+      const detail = /fallback(?:=|":"| address )([^\s"]+:\d+)/.exec(after)?.[1];
+      // Other programs have this warning too, but only Consul's error means that gossip lacks the server.
+      return detail !== undefined && after.includes('Could not find address for server id')
+        ? { kind: 'absent-server', detail }
+        : undefined;
+    },
     'pipelining replication': (line, _, after) => ({
       kind: 'peer-back',
       detail: 'replication',
@@ -187,6 +196,8 @@ export const hashicorp: Dialect = {
           ]
         : undefined,
     'updating configuration': members,
+    // In the output of `consul info` and `nomad agent-info`.
+    'latest_configuration = ': members,
 
     // Consul, Nomad and Vault themselves.
     'new leader elected': (line, _, after) => {

@@ -1,8 +1,12 @@
 /** What the member lists of HashiCorp's raft establish. A server prints its list when it starts, and a leader when it changes it. */
 import { NEAR } from './change';
 import { grouped, isRole, type Fact } from './facts';
+import { LONGEST_LINE } from './recent-lines';
 import { lastSigns, showsLeader } from './signs';
 import { counted, listed } from './words';
+
+/** Vault's first election timeout is up to 30 s. */
+const FIRST_TIMEOUT = 35_000;
 
 interface Server {
   id: string;
@@ -19,6 +23,17 @@ export function serversIn(line: string): Server[] {
     address: address!,
     isVoter: suffrage === 'Voter',
   }));
+}
+
+/** People put each server of a list on a line of its own. This moves them back, and keeps the lines' numbers. */
+export function joinWrappedLists(lines: string[]): void {
+  for (let nth = lines.length - 1; nth > 0; nth--) {
+    if (!/^\s*\{Suffrage:/.test(lines[nth]!)) continue;
+    const before = lines[nth - 1]!.trimEnd();
+    if (!before.endsWith('[') && !before.endsWith('}')) continue;
+    lines[nth - 1] = `${before} ${lines[nth]!.slice(0, LONGEST_LINE).trim()}`;
+    lines[nth] = '';
+  }
 }
 
 export const isWholeList = ({ kind, text }: Fact): boolean =>
@@ -39,19 +54,42 @@ export const ownAddressIn = (line: string): string | undefined => /Node at (\S+)
 /** A host name, a wildcard or a masked address may stand for any other address. */
 const isComparable = (address: string): boolean => /^(?!0\.0\.0\.0)(?:\d+\.){3}\d+:\d+$/.test(address);
 
-/** A server with a stable ID can work at a new address. So this counts only if the server then fails to find a leader. */
-function unlistedAddress(own: readonly Fact[]): Fact[] {
+/** A server's last start. */
+interface Start {
+  list: Fact;
+  /** The line with its own address. */
+  role: Fact;
+  address: string;
+  later: Fact[];
+}
+
+/** Undefined if the server has found a leader since. */
+function leaderlessStart(own: readonly Fact[]): Start | undefined {
   const index = own.findLastIndex(({ kind }) => kind === 'members');
-  if (index < 0) return [];
+  if (index < 0) return undefined;
   const [list, later] = [own[index]!, own.slice(index + 1)];
   const role = later.find(isRole);
   const address = role && ownAddressIn(role.text);
-  if (!role || address === undefined || role.at - list.at > NEAR || !/initial/i.test(list.text)) return [];
+  if (!role || address === undefined || role.at - list.at > NEAR) return undefined;
+  return /initial/i.test(list.text) && !later.some(showsLeader) ? { list, role, address, later } : undefined;
+}
+
+/** A server with a stable ID can work at a new address. So this counts only if the server then fails to find a leader. */
+function unlistedAddress({ list, role, address, later }: Start): Fact[] {
   const addresses = serversIn(list.text).map((server) => server.address);
   if (addresses.length === 0 || addresses.includes(address) || ![address, ...addresses].every(isComparable))
     return [];
   const fails = later.some(({ kind }) => kind === 'no-leader' || kind === 'non-voter');
-  return fails && !later.some(showsLeader) ? [{ ...role, kind: 'unlisted-address', detail: list.text }] : [];
+  return fails ? [{ ...role, kind: 'unlisted-address', detail: list.text }] : [];
+}
+
+/** Raft looks for its own vote by ID. Only the first timeout counts, since a leader may change the list later. */
+function otherId({ list, address, later }: Start): Fact[] {
+  const atAddress = serversIn(list.text).filter((server) => server.address === address);
+  const timeout = later.find(({ kind }) => kind === 'non-voter' || kind === 'lost' || kind === 'candidate');
+  if (timeout?.kind !== 'non-voter' || timeout.at - list.at > FIRST_TIMEOUT) return [];
+  if (atAddress.length !== 1 || !atAddress[0]!.isVoter) return [];
+  return [{ ...timeout, kind: 'other-id', detail: atAddress[0]!.id }];
 }
 
 /** Two servers that both lead at the end, and whose lists share no server. */
@@ -77,5 +115,6 @@ export function conflictsWithLists(facts: readonly Fact[]): Fact[] {
   const lists = new Map(facts.filter(({ kind }) => kind === 'members').map((list) => [list.self, list]));
   if (lists.size === 0) return [];
   const logs = [...grouped(facts, ({ self }) => self).values()];
-  return [...logs.flatMap(unlistedAddress), ...separateClusters(facts, lists)];
+  const starts = logs.flatMap((own) => leaderlessStart(own) ?? []);
+  return [...starts.flatMap(unlistedAddress), ...starts.flatMap(otherId), ...separateClusters(facts, lists)];
 }

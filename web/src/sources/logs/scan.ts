@@ -7,6 +7,7 @@ import { etcd } from './etcd';
 import type { Dialect, Fact, Kind, Said, Stamp } from './facts';
 import { anyProgram, writerOfFatal } from './fatal';
 import { labelOf, programOf, stampOf, unwrapped } from './lines';
+import { joinWrappedLists } from './member-lists';
 import { otherSystemIn, USES_ETCD_RAFT } from './other-systems';
 import { LONGEST_LINE, RecentLines, type TimedLine } from './recent-lines';
 import {
@@ -127,6 +128,7 @@ export class Scan {
       // Text that is copied from a web page may have no-break spaces.
       const lines = piece.replaceAll('\u00a0', ' ').split(piece.includes('\n') ? '\n' : '\r');
       lines[0] = rest + lines[0]!;
+      if (piece.includes('{Suffrage:')) joinWrappedLists(lines);
       rest = lines.pop()!.slice(0, LONGEST_LINE);
       lines.forEach(take);
     }

@@ -169,6 +169,15 @@ const OLD_ADDRESS = advice(
   'recovery',
 );
 
+const OLD_ID = advice(
+  'Compare that ID with the server’s node ID, and restore the old one. If the listed ID is an address, the list dates from Raft protocol 2, and the server now uses protocol 3. If no server has a leader and you cannot go back, follow the vendor’s outage recovery, after copying the data directories.',
+  'recovery',
+);
+
+const ABSENT_SERVER = advice(
+  'Compare Raft’s voters with the agents that are alive. A listed server that is down, has not joined, or came back with a new node ID still counts toward the size of the majority.',
+);
+
 const SAME_EXPECT = advice(
   'Give all servers the same bootstrap_expect, turn off bootstrap mode, and restart the servers that you changed. bootstrap_expect = 1 also means bootstrap mode.',
   'joining',
@@ -230,6 +239,17 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
       `The server at ${ownAddressIn(line.text)!} started with a member list that lacked this address: it had ${listText(line.detail!)}. Its address probably changed, unless it was removed or its data came from another server.`,
       OLD_ADDRESS,
     ),
+  'other-id': ({ line, who }) =>
+    named(
+      'non-voter',
+      `${who} had no vote, although it started with a member list that had a voter at its address, with the ID ${line.detail!}. Its own ID probably changed, unless a leader had just removed it.`,
+      OLD_ID,
+    ),
+  'absent-server': ({ line, who }) => ({
+    why: `${who}’s member list had a server at ${line.detail!}, but gossip knew no live server with that ID.`,
+    cause: 'lost-contact',
+    help: ABSENT_SERVER,
+  }),
   'separate-cluster': ({ line, who, whom }) =>
     named('bootstrap', `${whom} and ${who} each led a separate cluster: ${line.detail!}.`),
   'two-bootstraps': ({ who }) =>

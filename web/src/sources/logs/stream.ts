@@ -13,6 +13,7 @@ const PLENTIFUL = new Set<Kind>([
   'stranger',
   'lags',
   'suspects',
+  'absent-server',
   'request-fails',
 ]);
 const TURNING_POINTS = new Set<Kind>(['leader', 'follows', 'lost', 'starts', 'stops', 'no-quorum']);

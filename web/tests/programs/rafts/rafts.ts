@@ -21,8 +21,8 @@ export interface Bug extends Variant {
 }
 
 /** Values for the constants at the top of a Raft. */
-type Constants = Record<string, boolean | number>;
-type Edit = [inFunction: string, right: string, wrong: string];
+export type Constants = Record<string, boolean | number>;
+export type Edit = [inFunction: string, right: string, wrong: string];
 
 interface Mistake extends Record<Language, Edit> {
   id: string;
@@ -32,7 +32,7 @@ interface Mistake extends Record<Language, Edit> {
 
 const FILES: Record<Language, string> = { python: 'threaded.py', javascript: 'nested.js' };
 
-function configured(language: Language, constants: Constants): string {
+export function configured(language: Language, constants: Constants): string {
   let text = readFileSync(new URL(FILES[language], import.meta.url), 'utf8');
   for (const [name, value] of Object.entries(constants)) {
     const literal = language === 'python' ? String(value).replace(/^./, (c) => c.toUpperCase()) : value;
@@ -44,7 +44,7 @@ function configured(language: Language, constants: Constants): string {
 }
 
 /** Edits only within the named method, so a bug is always where its entry says. */
-function edited(language: Language, text: string, [inFunction, right, wrong]: Edit): string {
+export function edited(language: Language, text: string, [inFunction, right, wrong]: Edit): string {
   const method =
     language === 'python' ? `^    def ${inFunction}\\(.*?\\n\\n` : `^  ${inFunction}\\(.*?\\n  }\\n`;
   const body = new RegExp(method, 'ms').exec(text)?.[0];

@@ -29,6 +29,7 @@ use super::guess::{guess_rpc, stated_term};
 use super::inspector::Inspector;
 use super::stall::SteadyRequests;
 use super::timer::Timer;
+use super::vote_lines::VoteLines;
 
 /// The replica that runs the program among ours.
 pub const FIRST: NodeId = NodeId(0);
@@ -54,6 +55,7 @@ pub struct CourseAdapter {
     pub(super) conformance: Option<Conformance>,
     pub(super) values: Values,
     pub(super) timer: Option<Timer>,
+    vote_lines: VoteLines,
     /// None without the monitor's rules, and among ours.
     pub(super) request_watch: Option<RequestWatch>,
     /// None until a stall has to be confirmed.
@@ -94,6 +96,7 @@ impl CourseAdapter {
             conformance: None,
             values: Values::default(),
             timer: None,
+            vote_lines: VoteLines::default(),
             request_watch: None,
             steady_requests: None,
             inferred: BTreeMap::new(),
@@ -223,6 +226,7 @@ impl Adapter for CourseAdapter {
         if let Some(timer) = &mut self.timer {
             timer.observe(id, step);
             timer.note_lines(step, &mut observer.monitor.trail);
+            self.vote_lines.note(id, step, &observer.names, &mut observer.monitor.trail);
         }
         self.inspector.iter_mut().for_each(|inspector| inspector.observe(id, step, &self.values, observer));
         if let Some(watch) = &mut self.request_watch {

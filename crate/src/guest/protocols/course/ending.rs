@@ -23,6 +23,9 @@ const SETTLED: Micros = Micros(10_000_000);
 /// A program that has served no put by this time gets steady requests. Its timers may be in lockstep without them.
 const IDLE_UNTIL: Micros = Micros(2_500_000);
 
+/// A schedule's test ends at 22 s, and confirming a stall takes three.
+const LATEST_STALL: Micros = Micros(18_800_000);
+
 pub struct ByRequests {
     is_schedule: bool,
     /// The steps of "Write Raft" run without the monitor's rules. They ask for timers, so a stall needs no confirming.
@@ -84,6 +87,7 @@ impl Ending for ByRequests {
                     || self.has_rules && check_progress(history, run.now, run.disturbed).is_some();
                 let is_over = |end: Micros| run.now >= end.after(Micros::from_millis(BRIEF_REST_MS));
                 plan.has_failed(run)
+                    || (run.now >= LATEST_STALL && is_stalled())
                     || (may_end && (has_recovered(history, run.disturbed) || is_stalled()))
                     || (plan.until.is_none()
                         && is_targeting != Some(true)
@@ -168,7 +172,8 @@ fn bugs_of_schedule(run: &Run) -> Vec<Bug> {
         (Vec::new(), check_progress(history, run.now, run.disturbed).filter(|_| can_serve));
     let stall = stall.map(|stall| stall.diagnosed(diagnose(run)));
     let dropped = run.adapter_as::<CourseAdapter>().and_then(CourseAdapter::first_dropped_request);
-    for finding in findings.into_iter().chain(run.storm()).chain(stall).chain(dropped) {
+    let late = stall.into_iter().chain(dropped).map(|finding| run.observer.monitor.explain(finding));
+    for finding in findings.into_iter().chain(run.storm()).chain(late) {
         bugs::add(&mut bugs, finding);
     }
     bugs

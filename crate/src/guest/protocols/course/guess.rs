@@ -1,8 +1,8 @@
 //! Guesses which of Raft's RPCs a message is. The course leaves the names of types and fields to each program.
 
-use crate::guest::engine::fields::add_numbers;
+use crate::guest::engine::fields::Numbers;
 use crate::guest::engine::message::Message;
-use crate::guest::engine::rpc::{Rpc, RpcKind};
+use crate::guest::engine::rpc::{Command, Rpc, RpcKind};
 use crate::guest::observe::activity::names_term;
 use crate::guest::observe::naming::{integer, letters, names_outcome};
 use crate::scenario::Json;
@@ -22,10 +22,9 @@ pub fn guess_rpc(message: &Message, votes: Option<&Votes>, values: &Values) -> R
     if let Some(votes) = votes {
         correct_by_votes(&mut rpc, message, votes);
     }
-    add_numbers(&message.fields, &mut rpc.indexes);
-    let other_term = || rpc.indexes.iter().find(|(name, _)| names_term(name)).map(|&(_, term)| term);
-    rpc.term = stated_term(message).or_else(other_term);
-    rpc.last_command = newest_value(&message.text, values).map(String::from);
+    rpc.numbers = Numbers::of(&message.fields);
+    rpc.term = stated_term(message).or_else(|| rpc.numbers.find(names_term));
+    rpc.last_command = newest_value(&message.text, values).map(Command::named);
     rpc
 }
 
@@ -114,8 +113,8 @@ mod tests {
         let expected = Rpc {
             kind: RpcKind::AppendEntries,
             term: Some(3),
-            indexes: vec![("leaderTerm".into(), 3), ("prev".into(), 7)],
-            last_command: Some("v10".into()),
+            numbers: Numbers::from_iter([("leaderTerm".into(), 3), ("prev".into(), 7)]),
+            last_command: Some(Command::numbered(10)),
             ..Rpc::default()
         };
         assert_eq!(guess_rpc(&message("append_rpc", text), None, &values), expected);

@@ -35,5 +35,6 @@ mod symptoms;
 mod tests;
 mod timer;
 pub mod verdict;
+mod vote_lines;
 
 pub use settings::Course;

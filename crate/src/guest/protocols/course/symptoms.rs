@@ -33,7 +33,7 @@ pub fn symptom(bug: &BugReport) -> Symptom {
         Title::Error => noticed(&[">0 replicas died unexpectedly", UNANSWERED]),
         Title::Storm => noticed(&["Total Messages Between Replicas: …, No credit", UNANSWERED]),
         // A few lost requests only cost a tier, and only in some tests.
-        Title::NoAnswer => Symptom { messages: &[FAILURES], is_noticed: false },
+        Title::NoAnswer | Title::NeedlessElections => Symptom { messages: &[FAILURES], is_noticed: false },
         _ if seen.rule == Some(MonitorRule::Progress) => noticed(&[UNANSWERED, FAILURES]),
         _ if bug.consequence.is_none() && bug.severity == Severity::Visible => noticed(&[]),
         // The grader only sees the answers to its clients, and neither leaders nor logs.

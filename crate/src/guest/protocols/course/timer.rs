@@ -56,7 +56,7 @@ impl Timer {
     /// Notes the lines that set the timer, and that handle a follower's acceptance.
     pub fn note_lines(&self, step: &Stepped<'_>, trail: &mut Trail) {
         let handles_acceptance = step.received.is_some_and(|message| {
-            message.rpc.is_response_to(RpcKind::AppendEntries) && message.rpc.accepted == Some(true)
+            message.rpc.is_response_to(RpcKind::AppendEntries) && !message.rpc.refuses()
         });
         for output in step.output {
             let Output::Variables { changes, place: Some(place) } = output else { continue };

@@ -131,7 +131,10 @@ impl KvAdapter {
             }
             ServiceReport::Returned { clerk, value, version, err, place } => {
                 let returned = Returned { value, version, err, place: line(place) };
-                let wrong = self.clerks.returned(at, ClientId(clerk), returned, observer)?;
+                let Some(wrong) = self.clerks.returned(at, ClientId(clerk), returned, observer) else {
+                    self.servers.has_served = true;
+                    return None;
+                };
                 observer.found(Evidence { clerks: &self.clerks, servers: &self.servers }.explain(at, wrong));
             }
             _ => {}
@@ -225,8 +228,7 @@ impl KvAdapter {
 
     /// A handler may leave `Start` to another goroutine. Its write then shows which request that is for.
     fn started(&mut self, at: Micros, id: NodeId, call: CallId, started: Started) {
-        let process = &mut self.servers.processes[id.index()];
-        process.highest_start = process.highest_start.max(started.index);
+        self.servers.started(id, started.index, started.command);
         self.speed.iter_mut().for_each(|speed| speed.started(at, id, started.index, started.place.clone()));
         let Clerks { calls, history, .. } = &mut self.clerks;
         let is_handled = |one: &Call| one.to == id && one.arrived.is_some() && one.reply.is_none();

@@ -20,6 +20,7 @@ pub const KEYS: [&str; 3] = ["x", "y", "z"];
 /// Counts the invocations and returns of a run. Several happen in one instant of virtual time.
 type Order = u64;
 
+#[derive(Clone)]
 pub struct Returned {
     pub value: String,
     pub version: u64,
@@ -121,6 +122,12 @@ impl History {
         self.operations.len() - 1
     }
 
+    /// Adds an operation of a recorded test, whose values need not be unique. Only [`Self::check`] works on those.
+    pub fn add(&mut self, op: ClerkOp, invoked: Order, ended: Order, returned: Option<Returned>) {
+        let (calls, indexes, state) = Default::default();
+        self.operations.push(Operation { op, calls, returned, indexes, state, invoked, ended });
+    }
+
     /// `applyCh` has delivered this command for the first time.
     pub fn apply(&mut self, index: i64, command: &str) {
         for value in values_in(command) {
@@ -191,13 +198,20 @@ impl History {
 
     /// The first operation on a key whose answer no order explains.
     pub fn first_unexplained(&self, key: &str) -> Option<usize> {
+        let (verdict, first) = self.check(key);
+        let last = || self.on_key(key).next_back().map(|(nth, _)| nth);
+        first.or_else(last).filter(|_| verdict == HistoryVerdict::NotLinearizable)
+    }
+
+    /// The verdict on a key, with the first impossible answer if the checker has found it.
+    pub fn check(&self, key: &str) -> (HistoryVerdict, Option<usize>) {
         let (numbers, all): (Vec<usize>, Vec<&Operation>) = self.on_key(key).unzip();
         let winners = winners(&all);
         let operations =
             all.iter().map(|one| for_check(one, self.has_versions.then_some(&winners))).collect();
         let report = lin::check(&lin::History { operations }, Model::Store, BUDGET);
-        let found = report.keys.first().filter(|found| found.verdict == HistoryVerdict::NotLinearizable)?;
-        found.misplaced.first().map(|&nth| numbers[nth]).or(numbers.last().copied())
+        let found = report.keys.first().filter(|found| found.verdict == HistoryVerdict::NotLinearizable);
+        (report.verdict, found.and_then(|found| found.misplaced.first()).map(|&nth| numbers[nth]))
     }
 }
 

@@ -31,4 +31,6 @@ mod symptoms;
 #[cfg(test)]
 mod tests;
 
+pub use history::{History, Returned};
+pub use report::ids_in;
 pub use settings::Kv;

@@ -5,7 +5,7 @@ use crate::guest::engine::client_action::{ClientAction, Verb};
 use crate::guest::engine::random::Random;
 use crate::guest::protocols::lab::{self, BRIEF_FAULTS_END_MS, FAULTS_END_MS, Part};
 use crate::guest::schedules::cases::{Case, FaultKind};
-use crate::guest::schedules::schedule::{Schedule, is_brief};
+use crate::guest::schedules::schedule::{SPLIT_VOTE_END, Schedule, is_brief, split_vote, splits_votes};
 use crate::raft::{Micros, NodeSet};
 use crate::sim::{self, ClientId};
 
@@ -60,6 +60,10 @@ impl Abilities {
 
     /// The `nth` schedule of a search: three of each case, which are short and shrink quickly, and then one targeted in three.
     pub fn nth(self, nth: usize) -> Drawn {
+        if splits_votes(nth) {
+            let schedule = Schedule::new(nth as u64, 3, split_vote(3));
+            return Drawn { schedule, max_raft_state: None, faults_end_ms: SPLIT_VOTE_END.0 / 1_000 };
+        }
         let cases = self.cases();
         let first = 3 * cases.len();
         let later = nth.saturating_sub(first);

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use crate::guest::engine::message::Message;
 use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::rpc::Command;
 use crate::guest::observe::observation::Observation;
 use crate::guest::protocols::lab::{Blocked, LabAdapter, PlaceId, Report};
 use crate::guest::report::key_value::cut;
@@ -89,6 +90,13 @@ pub struct Waits {
     pub blocked: Option<Blocked>,
 }
 
+#[derive(Clone, Copy)]
+struct FirstStart {
+    index: i64,
+    term: i64,
+    command: CommandId,
+}
+
 /// One process of a server.
 #[derive(Default)]
 pub struct Process {
@@ -101,6 +109,8 @@ pub struct Process {
     /// The index of its last call of `Snapshot`, and the highest that `Start` has returned.
     pub snapshot_called: Option<i64>,
     pub highest_start: i64,
+    /// The first command that its `Start` has accepted.
+    first_start: Option<FirstStart>,
     pub store: BTreeMap<String, String>,
     pub tables: Tables,
     pub waits: Option<Waits>,
@@ -140,6 +150,8 @@ pub struct Servers {
     replicated: BTreeSet<String>,
     /// Whether a Raft has saved the service's bytes as they are. Some add a header.
     pub saves_plain_bytes: bool,
+    /// Whether a clerk has completed an operation.
+    pub has_served: bool,
 }
 
 impl Servers {
@@ -159,6 +171,7 @@ impl Servers {
             tables_at,
             replicated,
             saves_plain_bytes: false,
+            has_served: false,
         }
     }
 
@@ -200,6 +213,8 @@ impl Servers {
             Kind::ApplyOutOfOrder { index, last } if index > last => {
                 self.log.range(last + 1..index).any(|(_, command)| command.is_some())
             }
+            // A service that works has only changed a command that it holds by a pointer.
+            Kind::AppliesOtherCommand { .. } => !self.has_served,
             _ => true,
         })
     }
@@ -268,7 +283,7 @@ impl Servers {
         }
         let mut message = self.pass_on(at, id, report, text, observer)?;
         // A retry has several numbers, so the diagnosis of a stall follows commands by their names.
-        message.rpc.last_command = command_name;
+        message.rpc.last_command = command_name.map(Command::named);
         Some(message)
     }
 
@@ -366,6 +381,40 @@ impl Servers {
         }
     }
 
+    fn term_led_by(&self, id: NodeId) -> Option<i64> {
+        self.raft.inspector.leaders().max().filter(|&(_, leader)| leader == id).map(|(term, _)| term)
+    }
+
+    pub fn started(&mut self, id: NodeId, index: i64, command: CommandId) {
+        let start = self.term_led_by(id).map(|term| FirstStart { index, term, command });
+        let process = &mut self.processes[id.index()];
+        process.highest_start = process.highest_start.max(index);
+        process.first_start = process.first_start.or(start);
+    }
+
+    /// A leader must deliver the command that `Start` was given, at the index that `Start` returned.
+    fn check_first_command(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        index: i64,
+        own: Option<CommandId>,
+        place: PlaceId,
+    ) {
+        let Some(start) = self.processes[id.index()].first_start else { return };
+        if start.index != index || own == Some(start.command) || self.term_led_by(id) != Some(start.term) {
+            return;
+        }
+        let command = own.map_or_else(String::new, |_| self.text_of(own).into());
+        let kind =
+            Kind::AppliesOtherCommand { index, command, given: self.text_of(Some(start.command)).into() };
+        let flaw = Finding::new(at, id, kind, self.line(id, place));
+        // All servers run the same applier.
+        for server in &mut self.servers {
+            server.flaws.push(flaw.clone());
+        }
+    }
+
     /// Returns the command if no server has received this index before.
     pub fn delivered(
         &mut self,
@@ -378,6 +427,7 @@ impl Servers {
     ) -> Option<CommandId> {
         self.before_delivery(at, id, index.saturating_sub(1), observer);
         let (own, is_new) = (self.numbering.id_of(name), !self.log.contains_key(&index));
+        self.check_first_command(at, id, index, own, place);
         let first = *self.log.entry(index).or_insert(own);
         // A service may change a command that it holds by a pointer, so one that was never started proves nothing.
         let command = first.and_then(|first| own.or(Some(first)));

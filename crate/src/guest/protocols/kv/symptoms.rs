@@ -38,5 +38,6 @@ pub fn symptom(bug: &BugReport, has_versions: bool) -> Symptom {
     // These tests only see what the clerks see.
     let is_rafts_own = seen.rule.is_none()
         && !matches!(seen.name, Title::Error | Title::TooSlow | Title::Deadlock | Title::Storm);
-    Symptom { messages, is_noticed: bug.severity != Severity::Latent && !is_rafts_own }
+    let may_pass = bug.severity == Severity::Latent || seen.name == Title::NeedlessElections;
+    Symptom { messages, is_noticed: !may_pass && !is_rafts_own }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::guest::engine::message::{Answer, Content, Message, Names, Request};
-use crate::guest::engine::rpc::Rpc;
+use crate::guest::engine::rpc::{Command, Rpc};
 use crate::guest::observe::journal::Happening;
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::guest::rules::stalls::unapplied::ApplyWatch;
@@ -118,7 +118,7 @@ impl LabAdapter {
         let answer = |command: String, name: &str, answer| Message {
             receivers: vec![CLIENT],
             body: Some(written(&Json::Object(vec![("command".into(), Json::Text(command.clone()))]))),
-            rpc: Rpc { last_command: Some(command.clone()), ..Rpc::other_response() },
+            rpc: Rpc { last_command: Some(Command::named(command.clone())), ..Rpc::other_response() },
             request: Some(command),
             content: Content::Answer(answer),
             ..Message::new(name, text)

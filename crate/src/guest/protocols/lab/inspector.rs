@@ -41,6 +41,8 @@ pub struct Incarnation {
     kept_role: Option<(i64, Line)>,
     /// The line that has changed its vote, until a reply grants that vote or the term changes.
     new_vote: Option<Line>,
+    /// Without such a variable, the vote in its reports never changes.
+    has_vote_variable: bool,
     lengths: Lengths,
     /// The last term in which `GetState` has said leader, or the process has sent what only a leader sends.
     claimed: Option<i64>,
@@ -131,6 +133,7 @@ impl Inspector {
     }
 
     pub fn observe(&mut self, id: NodeId, report: &Report, monitor: &mut Monitor) -> Vec<Observation> {
+        self.note_kept_vote(id, report, monitor);
         let mut seen = self.read(id, report, monitor);
         seen.extend(self.take_claim(id, &seen, monitor));
         seen.extend(self.kept_role(id, &seen));
@@ -147,6 +150,19 @@ impl Inspector {
             monitor.sight.lose(Need::LOG);
         }
         seen
+    }
+
+    /// Goes by the raw variables, since the baseline run cannot check the vote of a Raft that never clears it.
+    fn note_kept_vote(&mut self, id: NodeId, report: &Report, monitor: &mut Monitor) {
+        let &Report::State { term, vote, place, ref lines, .. } = report else { return };
+        let names_replica = (0..self.processes.len() as i64).contains(&vote);
+        let process = &mut self.processes[id.index()];
+        if vote != process.variables.vote {
+            process.has_vote_variable = true;
+            monitor.trail.kept_votes.remove(&(id, term));
+        } else if term > process.variables.term && names_replica && process.has_vote_variable {
+            monitor.trail.kept_votes.insert((id, term), process.lines(place, lines.as_ref()).term);
+        }
     }
 
     /// Explains a claim to lead, if the replica has only kept its role from an earlier term.

@@ -45,4 +45,4 @@ pub(super) use profile::{BaselineRun, Part, Profile};
 pub(super) use recovery::lack_of_progress;
 pub(super) use report::{PlaceId, Report, Slot, kind_of, number_of};
 pub(super) use schedules::{BRIEF_FAULTS_END_MS, FAULTS_END_MS, random};
-pub(super) use slowness::{Evidence as SlownessEvidence, Slowness};
+pub(super) use slowness::Evidence as SlownessEvidence;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 use crate::guest::engine::process::Place;
-use crate::guest::engine::rpc::{Rpc, RpcKind};
+use crate::guest::engine::rpc::{Command, Rpc, RpcKind};
 use crate::guest::observe::naming::names_outcome;
 use crate::guest::observe::observation::ReplyField;
 use crate::guest::observe::variables::{Meaning, PeerIndex};
@@ -284,8 +284,8 @@ pub fn rpc_of(method: &str, args: Summary, reply: Option<&Summary>, wire: &str) 
         term: args.term(),
         accepted: reply.and_then(Summary::seems_to_agree),
         call: wire.split(' ').nth(1).and_then(|number| number.parse().ok()),
-        indexes: args.numbers.into_iter().collect(),
-        last_command: args.command,
+        numbers: args.numbers.into_iter().collect(),
+        last_command: args.command.map(Command::named),
         is_raftpb: false,
     }
 }

@@ -2,29 +2,26 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::guest::engine::fields::Numbers;
 use crate::guest::engine::message::Names;
 use crate::guest::engine::process::Line;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::variables::PeerIndex;
+use crate::guest::report::stalls::backs_up_by_one;
+use crate::guest::rules::stalls::SmallSteps;
 use crate::raft::NodeId;
 
 use super::inspector::Incarnation;
-use super::report::{Report, Summary, kind_of};
-
-/// A few refusals in a row are normal, also with hints.
-const FEWEST_SMALL_STEPS: usize = 6;
+use super::report::{Report, kind_of};
 
 /// A leader that sends heartbeats to two followers makes more calls than this in two seconds.
 const FEW_APPENDS: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Slowness {
-    /// The follower has refused `count` different previous indexes, from `highest` down to `lowest`.
     BacksUpByOne {
         follower: NodeId,
-        count: usize,
-        highest: i64,
-        lowest: i64,
+        steps: SmallSteps,
         line: Line,
     },
     NoCandidate,
@@ -71,12 +68,6 @@ pub struct Evidence {
     saves_snapshot: Line,
 }
 
-fn previous_index(args: &Summary) -> Option<i64> {
-    let fits = |name: &str| (name.contains("index") || name.contains("idx")) && !name.contains("commit");
-    let indexes = args.numbers.iter().filter(|(name, _)| fits(name));
-    indexes.max_by_key(|(name, _)| name.starts_with("pre")).map(|(_, &index)| index)
-}
-
 impl Evidence {
     pub fn take(&mut self, from: NodeId, report: &Report, sender: &Incarnation) {
         match report {
@@ -97,7 +88,7 @@ impl Evidence {
                 self.refused
                     .entry((from, args.term().unwrap_or_default()))
                     .or_default()
-                    .extend(previous_index(args));
+                    .extend(Numbers::from_iter(args.numbers.clone()).of_append().previous_index);
             }
             &Report::Tracks { index: PeerIndex::Next, peer, value, place, .. } => {
                 let is_lower = self.next_indexes.insert((from, peer), value).is_some_and(|old| value < old);
@@ -147,11 +138,9 @@ impl Evidence {
 
     fn backing_up(&self) -> Option<Slowness> {
         let (&(follower, _), indexes) = self.refused.iter().max_by_key(|(_, indexes)| indexes.len())?;
-        let (count, lowest, highest) = (indexes.len(), *indexes.first()?, *indexes.last()?);
-        // Several calls may be on their way at once, and each refusal may take one off nextIndex.
-        let is_by_one = count >= FEWEST_SMALL_STEPS && highest.abs_diff(lowest) < 2 * count as u64;
+        let steps = SmallSteps::among(indexes)?;
         let line = [&self.lowers, &self.appends].iter().find_map(|lines| lines.get(&follower)?.clone());
-        is_by_one.then_some(Slowness::BacksUpByOne { follower, count, highest, lowest, line })
+        Some(Slowness::BacksUpByOne { follower, steps, line })
     }
 }
 
@@ -169,11 +158,7 @@ impl Slowness {
 
     pub fn sentence(&self, names: &Names) -> String {
         match self {
-            Self::BacksUpByOne { follower, count, highest, lowest, .. } => format!(
-                "The leader backs up one entry per round trip: {} rejects AppendEntries at {count} indexes, \
-                 from {highest} down to {lowest}. A rejection can say where the conflict begins (§5.3).",
-                names.of(*follower)
-            ),
+            Self::BacksUpByOne { follower, steps, .. } => backs_up_by_one(names.of(*follower), *steps),
             Self::NoCandidate => "There is no leader, and no peer asks for votes in that time.".into(),
             Self::Waits { appends, .. } => format!(
                 "Only {appends} AppendEntries are sent in that time. The leader seems to wait for its call to the \
@@ -227,8 +212,11 @@ mod tests {
 
     #[test]
     fn only_many_small_steps_count_as_backing_up_by_one() {
-        let expected =
-            Slowness::BacksUpByOne { follower: NodeId(1), count: 20, highest: 59, lowest: 40, line: None };
+        let expected = Slowness::BacksUpByOne {
+            follower: NodeId(1),
+            steps: SmallSteps { count: 20, highest: 59, lowest: 40 },
+            line: None,
+        };
         assert_eq!(after_refusals((40..60).chain(40..60)), expected);
         assert_eq!(after_refusals((0..100).step_by(10)), Slowness::Unknown);
         assert_eq!(after_refusals(57..60), Slowness::Unknown);

@@ -47,6 +47,7 @@ pub fn symptom(bug: &BugReport, part: Part) -> Symptom {
         Title::Error => noticed(&["panic: …", "fatal error: …", "exit status …"]),
         // Go preempts such a loop, so it only costs the tests processor time, unless it holds the lock.
         Title::BusyLoop => possible(&[NO_AGREEMENT, "panic: test timed out"]),
+        Title::NeedlessElections => possible(&["term changed too often", NO_AGREEMENT]),
         // Most tests start another command sooner or later, which hides this.
         Title::LateApply => possible(&[NO_AGREEMENT]),
         _ if seen.rule == Some(MonitorRule::Progress) && part == Part::A => {

@@ -60,7 +60,7 @@ impl Probe for RawNodeAdapter {
         let members = inspector.members.all().iter().map(standing).collect();
         let last_command = format!("{LATE}{}", round.number);
         let refusal =
-            self.refusal.clone().filter(|(command, _)| *command == last_command).map(|(_, why)| why);
+            self.refusal.clone().filter(|(command, _)| *command == last_command).map(|(_, why)| why.into());
         // Some solutions never clear the field, but only a transfer that keeps commands out is the cause.
         let stopped_leader =
             leader.filter(|&id| !monitor.state(id).log.iter().any(|entry| is_late(inspector, entry.value)));

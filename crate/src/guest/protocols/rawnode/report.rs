@@ -7,8 +7,9 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::guest::engine::fields::Numbers;
 use crate::guest::engine::process::{Line, Place};
-use crate::guest::engine::rpc::{Rpc, RpcKind};
+use crate::guest::engine::rpc::{Command, Rpc, RpcKind};
 use crate::guest::observe::voters::Voters;
 use crate::raft::{NodeId, NodeSet};
 
@@ -242,8 +243,8 @@ impl Sent {
             call: None,
             is_raftpb: true,
             // A build reports the index of the last entry, which does not show how far a leader has backed up.
-            indexes: Vec::new(),
-            last_command: (!command.is_empty()).then(|| command.clone()),
+            numbers: Numbers::default(),
+            last_command: (!command.is_empty()).then(|| Command::named(command)),
         }
     }
 }

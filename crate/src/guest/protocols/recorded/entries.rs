@@ -5,7 +5,10 @@ use serde::Deserialize;
 use crate::guest::engine::fields::omitted_items;
 use crate::guest::engine::process::Place;
 use crate::guest::protocols::lab::{PlaceId, Report};
+use crate::raft::Micros;
 use crate::scenario::Json;
+
+use super::service_events::ServiceEvent;
 
 const VERSION: u32 = 1;
 
@@ -36,6 +39,7 @@ pub struct Entry {
     pub late_apply: Option<LateApply>,
     pub print: Option<Print>,
 
+    pub service: Option<Box<ServiceEvent>>,
     pub request: Option<ServiceRequest>,
     pub response: Option<ServiceResponse>,
     pub handle: Option<CallId>,
@@ -47,6 +51,14 @@ pub struct Entry {
     pub cut: Option<Cut>,
 }
 
+impl Entry {
+    pub fn time(&self) -> Micros {
+        // Times stay exact in JavaScript, and sums of them cannot overflow.
+        const LATEST: u64 = 1 << 52;
+        Micros(self.at.min(LATEST))
+    }
+}
+
 #[derive(Deserialize)]
 pub struct Empty {}
 
@@ -55,6 +67,19 @@ pub struct NewGroup {
     pub id: u32,
     /// The tester's name for each peer.
     pub servers: Vec<String>,
+}
+
+/// "group 100" for the server "server-100-0".
+pub fn group_name(servers: &[String]) -> String {
+    let first = servers.first().map_or("", String::as_str);
+    // The sharded lab's names for its controllers: "master0" in 2020, "ctrler0" later, and then "ctlr-" and random letters.
+    if ["master", "ctrler", "ctlr-"].iter().any(|prefix| first.starts_with(prefix)) {
+        return "the shard controller".into();
+    }
+    match first.strip_prefix("server-").and_then(|rest| rest.split_once('-')) {
+        Some((number, _)) => format!("group {number}"),
+        None => format!("the group of server {first}"),
+    }
 }
 
 #[derive(Deserialize)]
@@ -99,7 +124,7 @@ pub struct Print {
 }
 
 /// An RPC to the service above Raft.
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub struct ServiceRequest {
     pub call: u64,
     pub method: String,
@@ -107,6 +132,12 @@ pub struct ServiceRequest {
     pub group: Option<u32>,
     pub peer: Option<u8>,
     pub args: Json,
+    /// The test's operation that has sent it, or 0.
+    #[serde(default)]
+    pub operation: u64,
+    /// The keys whose data it carries.
+    #[serde(default)]
+    pub keys: Vec<String>,
     pub line: Option<Place>,
 }
 
@@ -114,6 +145,11 @@ pub struct ServiceRequest {
 pub struct ServiceResponse {
     pub call: u64,
     pub reply: Json,
+    /// The name of the constant that the reply has as its error.
+    pub error: Option<String>,
+    pub line: Option<Place>,
+    #[serde(default)]
+    pub keys: Vec<String>,
 }
 
 #[derive(Deserialize)]
@@ -145,7 +181,11 @@ pub struct HeldLock {
 }
 
 #[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Cut {
+    /// Whether the recording goes on with what the service does.
+    #[serde(default)]
+    pub keeps_service: bool,
     pub why: String,
 }
 

@@ -1,6 +1,7 @@
 //! Reads a recording three times, so that it never has to be in memory.
 //!
-//! 1. The survey learns the variables of this Raft, and the period in which the test was waiting.
+//! 1. The survey learns the variables of this Raft, and the period in which the test was waiting. It also keeps what the
+//!    service above Raft did.
 //! 2. The check shows everything to the monitor, and chooses the findings to report.
 //! 3. The last pass keeps a journal for those findings, and makes the playback.
 
@@ -14,6 +15,7 @@ use super::explanation::TestExplanation;
 use super::failure::{Symptom, TestFailure};
 use super::group::{Group, GroupSurvey, Wanted};
 use super::replay::{Plan, Replay};
+use super::service::{ServiceLog, ServiceResult, diagnose};
 use super::waiting::{LONGEST_WAIT, Period};
 use crate::raft::Micros;
 
@@ -34,6 +36,8 @@ pub struct Explainer {
     reader: EntryReader,
     replay: Replay,
     culprits: Vec<Culprit>,
+    service_log: ServiceLog,
+    service: ServiceResult,
 }
 
 fn symptom_of(failure: Option<&TestFailure>) -> Symptom {
@@ -64,7 +68,17 @@ impl Explainer {
         let plan = Plan::default();
         let replay = replay_for(&plan, failure.as_ref());
         let reader = EntryReader::default();
-        Self { failure, makes_playback, pass: Pass::Survey, plan, reader, replay, culprits: Vec::new() }
+        Self {
+            failure,
+            makes_playback,
+            pass: Pass::Survey,
+            plan,
+            reader,
+            replay,
+            culprits: Vec::new(),
+            service_log: ServiceLog::default(),
+            service: ServiceResult::default(),
+        }
     }
 
     /// Takes the next piece of the recording. Returns false if this pass needs no more.
@@ -73,7 +87,10 @@ impl Explainer {
         if self.pass == Pass::Done || replay.is_over() {
             return false;
         }
-        let read = self.reader.read(piece, |entry| {
+        let read = self.reader.read(piece, |mut entry| {
+            if self.pass == Pass::Survey {
+                self.service_log.take(&mut entry);
+            }
             replay.take(entry);
             !replay.is_over()
         });
@@ -111,6 +128,7 @@ impl Explainer {
 
     fn plan_check(&mut self) {
         let (symptom, end) = (symptom_of(self.failure.as_ref()), self.replay.now);
+        self.plan.failed_at = self.replay.failed_at;
         self.plan.profile = Some(best_profile(&self.replay));
         for (&id, group) in &self.replay.groups {
             let from = group.waiting.start_of_wait(&symptom, self.replay.failed_at.unwrap_or(end));
@@ -124,14 +142,25 @@ impl Explainer {
         }
     }
 
+    fn diagnose_service(&mut self) {
+        let Some(failure) = &self.failure else { return };
+        for place in self.replay.groups.values().filter_map(|group| group.saves_snapshot_at.as_ref()) {
+            self.service_log.note_snapshot(place);
+        }
+        self.service = diagnose(&self.service_log, failure);
+    }
+
     fn plan_evidence(&mut self) {
         self.culprits = culprits::choose(&self.replay, self.failure.as_ref());
+        self.diagnose_service();
         let mut important_lines = vec![self.replay.line];
+        let story_lines = self.service.diagnoses.iter().flat_map(|one| &one.story.lines);
+        important_lines.extend(story_lines.map(|line| self.replay.line_at(Micros(line.at))));
         for Culprit { group, finding, consequence, .. } in &self.culprits {
             let Some(id) = group else { continue };
             important_lines.push(self.replay.line_at(finding.at));
             let (finding, consequence) = (finding.clone(), consequence.clone());
-            let wanted = Wanted { finding, consequence, is_found: false, evidence: None };
+            let wanted = Wanted { finding, consequence, is_found: false, evidence: None, traced: None };
             self.plan.wanted.entry(*id).or_default().push(wanted);
         }
         if self.makes_playback {
@@ -141,7 +170,13 @@ impl Explainer {
 
     /// Call this once, after the last pass. `files` has the code by the names in the recording's places.
     pub fn explanation(&mut self, files: &BTreeMap<String, String>) -> TestExplanation {
-        TestExplanation::new(&mut self.replay, &self.culprits, self.failure.as_ref(), files)
+        TestExplanation::new(
+            &mut self.replay,
+            &self.culprits,
+            (&self.service_log, &self.service),
+            self.failure.as_ref(),
+            files,
+        )
     }
 
     /// The events of the nth group as JSON lines. Each can be taken once, after [`Self::explanation`].

@@ -7,10 +7,12 @@ use serde::Serialize;
 use crate::guest::engine::message::Names;
 use crate::guest::engine::playback::ProgramEvent;
 use crate::guest::observe::sight::Need;
+use crate::guest::observe::variables::Meaning;
 use crate::guest::report::actions::ActionLine;
 use crate::guest::report::findings::FindingReport;
 use crate::guest::report::full::{FullReport, StoredBug};
 use crate::guest::report::words::{list, seconds};
+use crate::guest::rules::key_value::Layer;
 use crate::guest::rules::list::RULES;
 use crate::raft::Micros;
 use crate::scenario::written;
@@ -19,11 +21,15 @@ use super::culprits::Culprit;
 use super::failure::{FailureKind, Symptom, TestFailure};
 use super::group::Group;
 use super::replay::Replay;
+use super::service::{Diagnosis, ServiceLog, ServiceResult, Story, where_time_goes};
 use super::service_calls::{ServiceCallList, ServiceCalls};
+use super::service_report::{RaftVerdict, service_report};
 
 /// A report lists this many of the tester's actions before the bug, and this many before its consequence.
 const MOST_ACTIONS: usize = 8;
 const MOST_LATER_ACTIONS: usize = 4;
+
+const FIX_RAFT_FIRST: &str = "Raft broke its rules, so fix Raft before you look at the service.";
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -55,6 +61,9 @@ pub struct TestReport {
     /// Why we think so, or that we do not know.
     pub link: String,
     pub report: FullReport,
+    /// For a service, this takes the place of the report's events.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub story: Option<Story>,
 }
 
 #[derive(Serialize)]
@@ -165,6 +174,10 @@ fn report(
     let has_own_title = fault.title != fault.finding.name.text();
     let wanted =
         group.as_ref().and_then(|group| group.wanted.iter().find(|one| one.finding == culprit.finding));
+    if let Some((group, traced)) = group.as_ref().zip(wanted.and_then(|one| one.traced.as_ref())) {
+        fault.finding.also = traced.report(&group.observer.names).also;
+        fault.finding.blames_also = true;
+    }
     let stored = Stored { fault, harm, evidence: wanted.and_then(|one| one.evidence.as_deref()), files };
     let bug: StoredBug = serde_json::from_str(&written(&stored)).ok()?;
     let actions = group.as_ref().map(|group| actions_around(culprit, &group.actions));
@@ -177,15 +190,67 @@ fn report(
         report.manual = "go-test.html#why-did-it-fail".into();
     }
     let (at, link) = (culprit.finding.at.0, culprit.link.clone());
-    Some(TestReport { group: position, at, is_linked: culprit.is_linked, link, report })
+    Some(TestReport { group: position, at, is_linked: culprit.is_linked, link, report, story: None })
 }
 
-fn rules_sentence(replay: &Replay) -> Option<String> {
+fn report_of_service(
+    diagnosis: &Diagnosis,
+    log: &ServiceLog,
+    replay: &mut Replay,
+    files: &BTreeMap<String, String>,
+) -> TestReport {
+    let is_covered = diagnosis.at <= replay.now;
+    let raft = match RaftVerdict::of(replay) {
+        RaftVerdict::Cleared if !is_covered => RaftVerdict::RulesOff,
+        verdict => verdict,
+    };
+    let (report, link) = service_report(diagnosis, raft, log, files);
+    let at = diagnosis.at.0;
+    if let Some(group) = diagnosis.group.filter(|_| is_covered).and_then(|id| replay.groups.get_mut(&id)) {
+        let (name, text) = (report.title.clone(), report.headline.clone());
+        group.show(|_| ProgramEvent::Violation { at, name, members: Vec::new(), text, place: None });
+    }
+    let group = replay.groups.keys().position(|id| Some(*id) == diagnosis.group);
+    TestReport {
+        group,
+        at,
+        is_linked: diagnosis.is_linked,
+        link,
+        report,
+        story: Some(diagnosis.story.clone()),
+    }
+}
+
+/// The search sees more of one group than a recording does, but it cannot run the sharded lab.
+fn search_hint(replay: &Replay, service: &ServiceResult) -> Option<&'static str> {
+    let layer = service.diagnoses.first().and_then(|one| one.layer);
+    match RaftVerdict::of(replay) {
+        _ if !replay.has_service
+            || replay.groups.is_empty()
+            || matches!(layer, Some(Layer::Raft | Layer::Clerk)) =>
+        {
+            None
+        }
+        RaftVerdict::Broken | RaftVerdict::RulesOff => {
+            Some("To check your Raft by itself, run `raft-playground search` on its folder.")
+        }
+        RaftVerdict::Cleared if layer.is_none() && replay.groups.len() == 1 => Some(
+            "For a key-value service, `raft-playground search` on its folder checks more, and shrinks the run.",
+        ),
+        RaftVerdict::Cleared => None,
+    }
+}
+
+fn rules_sentence(replay: &Replay, service: &ServiceResult) -> Option<String> {
+    if service.diagnoses.iter().any(|one| one.layer == Some(Layer::Raft)) {
+        return Some(FIX_RAFT_FIRST.into());
+    }
     let all = Vec::from_iter(replay.groups.values());
     let broken =
         Vec::from_iter(all.iter().filter(|group| !group.findings.all.is_empty()).map(|group| group.name()));
-    let advice =
-        if replay.has_service && replay.has_failed { " Look at your service and clerk first." } else { "" };
+    let is_in_doubt =
+        replay.has_service && replay.has_failed && RaftVerdict::of(replay) == RaftVerdict::RulesOff;
+    let advice = if is_in_doubt { " Some rules were off, so Raft may still be the cause." } else { "" };
     Some(match (all.len(), broken.len()) {
         (0, _) => return None,
         (_, 0) if replay.stopped.is_some() => {
@@ -198,9 +263,7 @@ fn rules_sentence(replay: &Replay) -> Option<String> {
         (groups, 0) => {
             format!("Raft followed all the rules that were checked, in all {groups} groups.{advice}")
         }
-        (1, _) if replay.has_service => {
-            "Raft broke its rules, so fix Raft before you look at the service.".into()
-        }
+        (1, _) if replay.has_service => FIX_RAFT_FIRST.into(),
         (1, _) => return None,
         (groups, _) => format!(
             "Raft broke its rules in {}, out of {groups} groups. Fix Raft before you look at the service.",
@@ -209,19 +272,27 @@ fn rules_sentence(replay: &Replay) -> Option<String> {
     })
 }
 
-fn summary(replay: &Replay, failure: Option<&TestFailure>, culprits: &[Culprit]) -> Vec<String> {
-    let mut all = Vec::from_iter(rules_sentence(replay));
+fn summary(
+    replay: &Replay,
+    failure: Option<&TestFailure>,
+    culprits: &[Culprit],
+    service: &ServiceResult,
+) -> Vec<String> {
+    let mut all = Vec::from_iter(rules_sentence(replay, service));
     let Some(failure) = failure.filter(|_| replay.has_failed) else { return all };
     let symptom = failure.symptom();
     let waits = matches!(
         symptom,
         Symptom::NoAgreement { .. } | Symptom::NoLeader | Symptom::TooSlow | Symptom::Unfinished
     );
-    for group in replay.groups.values() {
+    let stuck = service.diagnoses.iter().find(|one| one.is_stuck_call());
+    for (&id, group) in &replay.groups {
         let of_group = |text: String| {
             if replay.groups.len() > 1 { format!("In {}: {text}", group.name()) } else { text }
         };
-        if waits {
+        // Elections only matter to a stuck call if its group has no leader.
+        let lacks_leader = !group.running.is_empty() && group.waiting.leader(group.connected).is_none();
+        if waits && stuck.is_none_or(|stuck| stuck.group == Some(id) && lacks_leader) {
             all.extend(group.waiting.sentence().map(of_group));
         }
         if let Symptom::NoAgreement { command: Some(_) } = symptom {
@@ -248,7 +319,12 @@ fn summary(replay: &Replay, failure: Option<&TestFailure>, culprits: &[Culprit])
             seconds(at)
         ));
     }
-    if culprits.is_empty() && symptom != Symptom::StateTooLarge {
+    if let Some(count) = service.linearizable.filter(|_| symptom == Symptom::Other) {
+        all.push(format!(
+            "No impossible answer was found in the test's Get, Put and Append calls ({count} in all)."
+        ));
+    }
+    if culprits.is_empty() && service.diagnoses.is_empty() && symptom != Symptom::StateTooLarge {
         all.push("None of the checks explains this failure.".into());
     }
     all
@@ -270,10 +346,18 @@ fn unchecked_rules(group: &Group) -> Vec<String> {
             titles.join("; ")
         )
     };
-    by_reason.into_iter().map(sentence).collect()
+    let mut all = Vec::from_iter(by_reason.into_iter().map(sentence));
+    let profile = &group.lab.inspector.profile;
+    let lacks_field = [Meaning::Term, Meaning::Log, Meaning::CommitIndex]
+        .into_iter()
+        .any(|meaning| !profile.has(meaning) && !profile.rejected.contains_key(&meaning));
+    if lacks_field && let Some(last) = all.last_mut() {
+        last.push_str(" To specify a Raft field: --variables term=NAME,log=NAME");
+    }
+    all
 }
 
-fn not_checked(replay: &Replay, failure: Option<&TestFailure>) -> Vec<String> {
+fn not_checked(replay: &Replay, log: &ServiceLog, failure: Option<&TestFailure>) -> Vec<String> {
     let Some(first) = replay.groups.values().next() else {
         return vec![match (failure.map(|failure| failure.kind), &replay.stopped) {
             (Some(FailureKind::Race), _) => {
@@ -286,7 +370,11 @@ fn not_checked(replay: &Replay, failure: Option<&TestFailure>) -> Vec<String> {
     let mut all = Vec::new();
     let end = seconds(replay.now);
     if let Some(why) = &replay.stopped {
-        all.push(format!("Everything after {end}, where the recording ends ({why})."));
+        all.push(if log.now.at > replay.now {
+            format!("Raft after {end}, where {why}. The service was followed until {}.", seconds(log.now.at))
+        } else {
+            format!("Everything after {end}, where the recording ends ({why}).")
+        });
     } else if !replay.has_failed && failure.is_some_and(|failure| failure.kind != FailureKind::Race) {
         all.push(format!("Everything after {end}: the recording ends before the failure."));
     }
@@ -311,9 +399,6 @@ fn not_checked(replay: &Replay, failure: Option<&TestFailure>) -> Vec<String> {
             "The report lists only recent events, because the run is long. The rules saw all of it.".into(),
         );
     }
-    if replay.has_service {
-        all.push("The logic of your service and clerk. Only the test's own checks cover that.".into());
-    }
     if groups().any(|group| group.has_crashed) {
         all.push("What an instance did after the test had killed it.".into());
     }
@@ -325,10 +410,28 @@ impl TestExplanation {
     pub(super) fn new(
         replay: &mut Replay,
         culprits: &[Culprit],
+        (log, service): (&ServiceLog, &ServiceResult),
         failure: Option<&TestFailure>,
         files: &BTreeMap<String, String>,
     ) -> Self {
-        let reports = culprits.iter().filter_map(|culprit| report(culprit, replay, failure, files)).collect();
+        let mut reports =
+            Vec::from_iter(culprits.iter().filter_map(|culprit| report(culprit, replay, failure, files)));
+        // After wrong commands on applyCh, a wrong value is most likely only their consequence.
+        let comes_first = service.diagnoses.first().is_some_and(|one| {
+            one.is_linked
+                && (one.is_stuck_call() || one.layer == Some(Layer::Raft) || log.is_apply_order_intact())
+        });
+        let position = if comes_first { 0 } else { reports.len() };
+        reports.splice(
+            position..position,
+            service.diagnoses.iter().map(|one| report_of_service(one, log, replay, files)),
+        );
+        let mut summary = summary(replay, failure, culprits, service);
+        if let Some(failure) = failure {
+            summary.extend(where_time_goes(log, failure));
+            summary
+                .extend(search_hint(replay, service).filter(|_| failure.place.is_none()).map(String::from));
+        }
         let end = replay.now.0;
         if let Some(failure) = failure.filter(|_| replay.has_failed) {
             for group in replay.groups.values_mut() {
@@ -354,14 +457,14 @@ impl TestExplanation {
         };
         Self {
             reports,
-            summary: summary(replay, failure, culprits),
+            summary,
             groups: replay.groups.values().map(result).collect(),
             service_calls: replay
                 .service_calls
                 .as_ref()
                 .filter(|_| replay.has_service)
                 .map(ServiceCalls::list),
-            not_checked: not_checked(replay, failure),
+            not_checked: not_checked(replay, log, failure),
             end,
         }
     }

@@ -101,8 +101,13 @@ impl TestFailure {
         if let Some(value) = between(text, " element ", " in Append result") {
             return Some(Topic::Value(value.into()));
         }
-        let markers =
-            [("Get(", "): expected"), (", key ", ", wanted"), ("Get \"", "\" err"), ("Put ", " ver ")];
+        let markers = [
+            ("Get(", "): expected"),
+            ("Get(", ") returns"),
+            (", key ", ", wanted"),
+            ("Get \"", "\" err"),
+            ("Put ", " ver "),
+        ];
         if let Some(key) = markers.iter().find_map(|(start, end)| between(text, start, end)) {
             return Some(Topic::Key(key.into()));
         }
@@ -140,7 +145,14 @@ fn symptom_in(text: &str) -> Option<Symptom> {
         Symptom::StateTooLarge
     } else if has(&["took longer than", "too slowly"]) {
         Symptom::TooSlow
-    } else if has(&["did not complete", "didn't complete", "didn't finish"]) {
+    } else if has(&[
+        "did not complete",
+        "didn't complete",
+        "didn't finish",
+        "didn't stop",
+        "took too long",
+        " completions; got",
+    ]) {
         Symptom::Unfinished
     } else {
         return None;

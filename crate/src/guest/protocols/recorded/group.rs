@@ -10,7 +10,6 @@ use crate::guest::engine::shown_rpc::ShownRpc;
 use crate::guest::observe::journal::{Happening, Journal};
 use crate::guest::observe::observation::Observation;
 use crate::guest::observe::sight::Sight;
-use crate::guest::observe::variables::PeerIndex;
 use crate::guest::protocols::lab::{LabAdapter, Part, Profile, Report, number_of};
 use crate::guest::report::actions::ActionLine;
 use crate::guest::report::evidence::{Evidence, Numbered, Past, Reader};
@@ -21,7 +20,7 @@ use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Json, written};
 use crate::sim::{Address, ClientId};
 
-use super::entries::{HeldLock, ServiceRequest, restore_lengths};
+use super::entries::{HeldLock, ServiceRequest, group_name, restore_lengths};
 use super::failure::Symptom;
 use super::findings::{Findings, Seen};
 use super::locks::LongHold;
@@ -54,6 +53,8 @@ pub struct Wanted {
     pub consequence: Option<Finding>,
     pub is_found: bool,
     pub evidence: Option<String>,
+    /// See [`Evidence::traced`].
+    pub traced: Option<Finding>,
 }
 
 #[derive(Default)]
@@ -78,7 +79,6 @@ struct OpenCall {
 struct Step {
     peer: NodeId,
     at: Micros,
-    follows_rejection: bool,
 }
 
 /// Where the replay is in the recording.
@@ -186,17 +186,8 @@ impl Group {
         self.wanted = wanted;
     }
 
-    /// "group 100" for the server "server-100-0".
     pub fn name(&self) -> String {
-        let first = self.servers.first().map_or("", String::as_str);
-        // The sharded lab's names for its controllers: "master0" in 2020, "ctrler0" later, and then "ctlr-" and random letters.
-        if ["master", "ctrler", "ctlr-"].iter().any(|prefix| first.starts_with(prefix)) {
-            return "the shard controller".into();
-        }
-        match first.strip_prefix("server-").and_then(|rest| rest.split_once('-')) {
-            Some((number, _)) => format!("group {number}"),
-            None => format!("the group of server {first}"),
-        }
+        group_name(&self.servers)
     }
 
     pub fn peer(&self, number: u8) -> Option<NodeId> {
@@ -274,8 +265,7 @@ impl Group {
         let goes_on = |step: &Step| step.peer == peer && at <= step.at.after(LONGEST_STEP);
         let is_new = received.is_some() || !self.step.as_ref().is_some_and(goes_on);
         if is_new {
-            let follows_rejection = received.is_some_and(|message| message.rpc.refuses());
-            self.step = Some(Step { peer, at, follows_rejection });
+            self.step = Some(Step { peer, at });
         }
         if let Some(journal) = &mut self.observer.monitor.journal {
             journal.now = at;
@@ -357,11 +347,6 @@ impl Group {
                 }
             }
             Report::Snapshot { index, returned } => self.in_snapshot = (!returned).then_some((peer, index)),
-            Report::Tracks { index: PeerIndex::Next, place, .. }
-                if self.step.as_ref().is_some_and(|step| step.follows_rejection) =>
-            {
-                self.waiting.backs_up_at = process.line(place);
-            }
             Report::Blocked { ref goroutines } => {
                 self.peers[peer.index()].goroutines =
                     goroutines.iter().map(|one| (one.id, one.goroutine.clone())).collect();
@@ -470,7 +455,7 @@ impl Group {
         let mut all = std::mem::take(&mut self.wanted);
         if let Some(journal) = self.observer.monitor.journal.as_ref().filter(|all| !all.records.is_empty()) {
             let (names, sight) = (&self.observer.names, &self.observer.monitor.sight);
-            let past = Past { records: &journal.records, names, sight, reader: self };
+            let past = Past { records: &journal.records, files: &journal.files, names, sight, reader: self };
             for (nth, wanted) in all.iter_mut().enumerate() {
                 if wanted.evidence.is_none() && (is_end || wanted.finding.at < journal.now) {
                     let own = Numbered { finding: &wanted.finding, number: Some(2 * nth) };
@@ -478,7 +463,9 @@ impl Group {
                         .consequence
                         .as_ref()
                         .map(|finding| Numbered { finding, number: Some(2 * nth + 1) });
-                    wanted.evidence = Some(written(&Evidence::of(&past, own, consequence)));
+                    let evidence = Evidence::of(&past, own, consequence);
+                    wanted.evidence = Some(written(&evidence));
+                    wanted.traced = evidence.traced;
                 }
             }
         }
@@ -533,7 +520,7 @@ impl Group {
         let message = Rc::new(message);
         self.observer.monitor.note(from, || Happening::Sends(Rc::clone(&message)));
         self.observer.monitor.trail.take_message(from, &message);
-        self.waiting.take_message(now.at, from, to, &message, self.connected);
+        self.waiting.take_message(now.at, from, &message.rpc, self.connected);
         if self.waiting.is_examined(now.at, NodeSet::only(from)) {
             self.observer.activity.add(now.at, from, &message);
         }

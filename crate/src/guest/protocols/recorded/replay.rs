@@ -32,6 +32,8 @@ const LINES_PER_TIME: u64 = 1_000;
 pub struct Plan {
     /// None in the first pass.
     pub profile: Option<Profile>,
+    /// With this, a later pass need not read beyond a cut.
+    pub failed_at: Option<Micros>,
     pub surveys: BTreeMap<u32, GroupSurvey>,
     pub wanted: BTreeMap<u32, Vec<Wanted>>,
     /// The lines around which the playback has messages. Empty if the pass makes no playback.
@@ -117,17 +119,15 @@ impl Replay {
     }
 
     pub fn take(&mut self, entry: Entry) {
-        // Times stay exact in JavaScript, and sums of them cannot overflow.
-        const LATEST: u64 = 1 << 52;
         if entry.failed.is_some() {
-            self.failed_at = Some(self.now.max(Micros(entry.at.min(LATEST))));
+            self.failed_at = Some(self.now.max(entry.time()));
         }
         if self.is_cut {
             return;
         }
         self.line += 1;
-        if entry.at.min(LATEST) > self.now.0 {
-            self.now = Micros(entry.at.min(LATEST));
+        if entry.time() > self.now {
+            self.now = entry.time();
             self.groups.values_mut().for_each(|group| group.advance(self.now));
         }
         if self.line.is_multiple_of(LINES_PER_TIME) {
@@ -299,6 +299,7 @@ impl Replay {
         if let Some(cut) = &entry.cut {
             self.stopped = Some(cut.why.clone());
             self.is_cut = true;
+            self.failed_at = self.plan.failed_at;
         }
     }
 

@@ -266,6 +266,25 @@ fn a_correct_run_breaks_no_rule_and_all_rules_are_checked() {
 }
 
 #[test]
+fn the_evidence_on_an_election_is_from_the_term_that_the_finding_names() {
+    // The same line has rightly made peer 0 the leader of term 1.
+    let mut tape = Tape::new();
+    tape.wait(500);
+    tape.elect(1, &[0, 2]);
+    tape.wait(500);
+    tape.peers[0] = Peer { term: 3, vote: 0, ..tape.peers[0].clone() };
+    tape.state(0, VOTES);
+    tape.wait(500);
+    tape.peers[0].leads = true;
+    tape.state(0, ELECTS);
+    let explanation = tape.fail("term 3 has 2 (>1) leaders");
+    let report = &explanation.reports[0].report;
+    assert!(report.headline.contains("leads term 3 with votes from 1 of 3"), "{}", report.headline);
+    let facts = report.excerpts[0].facts.join(" ");
+    assert!(facts.contains("term 3,") && !facts.contains("term 1"), "{facts}");
+}
+
+#[test]
 fn a_broken_rule_is_linked_by_the_index_in_the_message() {
     let explanation =
         commit_without_majority().fail("apply error: commit index=2 server=1 103 != server=0 102");
@@ -365,6 +384,26 @@ fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
     assert!(explanation.reports[0].report.headline.contains("one entry"));
     assert!(explanation.summary[1].contains("s with a follower rejecting"), "{:?}", explanation.summary);
     assert!(explanation.summary[2].ends_with("Start returned index 2. No peer applied that entry."));
+}
+
+#[test]
+fn a_repair_that_ends_too_late_is_not_blamed_on_the_consistency_check() {
+    let mut tape = Tape::new();
+    tape.wait(20_000);
+    for _ in 0..95 {
+        tape.append(0, "103");
+    }
+    tape.append(0, "104");
+    for previous in (2..95).rev().step_by(3) {
+        tape.reject(0, 1, previous);
+        tape.wait(310);
+    }
+    tape.replicate(0, 1);
+    let explanation = tape.fail("one(104) failed to reach agreement");
+    assert_eq!(reports(&explanation), [("No progress", true, SENDS)]);
+    let report = serde_json::to_string(&explanation.reports[0].report).unwrap();
+    assert!(report.contains("Peer 1 rejects 31 AppendEntries"), "{report}");
+    assert!(report.contains("takes too long"), "{report}");
 }
 
 #[test]

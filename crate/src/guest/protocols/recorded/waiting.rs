@@ -1,19 +1,17 @@
-//! What the connected peers did while the test was waiting, and why that was not enough.
+//! What the test was waiting for, and where that time went. `rules/stalls` finds the cause, as it does for the search.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::guest::engine::message::{Message, Names};
-use crate::guest::engine::process::Line;
-use crate::guest::engine::rpc::RpcKind;
-use crate::guest::observe::activity::Exchange;
-use crate::guest::observe::naming::names_previous_index;
-use crate::guest::protocols::lab::{Slowness, SlownessEvidence};
+use crate::guest::engine::message::Names;
+use crate::guest::engine::rpc::{Command, Rpc, RpcKind};
+use crate::guest::protocols::lab::SlownessEvidence;
 use crate::guest::report::stalls::{Delivery, why_stalled};
 use crate::guest::report::words::{list, seconds};
 use crate::guest::rules::finding::{Finding, Kind};
-use crate::guest::rules::stalls::stuck::{LateCommands, Stall};
-use crate::guest::rules::stalls::{Diagnosis, Pattern, Window};
+use crate::guest::rules::stalls::stuck::LateCommands;
+use crate::guest::rules::stalls::{Diagnosis, Pattern};
 use crate::guest::run::observer::Observer;
+use crate::guest::run::stall::{Needs, Scope, StallFacts, sending_line};
 use crate::raft::{Micros, NodeId, NodeSet};
 
 use super::failure::Symptom;
@@ -28,8 +26,6 @@ const WAIT_OF_RPC_COUNT: Micros = Micros(2_000_000);
 
 /// A shorter time without faults says nothing about progress.
 const SHORTEST_STALL: Micros = Micros(1_000_000);
-/// A few rejections are normal after every change of leader.
-const FEWEST_REJECTIONS: usize = 5;
 
 /// The time before the failure that is examined. The first pass finds it.
 #[derive(Clone, Copy)]
@@ -68,25 +64,6 @@ struct Peer {
     led: Option<i64>,
     /// The term of its last AppendEntries, if it has rejected that.
     rejects: Option<i64>,
-    /// The leader that it has last answered while the network was quiet, with the term.
-    follows: Option<(NodeId, i64)>,
-}
-
-/// The AppendEntries of its own term that a follower has rejected.
-struct Rejections {
-    leader: NodeId,
-    count: usize,
-    /// The lowest and the highest prevLogIndex among them, if the requests show that.
-    previous: Option<(i64, i64)>,
-    handler: Line,
-}
-
-/// A follower has started an election while its leader was connected.
-struct Challenge {
-    at: Micros,
-    candidate: NodeId,
-    leader: NodeId,
-    place: Line,
 }
 
 pub struct Waiting {
@@ -97,11 +74,7 @@ pub struct Waiting {
     counted_until: Micros,
     spent: BTreeMap<Phase, u64>,
     election_terms: BTreeSet<i64>,
-    rejections: BTreeMap<NodeId, Rejections>,
     last_election: Micros,
-    first_challenge: Option<Challenge>,
-    /// The line that has last changed a nextIndex in response to a rejection.
-    pub backs_up_at: Line,
 }
 
 /// Why the cluster has made no progress. The finding's own sentence is for the search, so `text` replaces it.
@@ -126,10 +99,7 @@ impl Waiting {
             counted_until: Micros::ZERO,
             spent: BTreeMap::new(),
             election_terms: BTreeSet::new(),
-            rejections: BTreeMap::new(),
             last_election: Micros::ZERO,
-            first_challenge: None,
-            backs_up_at: None,
         }
     }
 
@@ -162,15 +132,8 @@ impl Waiting {
     }
 
     /// Takes a message between two peers. `connected` is the largest partition at that time.
-    pub fn take_message(
-        &mut self,
-        at: Micros,
-        from: NodeId,
-        to: NodeId,
-        message: &Message,
-        connected: NodeSet,
-    ) {
-        let (rpc, Some(term)) = (&message.rpc, message.rpc.term) else { return };
+    pub fn take_message(&mut self, at: Micros, from: NodeId, rpc: &Rpc, connected: NodeSet) {
+        let Some(term) = rpc.term else { return };
         if rpc.is_from_leader() {
             self.saw_term(from, term);
             self.peers[from.index()].led = Some(term);
@@ -180,47 +143,12 @@ impl Waiting {
                 self.election_terms.insert(term);
                 self.last_election = at;
             }
-            if let Some((leader, led)) = self.peers[from.index()].follows.take()
-                && term.checked_sub(1) == Some(led)
-                && self.first_challenge.is_none()
-            {
-                self.first_challenge =
-                    Some(Challenge { at, candidate: from, leader, place: message.place.clone() });
-            }
         } else if rpc.is_response_to(RpcKind::AppendEntries) {
-            self.take_response(at, from, to, term, message);
-        }
-    }
-
-    /// `term` is that of the AppendEntries.
-    fn take_response(&mut self, at: Micros, follower: NodeId, leader: NodeId, term: i64, message: &Message) {
-        let rpc = &message.rpc;
-        let is_examined = self.is_examined(at, NodeSet::from_iter([leader, follower]));
-        let own = &mut self.peers[follower.index()];
-        // A follower rightly rejects a leader of an earlier term.
-        if own.term > term {
-            return;
-        }
-        own.follows = is_examined.then_some((leader, term));
-        let previous =
-            rpc.indexes.iter().find(|(name, _)| names_previous_index(name)).map(|&(_, index)| index);
-        if !rpc.refuses() {
-            // Some heartbeats ask nothing about the log, so a follower accepts them even while it is behind.
-            if rpc.last_command.is_some() || previous > Some(0) {
-                own.rejects = None;
+            let own = &mut self.peers[from.index()];
+            // A follower rightly rejects a leader of an earlier term.
+            if own.term <= term && (rpc.refuses() || !rpc.answers_without_check()) {
+                own.rejects = rpc.refuses().then_some(term);
             }
-            return;
-        }
-        own.rejects = Some(term);
-        if is_examined {
-            let known = self.rejections.get(&follower);
-            let count = known.map_or(0, |known| known.count) + 1;
-            let previous = previous.map(|index| match known.and_then(|known| known.previous) {
-                Some((lowest, highest)) => (index.min(lowest), index.max(highest)),
-                None => (index, index),
-            });
-            self.rejections
-                .insert(follower, Rejections { leader, count, previous, handler: message.place.clone() });
         }
     }
 
@@ -254,12 +182,6 @@ impl Waiting {
             *self.spent.entry(self.phase(connected)).or_default() += length;
         }
         self.counted_until = now;
-    }
-
-    /// Whether the peers have spent at least half of the period in this phase.
-    fn is_mostly(&self, phase: Phase) -> bool {
-        let all = self.spent.values().sum::<u64>();
-        self.spent.get(&phase).is_some_and(|&length| length >= all / 2)
     }
 
     /// Where the time went.
@@ -334,137 +256,46 @@ impl Waiting {
         if !is_long_enough || 2 * period.connected.len() <= self.peers.len() {
             return None;
         }
-        // If one leader has led for most of the time, the elections before it are not what the test was waiting for.
-        let middle = Micros(period.quiet_from.0.midpoint(period.to.0));
-        let mut examined = period;
-        if self.last_election < middle && self.leader(period.connected).is_some() {
-            examined.quiet_from = period.quiet_from.max(self.last_election.after(Micros(1)));
-        }
-        let stall = self.diagnose_stall(examined, symptom, sees_acceptances, observer);
-        let is_specific = |found: &Diagnosis| {
-            matches!(found.cause.pattern, Pattern::Repeats { .. } | Pattern::Unsent { .. })
-        };
-        // Elections and rejections go together, so the time that each has taken decides which one is the cause.
-        if *symptom != Symptom::NoLeader
-            && !stall.as_ref().is_some_and(is_specific)
-            && let Some(slow) = self.slow_backing_up(period, stall.as_ref(), observer)
-        {
-            return Some(slow);
-        }
-        stall
-            .map(|found| stalled(period, found, &observer.names))
-            .or_else(|| self.lost_leader(period, &observer.names))
-    }
-
-    /// A test that does not retry fails if the leader that took its command is replaced.
-    fn lost_leader(&self, period: Period, names: &Names) -> Option<Stalled> {
-        let challenge = self.first_challenge.as_ref()?;
-        let [only] = self.accepted_in_period()[..] else { return None };
-        if only.peer != challenge.leader || only.applied_at.is_some() {
-            return None;
-        }
-        let text = format!(
-            "{} starts an election at {}, although it is connected to its leader {}, which has the test's command. \
-             Heartbeats have to come more often than the election timeout, and each one has to reset the timer (§5.2).",
-            names.of(challenge.candidate),
-            seconds(challenge.at),
-            names.of(challenge.leader)
-        );
-        Some(Stalled {
-            finding: Finding { place: challenge.place.clone(), ..no_progress(period) },
-            text,
-            peer: None,
-        })
-    }
-
-    fn window<'a>(&self, period: Period, needed: Option<usize>, exchanges: &'a [Exchange]) -> Window<'a> {
-        Window {
-            from: period.quiet_from,
-            to: period.to,
-            up: period.connected,
-            replicas: self.peers.len(),
-            needed,
-            has_leader: self.leader(period.connected).is_some(),
-            exchanges,
-            resets: &[],
-        }
-    }
-
-    fn diagnose_stall(
-        &self,
-        period: Period,
-        symptom: &Symptom,
-        sees_acceptances: bool,
-        observer: &Observer,
-    ) -> Option<Diagnosis> {
-        let (up, from) = (period.connected, period.quiet_from);
-        let mut exchanges = observer.activity.exchanges(from, |message| message.place.clone());
-        // A disconnected peer starts elections forever, and that is correct.
-        exchanges.retain(|one| up.contains(one.from) && !one.to.within(up).is_empty());
-        let leader = self.leader(up);
-        let window = self.window(period, (*symptom != Symptom::NoLeader).then_some(up.len()), &exchanges);
         let accepted = self.accepted_in_period();
         let has_value = |value: usize| accepted.iter().any(|one| one.value == value);
-        let has_command = |command: &str| accepted.iter().any(|one| format!("v{}", one.value) == command);
+        let has_command =
+            |name: &str| accepted.iter().any(|one| Command::numbered(one.value as u64).name() == name);
         let late = LateCommands {
             has_command: &has_command,
             has_value: &has_value,
             first_applied: accepted.iter().filter_map(|one| one.applied_at).min(),
             sees_acceptances,
         };
-        let late = (!accepted.is_empty()).then_some(late);
-        Stall { window: &window, monitor: &observer.monitor, leader, late }.diagnose()
-    }
-
-    fn slow_backing_up(
-        &self,
-        period: Period,
-        stall: Option<&Diagnosis>,
-        observer: &Observer,
-    ) -> Option<Stalled> {
-        let is_rejecting = |peer: NodeId| self.peers[peer.index()].rejects.is_some();
-        let (&peer, rejections) =
-            self.rejections.iter().max_by_key(|(peer, all)| (is_rejecting(**peer), all.count))?;
-        let &Rejections { leader, count, previous, ref handler } = rejections;
-        let is_cause =
-            self.is_mostly(Phase::BackingUp) || is_rejecting(peer) && !self.is_mostly(Phase::NoLeader);
-        if count < FEWEST_REJECTIONS || !is_cause {
-            return None;
-        }
-        let names = &observer.names;
-        let call = observer.monitor.trail.links.get(&(leader, peer)).and_then(|link| link.call.clone());
-        let slowness = self.slowness.of_delay(true);
-        let (text, place) = if matches!(slowness, Slowness::BacksUpByOne { .. }) {
-            (slowness.sentence(names), slowness.line())
-        } else if stall.is_some_and(
-            |found| matches!(found.cause.pattern, Pattern::Stuck { peer: stuck, .. } if stuck == peer),
-        ) {
-            // One leader was rejected all the time, and that diagnosis says why.
-            return None;
-        } else if let Some((index, _)) = previous.filter(|(lowest, highest)| lowest == highest) {
-            let text = format!(
-                "The leader never backs up: {} rejects {count} AppendEntries, all with prevLogIndex {index}. After a \
-                 rejection, the leader has to lower that follower's nextIndex (§5.3).",
-                names.of(peer)
-            );
-            (text, call)
-        } else {
-            let text = format!(
-                "The leader takes too long to find where {follower}'s log matches its own: {follower} rejects \
-                 {count} AppendEntries while the test waits. A rejection should let the leader skip a whole term, and \
-                 the leader should retry right away (§5.3).",
-                follower = names.of(peer)
-            );
-            (text, call)
+        let facts = StallFacts {
+            now: period.to,
+            members: observer.names.all(),
+            needs: if *symptom == Symptom::NoLeader { Needs::Leader } else { Needs::AllMembers },
+            leader: self.leader(period.connected),
+            late: (!accepted.is_empty()).then_some(late),
+            resets: &[],
+            line_of: sending_line,
         };
-        // The text is ours. The pattern only tells the report which two peers to show.
-        let (name, numbers) = ("AppendEntries".into(), Vec::new());
-        let pattern =
-            Pattern::Repeats { leader, follower: peer, name, numbers, times: count, is_snapshot: false };
-        let found = self.window(period, None, &[]).diagnosis(pattern, self.backs_up_at.clone().or(place));
-        let finding =
-            no_progress(period).diagnosed(Some(Diagnosis { answered_at: handler.clone(), ..found }));
-        Some(Stalled { finding, text, peer: Some(peer) })
+        let only_taker = match accepted[..] {
+            [only] if only.applied_at.is_none() => Some(only.peer),
+            _ => None,
+        };
+        let whole = Scope {
+            from: period.quiet_from,
+            disconnected: facts.members.without(period.connected),
+            only_taker,
+        };
+        // If one leader has led for most of the time, the elections before it are not what the test was waiting for,
+        // unless they have cost it its only command.
+        let middle = Micros(period.quiet_from.0.midpoint(period.to.0));
+        let mut examined = whole;
+        if self.last_election < middle && facts.leader.is_some() {
+            examined.from = period.quiet_from.max(self.last_election.after(Micros(1)));
+        }
+        let mut found = observer.diagnose_stall_in(examined, &facts);
+        if found.is_none() && only_taker.is_some() {
+            found = observer.diagnose_stall_in(whole, &facts);
+        }
+        Some(stalled(period, found?, &observer.names))
     }
 }
 

@@ -1,15 +1,13 @@
 //! Checks a finding's line against the run. A rule marks the line at which it saw something go wrong, and that line may
 //! only have acted on bad input. The report then says so, and gives advice that fits.
 
-use crate::guest::engine::fields::entry_count;
 use crate::guest::engine::message::Message;
-use crate::guest::engine::rpc::RpcKind;
+use crate::guest::engine::rpc::{Command, RpcKind};
 use crate::guest::observe::journal::Happening;
-use crate::guest::observe::naming::{names_last_index, names_last_term};
 use crate::guest::observe::sight::Need;
 use crate::guest::observe::state::LogEnd;
 use crate::guest::report::advice::CHECK_AND_REPLACE;
-use crate::guest::report::title::Title;
+use crate::guest::rules::bugs::KeptConflict;
 use crate::guest::rules::finding::{Finding, Kind, MissedPut};
 use crate::raft::NodeId;
 use crate::sim::Address;
@@ -86,20 +84,26 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
     }
 }
 
-/// The titles of the bugs that hold the mistake, if this finding only shows that a follower has kept a conflicting entry.
-pub fn points_to(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usize) -> Vec<Title> {
-    match (&finding.kind, finding.process, moment) {
-        (&Kind::CommitPastMatch { entry, .. }, _, Some(moment))
-            if commit_within_request(past, finding, moment, entry).is_some() =>
-        {
-            vec![Title::ConflictAccepted, Title::EntryMisplaced, Title::FalseAcknowledgement]
+/// What a follower does in this finding, if the run shows that it has kept a conflicting entry.
+pub fn kept_conflict(
+    past: &Past<'_>,
+    finding: &Finding,
+    moment: Option<usize>,
+    end: usize,
+) -> Option<KeptConflict> {
+    let log = &past.state(finding.process?, end).log;
+    let term_of = |entry: usize| log.get(entry.checked_sub(1)?).map(|one| one.term);
+    match finding.kind {
+        Kind::AcceptedAfterConflict { .. } => Some(KeptConflict::StoresAfterIt),
+        // An entry that is merely stored twice has the same term in both places.
+        Kind::Misplaced { entry, at } if entry < at && term_of(entry) != term_of(at) => {
+            Some(KeptConflict::StoresAfterIt)
         }
-        (&Kind::FalseAcknowledgement { entry, .. }, Some(follower), _)
-            if past.state(follower, end).log.len() >= entry =>
-        {
-            vec![Title::ConflictAccepted, Title::EntryMisplaced]
+        Kind::FalseAcknowledgement { entry, .. } if entry <= log.len() => Some(KeptConflict::Acknowledges),
+        Kind::CommitPastMatch { entry, .. } => {
+            commit_within_request(past, finding, moment?, entry).map(|_| KeptConflict::Commits)
         }
-        _ => Vec::new(),
+        _ => None,
     }
 }
 
@@ -177,10 +181,6 @@ fn handled<'a>(
     (certainty == Certainty::Handling && request.rpc.is_request(kind)).then_some((receipt, &**request))
 }
 
-fn number_in(request: &Message, fits: fn(&str) -> bool) -> Option<i64> {
-    request.rpc.indexes.iter().find(|(name, _)| fits(name)).map(|&(_, number)| number)
-}
-
 /// A save has followed the line, so the value was lost on its way to the disk or back.
 fn saved_but_forgotten(
     past: &Past<'_>,
@@ -218,11 +218,12 @@ fn commit_within_request(past: &Past<'_>, finding: &Finding, moment: usize, entr
         return None;
     }
     let leader_log = &past.state(past.sender_of(receipt)?, receipt).log;
-    let is_last_sent = |value: usize| Some(past.reader.command(value)) == request.rpc.last_command;
+    let is_last_sent =
+        |value: usize| Some(Command::named(past.reader.command(value))) == request.rpc.last_command;
     let carries_entry = leader_log.iter().skip(entry - 1).filter_map(|one| one.value).any(is_last_sent);
     // No-ops and gets have no value, so only their number shows how far the request goes.
-    let count = entry_count(&past.reader.describe(request)).unwrap_or_default() as i64;
-    let previous = request.rpc.append_fields().previous_index;
+    let count = request.rpc.append(&past.reader.describe(request)).entries.unwrap_or_default() as i64;
+    let previous = request.rpc.numbers.of_append().previous_index;
     let reaches_entry = previous.is_some_and(|previous| previous.saturating_add(count) >= entry as i64);
     // An entry that the leader lacks was not in the request, however the program counts.
     (carries_entry || reaches_entry && entry <= leader_log.len()).then(|| Doubt {
@@ -243,8 +244,7 @@ fn misleading_request(
     [theirs, own]: [LogEnd; 2],
 ) -> Option<Doubt> {
     let (_, request) = handled(past, finding, moment, RpcKind::RequestVote)?;
-    let term = number_in(request, names_last_term)?;
-    let index = number_in(request, names_last_index)?;
+    let (index, term) = request.rpc.numbers.last_entry()?;
     let deserves_vote = (Some(term), index) >= (own.term, own.length as i64);
     // Some programs send the length of a log that begins with a dummy entry.
     let overstates = term > theirs.term.unwrap_or_default() || index > theirs.length as i64 + 1;

@@ -50,7 +50,7 @@ pub fn reply_to(past: &Past<'_>, receipt: usize) -> Option<usize> {
 }
 
 /// Where the request was received that a sent reply answers.
-fn request_of(past: &Past<'_>, sent: usize) -> Option<usize> {
+pub fn request_of(past: &Past<'_>, sent: usize) -> Option<usize> {
     let reply = past.message(sent).filter(|_| is_response(past, sent))?;
     let Some(number) = call(past, sent) else {
         let is_of_receiver = |&receipt: &usize| past.sender_of(receipt).as_ref() == reply.receivers.first();

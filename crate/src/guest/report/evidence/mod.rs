@@ -1,9 +1,11 @@
 //! What a run's journal shows about one bug, as sentences. Nothing here accuses: the rules have done that.
 
+mod causes;
 mod doubts;
 mod events;
 mod logs;
 mod messages;
+mod misspelling;
 mod moment;
 mod past;
 mod subject;
@@ -12,7 +14,7 @@ mod values;
 use serde::{Deserialize, Serialize};
 
 use crate::guest::engine::process::Place;
-use crate::guest::report::title::Title;
+use crate::guest::rules::bugs::KeptConflict;
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::sim::Address;
 
@@ -40,7 +42,10 @@ pub struct Evidence {
     #[serde(skip)]
     pub caused_at: Option<u64>,
     #[serde(skip)]
-    pub points_to: Vec<Title>,
+    pub kept_conflict: Option<KeptConflict>,
+    /// The finding with its cause, if only the journal shows that. A report has to use this one.
+    #[serde(skip)]
+    pub traced: Option<Finding>,
 }
 
 /// What a replica did at one line.
@@ -72,10 +77,15 @@ impl Evidence {
         let moment = moment::of_finding(past, finding, &subject, end);
         let own = moment.map(|moment| moment::remarks(past, moment, finding.place.as_deref(), &subject, end));
         subject.add_changed_entry(past, moment);
-        let earlier_moment = finding
-            .earlier
-            .as_ref()
-            .and_then(|earlier| moment::of_earlier(past, finding, earlier, &subject, end));
+        let traced = causes::of(past, finding, &subject, moment, end)
+            .or_else(|| misspelling::of_votes(past, finding, end));
+        let earlier_moment = match (&traced, &finding.earlier) {
+            (Some(cause), _) => cause.moment,
+            (None, Some(earlier)) => moment::of_earlier(past, finding, earlier, &subject, end),
+            (None, None) => None,
+        };
+        let traced = traced.map(|cause| Finding { earlier: Some(cause.earlier), ..finding.clone() });
+        let finding = traced.as_ref().unwrap_or(finding);
         let earlier = finding
             .earlier
             .as_ref()
@@ -108,8 +118,9 @@ impl Evidence {
                 .or_else(|| super::advice::of(finding))
                 .map(String::from),
             surfaced: doubt.and_then(|doubt| doubt.why),
-            points_to: doubts::points_to(past, finding, moment, end),
+            kept_conflict: doubts::kept_conflict(past, finding, moment, end),
             caused_at: cause.map(|position| past.records[position].at.0),
+            traced,
         }
     }
 }

@@ -144,7 +144,7 @@ pub fn of_earlier(
                 && change.touches(entry)
                 && ran_at(past, nth, &earlier.place, subject)
         }
-        (Explanation::ResetAtStart { .. }, what) => {
+        (Explanation::ResetAtStart { .. } | Explanation::TermFromLog, what) => {
             matches!(what, Happening::Initializes) && Some(record.process) == finding.process
         }
         (
@@ -185,11 +185,7 @@ pub fn remarks(
         facts.push(format!("This line ran at {}.", past.ms(moment)));
     }
     if matches!(record.what, Happening::Initializes) {
-        return Remarks {
-            label: Some("runs after the saved state is loaded".into()),
-            facts,
-            ..Remarks::default()
-        };
+        return Remarks { label: Some("runs during the restart".into()), facts, ..Remarks::default() };
     }
     let is_sending = matches!(record.what, Happening::Sends(_)) && place.is_some();
     let received = messages::behind(past, moment, place).filter(|&(_, how)| match how {

@@ -1,5 +1,7 @@
 //! The causes of a stall, as values. `report/stalls.rs` makes their sentences.
 
+use std::collections::BTreeSet;
+
 use crate::guest::engine::process::Line;
 use crate::guest::engine::rpc::Rpc;
 use crate::guest::observe::activity::Exchange;
@@ -93,6 +95,11 @@ pub enum Pattern {
     UnusedVotes {
         elections: usize,
     },
+    /// These two deny each other their votes in terms in which they have voted for nobody.
+    DeniedVotes {
+        voter: NodeId,
+        candidate: NodeId,
+    },
     /// There are elections in `terms` terms, and a leader sends AppendEntries in `led` of them.
     Elections {
         terms: usize,
@@ -103,6 +110,12 @@ pub enum Pattern {
         leader: NodeId,
         peer: NodeId,
         stage: Stage,
+    },
+    /// A follower starts an election, although it is connected to the leader that has the only new command.
+    NeedlessElection {
+        candidate: NodeId,
+        leader: NodeId,
+        at: Micros,
     },
     /// An RPC in Go has lost the value of this lower-case field.
     Unsent {
@@ -119,6 +132,10 @@ pub enum Stage {
     },
     Rejected {
         times: usize,
+    },
+    /// The replica rejects this many requests in a row, which may come from several leaders.
+    Repairing {
+        rejections: usize,
     },
     NotSent,
     NotCommitted,
@@ -150,9 +167,32 @@ pub enum Rejection {
         previous: i64,
     },
     BacksUpInVain,
+    BacksUpByOne(SmallSteps),
+    BacksUpSlowly,
     NeverBacksUp,
     /// The messages do not show which entry a request is about.
     Unknown,
+}
+
+/// A follower has rejected `count` different previous indexes, from `highest` down to `lowest`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SmallSteps {
+    pub count: usize,
+    pub highest: i64,
+    pub lowest: i64,
+}
+
+impl SmallSteps {
+    /// A few rejections in a row are normal, also with hints.
+    const FEWEST: usize = 6;
+
+    /// None unless these previous indexes of one leader show that it backs up one entry at a time.
+    pub fn among(rejected: &BTreeSet<i64>) -> Option<Self> {
+        let (count, lowest, highest) = (rejected.len(), *rejected.first()?, *rejected.last()?);
+        // Several calls may be on their way at once, and each rejection may take one off nextIndex.
+        let is_by_one = count >= Self::FEWEST && highest.abs_diff(lowest) < 2 * count as u64;
+        is_by_one.then_some(Self { count, highest, lowest })
+    }
 }
 
 /// A replica sets its election timer whenever it receives a message of this type.
@@ -170,6 +210,9 @@ pub enum LineOf {
     VoteRequest,
     StartsElection,
     DeniedVote,
+    DeniedFreeVote,
+    KeptVote,
+    CountsVote,
     WaitingTimer,
     Timer,
     Call,
@@ -179,6 +222,7 @@ pub enum LineOf {
     Acknowledgement,
     Acceptance,
     Commit,
+    CommitWithoutApply,
     Apply,
     WaitingApplier,
     Unsent,

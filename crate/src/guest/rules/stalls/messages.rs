@@ -95,9 +95,9 @@ impl Window<'_> {
         for one in self.between(leader, follower) {
             if one.rpc.is_request(kind)
                 && one.rpc.term == newest.rpc.term
-                && one.rpc.indexes.iter().any(|(key, _)| !names_term(key))
+                && one.rpc.numbers.named().iter().any(|(key, _)| !names_term(key))
             {
-                alike.entry((&one.name, &one.rpc.indexes)).or_default().push(one);
+                alike.entry((&one.name, &one.rpc.numbers)).or_default().push(one);
             }
         }
         let same = alike.into_values().max_by_key(Vec::len)?;
@@ -111,7 +111,7 @@ impl Window<'_> {
             leader,
             follower,
             name: first.name.clone(),
-            numbers: first.rpc.indexes.clone(),
+            numbers: first.rpc.numbers.named().to_vec(),
             times: same.len(),
             is_snapshot: kind == RpcKind::InstallSnapshot,
         };
@@ -120,6 +120,23 @@ impl Window<'_> {
             place: last.place.clone(),
             answered_at: answers.last()?.place.clone(),
         })
+    }
+
+    /// The first election that a follower starts right after the term in which it has answered this leader.
+    pub fn needless_election(&self, leader: NodeId) -> Option<Diagnosis> {
+        let mut answered_in = BTreeMap::new();
+        for one in self.exchanges {
+            let Some(term) = one.rpc.term else { continue };
+            if one.rpc.is_response_to(RpcKind::AppendEntries) && one.to.contains(leader) {
+                answered_in.insert(one.from, term);
+            } else if one.rpc.is_request(RpcKind::RequestVote)
+                && answered_in.remove(&one.from).is_some_and(|led| led.checked_add(1) == Some(term))
+            {
+                let pattern = Pattern::NeedlessElection { candidate: one.from, leader, at: one.at };
+                return Some(self.diagnosis(pattern, one.place.clone()));
+            }
+        }
+        None
     }
 
     fn failed_elections(&self) -> Option<Diagnosis> {

@@ -11,7 +11,7 @@ use crate::guest::observe::state::common_prefix;
 use crate::guest::rules::monitor::Monitor;
 use crate::raft::NodeId;
 
-use super::cause::{Diagnosis, LineOf, Rejection, Sample};
+use super::cause::{Diagnosis, LineOf, Rejection, Sample, SmallSteps};
 use super::messages::{LEAST_REPEATS, Window};
 
 /// A leader that has sent its snapshot this often has tried it in vain.
@@ -29,11 +29,11 @@ pub(super) struct Rejections<'a> {
 }
 
 fn previous_index(request: &Exchange) -> Option<i64> {
-    request.rpc.append_fields().previous_index
+    request.rpc.numbers.of_append().previous_index
 }
 
 fn previous_term(request: &Exchange) -> Option<i64> {
-    request.rpc.append_fields().previous_term
+    request.rpc.numbers.of_append().previous_term
 }
 
 impl<'a> Rejections<'a> {
@@ -66,7 +66,10 @@ impl<'a> Rejections<'a> {
         let reason = self.reason();
         let is_about_backing_up = matches!(
             reason,
-            Rejection::BelowSnapshot { .. } | Rejection::AfterSnapshot { .. } | Rejection::BacksUpInVain
+            Rejection::BelowSnapshot { .. }
+                | Rejection::AfterSnapshot { .. }
+                | Rejection::BacksUpInVain
+                | Rejection::BacksUpByOne(_)
         );
         let (line_of, place) = match self.lowering_line().or_else(|| self.lowered_too_far(reason)) {
             Some(line) if is_about_backing_up => (LineOf::LowersNextIndex, Some(line)),
@@ -129,6 +132,12 @@ impl<'a> Rejections<'a> {
         if let Some(previous) = self.matching_index() {
             return Rejection::LogsMatch { previous };
         }
+        // A leader that has started over, or has stopped at one index, is not just slow.
+        if let Some(steps) = SmallSteps::among(&previous.iter().copied().collect())
+            && previous.iter().rev().skip(LEAST_REPEATS).all(|&index| index > steps.lowest)
+        {
+            return Rejection::BacksUpByOne(steps);
+        }
         if self.lowering_line().is_some() || previous.windows(2).any(|two| two[1] < two[0]) {
             return Rejection::BacksUpInVain;
         }
@@ -158,6 +167,7 @@ impl<'a> Rejections<'a> {
 
     fn are_all_the_same(&self) -> bool {
         let Some(first) = self.requests.first() else { return false };
-        !first.rpc.indexes.is_empty() && self.requests.iter().all(|one| one.rpc.indexes == first.rpc.indexes)
+        !first.rpc.numbers.named().is_empty()
+            && self.requests.iter().all(|one| one.rpc.numbers == first.rpc.numbers)
     }
 }

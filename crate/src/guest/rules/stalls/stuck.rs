@@ -11,9 +11,10 @@ use crate::guest::rules::monitor::Monitor;
 use crate::raft::{Micros, NodeId, NodeSet};
 
 use super::cause::{Diagnosis, HeldEntry, LineOf, Pattern, Sample, Stage};
+use super::denials;
 use super::messages::{LEAST_ELECTIONS, LEAST_REPEATS, Window};
 use super::rejections::Rejections;
-use super::trail::caller_of;
+use super::repair::Repair;
 use super::uncommitted::held_entry;
 
 /// A leader whose followers accept a command has committed it this long after it first sent it.
@@ -48,14 +49,23 @@ impl Stall<'_> {
             let pattern = Pattern::Unsent { field: field.clone() };
             return Some(self.diagnosis(pattern, [(LineOf::Unsent, place.clone())]));
         }
+        if let Some(found) = denials::diagnose(self.window, &self.monitor.trail) {
+            return Some(found);
+        }
         let Some(found) = self.window.diagnose() else {
-            return self.endless_elections().or_else(|| self.stuck_command()).or_else(|| self.stuck_entry());
+            let found =
+                self.endless_elections().or_else(|| self.stuck_command()).or_else(|| self.stuck_entry());
+            return self.slow_repair(found.as_ref()).or(found);
         };
         Some(match found.cause.pattern {
             Pattern::NobodyStands { losers, reset: None } => {
                 self.without_election(found.cause.pattern, losers)
             }
-            Pattern::SplitVotes { .. } | Pattern::UnusedVotes { .. } => {
+            Pattern::UnusedVotes { .. } => {
+                let counted = (LineOf::CountsVote, self.monitor.trail.counts_vote.clone());
+                self.diagnosis(found.cause.pattern, [counted, (LineOf::VoteRequest, found.place)])
+            }
+            Pattern::SplitVotes { .. } => {
                 self.diagnosis(found.cause.pattern, [(LineOf::VoteRequest, found.place)])
             }
             Pattern::Repeats { leader, follower, is_snapshot: false, .. } => {
@@ -68,6 +78,14 @@ impl Stall<'_> {
             }
             _ => found,
         })
+    }
+
+    fn slow_repair(&self, other: Option<&Diagnosis>) -> Option<Diagnosis> {
+        let repair = Repair::behind_stall(self.window)?;
+        if other.is_some_and(|other| repair.yields_to(other)) {
+            return None;
+        }
+        repair.diagnosis(self.window, &self.monitor.trail)
     }
 
     /// Takes the first of these lines that is known.
@@ -89,7 +107,7 @@ impl Stall<'_> {
         if losers.is_empty() && self.window.up.without(trail.candidates).is_empty() {
             let lines = [
                 (LineOf::WaitingTimer, self.window.up.iter().find_map(|id| trail.waiting_timer(id))),
-                (LineOf::StartsElection, trail.asks_for_votes.as_deref().and_then(caller_of)),
+                (LineOf::StartsElection, trail.line_that_decides_elections()),
                 (LineOf::Timer, trail.timer.clone()),
                 (LineOf::VoteRequest, trail.asks_for_votes.clone()),
             ];
@@ -145,6 +163,8 @@ impl Stall<'_> {
         let peer = match late.first_applied {
             Some(index) => up.iter().find(|id| self.monitor.services.of_replicas[id.index()].last < index)?,
             None if 2 * holders.len() > self.window.replicas => leader,
+            // The responses may not say whether they accept, but a commit shows that a majority did.
+            None if !late.sees_acceptances && self.has_announced_commit(leader) == Some(true) => leader,
             None => up.without(holders).iter().next()?,
         };
         // A follower that got one new command by luck still learns of no commit while it rejects all that follow.
@@ -176,7 +196,7 @@ impl Stall<'_> {
 
     fn carries_late_command(&self, request: &Exchange) -> bool {
         let (Some(late), Some(command)) = (&self.late, &request.rpc.last_command) else { return false };
-        request.rpc.is_request(RpcKind::AppendEntries) && (late.has_command)(command)
+        request.rpc.is_request(RpcKind::AppendEntries) && (late.has_command)(command.name())
     }
 
     /// Whether a follower has told the leader that it holds a new command.
@@ -185,7 +205,7 @@ impl Stall<'_> {
         if let (Some(late), Some((of_term, command))) =
             (&self.late, link.and_then(|link| link.accepted.as_ref()))
         {
-            return *of_term == term && (late.has_command)(command);
+            return *of_term == term && (late.has_command)(command.name());
         }
         if self.monitor.sight.has(Need::LOG) {
             return false;
@@ -240,6 +260,13 @@ impl Stall<'_> {
         self.stuck_at(leader, peer, stage)
     }
 
+    /// Whether the applier works on followers, while the leader has applied no entry of its own term.
+    fn only_followers_apply(&self, leader: NodeId) -> bool {
+        let state = self.monitor.state(leader);
+        let mut applied = state.log.iter().take(self.monitor.services.applied_by(leader));
+        self.late.is_some_and(|late| late.first_applied.is_some()) && applied.all(|one| one.term < state.term)
+    }
+
     fn stuck_at(&self, leader: NodeId, peer: NodeId, stage: Stage) -> Diagnosis {
         let trail = &self.monitor.trail;
         let of_commit = if peer == leader {
@@ -262,6 +289,9 @@ impl Stall<'_> {
             ]
         };
         let mut lines = Vec::new();
+        if stage == Stage::NotApplied && peer == leader && self.only_followers_apply(leader) {
+            lines.push((LineOf::CommitWithoutApply, trail.line_that_decides_commits()));
+        }
         if stage != Stage::NotCommitted {
             lines.push((LineOf::WaitingApplier, trail.waiting_applier(peer)));
             lines.push((LineOf::Apply, trail.apply.clone()));

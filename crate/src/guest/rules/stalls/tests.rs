@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::guest::engine::fields::Numbers;
 use crate::guest::engine::message::{Answer, Content, Message, Request};
 use crate::guest::engine::process::Place;
 use crate::guest::engine::rpc::{Rpc, RpcKind};
@@ -15,7 +16,7 @@ use crate::guest::rules::monitor::Monitor;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::{Address, ClientId};
 
-use super::cause::{LineOf, Pattern, Rejection};
+use super::cause::{LineOf, Pattern, Rejection, SmallSteps, StallCause};
 use super::messages::Window;
 use super::requests::{ReplicaStep, RequestWatch};
 use super::stuck::Stall;
@@ -30,7 +31,12 @@ fn request(ms: u64, from: u8, to: u8, kind: RpcKind, term: i64, index: i64) -> E
         from: NodeId(from),
         to: NodeSet::only(NodeId(to)),
         name: format!("{kind:?}"),
-        rpc: Rpc { kind, term: Some(term), indexes: vec![("index".into(), index)], ..Rpc::default() },
+        rpc: Rpc {
+            kind,
+            term: Some(term),
+            numbers: Numbers::from_iter([("index".into(), index)]),
+            ..Rpc::default()
+        },
         commit: None,
         place: Some(line(1)),
     }
@@ -257,4 +263,47 @@ fn a_request_is_dropped_only_if_no_correct_program_could_have_lost_it() {
     for follower in [crashes, follows_briefly, answers_late] {
         assert_eq!(follower.watch.dropped(), []);
     }
+}
+
+/// Replicas 0 and 1 take turns as leader. Replica 2 answers `calls` requests of each, 100 ms apart.
+fn under_changing_leaders(calls: u64, rejected: u64, step: i64) -> StallCause {
+    let mut exchanges = Vec::new();
+    for term in 1..=4_u8 {
+        let (start, leader) = (1_000 * u64::from(term - 1), term % 2);
+        exchanges.push(request(start, leader, 2, RpcKind::RequestVote, term.into(), 0));
+        for nth in 0..calls {
+            let (ms, previous) = (start + 100 * nth, 90 - step * nth as i64);
+            let mut sent = request(ms, leader, 2, RpcKind::AppendEntries, term.into(), previous);
+            sent.rpc.call = Some(ms);
+            exchanges.extend(call(sent, nth < rejected));
+        }
+    }
+    let monitor = cluster(1, 2, 0);
+    Stall { window: &window(&exchanges), monitor: &monitor, leader: None, late: None }
+        .diagnose()
+        .unwrap()
+        .cause
+}
+
+#[test]
+fn a_repair_is_followed_across_leaders() {
+    let steps = SmallSteps { count: 8, highest: 90, lowest: 83 };
+    assert_eq!(under_changing_leaders(8, 8, 1).rejection, Some(Rejection::BacksUpByOne(steps)));
+    assert_eq!(under_changing_leaders(8, 8, 5).rejection, Some(Rejection::BacksUpSlowly));
+    assert_eq!(under_changing_leaders(8, 8, 0).rejection, Some(Rejection::NeverBacksUp));
+}
+
+#[test]
+fn short_repairs_and_short_terms_leave_the_elections_as_the_cause() {
+    for (calls, rejected) in [(8, 3), (2, 2)] {
+        assert_eq!(
+            under_changing_leaders(calls, rejected, 1).pattern,
+            Pattern::Elections { terms: 4, led: 4 }
+        );
+    }
+}
+
+#[test]
+fn a_follower_that_rejects_the_start_of_the_log_is_not_being_repaired() {
+    assert_eq!(under_changing_leaders(7, 7, 15).pattern, Pattern::Elections { terms: 4, led: 4 });
 }

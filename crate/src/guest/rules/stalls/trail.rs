@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::guest::engine::message::Message;
 use crate::guest::engine::process::{Line, Place};
-use crate::guest::engine::rpc::{Rpc, RpcKind};
+use crate::guest::engine::rpc::{Command, Rpc, RpcKind};
 use crate::guest::engine::traffic::STORM;
 use crate::guest::observe::naming::letters;
 use crate::guest::observe::observation::{Observation, Tracked};
@@ -49,7 +49,7 @@ pub struct Link {
     /// Whether nextIndex has not risen since then.
     pub is_lowered: bool,
     /// The term and the last command of the latest AppendEntries with entries that the follower accepted.
-    pub accepted: Option<(i64, String)>,
+    pub accepted: Option<(i64, Command)>,
     pub heard: Option<Heard>,
 }
 
@@ -79,6 +79,12 @@ pub struct Trail {
     /// The line that cut a log in a way that the adapter could not follow.
     pub log_lost_at: Line,
     pub asks_for_votes: Line,
+    /// The line that raised a candidate's term.
+    raises_term: Line,
+    /// The line that counted a vote. The adapter fills this in, if it can tell.
+    pub counts_vote: Line,
+    /// By replica and term, the line that adopted the term and left the old vote in place. Also from the adapter.
+    pub kept_votes: BTreeMap<(NodeId, i64), Line>,
     pub match_index: Line,
     pub commit_of_leader: Line,
     pub commit_of_follower: Line,
@@ -103,7 +109,7 @@ fn functions(place: &Place) -> impl Iterator<Item = &str> {
     names.filter_map(|name| name.split('.').next())
 }
 
-pub(super) fn caller_of(place: &Place) -> Line {
+fn caller_of(place: &Place) -> Line {
     let (caller, rest) = place.callers.split_first()?;
     Some(Rc::new(Place { callers: rest.to_vec(), ..caller.clone() }))
 }
@@ -162,6 +168,13 @@ impl Trail {
         caller.or_else(|| Some(Rc::clone(own)))
     }
 
+    /// The call of the function that starts an election. That function may ask for votes through several helpers.
+    pub(super) fn line_that_decides_elections(&self) -> Line {
+        let asks = self.asks_for_votes.as_deref()?;
+        let also_asks = |line: &&Place| asks.callers.iter().any(|caller| caller.function == line.function);
+        caller_of(self.raises_term.as_deref().filter(also_asks).unwrap_or(asks))
+    }
+
     fn follow_wait_to_commit(&mut self, at: Micros, id: NodeId, before: &State, state: &State) {
         // A follower that has just caught up with the entry could not acknowledge it before.
         for (&leader, wait) in &self.waits_to_commit {
@@ -195,7 +208,10 @@ impl Trail {
     }
 
     pub fn take_observation(&mut self, at: Micros, from: NodeId, observation: &Observation, before: &State) {
-        if let Observation::StateChanged { state, .. } = observation {
+        if let Observation::StateChanged { state, lines } = observation {
+            if state.term > before.term && state.vote == Some(from) {
+                self.raises_term.clone_from(&lines.term);
+            }
             self.follow_wait_to_commit(at, from, before, state);
         }
         match observation {

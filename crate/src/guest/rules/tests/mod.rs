@@ -6,6 +6,7 @@ mod follower_tests;
 mod log_tests;
 mod restart_tests;
 mod service_tests;
+mod stall_tests;
 
 use std::rc::Rc;
 

@@ -27,21 +27,21 @@
 //! `cargo xtask build` compiles the core, has wasm-bindgen generate the JavaScript around it, and calls
 //! [`split_core`].
 //!
-//! 1. **Compile** with the options in xtask's `build.rs`. rustc inlines only small functions, which saves 8 kB of the
+//! 1. **Compile** with the options in xtask's `build.rs`. rustc inlines only small functions, which shrinks the
 //!    first load and costs hardly any speed. The linker keeps the constants apart and notes where pointers are,
 //!    which step 5 needs.
-//! 2. **Replace short copies** ([`copies`]). Engines leave WebAssembly to copy memory, which took a sixth of the
-//!    time of a put. Generated functions copy word by word instead.
+//! 2. **Replace short copies** ([`copies`]). Engines leave WebAssembly to copy memory, which is slow for a few
+//!    bytes. Generated functions copy word by word instead.
 //! 3. **Optimise** with wasm-opt ([`optimise`]). It keeps functions small, since gzip then finds more repetition.
 //! 4. **Profile a first visit** ([`profile`]). A script in Node uses the core as a first visitor would, and
 //!    counters in the core tell which functions ran.
 //! 5. **Split** the functions ([`split`]) and the constants that they read ([`constants`], [`pointers`]). In the
 //!    first file, a stub replaces each function that moved. It loads the second file if necessary and calls the
 //!    function there. So a function that the profile missed costs a request, but the result is the same.
-//! 6. **Optimise the first file** again, which saves 2 %, and sort the functions of both by name. After gzip, small
-//!    and sorted functions take 7 % less.
+//! 6. **Optimise the first file** again, and sort the functions of both by name. Similar functions are then
+//!    neighbors, which helps gzip.
 //! 7. **Add branch hints** ([`hints`]). The same script shows which way each branch usually goes. Engines that read
-//!    hints run a put an eighth faster.
+//!    hints run the core faster.
 //!
 //! Once the site is written, [`budget`] checks the size of the first load. Steps 2 to 7 take longer than compiling,
 //! so the build skips them if their input has not changed. [`module`] has what several steps share.
@@ -49,8 +49,8 @@
 //! # Why not an existing tool
 //!
 //! - The crate `wasm_split_cli_support` splits at marked functions, and keeps everything that the others *could*
-//!   call. With 20 rarely used exports marked (exercises, grading, "Why?" and so on), version 0.2.4 leaves 240 kB
-//!   in the first file after `wasm-opt -O3` and gzip, against 93 kB with a profile.
+//!   call. With 20 rarely used exports marked (exercises, grading, "Why?" and so on), version 0.2.4 leaves more
+//!   in the first file than the whole budget allows.
 //! - Binaryen's `wasm-split` uses a profile too, but leaves all constants in the first file, and the npm package
 //!   that provides our wasm-opt does not include it.
 

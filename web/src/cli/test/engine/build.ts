@@ -1,5 +1,6 @@
 /** Builds the tests of one Go package so that they run from a seed, in virtual time. */
 import { realpath } from 'node:fs/promises';
+import { basename } from 'node:path';
 import type { PlacedName } from '../../../guests/go/instrument';
 import { reading } from '../../files';
 import { FOR_WASM } from '../../go/build';
@@ -9,7 +10,8 @@ import { GET_GO } from '../../go/versions';
 import type { Workspace } from '../../go/workspace';
 import { NoCompiler } from '../../status';
 import { compile, type Compilation, type Compiled } from './compile';
-import { listPackages, type Listing } from './packages';
+import { buildArguments, readGoFlags } from './go-flags';
+import { goSettingsIn, listPackages, type Listing } from './packages';
 import { runTest, type Executable } from './run';
 import { TEST_CHECK } from './self-check';
 import { daemonTesterOf, inlineDaemons, instrument, OverlaidSources } from './sources';
@@ -34,7 +36,11 @@ export async function buildTests(
   const go = await findGo(folder, workspace, TEST_CHECK);
   const instrumenter = await instrumenterOf(go, workspace);
 
-  const listing = await listPackages(go, folder);
+  const settings = await goSettingsIn(go, folder);
+  const goFlags = readGoFlags(settings.goFlags, options);
+  if ('refusal' in goFlags) return notTried(goFlags.refusal);
+  const flags = buildArguments(goFlags, race);
+  const listing = await listPackages(go, folder, settings, flags);
   if (NOT_DOWNLOADED.test(listing.errors))
     return notTried(`Go cannot download a module that the tests need:\n${listing.errors}`);
   if (listing.errors !== '') return compileError(listing.errors);
@@ -50,7 +56,15 @@ export async function buildTests(
   await extend?.(sources);
 
   const target = wasm ? FOR_WASM : go.host;
-  let compilation: Compilation = { go, folder, work: workspace.folder, target, race, env: listing.env };
+  let compilation: Compilation = {
+    go,
+    folder,
+    work: workspace.folder,
+    target,
+    race,
+    env: listing.env,
+    flags,
+  };
   let compiled = await compile(compilation, sources.edited);
   if (compiled.kind === 'misfit' && !wasm && !race) {
     compilation = { ...compilation, target: FOR_WASM };
@@ -70,6 +84,7 @@ export async function buildTests(
     kind: 'built',
     binary: {
       folder,
+      importPath: listing.packages.find((one) => one.folder === folder)?.importPath ?? basename(folder),
       tests: findings.tests,
       goVersion: go.version,
       platform: `${compilation.target.GOOS}/${compilation.target.GOARCH}`,

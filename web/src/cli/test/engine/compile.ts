@@ -18,6 +18,8 @@ export interface Compilation {
   race: boolean;
   /** The settings with which Go finds the packages. */
   env: NodeJS.ProcessEnv;
+  /** Further arguments for Go, such as build tags. */
+  flags: string[];
 }
 
 export type Compiled =
@@ -58,16 +60,27 @@ export function writeOverlay(
 
 /** `edited` has the user's files that have changed, by absolute paths. */
 export async function compile(compilation: Compilation, edited: Record<string, string>): Promise<Compiled> {
-  const { go, folder, work, target, race, env } = compilation;
+  const { go, folder, work, target, race, env, flags } = compilation;
   const library = libraryFor(go, target.GOOS);
   if ('misfit' in library) return { kind: 'misfit', output: `${library.misfit} has changed` };
 
   const own = mkdtempSync(join(work, 'tests-'));
   const { overlay, copies } = writeOverlay(own, { ...library.files, ...edited });
   const path = join(own, target.GOOS === 'windows' ? 'tests.exe' : 'tests');
-  // The race detector needs cgo, but the resolvers of net and os/user should still be those without it.
-  const forRace = race ? ['-race', '-tags=netgo,osusergo'] : [];
-  const args = ['test', '-c', '-vet=off', '-ldflags=-s -w', ...forRace, '-overlay', overlay, '-o', path, '.'];
+  const forRace = race ? ['-race'] : [];
+  const args = [
+    'test',
+    '-c',
+    '-vet=off',
+    '-ldflags=-s -w',
+    ...forRace,
+    ...flags,
+    '-overlay',
+    overlay,
+    '-o',
+    path,
+    '.',
+  ];
   const { isOk, output } = await go.run(args, {
     cwd: folder,
     env: { ...env, ...target, CGO_ENABLED: race ? '1' : '0' },

@@ -1,6 +1,7 @@
 /** Asks Go which packages a folder's tests are built from, and whether that needs modules or a GOPATH. */
 import { basename, dirname, join, sep } from 'node:path';
-import type { Toolchain } from '../../go/toolchain';
+import { printable, type Toolchain } from '../../go/toolchain';
+import { Failure } from '../../status';
 import type { SourcePackage } from './types';
 
 /** The part of `go list -json` that we use. */
@@ -27,9 +28,31 @@ export interface Listing {
 
 const FIELDS = 'ImportPath,Name,Dir,Standard,GoFiles,CgoFiles,Error';
 
+/** The user's own settings, from the environment or from `go env -w`. */
+export interface GoSettings {
+  hasModule: boolean;
+  moduleCache: string;
+  /** The path of go.work, "off" or "". */
+  goWork: string;
+  goFlags: string;
+}
+
+export async function goSettingsIn(go: Toolchain, folder: string): Promise<GoSettings> {
+  const { GOFLAGS, GOWORK } = process.env;
+  const { isOk, output } = await go.run(['env', 'GOMOD', 'GOMODCACHE', 'GOWORK', 'GOFLAGS'], {
+    cwd: folder,
+    env: { GO111MODULE: 'on', GOFLAGS, GOWORK },
+  });
+  if (!isOk) throw new Failure(printable(output));
+  const [goMod = '', moduleCache = '', goWork = '', goFlags = ''] = output.split(/\r?\n/);
+  return { hasModule: goMod.endsWith('go.mod'), moduleCache, goWork, goFlags };
+}
+
 /** The settings to try, best first. The labs up to 2020 have no go.mod, and use relative imports or a GOPATH. */
-function layoutsOf(folder: string, hasModule: boolean): NodeJS.ProcessEnv[] {
-  const layouts: NodeJS.ProcessEnv[] = hasModule ? [{ GO111MODULE: 'on' }] : [];
+function layoutsOf(folder: string, { hasModule, goWork }: GoSettings): NodeJS.ProcessEnv[] {
+  const layouts: NodeJS.ProcessEnv[] = [];
+  if (goWork.endsWith('.work')) layouts.push({ GO111MODULE: 'on', GOWORK: goWork });
+  if (hasModule) layouts.push({ GO111MODULE: 'on' });
   layouts.push({ GO111MODULE: 'off' });
   for (let above = folder; above !== dirname(above); above = dirname(above))
     if (basename(above) === 'src') layouts.push({ GO111MODULE: 'off', GOPATH: dirname(above) });
@@ -37,16 +60,16 @@ function layoutsOf(folder: string, hasModule: boolean): NodeJS.ProcessEnv[] {
 }
 
 /** If no layout works, the errors are those of the likeliest one. */
-export async function listPackages(go: Toolchain, folder: string): Promise<Listing> {
-  const { output } = await go.run(['env', 'GOMOD', 'GOMODCACHE'], {
-    cwd: folder,
-    env: { GO111MODULE: 'on' },
-  });
-  const [goMod = '', moduleCache = ''] = output.split(/\r?\n/);
-  const hasModule = goMod.endsWith('go.mod');
+export async function listPackages(
+  go: Toolchain,
+  folder: string,
+  settings: GoSettings,
+  flags: string[],
+): Promise<Listing> {
+  const { hasModule, moduleCache } = settings;
   const failed: Listing[] = [];
-  for (const env of layoutsOf(folder, hasModule)) {
-    const listing = await listWith(go, folder, env, moduleCache);
+  for (const env of layoutsOf(folder, settings)) {
+    const listing = await listWith(go, folder, env, flags, moduleCache);
     if (listing.errors === '') return listing;
     failed.push(listing);
   }
@@ -59,10 +82,11 @@ async function listWith(
   go: Toolchain,
   folder: string,
   env: NodeJS.ProcessEnv,
+  flags: string[],
   moduleCache: string,
 ): Promise<Listing> {
   // With cgo turned off, Go would leave out the files that need it instead of naming them.
-  const { isOk, output } = await go.run(['list', '-e', '-deps', '-test', `-json=${FIELDS}`, '.'], {
+  const { isOk, output } = await go.run(['list', '-e', '-deps', '-test', ...flags, `-json=${FIELDS}`, '.'], {
     cwd: folder,
     env: { ...env, CGO_ENABLED: '1' },
   });

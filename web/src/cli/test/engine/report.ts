@@ -1,15 +1,17 @@
 /** Reads what a test process has printed, including the report of `guests/go/sim/runtime/sim_report.go`. No I/O. */
-import type { Goroutine, HangCause, Outcome } from './types';
+import type { Goroutine, HangCause, Outcome, TestRun } from './types';
 
 /** A line of the report may follow a line that the program has not finished. */
 const MARK = '\u001eraft-playground\t';
-const HANG_CAUSES: HangCause[] = ['deadlock', 'timeout', 'busy loop'];
+const HANG_CAUSES: HangCause[] = ['deadlock', 'timeout', 'busy loop', 'stuck call'];
+const ENDED_AFTER_FAILURE = '--- FAIL: the test was still running 10 s after it failed, so the run was ended';
 
 export interface Report {
   /** What the program itself has printed. */
   output: string;
   /** Set if the simulation ended the run. */
   outcome: Outcome | null;
+  notes: Pick<TestRun, 'linesBeforeError' | 'lagMs' | 'repeats' | 'wasRepeating'>;
   /** Missing if the process was killed or Go's runtime crashed. */
   summary: { virtualMs: number; processorMs: number; traceHash: string } | null;
 }
@@ -19,12 +21,20 @@ export function readReport(printed: string): Report {
   let output = first;
   let end: string[] = [];
   let summary: Report['summary'] = null;
+  const notes: Report['notes'] = {};
   const goroutines: Goroutine[] = [];
   for (const part of marked) {
     const lineEnd = part.includes('\n') ? part.indexOf('\n') : part.length;
-    output += part.slice(lineEnd + 1);
     const [kind, one = '', two = '', ...rest] = part.slice(0, lineEnd).split('\t');
     const three = rest.join('\t');
+    if (kind === 'error') notes.linesBeforeError = output.split('\n').length - 1;
+    output += part.slice(lineEnd + 1);
+    if (kind === 'lag') notes.lagMs = Number(one);
+    if (kind === 'repeats') {
+      notes.repeats = { fromMs: Number(one), traceHash: two };
+      notes.wasRepeating = true;
+    }
+    if (kind === 'resumed') delete notes.repeats;
     if (kind === 'end') end = [one, two];
     if (kind === 'goroutine')
       goroutines.push({ id: Number(one), state: two, waitedMs: Number(three), frames: [] });
@@ -36,7 +46,9 @@ export function readReport(printed: string): Report {
         traceHash: three.replace('0x', ''),
       };
   }
-  return { output, outcome: outcomeOfEnd(end, shown(goroutines)), summary };
+  if (end[1] === 'after failure')
+    return { output: `${output}${ENDED_AFTER_FAILURE}\n`, outcome: { kind: 'failed' }, notes, summary };
+  return { output, outcome: outcomeOfEnd(end, shown(goroutines)), notes, summary };
 }
 
 /** The generated `main` and our own files are no more the user's than Go's library is. */

@@ -7,7 +7,9 @@ import { removeSync } from '../../remove';
 import { Failure } from '../../status';
 import { runProcess, type ProcessEnd } from './process';
 import { outcomeOfExit, readReport, type Report } from './report';
-import { DEFAULT_LIMITS, type Limits, type Outcome, type RunRequest, type TestRun } from './types';
+import { needsFullRun } from './stuck';
+import { DEFAULT_LIMITS, SCRATCH, type Limits, type Outcome, type RunRequest, type TestRun } from './types';
+import { writtenFiles } from './written';
 
 export interface Executable {
   path: string;
@@ -36,7 +38,7 @@ const compiled = new WebAssembly.Module(require('node:fs').readFileSync(binary))
 process.exit(wasi.start(new WebAssembly.Instance(compiled, { wasi_snapshot_preview1: wasi.wasiImport })));
 `;
 
-/** The folders of a run, as the test sees them. `guests/go/sim/os/sim_files.go` explains the mirror. */
+/** The folders of a run, as the test sees them. `guests/go/sim/os/sim_mirror.go` explains the mirror. */
 function folderSettings(
   scratch: string,
   original: string,
@@ -54,12 +56,14 @@ function folderSettings(
   };
 }
 
+/** Thirty years are as good as no limit, and do not overflow Go's nanoseconds. */
+const milliseconds = (seconds: number): string => String(Math.ceil(Math.min(seconds, 1e9) * 1000));
+
 function simulationSettings(seed: number, limits: Limits): NodeJS.ProcessEnv {
-  // Thirty years are as good as no limit, and do not overflow Go's nanoseconds.
-  const milliseconds = (seconds: number): string => String(Math.ceil(Math.min(seconds, 1e9) * 1000));
   return {
     RAFT_PLAYGROUND_SEED: String(seed),
     RAFT_PLAYGROUND_VIRTUAL_MS: milliseconds(limits.virtualSeconds),
+    RAFT_PLAYGROUND_STUCK_MS: milliseconds(limits.stuckSeconds),
     RAFT_PLAYGROUND_PROCESSOR_MS: milliseconds(limits.processorSeconds),
     RAFT_PLAYGROUND_MEMORY_MB: String(Math.ceil(Math.min(limits.memoryMegabytes, 1e9))),
     // The simulation decides when to collect.
@@ -68,13 +72,19 @@ function simulationSettings(seed: number, limits: Limits): NodeJS.ProcessEnv {
     GOMAXPROCS: '1',
     // The race detector would sleep for a real second at the end.
     GORACE: `${process.env['GORACE'] ?? ''} atexit_sleep_ms=0`.trim(),
-    // MIT's tester would write a visualization into the scratch folder, which nobody gets to see.
-    VIS_ENABLE: 'never',
+    // Otherwise MIT's tester would write the visualizations of all runs to the same file.
     VIS_FILE: undefined,
   };
 }
 
 export async function runTest(executable: Executable, request: RunRequest): Promise<TestRun> {
+  const run = await runInScratch(executable, request);
+  if (!needsFullRun(run)) return run;
+  const full = await runInScratch(executable, { ...request, limits: { ...request.limits, stuckSeconds: 0 } });
+  return { ...full, processorMs: run.processorMs + full.processorMs, isFullRun: true };
+}
+
+async function runInScratch(executable: Executable, request: RunRequest): Promise<TestRun> {
   // Go's Getwd resolves symbolic links, such as /tmp on macOS.
   const scratch = realpathSync(mkdtempSync(join(executable.work, 'run-')));
   try {
@@ -102,7 +112,12 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
   mkdirSync(join(scratch, 'tmp'));
 
   const pattern = `^${request.test}$${request.subtests ? `/${request.subtests}` : ''}`;
-  const testArgs = ['-test.v', '-test.paniconexit0', '-test.parallel=4', `-test.run=${pattern}`];
+  const testArgs = [
+    '-test.v',
+    '-test.paniconexit0',
+    `-test.timeout=${milliseconds(limits.virtualSeconds)}ms`,
+    `-test.run=${pattern}`,
+  ];
   // Node's fast calls crash its WASI in some versions.
   const hostArgs = ['--no-warnings', '--no-turbo-fast-api-calls', '-e', WASI_HOST, path, scratch, root];
   const recordingInside = isWasm ? '/scratch/recording' : recording;
@@ -118,6 +133,7 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
       ...(isWasm
         ? folderSettings('/scratch', '/original/', inside, '/')
         : folderSettings(scratch, root, inside, sep)),
+      RAFT_PLAYGROUND_TIMED: request.isTimed ? '1' : undefined,
       RAFT_PLAYGROUND_RECORDING: request.recording === undefined ? undefined : recordingInside,
     },
     output,
@@ -136,13 +152,15 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
   // The scratch folder has another name in each run, which would make equal runs print different things.
   const printed = (await readStart(output, mostBytes))
     .replaceAll(mirror + sep, () => root)
-    .replaceAll(scratch, 'SCRATCH');
+    .replaceAll(scratch, SCRATCH);
   const report = readReport(printed);
   const outcome = outcomeOf(end, report, request.test, realMs >= limits.processorSeconds * 1000);
   const isDoubtful = doubt !== null && (outcome.kind === 'failed' || outcome.kind === 'hang');
   return {
     outcome: isDoubtful ? { kind: 'not tried', reason: doubt } : outcome,
     output: report.output,
+    ...report.notes,
+    ...(outcome.kind !== 'passed' && { written: writtenFiles(scratch, folder) }),
     ...(report.summary ?? {
       virtualMs: 0,
       processorMs: Math.min(realMs, limits.processorSeconds * 1000),

@@ -15,7 +15,7 @@ export const TEST_CHECK: SelfCheck = {
     const folder = realpathSync(writeModule(workspace, 'check_test.go', program));
     const work = workspace.folder;
     const env = { GO111MODULE: 'on' };
-    const compiled = await compile({ go, folder, work, target: go.host, race: false, env }, {});
+    const compiled = await compile({ go, folder, work, target: go.host, race: false, env, flags: [] }, {});
     if (compiled.kind !== 'compiled') return false;
 
     const executable = { path: compiled.path, isWasm: false, folder, work, doubt: null };

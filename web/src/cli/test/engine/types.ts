@@ -29,6 +29,8 @@ export interface BuildOptions {
   debug?: boolean;
   /** Builds with Go's race detector, which needs a C compiler. */
   race?: boolean;
+  /** Build tags, as for `go test -tags`. They replace those in GOFLAGS. */
+  tags?: string | undefined;
   /** Builds for WebAssembly even where the native build would work. */
   wasm?: boolean;
   /** The recorder's edits. They come after the engine's own, so the loops that they add do not count as work. */
@@ -43,6 +45,7 @@ export type Built =
 
 export interface TestBinary {
   folder: string;
+  importPath: string;
   /** The top-level tests, in the order in which `go test` runs them. */
   tests: string[];
   /** Such as "go1.26.3". */
@@ -58,6 +61,8 @@ export interface TestBinary {
 export interface Limits {
   /** Like `go test -timeout`. A test that takes longer hangs, which is a verdict. */
   virtualSeconds: number;
+  /** A test also hangs if none of its calls to a service of MIT's labs returns for this long. 0 turns that off. */
+  stuckSeconds: number;
   /** A run that reaches one of the other limits has no verdict. */
   processorSeconds: number;
   memoryMegabytes: number;
@@ -67,6 +72,8 @@ export interface Limits {
 
 export const DEFAULT_LIMITS: Limits = {
   virtualSeconds: 600,
+  // MIT's testers fail any test that takes longer than this.
+  stuckSeconds: 120,
   processorSeconds: 120,
   memoryMegabytes: 1024,
   outputMegabytes: 64,
@@ -83,6 +90,8 @@ export interface RunRequest {
   signal?: AbortSignal;
   /** The file that receives what the program passes to `runtime.SimRecord`. The caller removes it. */
   recording?: string;
+  /** Lets computing take as much virtual time as it takes processor time. Such a run cannot be replayed. */
+  isTimed?: boolean;
 }
 
 export interface Frame {
@@ -103,8 +112,11 @@ export interface Goroutine {
   frames: Frame[];
 }
 
-/** "deadlock": no goroutine can ever run again. "timeout": `virtualSeconds` have passed. "busy loop": a loop never ends. */
-export type HangCause = 'deadlock' | 'timeout' | 'busy loop';
+/**
+ * "deadlock": no goroutine can ever run again. "timeout": `virtualSeconds` have passed. "busy loop": a loop never ends.
+ * "stuck call": `stuckSeconds` have passed.
+ */
+export type HangCause = 'deadlock' | 'timeout' | 'busy loop' | 'stuck call';
 
 export type Outcome =
   | { kind: 'passed' }
@@ -117,10 +129,32 @@ export type Outcome =
   | { kind: 'limit reached'; limit: 'processor time' | 'memory' | 'output'; goroutines: Goroutine[] }
   | { kind: 'not tried'; reason: string };
 
+export interface WrittenFiles {
+  /** By relative path. Those from the temporary folder are below `tmp`. */
+  contents: Map<string, Uint8Array>;
+  /** How many more were too large or could not be read. */
+  leftOut: number;
+}
+
+/** Stands for a run's scratch folder in its output. */
+export const SCRATCH = 'SCRATCH';
+
 export interface TestRun {
   outcome: Outcome;
   /** Standard output and standard error of `go test -v`, in order. It may contain control characters. */
   output: string;
+  /** How many lines of the output come before the first `t.Error` or `t.Fatal`, if there was one. */
+  linesBeforeError?: number;
+  /** The files that a run left behind, unless it passed. */
+  written?: WrittenFiles;
+  /** The furthest that one real processor would have fallen behind the virtual clock. */
+  lagMs?: number;
+  /** Set if the run ended while a service's replies only repeated: since when, and the trace until then. */
+  repeats?: { fromMs: number; traceHash: string };
+  /** Whether they did so at any time. The servers' polls are delayed meanwhile. */
+  wasRepeating?: boolean;
+  /** Set if this is a second run, without those delays. */
+  isFullRun?: boolean;
   virtualMs: number;
   processorMs: number;
   /** Two runs with the same hash ran the same goroutines at the same virtual times. "" if the process was killed. */

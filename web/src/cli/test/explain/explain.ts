@@ -9,8 +9,15 @@ import { reading, writeText } from '../../files';
 import type { Workspace } from '../../go/workspace';
 import { shortPath } from '../../search/paths';
 import type { Terminal } from '../../terminal';
-import type { BuildOptions, RunRequest, TestBinary, TestRun } from '../engine/types';
-import { buildRecorded } from '../record';
+import { hasSameTrace, isStuck, repeatOf } from '../engine/stuck';
+import {
+  DEFAULT_LIMITS,
+  type BuildOptions,
+  type RunRequest,
+  type TestBinary,
+  type TestRun,
+} from '../engine/types';
+import { buildRecorded, MOST_MEGABYTES_WITH_SERVICE } from '../record';
 import { analyze, type Analysis } from './analyze';
 import { failureOf } from './failure';
 import { serveRun, type SiteValues } from './open';
@@ -19,7 +26,8 @@ import { explanationText } from './text';
 export interface ExplainRequest {
   folder: string;
   workspace: Workspace;
-  build: Pick<BuildOptions, 'debug' | 'race' | 'wasm'>;
+  build: Pick<BuildOptions, 'debug' | 'race' | 'tags' | 'wasm'>;
+  variables?: Record<string, string>;
   request: RunRequest;
   /** The run as it was without the recorder. */
   run: TestRun;
@@ -62,7 +70,9 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
   await loadCore();
   const built = await buildRecorded(folder, workspace, {
     debug: build.debug ?? false,
+    tags: build.tags,
     wasm: build.wasm ?? false,
+    variables: explain.variables ?? {},
   });
   if (built.kind !== 'built') {
     const refusal = notExplained(built.reason.replace(/\.$/, ''));
@@ -82,6 +92,10 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
   const files = await textsOf(built.files);
   const recording = difference === undefined ? path : undefined;
   const analysis = await analyze({ recording, failure, files, wantsPlayback, signal: request.signal });
+  if (isStuck(run) && run.repeats)
+    analysis.explanation.notChecked.push(
+      `Everything after ${(run.repeats.fromMs / 1000).toFixed(3)} s. From then on, the service sent no new reply.`,
+    );
   const pathOf = (name: string): string =>
     Object.hasOwn(built.files, name) ? shortPath(built.files[name]!) : name;
   const heading = failure ? `Why ${test} failed with seed ${seed}` : `${test} did not fail with seed ${seed}`;
@@ -113,9 +127,14 @@ async function record(
   plain: TestRun,
   path: string,
 ): Promise<string | undefined> {
-  const { outcome, traceHash } = await binary.run({ ...request, recording: path });
+  const limits = { ...DEFAULT_LIMITS, ...repeatOf(request, plain).limits };
+  // The recorder's own work and output must not end a run that has fit the limits.
+  limits.processorSeconds *= 3;
+  limits.outputMegabytes += MOST_MEGABYTES_WITH_SERVICE;
+  const recorded = await binary.run({ ...request, limits, recording: path });
+  const { outcome, traceHash } = recorded;
   if (outcome.kind === 'limit reached') return `the recorded run reached its ${outcome.limit} limit`;
-  if (traceHash === '' || traceHash !== plain.traceHash)
+  if (traceHash === '' || !hasSameTrace(plain, recorded))
     return 'the recorded run differs from the original, because recording changed it or the code was edited meanwhile';
   return existsSync(path) ? undefined : 'the test wrote no recording';
 }

@@ -2,6 +2,7 @@
 import type { TestExplanation } from '../../../engine/pkg/raft_playground.js';
 import {
   callText,
+  hasStory,
   headingOfCalls,
   labelOf,
   OTHER_FINDINGS,
@@ -21,7 +22,7 @@ export function explanationText(explanation: TestExplanation, seed: number, prin
   const parts = [terminal.paragraphs(summary, INDENTED)];
   for (const [nth, one] of reports.entries())
     parts.push(bugText(labelOf(one, nth), shownReport(one, explanation, seed), [], printing));
-  if (serviceCalls) {
+  if (serviceCalls && !hasStory(explanation)) {
     const calls = serviceCalls.calls.map((call) => timed(call.at, callText(call)));
     parts.push(terminal.paragraph(headingOfCalls(serviceCalls), INDENTED) + calls.join(''));
   }

@@ -157,7 +157,7 @@ export class Replication {
       if (doubt?.since === since && (!isKnown || doubt.at > known.at)) doubted.push(row);
       return isKnown ? known.match : 0;
     });
-    matched[leader] = length;
+    matched[leader] = Math.min(length, own.durableIndex ?? length);
     let countsFrom = length + 1;
     while (countsFrom > commitIndex + 1 && termAt(own, countsFrom - 1) >= ownTerm) countsFrom--;
     const leading = { leader, commitIndex, lastIndex: length, countsFrom, matched, quorums };

@@ -77,8 +77,14 @@ func (answer *recordedPackage) recordPackage(files []*file) {
 		if persister != nil {
 			f.recordPersister(*persister)
 		}
+		if answer.IsRaft && !isOfLab {
+			f.watchHandlers()
+		}
 		if answer.IsRaft {
 			f.recordRaft()
+		}
+		if !answer.IsRaft && !isOfLab && isServicePackage(f.tree.Name.Name) {
+			f.recordService()
 		}
 		for node := range ast.Preorder(f.tree) {
 			if answer.IsRaft && !isOfLab {

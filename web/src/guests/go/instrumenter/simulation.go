@@ -60,10 +60,12 @@ func simulate(sources map[string]string, asked simulationRequest) *simulatedPack
 		} else {
 			answer.WrittenGlobals = append(answer.WrittenGlobals, f.writesTo(globals)...)
 		}
+		f.timeServiceCalls()
 		f.addSimulationCalls()
 		if len(f.edits) > 0 {
 			f.insert(f.tree.Name.End(), fmt.Sprintf("; import %s %q", simRuntime, "runtime"))
 		}
+		f.quietClockInPrints()
 		if asked.Debug {
 			answer.DebugSwitches = append(answer.DebugSwitches, f.turnOnDebugSwitches()...)
 		}
@@ -145,19 +147,17 @@ func (f *file) addSimulationCalls() {
 	for node := range ast.Preorder(f.tree) {
 		switch node := node.(type) {
 		case *ast.ForStmt:
-			if mayPoll(node) {
+			switch {
+			case countsToLimit(node):
+				f.callAtStart(node.Body, "SimCount()")
+			case mayPoll(node):
 				f.callAtStart(node.Body, "SimPoll()")
-			} else {
+			default:
 				f.callAtStart(node.Body, "SimLoop()")
 			}
 		case *ast.BranchStmt:
 			if node.Tok == token.GOTO {
 				f.insert(node.Pos(), simRuntime+".SimLoop(); ")
-			}
-		case *ast.CallExpr:
-			if f.isNowInNanoseconds(node) {
-				f.insert(node.Pos(), simRuntime+".SimUnixNano(")
-				f.insert(node.End(), ")")
 			}
 		case *ast.CompositeLit:
 			f.chargeForModelSteps(node)
@@ -165,11 +165,30 @@ func (f *file) addSimulationCalls() {
 			f.quietDebugBlock(node)
 		case *ast.FuncDecl:
 			f.quietDebugFunction(node)
+			if node.Name.Name == "Kill" && receiverType(node) == "Raft" && node.Body != nil {
+				f.insert(node.Body.Lbrace+1, " defer "+simRuntime+".SimAfterKill();")
+			}
 		}
 	}
 	if f.tree.Name.Name == "labrpc" {
 		f.slowDownLabRPC()
 	}
+}
+
+// countsToLimit matches loops such as `for i := 0; i < n; i++`.
+func countsToLimit(loop *ast.ForStmt) bool {
+	var counter ast.Expr
+	switch post := loop.Post.(type) {
+	case *ast.IncDecStmt:
+		counter = post.X
+	case *ast.AssignStmt:
+		if post.Tok == token.ADD_ASSIGN || post.Tok == token.SUB_ASSIGN {
+			counter = post.Lhs[0]
+		}
+	}
+	name, isName := counter.(*ast.Ident)
+	condition, isBinary := loop.Cond.(*ast.BinaryExpr)
+	return isName && isBinary && condition.Op != token.LOR && mentions(condition, name.Name)
 }
 
 // mayPoll tells a loop that could be waiting for another goroutine or for the clock from one that computes.
@@ -199,24 +218,6 @@ func looksOutside(code ast.Node) bool {
 		}
 	}
 	return false
-}
-
-// isNowInNanoseconds matches time.Now().UnixNano().
-func (f *file) isNowInNanoseconds(call *ast.CallExpr) bool {
-	method, is := call.Fun.(*ast.SelectorExpr)
-	if !is || method.Sel.Name != "UnixNano" {
-		return false
-	}
-	inner, is := method.X.(*ast.CallExpr)
-	if !is {
-		return false
-	}
-	now, is := inner.Fun.(*ast.SelectorExpr)
-	if !is || now.Sel.Name != "Now" {
-		return false
-	}
-	spec := f.importOf(now.X)
-	return spec != nil && importPath(spec) == "time"
 }
 
 // chargeForModelSteps lets time pass while Porcupine checks a history, so that its timeout can fire. Porcupine's own
@@ -253,6 +254,9 @@ func (f *file) slowDownLabRPC() {
 		function, is := decl.(*ast.FuncDecl)
 		if !is || function.Body == nil {
 			continue
+		}
+		if function.Name.Name == "MakeNetwork" {
+			f.callAtStart(function.Body, "SimStartLab()")
 		}
 		switch receiverType(function) + "." + function.Name.Name {
 		case "Network.processReq", "Network.ProcessReq":

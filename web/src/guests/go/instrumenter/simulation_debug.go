@@ -7,6 +7,7 @@ import (
 	"go/ast"
 	"go/token"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -134,4 +135,49 @@ func (f *file) quietDebugFunction(function *ast.FuncDecl) {
 	if _, returns := guard.Body.List[0].(*ast.ReturnStmt); returns {
 		f.insert(guard.End(), "; "+simRuntime+".SimBeginQuiet(); defer "+simRuntime+".SimEndQuiet()")
 	}
+}
+
+var printName = regexp.MustCompile(`(?i)^(d?print|d?log|debug|trace|info|warn)(f|ln)?$`)
+
+// isPrint matches a statement such as `log.Printf(...)`, and the declaration of a function such as DPrintf.
+func isPrint(node ast.Node) bool {
+	switch node := node.(type) {
+	case *ast.FuncDecl:
+		return printName.MatchString(node.Name.Name) && mentions(node, "Printf")
+	case *ast.ExprStmt:
+		call, isCall := node.X.(*ast.CallExpr)
+		if !isCall {
+			return false
+		}
+		switch callee := call.Fun.(type) {
+		case *ast.Ident:
+			return printName.MatchString(callee.Name)
+		case *ast.SelectorExpr:
+			if strings.HasPrefix(callee.Sel.Name, "Fprint") {
+				return mentions(call, "Stderr") || mentions(call, "Stdout")
+			}
+			return printName.MatchString(callee.Sel.Name)
+		}
+	}
+	return false
+}
+
+// quietClockInPrints keeps a printed time from changing the next reading, which may be a random seed.
+func (f *file) quietClockInPrints() {
+	ast.Inspect(f.tree, func(node ast.Node) bool {
+		if !isPrint(node) {
+			return true
+		}
+		ast.Inspect(node, func(inner ast.Node) bool {
+			selector, is := inner.(*ast.SelectorExpr)
+			if is && slices.Contains([]string{"Now", "Since", "Until"}, selector.Sel.Name) {
+				if spec := f.importOf(selector.X); spec != nil && importPath(spec) == "time" {
+					f.insert(selector.Sel.Pos(), "Sim")
+				}
+			}
+			_, isFunction := inner.(*ast.FuncLit)
+			return !isFunction
+		})
+		return false
+	})
 }

@@ -1,5 +1,5 @@
 /** What a key-value service needs on top of `../lab/overlay.ts`. This does no I/O. */
-import { withInspect } from '../inspect/overlay';
+import { withObserve } from '../observe/overlay';
 import type { PreparedPackage } from '../instrument';
 import clerk from '../lab/kvtest1/clerk.go?raw';
 import tester from '../lab/tester1/kv_tester.go?raw';
@@ -13,12 +13,12 @@ const PLAYGROUND = import.meta.glob<string>(['../lab/playground/kv_*.go', '!**/*
 
 /** Our files, by their paths in the folder that holds `labrpc`. `prefix` comes before their names in an import. */
 export function filesForService(prefix: string): Overlay {
-  const ours = (text: string): string => text.replaceAll('"lab/', `"${prefix}`);
+  const ours = (text: string): string => text.replaceAll('"playground/lab/', `"${prefix}`);
   const files = Object.entries(PLAYGROUND).map(
     ([path, text]) => [path.replace('../lab/', ''), text] as const,
   );
   return {
-    ...withInspect(Object.fromEntries(files), `${prefix}playground`, true),
+    ...withObserve(Object.fromEntries(files), `${prefix}playground`, true),
     'tester1/playground_tester.go': ours(tester),
     'kvtest1/playground_clerk.go': ours(clerk).replace('//go:build ignore', '//go:build go1.21'),
   };

@@ -1,5 +1,5 @@
 /** What to lay over a lab's sources to build its Raft as a guest. This does no I/O. */
-import { withInspect } from '../inspect/overlay';
+import { withObserve } from '../observe/overlay';
 import type { PreparedPackage } from '../instrument';
 import type { Overlay } from '../library-patches';
 import labrpc from './labrpc/labrpc.go?raw';
@@ -18,10 +18,11 @@ export const MAIN = 'playground_main';
 
 /** Our packages, by their paths in the folder that holds `labrpc`. `prefix` comes before their names in an import. */
 export function overlayOfLab(prefix: string): Overlay {
-  const ours = (text: string): string => text.replaceAll('"lab/playground"', `"${prefix}playground"`);
+  const ours = (text: string): string =>
+    text.replaceAll('"playground/lab/playground"', `"${prefix}playground"`);
   const files = Object.entries(PLAYGROUND).map(([path, text]) => [path.replace('./', ''), text] as const);
   return {
-    ...withInspect(Object.fromEntries(files), `${prefix}playground`, false),
+    ...withObserve(Object.fromEntries(files), `${prefix}playground`, false),
     'labrpc/playground_labrpc.go': ours(labrpc),
     'tester1/playground_annotations.go': annotations,
     'tester1/playground_names.go': names,

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"unsafe"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 // This file follows a life's applyCh. A relay would add a buffer and so change the run, so the runtime tells us instead.
@@ -43,8 +43,8 @@ func (l *life) messageAt(element unsafe.Pointer) reflect.Value {
 }
 
 func indexIn(message reflect.Value) (index int, isSnapshot bool) {
-	if index, _, isSnapshot = inspect.SnapshotIn(message); !isSnapshot {
-		index, _ = inspect.CommandIndex(message)
+	if index, _, isSnapshot = observe.SnapshotIn(message); !isSnapshot {
+		index, _ = observe.CommandIndex(message)
 	}
 	return index, isSnapshot
 }
@@ -97,17 +97,18 @@ func onReceive(channel, element unsafe.Pointer) {
 		return
 	}
 	message := l.messageAt(element)
-	index, isCommand := inspect.CommandIndex(message)
+	index, isCommand := observe.CommandIndex(message)
 	held := message.FieldByName("Command")
 	if l.isKilled {
 		if isCommand {
-			tell(l, "lateApply", "index", index, "text", shortened(inspect.TextOf(held)))
+			tell(l, "lateApply", "index", index, "text", shortened(observe.TextOf(held)))
 		}
 		return
 	}
 	at := l.takeSend(message)
 	l.observeBeforeMessage(at)
-	if covered, data, isSnapshot := inspect.SnapshotIn(message); isSnapshot {
+	l.tellDelivery(message, isCommand, at)
+	if covered, data, isSnapshot := observe.SnapshotIn(message); isSnapshot {
 		if l.snapshotSentAt = at; !rec.AsksBeforeInstall {
 			l.reportInstalled(covered, data)
 		}

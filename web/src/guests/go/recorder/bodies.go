@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"playground/host"
-	"playground/inspect"
+	"playground/observe"
 )
 
 // How much of a message is recorded.
@@ -34,7 +34,7 @@ func shortened(text string) string {
 func bodyOf(message reflect.Value) host.Raw { return host.Raw(appendBody(nil, message, 0)) }
 
 func appendBody(text []byte, value reflect.Value, depth int) []byte {
-	switch value = inspect.Dereferenced(value); {
+	switch value = observe.Dereferenced(value); {
 	case !value.IsValid():
 		return append(text, "null"...)
 	case value.CanInt():
@@ -66,7 +66,7 @@ func appendList(text []byte, items reflect.Value, depth int) []byte {
 		return host.AppendText(text, strconv.Itoa(items.Len())+" bytes")
 	}
 	most := 2*itemsAtEachEnd + 1
-	if inspect.IsScalar(reflect.Zero(items.Type().Elem())) {
+	if observe.IsScalar(reflect.Zero(items.Type().Elem())) {
 		most = mostNumbers
 	}
 	text = append(text, '[')
@@ -91,7 +91,7 @@ func appendMap(text []byte, items reflect.Value, depth int) []byte {
 	}
 	var sorted []item
 	for each := items.MapRange(); each.Next(); {
-		sorted = append(sorted, item{shortened(inspect.TextOf(each.Key())), each.Value()})
+		sorted = append(sorted, item{shortened(observe.TextOf(each.Key())), each.Value()})
 	}
 	slices.SortFunc(sorted, func(one, other item) int { return strings.Compare(one.key, other.key) })
 	text = append(text, '{')
@@ -110,8 +110,8 @@ func appendMap(text []byte, items reflect.Value, depth int) []byte {
 
 func appendStruct(text []byte, value reflect.Value, depth int) []byte {
 	text = append(text, '{')
-	start, exported := len(text), inspect.ExportedNames(value.Type())
-	for nth, name := range inspect.FieldNames(value.Type()) {
+	start, exported := len(text), observe.ExportedNames(value.Type())
+	for nth, name := range observe.FieldNames(value.Type()) {
 		if exported[nth] == "" {
 			continue
 		}
@@ -125,10 +125,10 @@ func appendStruct(text []byte, value reflect.Value, depth int) []byte {
 
 // numberNamed returns the first exported number of a struct whose name, in lower case, has one of these parts.
 func numberNamed(message reflect.Value, parts ...string) (number int, has bool) {
-	for nth, name := range inspect.ExportedNames(message.Type()) {
+	for nth, name := range observe.ExportedNames(message.Type()) {
 		hasPart := slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(name, part) })
-		if hasPart && inspect.IsInteger(message.Field(nth)) {
-			return inspect.Integer(message.Field(nth)), true
+		if hasPart && observe.IsInteger(message.Field(nth)) {
+			return observe.Integer(message.Field(nth)), true
 		}
 	}
 	return 0, false

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"unsafe"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 // The rules need each entry to have a command of its own, but tests and clerks repeat theirs. So each entry that a leader
@@ -29,24 +29,16 @@ const mostRememberedWords = 100_000
 
 func newCommands() commands { return commands{map[uint64]*command{}, map[[2]unsafe.Pointer]*command{}} }
 
-// wordsOf takes an interface. Both words are nil if it has no address.
-func wordsOf(held reflect.Value) (words [2]unsafe.Pointer) {
-	if held.Kind() == reflect.Interface && held.CanAddr() {
-		words = *(*[2]unsafe.Pointer)(held.Addr().UnsafePointer())
-	}
-	return words
-}
-
 // commandIn is nil if the value is invalid or a nil interface.
 func commandIn(held reflect.Value) *command {
 	if !held.IsValid() || held.Kind() == reflect.Interface && held.IsNil() {
 		return nil
 	}
-	words := wordsOf(held)
+	words := observe.WordsOf(held)
 	if known := rec.commandOfWords[words]; known != nil {
 		return known
 	}
-	text, hash := inspect.TextOf(held), fnv.New64a()
+	text, hash := observe.TextOf(held), fnv.New64a()
 	hash.Write([]byte(text))
 	found := rec.commandOfHash[hash.Sum64()]
 	if found == nil {
@@ -94,8 +86,8 @@ func (g *group) nameAt(named entry, index int) *name {
 	g.count++
 	created := &name{named, index, "v" + strconv.Itoa(g.count)}
 	g.ofEntry[named] = append(g.ofEntry[named], created)
-	g.ofCreated[applied{index, named.command}] = created
-	define("command", "group", g.id, "name", created.text, "text", named.command.text)
+	g.ofCreated[applied{index, named.Command}] = created
+	define("command", "group", g.id, "name", created.text, "text", named.Command.text)
 	return created
 }
 
@@ -113,7 +105,7 @@ func (g *group) nearestName(named entry, index int) (nearest *name) {
 
 // nameOfSlot is nil for an entry without a command.
 func (l *life) nameOfSlot(slot entry, index int) *name {
-	if slot.command == nil {
+	if slot.Command == nil {
 		return nil
 	}
 	nearest := l.group.nearestName(slot, index)
@@ -121,7 +113,7 @@ func (l *life) nameOfSlot(slot entry, index int) *name {
 		return nearest
 	}
 	for _, open := range l.starts {
-		if open.name == nil && open.command == slot.command {
+		if open.name == nil && open.command == slot.Command {
 			open.name = l.group.nameAt(slot, index)
 			return open.name
 		}
@@ -134,14 +126,14 @@ func (l *life) nameOfSlot(slot entry, index int) *name {
 
 // indexOfFirstSlot assumes the usual form of a log: a dummy slot or none, and then the entries after the saved snapshot.
 func (l *life) indexOfFirstSlot() int {
-	covered, entries := l.saved.index, l.state.entries
+	covered, entries := l.saved.index, l.state.Entries
 	if covered <= 0 {
 		return 1 - l.group.dummies
 	}
 	if len(entries) == 0 {
 		return covered + 1
 	}
-	if entries[0].command == nil {
+	if entries[0].Command == nil {
 		return covered
 	}
 	hasNameAt := func(index int) bool {
@@ -166,7 +158,7 @@ func (l *life) nameOfApplied(key applied) *name {
 		found = g.ofCreated[key]
 	}
 	if found == nil {
-		found = g.nameAt(entry{-1, key.command}, key.index)
+		found = g.nameAt(entry{Term: -1, Command: key.command}, key.index)
 	}
 	g.ofApplied[key] = found
 	return found
@@ -174,12 +166,11 @@ func (l *life) nameOfApplied(key applied) *name {
 
 // nameInLog looks at the index, and then after it, since applyCh may not count a Raft's own entries. It may return nil.
 func (l *life) nameInLog(key applied) *name {
-	if l.state == nil || key.index < l.state.reported.first {
+	if l.state == nil || key.index < l.state.first {
 		return nil
 	}
-	reported := l.state.reported
-	for slot := key.index - reported.first; slot < len(reported.names); slot++ {
-		if one := reported.names[slot]; one != nil && one.command == key.command {
+	for slot := key.index - l.state.first; slot < len(l.state.names); slot++ {
+		if one := l.state.names[slot]; one != nil && one.Command == key.command {
 			return one
 		}
 	}

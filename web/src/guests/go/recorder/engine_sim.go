@@ -16,21 +16,26 @@ func tag() *uint64        { return runtime.SimTag() }
 func write(lines []byte)  { runtime.SimRecord(lines) }
 func quietly(work func()) { runtime.SimQuietly(work) }
 
+func isTesterFile(path string) bool { return runtime.SimIsTesterFile(path) }
+
 func eachGoroutine(visit func(id, tag uint64, state string, waited int64, callers []uintptr)) {
 	runtime.SimEachGoroutine(visit)
 }
 
 func listen() {
 	hooks := &runtime.SimHooks
-	hooks.Lock = func(event int, mutex unsafe.Pointer, _ uintptr) {
+	hooks.Lock = func(event int, mutex unsafe.Pointer, caller uintptr) {
 		record(func() {
 			switch event {
 			case runtime.SimLocking:
 				onLocking(mutex)
+				rec.awaitedLock[goroutine()] = mutex
 			case runtime.SimLocked, runtime.SimRLocked:
 				onLocked(mutex, event == runtime.SimRLocked)
+				rec.noteLocked(mutex, caller, event == runtime.SimRLocked)
 			case runtime.SimUnlocking:
 				onUnlocking(mutex)
+				delete(rec.lockHolder, mutex)
 			}
 		})
 	}

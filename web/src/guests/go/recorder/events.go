@@ -78,6 +78,7 @@ func onFail(how string) {
 	record(func() {
 		observeFinishedJobs()
 		reportWaits()
+		reportServiceWaits()
 	})
 	tellLast(ownLife(), "failed", "how", how)
 }
@@ -105,7 +106,7 @@ func reportWaits() {
 		if l == nil || l.state == nil || at == nil || len(waits[l]) >= mostGoroutines && !l.state.holdsLock(id) {
 			return
 		}
-		waits[l] = append(waits[l], string(object("id", int(id), "state", state, "waitedMs", int(waited/1e6), "place", at.withCallers())))
+		waits[l] = append(waits[l], string(object("id", int(id), "state", state, "waitedMs", int(waited/1e6), "place", at.WithCallers())))
 	})
 	for _, l := range rec.living {
 		if l.state == nil {

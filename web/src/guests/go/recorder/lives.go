@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"slices"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 // A life is one result of Make. The lab cannot stop a Raft, so one that was killed goes on running, and is left out.
@@ -17,20 +17,18 @@ type life struct {
 	// The tester has taken its server off the network, which is the first step of a crash.
 	isOffNetwork bool
 	isKilled     bool
+	tracker      *observe.Peer[*command]
 	// state is nil until Make has returned, and after the life was killed.
-	state       *state
-	gap         *gap
-	knownPlaces map[*place]bool
+	state *state
+	gap   *gap
 	storage
 	applies
-	origins
+	service service
 
 	// The calls of Start whose entries were not seen yet.
 	starts []*start
 	// The last answer of GetState that was reported.
 	polled polled
-	// The open requests whose term was above the Raft's when they arrived, by the goroutine of their handler.
-	ahead map[uint64]*handling
 }
 
 // clientEnd is a method that the instrumenter adds to labrpc's ClientEnd.
@@ -83,8 +81,8 @@ func newLife(ends []*end, me int) *life {
 		servers = append(servers, one.server)
 	}
 	g := groupOf(servers)
-	l := &life{id: len(rec.lives) + 1, group: g, peer: me, knownPlaces: map[*place]bool{}, ahead: map[uint64]*handling{}}
-	l.installs = map[uint64]*install{}
+	l := &life{id: len(rec.lives) + 1, group: g, peer: me}
+	l.tracker = observe.NewPeer[*command](driver{l})
 	if earlier := g.lives[me]; earlier != nil {
 		earlier.kill()
 		l.offers, l.isRestart = []snapshot{earlier.saved}, true
@@ -99,20 +97,19 @@ func newLife(ends []*end, me int) *life {
 }
 
 func (l *life) watch(raft reflect.Value) {
-	l.state = newState(raft, len(l.group.servers))
+	l.state = &state{Peer: l.tracker}
+	l.state.Watch(raft, len(l.group.servers), rec.Chosen)
 	rec.byRaft[raft.UnsafePointer()] = l
 	rec.byReceiver[raft.UnsafePointer()] = l
 	for _, found := range l.state.Locks {
 		one := &lock{Lock: found, life: l}
 		l.state.locks, rec.byLock[found.Address] = append(l.state.locks, one), one
 	}
-	l.report("variables", l.state.Names()...)
-	l.state.refresh()
-	if !l.isRestart && len(l.state.entries) <= 1 {
-		l.group.dummies = len(l.state.entries)
+	if !l.isRestart && len(l.state.Entries) <= 1 {
+		l.group.dummies = len(l.state.Entries)
 	}
 	l.reportState(nil)
-	l.reportAssignmentsInMake()
+	l.state.ReportAssignmentsInMake()
 	l.reportFields(nil)
 }
 
@@ -133,7 +130,7 @@ func (l *life) kill() {
 		return
 	}
 	if l.state != nil {
-		if l.state.refresh() && !l.isBeingChangedByOthers() {
+		if l.state.Refresh() && !l.isBeingChangedByOthers() {
 			l.reportState(nil)
 		}
 		delete(rec.byRaft, l.state.Root.Addr().UnsafePointer())
@@ -145,7 +142,7 @@ func (l *life) kill() {
 	delete(rec.byStorage, l.persister)
 	isThis := func(one *life) bool { return one == l }
 	rec.living, rec.changed = slices.DeleteFunc(rec.living, isThis), slices.DeleteFunc(rec.changed, isThis)
-	l.isKilled, l.state, l.knownPlaces = true, nil, nil
+	l.isKilled, l.state = true, nil
 	tell(l, "killed")
 }
 
@@ -181,7 +178,7 @@ func (Calls) Polling(raft any) func(term *int, leads *bool) {
 	var roleChanges int
 	record(func() {
 		if l := lifeOf(raft); l != nil {
-			call, roleChanges = l.beginVisit(), l.state.roleChanges
+			call, roleChanges = l.beginVisit(), l.state.RoleChanges
 		}
 	})
 	return func(term *int, leads *bool) {
@@ -193,13 +190,13 @@ func (Calls) Polling(raft any) func(term *int, leads *bool) {
 	}
 }
 
-// reportPolled takes the state's roleChanges from when the call began.
+// reportPolled takes the state's RoleChanges from when the call began.
 func (l *life) reportPolled(term int, leads bool, roleChanges int) {
 	// The Raft may call GetState itself in the middle of a change, so this is no moment to report the state.
-	if l.state.refresh() {
+	if l.state.Refresh() {
 		return
 	}
-	answer := polled{term, l.state.roleChanges, leads, roleChanges == l.state.roleChanges}
+	answer := polled{term, l.state.RoleChanges, leads, roleChanges == l.state.RoleChanges}
 	if answer != l.polled {
 		l.polled = answer
 		l.report("polled", "term", term, "leads", leads, "isFresh", answer.isFresh)
@@ -211,7 +208,7 @@ type start struct {
 	command *command
 	// The name of its entry, once the log has shown that.
 	name *name
-	// The state's roleChanges when the call began.
+	// The state's RoleChanges when the call began.
 	roleChanges int
 }
 
@@ -222,7 +219,7 @@ func (Calls) Starting(raft, given any) func(index, term *int, leads *bool) {
 	record(func() {
 		if l := lifeOf(raft); l != nil {
 			call, open = l.beginVisit(), &start{command: commandIn(reflect.ValueOf(&given).Elem())}
-			l.starts, open.roleChanges = append(l.starts, open), l.state.roleChanges
+			l.starts, open.roleChanges = append(l.starts, open), l.state.RoleChanges
 		}
 	})
 	return func(index, term *int, leads *bool) {
@@ -243,12 +240,13 @@ func (l *life) started(open *start, index, term int, leads bool) {
 		return
 	}
 	if open.name == nil {
-		open.name = l.group.nameAt(entry{term, open.command}, index)
+		open.name = l.group.nameAt(entry{Term: term, Command: open.command}, index)
 	}
 	l.report("started", "command", open.name.text, "index", index, "term", term, "leads", true)
+	l.tellProposal(index, open.name.text)
 	// Some tests never call GetState. No test checks the term that Start returns, so that only counts if it is the Raft's.
 	isKnown := l.polled.term == term && l.polled.leads && l.polled.isFresh
-	if !isKnown && term == l.state.values[inspect.Term] {
+	if !isKnown && term == l.state.Values[observe.Term] {
 		l.reportPolled(term, true, open.roleChanges)
 	}
 }

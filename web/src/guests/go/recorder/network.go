@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"playground/host"
-	"playground/inspect"
+	"playground/observe"
 )
 
 // This file follows what the tester does to labrpc's Network. That is the same in all years, unlike the testers.
@@ -67,7 +67,8 @@ func endOf(name any) *end {
 func serverOf(network, name any) *server {
 	key := serverKey{network, name}
 	if rec.servers[key] == nil {
-		rec.servers[key] = &server{name: inspect.TextOf(reflect.ValueOf(name))}
+		rec.networks[network] = true
+		rec.servers[key] = &server{name: observe.TextOf(reflect.ValueOf(name))}
 	}
 	return rec.servers[key]
 }
@@ -140,6 +141,7 @@ func (Calls) MakingService(receiver any) {
 	record(func() {
 		if address, l := addressOf(reflect.ValueOf(receiver)), ownLife(); address != nil && l != nil {
 			rec.byReceiver[address] = l
+			l.watchService(reflect.ValueOf(receiver))
 		}
 	})
 }

@@ -6,20 +6,20 @@ import (
 	"slices"
 	"time"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 // This file decides when the variables are reported. As ../lab/playground/observing.go explains, a state must be neither
 // stale when a message leaves, nor half-made. So it is reported where a goroutine releases its last lock, and before each
 // message. If another goroutine is then in the middle of a change, the state goes into a gap before that message.
 
-const nobody = 0
+const nobody = observe.Nobody
 
 // A goroutine may wait as long as it likes while it holds a lock, so a gap stays open only this long.
 const longestGap = int64(50 * time.Millisecond)
 
 type lock struct {
-	inspect.Lock
+	observe.Lock
 	life    *life
 	holder  uint64
 	since   int64
@@ -35,10 +35,10 @@ func (s *state) holdsLock(id uint64) bool {
 // accord and without a lock has finished its job.
 func (l *life) isBeingChangedByOthers() bool {
 	s, self := l.state, goroutine()
-	if len(s.writers) == 0 {
+	if len(s.Writers) == 0 {
 		return slices.ContainsFunc(s.locks, func(one *lock) bool { return one.holder != nobody && one.holder != self })
 	}
-	return slices.ContainsFunc(s.writers, func(writer uint64) bool {
+	return slices.ContainsFunc(s.Writers, func(writer uint64) bool {
 		return writer != self && (s.holdsLock(writer) || rec.isPaused[writer] || rec.waitsForLock[writer])
 	})
 }
@@ -48,22 +48,33 @@ func (Calls) Assigning() {
 	record(func() {
 		for _, l := range writtenLives() {
 			if l.state != nil {
-				l.state.refresh()
+				l.state.Refresh()
 			}
 		}
 	})
 }
 
-// Assigned is called after each assignment to a field, with the names on its left: ".term.votedFor.", or "*" for any.
-// The statement begins that many line breaks above the call.
+// Assigned is called after each assignment to a field. observe.Peer.Assigned explains its arguments.
 func (Calls) Assigned(selectors string, breaks int) {
 	record(func() {
 		for _, l := range writtenLives() {
 			if l.state != nil {
-				l.assigned(selectors, breaks)
+				l.state.Assigned(selectors, breaks)
+				if len(l.state.Writers) > 0 {
+					rec.changed = with(rec.changed, l)
+				}
 			} else if !l.isKilled && l == ownLife() {
-				l.noteAssignmentInMake(selectors, breaks)
+				l.tracker.Assigned(selectors, breaks)
 			}
+		}
+	})
+}
+
+// Leaving is called before each return of a method that may be a handler.
+func (Calls) Leaving(method string) {
+	record(func() {
+		if l := ownLife(); l != nil && l.state != nil {
+			l.state.Leaving(method)
 		}
 	})
 }
@@ -78,13 +89,12 @@ func writtenLives() []*life {
 
 func (l *life) observeAtUnlock() {
 	s := l.state
-	// An event loop may take a lock for a detail in the middle of a job. That lock does not end the job's changes.
-	if slices.Contains(s.unlockedWriters, goroutine()) || l.isBeingChangedByOthers() {
+	if s.IsInJob(goroutine()) || l.isBeingChangedByOthers() {
 		return
 	}
-	if !s.refresh() {
+	if !s.Refresh() {
 		l.forgetChanges()
-	} else if !s.isOnlyCut {
+	} else if !s.IsOnlyCut() {
 		l.reportState(here())
 	}
 	l.reportFields(here)
@@ -94,7 +104,7 @@ func (l *life) observeAtUnlock() {
 func (l *life) observeBeforeMessage(at *place) {
 	observeFinishedJobs()
 	switch {
-	case l.state == nil || !l.state.refresh():
+	case l.state == nil || !l.state.Refresh():
 	case l.isBeingChangedByOthers():
 		l.openGap()
 	default:
@@ -106,7 +116,7 @@ func (l *life) observeBeforeMessage(at *place) {
 // observeFinishedJobs reports what other goroutines have changed without a lock, and fills the gaps that are overdue.
 func observeFinishedJobs() {
 	for nth := len(rec.changed) - 1; nth >= 0; nth-- {
-		if l := rec.changed[nth]; !slices.Contains(l.state.writers, goroutine()) && !l.isBeingChangedByOthers() {
+		if l := rec.changed[nth]; !slices.Contains(l.state.Writers, goroutine()) && !l.isBeingChangedByOthers() {
 			l.observeNow()
 		}
 	}
@@ -116,7 +126,7 @@ func observeFinishedJobs() {
 }
 
 func (l *life) observeNow() {
-	if l.state.refresh() {
+	if l.state.Refresh() {
 		l.reportState(nil)
 		l.reportFields(nil)
 	} else {

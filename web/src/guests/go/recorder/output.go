@@ -3,6 +3,7 @@
 package recorder
 
 import (
+	"bytes"
 	"slices"
 	"strconv"
 
@@ -11,8 +12,9 @@ import (
 
 // Lines are written as they come, unless a gap is open.
 type output struct {
-	written int
-	spare   []byte
+	written          int
+	keepsOnlyService bool
+	spare            []byte
 	// The gaps that were not written yet, oldest first.
 	gaps []*gap
 }
@@ -46,11 +48,23 @@ func (l *life) reportMessage(kind string, body host.Raw, keysAndValues ...any) {
 
 // reportEarly is for a state and all that it rests on. It goes into the life's gap, if there is one.
 func (l *life) reportEarly(kind string, keysAndValues ...any) {
+	l.endEarly(l.beginEarly(kind).With(keysAndValues...))
+}
+
+func (l *life) beginEarly(kind string) host.Object {
 	if l.gap == nil {
-		l.report(kind, keysAndValues...)
-		return
+		return l.openReport(now(), kind)
 	}
-	l.gap.inside = append(append(l.gap.inside, l.beginReport(l.gap.at, kind, keysAndValues)...), "}\n"...)
+	return l.openReport(l.gap.at, kind)
+}
+
+func (l *life) endEarly(report host.Object) {
+	line := append(report, "}}}\n"...)
+	if l.gap == nil {
+		rec.add(line)
+	} else {
+		l.gap.inside = append(l.gap.inside, line...)
+	}
 }
 
 // define records a line that others refer to, so it must come before all gaps.
@@ -71,8 +85,13 @@ func beginLine(nanoseconds int64, l *life, kind string) []byte {
 }
 
 func (l *life) beginReport(nanoseconds int64, kind string, keysAndValues []any) []byte {
-	line := append(host.AppendText(append(beginLine(nanoseconds, l, "report"), '{'), kind), ':')
-	return append(host.AppendObject(line, keysAndValues...), '}')
+	return append(l.openReport(nanoseconds, kind).With(keysAndValues...), "}}"...)
+}
+
+// openReport has a report's line up to its first field.
+func (l *life) openReport(nanoseconds int64, kind string) host.Object {
+	line := append(beginLine(nanoseconds, l, "report"), '{')
+	return append(host.AppendText(line, kind), ":{"...)
 }
 
 func (r *recording) add(line []byte) {
@@ -89,11 +108,35 @@ func (r *recording) write(lines []byte) {
 	if !r.isOn {
 		return
 	}
-	if r.written += len(lines); r.written > r.MostBytes {
-		r.cut("the recording reached its limit of " + strconv.Itoa(r.MostBytes>>20) + " MB")
+	limit := r.MostBytes
+	if r.keepsOnlyService {
+		lines, limit = withoutRaft(lines), r.MostBytesWithService
+	}
+	if r.written += len(lines); r.written <= limit {
+		write(lines)
 		return
 	}
+	why := "the recording reached its limit of " + strconv.Itoa(limit>>20) + " MB"
+	if r.keepsOnlyService || len(r.tasks) == 0 || r.MostBytesWithService <= limit {
+		r.cut(why)
+		return
+	}
+	// Raft's reports fill most of the file, and the service can still be explained without them.
+	r.keepsOnlyService = true
 	write(lines)
+	write(append(host.AppendObject(beginLine(now(), nil, "cut"), "why", why, "keepsService", true), "}\n"...))
+}
+
+// withoutRaft leaves out prints, and the reports that do not concern the service.
+func withoutRaft(lines []byte) (kept []byte) {
+	const longestHead = 60
+	for _, line := range bytes.SplitAfter(lines, []byte("\n")) {
+		has := func(kind string) bool { return bytes.Contains(line[:min(len(line), longestHead)], []byte(kind)) }
+		if !has(`"print":`) && !has(`"report":`) || has(`"applied":`) || has(`"started":`) || has(`"boots":`) {
+			kept = append(kept, line...)
+		}
+	}
+	return kept
 }
 
 // cut ends the recording early.

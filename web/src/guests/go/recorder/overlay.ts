@@ -1,6 +1,6 @@
 /** The recorder's packages, and what an instrumented package needs to call them. This does no I/O. */
 import hostWithoutWasm from '../host/calls_native.go?raw';
-import { withInspect } from '../inspect/overlay';
+import { withObserve } from '../observe/overlay';
 import type { RecordedPackage } from '../instrument';
 import type { Overlay } from '../library-patches';
 
@@ -16,9 +16,11 @@ export const RECORDER = 'playground_recorder';
 /** The type `Settings` in `recorder.go` describes these. */
 export interface Settings {
   fits: Record<string, number>;
+  chosen: Record<string, string>;
   ownFiles: string[];
   asksBeforeInstall: boolean;
   mostBytes: number;
+  mostBytesWithService: number;
 }
 
 /** The files of the recorder's folder, by their paths in it. `importPath` is how that folder would import itself. */
@@ -28,7 +30,7 @@ export function overlayOfRecorder(importPath: string, settings: Settings): Recor
     text.replace('//go:build playground_sim', '//go:build go1.21'),
   ]);
   const overlay: Overlay = {
-    ...withInspect(Object.fromEntries(files), importPath, true),
+    ...withObserve(Object.fromEntries(files), importPath, true),
     'playground/settings.go': settingsFile(settings),
     // The recorder only uses the host's JSON, and no host answers it in WebAssembly either.
     'playground/host/calls_wasip1.go': null,
@@ -40,16 +42,26 @@ export function overlayOfRecorder(importPath: string, settings: Settings): Recor
   return inFolder;
 }
 
-function settingsFile({ fits, ownFiles, asksBeforeInstall, mostBytes }: Settings): string {
+function settingsFile({
+  fits,
+  chosen,
+  ownFiles,
+  asksBeforeInstall,
+  mostBytes,
+  mostBytesWithService,
+}: Settings): string {
   const ofFits = Object.entries(fits).map(([key, fit]) => `${JSON.stringify(key)}: ${fit}`);
+  const ofChosen = Object.entries(chosen).map((pair) => pair.map((text) => JSON.stringify(text)).join(': '));
   const ofFiles = ownFiles.map((file) => `${JSON.stringify(file)}: true`);
   return `package recorder
 func init() {
 	Start(Settings{
 		Fits: map[string]int{${ofFits.join(', ')}},
+		Chosen: map[string]string{${ofChosen.join(', ')}},
 		OwnFiles: map[string]bool{${ofFiles.join(', ')}},
 		AsksBeforeInstall: ${asksBeforeInstall},
 		MostBytes: ${mostBytes},
+		MostBytesWithService: ${mostBytesWithService},
 	})
 }
 `;
@@ -60,6 +72,7 @@ export function callsFile(name: string, recorded: RecordedPackage, importPath: s
   return `package ${name}
 import playgroundHost ${JSON.stringify(importPath)}
 var playgroundRecorder playgroundHost.Calls
+func playgroundLeaving(method string) { playgroundRecorder.Leaving(method) }
 func playgroundAssigning() { playgroundRecorder.Assigning() }
 func playgroundAssigned(fields string, breaks int) bool { playgroundRecorder.Assigned(fields, breaks); return true }
 ${recorded.declarations.join('\n')}

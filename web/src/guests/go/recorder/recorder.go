@@ -12,22 +12,27 @@ package recorder
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"unsafe"
 
 	"playground/host"
-	"playground/inspect"
+	"playground/observe"
 )
 
 // Settings are what the build knows about the sources.
 type Settings struct {
-	// Fits has the result of inspect.FitOf for each name of a field, by a key such as "term currentTerm".
+	// Fits has the result of observe.FitOf for each name of a field, by a key such as "term currentTerm".
 	Fits map[string]int
+	// Chosen has the fields that a person has pointed at, for observe.FindLayout.
+	Chosen map[string]string
 	// OwnFiles has the student's files, each with its folder: "raft1/raft.go".
 	OwnFiles map[string]bool
 	// AsksBeforeInstall says that the service calls CondInstallSnapshot, as in 2021.
 	AsksBeforeInstall bool
 	MostBytes         int
+	// Up to this size, the recording goes on with only what a service does.
+	MostBytesWithService int
 }
 
 // Calls has the methods that the instrumented sources call.
@@ -37,10 +42,11 @@ type Calls struct{}
 type recording struct {
 	Settings
 	output
-	places
 	network
 	rpcs
 	commands
+	operations
+	places          *observe.Places
 	isOn, hasFailed bool
 
 	// Each result of Make, by its number minus one.
@@ -69,10 +75,11 @@ func Start(settings Settings) {
 	quietly(func() {
 		rec = &recording{
 			Settings:     settings,
-			places:       newPlaces(),
+			places:       observe.NewPlaces(fileOf),
 			network:      newNetwork(),
 			rpcs:         newRPCs(),
 			commands:     newCommands(),
+			operations:   newOperations(),
 			isOn:         true,
 			byRaft:       map[unsafe.Pointer]*life{},
 			byLock:       map[unsafe.Pointer]*lock{},
@@ -82,7 +89,7 @@ func Start(settings Settings) {
 			isPaused:     map[uint64]bool{},
 			waitsForLock: map[uint64]bool{},
 		}
-		inspect.FitOf = func(meaning, name string) int { return settings.Fits[meaning+" "+strings.Trim(name, ".")] }
+		observe.FitOf = func(meaning, name string) int { return settings.Fits[meaning+" "+strings.Trim(name, ".")] }
 		write([]byte("{\"recording\":1}\n"))
 		listen()
 	})
@@ -107,7 +114,8 @@ func record(work func()) {
 func ownLife() *life { return lifeOfTag(*tag()) }
 
 func lifeOfTag(tag uint64) *life {
-	if tag == 0 {
+	// The upper half numbers a task.
+	if tag = uint64(uint32(tag)); tag == 0 {
 		return nil
 	}
 	return rec.lives[tag-1]
@@ -124,3 +132,10 @@ func addressOf(value reflect.Value) unsafe.Pointer {
 func object(keysAndValues ...any) host.Raw { return host.Raw(host.AppendObject(nil, keysAndValues...)) }
 
 func list(items []string) host.Raw { return host.Raw(host.List(items)) }
+
+func with[T comparable](set []T, item T) []T {
+	if slices.Contains(set, item) {
+		return set
+	}
+	return append(set, item)
+}

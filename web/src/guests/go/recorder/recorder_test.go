@@ -14,7 +14,7 @@ import (
 	"testing"
 	"unsafe"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 type testEntry struct {
@@ -46,7 +46,7 @@ var calls Calls
 func begin(mostBytes int) {
 	engine.now, engine.goroutine, engine.tags, engine.written = 0, 1, [16]uint64{}, nil
 	Start(Settings{
-		Fits:      map[string]int{"term term": inspect.Usual, "log log": inspect.Usual},
+		Fits:      map[string]int{"term term": observe.Usual, "log log": observe.Usual},
 		OwnFiles:  map[string]bool{"recorder/recorder_test.go": true},
 		MostBytes: mostBytes,
 	})

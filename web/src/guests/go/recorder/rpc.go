@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"playground/host"
-	"playground/inspect"
+	"playground/observe"
 )
 
 // This file follows each RPC through labrpc. Within one process, a request is known by the channel for its reply. From 2026
@@ -90,32 +90,29 @@ func (Calls) Calling(endName any, method string, args any) func(ok *bool) {
 func (c *call) reportCall(args reflect.Value) {
 	l, at := c.sender, here()
 	l.observeBeforeMessage(at)
-	// A pre-vote asks for votes in the term after the sender's own, whatever its fields are called.
-	if term, has := inspect.TermOfArgs(args); has && strings.Contains(c.method, "Vote") && l.state != nil && l.gap == nil {
-		c.isPreVote = l.state.Scalars[inspect.Term].IsFound() && term == l.state.values[inspect.Term]+1
-	}
+	c.isPreVote = l.state != nil && l.gap == nil && l.state.IsPreVote(c.method, args)
 	l.reportMessage("call", bodyOf(args), "to", c.end.server.peer, "method", c.shortMethod(), "args", c.summary(args),
 		"place", l.number(at), "wire", "call "+strconv.Itoa(c.id))
 }
 
 func (c *call) summary(args reflect.Value) host.Raw {
 	lastCommand := func(item reflect.Value) string {
-		return c.sender.group.nameOfLastEntry(inspect.Dereferenced(args), item)
+		return c.sender.group.nameOfLastEntry(observe.Dereferenced(args), item)
 	}
-	return inspect.Summary{IsPreVote: c.isPreVote, CommandIn: lastCommand}.Of(args)
+	return observe.Summary{IsPreVote: c.isPreVote, CommandIn: lastCommand}.Of(args)
 }
 
 // nameOfLastEntry is empty unless the name is certain.
 func (g *group) nameOfLastEntry(args, item reflect.Value) string {
-	held := inspect.CommandOf(item)
+	held := observe.CommandOf(item)
 	if !held.IsValid() || item.Kind() == reflect.Interface {
 		return ""
 	}
-	termField := inspect.TermInEntry(item.Type())
+	termField := observe.TermInEntry(item.Type())
 	if termField < 0 {
 		return ""
 	}
-	last := entry{inspect.Integer(reflect.Indirect(item).Field(termField)), commandIn(held)}
+	last := entry{Term: observe.Integer(reflect.Indirect(item).Field(termField)), Command: commandIn(held)}
 	if known := g.ofEntry[last]; len(known) == 1 {
 		return known[0].text
 	}
@@ -142,7 +139,13 @@ func (c *call) tellRequest(args reflect.Value) {
 		fields = append(fields, "group", target.group.id, "peer", target.peer)
 	}
 	if at := here(); at != nil {
-		fields = append(fields, "line", host.Raw(at.lines[0]))
+		fields = append(fields, "line", host.Raw(at.Lines[0]))
+	}
+	if t := ownTask(); t != nil {
+		fields = append(fields, "operation", t.operation)
+	}
+	if keys := carriedKeys(args); len(keys) > 0 {
+		fields = append(fields, "keys", texts(keys))
 	}
 	tell(c.sender, "request", fields...)
 }
@@ -286,9 +289,13 @@ type handling struct {
 	visit
 	call      *call
 	firstLine *place
-	// For a Raft's RPC: the arguments before the handler could change them, their term, and the cuts of the log until then.
-	args       host.Raw
-	term, cuts int
+	// Only for a service's RPC.
+	task *task
+	// For a Raft's RPC: the arguments before the handler could change them, and the cuts of the log until then.
+	args host.Raw
+	cuts int
+	// The same call, as the tracker knows it.
+	tracked *observe.HandlerCall
 }
 
 func (h *handling) begin(handler Handler, receiver, args reflect.Value) {
@@ -306,18 +313,36 @@ func (h *handling) begin(handler Handler, receiver, args reflect.Value) {
 		return
 	}
 	tell(l, "handle", "call", h.call.id)
+	h.firstLine = rec.places.OfFunction(handler.function)
 	if !h.call.isOfRaft {
+		h.task = beginTask(0, h.call.id)
 		return
 	}
-	// A stack holds the addresses after its calls.
-	h.firstLine = placeOfCallers([]uintptr{handler.function.Pointer() + 1})
-	h.args, h.cuts = h.call.summary(args), l.state.cuts
+	h.args, h.cuts = h.call.summary(args), l.state.Cuts
 	if received := l.noteSnapshotIn(args); received.index > 0 {
-		l.installs[goroutine()] = &install{snapshot: received}
+		l.state.BeginInstall(&observe.Install{
+			Index:   func() int { return received.index },
+			IsSaved: func() bool { return received.checksum == l.saved.checksum },
+		})
 	}
-	if term, has := inspect.TermOfArgs(args); has && term > l.state.values[inspect.Term] {
-		h.term, l.ahead[goroutine()] = term, h
+	h.tracked = l.state.BeginHandler(h.call.shortMethod(), h.firstLine)
+	request := observe.Request{From: h.call.sender.peer, Method: h.call.shortMethod(), Summary: h.args, Handler: h.firstLine}
+	l.state.BeginRequest(request, args)
+}
+
+func (h *handling) tellResponse(reply reflect.Value) {
+	h.task.end()
+	fields, at := []any{"call", h.call.id, "reply", bodyOf(reply)}, h.firstLine
+	if chosen := h.task.errorIn(reply, h.life); chosen.name != "" {
+		fields, at = append(fields, "error", chosen.name), chosen.at
 	}
+	if at != nil {
+		fields = append(fields, "line", at.WithCallers())
+	}
+	if keys := carriedKeys(reply); len(keys) > 0 {
+		fields = append(fields, "keys", texts(keys))
+	}
+	tell(h.life, "response", fields...)
 }
 
 func (h *handling) finish(reply reflect.Value) {
@@ -328,23 +353,15 @@ func (h *handling) finish(reply reflect.Value) {
 	case !c.isOfRaft:
 		observeFinishedJobs()
 		c.hasReply = true
-		tell(l, "response", "call", c.id, "reply", bodyOf(reply))
+		h.tellResponse(reply)
 	case isAlive:
-		l.endInstall(h.firstLine)
+		l.state.EndInstall(h.firstLine)
 		l.observeBeforeMessage(nil)
-		delete(l.ahead, goroutine())
+		l.state.EndRequest()
 		c.hasReply = true
-		summary := inspect.Summary{IsReply: true, CommandIn: func(reflect.Value) string { return "" }}.Of(reply)
+		summary := observe.Summary{IsReply: true, CommandIn: func(reflect.Value) string { return "" }}.Of(reply)
 		l.reportMessage("reply", bodyOf(reply), "to", c.sender.peer, "method", c.shortMethod(), "args", h.args, "reply", summary,
-			"place", l.number(h.firstLine), "handled", list([]string{"true", strconv.FormatBool(l.state.cuts != h.cuts)}),
+			"place", l.state.EndHandler(h.tracked), "handled", list([]string{"true", strconv.FormatBool(l.state.Cuts != h.cuts)}),
 			"wire", "reply "+strconv.Itoa(c.id))
-	}
-}
-
-// reportObeying comes before a state in which a handler has changed the log or the commit index, and left the term below
-// that of its request. The reply would come too late to explain what is wrong with that state.
-func (l *life) reportObeying() {
-	if h := l.ahead[l.state.logWriter]; h != nil && h.term > l.state.values[inspect.Term] {
-		l.reportEarly("obeys", "from", h.call.sender.peer, "method", h.call.shortMethod(), "args", h.args, "place", l.number(h.firstLine))
 	}
 }

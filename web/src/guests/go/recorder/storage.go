@@ -8,7 +8,7 @@ import (
 	"reflect"
 	"slices"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 // This file follows a life's Persister. The service makes the snapshots, so we cannot read their index from their bytes.
@@ -81,7 +81,7 @@ func (l *life) snapshotOf(sum checksum) snapshot {
 
 // noteSnapshotIn looks for a known snapshot in the arguments of an RPC, and for its index beside it.
 func (l *life) noteSnapshotIn(args reflect.Value) (found snapshot) {
-	if args = inspect.Dereferenced(args); args.Kind() != reflect.Struct {
+	if args = observe.Dereferenced(args); args.Kind() != reflect.Struct {
 		return found
 	}
 	for nth := 0; nth < args.NumField(); nth++ {
@@ -117,12 +117,7 @@ func (Calls) Saved(given any) {
 			l.hasSaved = true
 			l.reportEarly("saved", "snapshot", latest.index, "place", l.number(here()))
 		}
-		if l.state != nil {
-			l.state.refresh()
-			l.state.hasNewSnapshot = l.state.hasNewSnapshot || isNew
-			l.state.isOnlyCut, l.state.hasUnsavedChange = false, false
-			l.noteSaveDuringInstall()
-		}
+		l.tracker.Saved(isNew)
 	})
 }
 

@@ -5,10 +5,13 @@
  */
 import { addImports, applyPatches, begin, replace, type Patch } from './patch';
 
+/** Raise this whenever a seed gives another run than in the last release. Results record it. */
+export const SCHEDULER_VERSION = 2;
+
 /** Patches by the paths of their files in Go's `src`. */
 type Patches = Record<string, Patch[]>;
 
-const ADDED_FILES = import.meta.glob<string>(['./runtime/*.go', './os/*.go', './net/*.go', './gob/*.go'], {
+const ADDED_FILES = import.meta.glob<string>('./{runtime,time,os,net,gob}/*.go', {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -16,14 +19,18 @@ const ADDED_FILES = import.meta.glob<string>(['./runtime/*.go', './os/*.go', './
 
 const cannot = (reason: string, call = 'simCannot'): string => `${call}("${reason}")`;
 
+const beginAll = (receiver: string, methods: string[], statements: string): Patch[] =>
+  methods.map((method) => begin(`${receiver} ${method}`, statements));
+
 const RUNTIME: Patches = {
   'runtime/runtime2.go': [replace('\tgoid ', '\tsim simGoroutine; goid ')],
   'runtime/proc.go': [
     // The system monitor preempts goroutines by real time.
     replace('const haveSysmon = GOARCH != "wasm"', 'const haveSysmon = false'),
-    // The tester's GOMAXPROCS(4) must not add a processor.
     begin('procresize', 'nprocs = 1'),
     replace('\tgcenable()', '$&; simStart()'),
+    replace('\tcpuinit(godebug)', '$&; simSwapAES()'),
+    replace('fn := main_main', 'simStartMain(); $&'),
     replace('newg.startpc = fn.fn', '$&; simCreated(newg, callergp)'),
     replace('\t// Poll network.\n', '\tif gp := simPick(pp); gp != nil { return gp, false, false }\n'),
     begin('runqput', 'if gp.sim.id != 0 { simEnqueue(gp, next); return }'),
@@ -32,7 +39,7 @@ const RUNTIME: Patches = {
     begin('os_beforeExit', 'simExits(exitCode)'),
   ],
   'runtime/panic.go': [begin('fatalpanic', 'simFinish("panic")'), begin('fatal', 'simFinish("panic")')],
-  'runtime/debug.go': [begin('NumCPU', 'return 4')],
+  'runtime/debug.go': [begin('NumCPU', 'return simCores'), begin('GOMAXPROCS', 'return simSetMaxProcs(n)')],
   'runtime/mgc.go': [
     begin('GC', 'defer simThaw(simFreeze())'),
     begin('gcStart', 'if trigger.kind == gcTriggerHeap { simLimits.collect(); return }'),
@@ -56,19 +63,27 @@ const RUNTIME: Patches = {
   'runtime/time_nofake.go': [replace('return nanotime1()', 'return simClock.now')],
   'runtime/rand.go': [
     begin('bootstrapRand', 'return simBootstrap.next()'),
-    begin('rand', 'return simMapOrder()'),
+    addImports('simsys "internal/runtime/sys"'),
+    // Compiled code calls this for a map on the stack.
+    begin('rand', 'SimMakesMap(simsys.GetCallerPC()); return simHashSeed()'),
   ],
   'runtime/select.go': [
     replace('cheaprandn(', 'simSelectOrder('),
     replace('return casi, recvOK', 'if recvOK { simReceived(scases[casi].c, scases[casi].elem, true) }; $&'),
+    replace('return casi, recvOK', 'if block { SimWakes(sys.GetCallerPC()) }; $&'),
+    begin('selectgo', 'SimMayPublish()'),
   ],
   'runtime/chan.go': [
     begin('chansend1', 'simMayPreempt(sys.GetCallerPC()); simSends(c, elem)'),
+    begin('closechan', 'SimMayPublish()'),
     replace(
       '\tchanrecv(c, elem, true)',
-      '\t_, received := chanrecv(c, elem, true); simReceived(c, elem, received)',
+      '\t_, received := chanrecv(c, elem, true); simReceived(c, elem, received); SimWakes(sys.GetCallerPC())',
     ),
-    replace('_, received = chanrecv(c, elem, true)', '$&; simReceived(c, elem, received)'),
+    replace(
+      '_, received = chanrecv(c, elem, true)',
+      '$&; simReceived(c, elem, received); SimWakes(sys.GetCallerPC())',
+    ),
     replace(
       'return chanrecv(c, elem, false)',
       'selected, received = chanrecv(c, elem, false); simReceived(c, elem, received); return',
@@ -78,6 +93,45 @@ const RUNTIME: Patches = {
   'runtime/synctest.go': [
     begin('synctestRun', cannot('uses testing/synctest, which has a clock of its own', 'SimCannot')),
   ],
+};
+
+const IMPORT_RUNTIME = addImports('simruntime "runtime"');
+const CALLER_IMPORTS = addImports('simruntime "runtime"', 'simsys "internal/runtime/sys"');
+
+function mapPatches(textOf: (path: string) => string): Patches {
+  // Go 1.26 renamed these files and the type of maps.
+  const isOlder = textOf('runtime/map_swiss.go') !== '';
+  const makesMap = 'simruntime.SimMakesMap(simsys.GetCallerPC())';
+  return {
+    ...(isOlder && {
+      'internal/abi/map_swiss.go': [replace('type SwissMapType struct', 'type MapType = SwissMapType; $&')],
+    }),
+    [isOlder ? 'runtime/map_swiss.go' : 'runtime/map.go']: ['makemap', 'makemap_small'].map((name) =>
+      begin(name, 'SimMakesMap(sys.GetCallerPC())'),
+    ),
+    // A sync.Map gets its seed on first use.
+    [isOlder ? 'sync/hashtriemap.go' : 'sync/map.go']: [
+      CALLER_IMPORTS,
+      ...beginAll('(m *Map)', ['Store', 'LoadOrStore', 'Swap'], makesMap),
+    ],
+    // Each NaN key needs a hash of its own.
+    'runtime/alg.go': [replace('uintptr(rand())', 'uintptr(SimRandom())')],
+    'internal/runtime/maps/table.go': [
+      replace('Offset = rand()', 'Offset = SimLoopStart(typ)'),
+      (text) => `${text}\nvar SimLoopStart = func(*abi.MapType) uint64 { return rand() }\n`,
+    ],
+    // Printing a map must not change the order of the next loop.
+    'internal/fmtsort/sort.go': [
+      IMPORT_RUNTIME,
+      begin('Sort', 'simruntime.SimBeginQuiet(); defer simruntime.SimEndQuiet()'),
+    ],
+  };
+}
+
+const TIME: Patches = {
+  'time/time.go': [begin('Since', 'return Now().Sub(t)'), begin('Until', 'return t.Sub(Now())')],
+  'log/log.go': [replace('time.Now()', 'time.SimNow()')],
+  'log/slog/logger.go': [replace('time.Now()', 'time.SimNow()')],
 };
 
 const SYNC_IMPORTS = addImports(
@@ -100,6 +154,15 @@ function unlocks(receiver: string, event: string): string {
 }
 
 const SYNC: Patches = {
+  'sync/cond.go': [
+    CALLER_IMPORTS,
+    replace('runtime_notifyListWait(&c.notify, t)', '$&; simruntime.SimWakes(simsys.GetCallerPC())'),
+  ],
+  'sync/waitgroup.go': [
+    CALLER_IMPORTS,
+    begin('(wg *WaitGroup) Add', 'simruntime.SimMayPublish()'),
+    begin('(wg *WaitGroup) Wait', 'defer simruntime.SimWakes(simsys.GetCallerPC())'),
+  ],
   'sync/mutex.go': [
     SYNC_IMPORTS,
     begin('(m *Mutex) Lock', locks('m', 'SimLocked')),
@@ -114,13 +177,25 @@ const SYNC: Patches = {
   ],
 };
 
-const TESTING: Patches = { 'testing/testing.go': [begin('(c *common) Fail', 'runtime.SimTestFails()')] };
+const TESTING: Patches = {
+  'testing/testing.go': [
+    begin('(c *common) Fail', 'runtime.SimTestFails()'),
+    ...beginAll('(c *common)', ['Error', 'Errorf', 'Fatal', 'Fatalf'], 'runtime.SimBeforeError()'),
+    // The scheduler enforces the deadline. A timer for it would hide a deadlock.
+    begin('(m *M) startAlarm', 'if *timeout > 0 { return time.Now().Add(*timeout) }'),
+    begin('(m *M) stopAlarm', 'return'),
+  ],
+};
 
 const RANDOM: Patches = {
   'math/rand/rand.go': [replace('runtime_rand runtime.rand', 'runtime_rand runtime.SimRandom')],
   'math/rand/v2/rand.go': [replace('runtime_rand runtime.rand', 'runtime_rand runtime.SimRandom')],
+  'hash/maphash/maphash.go': [
+    IMPORT_RUNTIME,
+    begin('MakeSeed', 'return Seed{s: simruntime.SimRandom() | 1}'),
+  ],
   'crypto/internal/fips140/drbg/rand.go': [
-    addImports('simruntime "runtime"'),
+    IMPORT_RUNTIME,
     begin('Read', 'for i := range b { b[i] = byte(simruntime.SimRandom()) }; return'),
   ],
 };
@@ -154,27 +229,36 @@ const GOB: Patches = {
 const STARTS_PROGRAM = 'starts another program';
 const OPENS_PIPE = begin('Pipe', cannot('opens a pipe of the operating system'));
 
+const USES_ENTRY = 'simUses(name, simEntry)';
+
 function osPatches(system: string): Patches {
   const pipes: Record<string, string> = { darwin: 'pipe_unix', wasip1: 'pipe_wasm', windows: 'file_windows' };
   const files = system === 'windows' ? 'os/file_windows.go' : 'os/file_unix.go';
   const pipe = `os/${pipes[system] ?? 'pipe2_unix'}.go`;
   const ofFiles = [
-    begin('Remove', 'if simRemovesSocket(name) { return nil }'),
-    begin('Link', 'simRejectSocket(oldname)'),
+    begin('Remove', 'if simRemovesSocket(name) { return nil }; simUses(name, simChildren)'),
+    begin('Link', 'simRejectSocket(oldname); simUses(oldname, simEntry); simUses(newname, simEntry)'),
+    begin('Symlink', 'simUses(newname, simEntry)'),
+    begin('Truncate', USES_ENTRY),
   ];
   return {
     'os/file.go': [
-      begin('OpenFile', 'name = simPathToOpen(name, flag)'),
-      begin('openDir', 'name = simPathToRead(name)'),
-      begin('Mkdir', 'simMirrorParent(name)'),
-      begin('Chdir', 'simMirrorFolder(dir)'),
-      begin('Rename', 'simRejectSocket(oldpath); simMirrorParent(newpath)'),
+      // Only older versions have this variable, which would be part of an initialization cycle.
+      (text) => text.replace('var lstat = Lstat', 'var lstat = lstatNolog'),
+      begin('OpenFile', 'simOpens(name, flag)'),
+      begin('openDir', 'simUses(name, simChildren)'),
+      ...['Mkdir', 'Readlink', 'Chmod'].map((name) => begin(name, USES_ENTRY)),
+      begin('Chdir', 'simUses(dir, simEntry)'),
+      begin('Rename', 'simRejectSocket(oldpath); simUses(oldpath, simTree); simUses(newpath, simTree)'),
       begin('(f *File) Write', 'simWrites(f, b)'),
+      // Go's shortcuts for io.Copy need a socket's file descriptor.
+      begin('(f *File) WriteTo', 'return genericWriteTo(f, w)'),
+      begin('(f *File) ReadFrom', 'return genericReadFrom(f, r)'),
     ],
-    'os/stat.go': [
-      begin('Stat', 'simRejectSocket(name); name = simPathToRead(name)'),
-      begin('Lstat', 'simRejectSocket(name); name = simPathToRead(name)'),
-    ],
+    'os/file_posix.go': ['Chown', 'Lchown', 'Chtimes'].map((name) => begin(name, USES_ENTRY)),
+    'os/path.go': [begin('RemoveAll', 'simUses(path, simTree)')],
+    'os/root.go': [begin('OpenRoot', 'if name != "" { simUses(name+"/.", simTree) }')],
+    'os/stat.go': ['Stat', 'Lstat'].map((name) => begin(name, `simRejectSocket(name); ${USES_ENTRY}`)),
     ...(pipe === files ? { [files]: [...ofFiles, OPENS_PIPE] } : { [files]: ofFiles, [pipe]: [OPENS_PIPE] }),
     'os/tempfile.go': [replace('(runtime_rand())', '(simTemporaryName())')],
     'os/proc.go': [begin('Exit', 'simExit()')],
@@ -184,7 +268,7 @@ function osPatches(system: string): Patches {
       begin('(p *Process) Kill', cannot('sends a signal')),
     ],
     'os/exec/exec.go': [
-      addImports('simruntime "runtime"'),
+      IMPORT_RUNTIME,
       begin('(c *Cmd) Start', `simruntime.SimCannot("${STARTS_PROGRAM}, " + c.Path)`),
     ],
     // Waiting for a signal would take a thread. Ctrl+C ends the run without the program's handler.
@@ -198,9 +282,6 @@ const ASKS_DNS = cannot('sends a DNS query');
 /** Points the calls of netFD's methods at the simulated socket. */
 const simulated = (fd: string, ...methods: string[]): Patch[] =>
   methods.map((method) => replace(`${fd}.${method}(`, `${fd}.sim.${method}(`));
-
-const beginAll = (receiver: string, methods: string[], statements: string): Patch[] =>
-  methods.map((method) => begin(`${receiver} ${method}`, statements));
 
 function netPatches(system: string): Patches {
   const isWasm = system === 'wasip1';
@@ -276,6 +357,8 @@ export function simulatedLibrary(system: string, textOf: (path: string) => strin
 
   const all = {
     ...RUNTIME,
+    ...mapPatches(textOf),
+    ...TIME,
     ...SYNC,
     ...TESTING,
     ...RANDOM,

@@ -8,6 +8,11 @@ export function replace(from: string, to: string): Patch {
   return (text) => (text.includes(from) ? text.replaceAll(from, to) : null);
 }
 
+/** The same, for the first occurrence only. */
+export function replaceFirst(from: string, to: string): Patch {
+  return (text) => (text.includes(from) ? text.replace(from, to) : null);
+}
+
 /** Puts statements at the start of a function. `name` is what stands between "func " and the parameters. */
 export function begin(name: string, statements: string): Patch {
   return (text) => {

@@ -1,6 +1,6 @@
 // Package simulated tests the overlay in src/guests/go/sim from the inside. go-sim.test.ts runs it.
 //
-// The tests named TestLikeGo... must pass both in the simulation and under plain go test, which keeps the two alike.
+// The tests named TestLikeGo... must get the same verdict in the simulation and under plain go test.
 // The others misbehave on purpose, or only make sense in virtual time.
 package simulated
 

@@ -47,6 +47,7 @@ func TestPrintsEverythingRandom(t *testing.T) {
 			order = append(order, side)
 		}
 	}
+	DPrintf("%v at %v", shared.counts, time.Now())
 	for key := range shared.counts {
 		order = append(order, key)
 	}
@@ -97,7 +98,7 @@ func TestComputingIsCheap(t *testing.T) {
 
 func TestWritesFiles(t *testing.T) {
 	const path = "testdata/greeting.txt"
-	if entries := must(os.ReadDir("testdata")); len(entries) != 1 {
+	if entries := must(os.ReadDir("testdata")); len(entries) != 2 {
 		t.Fatalf("testdata has %v", entries)
 	}
 	file := must(os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0))
@@ -119,4 +120,24 @@ func TestParallelSubtests(t *testing.T) {
 		t.Parallel()
 		<-meeting
 	})
+}
+
+func TestLockedLoopsAreCheap(t *testing.T) {
+	var count counter
+	start := time.Now()
+	for i := 0; i < 500_000; i++ {
+		count.add(1)
+	}
+	for count.add(-1) > 0 {
+	}
+	if took := time.Since(start); took > 100*time.Millisecond {
+		t.Fatalf("counting took %v", took)
+	}
+}
+
+func TestFailsWithFiles(t *testing.T) {
+	must(os.ReadDir(state))
+	check(os.WriteFile(state+"/vote", []byte("2"), 0o666))
+	check(os.WriteFile(os.TempDir()+"/history.html", nil, 0o666))
+	t.Fail()
 }

@@ -12,20 +12,6 @@ import (
 	"time"
 )
 
-func must[T any](value T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return value
-}
-
-func expectError(t *testing.T, got, want error) {
-	t.Helper()
-	if !errors.Is(got, want) {
-		t.Fatalf("got the error %v, want %v", got, want)
-	}
-}
-
 func connect(t *testing.T, network, address string) (client, server net.Conn) {
 	listener := must(net.Listen(network, address))
 	defer listener.Close()

@@ -7,7 +7,7 @@ import (
 	"math/rand"
 	"time"
 
-	"lab/kvsrv1/rpc"
+	"playground/lab/kvsrv1/rpc"
 )
 
 const ElectionTimeout = time.Second

@@ -8,7 +8,7 @@ import (
 	"encoding/gob"
 	"log"
 
-	"lab/playground"
+	"playground/lab/playground"
 )
 
 type ClientEnd = playground.Peer

@@ -5,8 +5,9 @@ package playground
 import (
 	"fmt"
 	"reflect"
-	"slices"
 	"strings"
+
+	"playground/observe"
 )
 
 // A handler is a method that the lab's labrpc would call.
@@ -15,7 +16,7 @@ type handler struct {
 	name   string
 	call   reflect.Value
 	method reflect.Method
-	place  int
+	place  *observe.Place
 }
 
 // handlers has those that were called so far, by the name that Call gets: "Raft.AppendEntries".
@@ -69,7 +70,7 @@ func handlerOf(called string) *handler {
 		if flaw := flawOfHandler(method.Type); flaw != "" {
 			panic(fmt.Sprintf("labrpc: unknown method in Call(%q): %s is not an RPC handler, because %s", called, name, flaw))
 		}
-		handlers[called] = &handler{name, reflect.ValueOf(service).Method(method.Index), method, noPlace}
+		handlers[called] = &handler{name, reflect.ValueOf(service).Method(method.Index), method, places.OfFunction(method.Func)}
 		return handlers[called]
 	}
 	panic(fmt.Sprintf("labrpc: unknown service in Call(%q): the name before the dot must be %s", called, strings.Join(choices, " or ")))
@@ -97,38 +98,14 @@ func (h *handler) arguments(text string) (args, reply reflect.Value) {
 }
 
 // firstLine is the place of the handler's func line.
-func (h *handler) firstLine() int {
-	if h.place == noPlace {
-		// A stack holds the addresses after its calls.
-		h.place = placeOf(stack{h.method.Func.Pointer() + 1}, 0)
-	}
-	return h.place
-}
+func (h *handler) firstLine() int { return watched.Number(h.place) }
 
-// A call of a handler that has not returned yet.
-type handlerCall struct {
-	goroutine  uint64
-	method     string
-	returnedAt int
-}
-
-var handlerCalls []*handlerCall
-
-// run calls the handler, and returns the place of the return that it took. If it ran to its end, that is its first line.
+// run calls the handler, and returns the place at which it has returned.
 func (h *handler) run(args, reply reflect.Value) int {
-	own := &handlerCall{self().id, h.name, h.firstLine()}
-	handlerCalls = append(handlerCalls, own)
+	call := watched.BeginHandler(h.name, h.place)
 	h.call.Call([]reflect.Value{args, reply})
-	nth := slices.Index(handlerCalls, own)
-	handlerCalls = slices.Delete(handlerCalls, nth, nth+1)
-	return own.returnedAt
+	return watched.EndHandler(call)
 }
 
 // Leaving is called before each return of a method that may be a handler.
-func Leaving(method string) {
-	for _, open := range handlerCalls {
-		if open.goroutine == self().id && open.method == method {
-			open.returnedAt = place()
-		}
-	}
-}
+func Leaving(method string) { watched.Leaving(method) }

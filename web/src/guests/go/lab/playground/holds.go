@@ -88,7 +88,7 @@ func reportHolds(waiter hold, hasAllStacks bool) {
 			awaits = lockNames[lock]
 		}
 		text := host.AppendObject(nil, "lock", lockNames[one.lock], "isRead", one.isRead, "goroutine", int(one.goroutine),
-			"place", one.takenAt.place(0), "awaits", awaits)
+			"place", watched.Number(one.takenAt.place(0)), "awaits", awaits)
 		seen, chain = append(seen, nth), append(chain, string(text))
 	}
 	report("held", "holds", host.Raw("["+strings.Join(chain, ",")+"]"), "hasAllStacks", hasAllStacks)

@@ -16,7 +16,7 @@ import (
 	_ "unsafe" // for go:linkname
 
 	"playground/host"
-	"playground/inspect"
+	"playground/observe"
 )
 
 //go:linkname awaitIdle runtime.playgroundAwaitIdle
@@ -26,7 +26,7 @@ func awaitIdle() int64
 func stepBegins()
 
 func init() {
-	inspect.FitOf = func(meaning, name string) int { return host.Ask(host.FitOfName, []byte(meaning+" "+name)) }
+	observe.FitOf = func(meaning, name string) int { return host.Ask(host.FitOfName, []byte(meaning+" "+name)) }
 }
 
 var reportsSinceCollection int

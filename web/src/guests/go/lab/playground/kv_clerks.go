@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 // All clerks share one process, as in the lab. Apart, a counter in their package would give them all the same id.
@@ -31,7 +31,7 @@ func ClerkEnd(clerk, server int) *Peer {
 		id, replies := lastCall, make(chan string, 1)
 		waiting[id] = replies
 		wire := "request " + strconv.Itoa(id) + " " + called + " " + encode(args)
-		report("request", "clerk", clerk, "call", id, "to", server, "method", methodIn(called), "args", inspect.TextOf(reflect.ValueOf(args)),
+		report("request", "clerk", clerk, "call", id, "to", server, "method", methodIn(called), "args", observe.TextOf(reflect.ValueOf(args)),
 			"place", place(), "wire", wire)
 		return awaitReply(id, replies, forever, reply)
 	}}
@@ -72,9 +72,9 @@ func operate(id int, name, key, value string, version int) {
 		read = results[0].String()
 	}
 	if hasVersions() {
-		err = inspect.TextOf(results[len(results)-1])
+		err = observe.TextOf(results[len(results)-1])
 		if name == "Get" {
-			readVersion = inspect.Integer(results[1])
+			readVersion = observe.Integer(results[1])
 		}
 	}
 	report("returned", "clerk", id, "value", read, "version", readVersion, "err", err, "place", own.returnedAt)

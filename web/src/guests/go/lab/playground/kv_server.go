@@ -12,7 +12,7 @@ import (
 	"unsafe"
 
 	"playground/host"
-	"playground/inspect"
+	"playground/observe"
 )
 
 // The files kv_*.go are only built with a student's key-value service. Their reports have the form of ServiceReport in
@@ -160,14 +160,14 @@ func handleRequest(call int, called, text string) {
 	<-isReady
 	handler := handlerOf(called)
 	args, reply := handler.arguments(text)
-	own := &handling{call, self().id, reply, inspect.TextOf(reply), handler.firstLine(), noPlace}
+	own := &handling{call, self().id, reply, observe.TextOf(reply), handler.firstLine(), noPlace}
 	handlings = append(handlings, own)
 	handler.call.Call([]reflect.Value{args.Elem(), reply})
 	handlings = slices.DeleteFunc(handlings, func(one *handling) bool { return one == own })
 	reportStore(false, 0)
 	checkSent(reply.Interface(), handler.firstLine())
 	wire := "reply " + strconv.Itoa(call) + " " + encode(reply.Interface())
-	report("response", "call", call, "reply", inspect.TextOf(reply), "place", own.place, "selected", own.selected, "wire", wire)
+	report("response", "call", call, "reply", observe.TextOf(reply), "place", own.place, "selected", own.selected, "wire", wire)
 }
 
 // reportWaits says where the handlers and the reader of applyCh wait.
@@ -205,7 +205,7 @@ func Making(applyCh any) func(made any) {
 
 // Starting is called at the start of Start, and its result at the end.
 func Starting(command any) func(index *int, leads *bool) {
-	text := inspect.TextOf(reflect.ValueOf(command))
+	text := observe.TextOf(reflect.ValueOf(command))
 	name, call, at := nameOfText(text), 0, place()
 	if own := ownHandling(); own != nil {
 		call = own.call
@@ -239,13 +239,13 @@ func delivered(message reflect.Value) {
 	observeBeforeMessage(at)
 	reportStore(false, 0)
 	reportTables()
-	if index, data, isSnapshot := inspect.SnapshotIn(message); isSnapshot {
+	if index, data, isSnapshot := observe.SnapshotIn(message); isSnapshot {
 		report("deliveredSnapshot", "index", index, "sum", checksum(data), "place", at)
 		report("reads", "place", place())
 		kv.isRestoring, kv.restoresAt = true, noPlace
-	} else if index, isCommand := inspect.CommandIndex(message); isCommand {
+	} else if index, isCommand := observe.CommandIndex(message); isCommand {
 		kv.isRestoring = false
-		report("delivered", "index", index, "command", nameOfText(inspect.TextOf(field("Command"))), "place", at)
+		report("delivered", "index", index, "command", nameOfText(observe.TextOf(field("Command"))), "place", at)
 	}
 	giveWay()
 }

@@ -10,7 +10,7 @@ import (
 	"unsafe"
 
 	"playground/host"
-	"playground/inspect"
+	"playground/observe"
 )
 
 // This file reads the service's own state, without knowing its types. That state explains a bug, and never accuses.
@@ -44,14 +44,14 @@ type pointerField struct {
 }
 
 func targetOf(field reflect.Value) unsafe.Pointer {
-	if value := inspect.Dereferenced(field); value.CanAddr() {
+	if value := observe.Dereferenced(field); value.CanAddr() {
 		return value.Addr().UnsafePointer()
 	}
 	return nil
 }
 
 func watchService(service reflect.Value) {
-	if state.root = inspect.Dereferenced(service); state.root.Kind() != reflect.Struct {
+	if state.root = observe.Dereferenced(service); state.root.Kind() != reflect.Struct {
 		state.root = reflect.Value{}
 		return
 	}
@@ -74,7 +74,7 @@ func visitFields(visit func(name string, field reflect.Value)) {
 		for nth := 0; nth < outer.NumField(); nth++ {
 			// Without this detour, reflection refuses to call the methods of a field that is not exported.
 			field := reflect.NewAt(outer.Field(nth).Type(), outer.Field(nth).Addr().UnsafePointer()).Elem()
-			name, inner := prefix+outer.Type().Field(nth).Name, inspect.Dereferenced(field)
+			name, inner := prefix+outer.Type().Field(nth).Name, observe.Dereferenced(field)
 			visit(name, field)
 			if inner.Kind() != reflect.Struct || !inner.CanAddr() || !isOfService(inner.Type()) || strings.Count(name, ".") > 2 {
 				continue
@@ -147,7 +147,7 @@ func ServiceAssigned(breaks int) {
 	}
 	reportStore(true, breaks)
 	if own := ownHandling(); own != nil {
-		if text := inspect.TextOf(own.reply); text != own.text {
+		if text := observe.TextOf(own.reply); text != own.text {
 			own.text, own.place = text, placeAbove(breaks)
 		}
 	}
@@ -165,7 +165,7 @@ func reportStore(isAssigned bool, breaks int) {
 	for nth, key := range keys {
 		text := ""
 		for _, one := range state.tables {
-			text += inspect.TextOfAll(one.valueOf(key))
+			text += observe.TextOfAll(one.valueOf(key))
 		}
 		if text != state.values[nth] {
 			at := noPlace
@@ -184,7 +184,7 @@ const mostItems = 40
 
 func (t table) items() (size int, items []string) {
 	add := func(key, value reflect.Value) {
-		item := host.AppendValue(append(host.AppendValue([]byte{'['}, inspect.TextOfAll(key)), ','), inspect.TextOfAll(value))
+		item := host.AppendValue(append(host.AppendValue([]byte{'['}, observe.TextOfAll(key)), ','), observe.TextOfAll(value))
 		items = append(items, string(append(item, ']')))
 	}
 	if t.value.Kind() != reflect.Map {

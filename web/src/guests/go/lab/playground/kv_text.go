@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"unsafe"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 // nameOfText is a short name for a command.
@@ -23,19 +23,19 @@ var commandNames = map[[2]unsafe.Pointer]string{}
 
 // commandOfEntry names the command in an entry of the log. It is empty if there is none, or if that is nil.
 func commandOfEntry(entry reflect.Value) string {
-	command := inspect.CommandOf(entry)
+	command := observe.CommandOf(entry)
 	if !command.IsValid() {
 		return ""
 	}
 	if !command.CanAddr() {
-		return nameOfText(inspect.TextOf(command))
+		return nameOfText(observe.TextOf(command))
 	}
-	words := *(*[2]unsafe.Pointer)(command.Addr().UnsafePointer())
+	words := observe.WordsOf(command)
 	if _, known := commandNames[words]; !known {
 		if len(commandNames) > 10_000 {
 			clear(commandNames)
 		}
-		commandNames[words] = nameOfText(inspect.TextOf(command))
+		commandNames[words] = nameOfText(observe.TextOf(command))
 	}
 	return commandNames[words]
 }

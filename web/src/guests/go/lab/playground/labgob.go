@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"reflect"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 // The lab's RPCs go through labgob, which warns of two mistakes that gob itself lets pass. Older labs have no labgob, so
@@ -70,7 +70,7 @@ func checkSent(message any, at int) {
 
 // lostField names a lower-case field that is not zero, such as "Entry.term". It is empty if there is none.
 func lostField(value reflect.Value, depth int) string {
-	if value = inspect.Dereferenced(value); !value.IsValid() || depth > 4 || !hasLowerCase[value.Type()] {
+	if value = observe.Dereferenced(value); !value.IsValid() || depth > 4 || !hasLowerCase[value.Type()] {
 		return ""
 	}
 	switch value.Kind() {
@@ -96,13 +96,13 @@ var hasWarnedOfReuse bool
 
 // warnOfReuse warns once of a reply that already has values. Gob does not send a zero, so it would not overwrite them.
 func warnOfReuse(reply any) {
-	value := inspect.Dereferenced(reflect.ValueOf(reply))
+	value := observe.Dereferenced(reflect.ValueOf(reply))
 	if hasWarnedOfReuse || value.Kind() != reflect.Struct {
 		return
 	}
 	for nth := 0; nth < value.NumField(); nth++ {
 		field := value.Field(nth)
-		if isPlain := field.Kind() == reflect.Bool || field.Kind() == reflect.String || inspect.IsInteger(field); isPlain && !field.IsZero() {
+		if isPlain := field.Kind() == reflect.Bool || field.Kind() == reflect.String || observe.IsInteger(field); isPlain && !field.IsZero() {
 			hasWarnedOfReuse = true
 			fmt.Printf("labgob warning: Decoding into a non-default variable/field %s may not work\n", value.Type().Field(nth).Name)
 			return

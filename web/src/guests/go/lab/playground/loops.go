@@ -8,6 +8,7 @@ import (
 	_ "unsafe" // for go:linkname
 
 	"playground/host"
+	"playground/observe"
 )
 
 // Virtual time only passes while all goroutines wait. This file lets time pass for a loop that polls, and reports a
@@ -62,7 +63,7 @@ var (
 	countedBytes uint64
 	spin         struct {
 		samples, depth, line, firstWork int
-		callers                         stack
+		stack                           observe.Stack
 		isReported                      bool
 	}
 )
@@ -105,9 +106,9 @@ func spend(amount int) {
 
 // sampleSpin looks for the outermost loop that spins, reports it, and from then on stops each of its callers for good.
 func sampleSpin() {
-	var callers stack
-	runtime.Callers(3, callers[:])
-	own := ownFrames(callers)
+	var stack observe.Stack
+	runtime.Callers(3, stack.Callers[:capturedFrames])
+	own := places.OwnFrames(stack)
 	if len(own) == 0 {
 		return
 	}
@@ -115,12 +116,12 @@ func sampleSpin() {
 		spin.firstWork = work
 	}
 	if spin.samples == 0 || len(own) < spin.depth || len(own) == spin.depth && own[0].Line < spin.line {
-		spin.depth, spin.line, spin.callers = len(own), own[0].Line, callers
+		spin.depth, spin.line, spin.stack = len(own), own[0].Line, stack
 	}
 	spin.samples++
 	if !spin.isReported && (spin.samples == sampledRounds || work > spin.firstWork+sampledWork) {
 		spin.isReported = true
-		report("spins", "place", placeOf(spin.callers, 0))
+		report("spins", "place", watched.Number(places.Of(spin.stack)))
 	}
 	if spin.isReported {
 		select {}

@@ -3,13 +3,14 @@
 package playground
 
 import (
+	"bytes"
 	"reflect"
 	"strconv"
 	"strings"
 	"time"
 
 	"playground/host"
-	"playground/inspect"
+	"playground/observe"
 )
 
 // Peer is the lab's ClientEnd.
@@ -61,7 +62,8 @@ func (peer *Peer) Call(called string, args any, reply any) bool {
 	waiting[id] = replies
 	checkSent(args, at)
 	method := methodIn(called)
-	isPreVote, name := asksAhead(method, args), called
+	isPreVote := !isBeingChanged() && watched.IsPreVote(method, reflect.ValueOf(args))
+	name := called
 	if isPreVote {
 		name += preVoteMark
 	}
@@ -95,16 +97,6 @@ func awaitReply(id int, replies chan string, patience time.Duration, reply any) 
 // On the wire, it follows the method's name.
 const preVoteMark = "?"
 
-// asksAhead recognises a pre-vote whatever its fields are called: it asks for votes in the term after the sender's own.
-func asksAhead(method string, args any) bool {
-	if watched == nil || isBeingChanged() || !strings.Contains(method, "Vote") {
-		return false
-	}
-	own := watched.Scalars[inspect.Term].In(watched.Root)
-	term, has := inspect.TermOfArgs(reflect.ValueOf(args))
-	return own.IsValid() && has && term == inspect.Integer(own)+1
-}
-
 func handle(id, from int, called, text string) {
 	<-isReady
 	called, isPreVote := strings.CutSuffix(called, preVoteMark)
@@ -113,41 +105,39 @@ func handle(id, from int, called, text string) {
 	args, reply := handler.arguments(text)
 	// The handler may change its arguments.
 	asked := summary(args.Interface(), isPreVote, false)
-	cuts, goroutine := watched.cuts, self().id
-	if term, has := inspect.TermOfArgs(args); has && term > watched.values[inspect.Term] {
-		ahead[goroutine] = request{from, term, handler, asked}
-	}
+	cuts := watched.Cuts
+	watched.BeginRequest(observe.Request{From: from, Method: handler.name, Summary: asked, Handler: handler.place}, args)
 	beginInstall(handler, args)
 	returnedAt := handler.run(args.Elem(), reply)
-	endInstall(handler)
+	watched.EndInstall(handler.place)
 	handled := append(host.AppendValue([]byte{'['}, observeBeforeMessage(noPlace)), ',')
-	handled = append(host.AppendValue(handled, watched.cuts != cuts), ']')
-	delete(ahead, goroutine)
+	handled = append(host.AppendValue(handled, watched.Cuts != cuts), ']')
+	watched.EndRequest()
 	checkSent(reply.Interface(), handler.firstLine())
 	wire := "reply " + strconv.Itoa(id) + " " + encode(reply.Interface())
 	report("reply", "to", from, "method", handler.name, "args", asked, "reply", summary(reply.Interface(), false, true), "place", returnedAt,
 		"handled", host.Raw(handled), "wire", wire)
 }
 
-type request struct {
-	from, term int
-	handler    *handler
-	args       host.Raw
-}
-
-// The open requests whose term was above the Raft's when they arrived, by the goroutine of their handler.
-var ahead = map[uint64]request{}
-
-// reportObeying comes before a state in which this goroutine has changed the log or the commit index. The reply would come
-// too late to explain what is wrong with that state.
-func reportObeying(goroutine uint64, term int) {
-	if open, is := ahead[goroutine]; is && open.term > term {
-		report("obeys", "from", open.from, "method", open.handler.name, "args", open.args, "place", open.handler.firstLine())
+func beginInstall(called *handler, args reflect.Value) {
+	// The snapshots of a student's own service do not hold their index.
+	if !strings.Contains(called.name, "Snapshot") || above.indexOf != nil {
+		return
+	}
+	args = observe.Dereferenced(args)
+	for nth := 0; args.Kind() == reflect.Struct && nth < args.NumField(); nth++ {
+		if data := args.Field(nth); data.Type() == reflect.TypeOf([]byte(nil)) && data.Len() > 0 {
+			snapshot := data.Bytes()
+			watched.BeginInstall(&observe.Install{
+				Index:   func() int { return indexOf(snapshot) },
+				IsSaved: func() bool { return bytes.Equal(snapshot, saved.snapshot) },
+			})
+		}
 	}
 }
 
 // summary has the numbers and flags of a message, and the last of the simulator's commands in it.
 func summary(message any, isPreVote, isReply bool) host.Raw {
 	ours := func(item reflect.Value) string { return commandIn(item, 0) }
-	return inspect.Summary{IsPreVote: isPreVote, IsReply: isReply, CommandIn: ours}.Of(reflect.ValueOf(message))
+	return observe.Summary{IsPreVote: isPreVote, IsReply: isReply, CommandIn: ours}.Of(reflect.ValueOf(message))
 }

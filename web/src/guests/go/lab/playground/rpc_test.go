@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"playground/inspect"
+	"playground/observe"
 )
 
 func TestSummaryHasNumbersFlagsAndTheLastCommand(t *testing.T) {
@@ -36,10 +36,10 @@ func TestRepliesThatDifferOnlyInATextHaveDifferentSummaries(t *testing.T) {
 }
 
 func TestTermIsOnlyTheFieldOfThatName(t *testing.T) {
-	if _, has := inspect.TermOfArgs(reflect.ValueOf(struct{ LastLogTerm int }{2})); has {
+	if _, has := observe.TermOfArgs(reflect.ValueOf(struct{ LastLogTerm int }{2})); has {
 		t.Error("LastLogTerm was taken for the term")
 	}
-	if term, has := inspect.TermOfArgs(reflect.ValueOf(&struct{ LastLogTerm, Term int }{2, 5})); !has || term != 5 {
+	if term, has := observe.TermOfArgs(reflect.ValueOf(&struct{ LastLogTerm, Term int }{2, 5})); !has || term != 5 {
 		t.Errorf("got %d, %v", term, has)
 	}
 }

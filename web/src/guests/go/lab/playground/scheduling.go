@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 	"unsafe"
+
+	"playground/observe"
 )
 
 // WebAssembly has no preemption. So goroutines give way where they take or release the Raft's locks, by the seed.
@@ -110,7 +112,7 @@ var (
 	usesLocks bool
 )
 
-const nobody = 0
+const nobody = observe.Nobody
 
 func holdsLock(id uint64) bool { return id != nobody && slices.Contains(holders, id) }
 
@@ -144,7 +146,7 @@ func onLock(mutex unsafe.Pointer, moment int) {
 		if moment != afterUnlock {
 			noteWait(nth)
 		}
-		if moment == beforeLock && holders[nth] != nobody && watched.writer == self().id {
+		if moment == beforeLock && holders[nth] != nobody && watched.LastWriter == self().id {
 			beginPause()
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	_ "unsafe" // for go:linkname
 
 	"playground/host"
-	"playground/inspect"
+	"playground/observe"
 )
 
 // Raft is what the service needs of the result of Make.
@@ -93,13 +93,13 @@ func nextSender() (at int) {
 
 func watchRaft(made Raft, replicas int) {
 	raft = made
-	watched = findVariables(reflect.ValueOf(raft))
-	peerIndexes = inspect.FindPeerIndexes(watched.Root, replicas)
+	watched.Watch(reflect.ValueOf(raft), replicas, Chosen)
+	for _, lock := range watched.Locks {
+		locks, holders, lockNames = append(locks, lock.Address), append(holders, nobody), append(lockNames, lock.Name)
+	}
 	watchLocks(onLock)
-	watched.refresh()
-	watched.report(noPlace)
-	reportAssignmentsInMake()
-	shownFields = inspect.FindShownFields(watched.Root)
+	reportState(noPlace)
+	watched.ReportAssignmentsInMake()
 	showFields(false)
 }
 
@@ -136,16 +136,16 @@ func start(command string) {
 func apply(message reflect.Value, at, snapshotEvery int) {
 	field := message.FieldByName
 	observeBeforeMessage(at)
-	if index, data, isSnapshot := inspect.SnapshotIn(message); isSnapshot {
+	if index, data, isSnapshot := observe.SnapshotIn(message); isSnapshot {
 		if older, can := raft.(interface{ CondInstallSnapshot(int, int, []byte) bool }); can && asksBeforeInstall {
 			delayService()
 			giveWay()
-			if !older.CondInstallSnapshot(inspect.Integer(field("SnapshotTerm")), index, data) {
+			if !older.CondInstallSnapshot(observe.Integer(field("SnapshotTerm")), index, data) {
 				return
 			}
 		}
 		report("installed", "index", index, "holds", indexOf(data), "wasAsked", asksBeforeInstall, "place", at)
-	} else if index, isCommand := inspect.CommandIndex(message); isCommand {
+	} else if index, isCommand := observe.CommandIndex(message); isCommand {
 		command := fmt.Sprint(field("Command"))
 		report("applied", "index", index, "command", command, "place", at)
 		if started[command] {
@@ -214,7 +214,7 @@ func Save(state, snapshot []byte) {
 	toDisk(host.State, state)
 	toDisk(host.Snapshot, snapshot)
 	saved.size = len(state)
-	isNew := !bytes.Equal(snapshot, saved.snapshot)
+	isNew, indexBefore := !bytes.Equal(snapshot, saved.snapshot), saved.index
 	if isNew {
 		saved.snapshot, saved.index = snapshot, indexOf(snapshot)
 	}
@@ -222,7 +222,9 @@ func Save(state, snapshot []byte) {
 		saved.hasState = true
 		report("saved", "snapshot", saved.index, "place", place())
 	}
-	noteSave()
+	if watched.Saved(saved.index != indexBefore) {
+		hasUnreportedSave = true
+	}
 }
 
 const (
@@ -264,7 +266,7 @@ func afterStep(next int64) int64 {
 				close(isReady)
 			}
 			// GetState may read a copy, which a sleeping goroutine is about to update.
-			isFresh := isPolling && !poll.isDue && poll.at == now && sleepers == 0 && !watched.refresh()
+			isFresh := isPolling && !poll.isDue && poll.at == now && sleepers == 0 && !watched.Refresh()
 			report("polled", "term", term, "leads", leads, "isFresh", isFresh)
 		}()
 		next = awaitIdle()

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lab/playground"
+	"playground/lab/playground"
 )
 
 // What a key-value service of 2025 or later imports from the lab's tester.

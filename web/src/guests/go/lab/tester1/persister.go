@@ -5,7 +5,7 @@ package tester
 import (
 	"bytes"
 
-	"lab/playground"
+	"playground/lab/playground"
 )
 
 // Persister also has the methods of earlier years, which some solutions add.

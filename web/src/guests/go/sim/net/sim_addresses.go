@@ -158,6 +158,11 @@ func simDial(network string, family int, remote Addr) (*netFD, error) {
 	defer simNetwork.mu.Unlock()
 	listener := simListenerAt(remote)
 	if listener == nil {
+		// Closing a Unix listener removes its file. An abstract socket never had one.
+		unix, isUnix := remote.(*UnixAddr)
+		if isUnix && runtime.GOOS != "windows" && unix.Name != "" && unix.Name[0] != '@' {
+			return nil, os.NewSyscallError("connect", syscall.ENOENT)
+		}
 		return nil, os.NewSyscallError("connect", syscall.ECONNREFUSED)
 	}
 	var local Addr = &UnixAddr{Name: "@", Net: network}

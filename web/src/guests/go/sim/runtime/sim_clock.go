@@ -1,6 +1,6 @@
 package runtime
 
-// Virtual time. Reading the clock costs nothing, since debug prints do that.
+// Virtual time.
 
 const (
 	simMicrosecond = 1000
@@ -12,13 +12,21 @@ const (
 
 	// What things cost on average, in nanoseconds.
 	simCostOfSwitch = 200
-	simCostOfLock   = 50
+	simCostOfLock   = 20
 	simCostOfWait   = 5 * simMicrosecond
 	simCostOfRPC    = 100 * simMicrosecond
+
+	simCostOfReading = 13
+	// simLongestLead is how far the program's readings may be ahead of the scheduler's clock.
+	simLongestLead = simMicrosecond
+	// simLongestOvershoot is how far an idle machine may sleep past a timer.
+	simLongestOvershoot = 500 * simMicrosecond
 )
 
 var simClock = struct {
 	now int64
+	// reading is the latest time that the program has seen.
+	reading int64
 	// epoch is the Unix time at which now was 0.
 	epoch int64
 	// lastWait is when a goroutine last waited for something other than a lock.
@@ -32,15 +40,23 @@ func simStartClock() {
 
 func simElapsed() int64 { return simClock.now - simStartTime }
 
+// simWallClock never shows the same time twice, because programs use it for seeds and IDs. A few
+// readings in a row leave the scheduler's clock alone, so timing some code does not change the run.
 func simWallClock() (seconds int64, nanoseconds int32, monotonic int64) {
-	wall := simClock.epoch + simClock.now
-	return wall / simSecond, int32(wall % simSecond), simClock.now
+	if !simIsQuiet() {
+		simMeasureComputing()
+		simClock.reading = max(simClock.now, simClock.reading+simCostOfReading)
+		simClock.now = max(simClock.now, simClock.reading-simLongestLead)
+	}
+	monotonic = max(simClock.now, simClock.reading)
+	wall := simClock.epoch + monotonic
+	return wall / simSecond, int32(wall % simSecond), monotonic
 }
 
 // simJumpTo wakes up a little late, as a real machine does. That lets several timers fire together.
 func simJumpTo(timer int64) {
 	justAfterTimeout := simStartTime + simLimits.virtualTime + 1
-	simClock.now = max(simClock.now, min(timer, justAfterTimeout)) + simSchedule.below(500*simMicrosecond)
+	simClock.now = max(simClock.now, min(timer, justAfterTimeout)) + simSchedule.below(simLongestOvershoot)
 }
 
 // simLate delays each timer on its own, by up to 2% and 2 ms. Otherwise two peers with equal timeouts would stay in
@@ -50,22 +66,13 @@ func simLate(when int64) int64 {
 	if duration <= 0 || when > maxWhen/2 || simIsQuiet() {
 		return when
 	}
-	return when + simSchedule.below(min(duration/50, 2*simMillisecond)+1)
-}
-
-// SimUnixNano wraps each time.Now().UnixNano(). Programs use that as a seed or an ID, so no two may be equal.
-func SimUnixNano(reading int64) int64 {
-	if !simIsQuiet() {
-		simClock.now += 1 + simSchedule.below(100)
-	}
-	return reading
+	delay := min(duration/50, 2*simMillisecond) * simSchedule.below(1<<20) >> 20
+	// Without the lead, a timer could seem to fire early.
+	return when + simLongestLead + delay
 }
 
 // SimDeliverRPC is called for each request in MIT's labrpc. It stands for the time that encoding takes.
-func SimDeliverRPC() {
-	simPreemption.isOn = simPreemption.isBusySeed
-	timeSleep(simCostOfRPC)
-}
+func SimDeliverRPC() { timeSleep(simCostOfRPC) }
 
 // simClientPause is the least time between two requests of a key-value client to one server.
 var simClientPause int64

@@ -137,6 +137,7 @@ func simTellPause(begins bool) {
 
 // SimTestFails is called by package testing.
 func SimTestFails() {
+	simNoteFailure()
 	if SimHooks.Fail != nil {
 		SimQuietly(SimHooks.Fail)
 	}

@@ -55,6 +55,7 @@ func simCheckProcessorTime() {
 
 // simSleeps is called by time.Sleep, which every long loop reaches through SimWork.
 func simSleeps() {
+	simMeasureComputing()
 	simLimits.sleeps++
 	if simLimits.sleeps%64 == 0 && getg().sim.id != 0 {
 		simCheckProcessorTime()

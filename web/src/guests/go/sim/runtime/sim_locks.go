@@ -79,6 +79,7 @@ func SimBeforeUnlock(event int, mutex unsafe.Pointer, caller uintptr) bool {
 	if !simCounts(caller) {
 		return false
 	}
+	SimMayPublish()
 	simTellLock(event, mutex, caller)
 	return true
 }

@@ -16,15 +16,23 @@ type simWorkload struct {
 const (
 	simCostOfIteration = 2
 	simCostOfPoll      = 100
-	// A loop that has polled this often is waiting for another goroutine or for the clock. Its further iterations cost
-	// far more than they really take, since it would otherwise use a real second for each virtual one.
+	simCostOfSparePoll = 5
+	// A loop that has polled this often is probably waiting for another goroutine or for the clock. Its further iterations
+	// cost far more than they really take, since it would otherwise use a real second for each virtual one.
 	simCheapPolls     = 100_000
 	simCostOfLatePoll = 30 * simMicrosecond
 
 	simSmallestPayment = 500 * simMicrosecond
 )
 
-// SimLoop begins each iteration of a loop that looks like a computation.
+// simSparePolls postpones that for the first long loops of a run, which may be doing real work, such
+// as emptying a queue under a lock. In a lab they are busy waits, and get no spare polls.
+var simSparePolls = 30_000_000
+
+// SimCount begins each iteration of a loop that counts to a limit, and so waits for nothing.
+func SimCount() { SimWork(simCostOfIteration) }
+
+// SimLoop begins each iteration of any other loop that looks like a computation.
 func SimLoop() {
 	if getg().sim.hasLocked {
 		SimPoll()
@@ -41,9 +49,13 @@ func SimPoll() {
 	self := &getg().sim
 	self.hasLocked = false
 	self.polls++
-	if self.polls <= simCheapPolls {
+	switch {
+	case self.polls <= simCheapPolls:
 		SimWork(simCostOfPoll)
-	} else {
+	case simSparePolls > 0 && !simIsLab:
+		simSparePolls--
+		SimWork(simCostOfSparePoll)
+	default:
 		SimWork(simCostOfLatePoll)
 	}
 }
@@ -56,6 +68,7 @@ func SimWork(nanoseconds int64) {
 	self := &getg().sim
 	self.unpaid += nanoseconds
 	if self.unpaid >= simSmallestPayment {
+		simComputing.paid += self.unpaid
 		simPause(self.unpaid)
 		self.unpaid = 0
 	}

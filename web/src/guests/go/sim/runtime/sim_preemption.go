@@ -12,11 +12,13 @@ const (
 	simLongestPreemption = 5 * simMillisecond
 )
 
-var simPreemption struct {
-	isBusySeed bool
-	// isOn waits for labrpc's first request. Other packages have timeouts that are too short for this.
-	isOn bool
-}
+var simIsBusySeed bool
+
+// simIsLab is set once the test uses labrpc. Other packages have timeouts that are too short for preemption.
+var simIsLab bool
+
+// SimStartLab is called when labrpc makes a network.
+func SimStartLab() { simIsLab = true }
 
 // The lab's own code is never preempted, since it has races that are not the student's fault.
 var simLabFiles = [...]string{
@@ -51,7 +53,39 @@ func simFolderAndName(file string) string {
 
 // simMayPreempt is called before a goroutine takes a lock or sends on a channel.
 func simMayPreempt(caller uintptr) {
-	if simPreemption.isOn && !simIsQuiet() && simCallerAt(caller).isStudents && simSchedule.chance(simPreemptionChance) {
-		simPause(simSchedule.below(simLongestPreemption))
+	SimMayPublish()
+	if simIsBusySeed && simIsLab && !simIsQuiet() && simCallerAt(caller).isStudents && simSchedule.chance(simPreemptionChance) {
+		simDelay(simSchedule.below(simLongestPreemption))
 	}
+}
+
+var simDelays struct {
+	// end is when the last delayed goroutine can run again. No delay begins before resumeAt.
+	end, resumeAt int64
+}
+
+// simDelay stands for the time in which a goroutine has no core.
+func simDelay(nanoseconds int64) {
+	if simClock.now >= simDelays.resumeAt {
+		simDelays.end = max(simDelays.end, simClock.now+nanoseconds+simLongestOvershoot)
+		simPause(nanoseconds)
+	}
+}
+
+// SimAfterKill lets a killed Raft finish what it was doing. MIT's tester would credit a late ApplyMsg
+// to the restarted peer, and fail a correct Raft with "apply out of order". On a real machine that
+// race is very rare, but here a restart takes no time, and delays are common.
+func SimAfterKill() {
+	if !simIsLab || simIsQuiet() {
+		return
+	}
+	deadline := simClock.now + 4*simLongestPreemption
+	simDelays.resumeAt = deadline
+	simTellPause(true)
+	timeSleep(simDelays.end - simClock.now)
+	for simOthersCanRun() && simClock.now < deadline {
+		simGosched()
+	}
+	simTellPause(false)
+	simDelays.resumeAt = 0
 }

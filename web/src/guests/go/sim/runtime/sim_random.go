@@ -12,13 +12,11 @@ var (
 	simAside simStream
 	// simBootstrap ignores the seed, since the runtime needs it before it can read the environment.
 	simBootstrap simStream
-
-	simMapSeed uint64
 )
 
 func simSeed(seed uint64) {
 	stream := simStream(seed)
-	simMapSeed = stream.next()
+	simMaps.seed = stream.next()
 	simSchedule = simStream(stream.next())
 	simProgram = simStream(stream.next())
 }
@@ -59,9 +57,3 @@ func simSelectOrder(limit uint32) uint32 {
 	}
 	return uint32(simSchedule.below(int64(limit)))
 }
-
-// simMapOrder seeds new maps and their iterators. It changes with each step, but draws from no stream, so a print that
-// makes or walks a map changes nothing.
-//
-//go:nosplit
-func simMapOrder() uint64 { return simMix(simMapSeed+simScheduler.steps) | 1<<63 }

@@ -15,10 +15,19 @@ var simEnding struct {
 	reporter   guintptr
 	isDeadlock bool
 	isFinished bool
+	hasError   bool
 }
 
 // SimCannot ends a run that we cannot simulate faithfully. The reason completes the sentence "The test ...".
 func SimCannot(reason string) { simEnd("not tried", reason) }
+
+// SimBeforeError marks the first message of t.Error or t.Fatal, which looks just like one of t.Log.
+func SimBeforeError() {
+	if !simEnding.hasError {
+		simEnding.hasError = true
+		print(simReportMark, "error\n")
+	}
+}
 
 func simAwaitHang() {
 	simEnding.reporter.set(getg())
@@ -26,8 +35,10 @@ func simAwaitHang() {
 	switch {
 	case simEnding.isDeadlock:
 		simEnd("hang", "deadlock")
-	case simClock.now-simClock.lastWait > simLimits.virtualTime/2 && simHasBusyGoroutine():
+	case simClock.now-simClock.lastWait > min(simLimits.virtualTime, simElapsed())/2 && simHasBusyGoroutine():
 		simEnd("hang", "busy loop")
+	case simEarlyEnd() != "":
+		simEnd("hang", simEarlyEnd())
 	default:
 		simEnd("hang", "timeout")
 	}
@@ -102,6 +113,8 @@ func simFinish(how string) {
 		return
 	}
 	simEnding.isFinished = true
+	simUpdateLag()
+	print(simReportMark, "lag\t", simComputing.longestLag/simMillisecond, "\n")
 	simTellEnd(how)
 	simFlushRecording()
 	virtual, processor := simElapsed()/simMicrosecond, simProcessorTime()/simMicrosecond

@@ -48,7 +48,9 @@ var simScheduler struct {
 func simStart() {
 	seed := uint64(simSetting("RAFT_PLAYGROUND_SEED"))
 	simSeed(seed)
-	simPreemption.isBusySeed = seed%simBusySeeds == 0
+	simIsBusySeed = seed%simBusySeeds == 0
+	simStartWakeUps(seed)
+	simSwapAES()
 	simStartClock()
 	simStartLimits()
 	simFindLibrary()
@@ -67,6 +69,26 @@ func simStart() {
 	go simAwaitHang()
 	s.isOn, s.lastID = true, 1
 	getg().sim.id = s.lastID
+}
+
+// simStartMain runs after the last package is initialized.
+func simStartMain() {
+	simStartMaps()
+	simStartMeasuring()
+}
+
+// simCores is what the program is told, so that a run is the same on each machine.
+const simCores = 4
+
+var simMaxProcs = simCores
+
+// simSetMaxProcs replaces GOMAXPROCS, and only remembers the number.
+func simSetMaxProcs(count int) (previous int) {
+	previous = simMaxProcs
+	if count > 0 {
+		simMaxProcs = count
+	}
+	return previous
 }
 
 // simSetting reads a number from the environment.
@@ -132,7 +154,7 @@ func simPick(pp *p) *g {
 		return nil
 	}
 	for {
-		if simElapsed() > simLimits.virtualTime {
+		if simElapsed() > simLimits.virtualTime || simEarlyEnd() != "" {
 			return simHangs(false)
 		}
 		s.runsTimers = true
@@ -152,6 +174,7 @@ func simPick(pp *p) *g {
 		}
 		simClock.now += simSchedule.below(2 * simCostOfSwitch)
 		s.steps++
+		simResetMapCounts()
 		s.traceHash = simMix(s.traceHash ^ gp.sim.id ^ uint64(simClock.now)<<20)
 		return gp
 	}
@@ -183,9 +206,17 @@ func simGosched() {
 
 // simMayYield stands for another core that gets ahead of this goroutine.
 func simMayYield() {
-	if simSchedule.chance(simScheduler.yieldChance) {
+	if simOthersCanRun() && simSchedule.chance(simScheduler.yieldChance) {
 		simTellPause(true)
 		goyield()
 		simTellPause(false)
 	}
+}
+
+func simOthersCanRun() bool {
+	if simScheduler.head != simScheduler.tail {
+		return true
+	}
+	nextTimer := getg().m.p.ptr().timers.wakeTime()
+	return nextTimer != 0 && nextTimer <= simClock.now
 }

@@ -1,0 +1,39 @@
+# Publishing does not wait for these tests.
+name: Test on macOS and Windows
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: other-systems-${{ github.ref }}
+  cancel-in-progress: true
+
+env:
+  CARGO_INCREMENTAL: 0
+
+jobs:
+  test:
+    # A teacher who updates a fork only wants the site.
+    if: github.event_name != 'push' || !github.event.repository.fork
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: cargo xtask test
+        env:
+          # Windows' default has a short name (RUNNER~1), so tests would know one folder by two paths.
+          TEMP: ${{ runner.temp }}
+          TMP: ${{ runner.temp }}

@@ -1,0 +1,78 @@
+//! One finding about a service, before it is joined with the source.
+
+use serde::Serialize;
+
+use crate::guest::engine::process::Place;
+use crate::guest::report::evidence::EventKind;
+use crate::guest::rules::key_value::Layer;
+use crate::raft::Micros;
+
+pub const STUCK_CALL: &str = "Stuck call";
+
+#[derive(Clone, Default, Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct Story {
+    /// Such as `What happened to key "a"`.
+    pub heading: String,
+    /// At most 15, in the order of time.
+    pub lines: Vec<StoryLine>,
+}
+
+#[derive(Clone, Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct StoryLine {
+    /// In µs.
+    pub at: u64,
+    /// An index into the explanation's `groups`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<usize>,
+    pub kind: EventKind,
+    pub text: String,
+}
+
+#[derive(Default)]
+pub struct Diagnosis {
+    pub title: &'static str,
+    /// What the run shows. It holds whichever layer has the bug.
+    pub headline: String,
+    /// None unless the run shows where the bug is.
+    pub layer: Option<Layer>,
+    /// What the code has to do. It assumes that Raft is correct.
+    pub advice: &'static str,
+    /// The lines to read, each with what it did.
+    pub lines: Vec<(String, Place)>,
+    pub facts: Vec<String>,
+    pub story: Story,
+    /// Where the page opens.
+    pub at: Micros,
+    pub group: Option<u32>,
+    /// Whether the run shows that this has led to the failure, and the sentence that says why.
+    pub is_linked: bool,
+    pub link: String,
+}
+
+impl Diagnosis {
+    pub fn new(title: &'static str, headline: String) -> Self {
+        Self { title, headline, ..Self::default() }
+    }
+
+    pub fn is_stuck_call(&self) -> bool {
+        self.title == STUCK_CALL
+    }
+
+    pub fn blaming(self, layer: Layer, advice: &'static str) -> Self {
+        Self { layer: Some(layer), advice, ..self }
+    }
+
+    pub fn add_line(&mut self, label: impl Into<String>, place: Option<&Place>) {
+        let is_new = |place: &&Place| !self.lines.iter().any(|(_, shown)| shown == *place);
+        if let Some(place) = place.filter(is_new) {
+            self.lines.push((label.into(), place.clone()));
+        }
+    }
+
+    pub fn with_line(mut self, label: impl Into<String>, place: Option<&Place>) -> Self {
+        self.add_line(label, place);
+        self
+    }
+}

@@ -1,0 +1,246 @@
+//! What happened to one key until its first impossible answer: in the stores, and on its way between groups.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use crate::guest::engine::client_action::Verb;
+use crate::guest::engine::process::Place;
+use crate::guest::protocols::recorded::service_events::Stored;
+
+use super::answer::{Access, Impossible};
+use super::log::{Delivery, Rpc, Server, ServiceLog, When};
+
+/// A change of the key in one server's store. None stands for a missing key.
+pub struct Change<'a> {
+    pub when: When,
+    pub server: &'a Server,
+    pub before: Option<Rc<str>>,
+    pub after: Option<Rc<str>>,
+    /// The last message on `applyCh`. None while the server starts.
+    pub delivery: Option<&'a Delivery>,
+    pub place: Option<&'a Place>,
+}
+
+impl Change<'_> {
+    pub fn old(&self) -> &str {
+        self.before.as_deref().unwrap_or_default()
+    }
+
+    pub fn value(&self) -> &str {
+        self.after.as_deref().unwrap_or_default()
+    }
+
+    pub fn index(&self) -> i64 {
+        self.delivery.map_or(0, |delivery| delivery.index)
+    }
+
+    pub fn is_on(&self, server: &Server) -> bool {
+        self.server.started == server.started
+    }
+
+    pub fn is_by_command(&self) -> bool {
+        self.delivery.is_some_and(|delivery| delivery.command.is_some())
+    }
+
+    pub fn is_by_shard(&self) -> bool {
+        self.delivery.is_some_and(|delivery| !delivery.keys.is_empty())
+    }
+
+    pub fn is_effect_of(&self, write: Access<'_>) -> bool {
+        let kept = if write.op.verb == Verb::Append { self.old() } else { "" };
+        self.when > write.operation.began
+            && self.is_by_command()
+            && !self.is_by_shard()
+            && self.after.as_ref().is_some_and(|after| after.strip_suffix(&write.op.value) == Some(kept))
+    }
+}
+
+/// An RPC in which a group gives out the key's data.
+pub struct Departure<'a> {
+    pub when: When,
+    pub group: u32,
+    pub rpc: &'a Rpc,
+    pub place: Option<&'a Place>,
+}
+
+/// A command with the key's data, on the first server that received it.
+pub struct Arrival<'a> {
+    pub group: u32,
+    pub delivery: &'a Delivery,
+}
+
+pub struct KeyTrace<'a> {
+    pub log: &'a ServiceLog,
+    pub answer: Access<'a>,
+    pub accesses: Vec<Access<'a>>,
+    pub has_versions: bool,
+    /// Empty if the store was not recognized.
+    pub changes: Vec<Change<'a>>,
+    pub departures: Vec<Departure<'a>>,
+    pub arrivals: Vec<Arrival<'a>>,
+}
+
+impl<'a> KeyTrace<'a> {
+    pub fn new(log: &'a ServiceLog, Impossible { answer, accesses, has_versions }: Impossible<'a>) -> Self {
+        let (key, end) = (&answer.op.key, answer.operation.ended);
+        let (departures, arrivals) = (departures(log, key, end), arrivals(log, key, end));
+        Self { log, answer, has_versions, changes: changes(log, key, end), accesses, departures, arrivals }
+    }
+
+    pub fn writes(&self) -> impl DoubleEndedIterator<Item = Access<'a>> + Clone {
+        self.accesses.iter().copied().filter(|one| one.is_write())
+    }
+
+    /// The attempt whose reply the clerk has returned.
+    pub fn accepted(&self, access: Access<'_>) -> Option<&'a Rpc> {
+        let is_in_time =
+            |rpc: &Rpc| rpc.reply.as_ref().is_some_and(|reply| reply.when < access.operation.ended);
+        self.log
+            .attempts(access.operation)
+            .into_iter()
+            .rfind(|rpc| rpc.is_heard && is_in_time(rpc) && !rpc.is_rejected())
+    }
+
+    /// Whether a value that contains this write's text must have it from this write.
+    pub fn is_distinct(&self, write: Access<'_>) -> bool {
+        let value = &write.op.value;
+        let may_write_it =
+            |other: Access<'_>| other.error() != "ErrVersion" && other.op.value.contains(value);
+        !value.is_empty() && !self.writes().any(|other| other != write && may_write_it(other))
+    }
+
+    /// The first change by a write at each index of each group.
+    pub fn effects(&self, write: Access<'_>) -> Vec<&Change<'a>> {
+        // If others write the same text, only the time tells them apart.
+        let end = if self.is_distinct(write) { When::NEVER } else { write.operation.ended };
+        let all = self.changes.iter().filter(|one| one.when < end && one.is_effect_of(write));
+        let mut seen = BTreeSet::new();
+        all.filter(|one| seen.insert((one.server.group, one.index()))).collect()
+    }
+
+    pub fn stored_at(&self, server: &Server, when: When) -> Option<&str> {
+        self.changes.iter().rfind(|one| one.is_on(server) && one.when <= when)?.after.as_deref()
+    }
+
+    /// Whether a value has a write's text, or comes from a Put that may have replaced it.
+    pub fn reflects(&self, value: &str, write: Access<'_>) -> bool {
+        let replaces = |put: Access<'_>| {
+            let is_later = if self.has_versions {
+                put.op.version > write.op.version
+            } else {
+                put.operation.ended > write.operation.began
+            };
+            put.op.verb == Verb::Put && is_later && value.starts_with(&put.op.value)
+        };
+        value.contains(&write.op.value) || self.writes().any(replaces)
+    }
+
+    /// A write that the impossible answer had to take into account, and did not.
+    pub fn missed_write(&self) -> Option<Access<'a>> {
+        let answer = self.answer;
+        let mut earlier =
+            self.accesses.iter().copied().filter(|one| one.operation.ended < answer.operation.began);
+        if !self.has_versions {
+            let missed = Vec::from_iter(
+                earlier.rev().filter(|one| one.is_write() && !self.reflects(answer.read(), *one)),
+            );
+            let last_put = missed.iter().find(|one| one.op.verb == Verb::Put);
+            return last_put.or(missed.last()).copied();
+        }
+        // Two Puts have made the same version.
+        let is_rival = |one: &Access<'_>| {
+            one.operation.ended < answer.operation.ended
+                && one.success().is_some()
+                && one.op.version == answer.op.version
+        };
+        if let Some(rival) = self.writes().find(is_rival).filter(|_| answer.success().is_some()) {
+            return Some(rival);
+        }
+        let newest = earlier.clone().filter_map(Access::version_after).max()?;
+        let is_behind = match (answer.success(), answer.op.version) {
+            (Some(read), version) => version.unwrap_or(read.version) < newest,
+            (None, version) => answer.error() == "ErrNoKey" || version == Some(newest),
+        };
+        let witness = earlier.find(|one| is_behind && one.version_after() == Some(newest))?;
+        if witness.is_write() {
+            return Some(witness);
+        }
+        self.writes().find(|one| one.op.version == newest.checked_sub(1) && one.op.value == witness.read())
+    }
+}
+
+/// The store is the field that first gets a value. Other fields hold copies, such as shards that wait to be sent.
+fn changes<'a>(log: &'a ServiceLog, key: &str, end: When) -> Vec<Change<'a>> {
+    /// Each value is kept whole, so long ones that keep growing could fill the memory.
+    const MOST_BYTES: usize = 300_000_000;
+    let records = log.stored.get(key).map_or(&[][..], Vec::as_slice);
+    let has_value = |stored: &&Stored| stored.text.as_ref().is_some_and(|text| !text.is_empty());
+    let Some(first) = records.iter().map(|(_, _, stored)| stored).find(has_value) else { return Vec::new() };
+    let mut all: Vec<Change<'a>> = Vec::new();
+    let (mut last_of_server, mut bytes) = (BTreeMap::<u32, usize>::new(), 0);
+    for (when, id, stored) in records.iter().filter(|(when, _, one)| *when < end && one.field == first.field)
+    {
+        if stored.has_copies || bytes > MOST_BYTES {
+            return Vec::new();
+        }
+        let server = &log.servers[id];
+        let delivery = server.delivered_by(*when).last();
+        let last = last_of_server.get(id).map(|&nth| &mut all[nth]);
+        let before = last.as_ref().and_then(|last| last.after.clone());
+        let kept = before.as_deref().filter(|_| stored.extends).unwrap_or_default();
+        let after = stored.text.as_ref().map(|text| Rc::from(format!("{kept}{text}")));
+        bytes += kept.len();
+        match last {
+            // One command may clear a store and then fill it.
+            Some(last)
+                if last.after.is_none()
+                    && last.delivery.map(|one| one.when) == delivery.map(|one| one.when) =>
+            {
+                (last.after, last.place) = (after, stored.place.as_ref());
+            }
+            _ => {
+                last_of_server.insert(*id, all.len());
+                all.push(Change {
+                    when: *when,
+                    server,
+                    before,
+                    after,
+                    delivery,
+                    place: stored.place.as_ref(),
+                });
+            }
+        }
+    }
+    all.retain(|one| one.before != one.after);
+    all
+}
+
+fn departures<'a>(log: &'a ServiceLog, key: &String, end: When) -> Vec<Departure<'a>> {
+    let departure = |rpc: &'a Rpc| {
+        if let Some(reply) = rpc.reply.as_ref().filter(|reply| reply.keys.contains(key) && rpc.is_heard) {
+            return Some(Departure {
+                when: reply.when,
+                group: rpc.request.group?,
+                rpc,
+                place: reply.place.as_ref(),
+            });
+        }
+        let sender = log.servers.get(&rpc.sender?).filter(|_| rpc.request.keys.contains(key))?;
+        Some(Departure { when: rpc.sent, group: sender.group, rpc, place: rpc.request.line.as_ref() })
+    };
+    let mut all = Vec::from_iter(log.rpcs.values().filter_map(departure).filter(|one| one.when < end));
+    all.sort_by_cached_key(|one| one.when.line);
+    all
+}
+
+pub fn arrivals<'a>(log: &'a ServiceLog, key: &String, end: When) -> Vec<Arrival<'a>> {
+    let mut all = Vec::new();
+    for server in log.servers.values() {
+        let carrying = server.delivered_by(end).iter().filter(|one| one.keys.contains(key));
+        all.extend(carrying.map(|delivery| Arrival { group: server.group, delivery }));
+    }
+    all.sort_by_cached_key(|one| one.delivery.when.line);
+    let mut seen = BTreeSet::new();
+    all.retain(|one| seen.insert((one.group, one.delivery.index)));
+    all
+}

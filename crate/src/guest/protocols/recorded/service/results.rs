@@ -1,0 +1,119 @@
+//! Failures without an impossible value: an error that the test does not accept, configurations that differ, and slowness.
+
+use std::collections::BTreeMap;
+
+use crate::guest::protocols::recorded::failure::{FailureKind, Symptom, TestFailure};
+use crate::guest::report::evidence::EventKind;
+use crate::guest::rules::key_value::Layer;
+use crate::raft::Micros;
+
+use super::bodies::{configuration_in, go_text, says};
+use super::diagnosis::{Diagnosis, Story};
+use super::log::{Operation, Rpc, ServiceLog};
+use super::story::outcome_of;
+
+/// A clerk has just returned the error that the test's message names.
+pub fn rejected_error(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnosis> {
+    const JUST_NOW: Micros = Micros(20_000);
+    const MOST_ATTEMPTS: usize = 8;
+    let is_named = |one: &&Operation| {
+        one.returned
+            .as_ref()
+            .is_some_and(|returned| !returned.is_ok() && failure.message.contains(&returned.err))
+    };
+    let operation = log.operations.values().filter(is_named).max_by_key(|one| one.ended)?;
+    if log.is_cut || failure.kind != FailureKind::Message || operation.ended.at.after(JUST_NOW) < log.now.at {
+        return None;
+    }
+    let (returned, attempts) = (operation.returned.as_ref()?, log.attempts(operation));
+    let told = format!("{}'s {} returns {}", operation.clerk(), operation.call_text(), returned.err);
+    let mut diagnosis =
+        Diagnosis::new("Unexpected error", format!("{told}, which the test does not accept here."))
+            .with_line(format!("returns {}", returned.err), returned.place.as_deref());
+    if says(&returned.err, &["wronggroup", "wrongleader"]) {
+        let advice = "A clerk must retry after this error: with another server, or with a new configuration.";
+        diagnosis = diagnosis.blaming(Layer::Clerk, advice);
+    }
+    let line = |(nth, rpc): (usize, &&Rpc)| {
+        let text = format!("Attempt {}, to {}, {}.", nth + 1, log.receiver_name(rpc), outcome_of(rpc));
+        log.line(rpc.sent, rpc.request.group, EventKind::Message, &text)
+    };
+    let mut lines = Vec::from_iter(
+        attempts.iter().enumerate().skip(attempts.len().saturating_sub(MOST_ATTEMPTS)).map(line),
+    );
+    let group = attempts.last().and_then(|rpc| rpc.request.group);
+    lines.push(log.line(operation.ended, group, EventKind::Bug, &format!("{told}.")));
+    Some(Diagnosis {
+        story: Story { heading: format!("What happened to {}", operation.call_text()), lines },
+        at: operation.ended.at,
+        group,
+        is_linked: true,
+        link: "The test failed right after this call, and its message names this error.".into(),
+        ..diagnosis
+    })
+}
+
+/// The shard controller of the labs up to 2024 has given out two configurations with the same number.
+pub fn differing_configurations(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnosis> {
+    let mut firsts = BTreeMap::new();
+    let is_of_controller =
+        |rpc: &&Rpc| rpc.is_heard && !rpc.is_rejected() && says(&rpc.request.method, &["ctrler.", "master."]);
+    log.rpcs.values().filter(is_of_controller).find_map(|rpc| {
+        let reply = rpc.reply.as_ref()?;
+        let (number, shards) = configuration_in(&reply.body)?;
+        let (first, when, first_shards) =
+            *firsts.entry((rpc.request.group, number)).or_insert((rpc, reply.when, shards));
+        if shards == first_shards {
+            return None;
+        }
+        let line = |rpc: &Rpc, when, shards, kind| {
+            let text = format!("{} replies with the shards {}.", log.receiver_name(rpc), go_text(shards));
+            log.line(when, rpc.request.group, kind, &text)
+        };
+        let mut lines = vec![
+            line(first, when, first_shards, EventKind::Message),
+            line(rpc, reply.when, shards, EventKind::Bug),
+        ];
+        lines.sort_by_cached_key(|line| line.at);
+        let advice = if rpc.handler == first.handler {
+            "A configuration must never change once it has its number. Copy it before you build the next one."
+        } else {
+            "Every server must compute the same configuration from the same log. Go iterates over a map \
+                in random order, so sort its keys before you rebalance."
+        };
+        let headline =
+            format!("The shard controller gives out two different configurations with the number {number}.");
+        Some(Diagnosis {
+            story: Story { heading: format!("What happened to configuration {number}"), lines },
+            at: reply.when.at,
+            group: rpc.request.group,
+            is_linked: failure.message.contains("Shards wrong"),
+            link: "The test compares two answers for the same configuration.".into(),
+            ..Diagnosis::new("Configurations differ", headline).blaming(Layer::Service, advice)
+        })
+    })
+}
+
+/// For a test of speed, splits the average operation into Raft's part, the service's and the clerk's.
+pub fn where_time_goes(log: &ServiceLog, failure: &TestFailure) -> Option<String> {
+    if failure.symptom() != Symptom::TooSlow {
+        return None;
+    }
+    let parts = |operation: &Operation| {
+        let rpc = log.attempts(operation).pop().filter(|_| operation.returned.is_some())?;
+        let (proposal, replied) = (rpc.proposal.as_ref()?, rpc.reply.as_ref()?.when);
+        let delivered =
+            log.handler_of(rpc)?.delivered_by(replied).iter().rfind(|one| one.index == proposal.index)?;
+        let times = [operation.began, proposal.when, delivered.when, operation.ended];
+        Some([0, 1, 2].map(|nth| times[nth + 1].at.0.saturating_sub(times[nth].at.0) as f64 / 1000.0))
+    };
+    let all = Vec::from_iter(log.operations.values().filter_map(parts));
+    let [before, raft, after] =
+        [0, 1, 2].map(|nth| all.iter().map(|one| one[nth]).sum::<f64>() / all.len() as f64);
+    (!all.is_empty()).then(|| {
+        format!(
+            "On average, an operation took {before:.0} ms until a leader called Start, {raft:.0} ms from there until its \
+             service read the command from applyCh, and {after:.0} ms more until the clerk returned."
+        )
+    })
+}

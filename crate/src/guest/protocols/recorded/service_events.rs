@@ -1,0 +1,70 @@
+//! What a recording says about the service above Raft. `FORMAT.md` beside the recorder describes each event.
+
+use serde::Deserialize;
+
+use crate::guest::engine::process::Place;
+use crate::scenario::Json;
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum ServiceEvent {
+    Invoked(Invoked),
+    Completed { operation: u64, results: Vec<Json>, place: Option<Place> },
+    ForeignWrite { key: String },
+    Proposed { operation: u64, call: u64, index: i64, command: String, place: Option<Place> },
+    Stored(Stored),
+    Shard { keys: Vec<String> },
+    Installs { place: Option<Place> },
+    Snapshot { index: i64, place: Option<Place> },
+    State { text: String },
+    Waits(Wait),
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Invoked {
+    pub operation: u64,
+    pub clerk: u32,
+    pub method: String,
+    pub args: Vec<Json>,
+    /// The test's line, such as `test_test.go:14`.
+    pub from: String,
+    /// Whether the Test function's own goroutine has made the call.
+    pub is_main: bool,
+    pub network: u32,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Stored {
+    pub field: String,
+    pub key: String,
+    /// None if the key was removed.
+    pub text: Option<String>,
+    /// Whether the text was appended to the previous value.
+    #[serde(default)]
+    pub extends: bool,
+    /// Whether the field holds the key several times, with different values.
+    #[serde(default)]
+    pub has_copies: bool,
+    pub place: Option<Place>,
+}
+
+/// A goroutine at the moment of the failure.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Wait {
+    pub goroutine: u64,
+    /// The test's operation that it runs, or the RPC that it handles. 0 stands for none.
+    pub operation: u64,
+    pub call: u64,
+    pub state: String,
+    /// In µs.
+    pub waited: u64,
+    /// Whether it reads `applyCh`.
+    pub is_applier: bool,
+    /// If it waits for a lock, the goroutine that holds the lock and the line that took it.
+    pub holder: Option<u64>,
+    pub taken_at: Option<Place>,
+    pub place: Option<Place>,
+}

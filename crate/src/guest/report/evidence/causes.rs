@@ -1,0 +1,138 @@
+//! Follows a finding back to a mistake that only the journal shows. The finding stands without this.
+
+use std::rc::Rc;
+
+use crate::guest::engine::process::Place;
+use crate::guest::engine::rpc::RpcKind;
+use crate::guest::observe::journal::{Happening, Record};
+use crate::guest::observe::naming::{deciding_line, letters};
+use crate::guest::observe::state::common_prefix;
+use crate::guest::observe::variables::PeerIndex;
+use crate::guest::rules::finding::{Earlier, Explanation, Finding, Kind};
+use crate::raft::NodeId;
+use crate::sim::Address;
+
+use super::messages;
+use super::past::Past;
+use super::subject::Subject;
+
+/// The line that holds the mistake, and the position at which it ran.
+pub struct Cause {
+    pub earlier: Earlier,
+    pub moment: Option<usize>,
+}
+
+impl Cause {
+    fn at(moment: usize, what: Explanation, place: Rc<Place>) -> Self {
+        Self { earlier: Earlier { what, place }, moment: Some(moment) }
+    }
+}
+
+/// `moment` is the position at which the finding's line ran, and `end` is the position of the finding.
+pub fn of(
+    past: &Past<'_>,
+    finding: &Finding,
+    subject: &Subject,
+    moment: Option<usize>,
+    end: usize,
+) -> Option<Cause> {
+    match (finding.earlier.as_ref().map(|earlier| earlier.what), &finding.kind) {
+        (Some(Explanation::MatchTooHigh { follower, .. }), _) => {
+            unchecked_request(past, finding.process?, follower, end)
+        }
+        (Some(what), _) if what.is_cause() => None,
+        _ if subject.is_rejection => unchecked_request(past, subject.leader?.into(), subject.follower?, end),
+        (_, &Kind::WrongSnapshot { index, holds }) => snapshot_at_other_index(past, index, holds, end),
+        (_, Kind::NeedlessElections) => last_acceptance(past, finding.process?, end),
+        (
+            _,
+            Kind::AcceptedAfterConflict { .. }
+            | Kind::Misplaced { .. }
+            | Kind::LeaderOverwrites { .. }
+            | Kind::CommittedOverwritten { .. },
+        ) => rejection_without_return(past, finding.place.as_deref()?, moment?),
+        _ => None,
+    }
+}
+
+/// A leader's matchIndex is too high because the follower has accepted a prevLogIndex at which the logs differ.
+fn unchecked_request(past: &Past<'_>, leader: Address, follower: NodeId, end: usize) -> Option<Cause> {
+    let (raised, matched) = past.back_in(leader, end).find_map(|(nth, record)| match &record.what {
+        Happening::Tracks(one) if (one.index, one.follower) == (PeerIndex::Match, follower) => {
+            Some((nth, one))
+        }
+        _ => None,
+    })?;
+    let replied = past.sending_of(past.receipt_in_step(raised)?)?;
+    let (reply, request) = (past.message(replied)?, past.message(messages::request_of(past, replied)?)?);
+    let is_acceptance = past.records[replied].process == follower.into()
+        && request.rpc.is_request(RpcKind::AppendEntries)
+        && !reply.rpc.refuses();
+    let (ours, theirs) = (past.state(leader, raised), past.state(follower, past.step_around(replied).end));
+    if !is_acceptance || request.rpc.term != ours.term || theirs.term != ours.term || !past.sees_logs(raised)
+    {
+        return None;
+    }
+    let previous = request.rpc.numbers.of_append().previous_index?;
+    // The program counts prevLogIndex as it counts matchIndex.
+    let previous_entry = previous.saturating_add(matched.entry.saturating_sub(matched.value));
+    let shared = common_prefix(&ours.log, &theirs.log) as i64;
+    if shared >= previous_entry.min(matched.entry) {
+        return None;
+    }
+    Some(Cause::at(replied, Explanation::UncheckedRequest { follower, previous }, deciding_line(reply)?))
+}
+
+/// The frames of a stack, the innermost first.
+fn frames(place: &Place) -> impl Iterator<Item = &Place> {
+    std::iter::once(place).chain(&place.callers)
+}
+
+/// A handler has sent a rejection, and has stored the entries further down.
+fn rejection_without_return(past: &Past<'_>, stored_at: &Place, moment: usize) -> Option<Cause> {
+    let replied = messages::reply_to(past, past.receipt_in_step(moment)?)?;
+    let reply = past.message(replied)?;
+    // A call's reply only leaves when its handler returns.
+    if !reply.rpc.is_response_to(RpcKind::AppendEntries) || !reply.rpc.refuses() || reply.rpc.call.is_some() {
+        return None;
+    }
+    let (rejects, stores) = frames(reply.place.as_deref()?).find_map(|own| {
+        let other =
+            frames(stored_at).find(|other| other.file == own.file && other.function == own.function)?;
+        Some((own, other))
+    })?;
+    let what = Explanation::WentOnAfterRejecting;
+    (rejects.line < stores.line).then(|| Cause::at(replied, what, Rc::new(rejects.clone())))
+}
+
+/// `Snapshot` has saved the bytes of `holds`, and has noted `index` as their index.
+fn snapshot_at_other_index(past: &Past<'_>, index: i64, holds: i64, end: usize) -> Option<Cause> {
+    let is_wrong_index = |(name, value): &(String, String)| {
+        let name = letters(name);
+        ["includ", "snap", "base"].iter().any(|part| name.contains(part))
+            && !name.contains("term")
+            && value.parse() == Ok(index)
+    };
+    let notes_it =
+        |record: &Record| matches!(&record.what, Happening::Fields(all) if all.iter().any(is_wrong_index));
+    past.back(end).find_map(|(nth, record)| {
+        let Happening::Saves { snapshot, place: Some(place) } = &record.what else { return None };
+        let call = frames(place).find(|frame| frame.function.as_deref() == Some("Snapshot"))?;
+        let step = &past.records[past.step_around(nth)];
+        // The same step may also take the snapshot of that index.
+        let saves_index =
+            |one: &Record| matches!(one.what, Happening::Saves { snapshot, .. } if snapshot == index);
+        let is_it = *snapshot == holds && step.iter().any(notes_it) && !step.iter().any(saves_index);
+        let what = Explanation::SnapshotAtOtherIndex { given: holds, noted: index };
+        is_it.then(|| Cause::at(nth, what, Rc::new(call.clone())))
+    })
+}
+
+fn last_acceptance(past: &Past<'_>, follower: Address, end: usize) -> Option<Cause> {
+    let (nth, reply) = past.back_in(follower, end).find_map(|(nth, record)| {
+        let Happening::Sends(reply) = &record.what else { return None };
+        let is_to_leader = matches!(reply.rpc.kind, RpcKind::AppendEntries | RpcKind::Heartbeat);
+        (is_to_leader && reply.rpc.is_response && !reply.rpc.refuses()).then_some((nth, reply))
+    })?;
+    Some(Cause::at(nth, Explanation::TimerNotReset, deciding_line(reply)?))
+}

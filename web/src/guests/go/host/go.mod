@@ -1,3 +1,0 @@
-module playground/host
-
-go 1.24

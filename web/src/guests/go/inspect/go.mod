@@ -1,7 +1,0 @@
-module playground/inspect
-
-go 1.24
-
-require playground/host v0.0.0
-
-replace playground/host => ../host

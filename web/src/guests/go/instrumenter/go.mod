@@ -1,3 +1,0 @@
-module instrumenter
-
-go 1.24

@@ -1,0 +1,267 @@
+//go:build go1.21
+
+package recorder
+
+import (
+	"bytes"
+	"reflect"
+	"slices"
+	"strings"
+
+	"playground/host"
+	"playground/observe"
+)
+
+// This file follows the test's keys through each server. A store is any map that has those keys, whatever it is called and
+// however deep it lies. The core decides which field is the real store, and which ones hold copies.
+
+// A service is the server above one life.
+type service struct {
+	// root is invalid until the tester has registered the server's handlers.
+	root   reflect.Value
+	stored map[storedKey]string
+	// The goroutine that last received from applyCh.
+	applier uint64
+	// The last command had a shard's data, and the line that handles it was already recorded.
+	hasShard, hasToldInstall bool
+	lastError                chosenError
+}
+
+type storedKey struct{ field, key string }
+
+func (l *life) watchService(receiver reflect.Value) {
+	if rec.byRaft[addressOf(receiver)] == nil && !l.service.root.IsValid() {
+		l.service.root, l.service.stored = receiver, map[storedKey]string{}
+		l.compareStore(nil)
+	}
+}
+
+// Changed is called after a statement of the service that may have changed its store, and begins that many lines above.
+func (Calls) Changed(statement string, breaks int) {
+	record(func() {
+		l := ownLife()
+		if t := ownTask(); l == nil || l.isKilled || t != nil && t.operation != 0 {
+			return
+		}
+		at := func() *place { return above(breaks) }
+		switch s := &l.service; {
+		case goroutine() != s.applier:
+		case !s.hasShard:
+			rec.isOrdinary[statement] = true
+		case !s.hasToldInstall && !rec.isOrdinary[statement]:
+			s.hasToldInstall = true
+			tellService(l, "installs", at())
+		}
+		l.compareStore(at)
+	})
+}
+
+// compareStore records the keys that have changed. at is nil if the statement is not known.
+func (l *life) compareStore(at func() *place) {
+	s := &l.service
+	if l.isKilled || !s.root.IsValid() || len(rec.keys) == 0 {
+		return
+	}
+	current := make(map[storedKey]string, len(s.stored))
+	hasCopies := map[storedKey]bool{}
+	eachStored(s.root, "", 0, func(where storedKey, value string) {
+		if other, has := current[where]; has && other != value {
+			hasCopies[where], value = true, max(value, other)
+		}
+		current[where] = value
+	})
+	var changed []storedKey
+	for where, value := range current {
+		if before, had := s.stored[where]; !had || before != value {
+			changed = append(changed, where)
+		}
+	}
+	for where := range s.stored {
+		if _, has := current[where]; !has {
+			changed = append(changed, where)
+		}
+	}
+	slices.SortFunc(changed, func(one, other storedKey) int { return strings.Compare(one.field+one.key, other.field+other.key) })
+	var line *place
+	if at != nil && len(changed) > 0 {
+		line = at()
+	}
+	for _, where := range changed {
+		fields := []any{"field", where.field, "key", where.key}
+		if value, has := current[where]; has {
+			// Values grow by appends, so recording each one whole would take quadratic space.
+			added, extends := strings.CutPrefix(value, s.stored[where])
+			fields = append(fields, "text", added, "extends", extends)
+		}
+		if hasCopies[where] {
+			fields = append(fields, "hasCopies", true)
+		}
+		tellService(l, "stored", line, fields...)
+	}
+	s.stored = current
+}
+
+const deepestStore = 8
+
+// eachStored visits the test's keys in all maps below a value. A field's name leaves out indexes: "shards.data".
+func eachStored(value reflect.Value, field string, depth int, visit func(where storedKey, value string)) {
+	if value = observe.Dereferenced(value); !value.IsValid() || depth > deepestStore || !mayHoldKeys(value.Type()) {
+		return
+	}
+	switch value.Kind() {
+	case reflect.Struct:
+		for nth, name := range observe.FieldNames(value.Type()) {
+			if inner := value.Field(nth); mayHoldKeys(inner.Type()) && !isServer(inner) {
+				eachStored(inner, field+"."+name, depth+1, visit)
+			}
+		}
+	case reflect.Slice, reflect.Array:
+		for nth := 0; nth < min(value.Len(), mostKeys); nth++ {
+			eachStored(value.Index(nth), field, depth+1, visit)
+		}
+	case reflect.Map:
+		if value.Type().Key().Kind() == reflect.String {
+			eachKeyIn(value, func(key string, item reflect.Value) { visit(storedKey{field, key}, textIn(item)) })
+		} else if value.Len() <= mostKeys {
+			for each := value.MapRange(); each.Next(); {
+				eachStored(each.Value(), field, depth+1, visit)
+			}
+		}
+	}
+}
+
+// isServer recognizes a pointer back to a service, or to its Raft.
+func isServer(value reflect.Value) bool {
+	if value.Kind() == reflect.Interface {
+		value = value.Elem()
+	}
+	return rec.byReceiver[addressOf(value)] != nil
+}
+
+func eachKeyIn(store reflect.Value, visit func(key string, item reflect.Value)) {
+	if store.Len() <= len(rec.keys) {
+		for each := store.MapRange(); each.Next(); {
+			if key := each.Key().String(); rec.isKey[key] {
+				visit(key, each.Value())
+			}
+		}
+		return
+	}
+	for _, key := range rec.keys {
+		if item := store.MapIndex(reflect.ValueOf(key).Convert(store.Type().Key())); item.IsValid() {
+			visit(key, item)
+		}
+	}
+}
+
+// textIn returns the value in an item of a store, which may also have a version and its own key.
+func textIn(item reflect.Value) string {
+	switch item = observe.Dereferenced(item); item.Kind() {
+	case reflect.String:
+		return item.String()
+	case reflect.Struct:
+		for nth, name := range observe.FieldNames(item.Type()) {
+			if item.Field(nth).Kind() == reflect.String && !strings.EqualFold(name, "key") {
+				return item.Field(nth).String()
+			}
+		}
+	}
+	return ""
+}
+
+var holdsKeys = map[reflect.Type]bool{}
+
+func mayHoldKeys(of reflect.Type) bool {
+	holds, isKnown := holdsKeys[of]
+	if isKnown {
+		return holds
+	}
+	// A type may contain itself.
+	holdsKeys[of] = true
+	switch of.Kind() {
+	case reflect.Interface:
+		holds = true
+	case reflect.Pointer, reflect.Slice, reflect.Array:
+		holds = mayHoldKeys(of.Elem())
+	case reflect.Map:
+		holds = of.Key().Kind() == reflect.String || mayHoldKeys(of.Elem())
+	case reflect.Struct:
+		for nth := 0; nth < of.NumField() && isOwnState(of); nth++ {
+			holds = holds || mayHoldKeys(of.Field(nth).Type)
+		}
+	}
+	holdsKeys[of] = holds
+	return holds
+}
+
+// isOwnState is false for the structs that a service only uses.
+func isOwnState(of reflect.Type) bool {
+	isUsed := slices.Contains([]string{"Raft", "RSM", "Clerk", "Clnt", "ClientEnd", "Persister", "Logger"}, of.Name())
+	return !isUsed && !slices.Contains([]string{"sync", "time", "os", "context", "testing"}, of.PkgPath())
+}
+
+// carriedKeys lists the test's keys that a message or a command has as part of a store: in a map, or encoded in bytes.
+func carriedKeys(message reflect.Value) (keys []string) {
+	eachStored(message, "", 0, func(where storedKey, _ string) { keys = append(keys, where.key) })
+	eachBytes(message, 0, func(data []byte) {
+		for _, key := range rec.keys {
+			// Gob puts a string's length before it. A key of one letter would also match by chance.
+			inGob := len(key) > 1 && bytes.Contains(data, append([]byte{byte(len(key))}, key...))
+			if inGob && bytes.Contains(data, gobMapOfStrings) || bytes.Contains(data, []byte(`"`+key+`":`)) {
+				keys = append(keys, key)
+			}
+		}
+	})
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// gobMapOfStrings is how gob's description of a map type says that the keys are strings.
+var gobMapOfStrings = []byte{0, 1, 12, 1}
+
+func eachBytes(value reflect.Value, depth int, visit func(data []byte)) {
+	switch value = observe.Dereferenced(value); {
+	case value.Kind() == reflect.Slice && value.Type().Elem().Kind() == reflect.Uint8 && value.Len() > 0:
+		visit(value.Bytes())
+	case value.Kind() == reflect.Struct && depth < deepestValue:
+		for nth := 0; nth < value.NumField(); nth++ {
+			eachBytes(value.Field(nth), depth+1, visit)
+		}
+	}
+}
+
+func texts(items []string) host.Raw {
+	quoted := make([]string, len(items))
+	for nth, item := range items {
+		quoted[nth] = string(host.AppendText(nil, item))
+	}
+	return list(quoted)
+}
+
+// tellDelivery is called when the service has received from applyCh, before that is reported.
+func (l *life) tellDelivery(message reflect.Value, isCommand bool, sentAt *place) {
+	s := &l.service
+	if len(rec.tasks) == 0 {
+		return
+	}
+	l.compareStore(nil)
+	s.applier, s.hasShard, s.hasToldInstall = goroutine(), false, false
+	if isCommand {
+		if keys := carriedKeys(message.FieldByName("Command")); len(keys) > 0 {
+			s.hasShard = true
+			tellService(l, "shard", nil, "keys", texts(keys))
+		}
+		return
+	}
+	// Up to 2020, students design this message themselves.
+	isSnapshot, index := false, 0
+	eachBytes(message, 0, func([]byte) { isSnapshot = true })
+	for nth, name := range observe.FieldNames(message.Type()) {
+		if strings.Contains(observe.PlainName(name), "index") && observe.IsInteger(message.Field(nth)) {
+			index = max(index, observe.Integer(message.Field(nth)))
+		}
+	}
+	if isSnapshot {
+		tellService(l, "snapshot", sentAt, "index", index)
+	}
+}

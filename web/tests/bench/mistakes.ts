@@ -1,0 +1,78 @@
+/**
+ * Plants each known mistake in the tests' Rafts, and searches up to the first report. It prints a line for each: whether
+ * the report begins in the right function, the mistake, and the number of schedules. `cargo xtask bench mistakes`
+ * bundles it, and runs it in `web`.
+ *
+ * Usage: node mistakes.mjs [PATTERN] [SCHEDULES] [FOLDER_FOR_REPORTS]
+ */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { loadPyodide } from 'pyodide';
+import { loadCore } from '../../src/cli/core';
+import { buildRaft } from '../../src/cli/lab/build';
+import { readLab } from '../../src/cli/lab/folder';
+import type { SearchPlan, TrialJob, TrialOutcome } from '../../src/engine/pkg/raft_playground.js';
+import { FAULTS } from '../../src/grading/found-schedule';
+import { fullReportOf } from '../../src/grading/full-report';
+import { DEFAULT_SCHEDULES, searchProgram } from '../../src/grading/search-program';
+import type { Program } from '../../src/guests/guest';
+import { PYTHON_FOLDER } from '../../src/guests/python/files';
+import { Python } from '../../src/guests/python/runtime';
+import { Service } from '../../src/guests/service';
+import { COURSE } from '../../src/protocols/course/descriptor';
+import { LAB } from '../../src/protocols/lab/descriptor';
+import { Pool } from '../../src/workers/pool';
+import type * as KnownMistakes from '../programs/known-mistakes';
+import type * as LabFolders from '../programs/lab-folders';
+
+// These modules find the Rafts by their own place, so they cannot be bundled.
+const unbundled = (file: string) => import(pathToFileURL(resolve('tests/programs', file)).href);
+const { writeLab } = (await unbundled('lab-folders.ts')) as typeof LabFolders;
+const known = (await unbundled('known-mistakes.ts')) as typeof KnownMistakes;
+
+const [pattern = '', schedules = DEFAULT_SCHEDULES, reports] = process.argv.slice(2);
+const seeds = Number(schedules);
+const folder = mkdtempSync(join(tmpdir(), 'raft-mistakes-'));
+const service = new Service(() => Python.load(loadPyodide, { indexURL: resolve('dist', PYTHON_FOLDER) }));
+
+async function builtInGo(name: string): Promise<Program> {
+  writeLab(folder, 2025, ...known.inGo(name));
+  return buildRaft(await readLab(folder));
+}
+
+/** Shrinking would take most of the time, so every smaller schedule counts as passed without a run. */
+function firstReport(program: Program, plan: SearchPlan) {
+  let last: TrialOutcome | undefined;
+  let isShrinking = false;
+  const trial = async (_: unknown, job: TrialJob): Promise<TrialOutcome> => {
+    if (last && isShrinking && !job.plan.explains) return { ...last, bugs: [] };
+    last = await service.trial(program, job);
+    return last;
+  };
+  const pool = new Pool(() => ({ isOpen: true, close() {} }), 1);
+  return searchProgram(pool, trial, plan, { onBugs: () => void (isShrinking = true) });
+}
+
+async function outcomeOf(language: 'go' | 'python', name: string, planted: string[]): Promise<string> {
+  const program = language === 'go' ? await builtInGo(name) : known.inPython(name);
+  const plan = language === 'go' ? LAB.plan({ seeds }) : COURSE.plan({ seeds, faults: FAULTS, probes: true });
+  const { found, tried } = await firstReport(program, plan);
+  const report = found && fullReportOf(found, program.files);
+  if (!report) return `missed-${language}-${name} ${tried}`;
+  if (reports) writeFileSync(join(reports, `${language}-${name}.json`), JSON.stringify({ report, found }));
+  const shown = known.firstFunctions(report);
+  const outcome = shown.some((one) => planted.includes(one)) ? 'right' : 'wrong';
+  return `${outcome}-${language}-${name} (${report.title} in ${shown.join(', ') || 'no function'}) ${tried}`;
+}
+
+await loadCore();
+for (const [name, mistake] of Object.entries(known.MISTAKES)) {
+  for (const language of ['go', 'python'] as const) {
+    const planted = mistake[language]?.map(([inFunction]) => inFunction);
+    if (planted && new RegExp(pattern).test(`${language}-${name}`))
+      console.log(await outcomeOf(language, name, planted));
+  }
+}
+rmSync(folder, { recursive: true });

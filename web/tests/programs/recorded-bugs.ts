@@ -1,0 +1,83 @@
+/** What `test` reports for planted bugs. One recorded build holds them all. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Workspace } from '../../src/cli/go/workspace';
+import type { TestBinary } from '../../src/cli/test/engine/types';
+import { analyze } from '../../src/cli/test/explain/analyze';
+import { failureOf } from '../../src/cli/test/explain/failure';
+import { buildRecorded } from '../../src/cli/test/record';
+import type { FullReport } from '../../src/engine/pkg/raft_playground.js';
+import type { Bug } from './lab-folders';
+import { asVariants } from './lab-variants';
+import { writeTestedLab } from './tested-lab';
+
+const RAFT = 'raft/raft.go';
+const MOST_SEEDS = 150;
+
+/** Only saves time: the seeds before these do not reach the bug. */
+const FIRST_SEEDS: Record<string, number> = {
+  clearedVote: 34,
+  lateVotes: 25,
+  longerLogWins: 14,
+  snapshotDropsTail: 17,
+  noCheckOfPrevLogTerm: 6,
+};
+
+/** The two commands build different files, so a line goes by its text. */
+export interface Reported {
+  title: string;
+  inFunction: string | undefined;
+  line: string | undefined;
+}
+
+/** The line at which the rule broke. Its callers, which differ from run to run, come first, except in a deadlock. */
+export function reported({ title, excerpts }: FullReport, source: string): Reported {
+  const { place } = excerpts.at(title === 'Deadlock' ? 0 : -1)!;
+  return { title, inFunction: place.function, line: source.split('\n')[place.line - 1]?.trim() };
+}
+
+/** Has the first report of each bug that one of the seeds reaches. */
+export function reportsOfTest(bugs: Record<string, Bug>): Promise<Map<string, Reported>> {
+  return Workspace.with(async (workspace) => {
+    const folder = writeTestedLab(join(workspace.folder, 'lab'), ...asVariants(bugs), [
+      'type Entry struct',
+      'var chosenBug string\n\nfunc variant() string { return chosenBug }\n\n$&',
+    ]);
+    const names = Object.keys(bugs);
+    const tests = names.map((name) => `func Test_${name}(t *testing.T) { withFaults(t, "${name}") }\n`);
+    const withFaults = readFileSync(new URL('rafts/faults_test.go', import.meta.url), 'utf8');
+    writeFileSync(join(folder, 'faults_test.go'), withFaults + tests.join(''));
+    const built = await buildRecorded(folder, workspace);
+    if (built.kind !== 'built') throw new Error(built.reason);
+
+    const source = readFileSync(join(folder, 'raft.go'), 'utf8');
+    const reports = new Map<string, Reported>();
+    for (const name of names) {
+      const first = await firstReport(built.binary, name, join(workspace.folder, 'recording.jsonl'), source);
+      if (first) reports.set(name, first);
+    }
+    return reports;
+  });
+}
+
+async function firstReport(
+  binary: TestBinary,
+  name: string,
+  recording: string,
+  source: string,
+): Promise<Reported | undefined> {
+  for (let seed = FIRST_SEEDS[name] ?? 1; seed <= MOST_SEEDS; seed++) {
+    const run = await binary.run({ test: `Test_${name}`, seed, recording });
+    const message = /(panic: |apply error|one\(\d+\) failed).*/.exec(run.output)?.[0] ?? 'the test hangs';
+    const failure = failureOf(run, message, (path) => (path.endsWith('raft.go') ? RAFT : undefined));
+    const { explanation } = await analyze({
+      recording,
+      failure,
+      files: { [RAFT]: source },
+      wantsPlayback: false,
+    });
+    const report = explanation.reports[0]?.report;
+    if (report) return reported(report, source);
+  }
+  return undefined;
+}
