@@ -7,12 +7,12 @@ use crate::sim::Timed;
 
 use super::bug::Hunt;
 use super::hand_in::Work;
-use super::judge::{HandInVerdict, PartJudged};
 use super::predict::Prediction;
 use super::salt::{CourseKey, Salt, Student};
 use super::schedule::{Extended, Played};
 use super::shrink::Shrink;
 use super::tune::Trial;
+use super::verdict::{HandInVerdict, PartJudged};
 use super::{Exercise, Schedule, Task};
 
 /// The secrets of a course. A page has only the key; the teacher also has the salt.

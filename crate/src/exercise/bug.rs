@@ -10,8 +10,8 @@ use super::assignment::{Assignment, Claim, Judged, Stop};
 use super::attempt::Attempt;
 use super::goal::{Goal, On, Part, Test};
 use super::hand_in::Work;
-use super::judge::{HandInVerdict, PartJudged, not_met};
 use super::salt::CourseKey;
+use super::verdict::{HandInVerdict, PartJudged, not_met};
 
 /// A Raft with one rule switched off. The student's tag and the course decide which.
 #[derive(Clone, Debug)]

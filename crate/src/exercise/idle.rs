@@ -2,7 +2,7 @@
 
 use super::assignment::Assignment;
 use super::hand_in::Work;
-use super::judge::PartJudged;
+use super::verdict::PartJudged;
 
 /// The share of goal parts that a hand-in meets, from 0 to 1, ignoring parts that doing nothing meets too.
 /// Adds the events that it runs to the count.

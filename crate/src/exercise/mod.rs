@@ -35,6 +35,7 @@ mod shrink;
 #[cfg(test)]
 mod tests;
 mod tune;
+mod verdict;
 mod version;
 
 use crate::sim::Scenario;
@@ -46,17 +47,18 @@ pub use bundled::{BUNDLED, bundled};
 pub use engine::engine;
 pub use goal::{Goal, On, Part, Test};
 pub use hand_in::{Envelope, LONGEST_HAND_IN, Work, write_hand_in};
-pub use judge::{HandInVerdict, Judgement, PartJudged, judge, judge_with_key};
+pub use judge::{Judgement, judge, judge_with_key};
 pub use page::{Kept, answer};
 pub use permits::{Permit, Permits, Refusal};
 pub use predict::{Predict, Question};
 pub use salt::{CourseKey, Salt, Student};
 pub use schedule::{Budget, Schedule};
 pub use tune::{Limits, Measured, Switch, Tune};
+pub use verdict::{HandInVerdict, PartJudged};
 pub use version::Versions;
 
 // The name in earlier releases.
-pub use judge::HandInVerdict as Verdict;
+pub use verdict::HandInVerdict as Verdict;
 
 /// A task for a student, and how it is judged.
 #[derive(Clone, Debug)]

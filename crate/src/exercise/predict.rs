@@ -8,8 +8,8 @@ use super::assignment::{Assignment, Claim, Judged, Stop};
 use super::attempt::Attempt;
 use super::goal::Goal;
 use super::hand_in::Work;
-use super::judge::PartJudged;
 use super::salt::CourseKey;
+use super::verdict::PartJudged;
 
 /// A run to be predicted.
 #[derive(Clone, Debug)]

@@ -12,8 +12,8 @@ use crate::scenario::{BadInput, Item, Json, written};
 use super::assignment::Stop;
 use super::engine::engine;
 use super::hand_in::{Envelope, FORMAT};
-use super::judge::{HandInVerdict, PartJudged};
 use super::salt::{CourseKey, Student};
+use super::verdict::{HandInVerdict, PartJudged};
 
 /// The kind of such an exercise in a `Judgement`.
 pub(super) const KIND: &str = "puzzles";

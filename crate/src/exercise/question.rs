@@ -13,10 +13,10 @@ use crate::what_if::{self, WhatIfResponse, WhatIfTask, WhatIfVerdict};
 
 use super::assignment::Stop;
 use super::hand_in::Envelope;
-use super::judge::{HandInVerdict, PartJudged};
 use super::puzzle_set::{self, Graded};
 use super::read;
 use super::salt::version_of;
+use super::verdict::{HandInVerdict, PartJudged};
 
 /// The format version of a question's text and of its answer.
 const FORMAT: u64 = 1;

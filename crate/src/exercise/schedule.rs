@@ -10,8 +10,8 @@ use super::attempt::Attempt;
 use super::extension::Extension;
 use super::goal::Goal;
 use super::hand_in::Work;
-use super::judge::{HandInVerdict, PartJudged};
 use super::permits::{Permits, last_of, millis};
+use super::verdict::{HandInVerdict, PartJudged};
 
 /// A run that a student acts on.
 #[derive(Clone, Debug)]

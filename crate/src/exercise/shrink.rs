@@ -8,8 +8,8 @@ use super::Schedule;
 use super::assignment::{Assignment, Judged, Stop};
 use super::attempt::Attempt;
 use super::hand_in::Work;
-use super::judge::{HandInVerdict, PartJudged};
 use super::schedule::Played;
+use super::verdict::{HandInVerdict, PartJudged};
 
 /// The total event limit of the runs that each omit one action.
 const MOST_EVENTS: u64 = 500_000;

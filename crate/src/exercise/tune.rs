@@ -5,9 +5,9 @@ use crate::sim::{Address, Cluster, Record, Run, Scenario, Watcher, What};
 
 use super::assignment::{Assignment, Claim, Judged, Stop};
 use super::hand_in::Work;
-use super::judge::{HandInVerdict, PartJudged};
 use super::permits::millis;
 use super::salt::Salt;
+use super::verdict::{HandInVerdict, PartJudged};
 
 /// The total event limit over all seeds.
 const MOST_EVENTS: u64 = 300_000;
