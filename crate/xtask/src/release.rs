@@ -3,13 +3,19 @@
 use std::path::{Path, PathBuf};
 
 use crate::build::Build;
-use crate::process::{command, finish};
+use crate::process::{command, finish, output};
 use crate::{Outcome, package, project};
 
 pub fn publish(tag: &str) -> Outcome {
     let files = files_of(tag, &package::folder(Build::Full))?;
-    let create = ["release", "create", tag, "--verify-tag", "--generate-notes"];
-    finish(command("gh", &project::root()).args(create).args(files))
+    let mut gh = command("gh", &project::root());
+    // A tag that is made on GitHub's site comes with its release.
+    if output("gh", &["release", "view", tag]).is_some() {
+        gh.args(["release", "upload", tag]);
+    } else {
+        gh.args(["release", "create", tag, "--verify-tag", "--generate-notes"]);
+    }
+    finish(gh.args(files))
 }
 
 /// The files are named after the version, so a tag with another version finds none.
