@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { linesOfReport } from '../../src/sources/logs/report-text';
 import { showsFailure } from '../../src/sources/logs/why';
-import { consul, nomad } from './log-lines';
+import { consul, nomad, vault } from './log-lines';
 import { open } from './log-samples';
 
 const starts = (own: string, ...hosts: string[]) => [
@@ -19,6 +19,7 @@ async function read(...logs: string[]) {
   const causes = report.problems.map(({ cause }) => cause);
   return {
     causes,
+    logged: report.logged,
     headline: report.end.headline,
     text: linesOfReport(report).join('\n'),
     fails: showsFailure(report),
@@ -69,12 +70,17 @@ test('a server that is missing from its own list has probably moved', async () =
 test.each([
   ['is listed', [...starts(A, A, B), FAILS]],
   ['leads anyway', [...starts(B, A), FAILS, leads(B)]],
+  ['becomes a follower again', [...starts(B, A), FAILS, starts(B)[1]!.replace(':00 ', ':06 ')]],
   ['does not complain', starts(B, A)],
   ['is listed by name', [...starts(B, 'vault-0'), FAILS]],
   ['listens on all addresses', [...starts('0.0.0.0', A), FAILS]],
   ['has no list yet', [...starts(B), FAILS]],
 ])('the address is not blamed if the server %s', async (_, lines) => {
-  expect((await read(consul(...lines))).causes).not.toContain('wrong-address');
+  expect((await read(nomad(...lines))).causes).not.toContain('wrong-address');
+});
+
+test('the address is not blamed in Consul, which finds its voters by ID', async () => {
+  expect((await read(consul(...starts(C, A, B), FAILS))).causes).not.toContain('wrong-address');
 });
 
 const NO_VOTE = 'not part of stable configuration, aborting election';
@@ -117,4 +123,56 @@ test('a listed server that gossip does not know is named', async () => {
 test('a failed vote request is read without the start of its line', async () => {
   const line = `requestVote RPC: target="{Voter ${B}:4647 ${B}:4647}" error="dial tcp ${B}:4647: connect: no route to host"`;
   expect((await read(line)).headline).toContain('10.0.0.2:4647');
+});
+
+const anHourLater = (...lines: string[]) => lines.map((line) => line.replace('10:', '11:'));
+
+test.each([
+  ['announces its election', (host: string) => `New leader elected: payload=id-${host}`],
+  ['adds a server', (host: string) => starts(host, host, `${host}0`)[0]!.replace(/.*initial/, 'updating')],
+])('clusters stay separate after each leader %s', async (_, message) => {
+  const logs = [A, B, C].map((host) =>
+    consul(...starts(host, host), leads(host), `10:00:10 ${message(host)}`),
+  );
+  expect(await read(...logs)).toMatchObject({ causes: ['bootstrap'], fails: true });
+});
+
+test('leaders at different times may be one cluster, or one server', async () => {
+  const early = nomad(...starts(A, A), leads(A));
+  const replaced = await read(early, nomad(...anHourLater(...starts(B, B, C), leads(B))));
+  expect(replaced.causes).not.toContain('bootstrap');
+  const wiped = await read(early, nomad(...anHourLater(...starts(B, B), leads(B))));
+  expect(wiped.headline).toContain('may also be one server');
+});
+
+const ELECTIONS = nomad(FAILS, ...anHourLater(FAILS));
+const WON = '10:00:09 election won: tally=2';
+const rejects = (host: string) =>
+  `10:00:01 rejecting vote request since our last term is greater: candidate=${host}:8300`;
+
+test.each([
+  ['words before the first line', `Output: ${ELECTIONS}`],
+  ['a first line that is cut', ELECTIONS.replace(/^/gm, 'server_1 | ').slice(3)],
+  ['a wildcard address', vault(rejects('0.0.0.0'), WON, leads('0.0.0.0'))],
+  ['a new address', nomad(...starts(A, A), leads(A), ...anHourLater(...starts(B, A), FAILS))],
+])('a log has one writer despite %s', async (_, log) => {
+  expect((await read(log)).logged).toHaveLength(1);
+});
+
+test.each([
+  ['two prefixes', [`one | ${nomad(FAILS)}\ntwo | ${nomad(FAILS)}`]],
+  ['two files with the same wildcard', [vault(...starts('[::]')), vault(leads('[::]'))]],
+  ['a moved server after its peer', [nomad(leads(A), ...anHourLater(...starts(C, A, B)))]],
+])('writers stay apart: %s', async (_, logs) => {
+  expect((await read(...logs)).logged.filter((name) => name !== 'a member')).toHaveLength(2);
+});
+
+test('lines without a known writer make no second leader', async () => {
+  const { text } = await read(nomad(rejects(A), WON, leads(A)));
+  expect(text.match(/was the leader at/g)).toHaveLength(1);
+  expect(text).toContain('and perhaps others.');
+});
+
+test('a masked member list still shows its voters', async () => {
+  expect((await read(consul(...starts('x.x.x.1', 'x.x.x.1', 'x.x.x.2')))).text).toContain('had 2 voters');
 });

@@ -334,11 +334,17 @@ export const PROBLEMS = entries({
     label: 'Cannot join',
     advice: advice('Check that a server is running at that address, and that its port is open.', 'joining'),
   },
+  'absent-server': {
+    label: 'Listed server is missing',
+    advice: advice(
+      'Compare Raft’s voters with the agents that are alive. A voter that is down, has not joined, or came back with a new node ID still counts toward the size of the majority.',
+    ),
+  },
   bootstrap: {
     label: 'Bootstrap conflict',
     advice: advice(
       (product) =>
-        `${product === 'vault' ? 'Each node that you initialize forms its own cluster.' : 'A new server in bootstrap mode, or with bootstrap_expect = 1, forms its own cluster. Use that setting on one server at most.'} Raft cannot merge clusters. If these should be one, choose the cluster whose data you want to keep. Stop the other servers, move their data directories aside, and let them join it. Their own data is not carried over.`,
+        `${product === 'vault' ? 'Each node that you initialize forms its own cluster.' : 'A new server in bootstrap mode, or with bootstrap_expect = 1, forms its own cluster. Use that setting on one server at most.'} Run “operator raft list-peers” against each server: if they list each other, they are one cluster, so keep their data. Raft cannot merge separate clusters. If these should be one, choose the cluster whose data you want to keep. Stop the other servers, move their data directories aside, and let them join it. Their own data is not carried over.`,
       'joining',
     ),
   },

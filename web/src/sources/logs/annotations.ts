@@ -92,7 +92,7 @@ function hasEnded(line: Fact, cause: Statement['cause'], { later }: Context): bo
   if (cause === 'quota' && line.kind === 'quota') return follows('quota-cleared');
   if (line.kind === 'not-listed') return follows('joined');
   // A restart may bring new settings, and a leader prints its list when it adds a server after all.
-  if (cause === 'bootstrap' && follows('members')) return true;
+  if (cause === 'bootstrap' && line.kind !== 'separate-cluster' && follows('members')) return true;
   if (line.kind === 'removed')
     return later.some(({ kind, detail }) => kind === 'starts' && detail === 'empty');
   if (line.detail === 'publish') return later.some(({ text }) => /\bpublished /.test(text));

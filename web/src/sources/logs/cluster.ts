@@ -38,7 +38,7 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
   if (writersOf(everyones).size > MOST_LOGS)
     throw new Unreadable(`these logs come from more than ${MOST_LOGS} members: open one cluster’s logs`);
   markLoopbacks(everyones);
-  const conflicts = conflictsWithLists(everyones);
+  const conflicts = conflictsWithLists(everyones, productOf(dialect, everyones));
   if (conflicts.length > 0) {
     everyones.push(...conflicts);
     everyones.sort(byTime);
@@ -56,6 +56,7 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
     facts = normalized(ofMembers.sort(byTime));
   }
   notes.push(...assumedWriters(streams!));
+  if (lacks.length > 0) notes.push(...doubtfulWriters(streams!));
   const members = membersOf(facts);
   const product = productOf(dialect, facts);
   const hasOwnRaft = product !== 'vault' || facts.some(({ text }) => text.includes('raft'));
@@ -96,6 +97,16 @@ function assumedWriters(streams: readonly Stream[]): string[] {
         'All lines are assumed to come from one member. If they do not, open each member’s lines as a separate file.',
       ]
     : [];
+}
+
+/** Only a prefix on every line shows how many servers wrote a file. */
+function doubtfulWriters(streams: readonly Stream[]): string[] {
+  return [...grouped(streams, ({ file }) => file)].flatMap(([file, own]) => {
+    const writers = writersOf(own.flatMap(({ facts }) => facts));
+    const isSure = own.every(({ label, facts }) => label !== '' && writersOf(facts).size === 1);
+    if (writers.size < 2 || isSure) return [];
+    return `${file} does not name the writer of every line, so two names in this answer may mean one server. Open each member’s lines as a separate file.`;
+  });
 }
 
 function unknownWriters(bystanders: ReadonlySet<Fact>): string[] {

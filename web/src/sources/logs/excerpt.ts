@@ -12,7 +12,7 @@ import { lastSigns, type Sign } from './signs';
 import { statedLosses } from './stated-losses';
 import { isVaultLock } from './statements';
 import type { DocLink } from './vendor-docs';
-import { capitalized, counted, listed, timeOfDay } from './words';
+import { capitalized, counted, listed, timeOfDay, UNKNOWN_WRITER } from './words';
 
 export interface Annotation {
   /** In ms since 1970. Undefined if the line has no time. */
@@ -57,9 +57,10 @@ function summaryOf({ facts, lacks }: Cluster): string {
     return 'There is no verdict on a Raft cluster: this Vault’s storage backend decides which node is active.';
   if (facts.some(({ kind }) => kind === 'separate-cluster'))
     return 'There is no verdict on one cluster, because these logs come from separate clusters.';
-  const words = facts.some(isWholeList)
-    ? { ...LACKS, membership: 'a list of voters that includes every server in them' }
-    : LACKS;
+  const words = { ...LACKS };
+  if (facts.some(isWholeList)) words.membership = 'a list of voters that includes every server in them';
+  else if (facts.some(({ kind }) => kind === 'masked-list'))
+    words.membership = 'a member list with real addresses';
   return `These lines are not enough for a verdict on the cluster. They lack ${listed(lacks.map((lack) => words[lack]))}.`;
 }
 
@@ -87,7 +88,13 @@ function opening(cluster: Cluster, all: readonly Annotated[], losses: readonly L
   const end = cluster.facts.at(-1)!.at;
   const when = ({ at, isUntimed }: Fact) => (isUntimed ? '' : ` at ${timeOfDay(at, end, cluster.clock)}`);
   const signs = [...lastSigns(cluster.facts).values()].sort((one, other) => other.line.at - one.line.at);
-  const states = signs.slice(0, MOST_WRITERS).map((sign) => sentenceOn(sign, when(sign.line)));
+  // An unknown writer may be the named one, and must not look like a second leader.
+  const isRepeat = (sign: Sign) =>
+    sign.line.self === UNKNOWN_WRITER && signs.some((other) => other !== sign && other.shows === sign.shows);
+  const states = signs
+    .filter((sign) => !isRepeat(sign))
+    .slice(0, MOST_WRITERS)
+    .map((sign) => sentenceOn(sign, when(sign.line)));
   const named = all.filter(({ isNamed, problem }) => isNamed && problem);
   const telling =
     named.findLast(({ line }) => line.kind.endsWith('dies'))?.why ??

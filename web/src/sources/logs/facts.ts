@@ -97,6 +97,8 @@ export type Kind =
   | 'name'
   /** `detail` lists members as `{Suffrage:Voter ID:… Address:…}`. */
   | 'members'
+  /** A member list whose addresses are masked. It still shows how many servers vote. */
+  | 'masked-list'
   /** The address in this line is missing from the writer's own member list, which is `detail`. */
   | 'unlisted-address'
   /** The writer has no vote, although its member list has a voter at its address. `detail` is that voter's ID. */

@@ -123,11 +123,15 @@ const IP_ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
 /** A prefix with more words is a sentence of the person who pasted the line. */
 const MOST_WORDS = 4;
 
+/** What comes before a server's own line. */
+export const prefixOf = (line: string): string =>
+  line.slice(0, Math.max(0, line.slice(0, 300).search(OWN_START)));
+
 /** Any log collector may put its own words before a line. Lines with different words there may have different writers. */
 function labelInPrefix(line: string): string {
-  const start = line.slice(0, 300).search(OWN_START);
-  if (start <= 0) return '';
-  const words = line.slice(0, start).split(/[\s|,;"'`()[\]]+/);
+  const prefix = prefixOf(line);
+  if (prefix === '') return '';
+  const words = prefix.split(/[\s|,;"'`()[\]]+/);
   const names = words
     .map((word) => word.replace(/:$/, ''))
     .filter((word) => IP_ADDRESS.test(word) || (/[a-z]/i.test(word) && !NO_NAME.test(word)));

@@ -1,11 +1,15 @@
 /** People mask addresses before they post a log. A masked address may stand for any member, so it names nobody. */
 import { grouped, type Fact } from './facts';
+import { isWholeList } from './member-lists';
 import type { Stream } from './stream';
 
 const MASK = /(?:^|[.:[_-])(?:x+|#+|\?+|<[^>]*>?)(?:[.:\]]|$)|xxx|[*…]|\.\.|redact|masked|hidden|scrubbed/i;
 
 /** A name that consists of one x is rather a name than a mask. */
 export const isMasked = (word: string): boolean => word.length > 1 && MASK.test(word);
+
+/** Some versions of Vault sign with the address that they listen on, which can be the same on every server. */
+const WILDCARD = /^(?:\[::\]|0\.0\.0\.0):\d+$/;
 
 /** etcd lists its members within this many ms. */
 const ONE_LIST = 1000;
@@ -34,10 +38,13 @@ function sharedAddresses(facts: readonly Fact[]): string[] {
 /** Takes masked names out of the facts. Returns whether a line has lost its writer or its peer by that. */
 export function withoutMasks(streams: readonly Stream[]): boolean {
   const shared = new Set(streams.flatMap(({ facts }) => sharedAddresses(facts)));
+  const lists = streams.flatMap(({ facts }) => facts.filter(({ kind }) => kind === 'members'));
+  const inLists = new Set(lists.flatMap(addressesIn));
+  const isWildcard = (word: string) => WILDCARD.test(word) && !inLists.has(word);
   const known = new Map<string, boolean>();
   const namesNobody = (word: string | undefined): boolean => {
     if (word === undefined) return false;
-    if (!known.has(word)) known.set(word, shared.has(word) || isMasked(word));
+    if (!known.has(word)) known.set(word, shared.has(word) || isMasked(word) || isWildcard(word));
     return known.get(word)!;
   };
   const isUseless = (fact: Fact) =>
@@ -48,8 +55,10 @@ export function withoutMasks(streams: readonly Stream[]): boolean {
   let hasMasks = false;
   for (const stream of streams) {
     // Such a line only ties names together. It stays as a sign of life, so that no stream becomes empty.
-    for (const fact of stream.facts.filter(isUseless))
-      Object.assign(fact, { kind: 'name', peer: undefined, alias: undefined, detail: undefined });
+    for (const fact of stream.facts.filter(isUseless)) {
+      const kind = isWholeList(fact) ? 'masked-list' : 'name';
+      Object.assign(fact, { kind, peer: undefined, alias: undefined, detail: undefined });
+    }
     for (const fact of stream.facts) {
       if (namesNobody(fact.alias)) fact.alias = undefined;
       if (namesNobody(fact.self)) [fact.self, hasMasks] = ['', true];

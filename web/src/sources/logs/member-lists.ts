@@ -1,8 +1,9 @@
 /** What the member lists of HashiCorp's raft establish. A server prints its list when it starts, and a leader when it changes it. */
 import { NEAR } from './change';
-import { grouped, isRole, type Fact } from './facts';
+import { grouped, isRole, type Fact, type Product } from './facts';
 import { LONGEST_LINE } from './recent-lines';
-import { lastSigns, showsLeader } from './signs';
+import { isStepDown, showsLeader } from './signs';
+import type { Stream } from './stream';
 import { counted, listed } from './words';
 
 /** Vault's first election timeout is up to 30 s. */
@@ -75,12 +76,17 @@ function leaderlessStart(own: readonly Fact[]): Start | undefined {
 }
 
 /** A server with a stable ID can work at a new address. So this counts only if the server then fails to find a leader. */
-function unlistedAddress({ list, role, address, later }: Start): Fact[] {
-  const addresses = serversIn(list.text).map((server) => server.address);
+function unlistedAddress({ list, role, address, later }: Start, product: Product): Fact[] {
+  const servers = serversIn(list.text);
+  const addresses = servers.map((server) => server.address);
   if (addresses.length === 0 || addresses.includes(address) || ![address, ...addresses].every(isComparable))
     return [];
-  const fails = later.some(({ kind }) => kind === 'no-leader' || kind === 'non-voter');
-  return fails ? [{ ...role, kind: 'unlisted-address', detail: list.text }] : [];
+  // Consul asks gossip for the address of each ID, so a voter's new address blocks no election.
+  const isFoundById = product === 'consul' && servers.every((server) => server.id !== server.address);
+  if (isFoundById && !later.some(({ kind }) => kind === 'non-voter')) return [];
+  // A candidate that becomes a follower may have found a leader.
+  const last = later.findLast(({ kind }) => /^(?:no-leader|non-voter|follower)$/.test(kind));
+  return last && last.kind !== 'follower' ? [{ ...role, kind: 'unlisted-address', detail: list.text }] : [];
 }
 
 /** Raft looks for its own vote by ID. Only the first timeout counts, since a leader may change the list later. */
@@ -92,29 +98,80 @@ function otherId({ list, address, later }: Start): Fact[] {
   return [{ ...timeout, kind: 'other-id', detail: atAddress[0]!.id }];
 }
 
+/** The last election and member list of a server that still leads where its log ends. */
+function leadership(own: readonly Fact[]) {
+  const line = own.findLast(
+    (one) => isRole(one) || isStepDown(one) || /^(?:won|starts|stops|dies)$/.test(one.kind),
+  );
+  const list = own.findLast(({ kind }) => kind === 'members');
+  if ((line?.kind !== 'leader' && line?.kind !== 'won') || !list || !isWholeList(list)) return undefined;
+  return { own, line, list, servers: serversIn(list.text) };
+}
+
+/** Bootstrapping writes the member list as the log's first entry. */
+const isFirstList = ({ kind, text }: Fact): boolean => kind === 'members' && /index(?:=|":)1\b/.test(text);
+
 /** Two servers that both lead at the end, and whose lists share no server. */
-function separateClusters(facts: readonly Fact[], lists: ReadonlyMap<string, Fact>): Fact[] {
-  const leaders = [...lastSigns(facts).values()].flatMap(({ line, shows }) => {
-    const list = lists.get(line.self);
-    return shows === 'led' && list && isWholeList(list) ? { line, list, servers: serversIn(list.text) } : [];
-  });
-  leaders.sort((one, other) => other.line.at - one.line.at);
-  const [last, ...others] = leaders;
+function separateClusters(logs: readonly Fact[][]): Fact[] {
+  const leaders = logs.flatMap((own) => leadership(own) ?? []);
+  const [last, ...others] = leaders.sort((one, other) => other.line.at - one.line.at);
   if (!last) return [];
   const isShared = ({ id, address }: Server) =>
     last.servers.some((own) => own.id === id || own.address === address);
   // One file may hold the lives of one server, which was wiped in between.
   const other = others.find(({ list, servers }) => list.file !== last.list.file && !servers.some(isShared));
   if (!other) return [];
-  const detail = [other, last].map(({ list }) => `${list.self} listed ${listText(list.text)}`).join(', and ');
-  return [{ ...last.line, kind: 'separate-cluster', peer: other.line.self, detail }];
+  const overlap = other.own.at(-1)!.at >= last.own[0]!.at;
+  // Over time, one cluster can replace all of its servers.
+  if (!overlap && !last.own.some(isFirstList)) return [];
+  const lists = [other, last].map(({ list }) => `${list.self} listed ${listText(list.text)}`).join(', and ');
+  const doubt =
+    '. Their logs do not overlap in time, so this may also be one server that started over at a new address';
+  return [
+    {
+      ...last.line,
+      kind: 'separate-cluster',
+      peer: other.line.self,
+      detail: overlap ? lists : lists + doubt,
+    },
+  ];
 }
 
 /** The facts that follow from comparing the lists with other lines. `facts` are sorted by time. */
-export function conflictsWithLists(facts: readonly Fact[]): Fact[] {
-  const lists = new Map(facts.filter(({ kind }) => kind === 'members').map((list) => [list.self, list]));
-  if (lists.size === 0) return [];
+export function conflictsWithLists(facts: readonly Fact[], product: Product): Fact[] {
+  if (!facts.some(({ kind }) => kind === 'members')) return [];
   const logs = [...grouped(facts, ({ self }) => self).values()];
   const starts = logs.flatMap((own) => leaderlessStart(own) ?? []);
-  return [...starts.flatMap(unlistedAddress), ...starts.flatMap(otherId), ...separateClusters(facts, lists)];
+  return [
+    ...starts.flatMap((start) => unlistedAddress(start, product)),
+    ...starts.flatMap(otherId),
+    ...separateClusters(logs),
+  ];
+}
+
+/**
+ * Gives a server's earlier lines its new address, so that it does not count as two servers. A log shows a move by a
+ * start whose list has the log's previous writer, but not its next one.
+ */
+export function followMoves({ facts, label }: Stream): void {
+  const lastLines = new Map(facts.map((fact) => [fact.self, fact]));
+  let signed: Fact[] = [];
+  let listedAs: string | undefined;
+  let addresses: string[] = [];
+  for (const fact of facts) {
+    if (fact.kind === 'starts') addresses = serversIn(fact.text).map(({ address }) => address);
+    if (fact.self === '') continue;
+    const previous = signed.at(-1);
+    if (previous?.self !== fact.self) {
+      const hasEnded = previous !== undefined && lastLines.get(previous.self) === previous;
+      const wasListed = addresses.some((address) => address === listedAs || address === previous?.self);
+      // Without a host's prefix, the previous writer may be any other server in the list.
+      const isSame = label !== '' || addresses.length === 1;
+      if (hasEnded && wasListed && isSame && !addresses.includes(fact.self))
+        for (const one of signed) one.self = fact.self;
+      else [signed, listedAs] = [[], fact.self];
+    }
+    signed.push(fact);
+    addresses = [];
+  }
 }

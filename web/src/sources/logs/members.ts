@@ -2,8 +2,10 @@
 import { grouped, type Fact } from './facts';
 import { anyProgram } from './fatal';
 import { isMasked, withoutMasks } from './masks';
+import { followMoves } from './member-lists';
 import { isOfClient } from './servers';
 import type { Stream } from './stream';
+import { UNKNOWN_WRITER } from './words';
 
 /** More peers than any cluster has. */
 const MOST_COMPARED = 64;
@@ -28,6 +30,7 @@ export function identify(streams: readonly Stream[]): Identified {
     // etcd signs with its id, and so does Vault while it is being initialized.
     fact.self = aliases.get(fact.self) ?? fact.self;
   }
+  for (const stream of streams) followMoves(stream);
   joinNamesakes(facts);
   for (const stream of streams) spreadWriters(stream);
   const titles = titlesOf(streams);
@@ -43,7 +46,7 @@ export function identify(streams: readonly Stream[]): Identified {
     if (!isMixed && !unsigned.some(isOfMember)) for (const fact of unsigned) bystanders.add(fact);
     else if (unsigned.some(({ kind }) => kind !== 'ends')) areWritersKnown = false;
     const title = titles.get(stream)!;
-    const name = isMixed ? (stream.label && title) || 'a member' : nameless(stream, title);
+    const name = isMixed ? (stream.label && title) || UNKNOWN_WRITER : nameless(stream, title);
     for (const fact of stream.facts) {
       fact.self = fact.self === '' ? name : (names.get(fact.self) ?? fact.self);
       if (fact.peer !== undefined) fact.peer = names.get(fact.peer) ?? fact.peer;

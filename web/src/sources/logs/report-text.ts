@@ -5,10 +5,14 @@ import type { Excerpt } from './excerpt';
 import type { Cluster } from './facts';
 import type { DocLink } from './vendor-docs';
 import type { Loss, Problem, Report } from './why';
-import { counted, listed, timeOfDay, wallTime } from './words';
+import { counted, listed, timeOfDay, UNKNOWN_WRITER, wallTime } from './words';
 
-export const overview = ({ program, lines, logged }: Report): string =>
-  `${counted(lines, 'line')} of ${program}, from ${listed(logged)}.`;
+export function overview({ program, lines, logged }: Report): string {
+  const known = logged.filter((name) => name !== UNKNOWN_WRITER);
+  const others = known.length > 0 ? 'perhaps others' : 'one or more members';
+  const writers = known.length < logged.length ? [...known, others] : known;
+  return `${counted(lines, 'line')} of ${program}, from ${listed(writers)}.`;
+}
 
 const shown = (label: string, text: string | undefined) => (text === undefined ? [] : [`  ${label}${text}`]);
 

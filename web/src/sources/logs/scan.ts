@@ -6,7 +6,7 @@ import { errorIn, hasNetworkError, reasonIn } from './errors';
 import { etcd } from './etcd';
 import type { Dialect, Fact, Kind, Said, Stamp } from './facts';
 import { anyProgram, writerOfFatal } from './fatal';
-import { labelOf, programOf, stampOf, unwrapped } from './lines';
+import { labelOf, prefixOf, programOf, stampOf, unwrapped } from './lines';
 import { joinWrappedLists } from './member-lists';
 import { otherSystemIn, USES_ETCD_RAFT } from './other-systems';
 import { LONGEST_LINE, RecentLines, type TimedLine } from './recent-lines';
@@ -163,6 +163,7 @@ export class Scan {
       else if (fatal.fact.kind !== 'disk-error') strays.facts.push(fatal.fact);
     }
     if (strays.facts.length > 0) this.strays.push(strays);
+    joinFirstLine(file);
     if (file.streams.size > 0 && file.hasOmission) this.hasOmission = true;
     if (file.streams.size === 1 && hasInfoLine(file.start)) this.filesAtInfo.add(file.name);
     // These lines came before the first time of their file, so nothing tells when they were written.
@@ -278,6 +279,19 @@ export class Scan {
     else if (++this.#kept > MOST_FACTS)
       throw new TooMany('these logs have more than 600,000 lines about elections: open a shorter time range');
   }
+}
+
+/** A paste often begins with a few words of its author, or in the middle of a prefix. Neither is another writer. */
+function joinFirstLine({ streams }: File): void {
+  const [first, rest, third] = streams.values();
+  if (!first || !rest || third || first.dialect !== rest.dialect) return;
+  const { line, text } = first.facts[0]!;
+  if (first.facts.some((fact) => fact.line !== line)) return;
+  const [own, usual] = [prefixOf(text), prefixOf(rest.facts[0]!.text)];
+  const isCut = line === 1 && own.length < usual.length && usual.endsWith(own);
+  if (rest.label !== '' && !isCut) return;
+  rest.facts.unshift(...first.facts);
+  streams.delete(first.dialect.name + first.label);
 }
 
 /** The journal drops the level of a line, so a fatal one shows only by the exit that follows it. */

@@ -7,9 +7,9 @@ import { dnsAdvice, fatalAdvice, joinAdvice, peerAdvice, tlsAdvice } from './err
 import { errorIn, hasError, hasNetworkError } from './errors';
 import { runsEtcd, type Fact, type Kind, type Product, type Reason } from './facts';
 import { ALWAYS_FATAL, exitAdvice, KNOWN } from './fatal-errors';
-import { listText, ownAddressIn } from './member-lists';
+import { listText, ownAddressIn, serversIn } from './member-lists';
 import { unlisted } from './member-problems';
-import { span } from './words';
+import { counted, span } from './words';
 
 export interface Statement {
   why: string;
@@ -174,10 +174,6 @@ const OLD_ID = advice(
   'recovery',
 );
 
-const ABSENT_SERVER = advice(
-  'Compare Raft’s voters with the agents that are alive. A listed server that is down, has not joined, or came back with a new node ID still counts toward the size of the majority.',
-);
-
 const SAME_EXPECT = advice(
   'Give all servers the same bootstrap_expect, turn off bootstrap mode, and restart the servers that you changed. bootstrap_expect = 1 also means bootstrap mode.',
   'joining',
@@ -233,6 +229,10 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
   expects: ({ line, who }) =>
     `${who} was set to wait for ${line.detail ?? 'more'} servers before a first election.`,
   members: ({ line, who }) => `${who}’s member list had ${listText(line.text)}.`,
+  'masked-list': ({ line, who }) => {
+    const voters = serversIn(line.text).filter(({ isVoter }) => isVoter);
+    return `${who}’s member list had ${counted(voters.length, 'voter')}.`;
+  },
   'unlisted-address': ({ line }) =>
     named(
       'wrong-address',
@@ -247,8 +247,7 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
     ),
   'absent-server': ({ line, who }) => ({
     why: `${who}’s member list had a server at ${line.detail!}, but gossip knew no live server with that ID.`,
-    cause: 'lost-contact',
-    help: ABSENT_SERVER,
+    cause: 'absent-server',
   }),
   'separate-cluster': ({ line, who, whom }) =>
     named('bootstrap', `${whom} and ${who} each led a separate cluster: ${line.detail!}.`),

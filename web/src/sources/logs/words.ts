@@ -20,6 +20,9 @@ export const agreeing = (names: readonly string[], one: string, several: string)
 export const sorted = (names: Iterable<string>): string[] =>
   [...new Set(names)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 
+/** Stands for the writer of lines that any member may have written, also one that other lines name. */
+export const UNKNOWN_WRITER = 'a member';
+
 /** A writer without a name is "this member", "a client" or the like, also at the start of a sentence. */
 export const capitalized = (text: string): string =>
   text.replace(
