@@ -217,6 +217,11 @@ test('a report has paths from the current folder, and short notes that name what
   expect(cli(`${call} --verbose -- own/reads.js`).stdout).toContain('It guessed them');
 });
 
+test('a Node script without an extension gets the grade command', () => {
+  write('on-node', '#!/usr/bin/env node\nrequire("dgram");\n');
+  expect(cli('search -- ./on-node').stderr).toMatch(/is a Node program.* grade simple-1 -- .*on-node/);
+});
+
 test('the search names its languages', () => {
   write('start', '#!/bin/sh\nexec ./replica "$@"\n');
   expect(cli('search -- ./start').stderr).toContain(

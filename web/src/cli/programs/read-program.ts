@@ -74,6 +74,10 @@ async function ofMainFile(path: string, user: User): Promise<Gathered | BadInput
   const target = basename(await realpath(path).catch(() => path));
   const main = { path: isSource(basename(path), text) ? basename(path) : target, text };
   if (!isSource(main.path, text)) {
+    if (/^#!.*\bnode\b/.test(text))
+      throw new Failure(
+        `${path} is a Node program, which cannot run in virtual time. ${await gradeAdvice(path, undefined)}`,
+      );
     const advice =
       user === 'search' ? 'the search supports only these and MIT 6.5840 (Go)' : 'grade it without --virtual';
     throw new Failure(

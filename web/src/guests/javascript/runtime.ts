@@ -52,7 +52,7 @@ const refusal = (error: Error): Error => withCause(error, 'trespass');
 
 function adviceForNode(file: string): string {
   const name = /^[\w./-]+$/.test(file) ? file : 'FILE';
-  return `run "raft-playground grade simple-1 -- node ${name}" to test a Node program in real time, or write a class Replica that extends Server`;
+  return `run "raft-playground grade simple-1 -- node ${name}" in its folder to test a Node program in real time, or write a class Replica that extends Server`;
 }
 
 /** Engines name a missing variable or a failed allocation only in the message, each in its own words. */
