@@ -175,7 +175,7 @@ fn earlier(what: &What, sentence: String) -> String {
         | What::Asked { .. }
         | What::Answered { .. }
         | What::InSession { .. } => sentence,
-        // A rejection from a follower that has lost entries used to have the sentence of a late one.
+        // In the first wording, a rejection from a follower that has lost entries reads like a late one.
         What::Node(Event::TooLate { .. }) if sentence.contains("'s rejection: ") => {
             let start = sentence.split("rejection: ").next().unwrap_or_default();
             format!("{start}late refusal: it has sent other entries since")
