@@ -21,10 +21,10 @@ const declared = command({
   summary: 'Run your own Go tests from seeds, and replay a failure',
   usage: '[FOLDER...] [options]',
   description:
-    "Runs your Test functions as go test would, in virtual time and on all cores. A seed decides every random choice, so the same seed fails the same way again. Ctrl+C prints the results so far. Several folders give a table.\n\nUse test when one of your tests fails, and for the sharded lab. Use search to find bugs that your tests miss.\n\nGo's spellings -run, -count, -race, -tags, -timeout and -v work too. Like go test, this runs the code on your machine without a sandbox.",
+    "Runs your Test functions as go test would, in virtual time and on all cores. A seed decides every random choice, so the same seed fails the same way again. Ctrl+C prints the results so far. Several folders give a table.\n\nUse test when one of your tests fails, and for a sharded key-value service. Use search to find bugs that your tests miss.\n\nGo's spellings -run, -count, -race, -tags, -timeout and -v work too. Like go test, this runs the code on your machine without a sandbox.",
   operands: {
     FOLDER:
-      "a Go package with tests, a lab's repository, or FOLDER/... for all packages below it (default: the current folder)",
+      "a Go package with tests, a course's repository, or FOLDER/... for all packages below it (default: the current folder)",
   },
   options: TEST_OPTIONS,
   examples: [
