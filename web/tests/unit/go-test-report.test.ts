@@ -29,6 +29,9 @@ test("a hang lists the user's goroutines, the running ones first", () => {
 test.each([
   ['--- PASS: TestA (1s)\n', 0, 'passed'],
   ['--- PASS: TestA/part (1s)\n--- SKIP: TestA (1s)\n', 0, 'skipped'],
+  ['testing: warning: no tests to run\nPASS\n', 0, 'not tried'],
+  ['--- FAIL: TestA (1s)\n', 0, 'not tried'],
+  ['', 0, 'not tried'],
   [`${SUMMARY}fatal error: sync: unlock of unlocked mutex\n`, 2, 'failed'],
   ['=== RUN TestA\nfatal error: stack overflow\n', 2, 'failed'],
   ['=== RUN TestA\nfatal error: runtime: out of memory\n', 2, 'limit reached'],

@@ -80,11 +80,23 @@ function outcomeOfEnd([kind, detail]: string[], goroutines: Goroutine[]): Outcom
 const OUT_OF_MEMORY = /^fatal error: .*(out of memory|cannot allocate memory)/m;
 const RUNTIME_CRASH = /^fatal error: (?!stack overflow)(.*)/m;
 
+function whyNoResult(output: string, test: string): string {
+  if (output.includes(`--- FAIL: ${test} (`)) return 'the test failed, but TestMain exited with status 0';
+  // We list the tests with cgo, and build them without it.
+  if (output.includes('testing: warning: no tests to run'))
+    return 'Go found no such test in a build without cgo';
+  return 'the test binary exited with status 0, but printed no result for the test';
+}
+
 /** The outcome of a process that has exited by itself. */
 export function outcomeOfExit(report: Report, status: number, test: string): Outcome {
   if (report.outcome) return report.outcome;
   const { output, summary } = report;
-  if (status === 0) return { kind: output.includes(`--- PASS: ${test} (`) ? 'passed' : 'skipped' };
+  if (status === 0) {
+    if (output.includes(`--- PASS: ${test} (`)) return { kind: 'passed' };
+    if (output.includes(`--- SKIP: ${test} (`)) return { kind: 'skipped' };
+    return { kind: 'not tried', reason: whyNoResult(output, test) };
+  }
   if (summary === null) {
     // The mistakes of a program, such as unlocking an unlocked mutex, end with a summary. These errors may be ours.
     if (OUT_OF_MEMORY.test(output)) return { kind: 'limit reached', limit: 'memory', goroutines: [] };
