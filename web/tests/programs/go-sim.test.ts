@@ -113,6 +113,7 @@ test.each([
   'ComputingIsCheap',
   'LockedLoopsAreCheap',
   'ParallelSubtests',
+  'OutlivesFailedMock',
 ])('Test%s passes in virtual time', async (name) => {
   const { outcome, output } = await binary.run({ test: `Test${name}`, seed: 1 });
   expect(outcome, output).toEqual({ kind: 'passed' });
@@ -262,6 +263,8 @@ test('an abort ends a run', async () => {
 test.each([
   ['TestStartsProgram', /^the test starts another program, .* \(endings_test\.go:\d+\)$/],
   ['TestListensOnUDP', /^the test opens a socket of type udp/],
+  ['TestSignalsItself', /^the test sends a signal \(signals_test\.go:\d+\)$/],
+  ['TestNeedsCgo', /^Go found no such test in a build without cgo$/],
 ])('%s is not tried', async (name, reason) => {
   expect(await outcomeOf(name)).toEqual({
     kind: 'not tried',

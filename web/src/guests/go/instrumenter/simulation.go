@@ -155,6 +155,10 @@ func (f *file) addSimulationCalls() {
 			default:
 				f.callAtStart(node.Body, "SimLoop()")
 			}
+		case *ast.RangeStmt:
+			if countsByRange(node) {
+				f.callAtStart(node.Body, "SimCount()")
+			}
 		case *ast.BranchStmt:
 			if node.Tok == token.GOTO {
 				f.insert(node.Pos(), simRuntime+".SimLoop(); ")
@@ -189,6 +193,15 @@ func countsToLimit(loop *ast.ForStmt) bool {
 	name, isName := counter.(*ast.Ident)
 	condition, isBinary := loop.Cond.(*ast.BinaryExpr)
 	return isName && isBinary && condition.Op != token.LOR && mentions(condition, name.Name)
+}
+
+// countsByRange matches `for range n` and `for i := range 1000`. Without types, `for i := range n` looks like a loop over a slice.
+func countsByRange(loop *ast.RangeStmt) bool {
+	switch ast.Unparen(loop.X).(type) {
+	case *ast.BasicLit, *ast.BinaryExpr:
+		return true
+	}
+	return loop.Key == nil
 }
 
 // mayPoll tells a loop that could be waiting for another goroutine or for the clock from one that computes.

@@ -29,21 +29,23 @@ func namesOf(places []placedName) (names []string) {
 
 func TestSimulationAddsCalls(t *testing.T) {
 	for body, want := range map[string]string{
-		"for {}":                                "{ simruntime.SimPoll();}",
-		"for !rf.killed() { x++ }":              "SimPoll()",
-		"for { select {} }":                     "SimPoll()",
-		"for len(queue) > 0 { pop() }":          "SimLoop()",
-		"for i := 0; i < size(); i++ { x++ }":   "SimCount()",
-		"for i := 0; !done(); i++ { x++ }":      "SimLoop()",
-		"again: goto again":                     "SimLoop(); goto again",
-		"seed(time.Now().UnixNano())":           "seed(time.Now().UnixNano())",
-		"log.Println(time.Since(start))":        "time.SimSince(start)",
-		"_ = porcupine.Model{Step: func() {}}":  "SimWork(",
-		"if Debug > 0 {\nprint() // why\n}":     "SimEndQuiet()",
-		"if !Debug { return }\nprint()":         "defer simruntime.SimEndQuiet()",
-		"if Debug { return }":                   "",
-		"if Debug || isLeader { print() }":      "",
-		"for range list { _ = clock.Now().Id }": "",
+		"for {}":                                     "{ simruntime.SimPoll();}",
+		"for !rf.killed() { x++ }":                   "SimPoll()",
+		"for { select {} }":                          "SimPoll()",
+		"for len(queue) > 0 { pop() }":               "SimLoop()",
+		"for i := 0; i < size(); i++ { x++ }":        "SimCount()",
+		"for i := 0; !done(); i++ { x++ }":           "SimLoop()",
+		"again: goto again":                          "SimLoop(); goto again",
+		"seed(time.Now().UnixNano())":                "seed(time.Now().UnixNano())",
+		"log.Println(time.Since(start))":             "time.SimSince(start)",
+		"_ = porcupine.Model{Step: func() {}}":       "SimWork(",
+		"if Debug > 0 {\nprint() // why\n}":          "SimEndQuiet()",
+		"if !Debug { return }\nprint()":              "defer simruntime.SimEndQuiet()",
+		"if Debug { return }":                        "",
+		"if Debug || isLeader { print() }":           "",
+		"for i := range list { _ = clock.Now().Id }": "",
+		"for range tries { x++ }":                    "SimCount()",
+		"for i := range 1 << 20 { x++ }":             "SimCount()",
 	} {
 		_, edited := simulateFile(t, "a.go", "func f() {\n"+body+"\n}", false)
 		if !strings.Contains(edited, want) || want == "" && strings.Contains(edited, simRuntime) {

@@ -179,8 +179,13 @@ const SYNC: Patches = {
 
 const TESTING: Patches = {
   'testing/testing.go': [
-    begin('(c *common) Fail', 'runtime.SimTestFails()'),
-    ...beginAll('(c *common)', ['Error', 'Errorf', 'Fatal', 'Fatalf'], 'runtime.SimBeforeError()'),
+    // A T without a parent is not a test. Tests of helpers make one, and expect it to fail.
+    begin('(c *common) Fail', 'if c.parent != nil { runtime.SimTestFails() }'),
+    ...beginAll(
+      '(c *common)',
+      ['Error', 'Errorf', 'Fatal', 'Fatalf'],
+      'if c.parent != nil { runtime.SimBeforeError() }',
+    ),
     // The scheduler enforces the deadline. A timer for it would hide a deadlock.
     begin('(m *M) startAlarm', 'if *timeout > 0 { return time.Now().Add(*timeout) }'),
     begin('(m *M) stopAlarm', 'return'),
@@ -227,6 +232,7 @@ const GOB: Patches = {
 };
 
 const STARTS_PROGRAM = 'starts another program';
+const SENDS_SIGNAL = 'sends a signal';
 const OPENS_PIPE = begin('Pipe', cannot('opens a pipe of the operating system'));
 
 const USES_ENTRY = 'simUses(name, simEntry)';
@@ -256,7 +262,7 @@ function osPatches(system: string): Patches {
       begin('(f *File) ReadFrom', 'return genericReadFrom(f, r)'),
     ],
     'os/file_posix.go': ['Chown', 'Lchown', 'Chtimes'].map((name) => begin(name, USES_ENTRY)),
-    'os/path.go': [begin('RemoveAll', 'simUses(path, simTree)')],
+    'os/path.go': [begin('RemoveAll', 'simRemoveSocketsBelow(path); simUses(path, simTree)')],
     'os/root.go': [begin('OpenRoot', 'if name != "" { simUses(name+"/.", simTree) }')],
     'os/stat.go': ['Stat', 'Lstat'].map((name) => begin(name, `simRejectSocket(name); ${USES_ENTRY}`)),
     ...(pipe === files ? { [files]: [...ofFiles, OPENS_PIPE] } : { [files]: ofFiles, [pipe]: [OPENS_PIPE] }),
@@ -264,8 +270,8 @@ function osPatches(system: string): Patches {
     'os/proc.go': [begin('Exit', 'simExit()')],
     'os/exec.go': [
       begin('StartProcess', cannot(STARTS_PROGRAM)),
-      begin('(p *Process) Signal', cannot('sends a signal')),
-      begin('(p *Process) Kill', cannot('sends a signal')),
+      begin('(p *Process) Signal', cannot(SENDS_SIGNAL)),
+      begin('(p *Process) Kill', cannot(SENDS_SIGNAL)),
     ],
     'os/exec/exec.go': [
       IMPORT_RUNTIME,
@@ -273,6 +279,20 @@ function osPatches(system: string): Patches {
     ],
     // Waiting for a signal would take a thread. Ctrl+C ends the run without the program's handler.
     'os/signal/signal.go': [begin('Notify', 'return')],
+  };
+}
+
+/** A test that signals itself would wait forever, since `signal.Notify` does nothing. Signal 0 only looks for a process. */
+function killPatches(system: string): Patches {
+  const refusesIf = (signal: string): Patch[] => [
+    IMPORT_RUNTIME,
+    begin('Kill', `if ${signal} != 0 { ${cannot(SENDS_SIGNAL, 'simruntime.SimCannot')} }`),
+  ];
+  if (system === 'darwin') return { 'syscall/syscall_darwin.go': refusesIf('signum') };
+  if (system !== 'linux') return {};
+  return {
+    'syscall/zsyscall_linux_amd64.go': refusesIf('sig'),
+    'syscall/zsyscall_linux_arm64.go': refusesIf('sig'),
   };
 }
 
@@ -299,11 +319,8 @@ function netPatches(system: string): Patches {
     'net/tcpsock.go': [
       ...simulated('c.fd', 'closeRead', 'closeWrite'),
       ...simulated('l.fd', 'SetDeadline'),
-      ...beginAll(
-        '(c *TCPConn)',
-        ['SetLinger', 'SetKeepAlive', 'SetKeepAlivePeriod', 'SetNoDelay'],
-        'return nil',
-      ),
+      ...beginAll('(c *TCPConn)', ['SetKeepAlive', 'SetKeepAlivePeriod', 'SetNoDelay'], 'return nil'),
+      begin('(c *TCPConn) SetLinger', 'return c.fd.sim.setLinger(sec)'),
       begin('newTCPConn', 'return &TCPConn{conn{fd}}'),
     ],
     [system === 'windows' ? 'net/tcpsock_windows.go' : 'net/tcpsock_unix.go']: [
@@ -364,6 +381,7 @@ export function simulatedLibrary(system: string, textOf: (path: string) => strin
     ...RANDOM,
     ...GOB,
     ...osPatches(system),
+    ...killPatches(system),
     ...netPatches(system),
   };
   for (const [path, patches] of Object.entries(all)) {

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"net"
 	"os"
+	"path/filepath"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -78,4 +80,56 @@ func TestLikeGoSocketsPipe(t *testing.T) {
 	one, other := net.Pipe()
 	go one.Close()
 	expectError(t, errorOf(other.Read([]byte{0})), io.EOF)
+}
+
+func TestLikeGoSocketsCloseWithUnreadData(t *testing.T) {
+	client, server := connect(t, "tcp", anyPort)
+	must(client.Write([]byte("ab")))
+	must(server.Read([]byte{0}))
+	server.Close()
+	expectError(t, errorOf(client.Read([]byte{0})), syscall.ECONNRESET)
+}
+
+func TestLikeGoSocketsCloseWithoutLinger(t *testing.T) {
+	client, server := connect(t, "tcp", anyPort)
+	check(server.(*net.TCPConn).SetLinger(0))
+	server.Close()
+	expectError(t, errorOf(client.Read([]byte{0})), syscall.ECONNRESET)
+}
+
+func TestLikeGoSocketsDialFromAddress(t *testing.T) {
+	listener, unused := must(net.Listen("tcp", anyPort)), must(net.Listen("tcp", anyPort))
+	unused.Close()
+	dialer := net.Dialer{LocalAddr: unused.Addr()}
+	defer must(dialer.Dial("tcp", listener.Addr().String())).Close()
+	expect(t, must(listener.Accept()).RemoteAddr().String(), unused.Addr().String())
+}
+
+func TestLikeGoSocketsUnixPathIsUnusable(t *testing.T) {
+	needUnix(t)
+	t.Chdir(t.TempDir())
+	expectError(t, errorOf(net.Listen("unix", "missing/socket")), fs.ErrNotExist)
+	check(os.WriteFile("file", nil, 0o600))
+	expectError(t, errorOf(net.Listen("unix", "file")), syscall.EADDRINUSE)
+}
+
+func TestLikeGoSocketsUnixPathInOtherSpelling(t *testing.T) {
+	needUnix(t)
+	t.Chdir(t.TempDir())
+	check(os.Mkdir("sockets", 0o700))
+	defer must(net.Listen("unix", "sockets/s")).Close()
+	t.Chdir("sockets")
+	must(net.Dial("unix", "./s"))
+}
+
+func TestLikeGoSocketsUnixFolderIsRemoved(t *testing.T) {
+	needUnix(t)
+	t.Chdir(t.TempDir())
+	for _, folder := range []string{"a", "ab"} {
+		check(os.Mkdir(folder, 0o700))
+		defer must(net.Listen("unix", filepath.Join(folder, "s"))).Close()
+	}
+	check(os.RemoveAll("a"))
+	expectError(t, errorOf(net.Dial("unix", "a/s")), fs.ErrNotExist)
+	must(net.Dial("unix", "ab/s"))
 }

@@ -57,6 +57,11 @@ func TestPrintsForever(t *testing.T) {
 
 func TestStartsProgram(t *testing.T) { exec.Command(os.Args[0], "-test.list=none").Run() }
 
+func TestOutlivesFailedMock(t *testing.T) {
+	new(testing.T).Fail()
+	time.Sleep(time.Minute)
+}
+
 func TestListensOnUDP(t *testing.T) { net.ListenPacket("udp", "127.0.0.1:0") }
 
 // TestDialsPort is given the port of a real server, which it must not reach.

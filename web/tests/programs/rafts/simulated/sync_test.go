@@ -171,3 +171,24 @@ func TestLikeGoSyncFinalizer(t *testing.T) {
 	}
 	expect(t, <-finalized, 7)
 }
+
+func TestLikeGoSyncFinalizerThatSleeps(t *testing.T) {
+	finalized := make(chan bool)
+	runtime.SetFinalizer(new([100]int), func(*[100]int) {
+		time.Sleep(time.Millisecond)
+		close(finalized)
+	})
+	runtime.GC()
+	<-finalized
+}
+
+func TestLikeGoSyncSpinInRangeLoop(t *testing.T) {
+	var isDone atomic.Bool
+	go isDone.Store(true)
+	for range math.MaxInt32 {
+		if isDone.Load() {
+			return
+		}
+	}
+	t.Fatal("the other goroutine never ran")
+}

@@ -106,3 +106,9 @@ func TestLikeGoTestingAllocations(t *testing.T) {
 	var count counter
 	expect(t, testing.AllocsPerRun(100, func() { count.add(time.Now().Second()) }), 0)
 }
+
+func TestLikeGoFailsAfterMock(t *testing.T) {
+	new(testing.T).Error("expected")
+	announce(t)
+	t.Fatal("no leader")
+}

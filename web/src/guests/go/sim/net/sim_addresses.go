@@ -30,7 +30,6 @@ const (
 func init() {
 	simNetwork.byProcess = map[int32][]*simSocket{}
 	runtime.SimSystem.CloseSockets = simCloseSockets
-	runtime.SimSystem.HasSocketFile = simHasSocketFile
 }
 
 func simCannot(reason string) { runtime.SimCannot(reason) }
@@ -44,11 +43,12 @@ func simOpen(ctx context.Context, network string, family, kind int, local, remot
 		return simListen(network, family, local)
 	}
 	simRequireLoopback(remote)
+	simRequireLoopback(local)
 	time.Sleep(simDialTime)
 	if err := ctx.Err(); err != nil {
 		return nil, mapErr(err)
 	}
-	return simDial(network, family, remote)
+	return simDial(network, family, local, remote)
 }
 
 func simRequireLoopback(address Addr) {
@@ -90,8 +90,11 @@ func simOverlap(one, other Addr) bool {
 }
 
 func simListenerAt(address Addr) *simSocket {
+	if len(simNetwork.listeners) > 0 {
+		address = simResolved(address)
+	}
 	for _, listener := range simNetwork.listeners {
-		if simOverlap(listener.fd.laddr, address) {
+		if simOverlap(listener.resolved, address) {
 			return listener
 		}
 	}
@@ -121,6 +124,9 @@ func simNewSocket(network string, family int, local, remote Addr, process int32)
 
 func simListen(network string, family int, requested Addr) (*netFD, error) {
 	simRequireLoopback(requested)
+	if err := simCheckSocketFile(requested); err != nil {
+		return nil, os.NewSyscallError("bind", err)
+	}
 	simNetwork.mu.Lock()
 	defer simNetwork.mu.Unlock()
 	address := requested
@@ -131,6 +137,7 @@ func simListen(network string, family int, requested Addr) (*netFD, error) {
 		return nil, os.NewSyscallError("bind", syscall.EADDRINUSE)
 	}
 	listener := simNewSocket(network, family, address, nil, runtime.SimProcess())
+	listener.resolved = simResolved(address)
 	simNetwork.listeners = append(simNetwork.listeners, listener)
 	return listener.fd, nil
 }
@@ -153,14 +160,13 @@ func simBoundAddress(requested *TCPAddr, family int) *TCPAddr {
 	return &address
 }
 
-func simDial(network string, family int, remote Addr) (*netFD, error) {
+func simDial(network string, family int, requested, remote Addr) (*netFD, error) {
 	simNetwork.mu.Lock()
 	defer simNetwork.mu.Unlock()
 	listener := simListenerAt(remote)
 	if listener == nil {
 		// Closing a Unix listener removes its file. An abstract socket never had one.
-		unix, isUnix := remote.(*UnixAddr)
-		if isUnix && runtime.GOOS != "windows" && unix.Name != "" && unix.Name[0] != '@' {
+		if simSocketFile(remote) != "" && runtime.GOOS != "windows" {
 			return nil, os.NewSyscallError("connect", syscall.ENOENT)
 		}
 		return nil, os.NewSyscallError("connect", syscall.ECONNREFUSED)
@@ -171,7 +177,7 @@ func simDial(network string, family int, remote Addr) (*netFD, error) {
 		if family == syscall.AF_INET6 {
 			loopback = IPv6loopback
 		}
-		local = &TCPAddr{IP: loopback, Port: simFreePort()}
+		local = simSourceAddress(requested, loopback)
 		if tcp.isWildcard() {
 			remote = &TCPAddr{IP: loopback, Port: tcp.Port}
 		}
@@ -184,20 +190,25 @@ func simDial(network string, family int, remote Addr) (*netFD, error) {
 	return client.fd, nil
 }
 
+// simSourceAddress fills in what a Dialer's LocalAddr has left to the system.
+func simSourceAddress(requested Addr, loopback IP) *TCPAddr {
+	address := TCPAddr{IP: loopback}
+	if tcp, _ := requested.(*TCPAddr); tcp != nil {
+		address.Port = tcp.Port
+		if !tcp.isWildcard() {
+			address.IP = tcp.IP
+		}
+	}
+	if address.Port == 0 {
+		address.Port = simFreePort()
+	}
+	return &address
+}
+
 func simStopListening(listener *simSocket) {
 	if index := slices.Index(simNetwork.listeners, listener); index >= 0 {
 		simNetwork.listeners = slices.Delete(simNetwork.listeners, index, index+1)
 	}
-}
-
-func simHasSocketFile(path string, removes bool) bool {
-	simNetwork.mu.Lock()
-	defer simNetwork.mu.Unlock()
-	listener := simListenerAt(&UnixAddr{Name: path})
-	if listener != nil && removes {
-		simStopListening(listener)
-	}
-	return listener != nil
 }
 
 func simCloseSockets(process int32) {

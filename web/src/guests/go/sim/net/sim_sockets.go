@@ -18,6 +18,8 @@ type simSocket struct {
 	fd      *netFD
 	process int32
 
+	// resolved is a listener's address, with an absolute path.
+	resolved Addr
 	// backlog has the connections that a listener has yet to accept.
 	backlog []*simSocket
 
@@ -25,8 +27,10 @@ type simSocket struct {
 	received []byte
 	// isWriting keeps the parts of a large write together, and hasBlockedWrite is set if that write has had to wait.
 	isWriting, hasBlockedWrite bool
-	// isReset is set once a write has found the peer closed.
+	// isReset is set once the peer has reset the connection, or a write has found it closed.
 	isReset bool
+	// resetsPeer is set by SetLinger(0). hasUnreadReset is set until a read has reported the peer's reset.
+	resetsPeer, hasUnreadReset bool
 
 	isClosed, isReadClosed, isWriteClosed bool
 	readDeadline, writeDeadline           time.Time
@@ -95,6 +99,10 @@ func (s *simSocket) Read(buffer []byte) (int, error) {
 	})
 	if err != nil || len(buffer) == 0 {
 		return 0, err
+	}
+	if len(s.received) == 0 && s.hasUnreadReset {
+		s.hasUnreadReset = false
+		return 0, os.NewSyscallError("read", syscall.ECONNRESET)
 	}
 	if len(s.received) == 0 {
 		return 0, io.EOF
@@ -170,6 +178,11 @@ func (s *simSocket) update(change func()) error {
 func (s *simSocket) Close() error { return s.update(s.closeLocked) }
 
 func (s *simSocket) closeLocked() {
+	// TCP resets a connection that is closed with unread data. A peer that has got its EOF still reads that.
+	isTCP := s.peer != nil && s.fd.family != syscall.AF_UNIX
+	if isTCP && !s.isWriteClosed && (s.resetsPeer || len(s.received) > 0) {
+		s.peer.isReset, s.peer.hasUnreadReset = true, true
+	}
 	s.isClosed, s.isWriteClosed, s.received = true, true, nil
 	simStopListening(s)
 	for _, pending := range s.backlog {
@@ -182,6 +195,13 @@ func (s *simSocket) closeLocked() {
 
 func (s *simSocket) closeRead() error  { return s.update(func() { s.isReadClosed = true }) }
 func (s *simSocket) closeWrite() error { return s.update(func() { s.isWriteClosed = true }) }
+
+func (s *simSocket) setLinger(seconds int) error {
+	simNetwork.mu.Lock()
+	defer simNetwork.mu.Unlock()
+	s.resetsPeer = seconds == 0
+	return nil
+}
 
 func (s *simSocket) SetDeadline(deadline time.Time) error {
 	return s.update(func() { s.readDeadline, s.writeDeadline = deadline, deadline })

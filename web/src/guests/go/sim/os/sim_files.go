@@ -28,6 +28,12 @@ func simRemovesSocket(name string) bool {
 	return runtime.SimSystem.HasSocketFile != nil && runtime.SimSystem.HasSocketFile(name, true)
 }
 
+func simRemoveSocketsBelow(path string) {
+	if runtime.SimSystem.RemoveSocketFiles != nil && path != "" {
+		runtime.SimSystem.RemoveSocketFiles(path)
+	}
+}
+
 func simRejectSocket(name string) {
 	if runtime.SimSystem.HasSocketFile != nil && runtime.SimSystem.HasSocketFile(name, false) {
 		runtime.SimCannot("uses a Unix socket as a file")

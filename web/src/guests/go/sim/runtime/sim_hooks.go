@@ -12,6 +12,8 @@ var SimSystem struct {
 	CloseSockets   func(process int32)
 	// HasSocketFile reports whether a Unix socket listens at the path. It can also remove that name.
 	HasSocketFile func(path string, removes bool) bool
+	// RemoveSocketFiles removes the names of the Unix sockets at the path and below it.
+	RemoveSocketFiles func(path string)
 }
 
 // SimHooks are called quietly, and never from quiet code. They must not block.
@@ -27,7 +29,7 @@ var SimHooks struct {
 	Kill  func(process int32)
 	// Pause is called before and after each switch that the simulation adds at a lock or in a loop.
 	Pause func(begins bool)
-	// Fail is called when a test is marked as failed, once for the test and once for each of its parents.
+	// Fail is called when a test is marked as failed, once for the test and once for each test around it.
 	Fail func()
 	// End is called before the process exits, with "passed", "exit", "panic", "hang", "limit" or "not tried". After a
 	// hang it runs on a goroutine of the runtime, and otherwise on the one that ends the process.

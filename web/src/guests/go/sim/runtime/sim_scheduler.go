@@ -161,6 +161,10 @@ func simPick(pp *p) *g {
 		nextTimer := simRunTimers(pp)
 		s.runsTimers = false
 
+		// A timer may have woken a finalizer, which runs on one of the runtime's own goroutines.
+		if gp, _ := runqget(pp); gp != nil {
+			return gp
+		}
 		if s.head == s.tail {
 			if nextTimer == 0 || nextTimer == maxWhen {
 				return simHangs(true)

@@ -1,0 +1,7 @@
+//go:build cgo
+
+package simulated
+
+import "testing"
+
+func TestNeedsCgo(t *testing.T) { t.Fatal("no leader") }
