@@ -175,6 +175,7 @@ func TestSlowCode(t *testing.T) {
 	if time.Since(start) > 50*time.Millisecond { t.Fatal("slow") }
 }
 func TestStudent(t *testing.T) { runtime.SimStartLab(); send(make(chan int, 2000)) }
+func TestSpeed3A(t *testing.T) { TestStudent(t) }
 func TestTester(t *testing.T) { runtime.SimStartLab(); c := make(chan int, 2000); for range cap(c) { c <- 1 } }
 func callAfterSaving(entries int) {
 	gob.NewEncoder(io.Discard).Encode(make([]struct{ Term int }, entries))
@@ -193,6 +194,7 @@ test("in a lab, some seeds delay the student's code, a long log slows the client
   for (const [name, seed, isDelayed] of [
     ['TestStudent', 4, true],
     ['TestStudent', 5, false],
+    ['TestSpeed3A', 4, false],
     ['TestNothingAppliesAfterKill', 4, false],
     ['TestTester', 4, false],
     ['TestShortLog', 1, false],

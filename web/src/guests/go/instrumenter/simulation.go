@@ -169,6 +169,9 @@ func (f *file) addSimulationCalls() {
 			f.quietDebugBlock(node)
 		case *ast.FuncDecl:
 			f.quietDebugFunction(node)
+			if strings.HasPrefix(node.Name.Name, "TestSpeed") && node.Body != nil {
+				f.callAtStart(node.Body, "SimStartSpeedTest()")
+			}
 			if node.Name.Name == "Kill" && receiverType(node) == "Raft" && node.Body != nil {
 				f.insert(node.Body.Lbrace+1, " defer "+simRuntime+".SimAfterKill();")
 			}

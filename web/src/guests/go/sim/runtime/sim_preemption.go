@@ -20,6 +20,13 @@ var simIsLab bool
 // SimStartLab is called when labrpc makes a network.
 func SimStartLab() { simIsLab = true }
 
+// simIsSpeedTest turns a lab's delays off. They are far more frequent than on a real machine, and a correct service may
+// lose a whole timeout to each one.
+var simIsSpeedTest bool
+
+// SimStartSpeedTest is called at the start of each test whose name begins with TestSpeed.
+func SimStartSpeedTest() { simIsSpeedTest = true }
+
 // The lab's own code is never preempted, since it has races that are not the student's fault.
 var simLabFiles = [...]string{
 	"/labrpc/", "/labgob/", "/tester1/", "/kvtest1/", "/porcupine", "/playground_",
@@ -66,7 +73,7 @@ var simDelays struct {
 
 // simDelay stands for the time in which a goroutine has no core.
 func simDelay(nanoseconds int64) {
-	if simClock.now >= simDelays.resumeAt {
+	if simClock.now >= simDelays.resumeAt && !(simIsLab && simIsSpeedTest) {
 		simDelays.end = max(simDelays.end, simClock.now+nanoseconds+simLongestOvershoot)
 		simPause(nanoseconds)
 	}
