@@ -251,6 +251,8 @@ test.each([
   ["{'term': 1, 'key': None, 'value': None}", 'no-op'],
   ["Entry(term=1, op='get', key='x', value='')", 'get x'],
   ['{term: 2, op: "put", key: "x", value: "1"}', 'x=1'],
+  ['{op: "put", key: "x", value: "v90006"}', 'x=v90006'],
+  ['{op: "put", key: "QK4T7WZ2", value: "v900061"}', 'QK4T…=v900…'],
   ["(2, 'x', '1')", "(2, 'x', '1')"],
 ])('the entry %s reads %s', (record, text) => {
   expect(entryText(record)).toBe(text);

@@ -8,7 +8,14 @@ import { directionsOf } from '../../src/scene/directions';
 import { cardContents } from '../../src/scene/draw/card-contents';
 import { logsOfFrame } from '../../src/scene/draw/frame-logs';
 import { drawLogs } from '../../src/scene/draw/log-rows';
-import { overlap, stageCards, wallBoxes } from '../../src/scene/draw/stage-cards';
+import {
+  hides,
+  labelBoxes,
+  overlap,
+  placeCards,
+  stageCards,
+  wallBoxes,
+} from '../../src/scene/draw/stage-cards';
 import { svgFile } from '../../src/scene/draw/svg';
 import { PRINT_THEME } from '../../src/scene/draw/theme';
 import { laneBetween, layOut } from '../../src/scene/geometry';
@@ -221,6 +228,19 @@ test.each([
   const [cards, walls] = [stageCards(frame, layout), wallBoxes(layout, frame.cuts)];
   expect(cards.filter(({ id }) => id.startsWith('side'))).toHaveLength(3);
   expect(cards.filter((card) => walls.some((wall) => overlap(card, wall) > 0))).toEqual([]);
+});
+
+test('on a low stage, the card of a side covers no label of a replica', () => {
+  const frame = opened('figure-8')(430);
+  const long = Array<boolean>(5).fill(true);
+  for (let height = 200; height <= 300; height += 10) {
+    const layout = layOut(830, height, 5, 0);
+    const cards = placeCards(cardContents(frame, 'roomy', {}), layout, long, frame.cuts);
+    const sides = cards.filter(({ id }) => id.startsWith('side'));
+    const labels = labelBoxes(layout, long);
+    expect(sides.length).toBeGreaterThan(0);
+    expect(sides.filter((card) => labels.some((label) => hides(card, label)))).toEqual([]);
+  }
 });
 
 test('a side that goes by an outdated configuration says whose it is', () => {

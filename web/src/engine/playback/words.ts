@@ -47,6 +47,9 @@ export function answerText(request: Asked, { outcome, value, version, error }: E
   return `${requestText(plain, onStage)}: ${error ?? (isRead ? (value ?? word) : word)}`;
 }
 
+/** Without the ellipsis, a cut value would read as another value. */
+const cutForCell = (text: string): string => (text.length > 6 ? `${text.slice(0, 4)}…` : text);
+
 /** An entry of a student's program is a record in its language. Returns "x=1", "get x" or "no-op" if the record tells. */
 export function entryText(record: string): string {
   if (!/^\w*[({]/.test(record)) return record;
@@ -55,6 +58,6 @@ export function entryText(record: string): string {
   const [op, key, value] = [field('op|operation|type|kind'), field('key'), field('val|value')];
   if (/^no.?op$/i.test(op ?? '') || (key === '' && !op && !value)) return 'no-op';
   if (!key) return op || record;
-  if (/^get$/i.test(op ?? '') || value === undefined) return `${op ?? ''} ${key.slice(0, 5)}`.trim();
-  return `${key.slice(0, 5)}=${value.slice(0, 5)}`;
+  if (/^get$/i.test(op ?? '') || value === undefined) return `${op ?? ''} ${cutForCell(key)}`.trim();
+  return `${cutForCell(key)}=${cutForCell(value)}`;
 }

@@ -57,9 +57,7 @@ export function placeCards(
   long: boolean[],
   cuts: ArrayLike<number> = [],
 ): Card[] {
-  const labels = layout.replicas.map((spot, row) =>
-    labelBox(spot, long[row] && hasLongLabel(layout, spot) ? 142 : 66),
-  );
+  const labels = labelBoxes(layout, long);
   const fixed = [...controlBoxes(layout), ...labels, ...layout.clients.map(clientBox)];
   const walls = wallBoxes(layout, cuts);
   let placed: { card: Card; yields: boolean }[] = [];
@@ -82,6 +80,8 @@ export function placeCards(
       let cost = costOfPlace + 4 * Math.hypot(box.x - place.x, box.y - place.y);
       if (isAmongLinks(box, layout)) cost += COST_OF_LINKS;
       for (const other of fixed) covered += overlap(box, other);
+      // A side's card may cover more than other cards, but a covered label cannot be read.
+      if (kind === 'side' && labels.some((label) => hides(box, label))) continue;
       for (const { card, yields } of placed) {
         if (displaces && yields) cost += overlap(box, card) > 0 ? 400 : 0;
         else covered += overlap(box, card);
@@ -161,10 +161,10 @@ function sidePlaces(members: number[], size: Drawing, { replicas, timerRadius }:
   const distance = (from: Point, spots: Point[]) =>
     Math.min(...spots.map(({ x, y }) => Math.hypot(x - from.x, y - from.y)));
   const centers: Point[] = [];
-  for (const gap of [timerRadius + 12, timerRadius + 34]) {
+  for (const gap of [timerRadius + 12, timerRadius + 34, timerRadius + 56]) {
     for (const { x, y } of own) {
       for (const across of [-1, -0.5, 0, 0.5, 1]) {
-        for (const down of [-1, 0, 1]) {
+        for (const down of [-1, -0.5, 0, 0.5, 1]) {
           centers.push({ x: x + across * (gap + size.width / 2), y: y + down * (gap + size.height / 2) });
         }
       }
@@ -235,6 +235,13 @@ const within = ({ x, y }: Point, { width, height }: Drawing, layout: Layout): Bo
   width,
   height,
 });
+
+export const labelBoxes = (layout: Layout, long: boolean[]): Box[] =>
+  layout.replicas.map((spot, row) => labelBox(spot, long[row] && hasLongLabel(layout, spot) ? 142 : 66));
+
+/** A label's box is wider than most labels, so a card may cover a corner of it. */
+export const hides = (card: Box, label: Box): boolean =>
+  overlap(card, label) > 0.15 * label.width * label.height;
 
 function labelBox({ label: { x, y, anchor } }: ReplicaSpot, width: number): Box {
   return { x: x - { start: 0, middle: width / 2, end: width }[anchor], y: y - 12, width, height: 16 };
