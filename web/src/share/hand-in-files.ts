@@ -33,7 +33,7 @@ export const MAX_METADATA_BYTES = 50_000_000;
 
 export function skippedMessage(count: number): string {
   const files = count === 1 ? '1 file was' : `${count} files were`;
-  return `${files} skipped: submissions must end in .json`;
+  return `${files} skipped: submissions must end in .zip or .json`;
 }
 
 /** Everything but courses, exercises and steps is judged, since someone submitted it as a hand-in. */

@@ -76,7 +76,7 @@ const results = (stdout: string) =>
 describe('verify', () => {
   test('judges every file of a folder, names what is wrong with each, and survives all of them', async () => {
     const { status, stdout, stderr } = await called('verify', handIns, '--json');
-    expect(stderr).toBe('1 file was skipped: submissions must end in .json\n');
+    expect(stderr).toBe('1 file was skipped: submissions must end in .zip or .json\n');
     const verdicts = results(stdout).map(({ file, verdict }) => [file.slice(handIns.length + 1), verdict]);
     expect(verdicts).toEqual([
       ['ada.json', 'solved'],

@@ -89,6 +89,10 @@ describe('students', () => {
     ]);
   });
 
+  test('who renamed their zip are listed with that reason', () => {
+    expect(skippedFile('leeann_1_8_hw5', new Map()).reason).toBe('its name does not end in .zip or .json');
+  });
+
   test('who uploaded only a PDF are listed, and a PDF beside the work changes nothing', () => {
     const skipped = ['leeann_1_8_a.pdf', 'doecarl_2_9_a.pdf', 'notes.pdf'].map((path) =>
       skippedFile(path, new Map()),

@@ -259,7 +259,7 @@ describe('skipped parts of a folder are reported', () => {
     expect([found.skipped.length, found.unread]).toEqual([2, ['odd']]);
     await handIns.take(found);
     expect(handIns.wrong.value).toEqual([
-      '2 files were skipped: submissions must end in .json.',
+      '2 files were skipped: submissions must end in .zip or .json.',
       'odd: some of its files could not be read.',
     ]);
   });

@@ -1,5 +1,6 @@
 /** Arranges the results of hand-ins as a sheet of students by tasks. A task is an exercise or a step. */
 import { pointsOf, type Points, type TaskName } from '../../share/course';
+import { isJsonOrZip } from '../../share/hand-in-files';
 import { csvOf } from '../csv';
 import { placed, unjudged, type Placed, type Result } from '../results';
 import { counted, hasUnansweredPuzzle, pointsEarned, rounded, wasJudged, type Counted } from './counting';
@@ -97,7 +98,10 @@ function columnsOf(rows: readonly Row[], { set, titles, points }: Syllabus): Col
 
 export function skippedFile(path: string, submitters: SubmittersByFolder): Result {
   const gradescope = submissionAt(path, submitters);
-  return { ...unjudged(path, 'it is not a file from “Save submission”'), ...(gradescope && { gradescope }) };
+  const reason = isJsonOrZip(path)
+    ? 'it is not a file from “Save submission”'
+    : 'its name does not end in .zip or .json';
+  return { ...unjudged(path, reason), ...(gradescope && { gradescope }) };
 }
 
 /** A student who uploaded only a PDF has not submitted nothing. */
