@@ -27,7 +27,7 @@ export const MOST_SCHEDULES = 500;
 /** The methods to write, by their names in both languages. */
 const PARTS: Record<string, [title: string, methods: string]> = {
   vote: ['Answer a vote', 'onRequestVote on_request_vote'],
-  election: ['Stand for election', 'startElection onVote start_election on_vote'],
+  election: ['Start an election', 'startElection onVote start_election on_vote'],
   heartbeats: ['Send heartbeats', 'replicate sendEntries send_entries'],
   append: ['Check and append entries', 'onAppendEntries takeEntries on_append_entries take_entries'],
   commit: ['Commit and apply', 'advanceCommit advance_commit commit'],

@@ -95,7 +95,7 @@ test('the task folds away, and a solved step offers the next', async ({ visit })
   await she.page.evaluate(() => localStorage.setItem('raft-playground.steps-solved', 'write-vote'));
   await she.loadsAgain();
   await writes(she, 'Learn by writing it', 'Python');
-  await button(she, /^Stand for election\s+Up next/).waitFor();
+  await button(she, /^Start an election\s+Up next/).waitFor();
   await button(she, /^Answer a vote\s+Solved/).click();
   const task = bench(she).getByRole('region', { name: 'Task' });
   await expect.poll(() => task.innerText()).toContain('A candidate sends');
@@ -104,7 +104,7 @@ test('the task folds away, and a solved step offers the next', async ({ visit })
   // The code in the editor has not passed yet.
   await expect.poll(() => primary(she)).toEqual(['Check']);
 
-  await button(she, 'Next step: Stand for election').click();
+  await button(she, 'Next step: Start an election').click();
   await expect.poll(() => task.innerText()).toContain('Your timer has fired');
   await expect.poll(() => button(she, /^Next step/).count()).toBe(0);
 });

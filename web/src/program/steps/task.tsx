@@ -87,7 +87,7 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
         value={tag.value}
         onInput={(e) => (tag.value = e.currentTarget.value)}
       />
-      <button type="submit">Save the submission</button>
+      <button type="submit">Save submission</button>
       <button type="button" class="quiet" onClick={close}>
         Close
       </button>
