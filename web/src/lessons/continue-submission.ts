@@ -16,6 +16,7 @@ import {
   keptAnswer,
   loadedSubmissions,
   puzzleAnswersIn,
+  whatIfScore,
   type Answerable,
 } from './course-answers';
 import { exercisesOf, type CourseTask } from './course-tasks';
@@ -83,7 +84,7 @@ async function loadAnswer(text: string, tasks: readonly CourseTask[]): Promise<O
   }
   const before = keptAnswer(task);
   if (before !== null) return before.text === text ? 'loaded' : 'kept';
-  keepAnswer(task, { text, score: null });
+  keepAnswer(task, { text, score: task.kind === 'what-if' ? whatIfScore(judged) : null });
   return 'loaded';
 }
 

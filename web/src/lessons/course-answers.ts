@@ -25,10 +25,14 @@ const PERSONAL_KINDS = ['predict', 'bug', 'puzzles'] as const;
 /** Whether each student gets a different task, which depends on their name. */
 export const variesByStudent = (kind: string): boolean => PERSONAL_KINDS.some((one) => one === kind);
 
+/** A teacher's drawing is a puzzle too, but everyone gets the same one. */
+export const needsName = ({ kind, exercise }: Pick<Answerable, 'kind' | 'exercise'>): boolean =>
+  variesByStudent(kind) && !(kind === 'puzzles' && exercise.startsWith('{'));
+
 /** Each answer has its own key, so two tabs cannot overwrite each other's other answers. */
 function storageKey({ kind, tag = '', ...task }: Answerable): string {
   const exercise = kind === 'puzzles' ? `${task.key ?? ''} ${task.exercise}` : solvedKey({ ...task, kind });
-  const student = variesByStudent(kind) ? tag.trim().toLowerCase() : '';
+  const student = needsName({ ...task, kind }) ? tag.trim().toLowerCase() : '';
   return `raft-playground.answer ${exercise} ${student}`;
 }
 
@@ -103,6 +107,10 @@ export function keepIfBest(task: Answerable, text: string, { verdict, score }: J
   const before = keptAnswer(task);
   if (before === null || score > (before.score ?? 0)) keepAnswer(task, { text, score });
 }
+
+/** A student sees whether their "What if?" run loses data. Whether their verdict is right stays hidden. */
+export const whatIfScore = (judged: Judgement | null): KeptAnswer['score'] =>
+  judged?.parts[1]?.met === false ? 0 : null;
 
 /** The answers in the file for a set of puzzles, with null for each unanswered puzzle. */
 export function puzzleAnswersIn(text = '{}'): (PuzzleAnswer | null)[] {

@@ -8,7 +8,7 @@ import { fetched } from '../state/parts';
 import { onDemand } from '../ui/on-demand';
 import { goToExercise, goToLesson } from './resume';
 import { bundledExercises, type BundledExercise } from './bundled-exercises';
-import { keptAnswer, loadedSubmissions, puzzleAnswersIn, type Answerable } from './course-answers';
+import { keptAnswer, loadedSubmissions, needsName, puzzleAnswersIn, type Answerable } from './course-answers';
 import { forWhom, withPoints } from './course-exercise';
 import css from './course-list.css?inline';
 import { focusName, Submit } from './course-submit';
@@ -101,12 +101,19 @@ function Exercises({ of, bundled }: CourseProps) {
   );
 }
 
+/** Makes room for what opens below a task's row. */
+const scrollToTop = (row: HTMLElement): void => row.scrollIntoView({ block: 'start' });
+
 function WhatIfRow({ id, title, task }: { id: string; title: string; task: Answerable }) {
   const isOpen = useSignal(false);
   const answer = keptAnswer(task);
+  const toggle = (row: HTMLElement): void => {
+    isOpen.value = !isOpen.value;
+    if (isOpen.value) scrollToTop(row);
+  };
   return (
     <li>
-      <button aria-expanded={isOpen.value} onClick={() => (isOpen.value = !isOpen.value)}>
+      <button aria-expanded={isOpen.value} onClick={(event) => toggle(event.currentTarget)}>
         <span class="lesson-title">{title}</span>
         <span class="lesson-about">{withPoints('A change to Raft', id)}</span>
         <span class="lesson-done">{answer && (answer.score === 0 ? 'Needs a run' : 'Answered')}</span>
@@ -124,23 +131,26 @@ function PuzzleSetRow({ id, title, task }: { id: string; title: string; task: An
   const isOpen = useSignal(false);
   const answers = puzzleAnswersIn(keptAnswer(task)?.text);
   const answered = answers.filter((answer) => answer !== null).length;
-  const toggle = (): void => {
+  const student = needsName(task) ? task.tag : null;
+  const toggle = (row: HTMLElement): void => {
     isOpen.value = !isOpen.value;
-    if (isOpen.value && task.tag === '') focusName();
+    if (!isOpen.value) return;
+    if (student === '') focusName();
+    else scrollToTop(row);
   };
   return (
     <li>
-      <button aria-expanded={isOpen.value} onClick={toggle}>
+      <button aria-expanded={isOpen.value} onClick={(event) => toggle(event.currentTarget)}>
         <span class="lesson-title">{title}</span>
         <span class="lesson-about">{withPoints('Log puzzles', id)}</span>
         <span class="lesson-done">{answered > 0 ? `${answered} of ${answers.length} answered` : ''}</span>
       </button>
       {isOpen.value ? (
         <div class="course-puzzles">
-          {task.tag === '' ? (
+          {student === '' ? (
             <p role="status">Type your name below, and press Enter to get your puzzles.</p>
           ) : (
-            <Puzzles key={`${task.key} ${task.tag} ${loadedSubmissions.value}`} task={task} />
+            <Puzzles key={`${task.key} ${student} ${loadedSubmissions.value}`} task={task} />
           )}
         </div>
       ) : null}

@@ -1,9 +1,19 @@
 /** The steps of code in the student's course. */
+import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
 import { STEPS } from '../grading/steps';
 import { programs } from '../panels/programs';
 import { idOfStep, nameOfStep, type CourseStep } from '../share/course';
 import { openDialog } from '../ui/dialogs';
-import { awaitsLanguage, LANGUAGES, openCodeStep, solvedCodeSteps } from './code-steps';
+import {
+  awaitsLanguage,
+  hasPassedCheck,
+  LANGUAGES,
+  latestCodeFor,
+  openCodeStep,
+  solvedCodeSteps,
+} from './code-steps';
+import { loadedSubmissions } from './course-answers';
 import { withPoints } from './course-exercise';
 import { Unknown } from './unknown-task';
 
@@ -14,8 +24,22 @@ async function openFile(text: string): Promise<void> {
   await workbench.openProgramFile(text);
 }
 
+function Status({ step }: { step: CourseStep }) {
+  const status = useSignal('');
+  useEffect(() => {
+    void statusOf(step).then((found) => (status.value = found));
+  }, [step, loadedSubmissions.value]);
+  return <span class="lesson-done">{status.value}</span>;
+}
+
+async function statusOf(step: CourseStep): Promise<string> {
+  const [id, code] = [idOfStep(step), await latestCodeFor(step)];
+  if (code === null) return '';
+  if (hasPassedCheck(id, code)) return 'Solved';
+  return solvedCodeSteps().includes(id) ? 'Edited: check again' : 'Needs a check';
+}
+
 export function CourseSteps({ steps }: { steps: readonly CourseStep[] }) {
-  const solved = solvedCodeSteps();
   const open = (step: CourseStep): void =>
     void ('text' in step ? openFile(step.text) : openCodeStep(step.id));
   return (
@@ -29,7 +53,7 @@ export function CourseSteps({ steps }: { steps: readonly CourseStep[] }) {
             <button onClick={() => open(step)}>
               <span class="lesson-title">{named.title}</span>
               <span class="lesson-about">{withPoints('Coding step', id)}</span>
-              <span class="lesson-done">{solved.includes(id) ? 'Solved' : ''}</span>
+              <Status step={step} />
             </button>
             <div class="course-language" role="status">
               {awaitsLanguage.value === id ? (

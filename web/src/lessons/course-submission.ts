@@ -5,18 +5,12 @@
 import { strToU8, zipSync } from 'fflate';
 import { STEPS } from '../grading/steps';
 import type { Program } from '../guests/guest';
-import { programs } from '../panels/programs';
 import { idOfStep, nameOfStep, type Course, type CourseStep } from '../share/course';
 import { codeHandInFile } from '../share/shared-program';
 import { download, fileName } from '../ui/download';
 import { bundledExercises } from './bundled-exercises';
-import {
-  keptAnswer,
-  otherNamesIn,
-  puzzleAnswersIn,
-  variesByStudent,
-  type Answerable,
-} from './course-answers';
+import { hasPassedCheck, latestCodeFor } from './code-steps';
+import { keptAnswer, needsName, otherNamesIn, puzzleAnswersIn, type Answerable } from './course-answers';
 import { exercisesOf } from './course-tasks';
 import { tag as typedName } from './current';
 
@@ -27,6 +21,8 @@ interface Submission {
   missing: string[];
   /** The titles of the tasks whose answer is known to be incomplete. */
   unfinished: string[];
+  /** The titles of the steps whose code has not passed its check. */
+  unchecked: string[];
 }
 
 interface Part {
@@ -34,6 +30,7 @@ interface Part {
   title: string;
   text: string | null;
   isUnfinished: boolean;
+  isUnchecked?: boolean;
 }
 
 /** The code that the student is looking at. It may not be the version that they edited last. */
@@ -50,7 +47,7 @@ export async function saveSubmission(
   inEditor?: InEditor,
 ): Promise<{ text: string; isComplete: boolean }> {
   const name = typedName.peek().trim();
-  const { zip, missing, unfinished } = await submissionOf(course, name, inEditor);
+  const { zip, missing, unfinished, unchecked } = await submissionOf(course, name, inEditor);
   const sentences: string[] = [];
   if (zip === null) {
     sentences.push(`This browser has no answers from ${name} yet. Open a task, and check your answer.`);
@@ -58,10 +55,14 @@ export async function saveSubmission(
     const file = `${fileName(course.title, 'assignment')}-${fileName(name, 'submission')}.zip`;
     download(file, 'application/zip', new Blob([zip]));
     sentences.push(`Saved as ${file}. Submit this file.`);
-    if (missing.length > 0) sentences.push(`The file has no answer for ${quoted(missing)}.`);
+    // A long list would push the other sentences out of a notice.
+    const lacking = missing.length > 3 ? `${missing.length} tasks` : quoted(missing);
+    if (missing.length > 0) sentences.push(`The file has no answer for ${lacking}.`);
     if (unfinished.length > 0) sentences.push(`Not fully solved: ${quoted(unfinished)}.`);
+    if (unchecked.length > 0)
+      sentences.push(`Your latest code for ${quoted(unchecked)} has not passed Check in this browser.`);
   }
-  const isComplete = missing.length + unfinished.length === 0;
+  const isComplete = missing.length + unfinished.length + unchecked.length === 0;
   const others = otherNamesIn(course, name);
   if (!isComplete && others.length > 0)
     sentences.push(`Answers given as ${quoted(others)} are not included.`);
@@ -85,6 +86,7 @@ async function submissionOf(course: Course, tag: string, inEditor?: InEditor): P
     zip: Object.keys(files).length === 0 ? null : new Uint8Array(zipSync(files)),
     missing: parts.filter(({ text }) => text === null).map(({ title }) => title),
     unfinished: parts.filter(({ isUnfinished }) => isUnfinished).map(({ title }) => title),
+    unchecked: parts.filter(({ isUnchecked }) => isUnchecked).map(({ title }) => title),
   };
 }
 
@@ -92,9 +94,9 @@ function answerTo(task: Answerable, tag: string): Pick<Part, 'text' | 'isUnfinis
   const answer = keptAnswer(task);
   if (answer === null) return { text: null, isUnfinished: false };
   const { text, score } = answer;
-  if (task.kind === 'puzzles') return { text, isUnfinished: puzzleAnswersIn(text).includes(null) };
-  const isUnfinished = score !== null && score < 1;
-  if (variesByStudent(task.kind)) return { text, isUnfinished };
+  const isUnfinished =
+    task.kind === 'puzzles' ? puzzleAnswersIn(text).includes(null) : score !== null && score < 1;
+  if (needsName(task)) return { text, isUnfinished };
   // The student may have solved it before typing a name.
   return { text: `${JSON.stringify({ ...(JSON.parse(text) as object), tag })}\n`, isUnfinished };
 }
@@ -103,10 +105,7 @@ async function codeFor(step: CourseStep, tag: string, inEditor?: InEditor): Prom
   const id = idOfStep(step);
   const named = 'id' in step ? STEPS.find((bundled) => bundled.id === id) : nameOfStep(step.text);
   const title = named?.title ?? id;
-  const code =
-    inEditor?.step === id
-      ? inEditor.code
-      : await (await programs())?.codeOfStep('id' in step ? id : { id, title });
+  const code = inEditor?.step === id ? inEditor.code : await latestCodeFor(step);
   const text = code ? codeHandInFile({ step: id, tag, main: code.main, files: code.files }) : null;
-  return { id, title, text, isUnfinished: false };
+  return { id, title, text, isUnfinished: false, isUnchecked: !!code && !hasPassedCheck(id, code) };
 }

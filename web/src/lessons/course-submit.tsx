@@ -1,6 +1,7 @@
 /** The end of the assignment's list: the student's name, and the button that saves the submission. */
 import { useSignal } from '@preact/signals';
 import type { Course } from '../share/course';
+import { dismissBad } from '../state/notices';
 import { fetched } from '../state/parts';
 import { Icon } from '../ui/icons';
 import { isSameTag, otherNamesIn } from './course-answers';
@@ -38,6 +39,7 @@ export function Submit({ of }: { of: Course }) {
       focusName();
       return;
     }
+    dismissBad();
     const saved = await fetched(async () => (await import('./course-submission')).saveSubmission(of));
     if (saved) said.value = saved.text;
   }

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { WhatIfResponse } from '../engine/pkg/raft_playground';
 import { whatIfResponseIn, whatIfTaskIn } from '../share/single-question';
 import { TaskAnswer } from '../what-if/task';
-import { keepAnswer, keptAnswer, type Answerable } from './course-answers';
+import { keepAnswer, keptAnswer, whatIfScore, type Answerable } from './course-answers';
 import { examine } from './examiner';
 
 /** Give it a new `key` for another task. */
@@ -14,10 +14,8 @@ export function CourseWhatIf({ task }: { task: Answerable }) {
     response.value = given;
     const text = await examine({ ask: 'hand_in', ...task, answers: [given] });
     if (text === null) return;
-    // The student sees anyway whether their run loses data. Whether the verdict is right stays hidden.
     const judged = await examine({ ask: 'judge', hand_in: text, key: '', own: [task.exercise] });
-    const [, run] = judged?.parts ?? [];
-    keepAnswer(task, { text, score: run?.met === false ? 0 : null });
+    keepAnswer(task, { text, score: whatIfScore(judged) });
   }
 
   return (

@@ -7,11 +7,18 @@ import { strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, onTestFinished } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import { courseFragment } from '../../src/share/course-link';
+import { textOfQuestion } from '../../src/share/single-question';
 import { dialogOf, saved } from '../parts/teach';
 import { realCore } from '../unit/real-core';
 import { test } from './browser';
 
 const PUZZLES = 'puzzles-v2-safe-medium-3';
+const WHAT_IF = textOfQuestion({
+  id: 'any-log',
+  title: 'Any log',
+  kind: 'what-if',
+  task: { question: 'no-log-check' },
+});
 
 test('the autograder from the page grades a submission with the points of the form', async ({
   skip,
@@ -68,11 +75,14 @@ test('the submission has the checked answer and the latest code, under the name 
   const course = {
     title: 'Week 6',
     lessons: [],
-    exercises: [{ id: 'shrink-it' }],
+    exercises: [{ id: 'shrink-it' }, { text: WHAT_IF }],
     steps: [{ id: 'write-vote' }],
   };
   const page = await open({ at: await courseFragment(course) });
   const list = page.getByRole('region', { name: 'Assignment', exact: true });
+  await list.getByRole('button', { name: /^Any log/ }).click();
+  await list.getByRole('radio', { name: 'Loses data' }).check();
+  await list.getByText('Needs a run').waitFor();
   await list.getByRole('button', { name: /^Shrink it/ }).click();
   await page
     .getByRole('region', { name: 'Exercise' })
@@ -84,15 +94,17 @@ test('the submission has the checked answer and the latest code, under the name 
   await page.locator('.cm-content').click();
   await page.keyboard.insertText('/* Ada was here */');
   await page.getByRole('button', { name: 'Learn', exact: true }).click();
+  await list.getByText('Needs a check').waitFor();
   await list.getByRole('button', { name: 'Save submission' }).click();
   await list.getByText('Enter your name to save a submission.').waitFor();
   await list.getByLabel('Your name').fill('Ada');
   const zip = await saved(page, () => list.getByRole('button', { name: 'Save submission' }).click());
+  await list.getByText(/Your latest code for “Answer a vote” has not passed Check/).waitFor();
 
   (await realCore())();
   const files = unzipSync(await readFile(zip));
   const textOf = (name: string): string => new TextDecoder().decode(files[name]);
-  expect(Object.keys(files)).toEqual(['shrink-it.json', 'write-vote.json']);
+  expect(Object.keys(files)).toEqual(['shrink-it.json', 'any-log.json', 'write-vote.json']);
   expect(askExercise({ ask: 'judge', hand_in: textOf('shrink-it.json') })).toMatchObject({
     tag: 'Ada',
     verdict: 'unsolved',
@@ -111,6 +123,7 @@ test('the submission has the checked answer and the latest code, under the name 
     [...(await readFile(zip))],
   );
   await elsewhere.getByText('Loaded the submission of Ada.').waitFor();
+  await elsewhere.getByText('Needs a run').waitFor();
   const again = unzipSync(await readFile(await saved(elsewhere, () => save.click())));
   expect(again).toEqual(files);
 });

@@ -131,6 +131,9 @@ test('a failure is said once, and leaves the stage with its code', async ({ visi
   await presses(she, 'Check');
   await reads(she, '.bench-status', /^Solved/);
   await she.seesRun('write-append.js · free play');
+  await expect
+    .poll(() => page.evaluate(() => localStorage.getItem('raft-playground.step-passed write-append')))
+    .not.toBeNull();
   await expect.poll(() => page.locator('.violation p, .finding, .outdated-run').count()).toBe(0);
   await expect
     .poll(() => page.locator('.bench .primary').allInnerTexts())

@@ -35,11 +35,14 @@ test('a drawing and a change go into an assignment, and come back graded with so
   await list.getByRole('radio', { name: 'Loses data' }).check();
   await list.getByText('Needs a run').waitFor();
   await list.getByRole('button', { name: /^What if: Vote without/ }).click();
-  await list.getByLabel('Your name').fill('Ann');
-  await student.keyboard.press('Tab');
   await list.getByRole('button', { name: /drawing 1/ }).click();
   await list.getByRole('radio', { name: '2', exact: true }).check();
   await list.getByText('1 of 1 answered').waitFor();
+  // Everyone gets the same drawing, so its answer stays when the name changes.
+  for (const name of ['An', 'Ann']) {
+    await list.getByLabel('Your name').fill(name);
+    await student.keyboard.press('Tab');
+  }
   const zip = await saved(student, () => list.getByRole('button', { name: 'Save submission' }).click());
   await list.getByText(/Not fully solved: “What if/).waitFor();
 
@@ -48,6 +51,10 @@ test('a drawing and a change go into an assignment, and come back graded with so
     buffer: Buffer.from(bytes),
     mimeType: 'application/json',
   }));
+  expect(files.map(({ buffer }) => (JSON.parse(String(buffer)) as { tag: string }).tag)).toEqual([
+    'Ann',
+    'Ann',
+  ]);
   await dialog.getByRole('radio', { name: 'Submissions' }).check();
   await dialog.getByLabel('Choose files…', { exact: true }).last().setInputFiles(files);
   await press(/^50 %/);

@@ -31,3 +31,16 @@ test('an answer lasts for the visit if the browser refuses to store it', async (
   tab.check('first', 0.4);
   expect(tab.submitted()).toContain('first');
 });
+
+test('code counts as passed only while it is the code that passed', async () => {
+  stubStorage('localStorage');
+  const { hasPassedCheck, keepPassedCode } = await import('../../src/lessons/code-steps');
+  const code = (text: string) => ({ main: 'a.js', files: { 'a.js': text } });
+  expect(hasPassedCheck('write-vote', code('right'))).toBe(false);
+  // As the last release stores it.
+  localStorage.setItem('raft-playground.steps-solved', 'write-vote');
+  expect(hasPassedCheck('write-vote', code('right'))).toBe(true);
+  keepPassedCode('write-vote', code('right'));
+  expect(hasPassedCheck('write-vote', code('right'))).toBe(true);
+  expect(hasPassedCheck('write-vote', code('edited'))).toBe(false);
+});

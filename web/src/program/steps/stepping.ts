@@ -2,6 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import { fileOfStep, planOf, starterOf, type Step } from '../../grading/steps';
 import type { Language } from '../../guests/guest';
+import { keepPassedCode } from '../../lessons/code-steps';
 import { room } from '../../panels/view';
 import { bundledTests } from '../../state/grader';
 import { keep, kept } from '../../state/kept';
@@ -59,6 +60,7 @@ export async function check(step: Step): Promise<void> {
     files,
   );
   passed.value = files;
+  keepPassedCode(step.id, { files });
   solved.value = [...new Set([...solved.peek(), step.id])];
   keep(SOLVED, solved.peek().join(' '));
   // Show her code at work. The course's tests take minutes, and she may be watching something else by then.
