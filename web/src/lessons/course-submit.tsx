@@ -47,7 +47,7 @@ export function Submit({ of }: { of: Course }) {
   return (
     <div class="course-submit">
       <div class="field">
-        <label for={NAME_FIELD}>Your name</label>
+        <label for={NAME_FIELD}>Name or ID</label>
         <input
           id={NAME_FIELD}
           type="text"

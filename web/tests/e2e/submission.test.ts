@@ -97,7 +97,7 @@ test('the submission has the checked answer and the latest code, under the name 
   await list.getByText('Needs a check').waitFor();
   await list.getByRole('button', { name: 'Save submission' }).click();
   await list.getByText('Enter your name to save a submission.').waitFor();
-  await list.getByLabel('Your name').fill('Ada');
+  await list.getByLabel('Name or ID').fill('Ada');
   const zip = await saved(page, () => list.getByRole('button', { name: 'Save submission' }).click());
   await list.getByText(/Your latest code for “Answer a vote” has not passed Check/).waitFor();
 

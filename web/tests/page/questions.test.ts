@@ -40,7 +40,7 @@ test('a drawing and a change go into an assignment, and come back graded with so
   await list.getByText('1 of 1 answered').waitFor();
   // Everyone gets the same drawing, so its answer stays when the name changes.
   for (const name of ['An', 'Ann']) {
-    await list.getByLabel('Your name').fill(name);
+    await list.getByLabel('Name or ID').fill(name);
     await student.keyboard.press('Tab');
   }
   const zip = await saved(student, () => list.getByRole('button', { name: 'Save submission' }).click());

@@ -34,7 +34,7 @@ test('a student answers her own puzzles, and one file earns their points', async
   const list = courseOn(student);
   await list.getByRole('button', { name: /^Who can win\? \(2 easy puzzles\)/ }).click();
   await list.getByText(/Type your name/).waitFor();
-  await list.getByLabel('Your name').fill('Ann');
+  await list.getByLabel('Name or ID').fill('Ann');
   await student.keyboard.press('Tab');
   const [first] = askExercise({ ask: 'puzzles', exercise: PUZZLES, key: course.key!, tag: 'Ann' });
   const winners = first!.answer.question === 'winners' ? first!.answer.winners : [];
@@ -42,7 +42,7 @@ test('a student answers her own puzzles, and one file earns their points', async
     await list.getByRole('checkbox', { name: first!.puzzle.replicas[winner]!.name }).check();
   }
   await list.getByText('1 of 2 answered').waitFor();
-  await list.getByLabel('Your name').fill('Ann 123');
+  await list.getByLabel('Name or ID').fill('Ann 123');
   await student.keyboard.press('Tab');
   await list.getByRole('button', { name: 'Change name and answer again' }).click();
   await list.getByRole('button', { name: 'Go back to “Ann”' }).click();
