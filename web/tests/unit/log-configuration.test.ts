@@ -67,6 +67,12 @@ test('a server that is missing from its own list has probably moved', async () =
   expect(text).not.toContain('a full member list');
 });
 
+test('a named cause is not followed by "Cause unknown"', async () => {
+  const complaint = '10:00:06 No cluster leader';
+  expect((await read(nomad(complaint))).text).toContain('Cause unknown');
+  expect((await read(nomad(...starts(B, A), FAILS, complaint))).text).not.toContain('Cause unknown');
+});
+
 test.each([
   ['is listed', [...starts(A, A, B), FAILS]],
   ['leads anyway', [...starts(B, A), FAILS, leads(B)]],

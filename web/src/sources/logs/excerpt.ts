@@ -157,8 +157,9 @@ export function readExcerpt(cluster: Cluster) {
     if (annotations.slice(i + 1).some(({ help }) => help === one.help))
       [one.help, one.docs] = [undefined, []];
 
+  const hasCause = [...problems].some(([{ isNamed }, { severity }]) => isNamed && severity === 'error');
   const unnamed = [...problems]
-    .filter(([{ isNamed }]) => !isNamed)
+    .filter(([{ isNamed }, { cause }]) => !isNamed && !(hasCause && cause === 'unknown'))
     .sort(([one], [other]) => rank(other) - rank(one));
   const checks = [
     ...new Set(unnamed.flatMap(([, { cause, help }]) => (help ? `${PROBLEMS[cause].label}: ${help}` : []))),
