@@ -166,6 +166,8 @@ pub struct BaselineRun {
     /// The candidates and terms of the grants, and the leaders and their terms.
     grants: BTreeSet<(u8, i64)>,
     leaders: BTreeSet<(u8, i64)>,
+    /// Whether a reply has not said if it grants the vote. We may then miss a grant.
+    has_vote_without_flag: bool,
     /// By how much the field for the end of the log has differed from the number of slots.
     end_offsets: BTreeSet<i64>,
     sees_acceptances: Option<bool>,
@@ -208,6 +210,7 @@ impl BaselineRun {
                 if kind_of(method, args) == RpcKind::RequestVote =>
             {
                 let is_noted = now.vote == i64::from(*to);
+                self.has_vote_without_flag |= reply.agrees().is_none();
                 if let Some(term) = args.term().filter(|_| reply.agrees().unwrap_or(is_noted)) {
                     self.grants.insert((*to, term));
                     if now.term == term {
@@ -296,7 +299,10 @@ impl BaselineRun {
             (_, true, _) => Part::C,
             _ => Part::B,
         };
-        let sees_votes = !self.leaders.is_empty() && self.leaders.is_subset(&self.grants);
+        // The baseline of a recorded test is the failing run itself, in which a leader without a vote may be the bug.
+        let elected = self.leaders.intersection(&self.grants).count();
+        let sees_votes = 2 * elected > self.leaders.len()
+            && (elected == self.leaders.len() || !self.has_vote_without_flag);
         let offset = self.end_offsets.first().filter(|_| self.end_offsets.len() == 1);
         let no_end = offset.map(|offset| offset.saturating_add(dummies as i64));
         Profile {

@@ -377,6 +377,19 @@ fn a_field_that_misbehaves_is_told_from_one_that_is_missing() {
 }
 
 #[test]
+fn one_leader_without_a_vote_among_several_leaves_the_rules_of_votes_on() {
+    let sees_votes = |elected: i64| {
+        let votes = (1..=elected).flat_map(|term| says_yes(1, 0, "RequestVote", term, None));
+        let mut baseline = BaselineRun::default();
+        for (from, report) in votes.chain((1..=elected + 1).flat_map(|term| polled(0, term, true))) {
+            baseline.take(from, &serde_json::from_value(report).unwrap(), &Variables::default());
+        }
+        baseline.profile().sees_votes
+    };
+    assert_eq!([0, 1, 2].map(sees_votes), [false, false, true]);
+}
+
+#[test]
 fn a_get_state_that_lags_rejects_no_field() {
     // Each sample has the fields for term and role, and what GetState returns. Peer 0 gets a vote in term 1 after the third.
     let found = |samples: [(i64, i64, i64, bool); 5]| {
