@@ -28,6 +28,7 @@ export interface StoredSettings {
     unevenSnapshots?: boolean;
     serviceDelayMs?: number;
     waitsForApplies?: boolean;
+    awaitsHeldReplies?: boolean;
     calm?: number;
     network?: 'lossy' | 'reordering';
     limit?: LabLimit;

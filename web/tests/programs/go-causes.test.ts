@@ -54,6 +54,12 @@ beforeAll(async () => {
       'defer func(old time.Time) { rf.deadline = old }(rf.deadline)',
     ),
     before('if index > rf.base {', 'snapshots at lastApplied', 'index = rf.applied'),
+    before('rf.snapshot, rf.commitIndex, rf.applied = ', 'loses its base', 'rf.base = 0'),
+    before(
+      'if rf.see(reply.Term); rf.term == args.Term',
+      'takes old replies',
+      'if method != "RequestVote" && rf.role == leader && reply.Term < rf.term { handle(reply.Success) }',
+    ),
     before('rf.commit()\n', 'match from length', 'rf.match[to] = rf.last()'),
     before(
       'rf.next[to] = rf.match[to] + 1',
@@ -158,6 +164,21 @@ test.each([
   const [first] = fullReportOf((await search(variant)).found!, program.files)!.excerpts;
   expect(first!.intro).toMatch(cause);
   expect(first!.place.function).toBe(name);
+});
+
+test('a snapshot index that a restart does not bring back is shown at its save', async () => {
+  const { fault } = (await search('loses its base')).found!;
+  expect(fault.also).toMatchObject([
+    expect.stringContaining('did not get that value back'),
+    { function: 'persist' },
+  ]);
+});
+
+test('a held reply still reaches its caller two elections later', async () => {
+  expect((await search('takes old replies', 30)).found).toMatchObject({
+    fault: { name: 'Commit without a majority' },
+    lab: { awaitsHeldReplies: true },
+  });
 });
 
 test('a follower that rejects entries below its snapshot is shown at that return', async () => {

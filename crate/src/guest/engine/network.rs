@@ -133,6 +133,10 @@ impl Network {
         });
     }
 
+    pub fn held(&self) -> &[Datagram] {
+        &self.held
+    }
+
     pub fn release(&mut self, now: Micros, tracer: &mut Tracer) {
         let due = now.after(self.hop);
         for datagram in self.held.drain(..) {

@@ -28,6 +28,8 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
             "When a check of AppendEntries fails, reply and return. None of the later steps may run (Figure 2).",
         Explanation::TimerNotReset =>
             "Reset the election timer on every AppendEntries from the current leader, and make the timeout several times as long as the heartbeat interval (§5.2, §5.6).",
+        Explanation::SnapshotIndexLost { .. } =>
+            "Save the index and the term of the snapshot's last entry together with the log, and load both on restart. The mistake may be in the save or in the load (§7).",
         Explanation::MisspelledType =>
             "Compare this string with the type that a voter sends. A candidate must count its votes, and lead once it has a majority (§5.2).",
         Explanation::TermFromLog =>

@@ -215,6 +215,8 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         Explanation::StoredAgain => "a server stored the write again".into(),
         Explanation::WentOnAfterRejecting => "the handler rejected the request here, but went on and stored its entries".into(),
         Explanation::TimerNotReset => "accepting this message did not put off the election".into(),
+        Explanation::SnapshotIndexLost { index } =>
+            format!("the snapshot with index {index} was saved here, but the variable that seems to hold its index did not get that value back in the restart"),
         Explanation::MisspelledType => "candidates get enough votes, but no message has the type that this line looks for".into(),
         Explanation::TermFromLog => "the replica saved its state in the higher term, but the restart set the term to that of its last entry".into(),
         Explanation::UncheckedRequest { follower, previous } =>

@@ -55,6 +55,10 @@ pub enum Explanation {
     WentOnAfterRejecting,
     TimerNotReset,
     MisspelledType,
+    /// The variable for the index of this snapshot had its initial value again after a restart.
+    SnapshotIndexLost {
+        index: i64,
+    },
     /// A restart has set the term to that of the last entry, although a higher one had been saved.
     TermFromLog,
     /// `follower` has accepted an AppendEntries although the logs differ at its prevLogIndex.
@@ -117,6 +121,7 @@ impl Explanation {
                 | Self::WentOnAfterRejecting
                 | Self::TimerNotReset
                 | Self::MisspelledType
+                | Self::SnapshotIndexLost { .. }
                 | Self::TermFromLog
                 | Self::UncheckedRequest { .. }
                 | Self::SnapshotAtOtherIndex { .. }

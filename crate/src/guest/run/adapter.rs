@@ -135,6 +135,11 @@ pub trait Adapter: Any {
     /// A person or a schedule has done something other than a request.
     fn disturbed(&mut self, _: Micros) {}
 
+    /// A schedule holds this message back.
+    fn held(&self, _: &Message) -> Option<Notice> {
+        None
+    }
+
     /// One side of the partition that the protocol's own test has made; empty if there is none.
     fn partition(&self) -> NodeSet {
         NodeSet::default()

@@ -520,7 +520,11 @@ impl Run {
                 ))?;
             }
             Action::Host(id, fault) => self.strike(*id, *fault)?,
-            Action::Hold(links) => self.network.hold(self.now, links, &mut self.observer.tracer),
+            Action::Hold(links) => {
+                self.network.hold(self.now, links, &mut self.observer.tracer);
+                let held = self.network.held().iter();
+                self.notices.extend(held.filter_map(|datagram| self.adapter.held(&datagram.message)));
+            }
             Action::Release => self.network.release(self.now, &mut self.observer.tracer),
             Action::Client(action) => {
                 self.adapter.act_on_client(self.now, action, &mut self.observer)?;

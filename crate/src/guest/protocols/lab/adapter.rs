@@ -11,7 +11,7 @@ use crate::guest::rules::stalls::unapplied::ApplyWatch;
 use crate::guest::run::adapter::{Adapter, Baseline, Launch, SlowService};
 use crate::guest::run::observer::Observer;
 use crate::guest::run::recovery::Probe;
-use crate::guest::run::routed::Routed;
+use crate::guest::run::routed::{Notice, Routed};
 use crate::kv::Op;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Json, written};
@@ -20,7 +20,7 @@ use crate::sim::{Action, Address, ClientId, Target};
 use super::gob;
 use super::inspector::{Incarnation, Inspector};
 use super::meter::Meter;
-use super::network::Unreliable;
+use super::network::{Unreliable, Wire};
 use super::profile::{Part, Profile};
 use super::report::{PlaceId, Report, number_of, rpc_of};
 use super::shown::Shown;
@@ -32,6 +32,9 @@ const CLIENT: Address = Address::Client(ClientId(0));
 /// With uneven snapshots, the first peers take one this many times more rarely. One of them hardly ever does.
 const SNAPSHOT_FACTORS: [u8; 3] = [1, 3, 100];
 
+/// Longer than any targeted run holds a message back.
+const WAIT_FOR_HELD_REPLY_MS: u64 = 15_000;
+
 pub struct LabAdapter {
     pub part: Part,
     pub unreliable: Option<Unreliable>,
@@ -41,6 +44,7 @@ pub struct LabAdapter {
     pub apply_watch: Option<ApplyWatch>,
     pub slow_service: Option<SlowService>,
     pub has_uneven_snapshots: bool,
+    pub awaits_held_replies: bool,
     snapshot_every: u8,
     all: NodeSet,
     pub inspector: Inspector,
@@ -73,6 +77,7 @@ impl LabAdapter {
             apply_watch: None,
             slow_service: None,
             has_uneven_snapshots: false,
+            awaits_held_replies: false,
             snapshot_every,
             all: NodeSet::first(replicas),
             inspector: Inspector::new(replicas, profile),
@@ -232,6 +237,11 @@ impl Adapter for LabAdapter {
 
     fn disturbed(&mut self, _: Micros) {
         self.meter = None;
+    }
+
+    fn held(&self, message: &Message) -> Option<Notice> {
+        let reply = Wire::of(message).filter(|wire| self.awaits_held_replies && !wire.is_call)?;
+        Some(reply.expires(reply.to, WAIT_FOR_HELD_REPLY_MS))
     }
 
     fn leads(&self, replica: NodeId, _: Option<&Message>, _: &Observer) -> Option<bool> {

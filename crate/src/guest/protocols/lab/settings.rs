@@ -63,6 +63,9 @@ pub struct Lab {
     /// After the faults, no command is started while a peer seems to have forgotten a committed entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub waits_for_applies: Option<bool>,
+    /// A call does not fail while its reply is held back. Otherwise hardly any call would outlast two elections.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub awaits_held_replies: Option<bool>,
     /// When all faults end, in µs; none in free play.
     #[serde(rename = "calm", skip_serializing_if = "Option::is_none")]
     pub faults_end: Option<u64>,
@@ -125,6 +128,7 @@ impl Protocol for Lab {
         }
         adapter.apply_watch = (self.waits_for_applies == Some(true)).then(ApplyWatch::default);
         adapter.has_uneven_snapshots = self.has_uneven_snapshots();
+        adapter.awaits_held_replies = self.awaits_held_replies == Some(true);
         adapter.slow_service =
             self.service_delay_ms.map(|delay_ms| SlowService { delay_ms, until: self.faults_end });
         // The lab's network has one speed, whatever the page plays the course's at.
@@ -186,6 +190,7 @@ impl Protocol for Lab {
             None => drawn.snapshot_every > 0 && drawn.schedule.seed % 4 == 2,
         };
         self.uneven_snapshots = is_uneven.then_some(true);
+        self.awaits_held_replies = (drawn.schedule.case == Some(Case::LateResponses)).then_some(true);
         let mut schedule = self.adopt(drawn);
         if is_brief(nth) && schedule.case.is_none() {
             let end = Micros::from_millis(BRIEF_FAULTS_END_MS);
@@ -234,7 +239,7 @@ impl Protocol for Lab {
     }
 
     fn drop_own_faults(&mut self) {
-        (self.service_delay_ms, self.uneven_snapshots) = (None, None);
+        (self.service_delay_ms, self.uneven_snapshots, self.awaits_held_replies) = (None, None, None);
     }
 
     fn end_faults(&mut self, at: u64) {

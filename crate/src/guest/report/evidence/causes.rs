@@ -9,12 +9,13 @@ use crate::guest::observe::naming::{deciding_line, letters};
 use crate::guest::observe::state::common_prefix;
 use crate::guest::observe::variables::PeerIndex;
 use crate::guest::rules::finding::{Earlier, Explanation, Finding, Kind};
+use crate::guest::rules::origins::is_out_of_range;
 use crate::raft::NodeId;
 use crate::sim::Address;
 
-use super::messages;
 use super::past::Past;
 use super::subject::Subject;
+use super::{messages, moment};
 
 /// The line that holds the mistake, and the position at which it ran.
 pub struct Cause {
@@ -44,6 +45,12 @@ pub fn of(
         _ if subject.is_rejection => unchecked_request(past, subject.leader?.into(), subject.follower?, end),
         (_, &Kind::WrongSnapshot { index, holds }) => snapshot_at_other_index(past, index, holds, end),
         (_, Kind::NeedlessElections) => last_acceptance(past, finding.process?, end),
+        (_, Kind::ApplyOutOfOrder { .. } | Kind::LogForgotten { .. }) => {
+            lost_snapshot_index(past, finding.process?, end)
+        }
+        (_, Kind::Failed { text, .. }) if is_out_of_range(text) => {
+            lost_snapshot_index(past, finding.process?, end)
+        }
         (
             _,
             Kind::AcceptedAfterConflict { .. }
@@ -105,19 +112,60 @@ fn rejection_without_return(past: &Past<'_>, stored_at: &Place, moment: usize) -
     (rejects.line < stores.line).then(|| Cause::at(replied, what, Rc::new(rejects.clone())))
 }
 
+fn names_snapshot_index(variable: &str) -> bool {
+    let name = letters(variable);
+    ["includ", "snap", "base"].iter().any(|part| name.contains(part)) && !name.contains("term")
+}
+
+/// The line of `Snapshot` that has led to this one.
+fn call_in_snapshot(place: &Place) -> Option<&Place> {
+    frames(place).find(|frame| frame.function.as_deref() == Some("Snapshot"))
+}
+
+/// Whether `Snapshot` has set this variable to the index that it saved.
+fn is_set_by_snapshot(past: &Past<'_>, variable: &str, end: usize) -> bool {
+    past.back(end).any(|(nth, record)| {
+        let Happening::Saves { snapshot, place: Some(place) } = &record.what else { return false };
+        let is_it = |(name, value): &(String, String)| name == variable && value.parse() == Ok(*snapshot);
+        let sets_it = |one: &Record| matches!(&one.what, Happening::Fields(all) if all.iter().any(is_it));
+        call_in_snapshot(place).is_some() && past.records[past.step_around(nth)].iter().any(sets_it)
+    })
+}
+
+/// A restart has found the snapshot on its disk, but no variable has got that snapshot's index back.
+fn lost_snapshot_index(past: &Past<'_>, process: Address, end: usize) -> Option<Cause> {
+    let Address::Replica(id) = process else { return None };
+    let crash = past.last_crash(id, end)?;
+    let (saved, index, place) =
+        past.back_in(process, crash).find_map(|(nth, record)| match &record.what {
+            Happening::Saves { snapshot, place } => Some((nth, *snapshot, place.clone())),
+            _ => None,
+        })?;
+    let reports = past.back_in(process, end).filter(|(_, one)| matches!(one.what, Happening::Fields(_)));
+    let (restarted, _) = reports.last()?;
+    let [before, mut after] = [crash, restarted + 1].map(|at| moment::fields(past, process, at));
+    after.retain(|name, _| names_snapshot_index(name));
+    let is_index = |value: &String| value.parse() == Ok(index);
+    let is_lost = |(name, value): (&String, &String)| {
+        value.parse().is_ok_and(|value: i64| value <= 0)
+            && before.get(name).is_some_and(is_index)
+            && is_set_by_snapshot(past, name, end)
+    };
+    if index <= 0 || after.values().any(is_index) || !after.iter().any(is_lost) {
+        return None;
+    }
+    Some(Cause::at(saved, Explanation::SnapshotIndexLost { index }, place?))
+}
+
 /// `Snapshot` has saved the bytes of `holds`, and has noted `index` as their index.
 fn snapshot_at_other_index(past: &Past<'_>, index: i64, holds: i64, end: usize) -> Option<Cause> {
-    let is_wrong_index = |(name, value): &(String, String)| {
-        let name = letters(name);
-        ["includ", "snap", "base"].iter().any(|part| name.contains(part))
-            && !name.contains("term")
-            && value.parse() == Ok(index)
-    };
+    let is_wrong_index =
+        |(name, value): &(String, String)| names_snapshot_index(name) && value.parse() == Ok(index);
     let notes_it =
         |record: &Record| matches!(&record.what, Happening::Fields(all) if all.iter().any(is_wrong_index));
     past.back(end).find_map(|(nth, record)| {
         let Happening::Saves { snapshot, place: Some(place) } = &record.what else { return None };
-        let call = frames(place).find(|frame| frame.function.as_deref() == Some("Snapshot"))?;
+        let call = call_in_snapshot(place)?;
         let step = &past.records[past.step_around(nth)];
         // The same step may also take the snapshot of that index.
         let saves_index =

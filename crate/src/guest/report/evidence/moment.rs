@@ -366,7 +366,7 @@ fn tracked(past: &Past<'_>, process: Address, end: usize) -> BTreeMap<(PeerIndex
 }
 
 /// The variables that the protocol reports by name, or else a leader's matchIndex and nextIndex.
-fn fields(past: &Past<'_>, process: Address, end: usize) -> BTreeMap<String, String> {
+pub(super) fn fields(past: &Past<'_>, process: Address, end: usize) -> BTreeMap<String, String> {
     let mut all = BTreeMap::new();
     for (_, record) in past.back_in(process, end) {
         let Happening::Fields(changes) = &record.what else { continue };
