@@ -81,8 +81,8 @@ func (Calls) Leaving(method string) {
 
 // writtenLives has those that the running goroutine may have written to. A timer's goroutine does not know its life.
 func writtenLives() []*life {
-	if id := *tag(); id != 0 {
-		return rec.lives[id-1 : id]
+	if l := ownLife(); l != nil {
+		return rec.lives[l.id-1 : l.id]
 	}
 	return rec.living
 }

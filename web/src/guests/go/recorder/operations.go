@@ -159,7 +159,8 @@ func lineInTest(callers []uintptr) (line string, isMain bool) {
 	for frames, more := runtime.CallersFrames(callers), true; more; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
-		if line == "" && !isTesterFile(frame.File) {
+		// From 2026, the tests of rsm call Submit through the lab's own server, in another process.
+		if line == "" && !isTesterFile(frame.File) && !strings.HasSuffix(frame.Function, ".(*rsmSrv).Submit") {
 			return "", false
 		}
 		if line == "" || strings.HasSuffix(frame.File, "_test.go") && !strings.Contains(line, "_test.go:") {

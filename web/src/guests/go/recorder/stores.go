@@ -64,11 +64,15 @@ func (l *life) compareStore(at func() *place) {
 	}
 	current := make(map[storedKey]string, len(s.stored))
 	hasCopies := map[storedKey]bool{}
-	eachStored(s.root, "", 0, func(where storedKey, value string) {
-		if other, has := current[where]; has && other != value {
-			hasCopies[where], value = true, max(value, other)
+	numbers := map[storedKey]int{}
+	eachStored(s.root, "", 0, 0, func(where storedKey, number int, value string) {
+		// A store that keeps a copy for each configuration serves from the newest one.
+		switch other, has := current[where]; {
+		case !has || number > numbers[where]:
+			current[where], numbers[where], hasCopies[where] = value, number, false
+		case number == numbers[where] && other != value:
+			current[where], hasCopies[where] = max(value, other), true
 		}
-		current[where] = value
 	})
 	var changed []storedKey
 	for where, value := range current {
@@ -104,7 +108,8 @@ func (l *life) compareStore(at func() *place) {
 const deepestStore = 8
 
 // eachStored visits the test's keys in all maps below a value. A field's name leaves out indexes: "shards.data".
-func eachStored(value reflect.Value, field string, depth int, visit func(where storedKey, value string)) {
+// The number is the sum of the integer keys on the way, so of two copies of a shard, the later configuration's is greater.
+func eachStored(value reflect.Value, field string, number, depth int, visit func(where storedKey, number int, value string)) {
 	if value = observe.Dereferenced(value); !value.IsValid() || depth > deepestStore || !mayHoldKeys(value.Type()) {
 		return
 	}
@@ -112,19 +117,23 @@ func eachStored(value reflect.Value, field string, depth int, visit func(where s
 	case reflect.Struct:
 		for nth, name := range observe.FieldNames(value.Type()) {
 			if inner := value.Field(nth); mayHoldKeys(inner.Type()) && !isServer(inner) {
-				eachStored(inner, field+"."+name, depth+1, visit)
+				eachStored(inner, field+"."+name, number, depth+1, visit)
 			}
 		}
 	case reflect.Slice, reflect.Array:
 		for nth := 0; nth < min(value.Len(), mostKeys); nth++ {
-			eachStored(value.Index(nth), field, depth+1, visit)
+			eachStored(value.Index(nth), field, number, depth+1, visit)
 		}
 	case reflect.Map:
 		if value.Type().Key().Kind() == reflect.String {
-			eachKeyIn(value, func(key string, item reflect.Value) { visit(storedKey{field, key}, textIn(item)) })
+			eachKeyIn(value, func(key string, item reflect.Value) { visit(storedKey{field, key}, number, textIn(item)) })
 		} else if value.Len() <= mostKeys {
 			for each := value.MapRange(); each.Next(); {
-				eachStored(each.Value(), field, depth+1, visit)
+				inner := number
+				if observe.IsInteger(each.Key()) {
+					inner += observe.Integer(each.Key())
+				}
+				eachStored(each.Value(), field, inner, depth+1, visit)
 			}
 		}
 	}
@@ -202,7 +211,7 @@ func isOwnState(of reflect.Type) bool {
 
 // carriedKeys lists the test's keys that a message or a command has as part of a store: in a map, or encoded in bytes.
 func carriedKeys(message reflect.Value) (keys []string) {
-	eachStored(message, "", 0, func(where storedKey, _ string) { keys = append(keys, where.key) })
+	eachStored(message, "", 0, 0, func(where storedKey, _ int, _ string) { keys = append(keys, where.key) })
 	eachBytes(message, 0, func(data []byte) {
 		for _, key := range rec.keys {
 			// Gob puts a string's length before it. A key of one letter would also match by chance.
