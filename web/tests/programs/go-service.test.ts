@@ -25,7 +25,45 @@ const BUGS = [
   ['StaleRead', /answers Get\("a"\) by Clerk 1 without Append/, ') Do('],
   ['NeverServes', /^Stuck call: Append.* keeps getting ErrWrongGroup from group 2/, '"ErrWrongGroup"'],
   ['KeepsLock', /^Stuck call: Append.* handler of Peer \d of group 1 has not replied/, '// to apply'],
+  ['GivesUp', /In the clerk: Clerk 2 returns from Append.* no server sent.*ErrWrongGroup/, 'ck.ask("Append"'],
+  ['ClerkDropsValue', /In the clerk: Clerk 1 returns from Get.* no server sent.*\[1\]\[2\]/, 'return ""'],
+  [
+    'ReturnsWrongGroup',
+    /^Unexpected error: In the clerk: .* returns ErrWrongGroup/,
+    'return ck.ask("Create"',
+  ],
+  ['SameClerkID', /no server ever stores it.* The earlier Append\("a", "\[1\]"\) by Clerk 1 also/, '.Call('],
+  ['RepliesEarly', /replies to Get.* before applyCh has delivered its index 3/, 'rf.Start('],
+  ['TrustsIndex', /answers Append\("a", "\[2\]"\).* but that index holds .*\[3\]/, 'rf.Start('],
+  ['GetHasNoValue', /^Answer differs from the store: .* stores "\[1\]\[2\]"/, ') Do('],
+  ['AddsText', /^Impossible answer: .* not known/, '+= "?"'],
+  ['OnlyLeaderApplies', /^Servers apply a command differently: .* index 2/, '+= op.Value'],
+  ['DeletesShard', /deletes key "a" after it received \{Kind:Delete/, '// the shard'],
+  ['ServesEarly', /^Shard served without its data: In the service: Group 2/, ') Do('],
+  ['MergesShard', /^Write applied twice: .* of group 1 gets a second copy/, '+= op.Data'],
+  ['CopiesEarly', /^Data lost in a move: .* between the Do request and its reply/, 'maps.Copy(kv.data'],
+  ['AsksFormerOwner', /^Data lost in a move: .* from group 1, which never had .* Group 2 applied/, ') Do('],
+  ['SnapshotLacksData', /^Data lost in a snapshot: .* restarts from a snapshot/, 'rf.Snapshot('],
+  ['SnapshotLacksDataBeforeMove', /^Data lost in a snapshot: .* of group 1 restarts/, 'rf.Snapshot('],
+  ['SnapshotLacksTable', /^Write applied twice: .* In between, .* restarts from a snapshot/, '+= op.Value'],
+  ['RepeatsText', /^Write applied twice: .* at indexes 2 and 4/, '+= op.Value'],
+  ['SnapshotUnwanted', /^Unwanted snapshot: /, 'rf.Snapshot('],
+  ['MissesWakeUp', /^Stuck call: .* its own command at that index, but the handler missed it/, 'select {'],
+  ['SendsToNobody', /^Stuck call: .* stops reading applyCh: .* chan send/, 'w.done <- reply'],
+  ['StopsReading', /^Stuck call: .* group 1 has stopped applying commands/, '.Call('],
+  ['ClerkBlocks', /^Stuck call: .* it waits in chan receive at shardkv\/client.go/, '<-make(chan'],
+  ['AsksGroupThatLeft', /^Stuck call: .* group 1, which the test has shut down/, '.Call('],
+  ['SubmitIgnoresTerm', /^Stuck call: Submit.* accepts a command as the leader/, '<-make(chan'],
 ] as const;
+
+/** A method of the student's own, which a handler calls and which assigns to a field of Raft. */
+const OWN_METHOD: [string, string][] = [
+  ['\tdeadline  ', '\trequests int\n$&'],
+  [
+    'func (rf *Raft) persist(',
+    'func (rf *Raft) CountRequest() {\n\trf.mu.Lock()\n\trf.requests++\n\trf.mu.Unlock()\n}\n\n$&',
+  ],
+];
 
 const top = mkdtempSync(join(tmpdir(), 'raft-service-'));
 const runs = new Map<string, TestRun>();
@@ -34,7 +72,7 @@ afterAll(() => rmSync(top, { recursive: true }));
 
 beforeAll(async () => {
   (await realCore())();
-  const folder = join(writeTestedLab(top), '..', 'shardkv');
+  const folder = join(writeTestedLab(top, ...OWN_METHOD), '..', 'shardkv');
   cpSync(new URL('services/sharded', import.meta.url), folder, { recursive: true });
   await Workspace.with(async (workspace) => {
     const plain = await buildTests(folder, workspace);
@@ -53,23 +91,25 @@ beforeAll(async () => {
   });
 }, 600_000);
 
-async function explain(bug: string, edit = (lines: string[]) => lines) {
+async function explain(bug: string, edit = (lines: string[]) => lines, message?: string) {
   const recording = join(top, 'edited');
   writeFileSync(recording, edit(readFileSync(join(top, bug), 'utf8').split('\n')).join('\n'));
-  const kind = runs.get(bug)!.outcome.kind === 'hang' ? 'hang' : 'message';
-  const failure = { kind, message: 'history is not linearizable' } as const;
+  const { outcome, output } = runs.get(bug)!;
+  message ??= /_test.go:\d+: (.*)/.exec(output)?.[1] ?? '';
+  const failure = { kind: outcome.kind === 'hang' ? 'hang' : 'message', message } as const;
   return (await analyze({ recording, failure, files, wantsPlayback: false })).explanation;
 }
 
 test.each(BUGS)('%s gets its kind, its line and a short story', async (bug, start, line) => {
   const { report, story, isLinked } = (await explain(bug)).reports[0]!;
-  expect(`${report.title}: ${report.headline}`).toMatch(start);
+  const told = story?.lines.map(({ text }) => text) ?? [];
+  expect([`${report.title}:`, report.headline, ...report.facts, ...told].join(' ')).toMatch(start);
   const marked = report.excerpts.map(
     ({ place, lines }) => lines.find((one) => one.number === place.line)?.text,
   );
   expect(marked).toContainEqual(expect.stringContaining(line));
   expect(isLinked).toBe(true);
-  expect(story!.lines.length).toBeLessThanOrEqual(15);
+  expect(told.length).toBeLessThanOrEqual(15);
 });
 
 test('the story has both attempts with the move between them, and ends where the page opens', async () => {
@@ -80,6 +120,38 @@ test('the story has both attempts with the move between them, and ends where the
   );
   expect(story!.lines.at(-1)).toMatchObject({ at, group, kind: 'bug' });
   expect(groups[group!]!.name).toBe('group 2');
+});
+
+test('a command with data that nobody has sent is no arrival of the shard', async () => {
+  const { story } = (await explain('CopiesEarly')).reports[0]!;
+  const moves = story!.lines.map(({ text }) => /^Group \d (sends|receives)/.exec(text)?.[0]).filter(Boolean);
+  expect(moves).toEqual(['Group 1 sends', 'Group 2 receives']);
+});
+
+test('an old snapshot is blamed on Raft', async () => {
+  const { reports, summary } = await explain('OldSnapshot');
+  expect(reports[0]!.report.headline).toMatch(
+    /^In Raft: .* snapshot with index 1 .* after it has sent index 2/,
+  );
+  expect(summary[0]).toMatch(/fix Raft before/);
+});
+
+test('controllers that disagree are shown with both answers', async () => {
+  const { report, story, isLinked } = (await explain('ControllersDiffer')).reports[0]!;
+  expect([report.title, isLinked]).toEqual(['Configurations differ', true]);
+  expect(story!.lines.map(({ text }) => text.slice(-4))).toEqual(['[0].', '[1].']);
+});
+
+test('a test of speed is told where the time goes', async () => {
+  const { summary } = await explain('WrongExpectation', undefined, 'Operations completed too slowly');
+  expect(summary.join(' ')).toMatch(/an operation took \d+ ms until a leader called Start/);
+});
+
+test('a recording that ends early does not list the RPCs on a key', async () => {
+  const cut = (lines: string[]) => [...lines.slice(0, 300), '{"at":0,"cut":{"why":"a fault"}}', ''];
+  const whole = await explain('WrongExpectation', undefined, 'Get(a): expected:');
+  expect(whole.serviceCalls).toBeDefined();
+  expect((await explain('DataNotMoved', cut, 'Get(a): expected:')).serviceCalls).toBeUndefined();
 });
 
 test('a stuck run and a failed one end early, and a slow one passes', () => {

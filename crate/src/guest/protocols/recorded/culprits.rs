@@ -236,7 +236,7 @@ fn lack_of_progress(id: u32, group: &Group, symptom: &Symptom, replay: &Replay) 
             let place = group.saves_snapshot_at.clone().filter(|_| !replay.has_service)?;
             let text = "A peer's saved state is larger than the test allows. When Raft saves a snapshot, it has to \
                         remove the entries that the snapshot covers (§7).";
-            let link = "This line saved the last snapshot. The run does not show that it is wrong.";
+            let link = "This line saved a snapshot. The run does not show that it is wrong.";
             return over_limit("state", Some(place), text.into(), link);
         }
         _ => return None,

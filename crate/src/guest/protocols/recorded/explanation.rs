@@ -217,7 +217,7 @@ fn report_of_service(
         is_linked: diagnosis.is_linked,
         link,
         report,
-        story: Some(diagnosis.story.clone()),
+        story: Some(diagnosis.story.clone()).filter(|story| !story.lines.is_empty()),
     }
 }
 
@@ -462,7 +462,8 @@ impl TestExplanation {
             service_calls: replay
                 .service_calls
                 .as_ref()
-                .filter(|_| replay.has_service)
+                // The list would lack the RPCs that led to the failure.
+                .filter(|_| replay.has_service && replay.stopped.is_none())
                 .map(ServiceCalls::list),
             not_checked: not_checked(replay, log, failure),
             end,

@@ -149,6 +149,7 @@ fn symptom_in(text: &str) -> Option<Symptom> {
         "did not complete",
         "didn't complete",
         "didn't finish",
+        "didn't return",
         "didn't stop",
         "took too long",
         " completions; got",

@@ -342,7 +342,8 @@ impl Group {
             Report::Saved { snapshot, place } => {
                 self.survey.has_unknown_snapshots |= snapshot < 0;
                 self.peers[peer.index()].saved_at = Some(now.at);
-                if snapshot != 0 {
+                // A restarted peer also saves its old snapshot again, from any line.
+                if snapshot != 0 && (self.in_snapshot.is_some() || self.saves_snapshot_at.is_none()) {
                     self.saves_snapshot_at = process.line(place);
                 }
             }

@@ -17,7 +17,7 @@ type Clerk struct {
 
 func (ck *Clerk) stamp(args Args) Args {
 	ck.serial++
-	args.Clerk, args.Serial = ck.id, ck.serial
+	args.ClerkID, args.Serial = ck.id, ck.serial
 	return args
 }
 
@@ -44,8 +44,11 @@ func (ck *Clerk) ask(kind, key, value string) Reply {
 		if meanwhile := ck.losesReply; meanwhile != nil && reply.Err == "OK" {
 			ck.losesReply = nil
 			meanwhile()
-		} else if reply.Err != "ErrWrongGroup" {
+		} else if reply.Err != "ErrWrongGroup" || bug == "GivesUp" || bug == "ReturnsWrongGroup" {
 			return reply
+		}
+		if bug == "ClerkBlocks" {
+			<-make(chan bool)
 		}
 		if bug == "NewSerial" {
 			args = ck.stamp(args)
@@ -55,7 +58,14 @@ func (ck *Clerk) ask(kind, key, value string) Reply {
 	}
 }
 
-func (ck *Clerk) Get(key string) string    { return ck.ask("Get", key, "").Value }
+func (ck *Clerk) Get(key string) string {
+	reply := ck.ask("Get", key, "")
+	if bug == "ClerkDropsValue" {
+		return ""
+	}
+	return reply.Value
+}
+
 func (ck *Clerk) Append(key, value string) { ck.ask("Append", key, value) }
 
 // Put has the signature of 2025, but only knows version 0.

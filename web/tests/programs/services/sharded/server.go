@@ -2,7 +2,9 @@
 package shardkv
 
 import (
+	"encoding/json"
 	"maps"
+	"strings"
 	"sync"
 	"time"
 
@@ -16,7 +18,7 @@ var bug string
 
 type Args struct {
 	Kind, Key, Value string
-	Clerk, Serial    int
+	ClerkID, Serial  int
 	Data             map[string]string
 	Seen             map[int]int
 }
@@ -39,26 +41,46 @@ type ShardKV struct {
 	data    map[string]string
 	seen    map[int]int
 	waiting map[int]waiter
+	// With MergesShard, the data as of each time that the shard has arrived.
+	copies    map[int]map[string]string
+	persister *raft.Persister
+	applyCh   chan raft.ApplyMsg
 }
 
 func (kv *ShardKV) Do(args *Args, reply *Reply) {
 	reply.Err = "ErrWrongLeader"
-	done := make(chan Reply, 1)
+	done, patience := make(chan Reply, 1), time.Second
+	switch bug {
+	case "SendsToNobody":
+		done = make(chan Reply)
+	case "TrustsIndex", "MissesWakeUp":
+		patience = time.Hour
+	}
+	kv.rf.CountRequest()
 	kv.mu.Lock()
+	if bug == "CopiesEarly" && args.Kind == "Freeze" {
+		args.Data = maps.Clone(kv.data)
+		defer func() { reply.Data = args.Data }()
+		kv.mu.Unlock()
+		time.Sleep(time.Second)
+		kv.mu.Lock()
+	}
 	if bug == "StaleRead" && args.Kind == "Get" {
 		*reply = kv.execute(*args)
 		kv.mu.Unlock()
 		return
 	}
 	index, _, leads := kv.rf.Start(*args)
-	if leads {
-		kv.waiting[index] = waiter{args.Clerk, args.Serial, done}
+	if leads && !(bug == "MissesWakeUp" && args.Value == "[2]") {
+		kv.waiting[index] = waiter{args.ClerkID, args.Serial, done}
 	}
 	kv.mu.Unlock()
-	if leads {
+	if leads && (bug == "RepliesEarly" && args.Kind == "Get" || bug == "SendsToNobody" && args.Value == "[2]") {
+		reply.Err = "OK"
+	} else if leads {
 		select {
 		case *reply = <-done:
-		case <-time.After(time.Second):
+		case <-time.After(patience):
 		}
 	}
 }
@@ -73,26 +95,36 @@ func (kv *ShardKV) execute(op Args) Reply {
 		kv.install(op)
 	case !kv.serving && !ignoresFreeze:
 		return Reply{Err: "ErrWrongGroup"}
+	case op.Kind == "Delete":
+		delete(kv.data, "a") // the shard
+	case op.Kind == "Get" && bug == "GetHasNoValue":
 	case op.Kind == "Get":
 		return Reply{Err: "OK", Value: kv.data[op.Key]}
 	case op.Kind == "Create" && kv.data[op.Key] != "":
 		return Reply{Err: "ErrVersion"}
 	case bug == "SkipsWrite" && op.Value == "[2]":
-	case op.Serial > kv.seen[op.Clerk]:
-		kv.seen[op.Clerk] = op.Serial
+	case op.Serial > kv.seen[op.ClerkID]:
+		kv.seen[op.ClerkID] = op.Serial
 		if op.Kind == "Put" {
 			delete(kv.data, op.Key)
 		}
 		kv.data[op.Key] += op.Value
+		if bug == "AddsText" {
+			kv.data[op.Key] += "?"
+		}
 	}
 	return Reply{Err: "OK"}
 }
 
 func (kv *ShardKV) install(op Args) {
-	if kv.serving && bug != "InstallsAgain" {
+	if kv.serving && bug != "InstallsAgain" && bug != "AsksFormerOwner" {
 		return
 	}
-	if bug != "DataNotMoved" {
+	if bug == "MergesShard" {
+		kv.data = maps.Clone(kv.data)
+		kv.copies[len(kv.copies)] = kv.data
+		kv.data["a"] += op.Data["a"]
+	} else if bug != "DataNotMoved" {
 		maps.Copy(kv.data, op.Data)
 	}
 	if bug != "TableNotMoved" {
@@ -110,17 +142,51 @@ func (kv *ShardKV) install(op Args) {
 
 func (kv *ShardKV) run(in chan raft.ApplyMsg) {
 	for message := range in {
+		if message.SnapshotValid {
+			kv.restore(message.Snapshot)
+			continue
+		}
 		op := message.Command.(Args)
+		if bug == "StopsReading" && op.Kind == "Freeze" {
+			return
+		}
 		kv.mu.Lock() // to apply
-		reply := kv.execute(op)
-		if w, ok := kv.waiting[message.CommandIndex]; ok && w.clerk == op.Clerk && w.serial == op.Serial {
+		w, isAwaited := kv.waiting[message.CommandIndex]
+		var reply Reply
+		if isAwaited || bug != "OnlyLeaderApplies" || op.Value != "[2]" {
+			reply = kv.execute(op)
+		}
+		if isAwaited && (w.clerk == op.ClerkID && w.serial == op.Serial || bug == "TrustsIndex") {
 			w.done <- reply
+		}
+		if strings.HasPrefix(bug, "Snapshot") && op.Kind == "Append" {
+			kv.rf.Snapshot(message.CommandIndex, kv.snapshot())
 		}
 		delete(kv.waiting, message.CommandIndex)
 		if bug == "KeepsLock" && op.Kind == "Freeze" {
 			continue
 		}
 		kv.mu.Unlock()
+	}
+}
+
+func (kv *ShardKV) snapshot() []byte {
+	state := Reply{Data: kv.data, Seen: kv.seen}
+	if strings.HasPrefix(bug, "SnapshotLacksData") {
+		state.Data = map[string]string{}
+	} else if bug == "SnapshotLacksTable" {
+		state.Seen = map[int]int{}
+	}
+	image, _ := json.Marshal(state)
+	return image
+}
+
+func (kv *ShardKV) restore(image []byte) {
+	kv.mu.Lock()
+	defer kv.mu.Unlock()
+	var state Reply
+	if json.Unmarshal(image, &state) == nil {
+		kv.data, kv.seen = state.Data, state.Seen
 	}
 }
 
@@ -134,10 +200,14 @@ func (kv *ShardKV) watch(ck *Clerk) {
 
 func StartServer(peers []*labrpc.ClientEnd, me int, persister *raft.Persister, gid int, ck *Clerk) *ShardKV {
 	labgob.Register(Args{})
-	kv := &ShardKV{serving: gid < 2, data: map[string]string{}, seen: map[int]int{}, waiting: map[int]waiter{}}
-	in := make(chan raft.ApplyMsg)
-	kv.rf = raft.Make(peers, me, persister, in)
-	go kv.run(in)
+	kv := &ShardKV{serving: gid < 2 || bug == "ServesEarly", data: map[string]string{}, seen: map[int]int{}, waiting: map[int]waiter{}}
+	if bug == "MergesShard" {
+		kv.copies = map[int]map[string]string{0: kv.data}
+	}
+	kv.persister, kv.applyCh = persister, make(chan raft.ApplyMsg)
+	kv.restore(persister.ReadSnapshot())
+	kv.rf = raft.Make(peers, me, persister, kv.applyCh)
+	go kv.run(kv.applyCh)
 	if gid > 0 {
 		go kv.watch(ck)
 	}

@@ -13,6 +13,8 @@ use super::log::{Delivery, Rpc, Server, ServiceLog, When};
 /// A change of the key in one server's store. None stands for a missing key.
 pub struct Change<'a> {
     pub when: When,
+    /// When the group first received the command. A server that restarts or lags applies it again later.
+    pub first_applied: When,
     pub server: &'a Server,
     pub before: Option<Rc<str>>,
     pub after: Option<Rc<str>>,
@@ -46,9 +48,14 @@ impl Change<'_> {
         self.delivery.is_some_and(|delivery| !delivery.keys.is_empty())
     }
 
+    /// Tests reuse their values, so a replayed older command may look like this write, or like its loss.
+    pub fn is_since(&self, write: Access<'_>) -> bool {
+        self.first_applied > write.operation.began
+    }
+
     pub fn is_effect_of(&self, write: Access<'_>) -> bool {
         let kept = if write.op.verb == Verb::Append { self.old() } else { "" };
-        self.when > write.operation.began
+        self.is_since(write)
             && self.is_by_command()
             && !self.is_by_shard()
             && self.after.as_ref().is_some_and(|after| after.strip_suffix(&write.op.value) == Some(kept))
@@ -83,8 +90,18 @@ pub struct KeyTrace<'a> {
 impl<'a> KeyTrace<'a> {
     pub fn new(log: &'a ServiceLog, Impossible { answer, accesses, has_versions }: Impossible<'a>) -> Self {
         let (key, end) = (&answer.op.key, answer.operation.ended);
-        let (departures, arrivals) = (departures(log, key, end), arrivals(log, key, end));
-        Self { log, answer, has_versions, changes: changes(log, key, end), accesses, departures, arrivals }
+        let (changes, departures) = (changes(log, key, end), departures(log, key, end));
+        // A command may carry data that nobody has sent, such as a group's own copy when it freezes the shard.
+        let mut previous = BTreeMap::new();
+        let mut arrivals = arrivals(log, key, end);
+        arrivals.retain(|&Arrival { group, delivery }| {
+            let since = previous.insert(group, delivery.when).unwrap_or_default();
+            let is_sent =
+                |one: &Departure<'_>| one.group != group && (since..delivery.when).contains(&one.when);
+            let is_stored = |one: &Change<'_>| one.server.group == group && one.index() == delivery.index;
+            changes.is_empty() || departures.iter().any(is_sent) || changes.iter().any(is_stored)
+        });
+        Self { log, answer, has_versions, changes, accesses, departures, arrivals }
     }
 
     pub fn writes(&self) -> impl DoubleEndedIterator<Item = Access<'a>> + Clone {
@@ -103,16 +120,26 @@ impl<'a> KeyTrace<'a> {
 
     /// Whether a value that contains this write's text must have it from this write.
     pub fn is_distinct(&self, write: Access<'_>) -> bool {
+        self.is_only_source(write, When::default())
+    }
+
+    /// Whether all other writes of this text had ended before this one began, as in a test's earlier rounds.
+    pub fn is_latest_with_its_text(&self, write: Access<'_>) -> bool {
+        self.is_only_source(write, write.operation.began)
+    }
+
+    fn is_only_source(&self, write: Access<'_>, since: When) -> bool {
         let value = &write.op.value;
-        let may_write_it =
-            |other: Access<'_>| other.error() != "ErrVersion" && other.op.value.contains(value);
+        let may_write_it = |other: Access<'_>| {
+            other.operation.ended > since && other.error() != "ErrVersion" && other.op.value.contains(value)
+        };
         !value.is_empty() && !self.writes().any(|other| other != write && may_write_it(other))
     }
 
     /// The first change by a write at each index of each group.
     pub fn effects(&self, write: Access<'_>) -> Vec<&Change<'a>> {
         // If others write the same text, only the time tells them apart.
-        let end = if self.is_distinct(write) { When::NEVER } else { write.operation.ended };
+        let end = if self.is_latest_with_its_text(write) { When::NEVER } else { write.operation.ended };
         let all = self.changes.iter().filter(|one| one.when < end && one.is_effect_of(write));
         let mut seen = BTreeSet::new();
         all.filter(|one| seen.insert((one.server.group, one.index()))).collect()
@@ -178,6 +205,7 @@ fn changes<'a>(log: &'a ServiceLog, key: &str, end: When) -> Vec<Change<'a>> {
     let Some(first) = records.iter().map(|(_, _, stored)| stored).find(has_value) else { return Vec::new() };
     let mut all: Vec<Change<'a>> = Vec::new();
     let (mut last_of_server, mut bytes) = (BTreeMap::<u32, usize>::new(), 0);
+    let first_deliveries = log.first_deliveries();
     for (when, id, stored) in records.iter().filter(|(when, _, one)| *when < end && one.field == first.field)
     {
         if stored.has_copies || bytes > MOST_BYTES {
@@ -200,8 +228,10 @@ fn changes<'a>(log: &'a ServiceLog, key: &str, end: When) -> Vec<Change<'a>> {
             }
             _ => {
                 last_of_server.insert(*id, all.len());
+                let command = delivery.filter(|one| one.command.is_some());
                 all.push(Change {
                     when: *when,
+                    first_applied: command.map_or(*when, |one| first_deliveries[&(server.group, one.index)]),
                     server,
                     before,
                     after,
@@ -217,7 +247,9 @@ fn changes<'a>(log: &'a ServiceLog, key: &str, end: When) -> Vec<Change<'a>> {
 
 fn departures<'a>(log: &'a ServiceLog, key: &String, end: When) -> Vec<Departure<'a>> {
     let departure = |rpc: &'a Rpc| {
-        if let Some(reply) = rpc.reply.as_ref().filter(|reply| reply.keys.contains(key) && rpc.is_heard) {
+        // A handler may fill in the data before it finds out that it has to reject the request.
+        let is_taken = rpc.is_heard && !rpc.is_rejected();
+        if let Some(reply) = rpc.reply.as_ref().filter(|reply| reply.keys.contains(key) && is_taken) {
             return Some(Departure {
                 when: reply.when,
                 group: rpc.request.group?,
@@ -226,7 +258,14 @@ fn departures<'a>(log: &'a ServiceLog, key: &String, end: When) -> Vec<Departure
             });
         }
         let sender = log.servers.get(&rpc.sender?).filter(|_| rpc.request.keys.contains(key))?;
-        Some(Departure { when: rpc.sent, group: sender.group, rpc, place: rpc.request.line.as_ref() })
+        let place = rpc.request.line.as_ref();
+        // A server may submit its own commands by RPC.
+        (rpc.request.group != Some(sender.group)).then_some(Departure {
+            when: rpc.sent,
+            group: sender.group,
+            rpc,
+            place,
+        })
     };
     let mut all = Vec::from_iter(log.rpcs.values().filter_map(departure).filter(|one| one.when < end));
     all.sort_by_cached_key(|one| one.when.line);

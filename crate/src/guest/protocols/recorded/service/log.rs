@@ -376,6 +376,18 @@ impl ServiceLog {
         })
     }
 
+    /// When each group first received the command at each index.
+    pub fn first_deliveries(&self) -> BTreeMap<(u32, i64), When> {
+        let mut all = BTreeMap::new();
+        for server in self.servers.values() {
+            for one in server.deliveries.iter().filter(|one| one.command.is_some()) {
+                let first = all.entry((server.group, one.index)).or_insert(one.when);
+                *first = one.when.min(*first);
+            }
+        }
+        all
+    }
+
     pub fn is_sharded(&self) -> bool {
         self.groups.len() > 1
     }

@@ -173,17 +173,22 @@ fn applied_twice<'a>(trace: &KeyTrace<'a>) -> Option<Mistake<'a>> {
             };
             log.attempts(write.operation).len() > 1 && trace.effects(*write).iter().filter(is_own).count() > 1
         };
-        !trace.has_versions
-            && read.contains(value)
-            && (is_doubled || has_two_commands())
-            && trace.is_distinct(*write)
+        // If an earlier round wrote the same text, only the store shows whose copies these are.
+        let is_own = || {
+            trace.is_distinct(*write)
+                || trace.is_latest_with_its_text(*write) && trace.effects(*write).len() > 1
+        };
+        !trace.has_versions && read.contains(value) && (is_doubled || has_two_commands()) && is_own()
     };
     let write = trace.writes().find(is_repeated)?;
     let effects = trace.effects(write);
-    let doubling = trace
-        .changes
-        .iter()
-        .find(|one| write.op.verb == Verb::Append && one.value().matches(&write.op.value).nth(1).is_some());
+    let is_distinct = trace.is_distinct(write);
+    let is_doubling = |one: &&Change<'_>| {
+        let is_later =
+            is_distinct || effects.first().is_some_and(|first| one.first_applied > first.first_applied);
+        write.op.verb == Verb::Append && is_later && one.value().matches(&write.op.value).nth(1).is_some()
+    };
+    let doubling = trace.changes.iter().find(is_doubling);
     let (Some(first), Some(again)) =
         (effects.first(), doubling.or_else(|| effects.last().copied().filter(|_| effects.len() > 1)))
     else {
@@ -218,10 +223,7 @@ fn applied_twice<'a>(trace: &KeyTrace<'a>) -> Option<Mistake<'a>> {
     }
     diagnosis.add_line("applies the write again", again.place);
     if let Some((when, how)) = restored_since(again.server, first.when, again.when) {
-        diagnosis.facts.push(format!(
-            "In between, at {}, {who} {how}. Check that snapshots hold the table of duplicates.",
-            seconds(when.at)
-        ));
+        diagnosis.facts.push(format!("In between, at {}, {who} {how}.", seconds(when.at)));
     }
     let text = format!("{who} applies the write again, at index {}.", again.index());
     Some(Mistake::about(write, diagnosis).at(again.when, group, text))
@@ -306,7 +308,8 @@ fn never_stored<'a>(trace: &KeyTrace<'a>, write: Access<'a>) -> Option<Mistake<'
     let (log, rpc) = (trace.log, trace.accepted(write)?);
     let sees_store = !trace.changes.is_empty()
         || !log.stored.is_empty() && !log.stored.contains_key(&write.op.key) && log.stored.len() < 100;
-    if !sees_store || trace.changes.iter().any(|one| one.value().contains(&write.op.value)) {
+    let has_write = |one: &Change<'_>| one.is_since(write) && one.value().contains(&write.op.value);
+    if !sees_store || trace.changes.iter().any(has_write) {
         return None;
     }
     let who = log.receiver_name(rpc);
@@ -366,9 +369,7 @@ fn stale_read<'a>(
 }
 
 fn loses(trace: &KeyTrace<'_>, change: &Change<'_>, write: Access<'_>) -> bool {
-    change.when > write.operation.began
-        && trace.reflects(change.old(), write)
-        && !trace.reflects(change.value(), write)
+    change.is_since(write) && trace.reflects(change.old(), write) && !trace.reflects(change.value(), write)
 }
 
 /// A shard's data has replaced the write on a server that had it, and the write has not come back to that group.
@@ -378,9 +379,10 @@ fn overwritten<'a>(trace: &KeyTrace<'a>, write: Access<'a>, answering: Answering
         .iter()
         .find(|one| one.is_by_shard() && one.after.is_some() && loses(trace, one, write))?;
     let group = change.server.group;
-    let first = trace.changes.iter().find(|one| {
-        one.server.group == group && one.when > write.operation.began && trace.reflects(one.value(), write)
-    })?;
+    let first = trace
+        .changes
+        .iter()
+        .find(|one| one.server.group == group && one.is_since(write) && trace.reflects(one.value(), write))?;
     // If the shard was elsewhere meanwhile, the write got lost there.
     let was_away = trace.changes.iter().any(|one| {
         one.server.group != group && one.is_by_shard() && (first.when..change.when).contains(&one.when)
@@ -408,9 +410,8 @@ fn dropped_before_move<'a>(
     write: Access<'a>,
     answering: Answering<'_>,
 ) -> Option<Mistake<'a>> {
-    let gains = |one: &&Change<'_>| {
-        one.is_by_command() && one.when > write.operation.began && trace.reflects(one.value(), write)
-    };
+    let gains =
+        |one: &&Change<'_>| one.is_by_command() && one.is_since(write) && trace.reflects(one.value(), write);
     let last = trace.changes.iter().rfind(gains).filter(|one| one.server.group != answering.server.group)?;
     let group = last.server.group;
     let sent = trace.departures.iter().filter(|one| one.group == group).map(|one| one.when);
@@ -448,9 +449,7 @@ fn dropped<'a>(
         fields. The service must restore it at its start, and whenever applyCh delivers one.";
     let (log, who) = (trace.log, trace.log.server_name(server));
     let has_write = |one: &&Change<'_>| {
-        one.server.group == server.group
-            && one.when > write.operation.began
-            && trace.reflects(one.value(), write)
+        one.server.group == server.group && one.is_since(write) && trace.reflects(one.value(), write)
     };
     let first = trace.changes.iter().find(has_write)?;
     let is_loss = |one: &&Change<'_>| one.when < when && loses(trace, one, write);
@@ -507,8 +506,11 @@ fn dropped<'a>(
     );
     let advice = "Every server must get the same result from the same log. So whatever decides about a \
         command may change only through the log, and must be in the snapshot.";
-    let diagnosis =
+    let mut diagnosis =
         Diagnosis::new("Servers apply a command differently", headline).blaming(Layer::Service, advice);
+    if let Some((at, how)) = restored_since(server, When::default(), skipped.when) {
+        diagnosis.facts.push(format!("Before that, at {}, {who} {how}.", seconds(at.at)));
+    }
     let text = format!("{who} receives index {}, and does not store the write.", skipped.index);
     Some(Mistake::about(write, diagnosis.with_line("stored the write the first time", first.place)).at(
         skipped.when,

@@ -7,7 +7,7 @@
 //! - [`answer`], [`key`]: the first impossible answer, and all that happened to its key.
 //! - [`mistakes`], [`moves`], [`story`]: why that answer is wrong, and the lines that tell it.
 //! - [`stuck`]: the call that the test waits in.
-//! - [`results`]: errors that a clerk must not return, configurations that differ, and slow operations.
+//! - [`results`]: errors that a clerk must not return, configurations that differ, unwanted snapshots and slow operations.
 //! - [`diagnosis`]: the result of each of these.
 
 mod answer;
@@ -46,7 +46,12 @@ pub fn diagnose(log: &ServiceLog, failure: &TestFailure) -> ServiceResult {
         Diagnosis { is_linked: failure.symptom() == Symptom::Other, ..diagnosis }
     });
     let wrong_result = wrong_value.or_else(|| results::rejected_error(log, failure));
-    let all = [results::differing_configurations(log, failure), wrong_result, stuck::find(log, failure)];
+    let all = [
+        results::differing_configurations(log, failure),
+        results::unwanted_snapshot(log, failure),
+        wrong_result,
+        stuck::find(log, failure),
+    ];
     let mut diagnoses = Vec::from_iter(all.into_iter().flatten());
     diagnoses.sort_by_cached_key(|one| u64::from(!one.is_linked));
     diagnoses.truncate(2);

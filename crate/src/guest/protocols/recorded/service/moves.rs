@@ -5,9 +5,11 @@ use crate::guest::rules::key_value::Layer;
 
 use super::answer::Access;
 use super::diagnosis::Diagnosis;
-use super::key::{Change, KeyTrace};
+use super::key::{Arrival, Change, Departure, KeyTrace};
 use super::log::{Server, When, capitalized};
 use super::story::{Mistake, holding};
+
+const LOST_IN_MOVE: &str = "Data lost in a move";
 
 /// The server that gave the impossible answer, and when.
 #[derive(Clone, Copy)]
@@ -150,8 +152,17 @@ impl<'a> Move<'_, 'a> {
         let stored = trace.changes.iter().find(|one| one.server.group == group && one.index() == index);
         let sent =
             trace.departures.iter().rfind(|one| one.group != group && one.when < arrival.delivery.when)?;
-        let outcome =
-            stored.map_or_else(|| "does not store the key".into(), |one| holding(one.after.as_deref()));
+        let had_write = |one: &Change<'_>| {
+            one.server.group == sent.group && one.is_since(write) && trace.reflects(one.value(), write)
+        };
+        if !trace.changes.iter().any(had_write) {
+            return Some(self.outdated_copy(sent, arrival));
+        }
+        let kept = trace.changes.iter().rfind(|one| one.server.group == group && one.index() <= index);
+        let outcome = match stored.or_else(|| kept.filter(|one| one.after.is_some())) {
+            Some(change) => holding(change.after.as_deref()),
+            None => "does not store the key".into(),
+        };
         let headline = format!(
             "{} receives the shard of key {} from {}, but {outcome}, so {} is lost.",
             self.name(group),
@@ -161,15 +172,47 @@ impl<'a> Move<'_, 'a> {
         );
         let advice = "A move must bring the latest value of every key into the new group's store, before \
             that group serves the shard.";
-        let diagnosis = Diagnosis::new("Data lost in a move", headline)
+        let is_copied_early = stored.is_some()
+            && sent.group == self.writer
+            && sent.rpc.request.group == Some(self.writer)
+            && (sent.rpc.sent..sent.when).contains(&written);
+        let mut diagnosis = Diagnosis::new(LOST_IN_MOVE, headline)
             .blaming(Layer::Service, advice)
             .with_line(
                 "runs when the shard arrives",
                 stored.and_then(|one| one.place).or(arrival.delivery.place.as_ref()),
             )
             .with_line("sent the shard", sent.place);
+        if is_copied_early {
+            diagnosis.advice = "Copy a shard only after the command that stops its writes has been applied.";
+            diagnosis.facts.push(format!(
+                "{} applied the write between the {} request and its reply.",
+                self.name(self.writer),
+                sent.rpc.method()
+            ));
+        }
         let text = format!("{} receives the shard at index {index}, but {outcome}.", self.name(group));
         Some(Mistake::about(write, diagnosis).at(arrival.delivery.when, group, text))
+    }
+
+    /// The receiver is not to blame, since the group that sent the shard never had the write.
+    fn outdated_copy(&self, sent: &Departure<'_>, arrival: &Arrival<'_>) -> Mistake<'a> {
+        let log = self.trace.log;
+        let (receiver, sender) = (self.name(arrival.group), log.group_name(sent.group));
+        let headline = format!(
+            "{receiver} receives the shard of key {} from {sender}, which never had {}. {} applied that write.",
+            quoted(&self.write.op.key),
+            self.write.text(),
+            self.name(self.writer)
+        );
+        let advice =
+            "A group may pass a shard on only after it has got the data from the group that served it last.";
+        let diagnosis = Diagnosis::new(LOST_IN_MOVE, headline)
+            .blaming(Layer::Service, advice)
+            .with_line("sent a copy without the write", sent.place);
+        let text =
+            format!("{receiver} receives a copy without the write at index {}.", arrival.delivery.index);
+        Mistake::about(self.write, diagnosis).at(arrival.delivery.when, arrival.group, text)
     }
 
     /// The write never reached the answering group. Whether the move was empty, late or never due is not known.

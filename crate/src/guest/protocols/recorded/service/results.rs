@@ -1,4 +1,5 @@
-//! Failures without an impossible value: an error that the test does not accept, configurations that differ, and slowness.
+//! Failures without an impossible value: an error that the test does not accept, configurations that differ, an
+//! unwanted snapshot, and slowness.
 
 use std::collections::BTreeMap;
 
@@ -92,6 +93,19 @@ pub fn differing_configurations(log: &ServiceLog, failure: &TestFailure) -> Opti
             ..Diagnosis::new("Configurations differ", headline).blaming(Layer::Service, advice)
         })
     })
+}
+
+/// The test has turned snapshots off, and found one.
+pub fn unwanted_snapshot(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnosis> {
+    let messages = ["maxraftstate is -1, but snapshot", "should not be used when maxraftstate"];
+    let place =
+        log.snapshot_place.as_ref().filter(|_| messages.iter().any(|one| failure.message.contains(one)))?;
+    let headline = "Snapshot is called, although this test has set maxraftstate to -1.".into();
+    let diagnosis = Diagnosis::new("Unwanted snapshot", headline)
+        .blaming(Layer::Service, "With a maxraftstate of -1, a service must take no snapshots.")
+        .with_line("takes a snapshot", Some(place));
+    let link = "The test's message is about this snapshot.".into();
+    Some(Diagnosis { at: log.now.at, is_linked: true, link, ..diagnosis })
 }
 
 /// For a test of speed, splits the average operation into Raft's part, the service's and the clerk's.

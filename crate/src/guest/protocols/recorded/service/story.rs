@@ -99,7 +99,9 @@ pub fn tell<'a>(
     }
     lines.add_moves(since.unwrap_or(from), cause.map_or(ended, |(when, ..)| when));
     if write != Some(answer) && (accepted.is_none() || trace.log.attempts(answer.operation).len() > 1) {
-        lines.add_attempts(answer, Importance::Context);
+        // These lines may lie between the write's own attempts.
+        let whose = format!("{}'s ", answer.operation.clerk());
+        lines.add_attempts(answer, &whose, Importance::Context);
     }
     let story = lines.into_story();
     let link = format!(
@@ -167,17 +169,17 @@ impl Lines<'_> {
         }
         let text = format!("{} returns {}.", write.text(), write.result());
         self.add(Importance::Essential, operation.ended, None, EventKind::Message, &text);
-        self.add_attempts(write, Importance::Evidence);
+        self.add_attempts(write, "", Importance::Evidence);
     }
 
     /// Attempts in a row that reached no log share a line.
-    fn add_attempts(&mut self, access: Access<'_>, importance: Importance) {
+    fn add_attempts(&mut self, access: Access<'_>, whose: &str, importance: Importance) {
         let log = self.trace.log;
         let attempts = log.attempts(access.operation);
         let is_idle = |rpc: &Rpc| rpc.proposal.is_none() && (rpc.is_rejected() || !rpc.is_handled);
         let mut number = 1;
         for run in attempts.chunk_by(|one, next| is_idle(one) && is_idle(next)) {
-            let (first, method) = (run[0], &access.operation.invoked.method);
+            let (first, method) = (run[0], format!("{whose}{}", access.operation.invoked.method));
             let text = if let [only] = run {
                 format!("{method} attempt {number}, to {}, {}.", log.receiver_name(only), outcome_of(only))
             } else {

@@ -14,7 +14,7 @@ use crate::scenario::Json;
 use super::bodies::{configuration_in, go_text, says};
 use super::diagnosis::{Diagnosis, STUCK_CALL};
 use super::key::arrivals;
-use super::log::{Operation, Proposal, Rpc, ServiceLog, When};
+use super::log::{Operation, Proposal, Rpc, Server, ServiceLog, When};
 
 /// The lab's tests give a call at least a second.
 const LONG_WAIT: Micros = Micros(900_000);
@@ -309,6 +309,9 @@ impl<'a> Stuck<'a> {
             self.diagnosis
                 .facts
                 .push(format!("The service on {name} has not received index {index} from applyCh.{why}"));
+            if is_awaited && server.state.is_some() {
+                self.new_leader(server);
+            }
             return;
         };
         let (fate, what) = match &delivery.command {
@@ -323,6 +326,24 @@ impl<'a> Stuck<'a> {
             self.diagnosis.facts.push(format!("Start returned index {index}, and {what}."));
             self.diagnosis.advice = advice;
         }
+    }
+
+    /// A former leader's entry may be dropped, and then nothing need ever arrive at its index.
+    fn new_leader(&mut self, former: &Server) {
+        let last_start = |server: &Server| server.accepted.last().map(|&(when, _)| when);
+        let of_group = self.log.servers.values().filter(|one| one.group == former.group);
+        let Some(leader) = of_group.max_by_key(|one| last_start(one)).filter(|one| one.peer != former.peer)
+        else {
+            return;
+        };
+        let Some(&(when, _)) = leader.accepted.iter().find(|(when, _)| Some(*when) > last_start(former))
+        else {
+            return;
+        };
+        let text = format!("{} accepts a command as the leader.", self.log.server_name(leader));
+        self.tell(when, Some(former.group), EventKind::Cause, &text);
+        self.diagnosis.advice = "After a change of leader, applyCh may never deliver that index. So whatever waits for \
+            it must also return when the term changes.";
     }
 
     /// A goroutine that has stopped reading `applyCh` holds up every call on its server.
