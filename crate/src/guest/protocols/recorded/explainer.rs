@@ -54,13 +54,17 @@ fn best_profile(replay: &Replay) -> Profile {
         let baseline = group.lab.inspector.baseline_run.as_ref();
         baseline.map(BaselineRun::profile).or_else(|| group.learned_profile.clone())
     };
-    let all = replay.early_profiles.values().cloned().chain(replay.groups.values().filter_map(at_end));
+    let all = Vec::from_iter(
+        replay.early_profiles.values().cloned().chain(replay.groups.values().filter_map(at_end)),
+    );
+    // A leader without votes makes a late profile doubt the replies, but the first election has shown what they mean.
+    let sees_votes = all.iter().any(|profile| profile.sees_votes);
     let worth = |profile: &Profile| {
         profile.variables.len()
             + usize::from(profile.sees_votes)
             + usize::from(profile.sees_acceptances.is_some())
     };
-    all.max_by_key(worth).unwrap_or_default()
+    Profile { sees_votes, ..all.into_iter().max_by_key(worth).unwrap_or_default() }
 }
 
 impl Explainer {

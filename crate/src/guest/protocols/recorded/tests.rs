@@ -472,6 +472,22 @@ fn a_panic_leads_with_its_own_line() {
 }
 
 #[test]
+fn votes_stay_recognized_after_a_leader_without_any() {
+    let mut tape = Tape::new();
+    let first_command = tape.lines.iter().position(|line| line.get("command").is_some());
+    let later = tape.lines.split_off(first_command.expect("the tape has a command"));
+    tape.connect(2, false);
+    tape.connect(2, true);
+    later.into_iter().for_each(|line| tape.add(line));
+    // `elect` would send a RequestVote, at which another early profile is kept.
+    tape.peers[1].leads = true;
+    tape.peers[1].term = 2;
+    tape.state(1, ELECTS);
+    let explanation = tape.fail("term 2 has 2 (>1) leaders");
+    assert!(!explanation.not_checked.concat().contains("granted vote"), "{:?}", explanation.not_checked);
+}
+
+#[test]
 fn the_shard_controller_is_not_named_after_a_server() {
     for server in ["master0", "ctrler0", "ctlr-MgDg_B63"] {
         let mut tape = Tape::new();
