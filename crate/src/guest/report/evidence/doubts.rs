@@ -69,17 +69,17 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
             ),
         }),
         Kind::AppliedWithoutMajority { .. } if !past.sight.has(Need::COMMIT) => Some(surfaced(
-            "The search cannot read your commit index, so it does not know which line committed the entry.",
+            "We cannot read your commit index, so we do not know which line committed the entry.",
         )),
-        Kind::ApplyDiffers { .. } if !past.sees_logs(end) => Some(surfaced(
-            "The search could not read the logs in this run, so they may have differed already.",
-        )),
+        Kind::ApplyDiffers { .. } if !past.sees_logs(end) => {
+            Some(surfaced("We could not read the logs in this run, so they may have differed already."))
+        }
         Kind::TwoLeaders { .. }
         | Kind::CommittedLost { .. }
         | Kind::CommittedDiffers { .. }
         | Kind::CommittedOverwritten { .. }
         | Kind::LostPut(_)
-        | Kind::NotLinearizable { .. } => Some(surfaced("The search did not find the step that caused it.")),
+        | Kind::NotLinearizable { .. } => Some(surfaced("We did not find the step that caused it.")),
         _ => None,
     }
 }
