@@ -387,6 +387,18 @@ fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
 }
 
 #[test]
+fn another_value_at_the_index_is_not_reported_as_nothing_applied() {
+    let mut tape = Tape::new();
+    tape.wait(20_000);
+    tape.append(0, "104");
+    tape.replicate(0, 1);
+    tape.report(0, json!({"applied": {"index": 2, "command": "{Term:1 Command:104}", "place": APPLIES}}));
+    tape.wait(10_000);
+    let summary = tape.fail("one(104) failed to reach agreement").summary.concat();
+    assert!(summary.contains("But something else was applied as index 2."), "{summary}");
+}
+
+#[test]
 fn a_repair_that_ends_too_late_is_not_blamed_on_the_consistency_check() {
     let mut tape = Tape::new();
     tape.wait(20_000);

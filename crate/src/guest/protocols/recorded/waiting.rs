@@ -234,7 +234,8 @@ impl Waiting {
         let has_applied = |peer: &NodeId| observer.monitor.services.of_replicas[peer.index()].last >= index;
         let behind = NodeSet::from_iter(connected.iter().filter(|peer| !has_applied(peer)));
         let outcome = match last.applied_at {
-            None => "No peer applied that entry.".into(),
+            None if behind == connected => "No peer applied that entry.".into(),
+            None => format!("But something else was applied as index {index}."),
             Some(other) if other != index => format!("But that entry was applied as index {other}."),
             Some(_) if behind.is_empty() => "All connected peers applied that entry.".into(),
             Some(_) => {
