@@ -181,7 +181,7 @@ fn handled<'a>(
     (certainty == Certainty::Handling && request.rpc.is_request(kind)).then_some((receipt, &**request))
 }
 
-/// A save has followed the line, so the value was lost on its way to the disk or back.
+/// If a save has followed the line, the value was lost on its way to the disk or back.
 fn saved_but_forgotten(
     past: &Past<'_>,
     finding: &Finding,
@@ -197,6 +197,11 @@ fn saved_but_forgotten(
             why: Some("This line set the value that was lost, and may well be correct.".into()),
             advice: None,
         });
+    }
+    // Only the lab reports saves, so elsewhere their absence proves nothing.
+    if !past.records.iter().any(|record| matches!(record.what, Happening::Persists)) {
+        let why = "This line set the value that was lost. Either no save follows it, or the saving or loading is wrong.";
+        return Some(Doubt { why: Some(why.into()), advice: None });
     }
     own.find(|record| matches!(record.what, Happening::Persists))?;
     Some(Doubt {
