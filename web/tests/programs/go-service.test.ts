@@ -49,7 +49,11 @@ const BUGS = [
   ['RepeatsText', /^Write applied twice: .* at indexes 2 and 4/, '+= op.Value'],
   ['SnapshotUnwanted', /^Unwanted snapshot: /, 'rf.Snapshot('],
   ['MissesWakeUp', /^Stuck call: .* its own command at that index, but the handler missed it/, 'select {'],
-  ['SendsToNobody', /^Stuck call: .* stops reading applyCh: .* chan send/, 'w.done <- reply'],
+  [
+    'SendsToNobody',
+    /^Stuck call: .* has stopped reading applyCh.* stops reading applyCh: .* chan send/,
+    'w.done <- reply',
+  ],
   ['StopsReading', /^Stuck call: .* group 1 has stopped applying commands/, '.Call('],
   ['ClerkBlocks', /^Stuck call: .* it waits in chan receive at shardkv\/client.go/, '<-make(chan'],
   ['AsksGroupThatLeft', /^Stuck call: .* group 1, which the test has shut down/, '.Call('],

@@ -10,6 +10,7 @@ use crate::scenario::{Json, written};
 
 use super::entries::restore_lengths;
 use super::failure::{FailureKind, Symptom, Topic};
+use super::service::ServiceLog;
 use super::{Explainer, TestExplanation, TestFailure};
 
 /// The lines of the made-up program. Each is its own place.
@@ -497,6 +498,25 @@ fn votes_stay_recognized_after_a_leader_without_any() {
     tape.state(1, ELECTS);
     let explanation = tape.fail("term 2 has 2 (>1) leaders");
     assert!(!explanation.not_checked.concat().contains("granted vote"), "{:?}", explanation.not_checked);
+}
+
+#[test]
+fn a_command_with_keys_is_a_shard_only_if_there_are_several_groups() {
+    for is_sharded in [false, true] {
+        let mut tape = Tape::new();
+        if is_sharded {
+            tape.add_group(1);
+        }
+        tape.append(0, "102");
+        tape.add_of(0, json!({"service": {"shard": {"keys": ["a"]}}}));
+        tape.apply(0, 2);
+        let mut log = ServiceLog::default();
+        for line in &tape.lines[1..] {
+            log.take(&mut serde_json::from_str(&line.to_string()).unwrap());
+        }
+        let mut deliveries = log.servers.values().flat_map(|server| &server.deliveries);
+        assert_eq!(deliveries.any(|one| one.keys == ["a"]), is_sharded);
+    }
 }
 
 #[test]

@@ -297,6 +297,7 @@ impl ServiceLog {
 
     fn take_event(&mut self, id: Option<u32>, event: ServiceEvent) {
         let when = self.now;
+        let is_sharded = self.is_sharded();
         match (event, id.and_then(|id| Some((id, self.servers.get_mut(&id)?)))) {
             (ServiceEvent::Invoked(invoked), _) => {
                 let (number, op) = (invoked.operation, clerk_op(&invoked));
@@ -329,6 +330,8 @@ impl ServiceLog {
             (ServiceEvent::Stored(stored), Some((id, _))) => {
                 self.stored.entry(stored.key.clone()).or_default().push((when, id, stored));
             }
+            // With one group, a command that carries keys is something else, such as a snapshot.
+            (ServiceEvent::Shard { .. }, _) if !is_sharded => {}
             (ServiceEvent::Shard { keys }, Some((_, server))) => server.keys_of_next_command = keys,
             (ServiceEvent::Installs { place }, Some((_, server))) => {
                 if let Some(last) = server.deliveries.last_mut() {

@@ -365,6 +365,8 @@ impl<'a> Stuck<'a> {
             wait.state
         );
         self.tell(when, Some(server.group), EventKind::Cause, &text);
+        let headline = &mut self.diagnosis.headline;
+        *headline = format!("{headline} {} has stopped reading applyCh.", log.server_name(server));
         self.diagnosis.advice =
             "The goroutine that reads applyCh must never wait for a handler that may have returned.";
         self.blocked("the reader of applyCh", Some(wait), None);
