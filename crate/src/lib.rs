@@ -31,17 +31,17 @@
 //! - [`sim`]: one cluster in virtual time: replicas with disks, network and clients.
 //! - [`scenario`]: scenario files: a run's settings and actions.
 //! - [`grader`]: the grader of a networks course, as the clients and the network of a run.
-//! - `trace`: what happened in a run, in words and for other programs.
 //! - [`check`]: the invariants of Raft, checked after every event.
 //! - [`predicate`]: questions about a moment of a run, as people type them.
 //! - [`explain`]: answers to "Why?", from the cluster and its trace.
 //! - [`diagram`]: the space–time diagram of a run.
 //! - [`course`]: the tests of the networks course, and their verdict.
-//! - `puzzle`: questions about any logs: can they occur, who can win, which entries are safe.
 //! - [`exercise`]: exercises, and judging hand-ins.
-//! - `guest`: runs and judges other people's programs. Only the facade calls it, so a native build leaves it out.
 //! - [`search`]: finds a schedule of faults that breaks a cluster, and shrinks it.
 //! - `wasm`: what JavaScript sees, built for wasm32 only.
+//!
+//! A program that needs only [`raft`] and [`kv`] can depend on the crate `playground-raft` instead. Items that this
+//! documentation does not show are unstable.
 //!
 //! # Glossary
 //!
@@ -50,34 +50,21 @@
 //! determine a *run*. The run's *trace* is the list of *records* of what happened. All time is virtual and
 //! counted in microseconds.
 
-pub mod check;
-pub mod course;
 pub mod diagram;
 pub mod exercise;
 pub mod explain;
-pub mod grader;
-#[cfg(any(target_arch = "wasm32", test, fuzzing))]
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "only the facade and tests call it"))]
-mod guest;
-pub mod kv;
-pub mod predicate;
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    allow(dead_code, unused_imports, reason = "only the facade and tests call it")
-)]
-mod puzzle;
-pub mod raft;
-pub mod scenario;
-pub mod search;
-pub mod sim;
-mod trace;
 #[cfg(target_arch = "wasm32")]
 pub mod wasm;
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    allow(dead_code, unused_imports, reason = "only the facade and tests call it")
-)]
-mod what_if;
+
+#[doc(inline)]
+pub use playground_raft::{kv, raft};
+#[doc(inline)]
+pub use playground_sim::{check, course, grader, predicate, scenario, search, sim};
+
+#[cfg(any(target_arch = "wasm32", fuzzing))]
+use playground_programs::guest;
+use playground_puzzle as puzzle;
+use playground_what_if as what_if;
 
 #[cfg(fuzzing)]
 pub use {

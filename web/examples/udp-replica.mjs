@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { Replica } from '../dist/raft-playground.mjs';
 
 /** The settings that are tuned for the course, which counts messages and loses some. */
-const profile = new URL('../../crate/src/course/course.json', import.meta.url);
+const profile = new URL('../../crate/sim/src/course/course.json', import.meta.url);
 const RAFT = JSON.parse(readFileSync(profile, 'utf8')).raft;
 
 /**

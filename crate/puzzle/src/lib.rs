@@ -10,6 +10,10 @@
 //! | `run`, `story` | a history as a captioned scenario of our Raft, which is replayed before anyone sees it |
 //! | `play` | the judge of "Play the leader, or the follower" |
 //! | `generate` | puzzles from a seed or a teacher's drawing, with solutions and grading |
+//!
+//! Everything here is public only for the crate `raft-playground`, and is unstable.
+
+#![doc(hidden)]
 
 mod drawing;
 mod formula;
@@ -30,6 +34,8 @@ mod text;
 mod votes;
 mod words;
 
+use playground_raft::{kv, raft};
+use playground_sim::{check, scenario, sim};
 use serde::Serialize;
 
 use crate::scenario::BadInput;

@@ -11,7 +11,7 @@ use super::assignment::{Course, Judged, Stop, seed_of};
 use super::engine::engine;
 use super::hand_in::{Envelope, LONGEST_HAND_IN, Work, newer_format};
 use super::idle::share_earned;
-use super::permits::{concerned, word};
+use super::permits::word;
 use super::puzzle_set::{self, Graded, PuzzleSet};
 use super::question::SingleQuestion;
 use super::salt::{CourseKey, Salt};
@@ -228,7 +228,7 @@ fn sequence(actions: &[Timed]) -> String {
             Action::Partition(groups) => {
                 groups.iter().map(|group| named(group)).collect::<Vec<_>>().join(" | ")
             }
-            other => named(&concerned(other)),
+            other => named(&other.replicas()),
         };
         format!("{} {names}", word(&timed.action)).trim_end().to_owned()
     };

@@ -160,7 +160,7 @@ impl Permit {
             }
             // The target of these is known only when they run, so it could be any replica.
             Action::HealAll | Action::Request { to: Target::Leader, .. } => self.replicas.is_none(),
-            _ => concerned(action).iter().all(among),
+            _ => action.replicas().iter().all(among),
         };
         // On the page, people make a partition by cutting links.
         let parts = || self.action == "partition" && matches!(action, Action::Cut(links) if divides(links));
@@ -182,14 +182,6 @@ fn divides(links: &[(NodeId, NodeId)]) -> bool {
 /// An action as scenarios name it.
 pub(super) fn word(action: &Action) -> &'static str {
     if let Action::Course(_) = action { "an event of the course's grader" } else { action.name() }
-}
-
-/// The replicas that an action targets.
-pub(super) fn concerned(action: &Action) -> Vec<NodeId> {
-    let (_, values) = action.arguments();
-    let mut named = Vec::new();
-    values.each().iter().for_each(|value| value.replicas(&mut named));
-    named
 }
 
 /// The time of the last action.

@@ -50,8 +50,8 @@ impl Note {
             _ => None,
         };
         match replica.damage() {
-            Some(Damage::Empty) => Self::EmptyDisk,
-            Some(Damage::Entry(_)) => Self::DamagedLog,
+            Some(damage) if damage.leaves_disk_empty() => Self::EmptyDisk,
+            Some(_) => Self::DamagedLog,
             None if replica.is_paused() => Self::Paused,
             None => of_replica(replica, cluster).rev().find_map(lasts).unwrap_or(Self::Nothing),
         }

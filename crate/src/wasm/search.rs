@@ -9,11 +9,11 @@ use crate::guest::protocols::TrialJob;
 use crate::guest::report::actions::{self, ActionLine};
 use crate::guest::report::full::{FullReport, StoredBug};
 use crate::guest::schedules::trial::TrialOutcome;
-use crate::search::program::candidate::{Candidate, StoredSchedule};
-use crate::search::program::recheck::{Recheck, Rechecked};
-use crate::search::program::{self, SearchPlan, SearchState};
 use crate::search::{ExtendedSearch, Fault, HostFaultKind, fault_in_extended};
 use crate::sim::ExtendedScenario;
+use playground_programs::search::candidate::{Candidate, StoredSchedule};
+use playground_programs::search::recheck::{Recheck, Rechecked};
+use playground_programs::search::{self as program, SearchPlan, SearchState};
 
 use super::convert::{bad, internal, object, refusal, shown};
 

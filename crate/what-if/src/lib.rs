@@ -11,6 +11,10 @@
 //! | `replay`, `waits`, `playback` | a run in words and for the stage |
 //! | `card`, `gallery` | the rule card; questions and challenges |
 //! | `answer`, `hint`, `grading` | a search's answer, help for a player, and a student's grade |
+//!
+//! Everything here is public only for the crate `raft-playground`, and is unstable.
+
+#![doc(hidden)]
 
 mod answer;
 mod card;
@@ -27,6 +31,8 @@ mod search;
 #[cfg(test)]
 mod tests;
 mod waits;
+
+use playground_sim::scenario;
 
 pub use answer::{Search, WhatIfProgress};
 pub use card::{WhatIfCard, card};

@@ -46,7 +46,7 @@ const LEAST_OF_RULES: usize = 90;
 /// Tries the mutants of the rules that judge programs, or those of them that the arguments select.
 pub fn try_mutants_of_rules(arguments: &[&str]) -> Outcome {
     setup::cargo_mutants()?;
-    let places = ["--no-config", "--profile=mutants", "--file=crate/src/guest/rules/**"];
+    let places = ["--no-config", "--profile=mutants", "--file=crate/programs/src/guest/rules/**"];
     // The fuzzer only notices panics, and takes most of the time.
     let tests = ["--cargo-arg=--lib", "--", "--", "guest::", "--skip", "fuzz"];
     run_cargo_mutants(&[arguments, &places, &tests].concat())?;
@@ -156,7 +156,7 @@ fn exactly(name: &str) -> String {
     format!("^{}$", name.chars().map(escaped).collect::<String>())
 }
 
-/// Removes line and column from "crate/src/raft/log.rs:33:18: replace …", since any edit changes them.
+/// Removes line and column from "crate/raft/src/raft/log.rs:33:18: replace …", since any edit changes them.
 fn without_place(name: &str) -> String {
     let mut parts = name.splitn(4, ':');
     match (parts.next(), parts.nth(2)) {
@@ -184,8 +184,8 @@ mod tests {
 
     #[test]
     fn a_mutant_is_known_by_its_file_and_what_it_changes() {
-        let name = "crate/src/raft/log.rs:33:18: replace == with != in Log::base";
-        assert_eq!(without_place(name), "crate/src/raft/log.rs: replace == with != in Log::base");
+        let name = "crate/raft/src/raft/log.rs:33:18: replace == with != in Log::base";
+        assert_eq!(without_place(name), "crate/raft/src/raft/log.rs: replace == with != in Log::base");
     }
 
     #[test]

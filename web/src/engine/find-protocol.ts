@@ -14,7 +14,7 @@ export type SettingsInquiry = { ask: 'settings' };
  */
 export type TourInquiry = { ask: 'tour' };
 
-/** One JSON object per line, or two lines per event for ShiViz; see `crate/src/trace/journal.rs`. */
+/** One JSON object per line, or two lines per event for ShiViz; see `crate/sim/src/trace/journal.rs`. */
 export type JournalFormat = 'ndjson' | 'shiviz';
 
 /**
@@ -24,7 +24,7 @@ export type JournalFormat = 'ndjson' | 'shiviz';
  */
 export type JournalInquiry = { ask: 'journal'; format: JournalFormat; journal: number };
 
-/** Questions about expressions in the language of `crate/src/predicate`. */
+/** Questions about expressions in the language of `crate/sim/src/predicate`. */
 export type Finding =
   /**
    * When a predicate becomes true: along the branch as far as it was run, then on, up to the time `beyond` or the

@@ -1,4 +1,4 @@
-/** A stall in words, for the page and the command line. The core finds them (`crate/src/check/stalls.rs`). */
+/** A stall in words, for the page and the command line. The core finds them (`crate/sim/src/check/stalls.rs`). */
 import type { StallView } from './pkg/raft_playground';
 
 export type Stall = StallView;

@@ -9,7 +9,7 @@ import { ExportError, type Pace } from './work';
 /** Max characters that the page exports. Longer traces need the command line. */
 const MOST = 200_000_000;
 
-/** The regular expression that ShiViz parses the log with. `crate/src/trace/shiviz.rs` writes it as line 1. */
+/** The regular expression that ShiViz parses the log with. `crate/sim/src/trace/shiviz.rs` writes it as line 1. */
 export const SHIVIZ_PATTERN = String.raw`(?<host>\S*) (?<clock>{.*}) (?<ms>\S*)\n(?<event>.*)`;
 
 const FILES = {

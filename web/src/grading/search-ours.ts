@@ -1,4 +1,4 @@
-/** The search on our own replicas. `crate/src/search` draws and shrinks the schedules; this spreads them over workers. */
+/** The search on our own replicas. `crate/sim/src/search` draws and shrinks the schedules; this spreads them over workers. */
 import type { coreCalls, Refusable } from '../engine/core-calls';
 import type { ActionLine, HostFaultKind, ShrunkScenario } from '../engine/pkg/raft_playground.js';
 import type { Action } from '../engine/protocol';
@@ -24,7 +24,7 @@ export interface FoundScenario extends Report {
   lines?: ActionLine[];
 }
 
-/** What the violation of each invariant means. The keys are the names in `crate/src/check/mod.rs`. */
+/** What the violation of each invariant means. The keys are the names in `crate/sim/src/check/mod.rs`. */
 const PLAIN_WORDS: Record<string, string> = {
   ElectionSafety: 'two leaders in one term',
   LeaderAppendOnly: 'a leader changes its own log',

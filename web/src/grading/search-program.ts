@@ -1,4 +1,4 @@
-/** Runs the search on a program. `crate/src/search/program` decides which jobs it takes. The core must be loaded. */
+/** Runs the search on a program. `crate/programs/src/search` decides which jobs it takes. The core must be loaded. */
 import { refusable } from '../engine/core';
 import { ProgramSearch, tell_schedule } from '../engine/pkg/raft_playground.js';
 import type {

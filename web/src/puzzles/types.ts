@@ -1,4 +1,4 @@
-/** The core's types for log puzzles. `crate/src/puzzle` documents them. */
+/** The core's types for log puzzles. `crate/puzzle/src` documents them. */
 export type {
   GeneratedPuzzle,
   Puzzle,

@@ -1,4 +1,4 @@
-/** The rules of Raft as students read them. Files and predicates use the names of `crate/src/raft/rule.rs`. */
+/** The rules of Raft as students read them. Files and predicates use the names of `crate/raft/src/raft/rule.rs`. */
 
 const SENTENCES: Record<string, string> = {
   StepDownOnHigherTerm: 'A replica that sees a later term becomes a follower',

@@ -4,7 +4,7 @@ import { puzzleFragment } from '../../src/share/puzzle-link';
 import { median, type Bench } from './page-bench';
 
 /** Each line has a generated puzzle, between its spec and its answer. */
-const GENERATED = '../crate/src/puzzle/tests/pinned.txt';
+const GENERATED = '../crate/puzzle/src/tests/pinned.txt';
 
 const FIGURE_7 = `leader: 1 1 1 4 4 5 5 6 6 6 (leader of term 8)
 a: 1 1 1 4 4 5 5 6 6

@@ -4,7 +4,7 @@ import { whatIfFragment } from '../../src/share/what-if-link';
 import { median, type Bench } from './page-bench';
 import { peakMemory } from './page-explore';
 
-const GALLERY = '../crate/src/what_if/gallery.json';
+const GALLERY = '../crate/what-if/src/gallery.json';
 
 const HEADLINES = {
   unsafe: /^Loses data$/,

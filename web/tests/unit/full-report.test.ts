@@ -132,13 +132,13 @@ test('the manual has a section for the title of every rule, and its runs exist',
   const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
   const { sections } = pageOf('rules.md', read('../../docs/rules.md'));
   const titles = new Map(
-    [...read('../../../crate/src/guest/report/title.rs').matchAll(/(\w+) = "(.*)",/g)].map(
+    [...read('../../../crate/programs/src/guest/report/title.rs').matchAll(/(\w+) = "(.*)",/g)].map(
       ([, name, text]) => [name!, text!],
     ),
   );
   // Only the course's own tests give these, and they have no report.
   const ofTests = ['Overlapping put', 'Test failed'];
-  const used = [...read('../../../crate/src/guest/report/findings.rs').matchAll(/\(Title::(\w+),/g)];
+  const used = [...read('../../../crate/programs/src/guest/report/findings.rs').matchAll(/\(Title::(\w+),/g)];
   expect(used.length).toBeGreaterThan(30);
   const headings = [...sections.map(({ heading }) => heading), ...ofTests];
   expect(used.map(([, name]) => titles.get(name!)!).filter((title) => !headings.includes(title))).toEqual([]);

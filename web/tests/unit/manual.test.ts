@@ -120,11 +120,11 @@ test('a page that the home page does not list comes last in the navigation', () 
 
 test('anchors are those of GitHub, HTML stays text, and a source file is named by its path', () => {
   const text =
-    "# It's `x`\n\n## Twice\n\n## Twice\n\nA <b>tag</b> and [rules](../../crate/src/raft/rule.rs).";
+    "# It's `x`\n\n## Twice\n\n## Twice\n\nA <b>tag</b> and [rules](../../crate/raft/src/raft/rule.rs).";
   const { sections } = pageOf('a.md', text);
   expect(sections.map(({ id }) => id)).toEqual(['its-x', 'twice', 'twice-1']);
   expect(sections[2]!.html).toContain(
-    '<p>A &#60;b&#62;tag&#60;/b&#62; and rules (<code>crate/src/raft/rule.rs</code>).</p>',
+    '<p>A &#60;b&#62;tag&#60;/b&#62; and rules (<code>crate/raft/src/raft/rule.rs</code>).</p>',
   );
 });
 

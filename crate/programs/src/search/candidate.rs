@@ -10,9 +10,9 @@ use crate::guest::schedules::schedule::{START_MS, Schedule};
 use crate::guest::schedules::trial::{Purpose, TrialOutcome};
 use crate::raft::{Micros, NodeId};
 use crate::scenario::BadInput;
-use crate::search::renumber::Gone;
-use crate::search::shrink::{Edit, Pass, Shrinkable, change, round_times, undoes};
 use crate::sim;
+use playground_sim::search::renumber::Gone;
+use playground_sim::search::shrink::{Edit, Pass, Shrinkable, change, round_times, undoes};
 
 /// The solution of a step need not work with fewer.
 const FEWEST_REPLICAS: u8 = 3;

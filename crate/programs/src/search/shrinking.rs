@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::guest::report::findings::BugReport;
 use crate::guest::rules::bugs::StallKind;
 use crate::guest::schedules::trial::TrialOutcome;
-use crate::search::shrink::Shrinker;
+use playground_sim::search::shrink::Shrinker;
 
 use super::candidate::Candidate;
 use super::sighting::{BugKey, Sighting};

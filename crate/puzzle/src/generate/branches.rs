@@ -1,9 +1,9 @@
 //! A proof that an election cannot have been won, from the logs that conflict with each other. Version 2 draws with it, so
 //! what it accepts must not change.
 
-use crate::puzzle::drawing::{Puzzle, PuzzleNote};
-use crate::puzzle::logs::grants;
-use crate::puzzle::words;
+use crate::drawing::{Puzzle, PuzzleNote};
+use crate::logs::grants;
+use crate::words;
 
 /// The logs without their entries from `term` on, each with its replica. A log that is part of another is left out, so any
 /// two of them conflict.

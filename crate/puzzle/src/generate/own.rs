@@ -1,11 +1,11 @@
 //! Turns a teacher's drawing into a question, with the solver's answer as its key.
 
-use crate::puzzle::drawing::{Puzzle, PuzzleNote};
-use crate::puzzle::history::History;
-use crate::puzzle::occurrence::{self, PuzzleOccurrence};
-use crate::puzzle::rules::PuzzleReason;
-use crate::puzzle::{past, safety, votes};
+use crate::drawing::{Puzzle, PuzzleNote};
+use crate::history::History;
+use crate::occurrence::{self, PuzzleOccurrence};
+use crate::rules::PuzzleReason;
 use crate::scenario::BadInput;
+use crate::{past, safety, votes};
 
 use super::solution::{self, CHOICES, plain};
 use super::{GeneratedPuzzle, PuzzleAnswer, PuzzleChoice, PuzzleQuestion};

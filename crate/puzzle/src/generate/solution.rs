@@ -1,10 +1,10 @@
 //! The words of a generated puzzle: its prompt and its worked solution.
 
-use crate::puzzle::drawing::{Puzzle, PuzzleNote};
-use crate::puzzle::history::History;
-use crate::puzzle::logs::{Log, rank, shared_by_electable};
-use crate::puzzle::rules::{self, PuzzleReason};
-use crate::puzzle::{safety, story, votes, words};
+use crate::drawing::{Puzzle, PuzzleNote};
+use crate::history::History;
+use crate::logs::{Log, rank, shared_by_electable};
+use crate::rules::{self, PuzzleReason};
+use crate::{safety, story, votes, words};
 
 use super::{PuzzleAnswer, PuzzleChoice, branches};
 

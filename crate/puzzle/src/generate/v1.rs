@@ -6,12 +6,12 @@
 
 use oorandom::Rand32;
 
-use crate::puzzle::drawing::Puzzle;
-use crate::puzzle::future::others_are_behind;
-use crate::puzzle::history::{History, Step};
-use crate::puzzle::logs::{Log, electable, grants, on_majority, quorum, rank, shared_by_electable};
-use crate::puzzle::rules::{self, PuzzleReason};
-use crate::puzzle::votes;
+use crate::drawing::Puzzle;
+use crate::future::others_are_behind;
+use crate::history::{History, Step};
+use crate::logs::{Log, electable, grants, on_majority, quorum, rank, shared_by_electable};
+use crate::rules::{self, PuzzleReason};
+use crate::votes;
 
 use super::PuzzleDifficulty::{self, Easy, Hard, Medium};
 use super::{PuzzleAnswer, PuzzleQuestion, PuzzleSpec};

@@ -6,11 +6,11 @@
 
 use oorandom::Rand32;
 
-use crate::puzzle::drawing::Puzzle;
-use crate::puzzle::future::others_are_behind;
-use crate::puzzle::history::History;
-use crate::puzzle::logs::{Log, electable, grants, on_majority, quorum, rank, shared_by_electable};
-use crate::puzzle::rules::PuzzleReason::{Election, LogMatching, TermsDecrease, TwoLeaders};
+use crate::drawing::Puzzle;
+use crate::future::others_are_behind;
+use crate::history::History;
+use crate::logs::{Log, electable, grants, on_majority, quorum, rank, shared_by_electable};
+use crate::rules::PuzzleReason::{Election, LogMatching, TermsDecrease, TwoLeaders};
 
 use super::PuzzleDifficulty::{self, Easy, Hard};
 use super::PuzzleQuestion::{Possible, Safe, Winners};

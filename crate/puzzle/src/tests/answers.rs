@@ -1,12 +1,12 @@
 //! The three answers, on the paper's figures and on cases that each need one part of the solver.
 
-use crate::predicate::check_scenario;
-use crate::puzzle::drawing::PuzzleMark;
-use crate::puzzle::rules::PuzzleReason;
-use crate::puzzle::run::{logs_of, shows};
-use crate::puzzle::{Puzzle, occurrence, overwrite, safety, solve};
+use crate::drawing::PuzzleMark;
 use crate::raft::Micros;
+use crate::rules::PuzzleReason;
+use crate::run::{logs_of, shows};
 use crate::sim::{Run, Scenario};
+use crate::{Puzzle, occurrence, overwrite, safety, solve};
+use playground_sim::predicate::check_scenario;
 
 use super::{FIGURE_7, FIGURE_8, answers, puzzle};
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::puzzle::{Puzzle, solve};
+use crate::{Puzzle, solve};
 
 /// A log has room for one entry more than a puzzle shows. Zero is an empty slot.
 type Log = [u8; 4];

@@ -3,10 +3,10 @@
 use std::fmt::Write;
 use std::path::Path;
 
-use crate::puzzle::generate::PuzzleDifficulty::{self, Easy, Hard, Medium};
-use crate::puzzle::generate::PuzzleQuestion::{self, Possible, Safe, Winners};
-use crate::puzzle::rules::PuzzleReason;
-use crate::puzzle::{PuzzleAnswer, PuzzleSpec, generate, grade, grade_answer, pose, solve, write};
+use crate::generate::PuzzleDifficulty::{self, Easy, Hard, Medium};
+use crate::generate::PuzzleQuestion::{self, Possible, Safe, Winners};
+use crate::rules::PuzzleReason;
+use crate::{PuzzleAnswer, PuzzleSpec, generate, grade, grade_answer, pose, solve, write};
 
 fn spec(question: PuzzleQuestion, difficulty: PuzzleDifficulty, seed: u32) -> PuzzleSpec {
     PuzzleSpec { version: 1, question, difficulty, seed }
@@ -72,7 +72,7 @@ fn a_spec_yields_the_same_puzzle_in_every_release() {
         let (spec, answer) = (serde_json::json!(spec), serde_json::json!(made.answer));
         writeln!(lines, "{spec} {logs} {answer}").expect("a string takes it");
     }
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/puzzle/tests/pinned.txt");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/tests/pinned.txt");
     if std::env::var_os("RECORD").is_some() {
         std::fs::write(&file, &lines).expect("the file can be written");
     }

@@ -2,8 +2,8 @@
 
 use oorandom::Rand32;
 
-use crate::puzzle::PuzzleMove::{self, Append, Commit, Next, Reply};
-use crate::puzzle::{PuzzleGame, play, rules};
+use crate::PuzzleMove::{self, Append, Commit, Next, Reply};
+use crate::{PuzzleGame, play, rules};
 
 use super::{FIGURE_7, puzzle};
 

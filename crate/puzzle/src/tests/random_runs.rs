@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use oorandom::Rand32;
 
+use crate::drawing::PuzzleLeader;
 use crate::kv::Op;
-use crate::puzzle::drawing::PuzzleLeader;
-use crate::puzzle::logs::{Log, shared_by_electable};
-use crate::puzzle::past::{self, CONFLICTS, Past};
-use crate::puzzle::run::logs_of;
-use crate::puzzle::{Puzzle, rules, safety, solve};
+use crate::logs::{Log, shared_by_electable};
+use crate::past::{self, CONFLICTS, Past};
 use crate::raft::{Micros, NodeId};
+use crate::run::logs_of;
 use crate::sim::{Action, ClientId, Cluster, Run, Scenario, Target, Timed};
+use crate::{Puzzle, rules, safety, solve};
 
 /// A run with crashes, partitions, and messages that are lost, duplicated and reordered.
 fn scenario(seed: u64) -> Scenario {

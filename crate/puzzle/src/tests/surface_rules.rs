@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use crate::puzzle::PuzzleDifficulty::{self, Easy, Hard, Medium};
-use crate::puzzle::PuzzleQuestion::{self, Possible, Safe, Winners};
-use crate::puzzle::logs::{on_majority, shared};
-use crate::puzzle::{GeneratedPuzzle, PuzzleAnswer, PuzzleSpec, generate, grade_answer};
+use crate::PuzzleDifficulty::{self, Easy, Hard, Medium};
+use crate::PuzzleQuestion::{self, Possible, Safe, Winners};
+use crate::logs::{on_majority, shared};
+use crate::{GeneratedPuzzle, PuzzleAnswer, PuzzleSpec, generate, grade_answer};
 
 fn guesses(GeneratedPuzzle { puzzle, answer, .. }: &GeneratedPuzzle) -> Vec<(&'static str, PuzzleAnswer)> {
     let logs: Vec<&[u8]> = puzzle.known().map(|(_, log)| log).collect();

@@ -2,7 +2,7 @@
 
 use oorandom::Rand32;
 
-use crate::puzzle::{read, write};
+use crate::{read, write};
 
 use super::{FIGURE_7, puzzle};
 

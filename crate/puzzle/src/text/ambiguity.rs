@@ -1,6 +1,6 @@
 //! Refuses rows that each pass for a log, but that together suggest another reading. Brackets settle it.
 
-use crate::puzzle::drawing::LEAST_REPLICAS;
+use crate::drawing::LEAST_REPLICAS;
 use crate::scenario::BadInput;
 
 use super::lines::refusal;

@@ -1,6 +1,6 @@
 //! Tells titles and rows of indexes from logs.
 
-use crate::puzzle::drawing::LEAST_REPLICAS;
+use crate::drawing::LEAST_REPLICAS;
 
 use super::lines::Line;
 use super::row::Row;

@@ -1,6 +1,6 @@
 //! Reads one replica from one line.
 
-use crate::puzzle::drawing::{MOST_REPLICAS, Puzzle, PuzzleLeader, PuzzleReplica, check_term, default_name};
+use crate::drawing::{MOST_REPLICAS, Puzzle, PuzzleLeader, PuzzleReplica, check_term, default_name};
 
 use super::tokens::{Token, quote};
 use super::vocabulary::{CURRENT_TERM, DOWN, FILLERS, LEADER, REPLICA};

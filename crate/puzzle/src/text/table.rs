@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::puzzle::drawing::LEAST_REPLICAS;
+use crate::drawing::LEAST_REPLICAS;
 use crate::scenario::BadInput;
 
 use super::lines::{Line, Text, refusal};

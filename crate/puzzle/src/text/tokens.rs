@@ -1,6 +1,6 @@
 //! Splits a line into words, numbers and punctuation.
 
-use crate::puzzle::drawing::is_of_name;
+use crate::drawing::is_of_name;
 
 use super::vocabulary::{DOWN, LEADER, is_one_of};
 

@@ -16,7 +16,8 @@ use super::types::{LogIndex, Micros, NodeId};
 
 impl NodeSet {
     /// The same set if replica `i` were called `names[i]`.
-    pub(crate) fn renamed(self, names: &[NodeId]) -> Self {
+    #[doc(hidden)]
+    pub fn renamed(self, names: &[NodeId]) -> Self {
         self.iter().map(|id| names[id.index()]).collect()
     }
 }
@@ -30,7 +31,8 @@ impl Configuration {
 }
 
 impl Entry {
-    pub(crate) fn renamed(&self, names: &[NodeId]) -> Self {
+    #[doc(hidden)]
+    pub fn renamed(&self, names: &[NodeId]) -> Self {
         let payload = match &self.payload {
             Payload::Internal(Some(of)) => Payload::Internal(Some(of.renamed(names).into())),
             other => other.clone(),
@@ -39,7 +41,8 @@ impl Entry {
     }
 
     /// Leaves out the bytes of a command, which Raft never reads.
-    pub(crate) fn fingerprint(&self) -> [u64; 2] {
+    #[doc(hidden)]
+    pub fn fingerprint(&self) -> [u64; 2] {
         let payload = match &self.payload {
             Payload::Internal(None) => 0,
             Payload::Command(_) => 1,
@@ -51,7 +54,8 @@ impl Entry {
 
 impl Node {
     /// Nodes with equal fingerprints answer all inputs alike, and have equal fingerprints afterwards.
-    pub(crate) fn fingerprint(&self, now: Micros) -> Vec<u64> {
+    #[doc(hidden)]
+    pub fn fingerprint(&self, now: Micros) -> Vec<u64> {
         let Self {
             id,
             configuration,
@@ -108,7 +112,8 @@ impl Node {
     }
 
     /// The same node if replica `i` were called `names[i]`, as far as the fingerprint goes.
-    pub(crate) fn renamed(&self, names: &[NodeId]) -> Self {
+    #[doc(hidden)]
+    pub fn renamed(&self, names: &[NodeId]) -> Self {
         let name = |id: NodeId| names[id.index()];
         let mut node = self.clone();
         node.id = name(self.id);

@@ -406,7 +406,8 @@ impl Node {
 
     /// Who counts without being a voter: nobody, or with the rule off this node itself.
     #[inline]
-    pub(crate) fn counts_too(&self) -> NodeSet {
+    #[doc(hidden)]
+    pub fn counts_too(&self) -> NodeSet {
         if self.rules.on(Rule::RemovedLeaderDoesNotCount) {
             NodeSet::default()
         } else {

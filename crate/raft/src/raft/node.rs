@@ -608,8 +608,8 @@ impl Node {
 
     /// The votes as this candidate counts them. Without [`Rule::CountVotersOfThisTerm`], a repeated vote
     /// counts as another voter's.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "only the stage shows it"))]
-    pub(crate) const fn counted_votes(&self) -> NodeSet {
+    #[doc(hidden)]
+    pub const fn counted_votes(&self) -> NodeSet {
         self.ballot.counted
     }
 }

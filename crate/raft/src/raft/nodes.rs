@@ -100,7 +100,8 @@ impl NodeSet {
     }
 
     /// Every directed link between two of them.
-    pub(crate) fn links(self) -> impl Iterator<Item = (NodeId, NodeId)> {
+    #[doc(hidden)]
+    pub fn links(self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.iter().flat_map(move |from| self.iter().filter(move |&to| to != from).map(move |to| (from, to)))
     }
 }

@@ -14,7 +14,7 @@ const MOST_RUNS: u64 = 1_000_000;
 
 /// The runs of one test on one version of the code.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Counts {
+pub struct Counts {
     pub passed: u32,
     pub failed: u32,
     /// Runs that ended without a verdict. Each of them could have passed or failed.
@@ -22,7 +22,7 @@ pub(crate) struct Counts {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Change {
+pub enum Change {
     FailsLessOften,
     FailsMoreOften,
     /// The test failed before and no longer does, but that may be luck. `runs_needed` is how many runs would all have to
@@ -55,7 +55,7 @@ impl Counts {
 }
 
 /// A verdict holds however the undecided runs would have ended.
-pub(crate) fn compare(before: Counts, after: Counts) -> Change {
+pub fn compare(before: Counts, after: Counts) -> Change {
     if after.runs() >= FEWEST_RUNS && is_clearly_higher(before.lowest_rate(), after.highest_rate()) {
         Change::FailsLessOften
     } else if is_clearly_higher(after.lowest_rate(), before.highest_rate()) {

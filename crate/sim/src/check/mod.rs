@@ -20,8 +20,8 @@ mod committed_on_quorum;
 mod config_safety;
 mod election_safety;
 mod exactly_once;
-#[cfg(any(target_arch = "wasm32", test))]
-pub(crate) mod failure_rates;
+#[doc(hidden)]
+pub mod failure_rates;
 mod leader_append_only;
 mod leader_completeness;
 mod ledgers;

@@ -33,7 +33,8 @@ use expression::Expr;
 pub use captions::{Captions, check_scenario};
 pub use evaluate::Sight;
 pub use field::{Field, Many, OfClient, Pair, Whole};
-pub(crate) use suggestion::SuggestionsView;
+#[doc(hidden)]
+pub use suggestion::SuggestionsView;
 pub use suggestion::{Suggestion, suggestions};
 pub use value::{Kind, Value};
 
@@ -109,7 +110,8 @@ impl Predicate {
     }
 
     /// Like [`Self::parse`], for goals and captions in files: rewording an event must not change when they hold.
-    pub(crate) fn parse_stable(text: &str, cast: Cast) -> Result<Self, BadInput> {
+    #[doc(hidden)]
+    pub fn parse_stable(text: &str, cast: Cast) -> Result<Self, BadInput> {
         Self::read(text, cast, true)
     }
 

@@ -33,14 +33,16 @@ pub struct SuggestionsView {
 }
 
 impl SuggestionsView {
-    pub(crate) fn new(text: &str, cast: Cast) -> Self {
+    #[doc(hidden)]
+    pub fn new(text: &str, cast: Cast) -> Self {
         let (begun, words) = suggestions(text, cast);
         Self { begun, words }
     }
 }
 
 impl Suggestion {
-    pub(super) fn new(word: &str, about: &'static str) -> Self {
+    #[doc(hidden)]
+    pub fn new(word: &str, about: &'static str) -> Self {
         Self { word: word.into(), about }
     }
 }

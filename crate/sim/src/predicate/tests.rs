@@ -534,7 +534,7 @@ fn no_two_words_of_the_language_are_the_same() {
 
 #[test]
 fn the_reference_describes_every_word() {
-    let reference = include_str!("../../../web/docs/predicates.md");
+    let reference = include_str!("../../../../web/docs/predicates.md");
     let fields = Field::ALL.iter().map(|field| (format!("`S3.{}`", field.word()), field.about()));
     let fields =
         fields.chain(OfHost::ALL.iter().map(|field| (format!("`S3.{}`", field.word()), field.about())));

@@ -45,6 +45,19 @@ pub(crate) trait Values {
     fn each(&self) -> Vec<&dyn Value>;
 }
 
+impl crate::sim::Action {
+    /// The replicas that the action targets.
+    #[doc(hidden)]
+    pub fn replicas(&self) -> Vec<NodeId> {
+        let (_, values) = self.arguments();
+        let mut named = Vec::new();
+        for value in values.each() {
+            value.replicas(&mut named);
+        }
+        named
+    }
+}
+
 macro_rules! tuples {
     ($(($($nth:tt $type:ident),*))+) => {$(
         impl<$($type: Value),*> Values for ($($type,)*) {

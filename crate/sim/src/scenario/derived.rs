@@ -16,14 +16,16 @@ use super::read_object::{Item, shown};
 
 impl Item<'_> {
     /// Reads the value as a `T`.
-    pub(crate) fn derived<T: DeserializeOwned>(self) -> Result<T, BadInput> {
+    #[doc(hidden)]
+    pub fn derived<T: DeserializeOwned>(self) -> Result<T, BadInput> {
         T::deserialize(Reader { item: self, tag: None }).map_err(|error| error.at(self))
     }
 
     /// Reads an object as an enum with struct variants. The key `tag` names the variant, and unknown keys are refused.
     ///
     /// `#[serde(tag = "…")]` would copy the keys into a buffer first, and so lose their places.
-    pub(crate) fn tagged<T: DeserializeOwned>(self, tag: &'static str) -> Result<T, BadInput> {
+    #[doc(hidden)]
+    pub fn tagged<T: DeserializeOwned>(self, tag: &'static str) -> Result<T, BadInput> {
         T::deserialize(Reader { item: self, tag: Some(tag) }).map_err(|error| error.at(self))
     }
 }

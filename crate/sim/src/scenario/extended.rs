@@ -101,7 +101,22 @@ fn defences(off: Item<'_>) -> Result<Defences, BadInput> {
     off.items()?.try_fold(Defences::default(), |all, item| Ok(all.without(item.derived::<Defence>()?)))
 }
 
+/// A [`Scripted`] without its time. Our other crates can match it exhaustively, so they cannot miss a new variant.
+#[doc(hidden)]
+pub enum Untimed {
+    Base(Action),
+    Host(NodeId, HostFault),
+}
+
 impl Scripted {
+    #[doc(hidden)]
+    pub fn untimed(&self) -> Untimed {
+        match *self {
+            Self::Base(ref timed) => Untimed::Base(timed.action.clone()),
+            Self::Host { replica, fault, .. } => Untimed::Host(replica, fault),
+        }
+    }
+
     /// When it happens.
     #[must_use]
     pub const fn at(&self) -> Micros {
@@ -129,7 +144,8 @@ impl Scripted {
         Self::of_object(Item::root(&Json::parse(text)?, "action").object()?, at, cast)
     }
 
-    pub(crate) fn read_timed(item: Item<'_>, cast: Cast) -> Result<Self, BadInput> {
+    #[doc(hidden)]
+    pub fn read_timed(item: Item<'_>, cast: Cast) -> Result<Self, BadInput> {
         let mut object = item.object()?;
         let at = moment(object.need("at_ms")?)?;
         Self::of_object(object, at, cast)
@@ -179,7 +195,8 @@ fn host_fault(record: &mut Record, replica: NodeId, fault: HostFault) {
 }
 
 /// A fault in the form that [`Scripted::read`] accepts.
-pub(crate) fn write_host_fault(replica: NodeId, fault: HostFault) -> String {
+#[doc(hidden)]
+pub fn write_host_fault(replica: NodeId, fault: HostFault) -> String {
     let mut record = Record::default();
     host_fault(&mut record, replica, fault);
     record.close()

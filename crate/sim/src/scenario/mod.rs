@@ -10,9 +10,13 @@
 pub(crate) mod arguments;
 mod bad_input;
 mod captions;
-pub(crate) mod derived;
-pub(crate) mod extended;
+#[doc(hidden)]
+pub mod derived;
+#[doc(hidden)]
+pub mod extended;
 mod json;
+#[cfg(test)]
+mod manual_tables;
 mod read;
 pub(crate) mod read_action;
 mod read_limits;
@@ -20,7 +24,7 @@ mod read_object;
 #[cfg(test)]
 mod read_tests;
 #[cfg(test)]
-pub(crate) mod reference_tests;
+mod reference_tests;
 mod write;
 #[cfg(test)]
 mod write_tests;
@@ -42,7 +46,8 @@ pub use read_limits::{
     prose, reads, replicas, rule, seed, sessions_kept, share,
 };
 pub use read_object::{Item, Object, Unit, plain, written};
-pub(crate) use write::millis;
+#[doc(hidden)]
+pub use write::millis;
 pub use write::write_action;
 
 /// Everything that determines a run, except for what users do to it.

@@ -1,9 +1,7 @@
 //! Checks that `web/docs/scenarios.md` and `web/docs/scenario.schema.json` match the declared settings and
 //! cover everything that the reader knows.
 
-use std::fs;
-use std::path::Path;
-
+use super::manual_tables::{hold, table, with_table};
 use serde_json::{Value, json};
 
 use crate::sim::actions::{ACTIONS, Argument, By, CHOICES, Choice, Declared, HELP as ABOUT_ACTIONS, Key};
@@ -13,7 +11,7 @@ use crate::sim::settings::{HELP, Kind, ROWS, Value as Setting, can_change};
 
 use super::{ExtendedScenario, Json, Scenario, plain, read_action, write_action, written};
 
-const REFERENCE: &str = include_str!("../../../web/docs/scenarios.md");
+const REFERENCE: &str = include_str!("../../../../web/docs/scenarios.md");
 
 /// Scenario keys other than settings, each with its default, description and schema.
 const BEFORE_SETTINGS: [[&str; 4]; 14] = [
@@ -91,7 +89,7 @@ const BEFORE_SETTINGS: [[&str; 4]; 14] = [
 const RULES_OFF: [&str; 4] = [
     "rules_off",
     "none",
-    "the names of the [rules](../../crate/src/raft/rule.rs) that are switched off: `[\"CommitOnlyCurrentTerm\"]`",
+    "the names of the [rules](../../crate/raft/src/raft/rule.rs) that are switched off: `[\"CommitOnlyCurrentTerm\"]`",
     r#"{ "type": "array", "items": { "type": "string" } }"#,
 ];
 
@@ -150,44 +148,9 @@ const COURSE: [[&str; 4]; 7] = [
     ],
 ];
 
-/// Compares a file with its expected content, or records it.
-pub fn hold(file: &str, expected: &str) {
-    let place = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/docs").join(file);
-    if std::env::var_os("RECORD").is_some() {
-        fs::write(&place, expected).expect("the file can be written");
-    }
-    let found = fs::read_to_string(&place).unwrap_or_default();
-    let differs = found.lines().zip(expected.lines()).find(|(found, expected)| found != expected);
-    assert!(
-        found == expected,
-        "web/docs/{file} is not as it is declared: run `RECORD=1 cargo test --lib reference` and review what it writes. \
-         The first difference: {differs:#?}"
-    );
-}
-
 /// The default of each setting.
 fn defaults() -> impl Iterator<Item = Setting> {
     Scenario::default().values().into_iter()
-}
-
-/// A table as oxfmt lays it out.
-pub fn table<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or_default();
-    let widths: [usize; COLUMNS] = std::array::from_fn(width);
-    let line = |cells: Vec<String>| format!("| {} |\n", cells.join(" | "));
-    let mut lines: Vec<_> = rows
-        .iter()
-        .map(|row| line(row.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}")).collect()))
-        .collect();
-    lines.insert(1, line(widths.map(|width| "-".repeat(width)).into()));
-    lines.concat()
-}
-
-/// Replaces the table that begins with this column.
-pub fn with_table(text: &str, column: &str, table: &str) -> String {
-    let begins = text.find(&format!("\n| {column} ")).expect("the table is there") + 1;
-    let ends = begins + text[begins..].find("\n\n").expect("something follows it") + 1;
-    format!("{}{table}{}", &text[..begins], &text[ends..])
 }
 
 fn table_of_settings() -> String {
@@ -416,7 +379,7 @@ fn the_scenario_schema_matches_the_declared_settings_and_actions() {
 
 #[test]
 fn the_schema_of_exercises_names_the_actions_that_they_can_allow() {
-    const EXERCISES: &str = include_str!("../../../web/docs/exercise.schema.json");
+    const EXERCISES: &str = include_str!("../../../../web/docs/exercise.schema.json");
     let (before, rest) =
         EXERCISES.split_once("\"do\": {\n            \"enum\": [\n").expect("it has a list of them");
     let (_, after) = rest.split_once("\n            ]").expect("the list has an end");
@@ -436,7 +399,7 @@ fn the_page_lists_the_actions_as_they_are_declared() {
         format!("  {name}: {{ label: {}, perReplica: {per_replica} }},\n", written(label))
     });
     let text = format!(
-        "// Generated from crate/src/sim/action.rs by `RECORD=1 cargo test --lib reference`.
+        "// Generated from crate/sim/src/sim/action.rs by `RECORD=1 cargo test --lib reference`.
 import type {{ ActionName }} from '../engine/pkg/raft_playground';
 
 export type {{ ActionName }};

@@ -4,16 +4,15 @@
 //! linearizable, or if the replicas do not agree once the faults are over. The page, `cli.mjs search` and
 //! `cargo xtask search` all call [`ExtendedSearch`]. Limits count events, not time, so all three find the same.
 //!
-//! `program` is the same search on someone else's program. Both use one shrinker, `shrink`.
+//! The crate `playground-programs` has the same search for students' programs. Both use one shrinker, `shrink`.
 
 pub mod explore;
 mod host_faults;
-#[cfg(any(target_arch = "wasm32", test, fuzzing))]
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "only the facade and tests call it"))]
-pub(crate) mod program;
-mod renumber;
+#[doc(hidden)]
+pub mod renumber;
 mod schedules;
-mod shrink;
+#[doc(hidden)]
+pub mod shrink;
 mod shrink_scenario;
 
 use crate::check::linearizability::{History, HistoryVerdict, Model, check};

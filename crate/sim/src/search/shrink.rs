@@ -90,7 +90,6 @@ impl<S: Shrinkable> Shrinker<S> {
     }
 
     /// Goes on after this proposal: neither it nor an earlier one fails.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "only runs of programs call it"))]
     pub fn pass_over(&mut self, nth: usize) {
         self.passed.extend(self.proposal(nth));
         self.from += nth + 1;
@@ -183,7 +182,6 @@ pub fn without_replica<S: Shrinkable>(id: u8) -> Edit<S> {
 }
 
 /// Whether `later` ends what `action` has begun. One of the two alone can often not be left out.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "only runs of programs call it"))]
 pub fn undoes(later: &Action, action: &Action) -> bool {
     match action {
         Action::Crash(id) | Action::CrashTorn(id) => *later == Action::Restart(*id),

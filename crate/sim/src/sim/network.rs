@@ -139,8 +139,8 @@ impl Network {
     }
 
     /// Cuts and heals links as an action says. A partition leaves the links of replicas that it does not name alone.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "only runs of programs call it"))]
-    pub(crate) fn change_links(&mut self, action: &Action, all: NodeSet) {
+    #[doc(hidden)]
+    pub fn change_links(&mut self, action: &Action, all: NodeSet) {
         match action {
             Action::Isolate(id) => self.cut_off(NodeSet::only(*id), all),
             Action::Cut(links) => links.iter().for_each(|&link| self.set_cut(link, true)),

@@ -347,8 +347,8 @@ impl Replica {
     }
 
     /// The entries that it lost last, by a truncation or in a crash.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn last_removed(&self) -> impl Iterator<Item = &Entry> {
+    #[doc(hidden)]
+    pub fn last_removed(&self) -> impl Iterator<Item = &Entry> {
         self.host.given_up.latest()
     }
 

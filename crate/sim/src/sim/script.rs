@@ -59,8 +59,8 @@ impl Script {
     }
 
     /// Removes the scenario's actions after the user's action at `at`. They return if that one is forgotten.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn cancel_after(&mut self, at: Micros) {
+    #[doc(hidden)]
+    pub fn cancel_after(&mut self, at: Micros) {
         self.cancelled_at.get_or_insert(at);
         let is_cancelled = |item: &mut Item| !item.added && item.timed.at() > at;
         self.cancelled.extend(self.actions.extract_if(self.done.., is_cancelled));

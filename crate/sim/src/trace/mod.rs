@@ -5,6 +5,7 @@ pub(crate) mod kept;
 pub(crate) mod marks;
 pub(crate) mod narrate;
 mod narrate_event;
+mod narrate_fault;
 mod narrate_incident;
 mod narrate_mechanisms;
 mod narrate_membership;

@@ -2,13 +2,12 @@
 
 use serde::Serialize;
 
-use crate::raft::{AppendRefusal, Entry, Event, Lateness, LogIndex, NodeSet, Payload, Role};
+use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, NodeSet, Role};
 
 use super::narrate_event::describe_event;
-use super::narrate_membership::configuration;
 use super::narrate_settings::describe_change;
 use super::record::{Answered, Handled, Record, What};
-use crate::kv::{Command, Effect};
+use crate::kv::Effect;
 use crate::sim::address::Address;
 use crate::sim::cluster::Cluster;
 use crate::sim::envelope::Outcome;
@@ -404,18 +403,4 @@ pub(super) fn names(set: NodeSet) -> String {
 
 pub(super) fn entries(count: u64) -> String {
     if count == 1 { "1 entry".into() } else { format!("{count} entries") }
-}
-
-impl Entry {
-    /// The content of the entry in words: "put x=3", "no-op".
-    #[must_use]
-    pub fn text(&self) -> String {
-        match &self.payload {
-            Payload::Internal(None) => "no-op".into(),
-            Payload::Internal(Some(next)) => format!("configuration {}", configuration(**next)),
-            Payload::Command(command) => {
-                Command::decode(command).map_or_else(|bad| bad.to_string(), |command| command.to_string())
-            }
-        }
-    }
 }

@@ -62,7 +62,8 @@ impl Damage {
 
 impl Rate {
     /// "runs 5% fast"
-    pub(crate) fn text(self) -> String {
+    #[doc(hidden)]
+    pub fn text(self) -> String {
         let percent = plain(((self.factor() - 1.0).abs() * 1_000.0).round() / 10.0);
         match self {
             Self::RIGHT => "runs at the right speed".into(),

@@ -10,7 +10,7 @@ pub(super) fn describe_membership(who: &str, event: &Event) -> String {
     match *event {
         Event::ChangeBegun { voters, learners } => {
             let next = Configuration { voters, learners, ..Configuration::default() };
-            format!("{who} begins to change the configuration to {}", configuration(next))
+            format!("{who} begins to change the configuration to {}", next.text())
         }
         Event::ChangeGivenUp { late } => {
             let have = if late.len() == 1 { "has" } else { "have" };
@@ -20,13 +20,13 @@ pub(super) fn describe_membership(who: &str, event: &Event) -> String {
             format!("{who} refuses to change the configuration: {}", change_refusal(why))
         }
         Event::Configured { index: LogIndex::ZERO, configuration: first } => {
-            format!("{who} returns to the initial configuration: {}", configuration(first))
+            format!("{who} returns to the initial configuration: {}", first.text())
         }
         Event::Configured { index, configuration: next } => {
-            format!("{who} uses the configuration in entry {index} from now on: {}", configuration(next))
+            format!("{who} uses the configuration in entry {index} from now on: {}", next.text())
         }
         Event::ConfigurationCommitted { index, configuration: done } => {
-            format!("The configuration of entry {index} is committed: {}", configuration(done))
+            format!("The configuration of entry {index} is committed: {}", done.text())
         }
         Event::Resigned { index, term } => {
             format!(
@@ -46,20 +46,4 @@ fn change_refusal(why: ChangeRefusal) -> String {
         ChangeRefusal::NoVoter => "nobody would be left to vote".into(),
         ChangeRefusal::NotLeader => "it does not lead".into(),
     }
-}
-
-/// "S1, S2, S3; learning S4". A joint configuration names both sets of voters.
-pub(super) fn configuration(configuration: Configuration) -> String {
-    let Configuration { voters, learners, outgoing } = configuration;
-    let mut text = names(voters);
-    if text.is_empty() {
-        text.push_str("nobody");
-    }
-    if configuration.is_joint() {
-        text = format!("{} and {text} jointly", names(outgoing));
-    }
-    if !learners.is_empty() {
-        text = format!("{text}; learning {}", names(learners));
-    }
-    text
 }

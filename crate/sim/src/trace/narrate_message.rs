@@ -5,7 +5,6 @@ use std::fmt::Display;
 use crate::kv::Mark;
 use crate::raft::{Appended, Entry, Message, Received, Round};
 
-use super::narrate_membership::configuration;
 use crate::sim::address::Address;
 use crate::sim::envelope::{Body, Envelope, Kind, Reply};
 
@@ -136,7 +135,7 @@ fn raft_fields(fields: &mut Fields, message: &Message, from: Address) {
             fields.add("leaderId", &from);
             fields.add("lastIncludedIndex", last_index);
             fields.add("lastIncludedTerm", last_term);
-            fields.add("lastConfig", &configuration(*last));
+            fields.add("lastConfig", &last.text());
             fields.add("offset", offset);
             fields.add("data", &format_args!("{} bytes", data.len()));
             fields.add("done", done);

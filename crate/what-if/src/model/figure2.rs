@@ -2,8 +2,8 @@
 //!
 //! Where the figure leaves a choice, a comment starts with "Choice".
 
-use crate::what_if::rules::expression::Variable;
-use crate::what_if::rules::lines::Line;
+use crate::rules::expression::Variable;
+use crate::rules::lines::Line;
 
 use super::handler::{Handler, Impossible};
 use super::state::WhatIfRole::{Candidate, Follower, Leader};

@@ -1,8 +1,8 @@
 //! Evaluates the rules for the replica that handles a move, and records their decisions.
 
-use crate::what_if::rules::Rules;
-use crate::what_if::rules::expression::{Values, Variable};
-use crate::what_if::rules::lines::Line;
+use crate::rules::Rules;
+use crate::rules::expression::{Values, Variable};
+use crate::rules::lines::Line;
 
 use super::state::{Cluster, HIGHEST_VALUE, Replica, Rpc, id};
 

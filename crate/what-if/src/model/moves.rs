@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::rules::Rules;
 use crate::scenario::BadInput;
-use crate::what_if::rules::Rules;
 
 use super::state::{SIZES, SLOTS};
 
@@ -125,7 +125,7 @@ pub struct WhatIfGame {
 
 impl WhatIfGame {
     /// Checks the game against the limits, which the model relies on, and reads its change.
-    pub(in crate::what_if) fn checked_rules(&self) -> Result<Rules, BadInput> {
+    pub(crate) fn checked_rules(&self) -> Result<Rules, BadInput> {
         if !SIZES.contains(&self.replicas) {
             let message = format!("{} is not allowed: expected 3, 4 or 5", self.replicas);
             return Err(BadInput::new("replicas".into(), message));

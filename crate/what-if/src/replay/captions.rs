@@ -1,11 +1,9 @@
 //! Says what a move did. Every statement comes from the trace, or from the states around the move.
 
-use crate::what_if::model::handler::{Impossible, Trace};
-use crate::what_if::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
-use crate::what_if::model::state::{
-    Cluster, LONGEST_LOG, Log, Rpc, WhatIfRole as Role, WhatIfRpcName as RpcName,
-};
-use crate::what_if::rules::lines::Line;
+use crate::model::handler::{Impossible, Trace};
+use crate::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
+use crate::model::state::{Cluster, LONGEST_LOG, Log, Rpc, WhatIfRole as Role, WhatIfRpcName as RpcName};
+use crate::rules::lines::Line;
 
 use super::words::{command, commands, count, message, name, reason, vote};
 

@@ -2,9 +2,9 @@
 
 use serde::Serialize;
 
-use crate::what_if::model::handler::{Decision, Trace};
-use crate::what_if::rules::expression::Variable;
-use crate::what_if::rules::lines::Line;
+use crate::model::handler::{Decision, Trace};
+use crate::rules::expression::Variable;
+use crate::rules::lines::Line;
 
 use super::words::{count, name, reason, vote};
 

@@ -2,9 +2,9 @@
 
 use serde::Serialize;
 
-use crate::what_if::model::moves::{WhatIfFate as Fate, WhatIfMove};
-use crate::what_if::model::state::{Cluster, SLOTS, WhatIfRpcName as RpcName};
-use crate::what_if::rules::Rules;
+use crate::model::moves::{WhatIfFate as Fate, WhatIfMove};
+use crate::model::state::{Cluster, SLOTS, WhatIfRpcName as RpcName};
+use crate::rules::Rules;
 
 use super::words::{commands, message, name};
 

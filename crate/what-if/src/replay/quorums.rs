@@ -4,11 +4,11 @@
 
 use serde::Serialize;
 
-use crate::what_if::model::handler::Trace;
-use crate::what_if::model::state::{Cluster, WhatIfRole as Role};
-use crate::what_if::rules::Rules;
-use crate::what_if::rules::expression::Variable;
-use crate::what_if::rules::lines::Line;
+use crate::model::handler::Trace;
+use crate::model::state::{Cluster, WhatIfRole as Role};
+use crate::rules::Rules;
+use crate::rules::expression::Variable;
+use crate::rules::lines::Line;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]

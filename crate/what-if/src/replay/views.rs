@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::what_if::model::state::{Cluster, Entry, Loss, Rpc, WhatIfRole, WhatIfRpcName};
+use crate::model::state::{Cluster, Entry, Loss, Rpc, WhatIfRole, WhatIfRpcName};
 
 use super::quorums::WhatIfQuorums;
 use super::words::{command, message, name};

@@ -1,9 +1,9 @@
 //! Pieces of sentences.
 
-use crate::what_if::model::handler::Decision;
-use crate::what_if::model::state::{Entry, Rpc, WhatIfRpcName as RpcName, id};
-use crate::what_if::rules::expression::Variable;
-use crate::what_if::rules::lines::Line;
+use crate::model::handler::Decision;
+use crate::model::state::{Entry, Rpc, WhatIfRpcName as RpcName, id};
+use crate::rules::expression::Variable;
+use crate::rules::lines::Line;
 
 /// Every command writes its own number to this key.
 pub const KEY: &str = "x";

@@ -4,9 +4,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::what_if::model::moves::{MOST_MOVES, WhatIfMove as Move};
-use crate::what_if::model::state::{Cluster, WhatIfRole as Role, WhatIfRpcName as RpcName};
-use crate::what_if::rules::Rules;
+use crate::model::moves::{MOST_MOVES, WhatIfMove as Move};
+use crate::model::state::{Cluster, WhatIfRole as Role, WhatIfRpcName as RpcName};
+use crate::rules::Rules;
 
 use super::shrink::shrink;
 use super::walk::{Random, Walk};

@@ -1,9 +1,9 @@
 //! The recovery after a run's faults: the running replicas get timers, a client and a perfect network.
 
-use crate::what_if::model::handler::Impossible;
-use crate::what_if::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
-use crate::what_if::model::state::{Cluster, LONGEST_LOG, MOST_REPLICAS, WhatIfRole as Role};
-use crate::what_if::rules::Rules;
+use crate::model::handler::Impossible;
+use crate::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
+use crate::model::state::{Cluster, LONGEST_LOG, MOST_REPLICAS, WhatIfRole as Role};
+use crate::rules::Rules;
 
 use super::walk::Random;
 

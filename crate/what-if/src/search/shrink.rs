@@ -1,6 +1,6 @@
 //! Makes a failing run short and plain. The result is not always the shortest one.
 
-use crate::what_if::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
+use crate::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
 
 /// Trying all pairs takes cubic time, so it waits until a run is this short.
 const LONGEST_FOR_PAIRS: usize = 48;

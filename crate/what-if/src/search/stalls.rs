@@ -1,8 +1,8 @@
 //! Searches for a position from which the cluster does not recover.
 
-use crate::what_if::model::moves::{MOST_MOVES, WhatIfFate as Fate, WhatIfMove as Move};
-use crate::what_if::model::state::Cluster;
-use crate::what_if::rules::Rules;
+use crate::model::moves::{MOST_MOVES, WhatIfFate as Fate, WhatIfMove as Move};
+use crate::model::state::Cluster;
+use crate::rules::Rules;
 
 use super::recovery::{Outcome, is_stuck, recover};
 use super::shrink::{renumber, shrink};

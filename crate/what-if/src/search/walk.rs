@@ -5,9 +5,9 @@
 
 use oorandom::Rand32;
 
-use crate::what_if::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
-use crate::what_if::model::state::{Cluster, SLOTS, WhatIfRole as Role};
-use crate::what_if::rules::Rules;
+use crate::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
+use crate::model::state::{Cluster, SLOTS, WhatIfRole as Role};
+use crate::rules::Rules;
 
 /// A search grows logs by at most this many entries.
 const MOST_NEW_ENTRIES: i32 = 6;

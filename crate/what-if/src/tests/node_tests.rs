@@ -5,14 +5,14 @@
 
 use std::collections::VecDeque;
 
-use crate::raft::{
+use crate::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
+use crate::model::state::{Cluster, Rpc, WhatIfRole as Role, WhatIfRpcName as RpcName};
+use crate::rules::Rules;
+use crate::search::walk::{Random, Walk};
+use playground_raft::raft::{
     self, Appended, Effect, HardState, Input, Log, LogIndex, Message, Micros, Node, NodeId, Payload, Roster,
     Round, Settings, Term,
 };
-use crate::what_if::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
-use crate::what_if::model::state::{Cluster, Rpc, WhatIfRole as Role, WhatIfRpcName as RpcName};
-use crate::what_if::rules::Rules;
-use crate::what_if::search::walk::{Random, Walk};
 
 struct Nodes {
     nodes: Vec<Node>,

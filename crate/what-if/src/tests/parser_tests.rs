@@ -1,9 +1,9 @@
-use crate::what_if::fuzz::fuzz;
-use crate::what_if::rules::expression::{Type, Values, Variable};
-use crate::what_if::rules::lines::{Definition, LINES};
-use crate::what_if::rules::parse::parse;
-use crate::what_if::search::walk::Random;
-use crate::what_if::{card, check};
+use crate::fuzz::fuzz;
+use crate::rules::expression::{Type, Values, Variable};
+use crate::rules::lines::{Definition, LINES};
+use crate::rules::parse::parse;
+use crate::search::walk::Random;
+use crate::{card, check};
 
 #[test]
 fn the_card_has_every_line_and_every_alternative_is_a_change() {

@@ -1,8 +1,8 @@
-use crate::what_if::model::moves::{WhatIfGame, WhatIfMove as Move};
-use crate::what_if::replay::quorums::WhatIfReason;
-use crate::what_if::search::WhatIfVerdict as Verdict;
-use crate::what_if::search::walk::Random;
-use crate::what_if::{WhatIfResponse, WhatIfTask, describe, gallery, grade, hint, play};
+use crate::model::moves::{WhatIfGame, WhatIfMove as Move};
+use crate::replay::quorums::WhatIfReason;
+use crate::search::WhatIfVerdict as Verdict;
+use crate::search::walk::Random;
+use crate::{WhatIfResponse, WhatIfTask, describe, gallery, grade, hint, play};
 
 use super::game;
 

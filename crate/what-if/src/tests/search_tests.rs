@@ -1,9 +1,9 @@
-use crate::what_if::answer::{WhatIfAnswer, answer};
-use crate::what_if::model::state::{Cluster, SIZES};
-use crate::what_if::rules::Rules;
-use crate::what_if::search::recovery::{Outcome, recover};
-use crate::what_if::search::{Searcher, WhatIfVerdict as Verdict};
-use crate::what_if::{Search, WhatIfGame, WhatIfTask, check, describe, gallery, play};
+use crate::answer::{WhatIfAnswer, answer};
+use crate::model::state::{Cluster, SIZES};
+use crate::rules::Rules;
+use crate::search::recovery::{Outcome, recover};
+use crate::search::{Searcher, WhatIfVerdict as Verdict};
+use crate::{Search, WhatIfGame, WhatIfTask, check, describe, gallery, play};
 
 use super::game;
 

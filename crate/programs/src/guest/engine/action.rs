@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::kv::Op;
 use crate::raft::{Micros, NodeId};
-use crate::scenario::extended::write_host_fault;
+use crate::scenario::extended::{Untimed, write_host_fault};
 use crate::scenario::{BadInput, Cast, Json, Scripted, write_action, written};
 use crate::sim::faults::HostFault;
 use crate::sim::{self, Address, ClientId, Link, Target};
@@ -83,12 +83,12 @@ impl Action {
         let refused =
             |name| BadInput::new("action.do".into(), format!("programs do not support the action {name}"));
         let cast = Cast { replicas: names.replicas.len() as u8, clients: names.clients.len() as u8 };
-        let action = match Scripted::read(&written(json), Micros::ZERO, cast)? {
-            Scripted::Base(timed) => timed.action,
-            Scripted::Host { replica, fault: fault @ (HostFault::Pause | HostFault::Resume), .. } => {
+        let action = match Scripted::read(&written(json), Micros::ZERO, cast)?.untimed() {
+            Untimed::Base(action) => action,
+            Untimed::Host(replica, fault @ (HostFault::Pause | HostFault::Resume)) => {
                 return Ok(Self::Host(replica, fault));
             }
-            Scripted::Host { fault, .. } => return Err(refused(fault.name())),
+            Untimed::Host(_, fault) => return Err(refused(fault.name())),
         };
         match action {
             action @ (Request { op: Op::Get { .. } | Op::Put { .. }, .. }

@@ -6,8 +6,8 @@ use crate::guest::engine::action::{Action, get};
 use crate::guest::engine::message::Names;
 use crate::kv::Op;
 use crate::raft::{Change, Micros, NodeId, NodeSet};
-use crate::scenario::{Json, millis, plain, write_action, written};
-use crate::sim::faults::HostFault;
+use crate::scenario::extended::Untimed;
+use crate::scenario::{Json, write_action, written};
 use crate::sim::{self, ExtendedScenario, Link, Scenario, Scripted, Target};
 
 use super::key_value;
@@ -44,9 +44,9 @@ pub fn lines_of(scenario: &ExtendedScenario) -> Vec<ActionLine> {
     let replicas = NodeSet::first(scenario.base.replicas).iter().map(|id| id.to_string()).collect();
     let wording =
         Wording { names: Names { replicas, clients: Vec::new() }, requests: Requests::OfNamedClients };
-    let line = |scripted: &Scripted| match *scripted {
-        Scripted::Base(ref timed) => wording.line(timed.at, &timed.action.clone().into()),
-        Scripted::Host { at, replica, fault } => wording.line(at, &Action::Host(replica, fault)),
+    let line = |scripted: &Scripted| match scripted.untimed() {
+        Untimed::Base(action) => wording.line(scripted.at(), &action.into()),
+        Untimed::Host(replica, fault) => wording.line(scripted.at(), &Action::Host(replica, fault)),
     };
     scenario.script.iter().map(line).collect()
 }
@@ -97,7 +97,7 @@ impl Wording {
                 let (from, to) = (ends(|link| link.0), ends(|link| link.1));
                 format!("Messages in flight from {from} to {to} are held back.")
             }
-            (Action::Host(id, fault), _) => of_host(name(id), *fault),
+            (Action::Host(id, fault), _) => fault.sentence(name(id)),
             (Action::Release, _) => "The held messages are released.".into(),
             (Action::Client(action), _) => key_value::action(action, &self.names),
         }
@@ -169,31 +169,6 @@ impl Wording {
             Do::SpreadTimers => "The election timers fire in turn.".into(),
             other => format!("The run performs the action {}.", other.name().replace('_', " ")),
         }
-    }
-}
-
-fn of_host(name: &str, fault: HostFault) -> String {
-    match fault {
-        HostFault::Pause => format!("{name} is paused."),
-        HostFault::Resume => format!("{name} resumes."),
-        HostFault::Clock { rate, jump } => {
-            let rate = rate.map(|rate| format!("runs at {} times normal speed", plain(rate.factor())));
-            let jump = jump.map(|by| {
-                format!(
-                    "jumps {} ms {}",
-                    millis(Micros(by.unsigned_abs())),
-                    if by < 0 { "back" } else { "ahead" }
-                )
-            });
-            format!("{name}'s clock {}.", list(rate.into_iter().chain(jump)))
-        }
-        HostFault::Wipe => format!("{name}'s disk is wiped."),
-        HostFault::Corrupt { index: Some(index) } => {
-            format!("Entry {index} on {name}'s disk is corrupted.")
-        }
-        HostFault::Corrupt { index: None } => format!("The last entry on {name}'s disk is corrupted."),
-        HostFault::Backup => format!("{name}'s disk is backed up."),
-        HostFault::Restore => format!("{name} restarts from an older copy of its disk."),
     }
 }
 

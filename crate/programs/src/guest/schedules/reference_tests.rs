@@ -5,8 +5,8 @@ use serde::de::DeserializeOwned;
 use crate::check::Invariant;
 use crate::guest::observe::sight::Need;
 use crate::guest::rules::list::{MonitorRule, RULES};
+use crate::manual_tables::{hold, table, with_table};
 use crate::raft::Rule;
-use crate::scenario::reference_tests::{hold, table, with_table};
 
 use super::cases::Case;
 
@@ -39,7 +39,7 @@ fn row_of_rule((id, rule): (String, MonitorRule)) -> [String; 3] {
 
 #[test]
 fn the_reference_lists_every_rule_and_targeted_schedule() {
-    let page = include_str!("../../../../web/docs/checks.md");
+    let page = include_str!("../../../../../web/docs/checks.md");
     let rules = variants().into_iter().map(row_of_rule);
     let page = with_rows(page, ["Rule ID", "What it checks", "Variables needed"], rules);
 

@@ -18,6 +18,16 @@ pub enum Damage {
     Entry(LogIndex),
 }
 
+impl Damage {
+    #[doc(hidden)]
+    pub const fn leaves_disk_empty(self) -> bool {
+        match self {
+            Self::Empty => true,
+            Self::Entry(_) => false,
+        }
+    }
+}
+
 /// A copy of a disk.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Backup {

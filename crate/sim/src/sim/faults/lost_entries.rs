@@ -34,7 +34,8 @@ const fn ignored_rejection(record: &Record) -> Option<(NodeId, NodeId, LogIndex)
 
 impl Cluster {
     /// The follower's matchIndex at this leader, if the follower no longer holds that entry.
-    pub(crate) fn lost_match(&self, leader: &Node, follower: NodeId) -> Option<LogIndex> {
+    #[doc(hidden)]
+    pub fn lost_match(&self, leader: &Node, follower: NodeId) -> Option<LogIndex> {
         let matched = leader.progress(follower)?.matched;
         let node = self.replica(follower)?.node()?;
         // The leader of a later term may replace entries, and that is no loss.
@@ -70,7 +71,8 @@ impl Cluster {
     }
 
     /// The follower's matchIndex, if the record is about a rejection of entries that it had acknowledged and then lost.
-    pub(crate) fn rejects_lost_entries(&self, record: &Record) -> Option<LogIndex> {
+    #[doc(hidden)]
+    pub fn rejects_lost_entries(&self, record: &Record) -> Option<LogIndex> {
         let (leader, follower, previous) = ignored_rejection(record)?;
         let found = self.ignored_rejections.iter().find(|one| {
             one.leader == leader && one.follower == follower && (one.first..=one.last).contains(&record.at)

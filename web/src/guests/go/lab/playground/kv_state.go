@@ -15,7 +15,7 @@ import (
 
 // This file reads the service's own state, without knowing its types. That state explains a bug, and never accuses.
 
-// The store is any map with one of these keys. KEYS in crate/src/guest/protocols/kv/history.rs has the same.
+// The store is any map with one of these keys. KEYS in crate/programs/src/guest/protocols/kv/history.rs has the same.
 var keys = [...]string{"x", "y", "z"}
 
 // A table is a map of plain data in the service, such as its store or its table of duplicates.
