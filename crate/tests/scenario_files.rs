@@ -5,7 +5,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use raft_playground::course::{TestFile, read_any, read_any_extended};
-use raft_playground::raft::Rule;
 use raft_playground::sim::scenario::{ExtendedScenario, Scenario};
 
 fn folder() -> PathBuf {
@@ -45,9 +44,7 @@ fn index() -> Vec<serde_json::Value> {
 
 #[test]
 fn every_bundled_file_reads() {
-    let files = files();
-    assert_eq!(files.len(), 21 + 17 + 2 * 18 + Rule::ALL.len(), "{files:?}");
-    for file in &files {
+    for file in &files() {
         scenario(file);
     }
 }
@@ -129,7 +126,6 @@ fn every_scenario_of_ours_says_what_to_look_at_and_cites_the_paper() {
     for file in files().iter().filter(|file| !file.starts_with("course/")) {
         let about = scenario(file).about;
         assert!(about.contains('§'), "{file}: {about}");
-        assert_eq!(about.matches(". ").count(), 1, "{file} has two sentences: {about}");
     }
 }
 

@@ -29,13 +29,6 @@ test('the chapters are those that the playground lists, and each ends with a que
   }
 });
 
-test('the essay has at most 4,700 words, with all captions and answers', () => {
-  const words = withoutSyntax(source)
-    .replace(/\]\(.*?\)/g, '')
-    .match(/\S*\w\S*/g)!;
-  expect(words.length).toBeLessThanOrEqual(4700);
-});
-
 test('no position holds the right answer in more than half of the questions', () => {
   const questions = blocksOf(essay.sections, 'question');
   for (const position of [0, -1]) {

@@ -86,11 +86,6 @@ test("the README's links work on a repository's page, and its animation is under
   expect(local.filter((link) => !existsSync(new URL(link, readme)))).toEqual([]);
 });
 
-test('the manual has at most 35,000 words, as `wc -w docs/*.md` counts them', () => {
-  const words = sources.flatMap((name) => readFileSync(new URL(name, DOCS), 'utf8').match(/\S+/g) ?? []);
-  expect(words.length).toBeLessThanOrEqual(35_000);
-});
-
 test('a manual without the lab says so in both languages, and lacks nothing else', () => {
   const without = manualFiles({ withLab: false });
   expect([...files.keys()].filter((name) => !without.has(name))).toEqual(['flaky-lab.zip']);

@@ -6,29 +6,22 @@ import { readProgramFile } from '../../src/share/shared-program';
 
 const SRC = new URL('../../src/', import.meta.url);
 
-/**
- * A protocol's folder, descriptor, key or name. The word "course" alone also means a teacher's course and a profile of
- * our replicas.
- */
-const NAMES_ONE =
-  /\/(course|lab)\/|\b(COURSE|LAB)(_SEARCH)?\b|\blab\b|Lab\b|(\bname:|\.name [=!]==) 'course'/;
+const PROTOCOL_FOLDER = /\/(course|lab|kv|rawnode)\//;
 
-test('outside their own folders, at most 10 lines name a protocol', () => {
+function importsProtocol(file: string): boolean {
+  const code = readFileSync(new URL(file, SRC), 'utf8');
+  const imports = code.match(/(?<=(from |import[ (])')\.[^']+/g) ?? [];
+  return imports.some((path) => PROTOCOL_FOLDER.test(path));
+}
+
+test('outside their own folders, only the lists of protocols and runtimes import a protocol', () => {
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
-    // The key-value service builds on the lab, and a RawNode is built with the lab's tools.
-    .filter((file) => /\.tsx?$/.test(file) && !/\/(course|lab|kv|rawnode|pkg|quick-pkg)\//.test(file));
-  const lines = files.flatMap((file) =>
-    readFileSync(new URL(file, SRC), 'utf8')
-      .split('\n')
-      // In this list of the words that students name their files with, "lab" is no protocol.
-      .filter((line) => !line.startsWith('const COURSEWORK ='))
-      // Comments and messages may speak of MIT's lab.
-      .filter((line) => !/^\s*(\/\/|\/?\*)/.test(line) && NAMES_ONE.test(line.replace(/MIT.s lab/, '')))
-      .map((line) => `${file}: ${line}`),
+    .filter((file) => /\.tsx?$/.test(file) && !PROTOCOL_FOLDER.test(file));
+
+  expect(new Set(files.filter(importsProtocol))).toEqual(
+    new Set(['cli/protocols.ts', 'guests/service.ts', 'protocols/protocols.ts']),
   );
-  expect(lines).toContainEqual(expect.stringMatching(/^protocols\/protocols\.ts/));
-  expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(10);
 });
 
 test.each([

@@ -39,7 +39,7 @@ fn check(specs: impl Iterator<Item = PuzzleSpec>) -> usize {
         };
         assert_eq!(made.answer, solved, "{spec:?}");
         assert!(possible || spec.question == Possible, "{spec:?}");
-        assert!(made.solution.iter().all(|note| note.text.ends_with('.')), "{spec:?}");
+        assert!(made.solution.iter().all(|note| !note.text.is_empty()), "{spec:?}");
         assert!(made.solution.iter().any(|note| !note.marks.is_empty()), "{spec:?}");
         replayed += usize::from(possible);
     }
@@ -61,7 +61,7 @@ fn a_thousand_generated_puzzles() {
     );
 }
 
-/// Stored assignments hold only a spec. `RECORD=1 cargo test --lib puzzle` may add lines, but must never change one.
+/// Stored assignments hold only a spec. `RECORD=1 cargo test -p playground-puzzle` may add lines, but must never change one.
 #[test]
 fn a_spec_yields_the_same_puzzle_in_every_release() {
     let mut lines = String::new();

@@ -1,4 +1,4 @@
-//! The tests marked `ignore` measure the figures at full size: `cargo test --release --lib puzzle -- --ignored --nocapture`.
+//! The tests marked `ignore` measure the figures at full size: `cargo test --release -p playground-puzzle -- --ignored --nocapture`.
 
 mod answers;
 mod brute_force;

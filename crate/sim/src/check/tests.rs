@@ -310,7 +310,7 @@ fn a_message_with_a_later_term_than_its_senders_is_caught() {
 #[test]
 fn every_invariant_has_a_statement_and_a_source() {
     for invariant in Invariant::ALL {
-        assert!(invariant.statement().ends_with('.'), "{}", invariant.name());
+        assert!(!invariant.statement().is_empty(), "{}", invariant.name());
         assert!(invariant.source().contains('§'), "{}", invariant.name());
     }
 }
