@@ -3,10 +3,14 @@
  * output.
  */
 export function printCounters(exported: object): void {
-  for (const [name, counter] of Object.entries(exported)) {
-    const [, number] = /^counter(\d+)$/.exec(name) ?? [];
-    if (number === undefined || !(counter instanceof WebAssembly.Global)) continue;
-    const count: unknown = counter.value;
-    if (count !== 0n) console.log(`${number} ${String(count)}`);
+  for (const [name, reader] of Object.entries(exported)) {
+    if (!name.startsWith('readCounters')) continue;
+
+    // Each counter's number is followed by its count.
+    const values = (reader as () => bigint[])();
+    for (let index = 0; index < values.length; index += 2) {
+      const [number, count] = values.slice(index, index + 2);
+      if (count !== 0n) console.log(`${number} ${count}`);
+    }
   }
 }

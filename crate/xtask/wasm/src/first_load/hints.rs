@@ -4,7 +4,6 @@
 //! into the processor's cache, and a put takes an eighth less time. Other engines skip the custom section with the
 //! hints.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
@@ -79,8 +78,7 @@ fn functions(module: &[u8]) -> wasmparser::Result<Vec<Function>> {
 fn with_counters(wasm: &Path, functions: &[Function]) -> Outcome<Module> {
     let mut module = module::read(wasm)?;
     let branches = functions.iter().flat_map(|function| &function.branches);
-    let counters =
-        branches.map(|&position| (position, profile::add_counter(&mut module, position))).collect();
+    let counters = profile::add_counters(&mut module, branches.copied());
     let condition = module.locals.add(ValType::I32);
     let mut counting = Counting { counters, condition };
     let own = module::functions(&module);
@@ -90,7 +88,7 @@ fn with_counters(wasm: &Path, functions: &[Function]) -> Outcome<Module> {
 
 /// Inserts the counting before each branch.
 struct Counting {
-    counters: BTreeMap<usize, GlobalId>,
+    counters: profile::Counters,
     /// A variable that keeps the branch's condition meanwhile.
     condition: LocalId,
 }

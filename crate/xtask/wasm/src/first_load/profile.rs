@@ -1,7 +1,7 @@
 //! Runs a module with counters in it, and reads them.
 //!
-//! A counter is a global variable that the module exports. The script that uses the module prints all counters at
-//! its end (`web/first-use/counters.ts`).
+//! A counter is a global variable. The script that uses the module prints all counters at its end
+//! (`web/first-use/counters.ts`).
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,7 +9,7 @@ use std::path::Path;
 use std::process::Stdio;
 
 use walrus::ir::Value;
-use walrus::{ConstExpr, GlobalId, Module, ValType};
+use walrus::{ConstExpr, FunctionBuilder, GlobalId, Module, ValType};
 
 use super::module;
 use xtask::process::{command, run};
@@ -18,14 +18,39 @@ use xtask::{Outcome, project};
 /// Counts by the number of the counter, without those that are zero.
 pub type Counts = BTreeMap<usize, u64>;
 
-/// The prefix of the exports' names. The counter's number follows.
-const NAME: &str = "counter";
+/// Counters by their numbers.
+pub type Counters = BTreeMap<usize, GlobalId>;
 
-/// Adds a counter, an i64 that starts at zero.
-pub fn add_counter(module: &mut Module, number: usize) -> GlobalId {
-    let counter = module.globals.add_local(ValType::I64, true, false, ConstExpr::Value(Value::I64(0)));
-    module.exports.add(&format!("{NAME}{number}"), counter);
-    counter
+/// The prefix of the exported functions that read the counters.
+const READER: &str = "readCounters";
+
+/// Node 20 allows a module 100,000 exports, which is too few to export each counter. A function may have 1,000 results.
+const COUNTERS_PER_READER: usize = 100;
+
+/// Adds a counter for each number: an i64 that starts at zero.
+pub fn add_counters(module: &mut Module, numbers: impl Iterator<Item = usize>) -> Counters {
+    let mut counters = Vec::new();
+    for number in numbers {
+        let zero = ConstExpr::Value(Value::I64(0));
+        counters.push((number, module.globals.add_local(ValType::I64, true, false, zero)));
+    }
+
+    for (index, group) in counters.chunks(COUNTERS_PER_READER).enumerate() {
+        export_reader(module, &format!("{READER}{index}"), group);
+    }
+    counters.into_iter().collect()
+}
+
+/// Exports a function that returns the number and the count of each of these counters.
+fn export_reader(module: &mut Module, name: &str, counters: &[(usize, GlobalId)]) {
+    let results = vec![ValType::I64; 2 * counters.len()];
+    let mut reader = FunctionBuilder::new(&mut module.types, &[], &results);
+    for &(number, counter) in counters {
+        reader.func_body().i64_const(number as i64).global_get(counter);
+    }
+
+    let reader = reader.finish(Vec::new(), &mut module.funcs);
+    module.exports.add(name, reader);
 }
 
 /// Writes a module with counters to a temporary file beside `wasm`, and returns what `profile` counts with it.

@@ -38,8 +38,10 @@ pub fn functions_that_run(
     profile: impl FnOnce(&Path) -> Outcome<profile::Counts>,
 ) -> Outcome<BTreeSet<usize>> {
     let mut module = read(core)?;
-    for (position, id) in functions(&module).into_iter().enumerate() {
-        let counter = profile::add_counter(&mut module, position);
+    let all = functions(&module);
+    let counters = profile::add_counters(&mut module, 0..all.len());
+
+    for (id, counter) in all.into_iter().zip(counters.into_values()) {
         let function = module.funcs.get_mut(id).kind.unwrap_local_mut();
         let entry = function.entry_block();
         let mut body = function.builder_mut().instr_seq(entry);
