@@ -21,6 +21,8 @@ export default defineConfig({
   build: {
     ssr: true,
     ssrEmitAssets: true,
+    // A quick build's second file of the core is tiny, but Node reads it from disk too.
+    assetsInlineLimit: 0,
     target: 'es2022',
     outDir: SITE,
     emptyOutDir: false,
