@@ -1,5 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { quickCore } from './quick-build.ts';
+import { BUILT } from './tests/built-files.ts';
 
 const UNIT = new URL('tests/unit/', import.meta.url);
 
@@ -11,6 +14,9 @@ const mocked = readdirSync(UNIT)
   );
 
 export default defineConfig({
+  plugins: [quickCore()],
+  // The example imports the library from the full build.
+  resolve: { alias: { '../dist/raft-playground.mjs': fileURLToPath(new URL('raft-playground.mjs', BUILT)) } },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {
     environment: 'node',

@@ -8,8 +8,9 @@ import type * as threads from 'node:worker_threads';
 import { vi } from 'vitest';
 import { main } from '../src/cli/commands';
 import { serveInThread } from '../src/cli/thread-calls';
+import { BUILT } from './built-files';
 
-export const CLI = fileURLToPath(new URL('../dist/cli.mjs', import.meta.url));
+export const CLI = fileURLToPath(new URL('cli.mjs', BUILT));
 
 export interface Ended {
   status: number;

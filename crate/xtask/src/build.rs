@@ -1,5 +1,6 @@
 //! `cargo xtask build`: compiles the core to WebAssembly and writes the static site.
 
+use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -31,24 +32,26 @@ const SEPARATE_CONSTANTS: [&str; 2] = [
      \"-Clink-arg=--emit-relocs\", \"-Clink-arg=--global-base=1114368\"]",
 ];
 
-/// For rustc: replaces LLVM's usual passes with the few that give Rust most of its speed. They keep variables out of
+/// For cargo: replaces LLVM's usual passes with the few that give Rust most of its speed. They keep variables out of
 /// memory and inline small functions. The browser optimizes the code that runs often anyway.
-const FEW_PASSES: [&str; 3] = [
-    "-Cno-prepopulate-passes",
-    "-Cpasses=function(sroa,simplifycfg) cgscc(inline,function(sroa,early-cse,simplifycfg,memcpyopt)) globaldce",
-    "-Cllvm-args=-inline-threshold=70",
+const FEW_PASSES: [&str; 2] = [
+    "--config",
+    "target.wasm32-unknown-unknown.rustflags=['-Cno-prepopulate-passes', '-Cllvm-args=-inline-threshold=70', \
+     '-Cpasses=function(sroa,simplifycfg) cgscc(inline,function(sroa,early-cse,simplifycfg,memcpyopt)) globaldce']",
 ];
 
 /// A way to build the site. All have the same features and give the same traces.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Build {
-    /// Optimized and split, in web/dist. Only this one is published, tested in full and measured.
+    /// Optimized and split, in web/dist. Only this one is published, measured, and tested in real browsers.
     Full,
-    /// Lightly optimized and not split, in folders of its own.
+    /// Lightly optimized and not split, in folders of its own. `serve` and the quick tests share it.
     Quick,
     /// Not optimized, to try an edit. It takes the place of `Full`, where single tests look for the site.
     Dev,
 }
+
+type OncePerBuild = [OnceLock<Outcome>; 3];
 
 type Step = (&'static str, fn(Build) -> Outcome);
 
@@ -58,20 +61,6 @@ const STEPS: [Step; 4] = [
     ("Preparing the core for browsers", Build::write_core),
     ("Bundling the page", Build::bundle),
 ];
-
-/// Builds the full site for a suite or a bench, without checking its size.
-pub fn page() -> Outcome {
-    // Only once, even if a file is edited meanwhile: other suites are reading the site.
-    static BUILT: OnceLock<Outcome> = OnceLock::new();
-    engine()?;
-    BUILT.get_or_init(|| Build::Full.bundle()).clone()
-}
-
-/// Writes the full core with its JavaScript and types to web/src/engine/pkg.
-pub fn engine() -> Outcome {
-    static BUILT: OnceLock<Outcome> = OnceLock::new();
-    BUILT.get_or_init(|| Build::Full.compile().and_then(|()| Build::Full.write_core())).clone()
-}
 
 /// Fails if a first visit of the full site would load too much.
 pub fn check_first_load() -> Outcome {
@@ -84,13 +73,30 @@ pub fn wasm_options() -> Vec<&'static str> {
 }
 
 impl Build {
-    /// Writes the site, and prints each step. A full site must also keep to its size.
+    /// Writes the site, and prints each step.
     pub fn run(self) -> Outcome {
         for (index, (title, step)) in STEPS.iter().enumerate() {
             println!("[{}/{}] {title}", index + 1, STEPS.len());
             step(self)?;
         }
-        if self == Self::Full { check_first_load() } else { Ok(()) }
+        Ok(())
+    }
+
+    /// Builds the site for a suite or a bench.
+    pub fn prepare_site(self) -> Outcome {
+        // Only once, even if a file is edited meanwhile: other suites are reading the site.
+        static BUILT: OncePerBuild = [const { OnceLock::new() }; 3];
+
+        self.prepare_core()?;
+        BUILT[self as usize].get_or_init(|| self.bundle()).clone()
+    }
+
+    /// Builds only the core, with its JavaScript and types.
+    pub fn prepare_core(self) -> Outcome {
+        static BUILT: OncePerBuild = [const { OnceLock::new() }; 3];
+
+        let build = || self.compile().and_then(|()| self.write_core());
+        BUILT[self as usize].get_or_init(build).clone()
     }
 
     pub fn name(self) -> &'static str {
@@ -102,7 +108,7 @@ impl Build {
     }
 
     /// The profile in Cargo.toml.
-    fn profile(self) -> &'static str {
+    pub fn profile(self) -> &'static str {
         match self {
             Self::Full => "wasm-release",
             Self::Quick => "wasm-quick",
@@ -138,7 +144,7 @@ impl Build {
     }
 
     /// A command in `web`, with the variables that web/quick-build.ts reads.
-    pub fn command(self, program: &str) -> Command {
+    pub fn command(self, program: impl AsRef<OsStr>) -> Command {
         let mut command = command(program, &project::web());
         if self != Self::Full {
             command.env("RAFT_PLAYGROUND_QUICK", "1");
@@ -171,7 +177,7 @@ impl Build {
         }
         cargo.args(["--lib", "--target", WASM_TARGET, "--package", "raft-playground"]);
         if self == Self::Quick {
-            cargo.arg("--").args(FEW_PASSES);
+            cargo.args(FEW_PASSES);
         }
         side_by_side(|| setup::wasm_target().and_then(|()| finish(&mut cargo)), prepare_tools)
     }
@@ -189,8 +195,8 @@ impl Build {
     }
 
     fn bundle(self) -> Outcome {
-        // A quick site gets its types later, with its npm package.
-        let written = if self == Self::Quick { self.site().join("assets") } else { self.site() };
+        // The other sites get their types later, when a test or the npm package needs them.
+        let written = if self == Self::Full { self.site() } else { self.site().join("assets") };
         stamp::unless_unchanged(&format!("site-{}", self.name()), &self.unread(), &[written], || {
             self.bundle_with(&[])
         })
@@ -203,11 +209,14 @@ impl Build {
             let arguments = ["build", "--config", config, "--logLevel", "warn"];
             finish(self.command("vite").args(arguments).envs(variables.iter().copied()))?;
         }
-        if self == Self::Full { self.bundle_types() } else { Ok(()) }
+        if self == Self::Full { self.prepare_types() } else { Ok(()) }
     }
 
-    /// Writes the library's types into the site.
-    pub fn bundle_types(self) -> Outcome {
+    /// Writes the library's types into the site, unless it has them. Bundling the site removes them.
+    pub fn prepare_types(self) -> Outcome {
+        if self.site().join("raft-playground.d.mts").exists() {
+            return Ok(());
+        }
         finish(self.command("rolldown").args(["-c", "types.rolldown.config.ts", "--logLevel", "silent"]))
     }
 }

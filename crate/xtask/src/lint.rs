@@ -1,7 +1,8 @@
 //! `cargo xtask lint`: checks the code without running it.
 
+use crate::build::{self, Build};
 use crate::process::{command, finish, output, run, side_by_side};
-use crate::{Outcome, build, project, setup, stamp};
+use crate::{Outcome, project, setup, stamp};
 
 /// The name of a check, and what runs it.
 type Check = (&'static str, fn() -> Outcome);
@@ -13,9 +14,8 @@ const OF_THE_CORE: [Check; 4] = [
     ("rustdoc", documentation),
 ];
 
-/// The core's package comes first, since Oxlint reads its types. Oxlint also reports the errors of the TypeScript compiler.
-const OF_THE_PAGE: [Check; 6] = [
-    ("the core's package", build::engine),
+/// Oxlint also reports the errors of the TypeScript compiler.
+const OF_THE_PAGE: [Check; 5] = [
     ("oxlint", || with_types("oxlint", &["--deny-warnings"])),
     ("oxfmt", || run("oxfmt", &["--check"], &project::web())),
     ("ruff", || run("node", &["lint-python.mjs"], &project::web())),
@@ -26,7 +26,7 @@ const OF_THE_PAGE: [Check; 6] = [
 /// Checks the core and the page at the same time, since most checks keep only one processor busy.
 pub fn everything() -> Outcome {
     setup::prerequisites::check()?;
-    side_by_side(core, page)
+    side_by_side(core, || page(Build::Dev))
 }
 
 pub fn core() -> Outcome {
@@ -34,8 +34,9 @@ pub fn core() -> Outcome {
     every(&OF_THE_CORE)
 }
 
-pub fn page() -> Outcome {
-    setup::npm_packages()?;
+/// Oxlint reads the core's types, which are the same in every build.
+pub fn page(build: Build) -> Outcome {
+    build.prepare_core()?;
     every(&OF_THE_PAGE)
 }
 
@@ -99,7 +100,7 @@ fn clippy() -> Outcome {
 fn documentation() -> Outcome {
     finish(
         command("cargo", &project::root())
-            .args(["doc", "--quiet", "--no-deps", "--document-private-items", "--package", "raft-playground"])
+            .args(["doc", "--quiet", "--no-deps", "--document-private-items"])
             .env("RUSTDOCFLAGS", "--deny warnings --allow rustdoc::private-intra-doc-links"),
     )
 }

@@ -29,14 +29,17 @@ cargo xtask <command>
   serve [--release] [--no-build]
                        make a quick build, and serve it with its npm package on http://localhost:8080.
                        --release serves the fully optimized site, --no-build the last one built
-  build [--dev]        write the fully optimized site to web/dist and check its size. --dev writes an
-                       unoptimized one there, to try single tests after an edit
+  build [--dev]        write the fully optimized site to web/dist. --dev writes an unoptimized one there
   package [--without-lab]
                        build, then write the site, its zip, the npm package and checksums to
                        target/package. --without-lab leaves out the Go tutorial's lab
   release TAG          publish those files as a release on GitHub, with its command gh
-  test [SUITE ...]     run all suites, or those named: lint native wasm go web page cli programs
-                       oldest-go build e2e browsers install
+  test --quick         run the tests that need only Rust and Node, on the build that serve makes
+  test [SUITE ...]     run the quick tests and then all others, or only the suites named: native web page
+                       cli lint wasm go programs oldest-go build e2e browsers install
+  test SUITE [FILTER] --dev
+                       run one suite's matching tests on an unoptimized build, to try an edit.
+                       FILTER is part of a file's name, or in Rust and Go part of a test's name
   lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
                        run all benches, or those named: work length page program search mistakes go-test explore grade
@@ -71,7 +74,7 @@ fn main() -> ExitCode {
         ["package", "--without-lab"] => package::without_lab(),
         ["release", tag] => release::publish(tag),
         ["lint"] => lint::everything(),
-        ["test", suites @ ..] => test::named_suites(suites),
+        ["test", arguments @ ..] => test::with_arguments(arguments),
         ["bench", names @ ..] => bench::named_benches(names),
         ["search", arguments @ ..] => search::random_runs(arguments),
         ["fuzz", arguments @ ..] => fuzz::named_target(arguments),

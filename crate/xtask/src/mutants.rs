@@ -15,10 +15,13 @@ const LEAST: usize = 95;
 /// Rounds of tests, the quickest first. Each round tries only the mutants that the one before missed. `--cargo-arg`
 /// also limits what is built, which takes most of the time.
 const TESTS: [&[&str]; 3] = [
-    &["--cargo-arg=--test=golden", "--cargo-arg=--test=paper"],
-    &["--cargo-arg=--lib", "--", "--", "raft::", "kv::"],
-    &["--cargo-arg=--lib", "--cargo-arg=--test=cluster"],
+    &[TOP_CRATE, "--cargo-arg=--test=golden", "--cargo-arg=--test=paper"],
+    &["--cargo-arg=--lib"],
+    &[TOP_CRATE, "--cargo-arg=--package=playground-sim", "--cargo-arg=--lib", "--cargo-arg=--test=cluster"],
 ];
+
+/// By itself, `cargo mutants` tests only the crate that it breaks.
+const TOP_CRATE: &str = "--cargo-arg=--package=raft-playground";
 
 /// Tries the mutants that `.cargo/mutants.toml` allows, or those of them that the arguments select.
 pub fn try_mutants(arguments: &[&str]) -> Outcome {

@@ -4,7 +4,7 @@
 
 use std::path::PathBuf;
 
-use crate::build::{self, Build};
+use crate::build::Build;
 use crate::process::{bundled_script, command, finish, finish_tests, quietly, run};
 use crate::{Outcome, project, stamp};
 
@@ -40,9 +40,7 @@ fn write_and_list() -> Outcome {
 
 /// Packs a site that is already built.
 pub fn write(build: Build) -> Outcome {
-    if !build.site().join("raft-playground.d.mts").exists() {
-        build.bundle_types()?;
-    }
+    build.prepare_types()?;
     let folder = folder(build);
     // With the site among them, a package of an earlier site is never taken for current.
     let written = [folder.clone(), build.site()];
@@ -56,7 +54,7 @@ pub fn write(build: Build) -> Outcome {
 
 /// Installs the project in every way and uses it.
 pub fn test() -> Outcome {
-    build::page()?;
+    Build::Full.prepare_site()?;
     write(Build::Full)?;
     // The server is linted here, since it does not compile without the site.
     let server = project::root().join("crate/cli");

@@ -49,6 +49,14 @@ pub fn entries(folder: &Path) -> Vec<PathBuf> {
     paths
 }
 
+/// The files in a folder and in all folders below it, sorted. For a file, that file.
+pub fn files_in(path: &Path) -> Vec<PathBuf> {
+    if path.is_file() {
+        return vec![path.to_owned()];
+    }
+    entries(path).iter().flat_map(|entry| files_in(entry)).collect()
+}
+
 pub fn read(file: &Path) -> Outcome<String> {
     fs::read_to_string(file).map_err(|error| format!("cannot read {}: {error}", file.display()))
 }

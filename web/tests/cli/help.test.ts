@@ -9,6 +9,7 @@ import { engines, version } from '../../package.json';
 import { termOf, type About } from '../../src/cli/command';
 import { COMMANDS } from '../../src/cli/commands';
 import { isOlder } from '../../src/cli/node-version';
+import { BUILT } from '../built-files';
 
 const ALL = COMMANDS.map(({ about }) => about);
 
@@ -66,7 +67,7 @@ test('an old Node gets one message with a command to paste, and exit status 2', 
 });
 
 test('what runs before that check needs nothing that Node 12 lacks', () => {
-  const files = new Set([new URL('../../dist/cli.mjs', import.meta.url).href]);
+  const files = new Set([new URL('cli.mjs', BUILT).href]);
   for (const file of files) {
     const text = readFileSync(new URL(file), 'utf8');
     // Of ES2020, Node 12 has import() and import.meta, but not these operators.

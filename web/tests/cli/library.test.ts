@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type * as Library from '../../src/library/index';
 import type { Output, Replica, ReplicaOptions } from '../../src/library/index';
+import { BUILT } from '../built-files';
 
-const built = new URL('../../dist/raft-playground.mjs', import.meta.url);
+const built = new URL('raft-playground.mjs', BUILT);
 if (!existsSync(built)) throw new Error('the library is not built: run `cargo xtask build` first');
 const library = (await import(built.href)) as typeof Library;
 

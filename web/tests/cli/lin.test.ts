@@ -6,8 +6,9 @@ import { expect, test } from 'vitest';
 import type * as library from '../../src/library';
 import type { History, LinearizabilityReport } from '../../src/library';
 import { call } from '../command-line';
+import { BUILT } from '../built-files';
 
-const dist = (name: string) => fileURLToPath(new URL(`../../dist/${name}`, import.meta.url));
+const dist = (name: string) => fileURLToPath(new URL(name, BUILT));
 if (!existsSync(dist('cli.mjs'))) throw new Error('it is not built: run `cargo xtask build` first');
 
 const put = {

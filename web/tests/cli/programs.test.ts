@@ -7,8 +7,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { IS_WINDOWS, PATIENTLY, watchProcesses, writeProgram } from '../scripts';
+import { BUILT } from '../built-files';
 
-const cli = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
+const cli = fileURLToPath(new URL('cli.mjs', BUILT));
 if (!existsSync(cli)) throw new Error('the command line is not built: run `cargo xtask build` first');
 
 /** Ends with the first message between replicas, so the test never waits. */

@@ -7,8 +7,9 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import type * as Library from '../../src/library/index';
 import type { Answer, Message, Replica, Request, Write } from '../../src/library/index';
+import { BUILT } from '../built-files';
 
-const built = new URL('../../dist/raft-playground.mjs', import.meta.url);
+const built = new URL('raft-playground.mjs', BUILT);
 if (!existsSync(built)) throw new Error('the library is not built: run `cargo xtask build` first');
 
 interface Hosted {

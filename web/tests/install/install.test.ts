@@ -258,6 +258,12 @@ describe('from a git URL', () => {
     await expectSite(program, await start(program, {}));
   });
 
+  const profile = {
+    CARGO_TARGET_DIR: TARGET,
+    CARGO_PROFILE_DEV_DEBUG: 'false',
+    CARGO_PROFILE_DEV_LTO: 'off',
+  };
+
   test('the first example in the documentation runs after cargo add', async () => {
     const example = readFileSync(join(ROOT, 'crate/src/lib.rs'), 'utf8')
       .split('//! ```\n')[1]!
@@ -270,11 +276,18 @@ describe('from a git URL', () => {
     // Dependents ask for this version.
     expect(read('Cargo.toml')).toMatch(/^raft-playground = .*version = "0\.1\./m);
     writeFileSync(join(folder, 'src/main.rs'), `fn main() {\n${example}\nprint!("{reply:?}"); }`);
-    const profile = {
-      CARGO_TARGET_DIR: TARGET,
-      CARGO_PROFILE_DEV_DEBUG: 'false',
-      CARGO_PROFILE_DEV_LTO: 'off',
-    };
     expect(await run('cargo', ['run'], profile)).toBe('Ok(Some("1"))');
+  });
+
+  test('Raft and the store can be used without the other crates', async () => {
+    await run('cargo', ['init', '--name', 'raft-alone', '--vcs', 'none']);
+    cpSync(join(ROOT, 'Cargo.lock'), join(folder, 'Cargo.lock'));
+    await run('cargo', ['add', '--git', url, 'playground-raft']);
+    const program = `use playground_raft::{kv::Op, raft::NodeId};
+      fn main() { print!("{} {}", NodeId(0), Op::Get { key: "x".into() }); }`;
+    writeFileSync(join(folder, 'src/main.rs'), program);
+
+    expect(await run('cargo', ['run'], profile)).toBe('S1 get x');
+    expect(read('Cargo.lock').match(/(?<=name = ").*playground.*(?=")/g)).toEqual(['playground-raft']);
   });
 });

@@ -8,8 +8,9 @@ use std::time::Duration;
 
 use super::samples::{at_least, at_most, median};
 use super::{Options, build_folder, native_program, page};
+use crate::build::Build;
 use crate::process::{command, finish};
-use crate::{Outcome, build, project};
+use crate::{Outcome, project};
 
 const STATERIGHT: &str = "stateright@0.31.0";
 
@@ -32,7 +33,7 @@ struct Sample {
 
 pub fn run(options: &Options) -> Outcome {
     natively(options)?;
-    build::page()?;
+    Build::Full.prepare_site()?;
     let numbers = page::measure(options, "explore")?;
     let of = |name: &str| numbers.get(name).copied().unwrap_or(f64::NAN);
     println!("  in Chromium, the {} states of the usual bounds:", of("states"));

@@ -3,14 +3,15 @@
 use super::Options;
 use super::samples::at_least;
 use super::search::{of_kind, script};
-use crate::{Outcome, build, setup};
+use crate::build::Build;
+use crate::{Outcome, setup};
 
 /// The goals for a Raft suite: how many times faster it runs by the clock, and on the processor.
 const LEAST_BY_CLOCK: f64 = 100.0;
 const LEAST_BY_PROCESSOR: f64 = 3.0;
 
 pub fn run(_: &Options) -> Outcome {
-    build::page()?;
+    Build::Full.prepare_site()?;
     setup::go()?;
     let lines = script("tests/bench/go-test-speed.ts", &[])?;
     let figure = |name: String| of_kind(&lines, &name).next().map_or(f64::NAN, |(_, number)| number);

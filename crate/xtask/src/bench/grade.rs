@@ -5,8 +5,9 @@ use std::time::Instant;
 
 use super::samples::{at_most, median};
 use super::{Options, page};
+use crate::build::Build;
 use crate::process::command;
-use crate::{Outcome, build, project};
+use crate::{Outcome, project};
 
 const SEEDS: [u64; 3] = [1, 10, 100];
 
@@ -31,7 +32,7 @@ struct Cost {
 const SEEDS_IN_PAGE: [u64; 2] = [5, 50];
 
 pub fn run(options: &Options) -> Outcome {
-    build::page()?;
+    Build::Full.prepare_site()?;
     in_node(options)?;
     in_page(options)
 }

@@ -3,13 +3,14 @@
 use super::Options;
 use super::samples::at_least;
 use super::search::{bundle, of_kind, script};
-use crate::{Outcome, build, setup};
+use crate::build::Build;
+use crate::{Outcome, setup};
 
 /// In per cent.
 const LEAST_RIGHT: f64 = 90.0;
 
 pub fn run(_: &Options) -> Outcome {
-    build::page()?;
+    Build::Full.prepare_site()?;
     setup::go()?;
     bundle("tests/bench/mistakes.ts")?;
     let lines = script("node_modules/.bench/mistakes.mjs", &[])?;

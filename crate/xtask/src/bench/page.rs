@@ -5,8 +5,9 @@ use std::process::Stdio;
 
 use super::Options;
 use super::samples::at_most;
+use crate::build::Build;
 use crate::process::{self, command};
-use crate::{Outcome, build, project, setup};
+use crate::{Outcome, project, setup};
 
 /// How long the heap is watched, in seconds: enough to see a slope, and as long as the goal says. A single minute
 /// would mostly show the 30 kB of code that the browser compiles once, after the speed has changed.
@@ -34,7 +35,7 @@ const LOADS: [(&str, &str, f64); 4] = [
 const MEASURES: &str = "leader,grader,frames,peer,heap,long";
 
 pub fn run(options: &Options) -> Outcome {
-    build::page()?;
+    Build::Full.prepare_site()?;
     let numbers = measure(options, MEASURES)?;
     let of = |name: &str| numbers.get(name).copied().unwrap_or(f64::NAN);
 

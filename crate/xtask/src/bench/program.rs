@@ -3,13 +3,14 @@
 
 use super::samples::at_most;
 use super::{Options, page};
-use crate::{Outcome, build};
+use crate::Outcome;
+use crate::build::Build;
 
 /// The course's grader runs in real time, so its 17 tests take at least as long as they last, in seconds.
 const REAL_TIME: f64 = 643.0;
 
 pub fn run(options: &Options) -> Outcome {
-    build::page()?;
+    Build::Full.prepare_site()?;
     let numbers = page::measure(options, "program")?;
     let of = |name: &str| numbers.get(name).copied().unwrap_or(f64::NAN);
     at_most("from the first Run until the processes run", of("first"), "s", 5.0);

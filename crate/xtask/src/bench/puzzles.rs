@@ -3,10 +3,11 @@
 
 use super::samples::at_most;
 use super::{Options, page};
-use crate::{Outcome, build};
+use crate::Outcome;
+use crate::build::Build;
 
 pub fn run(options: &Options) -> Outcome {
-    build::page()?;
+    Build::Full.prepare_site()?;
     let numbers = page::measure(options, "puzzles,class")?;
     let of = |name: &str| numbers.get(name).copied().unwrap_or(f64::NAN);
     let title = format!("five replicas, median of {} generated puzzles that can occur", of("puzzles"));

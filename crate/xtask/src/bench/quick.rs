@@ -4,14 +4,14 @@ use std::time::Instant;
 
 use super::Options;
 use super::samples::{at_least, median};
-use crate::build::{self, Build};
+use crate::build::Build;
 use crate::process::command;
 use crate::{Outcome, project};
 
 const LOAD: [&str; 4] = ["grade", "advanced-4", "--seeds", "300"];
 
 pub fn run(options: &Options) -> Outcome {
-    build::page()?;
+    Build::Full.prepare_site()?;
     Build::Quick.run()?;
     let mut scenarios = project::entries(&project::root().join("crate/scenarios"));
     scenarios.retain(|path| path.is_file() && !path.ends_with("index.json"));

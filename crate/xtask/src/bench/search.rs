@@ -4,7 +4,8 @@ use std::process::Stdio;
 
 use super::samples::{at_least, at_most};
 use super::{Options, page};
-use crate::{Outcome, build, process, project, setup};
+use crate::build::Build;
+use crate::{Outcome, process, project, setup};
 
 /// How long a person waits for a fault, in seconds.
 const SEARCH_TIME_LIMIT: f64 = 10.0;
@@ -28,7 +29,7 @@ const LEAST_SERVICE_SPEED: f64 = 3.0;
 const LEAST_RAW_NODE_SPEED: f64 = 20_000.0;
 
 pub fn run(options: &Options) -> Outcome {
-    build::page()?;
+    Build::Full.prepare_site()?;
     let numbers = page::measure(options, "search")?;
     let found: Vec<f64> =
         numbers.iter().filter(|(name, _)| name.starts_with("found-")).map(|(_, seconds)| *seconds).collect();

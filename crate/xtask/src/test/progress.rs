@@ -41,11 +41,13 @@ pub struct Progress {
     start: Instant,
     running: Vec<&'static str>,
     ended: Vec<Ended>,
+    /// The name and the seconds of each tier that has ended.
+    tiers: Vec<(&'static str, u64)>,
 }
 
 impl Progress {
     pub fn new(total: usize) -> Self {
-        Self { total, start: Instant::now(), running: Vec::new(), ended: Vec::new() }
+        Self { total, start: Instant::now(), running: Vec::new(), ended: Vec::new(), tiers: Vec::new() }
     }
 
     pub fn begin(&mut self, title: &'static str) {
@@ -61,6 +63,10 @@ impl Progress {
         self.ended.push(suite);
     }
 
+    pub fn end_tier(&mut self, name: &'static str, seconds: u64) {
+        self.tiers.push((name, seconds));
+    }
+
     pub fn print_status(&self) {
         let minutes = self.start.elapsed().as_secs() / 60;
         println!("── after {minutes} min, {}; running: {}", self.tally(), self.running.join(", "));
@@ -72,6 +78,9 @@ impl Progress {
         println!("── summary");
         for suite in &self.ended {
             println!("{:<20} {:>4} s  {}", suite.title, suite.seconds, suite.word());
+        }
+        for (name, seconds) in &self.tiers {
+            println!("{name:<20} {seconds:>4} s");
         }
         println!("{:<20} {:>4} s", "all, side by side", self.start.elapsed().as_secs());
         if !self.titles(|verdict| matches!(verdict, Verdict::Failed(_))).is_empty() {

@@ -1,10 +1,13 @@
-//! What each suite runs.
+//! What each suite runs. A suite passes its `filters` on to its test runner.
 
+use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use super::files::{FULL_BUILD_TEST, SLOW_RUST_TESTS};
+use crate::build::{self, Build};
 use crate::process::{command, finish_tests};
-use crate::{Outcome, build, project, setup};
+use crate::{Outcome, project, setup};
 
 /// Runs a test runner.
 fn run(program: &str, arguments: &[&str], folder: &Path) -> Outcome {
@@ -20,38 +23,52 @@ pub fn set_up() -> Outcome {
     setup::wasm_pack()
 }
 
+/// The size of the first load, and the split of the core that keeps it small.
 pub fn first_load() -> Outcome {
-    build::page()?;
-    build::check_first_load()
+    Build::Full.prepare_site()?;
+    build::check_first_load()?;
+    web(Build::Full, &[FULL_BUILD_TEST])
 }
 
+pub fn cargo_test() -> Command {
+    let mut cargo = command("cargo", &project::root());
+    cargo.args(["test", "--quiet", "--no-fail-fast"]);
+    cargo
+}
+
+/// What plain `cargo test` runs, except for the slow tests and the examples in the documentation.
 pub fn native() -> Outcome {
-    // In one call with the others, cargo would compile the dependencies of xtask again, with more features.
-    let test = |what: &[&str]| {
-        run("cargo", &[&["test", "--quiet", "--no-fail-fast"], what].concat(), &project::root())
-    };
-    test(&["--package", "xtask", "--package", "xtask-wasm"])?;
-    // The unit tests compile the core a second time. Optimising it would take a minute, to save ten seconds.
-    test(&["--lib", "--config", "profile.dev.package.raft-playground.opt-level=0"])?;
-    test(&["--test", "*"])?;
-    test(&["--doc"])
+    let skips = SLOW_RUST_TESTS.iter().flat_map(|name| ["--skip", name]);
+    finish_tests(cargo_test().args(["--tests", "--"]).args(skips))
 }
 
-pub fn wasm() -> Outcome {
+pub fn slow_native() -> Outcome {
+    // In one call with the others, cargo would compile the dependencies of xtask again, with more features.
+    finish_tests(cargo_test().args(["--package", "xtask", "--package", "xtask-wasm"]))?;
+    finish_tests(cargo_test().args(["--tests", "--"]).args(SLOW_RUST_TESTS))?;
+    finish_tests(cargo_test().arg("--doc"))
+}
+
+pub fn wasm(build: Build, filters: &[&str]) -> Outcome {
     setup::wasm_target()?;
     setup::wasm_test_runner()?;
     setup::wasm_pack()?;
     let chrome = setup::chromium()?;
     let driver = chrome.driver.to_string_lossy();
+
+    let mut options =
+        if build == Build::Full { build::wasm_options() } else { vec!["--profile", build.profile()] };
+    options.extend(filters);
+
     // `no-install`: wasm-pack takes the tools that we set up and fetches none itself.
     let test = ["test", "--mode", "no-install"];
     // Without `--test`, each call would also prepare the other one's file, only to skip it.
     let node = ["--node", "wasm-tests", "--test", "node"];
     let chromium = ["--headless", "--chrome", "--chromedriver", &driver, "wasm-tests", "--test", "chromium"];
-    run("wasm-pack", &[&test[..], &node, &build::wasm_options()].concat(), &project::root())?;
+    run("wasm-pack", &[&test[..], &node, &options].concat(), &project::root())?;
     finish_tests(
         command("wasm-pack", &project::root())
-            .args([&test[..], &chromium, &build::wasm_options()].concat())
+            .args([&test[..], &chromium, &options].concat())
             .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", webdriver_options(&chrome.browser)?),
     )
 }
@@ -66,44 +83,48 @@ fn webdriver_options(browser: &Path) -> Outcome<PathBuf> {
 }
 
 /// The unit tests of our own Go.
-pub fn go() -> Outcome {
+pub fn go(filters: &[&str]) -> Outcome {
     setup::go()?;
-    run("go", &[&["test"][..], &project::GO_PACKAGES].concat(), &project::go_module())
+    run("go", &[&["test"], filters, &project::GO_PACKAGES].concat(), &project::go_module())
 }
 
-/// The unit tests of the page.
-pub fn web() -> Outcome {
-    build::engine()?;
-    run("vitest", &["run", "--project", "unit"], &project::web())
+/// The unit tests of the page, many of them with the core in WebAssembly.
+pub fn web(build: Build, filters: &[impl AsRef<OsStr>]) -> Outcome {
+    build.prepare_core()?;
+    finish_tests(build.command("vitest").args(["run", "--project", "unit"]).args(filters))
 }
 
-/// The site in web/dist, in a simulated browser and in virtual time.
-pub fn page() -> Outcome {
-    build::page()?;
-    run("vitest", &["run", "--project", "page"], &project::web())
+/// The built site, in a simulated browser and in virtual time.
+pub fn page(build: Build, filters: &[impl AsRef<OsStr>]) -> Outcome {
+    build.prepare_site()?;
+    finish_tests(build.command("vitest").args(["run", "--project", "page"]).args(filters))
 }
 
 /// The command line and the module.
-pub fn cli() -> Outcome {
-    build::page()?;
-    run("vitest", &["run", "--project", "cli"], &project::web())
+pub fn cli(build: Build, filters: &[&str]) -> Outcome {
+    build.prepare_site()?;
+    build.prepare_types()?;
+    finish_tests(build.command("vitest").args(["run", "--project", "cli"]).args(filters))
 }
 
-/// Students' programs, in virtual time. As one suite they would run on alone, long after the other lanes have ended.
-pub fn programs(shard: &str) -> Outcome {
-    finish_tests(program_tests()?.args(["--shard", shard, "--exclude", OLDEST_GO_TEST]))
+/// Students' programs, in virtual time.
+pub fn programs(build: Build, filters: &[&str]) -> Outcome {
+    finish_tests(program_tests(build)?.args(filters).args(["--exclude", OLDEST_GO_TEST]))
 }
 
 const OLDEST_GO_TEST: &str = "tests/programs/oldest-go.test.ts";
 
-pub fn oldest_go() -> Outcome {
-    finish_tests(program_tests()?.arg(OLDEST_GO_TEST).env("OLDEST_GO", setup::oldest_go()?))
+pub fn oldest_go(build: Build, filters: &[&str]) -> Outcome {
+    finish_tests(
+        program_tests(build)?.arg(OLDEST_GO_TEST).args(filters).env("OLDEST_GO", setup::oldest_go()?),
+    )
 }
 
-fn program_tests() -> Outcome<Command> {
-    build::page()?;
+fn program_tests(build: Build) -> Outcome<Command> {
+    build.prepare_site()?;
     setup::go()?;
-    let mut vitest = command(setup::node_for_python()?, &project::web());
+
+    let mut vitest = build.command(setup::node_for_python()?);
     vitest.args(["node_modules/vitest/vitest.mjs", "run", "--config", "vitest.programs.config.ts"]);
     // The tests start the command line hundreds of times, and these share its compiled code.
     vitest.env("NODE_COMPILE_CACHE", project::target().join("node-cache"));
@@ -113,30 +134,32 @@ fn program_tests() -> Outcome<Command> {
 }
 
 /// The site in web/dist, in a real browser.
-pub fn end_to_end() -> Outcome {
-    build::page()?;
+pub fn end_to_end(build: Build, filters: &[&str]) -> Outcome {
+    build.prepare_site()?;
     setup::go()?;
     let chromium = setup::chromium()?;
     finish_tests(
-        command("vitest", &project::web())
+        build
+            .command("vitest")
             .args(["run", "--config", "vitest.e2e.config.ts"])
+            .args(filters)
             .env("CHROMIUM", chromium.headless),
     )
 }
 
-pub fn firefox() -> Outcome {
-    finish_tests(browser_tests("firefox")?.env("FIREFOX", setup::firefox()?))
+pub fn firefox(build: Build, filters: &[&str]) -> Outcome {
+    finish_tests(browser_tests(build, "firefox")?.args(filters).env("FIREFOX", setup::firefox()?))
 }
 
-pub fn webkit() -> Outcome {
-    finish_tests(&mut browser_tests("webkit")?)
+pub fn webkit(build: Build, filters: &[&str]) -> Outcome {
+    finish_tests(browser_tests(build, "webkit")?.args(filters))
 }
 
 /// The most common uses of the site, in another browser than Chromium.
-fn browser_tests(browser: &str) -> Outcome<Command> {
-    build::page()?;
+fn browser_tests(build: Build, browser: &str) -> Outcome<Command> {
+    build.prepare_site()?;
     setup::go()?;
-    let mut vitest = command("vitest", &project::web());
+    let mut vitest = build.command("vitest");
     vitest.args(["run", "--config", "vitest.browsers.config.ts"]).env("BROWSERS", browser);
     Ok(vitest)
 }

@@ -3,21 +3,20 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { rolldown } from 'rolldown';
+import { BUILT } from '../../built-files';
 
 export const SITE = 'http://localhost/any/sub-path/';
 
-const DIST = new URL('../../../dist/', import.meta.url);
+const fileAt = (address: string | URL): URL => new URL(String(address).slice(SITE.length), BUILT);
 
-const fileAt = (address: string | URL): URL => new URL(String(address).slice(SITE.length), DIST);
-
-export const indexHtml = readFileSync(new URL('index.html', DIST), 'utf8');
+export const indexHtml = readFileSync(new URL('index.html', BUILT), 'utf8');
 
 /** Runs with an object's properties as its globals, falling back to Node's. */
 type Script = (scope: object) => void;
 
 /** The scripts of the page and its workers, by URL. */
 export const scripts = new Map<string, Script>();
-for (const name of readdirSync(new URL('assets', DIST))) {
+for (const name of readdirSync(new URL('assets', BUILT))) {
   const isWorker = /^(?!painter|sandbox).*worker-.*\.js$/.test(name);
   const address = `${SITE}assets/${name}`;
   if (isWorker || /^index-.*\.js$/.test(name)) scripts.set(address, await compiled(address));

@@ -43,7 +43,7 @@
 //! 7. **Add branch hints** ([`hints`]). The same script shows which way each branch usually goes. Engines that read
 //!    hints run the core faster.
 //!
-//! Once the site is written, [`budget`] checks the size of the first load. Steps 2 to 7 take longer than compiling,
+//! In the tests, [`budget`] checks the size of the first load. Steps 2 to 7 take longer than compiling,
 //! so the build skips them if their input has not changed. [`module`] has what several steps share.
 //!
 //! # Why not an existing tool

@@ -1,0 +1,61 @@
+//! Divides a suite's tests between the quick tier and the slow one. Each test is in exactly one of them.
+
+use crate::project;
+
+/// Parts of the names of Rust tests that run for long.
+pub const SLOW_RUST_TESTS: &[&str] = &["fuzz"];
+
+/// Files in `web/tests/unit` that run for long.
+const SLOW_UNIT_TESTS: &[&str] = &["log-parts", "share-runs", "stage-truth", "story"];
+
+/// Files in `web/tests/page` that cover what most visitors do.
+const MAIN_FLOWS: &[&str] = &["faults", "lessons", "requests", "share", "submission", "time", "why"];
+
+/// Only the full build splits the core, so the suite `build` runs this file.
+pub const FULL_BUILD_TEST: &str = "tests/unit/core-rest.test.ts";
+
+/// Test files, by their paths from `web`.
+pub struct Division {
+    pub quick: Vec<String>,
+    pub slow: Vec<String>,
+}
+
+pub fn unit_tests() -> Division {
+    let mut files = test_files("tests/unit");
+    files.retain(|file| file != FULL_BUILD_TEST);
+
+    let (slow, quick) = files.into_iter().partition(|file| is_among(file, SLOW_UNIT_TESTS));
+    Division { quick, slow }
+}
+
+pub fn page_tests() -> Division {
+    let (quick, slow) = test_files("tests/page").into_iter().partition(|file| is_among(file, MAIN_FLOWS));
+    Division { quick, slow }
+}
+
+fn is_among(file: &str, names: &[&str]) -> bool {
+    names.iter().any(|name| file.contains(&format!("/{name}.test.")))
+}
+
+fn test_files(folder: &str) -> Vec<String> {
+    let web = project::web();
+    let mut files = Vec::new();
+    for file in project::files_in(&web.join(folder)) {
+        let path = file.strip_prefix(&web).unwrap_or(&file).to_string_lossy().replace('\\', "/");
+        if path.contains(".test.") {
+            files.push(path);
+        }
+    }
+    files
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{MAIN_FLOWS, SLOW_UNIT_TESTS, page_tests, unit_tests};
+
+    #[test]
+    fn every_listed_file_exists() {
+        assert_eq!(unit_tests().slow.len(), SLOW_UNIT_TESTS.len(), "{:?}", unit_tests().slow);
+        assert_eq!(page_tests().quick.len(), MAIN_FLOWS.len(), "{:?}", page_tests().quick);
+    }
+}
