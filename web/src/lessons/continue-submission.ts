@@ -4,24 +4,25 @@ import { programs } from '../panels/programs';
 import { idOfStep, type Course } from '../share/course';
 import { isCode } from '../share/hand-in-files';
 import { readCodeHandIn } from '../share/shared-program';
+import { whatIfResponseIn } from '../share/single-question';
 import { tell } from '../state/notices';
 import { fetched } from '../state/parts';
+import { rereadWork } from '../state/saved-work';
 import { openDialog } from '../ui/dialogs';
 import { plural } from '../ui/format';
+import { codeAnswer, codeOf, codeTaskOf, digestOfCode } from './answers/code';
+import { draftIn, keepDraft, storedDraft, submittedDraft, workIn } from './answers/exercise-draft';
+import { migrate } from './answers/migrate';
+import { puzzleAnswersIn, withPuzzleAnswers } from './answers/puzzles';
+import { isSameJson } from './answers/same-json';
+import { judgeAnswer, scored } from './answers/score';
+import { answerOf, keepIfBetter, updateRecord, type Answer } from './answers/store';
+import { hidesRule, isSameTag, type Answerable } from './answers/task';
+import { showResponse, submittedResponse } from './answers/what-if';
 import { bundledExercises } from './bundled-exercises';
-import {
-  isSameTag,
-  keepAnswer,
-  keepIfBest,
-  keptAnswer,
-  loadedSubmissions,
-  puzzleAnswersIn,
-  whatIfScore,
-  type Answerable,
-} from './course-answers';
+import { solveCodeStep } from './code-steps';
 import { exercisesOf, type CourseTask } from './course-tasks';
 import { MAX_TAG_LENGTH, tag } from './current';
-import { examine } from './examiner';
 import { solve } from './progress';
 
 /** `kept`: this browser has another answer, which stays. `replaced`: it has other code, which stays stored. */
@@ -54,7 +55,8 @@ export async function continueFrom(texts: readonly string[]): Promise<boolean> {
     return true;
   }
   tag.value = name;
-  loadedSubmissions.value += 1;
+  // The list must look up the code again, which the editor stores.
+  rereadWork();
   openDialog.value = 'lessons';
   const sentences = [`Loaded the submission of ${name}.`];
   if (outcomes.includes('kept'))
@@ -71,33 +73,46 @@ async function loadAnswer(text: string, tasks: readonly CourseTask[]): Promise<O
   const { exercise } = JSON.parse(text) as { exercise?: unknown };
   const task = tasks.find(({ id }) => id === exercise)?.known?.task;
   if (!task) return 'rejected';
-  const own = task.exercise.startsWith('{') ? [task.exercise] : [];
-  const judged = await examine({ ask: 'judge', hand_in: text, key: task.key ?? '', own });
-  if (judged?.verdict !== 'solved' && judged?.verdict !== 'unsolved') return 'rejected';
 
-  if (task.kind === 'puzzles') return loadPuzzles(text, task);
-  // For the other kinds, showing the verdict would let a student try every answer.
-  if (['schedule', 'shrink', 'tune', 'predict'].includes(task.kind)) {
-    keepIfBest(task, text, judged);
-    if (judged.verdict === 'solved') solve({ ...task, kind: task.kind });
-    return 'loaded';
+  const answer = scored(task, text, await judgeAnswer(task, text));
+  if (answer === null) return 'rejected';
+
+  await migrate(task);
+  if (task.kind === 'puzzles') return loadPuzzles(task, answer);
+  if (task.kind === 'what-if') return loadWhatIf(task, answer);
+  return loadExercise(task, answer);
+}
+
+function loadExercise(task: Answerable, answer: Answer): Outcome {
+  if (answer.score === 1 && !hidesRule(task)) solve(task);
+
+  const draft = storedDraft(task);
+  const hasOwnWork = draft !== null && !draft.blank && workIn(draft) !== workIn(submittedDraft(task));
+  if (!keepIfBetter(task, answer)) {
+    const isSame = workIn(draftIn(answer.text)) === workIn(draftIn(answerOf(task)?.text));
+    return isSame ? 'loaded' : 'kept';
   }
-  const before = keptAnswer(task);
-  if (before !== null) return before.text === text ? 'loaded' : 'kept';
-  keepAnswer(task, { text, score: task.kind === 'what-if' ? whatIfScore(judged) : null });
+
+  // The task opens with the loaded answer, unless that would discard work that exists nowhere else.
+  const loaded = submittedDraft(task);
+  if (loaded !== null && !hasOwnWork) keepDraft(task, loaded);
   return 'loaded';
 }
 
-async function loadPuzzles(text: string, task: Answerable): Promise<Outcome> {
-  const here = puzzleAnswersIn(keptAnswer(task)?.text);
+function loadWhatIf(task: Answerable, answer: Answer): Outcome {
+  const dropped = whatIfResponseIn(answer.text);
+  if (keepIfBetter(task, answer)) showResponse(task, dropped);
+  return isSameJson(submittedResponse(task), dropped) ? 'loaded' : 'kept';
+}
+
+function loadPuzzles(task: Answerable, { text }: Answer): Outcome {
+  const here = puzzleAnswersIn(answerOf(task)?.text);
   const dropped = puzzleAnswersIn(text);
-  const answers = dropped.map((answer, nth) => here[nth] ?? answer);
-  const merged = await examine({ ask: 'hand_in', ...task, answers });
-  if (merged === null) return 'rejected';
-  keepAnswer(task, { text: merged, score: null });
-  const differs = dropped.some(
-    (answer, nth) => answer !== null && JSON.stringify(answer) !== JSON.stringify(answers[nth]),
-  );
+  const length = Math.max(here.length, dropped.length);
+  const answers = Array.from({ length }, (_, nth) => here[nth] ?? dropped[nth] ?? null);
+  updateRecord(task, { answer: withPuzzleAnswers(text, answers) });
+
+  const differs = dropped.some((answer, nth) => answer !== null && !isSameJson(answer, answers[nth]));
   return differs ? 'kept' : 'loaded';
 }
 
@@ -105,7 +120,17 @@ async function loadCode(text: string, { steps = [] }: Course): Promise<Outcome> 
   const code = readCodeHandIn(text);
   if ('place' in code) return 'rejected';
   const step = steps.find((one) => idOfStep(one) === code.step);
-  const stored = step && (await (await programs())?.storeCodeOfStep(step, code));
+  if (step === undefined) return 'rejected';
+
+  const task = codeTaskOf(step);
+  const { passed } = await codeOf(task);
+  const stored = await (await programs())?.storeCodeOfStep(step, code);
   if (!stored) return 'rejected';
+
+  if (code.ofFile?.['checked'] === digestOfCode(code)) {
+    keepIfBetter(task, codeAnswer(task, code, true));
+    solveCodeStep(task.id);
+  }
+  if (passed !== null && digestOfCode(passed) !== digestOfCode(code)) return 'kept';
   return stored.hadOtherCode ? 'replaced' : 'loaded';
 }

@@ -1,21 +1,25 @@
 /** The student's course with its deadline, its tasks and its submission, shown above the learning path. */
-import { useSignal } from '@preact/signals';
+import { effect, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { course, leaveCourse } from '../panels/course';
 import { idsOfTasks, type Course } from '../share/course';
 import { fetched } from '../state/parts';
 import { onDemand } from '../ui/on-demand';
+import { StorageWarning } from '../ui/storage-warning';
 import { goToExercise, goToLesson } from './resume';
 import { bundledExercises, type BundledExercise } from './bundled-exercises';
-import { keptAnswer, loadedSubmissions, needsName, puzzleAnswersIn, type Answerable } from './course-answers';
+import { migrate } from './answers/migrate';
+import { statusOf } from './answers/status';
+import { answerKey, needsName, type Answerable } from './answers/task';
 import { forWhom, withPoints } from './course-exercise';
 import css from './course-list.css?inline';
-import { focusName, Submit } from './course-submit';
+import { focusName, pressSave, Submit } from './course-submit';
 import { exercisesOf } from './course-tasks';
 import { tag } from './current';
 import { LESSONS } from './lesson';
-import { doneIn, isSolved } from './progress';
+import { doneIn } from './progress';
+import { TaskStatus } from './task-status';
 import { Unknown } from './unknown-task';
 
 adopt(css);
@@ -42,6 +46,7 @@ export function CourseList() {
         </button>
       </header>
       {now.due ? <p class="course-due">Due: {now.due}</p> : null}
+      {isGraded ? <StorageWarning file="submission" save={pressSave} /> : null}
       <ol class="lesson-list course-tasks">
         {now.lessons.map((id) => (
           <LessonOf key={id} id={id} />
@@ -78,6 +83,13 @@ interface CourseProps {
 }
 
 function Exercises({ of, bundled }: CourseProps) {
+  const migrateAll = (): void => {
+    for (const { known } of exercisesOf(of, bundled, tag.value.trim())) {
+      if (known) void migrate(known.task);
+    }
+  };
+  useEffect(() => effect(migrateAll), [of, bundled]);
+
   return (
     <>
       {exercisesOf(of, bundled, tag.value.trim()).map(({ id, known }, nth) => {
@@ -86,13 +98,12 @@ function Exercises({ of, bundled }: CourseProps) {
         if (task.kind === 'puzzles') return <PuzzleSetRow key={id} {...{ id, title, task }} />;
         if (task.kind === 'what-if') return <WhatIfRow key={id} {...{ id, title, task }} />;
         const student = forWhom(of.exercises[nth]!, of);
-        const isDone = isSolved({ ...student, kind: task.kind });
         return (
           <li key={id}>
             <button onClick={() => void goToExercise(student)}>
               <span class="lesson-title">{title}</span>
               <span class="lesson-about">{withPoints('Exercise', id)}</span>
-              <span class="lesson-done">{isDone ? 'Solved' : keptAnswer(task) ? 'Answered' : ''}</span>
+              <TaskStatus {...statusOf(task)} />
             </button>
           </li>
         );
@@ -106,7 +117,6 @@ const scrollToTop = (row: HTMLElement): void => row.scrollIntoView({ block: 'sta
 
 function WhatIfRow({ id, title, task }: { id: string; title: string; task: Answerable }) {
   const isOpen = useSignal(false);
-  const answer = keptAnswer(task);
   const toggle = (row: HTMLElement): void => {
     isOpen.value = !isOpen.value;
     if (isOpen.value) scrollToTop(row);
@@ -116,11 +126,11 @@ function WhatIfRow({ id, title, task }: { id: string; title: string; task: Answe
       <button aria-expanded={isOpen.value} onClick={(event) => toggle(event.currentTarget)}>
         <span class="lesson-title">{title}</span>
         <span class="lesson-about">{withPoints('A change to Raft', id)}</span>
-        <span class="lesson-done">{answer && (answer.score === 0 ? 'Needs a run' : 'Answered')}</span>
+        <TaskStatus {...statusOf(task)} />
       </button>
       {isOpen.value ? (
         <div class="course-puzzles">
-          <WhatIf key={`${task.exercise} ${loadedSubmissions.value}`} task={task} />
+          <WhatIf key={answerKey(task)} task={task} />
         </div>
       ) : null}
     </li>
@@ -129,8 +139,6 @@ function WhatIfRow({ id, title, task }: { id: string; title: string; task: Answe
 
 function PuzzleSetRow({ id, title, task }: { id: string; title: string; task: Answerable }) {
   const isOpen = useSignal(false);
-  const answers = puzzleAnswersIn(keptAnswer(task)?.text);
-  const answered = answers.filter((answer) => answer !== null).length;
   const student = needsName(task) ? task.tag : null;
   const toggle = (row: HTMLElement): void => {
     isOpen.value = !isOpen.value;
@@ -143,14 +151,14 @@ function PuzzleSetRow({ id, title, task }: { id: string; title: string; task: An
       <button aria-expanded={isOpen.value} onClick={(event) => toggle(event.currentTarget)}>
         <span class="lesson-title">{title}</span>
         <span class="lesson-about">{withPoints('Log puzzles', id)}</span>
-        <span class="lesson-done">{answered > 0 ? `${answered} of ${answers.length} answered` : ''}</span>
+        <TaskStatus {...statusOf(task)} />
       </button>
       {isOpen.value ? (
         <div class="course-puzzles">
           {student === '' ? (
             <p role="status">Type your name below, and press Enter to get your puzzles.</p>
           ) : (
-            <Puzzles key={`${task.key} ${student} ${loadedSubmissions.value}`} task={task} />
+            <Puzzles key={answerKey(task)} task={task} />
           )}
         </div>
       ) : null}

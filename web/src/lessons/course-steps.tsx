@@ -1,20 +1,17 @@
 /** The steps of code in the student's course. */
-import { useSignal } from '@preact/signals';
+import { effect, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { STEPS } from '../grading/steps';
 import { programs } from '../panels/programs';
 import { idOfStep, nameOfStep, type CourseStep } from '../share/course';
 import { openDialog } from '../ui/dialogs';
-import {
-  awaitsLanguage,
-  hasPassedCheck,
-  LANGUAGES,
-  latestCodeFor,
-  openCodeStep,
-  solvedCodeSteps,
-} from './code-steps';
-import { loadedSubmissions } from './course-answers';
+import { codeAnswer, codeOf, codeTaskOf, statusOfCode, type StepCode } from './answers/code';
+import { chooseAnswer } from './answers/replace';
+import { canRestore, recordOf } from './answers/store';
+import { SubmittedAnswer } from './answers/submitted-answer';
+import { awaitsLanguage, LANGUAGES, openCodeStep } from './code-steps';
 import { withPoints } from './course-exercise';
+import { TaskStatus } from './task-status';
 import { Unknown } from './unknown-task';
 
 async function openFile(text: string): Promise<void> {
@@ -24,24 +21,55 @@ async function openFile(text: string): Promise<void> {
   await workbench.openProgramFile(text);
 }
 
-function Status({ step }: { step: CourseStep }) {
-  const status = useSignal('');
-  useEffect(() => {
-    void statusOf(step).then((found) => (status.value = found));
-  }, [step, loadedSubmissions.value]);
-  return <span class="lesson-done">{status.value}</span>;
-}
+function StepRow({ step, title }: { step: CourseStep; title: string }) {
+  const task = codeTaskOf(step);
+  const code = useSignal<StepCode>({ draft: null, passed: null, isEdited: false });
+  const { draft, passed, isEdited } = code.value;
+  const status = statusOfCode(code.value);
 
-async function statusOf(step: CourseStep): Promise<string> {
-  const [id, code] = [idOfStep(step), await latestCodeFor(step)];
-  if (code === null) return '';
-  if (hasPassedCheck(id, code)) return 'Solved';
-  return solvedCodeSteps().includes(id) ? 'Edited: check again' : 'Needs a check';
+  const load = (): void => {
+    // Subscribes to the store, which `codeOf` reads only after waiting for the editor.
+    recordOf(task);
+    void codeOf(task).then((found) => (code.value = found));
+  };
+  useEffect(() => effect(load), [step]);
+
+  const open = (): void => void ('text' in step ? openFile(step.text) : openCodeStep(step.id));
+
+  /** The edited version stays among the student's programs. */
+  async function openPassed(): Promise<void> {
+    if (passed) await (await programs())?.storeCodeOfStep(step, passed);
+    load();
+    open();
+  }
+
+  function submitDraft(): void {
+    if (draft) void chooseAnswer(task, codeAnswer(task, draft, false));
+  }
+
+  return (
+    <>
+      <button onClick={open}>
+        <span class="lesson-title">{title}</span>
+        <span class="lesson-about">{withPoints('Coding step', task.id)}</span>
+        <TaskStatus {...status} />
+      </button>
+      {isEdited || canRestore(task) ? (
+        <div class="course-puzzles">
+          <SubmittedAnswer
+            task={task}
+            label={passed ? 'the code that passed its check' : 'your latest code'}
+            differs={isEdited}
+            open={() => void openPassed()}
+            submitDraft={submitDraft}
+          />
+        </div>
+      ) : null}
+    </>
+  );
 }
 
 export function CourseSteps({ steps }: { steps: readonly CourseStep[] }) {
-  const open = (step: CourseStep): void =>
-    void ('text' in step ? openFile(step.text) : openCodeStep(step.id));
   return (
     <>
       {steps.map((step) => {
@@ -50,11 +78,7 @@ export function CourseSteps({ steps }: { steps: readonly CourseStep[] }) {
         if (!named) return <Unknown key={id} what="step" id={id} />;
         return (
           <li key={id}>
-            <button onClick={() => open(step)}>
-              <span class="lesson-title">{named.title}</span>
-              <span class="lesson-about">{withPoints('Coding step', id)}</span>
-              <Status step={step} />
-            </button>
+            <StepRow step={step} title={named.title} />
             <div class="course-language" role="status">
               {awaitsLanguage.value === id ? (
                 <>

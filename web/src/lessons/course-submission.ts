@@ -5,32 +5,28 @@
 import { strToU8, zipSync } from 'fflate';
 import { STEPS } from '../grading/steps';
 import type { Program } from '../guests/guest';
-import { idOfStep, nameOfStep, type Course, type CourseStep } from '../share/course';
+import { type Course, type CourseStep } from '../share/course';
 import { codeHandInFile } from '../share/shared-program';
+import { markDownloaded } from '../state/saved-work';
 import { download, fileName } from '../ui/download';
+import { codeOf, codeTaskOf, digestOfCode } from './answers/code';
+import { migrate } from './answers/migrate';
+import { otherNamesIn } from './answers/other-names';
+import { statusOf } from './answers/status';
+import { answerOf } from './answers/store';
+import { answerKey, draftKey, needsName, type Answerable, type Task } from './answers/task';
+import { pendingResponses } from './answers/what-if';
 import { bundledExercises } from './bundled-exercises';
-import { hasPassedCheck, latestCodeFor } from './code-steps';
-import { keptAnswer, needsName, otherNamesIn, puzzleAnswersIn, type Answerable } from './course-answers';
 import { exercisesOf } from './course-tasks';
 import { tag as typedName } from './current';
-
-interface Submission {
-  /** Null if there is nothing to submit. */
-  zip: Uint8Array<ArrayBuffer> | null;
-  /** The titles of the tasks without an answer. */
-  missing: string[];
-  /** The titles of the tasks whose answer is known to be incomplete. */
-  unfinished: string[];
-  /** The titles of the steps whose code has not passed its check. */
-  unchecked: string[];
-}
 
 interface Part {
   id: string;
   title: string;
-  text: string | null;
-  isUnfinished: boolean;
-  isUnchecked?: boolean;
+  /** Null without an answer. */
+  file: { task: Task; text: string } | null;
+  /** `edited`: the file has code that passed Check, but the editor has other code. */
+  state: 'done' | 'missing' | 'unfinished' | 'unchecked' | 'edited';
 }
 
 /** The code that the student is looking at. It may not be the version that they edited last. */
@@ -47,65 +43,92 @@ export async function saveSubmission(
   inEditor?: InEditor,
 ): Promise<{ text: string; isComplete: boolean }> {
   const name = typedName.peek().trim();
-  const { zip, missing, unfinished, unchecked } = await submissionOf(course, name, inEditor);
+  const parts = await partsOf(course, name, inEditor);
+
+  const files: Record<string, Uint8Array> = {};
+  for (const { id, file } of parts) {
+    if (file === null) continue;
+    files[`${id}.json`] = strToU8(file.text);
+    markDownloaded([answerKey(file.task), draftKey(file.task)]);
+  }
+
   const sentences: string[] = [];
-  if (zip === null) {
+  if (Object.keys(files).length === 0) {
     sentences.push(`This browser has no answers from ${name} yet. Open a task, and check your answer.`);
   } else {
-    const file = `${fileName(course.title, 'assignment')}-${fileName(name, 'submission')}.zip`;
-    download(file, 'application/zip', new Blob([zip]));
-    sentences.push(`Saved as ${file}. Submit this file.`);
-    // A long list would push the other sentences out of a notice.
-    const lacking = missing.length > 3 ? `${missing.length} tasks` : quoted(missing);
-    if (missing.length > 0) sentences.push(`The file has no answer for ${lacking}.`);
-    if (unfinished.length > 0) sentences.push(`Not fully solved: ${quoted(unfinished)}.`);
-    if (unchecked.length > 0)
-      sentences.push(`Your latest code for ${quoted(unchecked)} has not passed Check in this browser.`);
+    const zip = `${fileName(course.title, 'assignment')}-${fileName(name, 'submission')}.zip`;
+    download(zip, 'application/zip', new Blob([new Uint8Array(zipSync(files))]));
+    sentences.push(`Saved as ${zip}. Submit this file.`, ...caveatsOf(parts));
   }
-  const isComplete = missing.length + unfinished.length + unchecked.length === 0;
+
+  const isComplete = parts.every(({ state }) => state === 'done');
   const others = otherNamesIn(course, name);
   if (!isComplete && others.length > 0)
     sentences.push(`Answers given as ${quoted(others)} are not included.`);
   return { text: sentences.join(' '), isComplete };
 }
 
-async function submissionOf(course: Course, tag: string, inEditor?: InEditor): Promise<Submission> {
-  const bundled = await bundledExercises();
-  const parts: Part[] = [];
-  for (const { id, known } of exercisesOf(course, bundled, tag)) {
-    if (known) parts.push({ id, title: known.title, ...answerTo(known.task, tag) });
-    else parts.push({ id, title: id, text: null, isUnfinished: false });
-  }
-  for (const step of course.steps ?? []) parts.push(await codeFor(step, tag, inEditor));
+function caveatsOf(parts: readonly Part[]): string[] {
+  const titlesOf = (wanted: Part['state']): string[] =>
+    parts.filter(({ state }) => state === wanted).map(({ title }) => title);
+  const sentences: string[] = [];
 
-  const files: Record<string, Uint8Array> = {};
-  for (const { id, text } of parts) {
-    if (text !== null) files[`${id}.json`] = strToU8(text);
-  }
-  return {
-    zip: Object.keys(files).length === 0 ? null : new Uint8Array(zipSync(files)),
-    missing: parts.filter(({ text }) => text === null).map(({ title }) => title),
-    unfinished: parts.filter(({ isUnfinished }) => isUnfinished).map(({ title }) => title),
-    unchecked: parts.filter(({ isUnchecked }) => isUnchecked).map(({ title }) => title),
-  };
+  // A long list would push the other sentences out of a notice.
+  const missing = titlesOf('missing');
+  const lacking = missing.length > 3 ? `${missing.length} tasks` : quoted(missing);
+  if (lacking) sentences.push(`The file has no answer for ${lacking}.`);
+
+  const unfinished = quoted(titlesOf('unfinished'));
+  if (unfinished) sentences.push(`Not fully solved: ${unfinished}.`);
+
+  const unchecked = quoted(titlesOf('unchecked'));
+  if (unchecked) sentences.push(`Your latest code for ${unchecked} has not passed Check in this browser.`);
+
+  const edited = quoted(titlesOf('edited'));
+  if (edited)
+    sentences.push(
+      `For ${edited}, the file has the code that passed. Check again to include your later edits.`,
+    );
+
+  return sentences;
 }
 
-function answerTo(task: Answerable, tag: string): Pick<Part, 'text' | 'isUnfinished'> {
-  const answer = keptAnswer(task);
-  if (answer === null) return { text: null, isUnfinished: false };
-  const { text, score } = answer;
-  const isUnfinished =
-    task.kind === 'puzzles' ? puzzleAnswersIn(text).includes(null) : score !== null && score < 1;
-  if (needsName(task)) return { text, isUnfinished };
+async function partsOf(course: Course, tag: string, inEditor?: InEditor): Promise<Part[]> {
+  const bundled = await bundledExercises();
+  await Promise.all(pendingResponses.peek());
+
+  const parts: Part[] = [];
+  for (const { id, known } of exercisesOf(course, bundled, tag)) {
+    if (known) parts.push({ id, title: known.title, ...(await answerTo(known.task, tag)) });
+    else parts.push({ id, title: id, file: null, state: 'missing' });
+  }
+  for (const step of course.steps ?? []) parts.push(await codeFor(step, tag, inEditor));
+  return parts;
+}
+
+async function answerTo(task: Answerable, tag: string): Promise<Pick<Part, 'file' | 'state'>> {
+  await migrate(task);
+  const answer = answerOf(task);
+  if (answer === null) return { file: null, state: 'missing' };
+
+  let { text } = answer;
   // The student may have solved it before typing a name.
-  return { text: `${JSON.stringify({ ...(JSON.parse(text) as object), tag })}\n`, isUnfinished };
+  if (!needsName(task)) text = `${JSON.stringify({ ...(JSON.parse(text) as object), tag })}\n`;
+  return { file: { task, text }, state: statusOf(task).isDone ? 'done' : 'unfinished' };
 }
 
 async function codeFor(step: CourseStep, tag: string, inEditor?: InEditor): Promise<Part> {
-  const id = idOfStep(step);
-  const named = 'id' in step ? STEPS.find((bundled) => bundled.id === id) : nameOfStep(step.text);
-  const title = named?.title ?? id;
-  const code = inEditor?.step === id ? inEditor.code : await latestCodeFor(step);
-  const text = code ? codeHandInFile({ step: id, tag, main: code.main, files: code.files }) : null;
-  return { id, title, text, isUnfinished: false, isUnchecked: !!code && !hasPassedCheck(id, code) };
+  const task = codeTaskOf(step);
+  const { id } = task;
+  const title = task.title ?? STEPS.find((bundled) => bundled.id === id)?.title ?? id;
+
+  const { draft, passed, isEdited } = await codeOf(task, inEditor?.step === id ? inEditor.code : undefined);
+  const code = passed ?? draft;
+  if (code === null) return { id, title, file: null, state: 'missing' };
+
+  // Tells the student's other browsers that this code passed. The grader ignores it.
+  const ofFile = passed ? { checked: digestOfCode(passed) } : {};
+  const file = { task, text: codeHandInFile({ step: id, tag, main: code.main, files: code.files, ofFile }) };
+  if (passed === null) return { id, title, file, state: 'unchecked' };
+  return { id, title, file, state: isEdited ? 'edited' : 'done' };
 }

@@ -4,13 +4,24 @@ import type { Course } from '../share/course';
 import { dismissBad } from '../state/notices';
 import { fetched } from '../state/parts';
 import { Icon } from '../ui/icons';
-import { isSameTag, otherNamesIn } from './course-answers';
+import { otherNamesIn } from './answers/other-names';
+import { isSameTag } from './answers/task';
+import { UPLOAD_RULE } from './answers/upload-rule';
 import { MAX_TAG_LENGTH, tag } from './current';
 import { EarlierNames } from './earlier-names';
 
 const NAME_FIELD = 'course-name';
 
 export const focusName = (): void => document.getElementById(NAME_FIELD)?.focus();
+
+const SAVE_BUTTON = 'course-save';
+
+/** Saves from elsewhere in the list, and brings the result into view. */
+export function pressSave(): void {
+  const button = document.getElementById(SAVE_BUTTON);
+  button?.focus();
+  button?.click();
+}
 
 export function Submit({ of }: { of: Course }) {
   const said = useSignal('');
@@ -57,7 +68,7 @@ export function Submit({ of }: { of: Course }) {
           onChange={(event) => rename(event.currentTarget.value)}
         />
       </div>
-      <button class="primary" onClick={() => void save()}>
+      <button id={SAVE_BUTTON} class="primary" onClick={() => void save()}>
         <Icon name="save" />
         Save submission
       </button>
@@ -79,6 +90,7 @@ export function Submit({ of }: { of: Course }) {
       ) : (
         <EarlierNames use={use} />
       )}
+      <p class="quiet-text course-rule">{UPLOAD_RULE}</p>
     </div>
   );
 }

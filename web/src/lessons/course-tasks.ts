@@ -1,7 +1,7 @@
 /** The exercises of a course, with what the list of tasks and the submission need to know about each. */
 import { idOfExercise, nameOf, type Course, type CourseExercise } from '../share/course';
 import type { BundledExercise } from './bundled-exercises';
-import type { Answerable } from './course-answers';
+import type { Answerable } from './answers/task';
 import { forWhom } from './course-exercise';
 import { puzzleSetOf, titleOfPuzzleSet } from './puzzle-set';
 

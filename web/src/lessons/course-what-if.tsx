@@ -1,31 +1,58 @@
-/** A "What if?" task of the student's course. Each change of the answer is kept for the submission. */
-import { useSignal } from '@preact/signals';
-import type { WhatIfResponse } from '../engine/pkg/raft_playground';
-import { whatIfResponseIn, whatIfTaskIn } from '../share/single-question';
+/** A "What if?" task of the student's course. */
+import { useEffect, useRef } from 'preact/hooks';
+import { whatIfTaskIn } from '../share/single-question';
 import { TaskAnswer } from '../what-if/task';
-import { keepAnswer, keptAnswer, whatIfScore, type Answerable } from './course-answers';
-import { examine } from './examiner';
+import { chooseAnswer } from './answers/replace';
+import { isSameJson } from './answers/same-json';
+import { statusOf } from './answers/status';
+import { answerOf } from './answers/store';
+import { SubmittedAnswer } from './answers/submitted-answer';
+import type { Answerable } from './answers/task';
+import {
+  answerFor,
+  changeResponse,
+  pendingResponses,
+  showResponse,
+  submittedResponse,
+  whatIfDraftOf,
+} from './answers/what-if';
 
-/** Give it a new `key` for another task. */
 export function CourseWhatIf({ task }: { task: Answerable }) {
-  const response = useSignal(whatIfResponseIn(keptAnswer(task)?.text));
+  const { response } = whatIfDraftOf(task);
+  const submitted = submittedResponse(task);
 
-  async function take(given: WhatIfResponse): Promise<void> {
-    response.value = given;
-    const text = await examine({ ask: 'hand_in', ...task, answers: [given] });
-    if (text === null) return;
-    const judged = await examine({ ask: 'judge', hand_in: text, key: '', own: [task.exercise] });
-    keepAnswer(task, { text, score: whatIfScore(judged) });
+  // The answer lags behind each move while the core judges it, which must not make the buttons flicker.
+  const differs = useRef(false);
+  if (pendingResponses.value.length === 0) differs.current = !isSameJson(response, submitted);
+
+  // The page may have closed before the core had judged the first response.
+  useEffect(() => {
+    if (response.verdict && answerOf(task) === null) void changeResponse(task, response);
+  }, []);
+
+  async function submitDraft(): Promise<void> {
+    const answer = await answerFor(task, response);
+    if (answer !== null) await chooseAnswer(task, answer);
   }
 
   return (
     <>
       <TaskAnswer
         task={whatIfTaskIn(task.exercise)}
-        response={response.value}
-        onChange={(given) => void take(given)}
+        response={response}
+        onChange={(given) => void changeResponse(task, given)}
       />
-      <p class="quiet-text">Your answer goes into your submission. You can change it at any time.</p>
+      {answerOf(task) ? (
+        <SubmittedAnswer
+          task={task}
+          label={statusOf(task).label}
+          differs={differs.current}
+          open={() => showResponse(task, submitted)}
+          losesDraft={() => response.replicas === submitted.replicas && Boolean(response.moves?.length)}
+          submitDraft={() => void submitDraft()}
+        />
+      ) : null}
+      <p class="quiet-text">You can change your answer until you upload your submission.</p>
     </>
   );
 }

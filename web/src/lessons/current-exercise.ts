@@ -17,10 +17,15 @@ import { actions, changes, frame, play, playing, transport } from '../state/run'
 import { OPENING_SPEED } from '../state/transport';
 import { resetView, exercise, holdBack, lesson, tag, tellOfExercise, type CurrentExercise } from './current';
 import { playOutViolation } from './after-violation';
-import { keepIfBest } from './course-answers';
+import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from './answers/exercise-draft';
+import { migrate } from './answers/migrate';
+import { isSameJson } from './answers/same-json';
+import { HUNT_SCORES, judgeAnswer, scored } from './answers/score';
+import { answerOf, keepIfBetter } from './answers/store';
+import { hidesRule, normalizeTag, type Answerable } from './answers/task';
 import { examine, inquire } from './examiner';
 import { watchProgress, isRunOf, timed } from './watch-progress';
-import { solve } from './progress';
+import { isSolved, solve } from './progress';
 import { forbids } from '../state/offers';
 import { ACTIONS } from './actions';
 
@@ -34,7 +39,7 @@ export const namedRule = signal('');
 export const revealed = signal(false);
 export const hintsShown = signal(0);
 
-/** A new name that awaits confirmation, because switching would discard the student's work. */
+/** A new name that awaits confirmation, because the student's work counts only under the old one. */
 export const pendingName = signal<string | null>(null);
 
 /** Progress towards the goal, or null while another run is on the stage. */
@@ -67,31 +72,137 @@ effect(() => {
   holdBack(predict && !revealed.value ? { seed, last: predict.shownUntilMs * 1000 } : null, toDo);
 });
 
-/** Opens an exercise with its run on the stage. `said` returns any answers typed while it loaded. */
-export async function beginExercise(
-  of: ForWhom,
-  back?: () => void,
-  said = (): typeof answers.value => ({}),
-): Promise<void> {
+export const taskOf = ({ of, kind }: CurrentExercise): Answerable => ({ ...of, kind });
+
+const openings = signal(0);
+
+/** Whether an exercise is being opened. Until then, the card and the stage may not belong together. */
+export const isOpening = computed(() => openings.value > 0);
+
+export async function whileOpening<Result>(open: () => Promise<Result>): Promise<Result> {
+  openings.value = openings.peek() + 1;
+  try {
+    return await open();
+  } finally {
+    openings.value = openings.peek() - 1;
+  }
+}
+
+/** For each exercise: the work in its stored draft when this tab last read or wrote that. */
+export const seenWork = new WeakMap<CurrentExercise, string>();
+
+/** Whether another tab, or a dropped submission, has changed the draft. */
+export function isDraftStale(at: CurrentExercise): boolean {
+  if (at.back) return false;
+  const stored = storedDraft(taskOf(at));
+  // Clearing the browser's data must not clear the card too. But a prediction's run may have been seen.
+  if (stored === null && at.kind !== 'predict') return false;
+  return workIn(stored) !== (seenWork.get(at) ?? '');
+}
+
+interface Opening {
+  /** Chooses the work to open; null starts over. */
+  draftOf(task: Answerable): ExerciseDraft | null;
+  back?: (() => void) | undefined;
+  /** Returns the answers that were typed while the exercise loaded. */
+  said?: () => typeof answers.value;
+  /** Updates this open exercise, and leaves the rest of the page as it is. */
+  replaces?: CurrentExercise;
+}
+
+const latestDraft = (task: Answerable) => storedDraft(task) ?? submittedDraft(task);
+
+/** Opens an exercise at its start. The answer in the submission stays. */
+export const beginExercise = (of: ForWhom, back?: () => void): Promise<void> =>
+  whileOpening(() => openExercise(of, { draftOf: () => null, back }));
+
+/** Opens an exercise where the student left it. */
+export const continueExercise = (of: ForWhom): Promise<void> =>
+  whileOpening(() => openExercise(of, { draftOf: latestDraft }));
+
+export const openSubmitted = ({ of }: CurrentExercise): Promise<void> =>
+  whileOpening(() => openExercise(of, { draftOf: submittedDraft }));
+
+export const reloadExercise = (at: CurrentExercise): Promise<void> =>
+  whileOpening(() => openExercise(at.of, { draftOf: latestDraft, replaces: at }));
+
+async function openExercise(of: ForWhom, { draftOf, back, said, replaces }: Opening): Promise<void> {
   const whose = { ...of, tag: tag.peek(), draw: randomDraw() };
-  const opened = await examine({ ask: 'open', ...whose });
+  let opened = await examine({ ask: 'open', ...whose });
   if (!opened) return;
+
+  const task = { ...whose, kind: opened.kind };
+  await migrate(task);
+  const seen = workIn(storedDraft(task));
+  const draft = (back ? null : draftOf(task)) ?? {};
+  if (draft.draw !== undefined) {
+    whose.draw = draft.draw;
+    opened = await examine({ ask: 'open', ...whose });
+  }
+  if (!opened || (replaces && exercise.peek() !== replaces)) return;
+
+  const at = { ...opened, of: whose, ...(back ? { back } : {}) };
+  const takesStage = !replaces || isOnStage.peek();
+  seenWork.set(at, seen);
   batch(() => {
-    lesson.value = null;
-    openDialog.value = null;
-    keptActions.value = scriptOf(opened).map(() => true);
-    answers.value = said();
-    tuning.value = settingsOf(opened);
-    namedRule.value = '';
-    revealed.value = false;
-    hintsShown.value = 0;
-    pendingName.value = null;
-    goalProgress.value = null;
-    judgement.value = null;
-    exercise.value = { ...opened, of: whose, ...(back ? { back } : {}) };
+    if (!replaces) openDialog.value = null;
+    showDraft(at, draft, said?.() ?? {});
   });
-  resetView();
-  await openStage();
+  setPosition(at, draft);
+
+  if (!replaces) resetView();
+  // The engine refuses the actions of a damaged draft.
+  if (takesStage && (await resumeStage()) !== null) await openStage();
+  if (at.predict && draft.revealed && exercise.peek() === at) await check(at);
+}
+
+function showDraft(at: CurrentExercise, draft: ExerciseDraft, typed: typeof answers.value): void {
+  const given = Object.fromEntries((draft.answers ?? []).map(({ question, answer }) => [question, answer]));
+  answers.value = draft.answers && !draft.blank ? given : typed;
+  keptActions.value = keptIn(scriptOf(at), draft.actions ?? scriptOf(at));
+  tuning.value = draft.settings ?? settingsOf(at);
+  namedRule.value = draft.rule ?? '';
+  revealed.value = draft.revealed ?? false;
+  hintsShown.value = draft.hints ?? 0;
+
+  pendingName.value = null;
+  goalProgress.value = null;
+  judgement.value = null;
+  lesson.value = null;
+  exercise.value = at;
+}
+
+/** Which actions of a script are left. They keep their order. */
+function keptIn(script: readonly TimedAction[], left: readonly TimedAction[]): boolean[] {
+  let next = 0;
+  return script.map((action) => {
+    const isKept = isSameJson(action, left[next]);
+    if (isKept) next += 1;
+    return isKept;
+  });
+}
+
+/** Everything that is needed to open the exercise again as it is. */
+export function currentDraft(at: CurrentExercise): ExerciseDraft {
+  const position = isOnStage.value ? positionOnStage() : positionIn(at);
+  const common = { until_ms: (position?.to ?? 0) / 1000, hints: hintsShown.value };
+
+  switch (at.kind) {
+    case 'predict': {
+      const run = { draw: at.of.draw ?? '', revealed: revealed.value };
+      return { ...common, ...run, answers: predictionsOf(at), blank: !hasBegun(at) };
+    }
+    case 'tune':
+      return { ...common, settings: tuning.value, blank: !hasBegun(at) };
+    case 'shrink':
+      return { ...common, actions: keptOf(at), blank: !hasBegun(at) };
+    case 'bug':
+    case 'schedule': {
+      const rule = namedRule.value;
+      const all = timed(position?.actions ?? [], Infinity);
+      return { ...common, actions: all, ...(rule ? { rule } : {}), blank: all.length === 0 && !rule };
+    }
+  }
 }
 
 /** Eight random hex digits, so a student who has seen how a run ends gets a new one. */
@@ -126,24 +237,28 @@ export function hasBegun(at: CurrentExercise): boolean {
   }
 }
 
-/** Sets the name, and starts a new run if the run depends on it. Discards work only if `sure`. */
+/** Sets the name, and opens that name's run if the run depends on it. Leaves work behind only if `sure`. */
 export async function setName(name: string, sure = false): Promise<void> {
   const at = exercise.peek();
   const begins = at !== null && isPersonal(at) && normalizeTag(at.of.tag) !== normalizeTag(name);
   pendingName.value = begins && !sure && hasBegun(at) ? name : null;
   if (pendingName.peek() !== null) return;
-  tag.value = name;
-  if (!begins) return;
-  // Answers typed from now on belong to the new run.
-  answers.value = {};
-  await beginExercise(at.of, at.back, () => answers.peek());
+  if (!begins) {
+    tag.value = name;
+    return;
+  }
+
+  await whileOpening(() => {
+    tag.value = name;
+    // Answers typed from now on belong to the new run.
+    answers.value = {};
+    return openExercise(at.of, { draftOf: latestDraft, back: at.back, said: () => answers.peek() });
+  });
   if (name !== '') tellOfExercise(`“${name}” gets a different run, which is now on the stage.`);
 }
 
-const normalizeTag = (name = ''): string => name.trim().toLowerCase();
-
 /** The tag that the run depends on. Empty if all students get the same run. */
-export const tagOf = (at: CurrentExercise): string => (isPersonal(at) ? normalizeTag(at.of.tag) : '');
+const tagOf = (at: CurrentExercise): string => (isPersonal(at) ? normalizeTag(at.of.tag) : '');
 
 /** Whether the run belongs to the name now in the field. */
 export const matchesTag = (at: CurrentExercise): boolean =>
@@ -164,17 +279,39 @@ interface RunPosition {
 /** For each exercise: the time and actions of its run when it was last on the stage. */
 const runPositions = new WeakMap<CurrentExercise, RunPosition>();
 
-effect(() => {
-  const at = isOnStage.value ? exercise.value : null;
-  if (at)
-    runPositions.set(at, { stage: stage.value, actions: [...actions.value], to: frame.value?.now ?? 0 });
+const positionOnStage = (): RunPosition => ({
+  stage: stage.value,
+  actions: [...actions.value],
+  to: frame.value?.now ?? 0,
 });
 
-export const positionIn = (at: CurrentExercise | null): RunPosition | undefined =>
+effect(() => {
+  const at = isOnStage.value && !isOpening.value ? exercise.value : null;
+  if (at) runPositions.set(at, positionOnStage());
+});
+
+/** Makes `resumeStage` open the run of the current exercise's draft. */
+export function setPosition(at: CurrentExercise, draft: ExerciseDraft): void {
+  const own = actsOnRun(at) ? (draft.actions ?? []) : [];
+  const stamped = own.map(({ at_ms, ...action }) => ({
+    at: Math.round(at_ms * 1000),
+    action: action as Action,
+  }));
+
+  let untilMs = draft.until_ms ?? 0;
+  if (at.predict) {
+    const { shownUntilMs, questions } = at.predict;
+    untilMs = draft.revealed ? Math.max(...questions.map(({ atMs }) => atMs)) : shownUntilMs;
+  }
+  runPositions.set(at, { stage: stage.peek(), actions: stamped, to: Math.round(untilMs * 1000) });
+}
+
+const positionIn = (at: CurrentExercise | null): RunPosition | undefined =>
   at ? runPositions.get(at) : undefined;
 
 /** Reopens the run where the student left it. */
-export function resumeStage(there = positionIn(exercise.peek())): Promise<BadInput | null> {
+export function resumeStage(): Promise<BadInput | null> {
+  const there = positionIn(exercise.peek());
   if (there?.stage !== stage.peek()) return openStage();
   const { actions, to } = there;
   return openText(there.stage, null, { actions, to });
@@ -215,6 +352,9 @@ export function answerError({ id, kind }: Asked): string | null {
 export async function reveal(at: CurrentExercise): Promise<void> {
   // A change of name awaits confirmation.
   if (pendingName.peek() !== null) return;
+  // Another tab may have shown how this run ends.
+  if (isDraftStale(at)) return reloadExercise(at);
+
   revealed.value = true;
   await openStage();
   transport.choose(OPENING_SPEED);
@@ -233,17 +373,17 @@ export async function check(at: CurrentExercise): Promise<void> {
   if (exercise.peek() === at && checkId === mine) judgement.value = judged;
 }
 
-/** In a course only the teacher can judge which rule is missing, or students would try each one. */
-export const canJudgeLocally = ({ of, kind }: CurrentExercise): boolean =>
-  kind !== 'bug' || of.key === undefined;
+export const canJudgeLocally = (at: CurrentExercise): boolean => !hidesRule(taskOf(at));
 
-/** Judges a hand-in and, if it is solved, marks its exercise in the list. */
-export async function judge({ of, kind }: CurrentExercise, handIn: string): Promise<Judgement | null> {
-  const { exercise: given, key = '' } = of;
-  const own = given.startsWith('{') ? { own: [given] } : {};
-  const judged = await examine({ ask: 'judge', hand_in: handIn, key, ...own });
-  if (judged?.verdict === 'solved') solve({ ...of, kind });
-  if (judged) keepIfBest({ ...of, kind }, handIn, judged);
+/** Judges a hand-in, and keeps it if it is the best so far. Show the result only if `canJudgeLocally`. */
+export async function judge(at: CurrentExercise, handIn: string): Promise<Judgement | null> {
+  const task = taskOf(at);
+  const judged = await judgeAnswer(task, handIn);
+  await migrate(task);
+
+  const answer = scored(task, handIn, judged);
+  if (answer) keepIfBetter(task, answer);
+  if (judged?.verdict === 'solved' && canJudgeLocally(at)) solve(task);
   return judged;
 }
 
@@ -298,10 +438,8 @@ function stageOf(of: CurrentExercise): string {
 function workOf(of: CurrentExercise): Done {
   const now = frame.peek()?.now ?? 0;
   switch (of.kind) {
-    case 'predict': {
-      const questions = of.predict?.questions ?? [];
-      return { answers: questions.map(({ id }) => ({ question: id, answer: answers.peek()[id] ?? '' })) };
-    }
+    case 'predict':
+      return { answers: predictionsOf(of) };
     case 'tune':
       return { settings: tuning.peek() };
     case 'shrink':
@@ -314,6 +452,9 @@ function workOf(of: CurrentExercise): Done {
       return attempted(now);
   }
 }
+
+const predictionsOf = ({ predict }: OpenExercise) =>
+  (predict?.questions ?? []).map(({ id }) => ({ question: id, answer: answers.value[id] ?? '' }));
 
 const attempted = (now: number) => ({ actions: timed(actions.peek(), now), until_ms: now / 1000 });
 
@@ -354,21 +495,43 @@ const nameFirst = ({ title }: CurrentExercise): string =>
 function setProgress(at: CurrentExercise, progress: AttemptProgress | null): void {
   if (exercise.peek() !== at) return;
   goalProgress.value = progress;
-  if (at.kind === 'schedule' && progress?.complete && progress.met.every(Boolean)) void markSolved(at);
+  if (!progress?.complete || !progress.met.every(Boolean)) return;
+
+  if (at.kind === 'schedule') void markSolved(at);
+  if (at.kind === 'bug') void keepRunOfBug(at);
 }
 
-/** The exercise last marked as solved without a press of "Check". */
-let autoSolved: CurrentExercise | null = null;
+/** The exercise that is being judged without a press of "Check". */
+let autoChecking: CurrentExercise | null = null;
+
+/** The exercise that was last announced as solved. */
+let announced: CurrentExercise | null = null;
 
 /** Marks the exercise as solved as soon as the whole goal is met. */
 async function markSolved(at: CurrentExercise): Promise<void> {
-  if (autoSolved === at) return;
-  autoSolved = at;
+  const task = taskOf(at);
+  const isKnown = announced === at || workIn(currentDraft(at)) === workIn(submittedDraft(task));
+  if (autoChecking === at || (isKnown && answerOf(task)?.score === 1 && isSolved(task))) return;
+
+  autoChecking = at;
   const text = await handInOf(at);
   const judged = text === null ? null : await judge(at, text);
+  autoChecking = null;
+
   // The run may have moved on in the meantime.
-  if (judged?.verdict !== 'solved') autoSolved = null;
-  else if (exercise.peek() === at) tellOfExercise(`You solved “${at.title}”.`, 'good');
+  if (judged?.verdict !== 'solved' || exercise.peek() !== at) return;
+  announced = at;
+  tellOfExercise(`You solved “${at.title}”.`, 'good');
+}
+
+/** Keeps a run that shows the bug, so that starting over cannot lose it. The rule may still be a guess. */
+async function keepRunOfBug(at: CurrentExercise): Promise<void> {
+  if (autoChecking === at || (answerOf(taskOf(at))?.score ?? 0) >= HUNT_SCORES.showsBug) return;
+
+  autoChecking = at;
+  const text = await examine({ ask: 'hand_in', ...at.of, ...attempted(frame.peek()?.now ?? 0) });
+  if (text !== null) await judge(at, text);
+  autoChecking = null;
 }
 
 /** Evaluates a shrunk run to its end at once, without waiting for the stage to play it. */

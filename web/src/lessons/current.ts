@@ -1,5 +1,5 @@
 /** The current lesson and its step, or the current exercise. */
-import { batch, effect, signal } from '@preact/signals';
+import { batch, signal } from '@preact/signals';
 import type { ForWhom, OpenExercise } from '../engine/exercise-protocol';
 import { clearForm } from '../panels/form';
 import { openText } from '../panels/open-text';
@@ -9,7 +9,7 @@ import { fetched } from '../state/parts';
 import { ask, frame, pause, playing, settings, tellOfRun, transport } from '../state/run';
 import { loadLesson, type Lesson } from './lesson';
 import { startOver } from './progress';
-import { keep, kept } from '../state/kept';
+import { sharedText } from '../state/saved-work';
 import { ScopedNotices, type tell } from '../state/notices';
 import type { Frame, Hold } from '../engine/protocol';
 import { held } from '../state/limits';
@@ -63,9 +63,7 @@ const TAG_KEY = 'raft-playground.tag';
 /** The limit of the hand-in format. */
 export const MAX_TAG_LENGTH = 100;
 
-export const tag = signal((kept(TAG_KEY) ?? '').slice(0, MAX_TAG_LENGTH));
-
-effect(() => keep(TAG_KEY, tag.value));
+export const tag = sharedText(TAG_KEY, '', { asksBeforeClosing: false });
 
 const exerciseNotices = new ScopedNotices();
 

@@ -1,7 +1,7 @@
 /** Beside a name field: says that answers are stored under another name, and offers that name. */
 import { adopt } from '../adopt';
 import { course } from '../panels/course';
-import { otherNamesIn } from './course-answers';
+import { otherNamesIn } from './answers/other-names';
 import { tag } from './current';
 import css from './earlier-names.css?inline';
 

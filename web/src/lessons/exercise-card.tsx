@@ -26,7 +26,7 @@ import {
   goalProgress,
 } from './current-exercise';
 import { Work } from './exercise-work';
-import { HandIn, NameField } from './hand-in';
+import { HandIn, NameField, UnsavedExercise } from './hand-in';
 import { Prose } from './prose';
 import { useSignal } from '@preact/signals';
 
@@ -86,6 +86,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
         </button>
       </header>
       <div class="guide-body">
+        <UnsavedExercise exercise={exercise} />
         <h2 ref={head} tabIndex={-1}>
           {exercise.title}
         </h2>

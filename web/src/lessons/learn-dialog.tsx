@@ -11,6 +11,7 @@ import { Dialog } from '../ui/dialog';
 import { openDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
 import { bundledExercises, type BundledExercise } from './bundled-exercises';
+import { StorageNote } from './answers/storage-note';
 import { awaitsLanguage, LANGUAGES, openCodeStep } from './code-steps';
 import { CourseList } from './course-list';
 import css from './learn.css?inline';
@@ -39,7 +40,7 @@ export function LearnDialog() {
         </nav>
       </div>
       <div class="dialog-end">
-        <p class="quiet-text">Your progress stays in this browser.</p>
+        <StorageNote />
         <button onClick={() => (openDialog.value = 'teach')}>For teachers…</button>
       </div>
     </Dialog>

@@ -15,7 +15,6 @@ import { LessonCard } from './lesson-card';
 import './opening-speed';
 import { markWatchedTours } from './path-items';
 import { followPresenter } from './presenting';
-import { syncWithOtherTabs } from './progress';
 import { saveOnPageHide } from './restore';
 import { goToLesson } from './resume';
 import { effect } from '@preact/signals';
@@ -51,7 +50,6 @@ export function LessonsOnPage() {
   useEffect(markWatchedTours, []);
   useEffect(saveOnPageHide, []);
   useEffect(() => effect(() => void (isGuided.value = lesson.value !== null || exercise.value !== null)), []);
-  useEffect(syncWithOtherTabs, []);
   useEffect(followPresenter, []);
   return (
     <>

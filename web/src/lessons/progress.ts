@@ -1,29 +1,29 @@
 /** The student's progress in lessons and exercises. It is stored only in the browser. */
-import { signal } from '@preact/signals';
+import { computed, untracked } from '@preact/signals';
 import type { ExerciseKind, ForWhom } from '../engine/exercise-protocol';
-import { keep, kept } from '../state/kept';
+import { objectIn, readWork, writeWork } from '../state/saved-work';
 
 const STORAGE_KEY = 'raft-playground.lessons';
 
 /** Indices of the finished steps, by lesson. */
 export type Progress = Readonly<Record<string, readonly number[]>>;
 
-export const progress = signal<Progress>(read());
+export const progress = computed(read);
 
 export const doneIn = (lesson: string): readonly number[] => progress.value[lesson] ?? [];
 
 export function finish(lesson: string, step: number): void {
-  const done = doneIn(lesson);
-  if (!done.includes(step)) set({ ...progress.value, [lesson]: [...done, step] });
+  const done = untracked(read)[lesson] ?? [];
+  if (!done.includes(step)) set(lesson, [...done, step]);
 }
 
 export function startOver(lesson: string): void {
-  set({ ...progress.value, [lesson]: [] });
+  set(lesson, []);
 }
 
 /** An exercise from a course or the page, with its student and kind. */
 export interface Solvable extends ForWhom {
-  kind: ExerciseKind | 'what-if';
+  kind: ExerciseKind | 'what-if' | 'puzzles';
 }
 
 export const isSolved = (exercise: Solvable): boolean =>
@@ -59,22 +59,10 @@ export function digest(text: string): string {
   return (hash >>> 0).toString(16);
 }
 
-function set(next: Progress): void {
-  progress.value = next;
-  // Preserve fields that a later version has stored.
-  keep(STORAGE_KEY, JSON.stringify({ ...readStored(), ...next }));
-}
-
-/** Picks up other tabs' progress, which our next write would overwrite. Returns a function that stops it. */
-export function syncWithOtherTabs(): () => void {
-  const off = new AbortController();
-  const look = (): void => {
-    if (kept(STORAGE_KEY) !== null) progress.value = read();
-  };
-  addEventListener('storage', look, { signal: off.signal });
-  // A page in the back/forward cache misses storage events.
-  addEventListener('pageshow', look, { signal: off.signal });
-  return () => off.abort();
+/** Leaves alone what other tabs and later versions have stored. */
+function set(lesson: string, steps: readonly number[]): void {
+  const all = { ...untracked(readStored), [lesson]: steps };
+  writeWork(STORAGE_KEY, JSON.stringify(all), { asksBeforeClosing: false });
 }
 
 function read(): Progress {
@@ -85,12 +73,7 @@ function read(): Progress {
 }
 
 function readStored(): object {
-  try {
-    const found: unknown = JSON.parse(kept(STORAGE_KEY) ?? '{}');
-    return typeof found === 'object' && found !== null && !Array.isArray(found) ? found : {};
-  } catch {
-    return {};
-  }
+  return objectIn(readWork(STORAGE_KEY));
 }
 
 function isListOfNumbers(value: unknown): value is number[] {

@@ -11,7 +11,8 @@ import { actions, ask, frame, scenarioText, settings, transport, type At } from 
 import { currentWork, restoreExercise, type ExerciseWork } from './resume';
 import { exercise, lesson, step } from './current';
 import { examine } from './examiner';
-import { check, revealed, stage } from './current-exercise';
+import { check, isDraftStale, revealed, seenWork, stage, taskOf, whileOpening } from './current-exercise';
+import { workOnDisk } from './answers/exercise-draft';
 import { loadLesson } from './lesson';
 
 /** Raise this when the shape changes: a newer page may read what an older one saved. */
@@ -25,6 +26,8 @@ interface SavedLesson {
 interface SavedExercise {
   exercise: ForWhom;
   beside: ExerciseWork;
+  /** The stored draft that this work is based on. Earlier releases had no drafts. */
+  base?: string;
 }
 
 interface Saved {
@@ -55,7 +58,8 @@ function currentTask(): Saved['of'] | null {
   if (learnt) return { lesson: learnt.id, step: step.peek() };
   // An author who was previewing an exercise returns to the editor.
   if (!worked || worked.back) return null;
-  return { exercise: worked.of, beside: currentWork() };
+  const base = isDraftStale(worked) ? (seenWork.get(worked) ?? '') : workOnDisk(taskOf(worked));
+  return { exercise: worked.of, beside: currentWork(), base };
 }
 
 const stageNow = (): string => lesson.peek()?.scenario ?? stage.peek();
@@ -71,7 +75,9 @@ function runOf(text: string): SavedRun | null {
 }
 
 /** Restores the saved state. The URL's run is already on the stage, but may lack the latest actions. */
-export async function restoreTask(kept: string): Promise<void> {
+export const restoreTask = (kept: string): Promise<void> => whileOpening(() => restore(kept));
+
+async function restore(kept: string): Promise<void> {
   const { version, of, run } = JSON.parse(kept) as Saved;
   if (version !== VERSION || hasBegun()) return;
   if (!('lesson' in of ? await reopenLesson(of) : await reopenExercise(of))) return;
@@ -106,7 +112,7 @@ async function reopenLesson({ lesson: id, step: at }: SavedLesson): Promise<bool
 async function reopenExercise(kept: SavedExercise): Promise<boolean> {
   const opened = await examine({ ask: 'open', ...kept.exercise });
   if (!opened || hasBegun()) return false;
-  restoreExercise({ ...opened, of: kept.exercise }, kept.beside);
+  restoreExercise({ ...opened, of: kept.exercise }, kept.beside, kept.base ?? '');
   // The run may have slowed down before the exercise loaded.
   if (transport.chosen === null) transport.leaveToRule();
   return true;

@@ -1,4 +1,4 @@
-/** Remembers where the student left each lesson and exercise, until the page closes. */
+/** Opens each lesson and exercise where the student left it. */
 import { batch, effect, signal } from '@preact/signals';
 import type { ForWhom } from '../engine/exercise-protocol';
 import { openDialog } from '../ui/dialogs';
@@ -6,11 +6,12 @@ import { openText } from '../panels/open-text';
 import { closeAllPanels, presenting, view, workbench } from '../panels/view';
 import { fetched } from '../state/parts';
 import { actions, frame, type At } from '../state/run';
+import './answers/autosave';
+import { storedDraft } from './answers/exercise-draft';
 import { beginLesson, resetView, exercise, lesson, step, type CurrentExercise } from './current';
 import {
   answers,
-  beginExercise,
-  check,
+  continueExercise,
   tuning,
   hintsShown,
   isOnStage,
@@ -19,11 +20,12 @@ import {
   keptActions,
   namedRule,
   pendingName,
-  positionIn,
   resumeStage,
   revealed,
   goalProgress,
-  tagOf,
+  seenWork,
+  setPosition,
+  taskOf,
 } from './current-exercise';
 import { isRunOf } from './watch-progress';
 import { loadLesson } from './lesson';
@@ -39,8 +41,8 @@ export const currentWork = (): ExerciseWork =>
     Object.entries(workSignals).map(([name, { value }]) => [name, value]),
   ) as unknown as ExerciseWork;
 
-/** Makes an exercise the current one again, with its saved state. */
-export function restoreExercise(at: CurrentExercise, done: ExerciseWork): void {
+/** Makes an exercise the current one again after a reload. If the stored draft is no longer `base`, that draft wins. */
+export function restoreExercise(at: CurrentExercise, done: ExerciseWork, base: string): void {
   batch(() => {
     for (const [name, signal] of Object.entries(workSignals)) {
       (signal as { value: unknown }).value = done[name as keyof ExerciseWork];
@@ -51,17 +53,12 @@ export function restoreExercise(at: CurrentExercise, done: ExerciseWork): void {
     lesson.value = null;
     exercise.value = at;
   });
+
+  seenWork.set(at, base);
+  setPosition(at, storedDraft(taskOf(at)) ?? {});
 }
 
-const savedExercises = new Map<string, { at: CurrentExercise; done: ExerciseWork }>();
-
 const keyOf = ({ exercise, key = '' }: ForWhom): string => key + exercise;
-
-effect(() => {
-  const [at, done] = [exercise.value, currentWork()];
-  // Each name has its own run, so a change of name keeps the earlier work.
-  if (at && !at.back) savedExercises.set(`${tagOf(at)} ${keyOf(at.of)}`, { at, done });
-});
 
 /** Counts returns to the current lesson or exercise. Its card takes the focus on each. */
 export const visitCount = signal(0);
@@ -77,19 +74,15 @@ function showCard(): void {
 
 /** Opens an exercise where the student left it, or at its start. */
 export async function goToExercise(of: ForWhom): Promise<void> {
-  const before = [...savedExercises.values()].find(({ at }) => keyOf(at.of) === keyOf(of) && matchesTag(at));
-  if (!before) return beginExercise(of);
-  const { at, done } = before;
-  const isHere = exercise.peek() === at;
-  // Actions taken while the exercise was closed do not count.
-  const there = positionIn(at);
-  if (!isHere) restoreExercise(at, done);
+  const at = exercise.peek();
+  const isHere = at !== null && !at.back && keyOf(at.of) === keyOf(of) && matchesTag(at);
+  if (!isHere) return continueExercise(of);
+
   showCard();
   // Settings are judged on other runs than the one on the stage.
-  if (isHere && (isOnStage.peek() || at.kind === 'tune')) return;
+  if (isOnStage.peek() || at.kind === 'tune') return;
   resetView();
-  await resumeStage(there);
-  if (at.predict && revealed.peek()) await check(at);
+  await resumeStage();
 }
 
 /** For each lesson: the step, and the position of its run when it was last on the stage. */

@@ -3,8 +3,8 @@ import { batch, signal } from '@preact/signals';
 import type { BadInput } from '../engine/protocol';
 import { nameOf, readCourse, type Course } from '../share/course';
 import { readCourseFile, readCourseLink } from '../share/course-link';
-import { keep, kept } from '../state/kept';
 import { tell, tellWrong } from '../state/notices';
+import { readWork, writeWork } from '../state/saved-work';
 import { openDialog } from '../ui/dialogs';
 
 const STORAGE_KEY = 'raft-playground.course';
@@ -25,8 +25,9 @@ export function openExerciseFile(text: string, from?: string): boolean {
 }
 
 export function leaveCourse(): void {
+  // Another tab may have joined a different assignment since.
+  if (JSON.stringify(keptCourse()) === JSON.stringify(course.peek())) writeWork(STORAGE_KEY, null);
   course.value = null;
-  keep(STORAGE_KEY, null);
 }
 
 /** Joins the course and shows its tasks, or reports why it was refused. */
@@ -44,11 +45,11 @@ function take(read: Course | BadInput, from?: string): boolean {
     const back = { text: 'Undo', press: () => void take(before) };
     tell(`“${read.title}” replaces “${before.title}”.`, 'info', back);
   }
-  keep(STORAGE_KEY, JSON.stringify(read));
+  writeWork(STORAGE_KEY, JSON.stringify(read), { asksBeforeClosing: false });
   return true;
 }
 
 function keptCourse(): Course | null {
-  const read = readCourse(kept(STORAGE_KEY) ?? '', 'course');
+  const read = readCourse(readWork(STORAGE_KEY) ?? '', 'course');
   return 'place' in read ? null : read;
 }

@@ -28,7 +28,7 @@ import { emptyStage, refillUnless } from './empty-stage';
 import { forgetRun, onStage } from './running';
 import { followAgain, followBuilds } from './go/served';
 import { stepKey, type Work } from './storage/work';
-import { add, workOnStep, works } from './storage/works';
+import { add, sync, workOnStep, works } from './storage/works';
 
 const BENCH = {
   name: 'Your program',
@@ -179,6 +179,7 @@ function continueStep(own: Work, starter: SharedProgram): void {
 /** The code that the student edited last for a step, in any language. A bundled step goes by its id. */
 export async function codeOfStep(step: string | Pick<Step, 'id' | 'title'>): Promise<Program | null> {
   await loaded;
+  await sync();
   const own = works.peek().filter((work) => work.isOwn);
   const latest = own.find((work) => stepKey(work.program.peek()?.step) === stepKey(step));
   return latest?.program.peek() ?? null;

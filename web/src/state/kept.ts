@@ -1,6 +1,6 @@
 /**
  * Browser storage: from visit to visit, or in a tab until it is closed. Storage may be denied, as in a private
- * window, or full. Then things are only remembered while the page is open. Programs are in IndexedDB instead
+ * window, or full. People's work goes through `saved-work.ts`, which reports that. Programs are in IndexedDB instead
  * (`program/storage/works.ts`).
  *
  * Everything that outlasts a visit shares one version; pages that wrote none had version 1. Whatever people stored
@@ -32,6 +32,11 @@ export function keep(name: string, text: string | null, where: Storage = 'localS
   } catch {
     // Storage is denied or full: see above.
   }
+}
+
+export function canStore(): boolean {
+  keep(VERSION_OF_ALL, String(VERSION));
+  return kept(VERSION_OF_ALL) !== null;
 }
 
 /** The text stored under a name. Do not trust it: another version or the user may have written it. */

@@ -1,9 +1,9 @@
-/** The form for setting up a course. It survives a reload. */
-import { batch, effect, signal } from '@preact/signals';
+/** The form for setting up a course. It survives a reload, and all tabs share it. */
+import { batch, computed, signal } from '@preact/signals';
 import type { Budget } from '../lessons/bundled-exercises';
 import { isValidPoints, nameOf, stepAt, type CourseStep, type Points } from '../share/course';
 import type { UnknownFields } from '../share/untrusted';
-import { keep, kept } from '../state/kept';
+import { markDownloaded, objectIn, readWork, writeWork } from '../state/saved-work';
 
 const STORAGE_KEY = 'raft-playground.set-up';
 
@@ -29,8 +29,7 @@ export interface CourseForm {
   added?: Readonly<Record<string, UnknownFields>> | undefined;
 }
 
-const stored = readStored();
-const initial = parseForm(stored);
+const initial = parseForm(objectIn(readWork(STORAGE_KEY)));
 
 export const title = signal(initial.title);
 export const due = signal(initial.due);
@@ -72,21 +71,39 @@ export function fillIn(form: CourseForm): void {
   });
 }
 
-// Preserve fields that a later version has stored.
-effect(() => keep(STORAGE_KEY, JSON.stringify({ ...stored, ...formNow() })));
+/** The stored text and the form, when they last agreed. */
+let synced = { text: readWork(STORAGE_KEY), form: formNow() };
+
+/** Writes only the fields that this tab has changed, which keeps those of other tabs and of later versions. */
+function store(form: CourseForm): void {
+  const changed = Object.entries(form).filter(
+    ([name, value]) => JSON.stringify(value) !== JSON.stringify(synced.form[name as keyof CourseForm]),
+  );
+  if (changed.length === 0) return;
+
+  const before = readWork(STORAGE_KEY);
+  const base = before === null ? form : objectIn(before);
+  const text = JSON.stringify({ ...base, ...Object.fromEntries(changed) });
+  // If the text has another tab's changes too, `load` must still show them.
+  synced = { text: before === synced.text ? text : before, form };
+  writeWork(STORAGE_KEY, text);
+}
+
+function load(text: string | null): void {
+  if (text === null || text === synced.text) return;
+  batch(() => {
+    fillIn(parseForm(objectIn(text)));
+    synced = { text, form: formNow() };
+  });
+}
+
+computed(formNow).subscribe(store);
+computed(() => readWork(STORAGE_KEY)).subscribe(load);
+
+export const markFormDownloaded = (): void => markDownloaded([STORAGE_KEY]);
 
 function mapOf(byId: Points = {}): ReadonlyMap<string, number> {
   return new Map(Object.entries(byId));
-}
-
-function readStored(): Record<string, unknown> {
-  try {
-    const found: unknown = JSON.parse(kept(STORAGE_KEY) ?? '{}');
-    return typeof found === 'object' && !Array.isArray(found) ? { ...found } : {};
-  } catch {
-    // Invalid JSON: start with an empty form.
-    return {};
-  }
 }
 
 function parseForm(read: Record<string, unknown>): CourseForm {

@@ -1,7 +1,7 @@
 /** The puzzles that a graded file answers, generated again along with their solutions. */
 import type { GeneratedPuzzle, PuzzleAnswer } from '../engine/pkg/raft_playground';
 import type { Row } from '../grading/class/sheet';
-import { puzzleAnswersIn } from '../lessons/course-answers';
+import { puzzleAnswersIn } from '../lessons/answers/puzzles';
 import { examine } from '../lessons/examiner';
 import { course, judgedWith, textOfHandIn } from './hand-ins';
 import { spellingKept } from './salts';

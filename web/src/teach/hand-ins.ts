@@ -7,7 +7,7 @@ import { asCsvFile, type Result } from '../grading/results';
 import { download } from '../ui/download';
 import { count, plural } from '../ui/format';
 import { bundledExercises } from '../lessons/bundled-exercises';
-import { variesByStudent } from '../lessons/course-answers';
+import { variesByStudent } from '../lessons/answers/task';
 import { nameOf, nameOfStep, ownTexts } from '../share/course';
 import { isJudged, skippedMessage } from '../share/hand-in-files';
 import { spellingsOf } from '../share/salt-spellings';

@@ -2,11 +2,11 @@
  * The salts of a teacher's courses. The browser stores them, because hand-ins arrive weeks later and
  * predictions, bugs and timeouts cannot be judged without the salt. Course links and files never contain it.
  */
-import { effect, signal } from '@preact/signals';
+import { computed } from '@preact/signals';
 import { examine } from '../lessons/examiner';
 import type { Course } from '../share/course';
 import { spellingFor } from '../share/salt-spellings';
-import { keep, kept } from '../state/kept';
+import { markDownloaded, readWork, sharedText, writeWork } from '../state/saved-work';
 
 const CURRENT_KEY = 'raft-playground.salt';
 const PUBLISHED_KEY = 'raft-playground.salts';
@@ -15,9 +15,9 @@ const PUBLISHED_KEY = 'raft-playground.salts';
 const MAX_SALTS = 200;
 
 /** The salt of the course being set up. */
-export const salt = signal(kept(CURRENT_KEY) ?? '');
+export const salt = sharedText(CURRENT_KEY);
 
-effect(() => keep(CURRENT_KEY, salt.value === '' ? null : salt.value));
+export const markSaltDownloaded = (): void => markDownloaded([CURRENT_KEY, PUBLISHED_KEY]);
 
 /** Whitespace around a salt is ignored. A course without a salt has no secrets. */
 export const isBlank = (text: string): boolean => text.trim() === '';
@@ -37,18 +37,16 @@ export interface PublishedSalt {
   salt: string;
 }
 
-export const publishedSalts = signal(read());
+export const publishedSalts = computed(read);
 
-/** Rereads storage first, if available: other tabs may have added or cleared salts. */
+/** Rereads storage first: other tabs may have added or cleared salts. */
 export function keepSalt(title: string, key: string, salt: string): void {
-  const before = kept(PUBLISHED_KEY) === null ? publishedSalts.value : read();
-  const each = new Map(before.map((one) => [one.key, one]));
+  const each = new Map(read().map((one) => [one.key, one]));
   // Preserve fields that a later version has added.
   const its = { ...each.get(key), title, key, salt };
   // Move it to the end, as the newest.
   each.delete(key);
-  publishedSalts.value = [...each.set(key, its).values()].slice(-MAX_SALTS);
-  keep(PUBLISHED_KEY, JSON.stringify(publishedSalts.value));
+  writeWork(PUBLISHED_KEY, JSON.stringify([...each.set(key, its).values()].slice(-MAX_SALTS)));
 }
 
 export const keepsAny = (): boolean => salt.value !== '' || publishedSalts.value.length > 0;
@@ -56,8 +54,7 @@ export const keepsAny = (): boolean => salt.value !== '' || publishedSalts.value
 /** Clears all stored salts, for shared computers. */
 export function forgetSalts(): void {
   salt.value = '';
-  publishedSalts.value = [];
-  keep(PUBLISHED_KEY, '[]');
+  writeWork(PUBLISHED_KEY, '[]', { asksBeforeClosing: false });
 }
 
 /** The salt of a course published from this browser. */
@@ -74,7 +71,7 @@ export const spellingOfKey = (key: string, text: string): Promise<string | undef
 
 function read(): PublishedSalt[] {
   try {
-    const found: unknown = JSON.parse(kept(PUBLISHED_KEY) ?? '[]');
+    const found: unknown = JSON.parse(readWork(PUBLISHED_KEY) ?? '[]');
     return Array.isArray(found) ? (found as unknown[]).filter(isPublishedSalt) : [];
   } catch {
     return [];

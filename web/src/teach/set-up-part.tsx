@@ -5,6 +5,7 @@ import { plural } from '../ui/format';
 import { COURSE_LIMITS, idsOfTasks, pointsOf } from '../share/course';
 import { fetched } from '../state/parts';
 import { DropHere } from '../ui/drop-here';
+import { StorageWarning } from '../ui/storage-warning';
 import { Feedback } from './parts';
 import { WhatIfs } from './question-lists';
 import { SaltField } from './salt-field';
@@ -22,6 +23,7 @@ export function SetUp() {
     <DropHere take={takeDrop}>
       <div class="set-up">
         <div class="set-up-what">
+          <StorageWarning file="assignment" save={saveIfComplete} />
           <Puzzles />
           <WhatIfs />
           <Exercises />
@@ -77,6 +79,11 @@ function ifValid(give: () => Promise<void>): void {
   const field = document.querySelector<HTMLElement>('.set-up [aria-invalid="true"]');
   if (field === null) void give();
   else field.focus();
+}
+
+function saveIfComplete(): void {
+  if (missing.value === null) ifValid(saveCourse);
+  else feedback.value = { text: missing.value, good: false };
 }
 
 function Contents() {

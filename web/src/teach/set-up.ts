@@ -31,6 +31,7 @@ import {
   fillIn,
   formNow,
   lessons,
+  markFormDownloaded,
   own,
   ownOf,
   points,
@@ -41,7 +42,7 @@ import {
 } from './course-form';
 import { courseIn, parseExercise } from './course-files';
 import { addStep, stepsInOrder } from './course-steps';
-import { isBlank, keepSalt, salt, saltOf, spellingKept } from './salts';
+import { isBlank, keepSalt, markSaltDownloaded, salt, saltOf, spellingKept } from './salts';
 
 export interface FeedbackMessage {
   text: string;
@@ -253,6 +254,7 @@ function withSalt(made: Course, came: FeedbackMessage): FeedbackMessage {
 function saveSalt(made: Course): void {
   const name = `${fileName(made.title, 'course')}.salt.txt`;
   download(name, 'text/plain', `${saltOf(made)?.trim()}\n`);
+  markSaltDownloaded();
   feedback.value = { text: `Saved the salt as ${name}. Keep it from students.`, good: true };
 }
 
@@ -287,6 +289,7 @@ export async function saveCourse(): Promise<void> {
   const made = await courseSetUp();
   if (made === null) return;
   download(`${fileName(made.title, 'course')}${COURSE_FILE_ENDING}`, 'application/json', courseFileOf(made));
+  markFormDownloaded();
   const text = 'Assignment saved. You and your students can open it by dropping it on this page.';
   feedback.value = withSalt(made, { text, good: true });
 }

@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { strToU8, unzipSync, zipSync } from 'fflate';
+import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import { courseFragment } from '../../src/share/course-link';
@@ -82,7 +83,7 @@ test('the submission has the checked answer and the latest code, under the name 
   const list = page.getByRole('region', { name: 'Assignment', exact: true });
   await list.getByRole('button', { name: /^Any log/ }).click();
   await list.getByRole('radio', { name: 'Loses data' }).check();
-  await list.getByText('Needs a run').waitFor();
+  await list.getByText('Needs a run', { exact: true }).waitFor();
   await list.getByRole('button', { name: /^Shrink it/ }).click();
   await page
     .getByRole('region', { name: 'Exercise' })
@@ -123,7 +124,48 @@ test('the submission has the checked answer and the latest code, under the name 
     [...(await readFile(zip))],
   );
   await elsewhere.getByText('Loaded the submission of Ada.').waitFor();
-  await elsewhere.getByText('Needs a run').waitFor();
+  await elsewhere.getByText('Needs a run', { exact: true }).waitFor();
   const again = unzipSync(await readFile(await saved(elsewhere, () => save.click())));
   expect(again).toEqual(files);
+});
+
+const SHORT_COURSE = { title: 'Week 7', lessons: [], exercises: [{ id: 'puzzles-v2-winners-easy-2' }] };
+
+async function openPuzzles(page: Page): Promise<Locator> {
+  const list = page.getByRole('region', { name: 'Assignment', exact: true });
+  await list.getByLabel('Name or ID').fill('Ada');
+  await list.getByLabel('Name or ID').press('Tab');
+  await list.getByRole('button', { name: /^Who can win/ }).click();
+  return list;
+}
+
+test('a tab shows the answers that another tab gives', async ({ open }) => {
+  const at = await courseFragment(SHORT_COURSE);
+  const first = await open({ at });
+  const choice = (await openPuzzles(first)).getByRole('checkbox', { name: 'S2' });
+  await choice.check();
+
+  const second = await first.context().newPage();
+  await second.goto(first.url().split('#')[0]! + at);
+  await (await openPuzzles(second)).getByRole('checkbox', { name: 'S2', checked: true }).click();
+  await expect.poll(() => choice.isChecked()).toBe(false);
+});
+
+test('with blocked storage, the page says so and offers the file', async ({ open }) => {
+  const blockStorage = (): void => {
+    Object.defineProperty(window, 'localStorage', {
+      get() {
+        throw new DOMException('Access is denied', 'SecurityError');
+      },
+    });
+  };
+  const at = await courseFragment(SHORT_COURSE);
+  const page = await open({ at, panels: null, before: (tab) => tab.addInitScript(blockStorage) });
+  await page.getByText('This browser cannot save your work.').waitFor();
+
+  const list = await openPuzzles(page);
+  await list.getByRole('checkbox', { name: 'S2' }).check();
+  const zip = await saved(page, () => list.getByRole('button', { name: 'Download submission' }).click());
+  const files = unzipSync(await readFile(zip));
+  expect(Object.keys(files)).toEqual(['puzzles-v2-winners-easy-2.json']);
 });

@@ -33,7 +33,7 @@ test('a drawing and a change go into an assignment, and come back graded with so
   const list = student.getByRole('region', { name: 'Assignment' });
   await list.getByRole('button', { name: /^What if: Vote without/ }).click();
   await list.getByRole('radio', { name: 'Loses data' }).check();
-  await list.getByText('Needs a run').waitFor();
+  await list.getByText('Needs a run', { exact: true }).waitFor();
   await list.getByRole('button', { name: /^What if: Vote without/ }).click();
   await list.getByRole('button', { name: /drawing 1/ }).click();
   await list.getByRole('radio', { name: '2', exact: true }).check();

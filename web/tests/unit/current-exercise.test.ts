@@ -34,7 +34,7 @@ test('a verdict is shown only if nothing else was chosen since', async () => {
 
 test('saving a hand-in reports the unmet parts, from the file or else from the page', async () => {
   const { judgement, namedRule, goalProgress } = await import('../../src/lessons/current-exercise');
-  const { countUnmet } = await import('../../src/lessons/hand-in');
+  const { countUnmet } = await import('../../src/lessons/submit-exercise');
   const at = { goal: ['one', 'two', 'three'] } as CurrentExercise;
   judgement.value = null;
   expect(countUnmet(at, '{ "claim": [true, false, false] }')).toBe(2);

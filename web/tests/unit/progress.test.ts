@@ -69,13 +69,12 @@ describe('lesson progress', () => {
     const tab = new EventTarget();
     vi.stubGlobal('addEventListener', tab.addEventListener.bind(tab));
     const here = await loaded();
-    const end = here.syncWithOtherTabs();
+    expect(here.doneIn('02-first-election')).toEqual([]);
     (await loaded()).finish('02-first-election', 0);
     tab.dispatchEvent(new Event('storage'));
     expect(here.doneIn('02-first-election')).toEqual([0]);
     here.finish('03-split-votes', 0);
     expect((await loaded()).doneIn('02-first-election')).toEqual([0]);
-    end();
   });
 
   it('is empty after starting over', async () => {

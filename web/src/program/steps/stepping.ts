@@ -2,10 +2,11 @@
 import { computed, signal } from '@preact/signals';
 import { fileOfStep, planOf, starterOf, type Step } from '../../grading/steps';
 import type { Language } from '../../guests/guest';
-import { keepPassedCode } from '../../lessons/code-steps';
+import { keepPassedCode, migrateCode } from '../../lessons/answers/code';
+import type { CodeTask } from '../../lessons/answers/task';
+import { solveCodeStep, solvedCodeSteps } from '../../lessons/code-steps';
 import { room } from '../../panels/view';
 import { bundledTests } from '../../state/grader';
-import { keep, kept } from '../../state/kept';
 import { plural } from '../../ui/format';
 import { change, draft, reopen, replace, shown, tab } from '../draft';
 import { searchPanel } from '../checks/panel';
@@ -14,9 +15,19 @@ import { forgetRun, leaveStage, openSchedule } from '../running';
 import { areOutdated, results, runTests } from '../checks/testing';
 import { openWork, workOnStep } from '../storage/works';
 
-const SOLVED = 'raft-playground.steps-solved';
+export const solved = computed(solvedCodeSteps);
 
-export const solved = signal<string[]>(kept(SOLVED)?.split(' ') ?? []);
+/** A program names a bundled step by its ID, and carries a teacher's step whole. */
+function taskOf(step: unknown): CodeTask {
+  if (typeof step === 'string') return { kind: 'code', id: step };
+  const { id, title } = step as Step;
+  return { kind: 'code', id, title };
+}
+
+openWork.subscribe((work) => {
+  const program = work?.program.peek();
+  if (program?.step) migrateCode(taskOf(program.step), program);
+});
 
 /** The files that last passed their check. */
 const passed = signal<unknown>(null);
@@ -46,7 +57,7 @@ export function openStep(step: Step, language: Language, anew = false): void {
 }
 
 export async function check(step: Step): Promise<void> {
-  const { files } = draft.peek()!;
+  const { main, files, step: named = step.id } = draft.peek()!;
   passed.value = null;
   const found = await searchDraft(planOf(step));
   if (found) tab.value = 'Bugs';
@@ -60,9 +71,8 @@ export async function check(step: Step): Promise<void> {
     files,
   );
   passed.value = files;
-  keepPassedCode(step.id, { files });
-  solved.value = [...new Set([...solved.peek(), step.id])];
-  keep(SOLVED, solved.peek().join(' '));
+  keepPassedCode(taskOf(named), { main, files });
+  solveCodeStep(step.id);
   // Show her code at work. The course's tests take minutes, and she may be watching something else by then.
   if (draft.peek()?.files === files && !step.courseTests) await openSchedule({ actions: [], now: 0 }, null);
 }

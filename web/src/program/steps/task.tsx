@@ -2,6 +2,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { methodsOfStep, type Step } from '../../grading/steps';
 import { languageOf } from '../../guests/guest';
+import { UPLOAD_RULE } from '../../lessons/answers/upload-rule';
 import { MAX_TAG_LENGTH, tag } from '../../lessons/current';
 import { EarlierNames } from '../../lessons/earlier-names';
 import { Prose } from '../../lessons/prose';
@@ -57,7 +58,7 @@ async function saveAssignment(assignment: Course, step: Step): Promise<void> {
   const saved = await fetched(async () =>
     (await import('../../lessons/course-submission')).saveSubmission(assignment, inEditor),
   );
-  if (saved) tell(saved.text, saved.isComplete ? 'good' : 'info');
+  if (saved) tell(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info');
 }
 
 export function HandIn({ step, close }: { step: Step; close(): void }) {

@@ -8,7 +8,7 @@ import type { BadInput } from '../../engine/protocol';
 import { beginExercise } from '../../lessons/current-exercise';
 import { openDialog } from '../../ui/dialogs';
 import { download } from '../../ui/download';
-import { keep, kept } from '../../state/kept';
+import { markDownloaded, sharedText } from '../../state/saved-work';
 import { settings } from '../../state/run';
 import { parseExercise } from '../course-files';
 import { copyCourse } from '../set-up';
@@ -33,10 +33,7 @@ const DEBOUNCE_MS = 300;
 
 export const EXAMPLE: string = example;
 
-export const draft = signal(kept(STORAGE_KEY) ?? EXAMPLE);
-
-// Store at once: the page may close at any time.
-draft.subscribe((text) => keep(STORAGE_KEY, text));
+export const draft = sharedText(STORAGE_KEY, EXAMPLE);
 
 /** Earlier drafts that were replaced as a whole, newest last. */
 export const replaced = signal<readonly string[]>([]);
@@ -116,8 +113,9 @@ async function read(text: string): Promise<void> {
 export const tryIt = (): Promise<void> =>
   beginExercise({ exercise: draft.peek() }, () => (openDialog.value = 'teach'));
 
-export function saveDraft({ id }: OpenExercise): void {
+export function saveDraft({ id }: Pick<OpenExercise, 'id'>): void {
   download(`${id}.exercise.json`, 'application/json', draft.peek());
+  markDownloaded([STORAGE_KEY]);
 }
 
 /** Copies the link to a course that holds only this exercise. */

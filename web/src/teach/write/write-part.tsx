@@ -12,6 +12,7 @@ import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { DropHere } from '../../ui/drop-here';
+import { StorageWarning } from '../../ui/storage-warning';
 import { Feedback, FilePicker } from '../parts';
 import { tell } from '../../state/notices';
 import { addOwn, type FeedbackMessage } from '../set-up';
@@ -79,6 +80,7 @@ export function WritePart() {
             {view.value === 'form' ? <Form key={replaceCount.value} /> : <JsonText />}
           </div>
           <div class="write-about">
+            <StorageWarning file="exercise" save={() => saveDraft({ id: 'draft' })} />
             <State />
             {view.value === 'json' ? <Reference /> : null}
           </div>

@@ -1,0 +1,72 @@
+/** Stores the open exercise's draft as the student works, and follows the changes that other tabs make to it. */
+import { batch, computed, effect, untracked } from '@preact/signals';
+import { playing } from '../../state/run';
+import { exercise, tag, type CurrentExercise } from '../current';
+import {
+  awaitsName,
+  currentDraft,
+  isDraftStale,
+  isOpening,
+  matchesTag,
+  reloadExercise,
+  seenWork,
+  taskOf,
+} from '../current-exercise';
+import { keepDraft, storedDraft, workIn, type ExerciseDraft } from './exercise-draft';
+
+/** An author's preview has no draft. */
+const tracked = computed(() => (isOpening.value || exercise.value?.back ? null : exercise.value));
+
+/** Changes if the name does, or any tab's work on the exercise. */
+const shared = computed(() => tracked.value && `${tag.value} ${workIn(storedDraft(taskOf(tracked.value)))}`);
+
+/** The draft on screen. The time of a playing run is stored only once it stops or is left. */
+let latest: { at: CurrentExercise; draft: ExerciseDraft } | null = null;
+
+/** This tab's draft when it was last stored. An idle tab must not move another tab's run back. */
+let written = '';
+
+function save(): void {
+  if (latest === null) return;
+  const { at, draft } = latest;
+  const text = JSON.stringify(draft);
+  if (text === written || isDraftStale(at)) return;
+
+  written = text;
+  seenWork.set(at, workIn(draft));
+  batch(() => keepDraft(taskOf(at), draft));
+}
+
+effect(() => {
+  const at = tracked.value;
+  const isAnother = latest?.at !== at;
+  if (isAnother) untracked(save);
+
+  latest = at && !awaitsName(at) ? { at, draft: currentDraft(at) } : null;
+  if (latest === null) return;
+
+  const isEdited = workIn(latest.draft) !== seenWork.get(latest.at);
+  if (isAnother) written = isEdited ? '' : JSON.stringify(latest.draft);
+  if (!playing.value || isEdited) untracked(save);
+});
+
+/** If reloading fails, the same change is not tried again. */
+let attempt: { at: CurrentExercise; change: string | null } | null = null;
+
+effect(() => {
+  const at = tracked.value;
+  const change = shared.value;
+  if (at === null || (attempt?.at === at && attempt.change === change)) return;
+
+  untracked(() => {
+    if (matchesTag(at) && !isDraftStale(at)) return;
+    attempt = { at, change };
+    void reloadExercise(at);
+  });
+});
+
+if (typeof addEventListener === 'function') {
+  addEventListener('pagehide', save);
+  // Phones end a hidden page without another event.
+  addEventListener('visibilitychange', save);
+}

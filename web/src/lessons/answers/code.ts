@@ -1,0 +1,71 @@
+/**
+ * A coding step in the store. The editor keeps the draft. The answer is the code that last passed Check, and until
+ * there is one, the draft is submitted.
+ */
+import type { Program } from '../../guests/guest';
+import { programs } from '../../panels/programs';
+import { idOfStep, nameOfStep, type CourseStep } from '../../share/course';
+import { codeHandInFile, readCodeHandIn } from '../../share/shared-program';
+import { readWork, writeWork } from '../../state/saved-work';
+import { digest } from '../progress';
+import type { Status } from './status';
+import { answerOf, keepUnlessWorse, recordOf, updateRecord, type Answer } from './store';
+import type { CodeTask } from './task';
+
+export function codeTaskOf(step: CourseStep): CodeTask {
+  const id = idOfStep(step);
+  if ('id' in step) return { kind: 'code', id };
+  return { kind: 'code', id, title: nameOfStep(step.text)?.title ?? id };
+}
+
+/** Earlier releases keep only the digest of the code that passed, under this key. */
+const passedKey = ({ id }: CodeTask): string => `raft-playground.step-passed ${id}`;
+
+export const digestOfCode = ({ files }: Program): string => digest(JSON.stringify(files));
+
+export function codeAnswer({ id }: CodeTask, { main, files }: Program, hasPassed: boolean): Answer {
+  return { text: codeHandInFile({ step: id, tag: '', main, files }), score: hasPassed ? 1 : 0 };
+}
+
+export function keepPassedCode(task: CodeTask, code: Program): void {
+  keepUnlessWorse(task, codeAnswer(task, code, true));
+  updateRecord(task, { migrated: digestOfCode(code) });
+  writeWork(passedKey(task), digestOfCode(code), { asksBeforeClosing: false });
+}
+
+/** Copies code that passed in an earlier release, before an edit can lose it. */
+export function migrateCode(task: CodeTask, code: Program): void {
+  const passed = readWork(passedKey(task));
+  if (passed === null || passed === recordOf(task).migrated) return;
+  if (passed === digestOfCode(code)) keepPassedCode(task, code);
+}
+
+export interface StepCode {
+  draft: Program | null;
+  /** The code that passed Check, unless the student has chosen to submit the draft instead. */
+  passed: Program | null;
+  /** Whether the draft has edits that the submission leaves out. */
+  isEdited: boolean;
+}
+
+/** `inEditor` is the code that the student is looking at. It may not be the version that they edited last. */
+export async function codeOf(task: CodeTask, inEditor?: Program): Promise<StepCode> {
+  const { id, title } = task;
+  const named = title === undefined ? id : { id, title };
+  const draft = inEditor ?? (await (await programs())?.codeOfStep(named)) ?? null;
+  if (draft !== null) migrateCode(task, draft);
+
+  const answer = answerOf(task);
+  const read = answer?.score === 1 ? readCodeHandIn(answer.text) : null;
+  const passed = read !== null && 'files' in read ? read : null;
+  const isEdited = draft !== null && passed !== null && digestOfCode(draft) !== digestOfCode(passed);
+  return { draft, passed, isEdited };
+}
+
+export function statusOfCode({ draft, passed }: StepCode): Status {
+  if (passed !== null) return { label: 'Solved', isDone: true };
+  return { label: draft === null ? '' : 'Needs a check', isDone: false };
+}
+
+export const statusOfStep = async (step: CourseStep): Promise<Status> =>
+  statusOfCode(await codeOf(codeTaskOf(step)));

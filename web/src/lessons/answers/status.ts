@@ -1,0 +1,52 @@
+/** What the submission holds for a task, in words. The list, the task's card and the saved file's summary all use it. */
+import { whatIfResponseIn } from '../../share/single-question';
+import { isSolved } from '../progress';
+import { storedDraft } from './exercise-draft';
+import { puzzleAnswersIn } from './puzzles';
+import { HUNT_SCORES } from './score';
+import { answerOf, type Answer } from './store';
+import { hidesRule, type Answerable } from './task';
+
+export interface Status {
+  /** Empty if the student has not started. */
+  label: string;
+  /** Whether the submission has an answer that is complete, as far as a student may know. */
+  isDone: boolean;
+}
+
+const done = (label: string): Status => ({ label, isDone: true });
+const unfinished = (label: string): Status => ({ label, isDone: false });
+
+export function statusOf(task: Answerable): Status {
+  const answer = answerOf(task);
+  if (answer === null) {
+    const hasWorked = storedDraft(task)?.blank === false || isSolved(task);
+    return unfinished(hasWorked ? 'Not in submission' : '');
+  }
+
+  if (task.kind === 'puzzles') return statusOfPuzzles(answer);
+  if (task.kind === 'what-if') return statusOfWhatIf(answer);
+  if (hidesRule(task)) return statusOfHunt(answer);
+
+  if (answer.score < 1) return unfinished(answer.score > 0 ? 'Partly solved' : 'Not solved');
+  return done(task.kind === 'tune' ? 'Solved on practice seeds' : 'Solved');
+}
+
+function statusOfPuzzles({ text }: Answer): Status {
+  const answers = puzzleAnswersIn(text);
+  const answered = answers.filter((answer) => answer !== null).length;
+  return { label: `${answered} of ${answers.length} answered`, isDone: answered === answers.length };
+}
+
+function statusOfWhatIf({ text, score }: Answer): Status {
+  if (score === 1) return done('Solved');
+
+  const { verdict } = whatIfResponseIn(text);
+  if (verdict === undefined) return unfinished('Needs a verdict');
+  return verdict === 'unsafe' ? unfinished('Needs a run') : done('Answered');
+}
+
+function statusOfHunt({ score }: Answer): Status {
+  if (score === HUNT_SCORES.namesRule) return done('Answered');
+  return unfinished(score === HUNT_SCORES.showsBug ? 'Needs the rule' : 'Needs a run');
+}

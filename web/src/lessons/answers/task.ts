@@ -1,0 +1,60 @@
+/** What identifies a task in the store. */
+import type { ForWhom, Judgement } from '../../engine/exercise-protocol';
+import { solvedKey } from '../progress';
+
+export type TaskKind = Exclude<Judgement['kind'], ''>;
+
+/** An exercise as one student gets it. */
+export interface Answerable extends ForWhom {
+  kind: TaskKind;
+}
+
+/** A bundled coding step by its ID, or a teacher's by its ID and title, as the editor tells them apart. */
+export interface CodeTask {
+  kind: 'code';
+  id: string;
+  title?: string;
+}
+
+export type Task = Answerable | CodeTask;
+
+export const PERSONAL_KINDS = ['predict', 'bug', 'puzzles'] as const;
+
+/** Whether each student gets a different task, which depends on their name. */
+export const variesByStudent = (kind: string): boolean => PERSONAL_KINDS.some((one) => one === kind);
+
+const isDrawing = ({ kind, exercise }: Answerable): boolean => kind === 'puzzles' && exercise.startsWith('{');
+
+/** A teacher's drawing is a puzzle too, but everyone gets the same one. */
+export const needsName = (task: Answerable): boolean => variesByStudent(task.kind) && !isDrawing(task);
+
+/** With a salt, only the teacher may judge which rule is missing, or students would try each one. */
+export const hidesRule = (task: Task): boolean => task.kind === 'bug' && task.key !== undefined;
+
+export const normalizeTag = (name = ''): string => name.trim().toLowerCase();
+
+/** Whether two names get the same tasks. */
+export const isSameTag = (one: string, other: string): boolean => normalizeTag(one) === normalizeTag(other);
+
+const studentOf = (task: Answerable): string => (needsName(task) ? normalizeTag(task.tag) : '');
+
+const puzzlesKey = ({ key = '', exercise }: Answerable): string => `${key} ${exercise}`;
+
+/** Stays the same for as long as an answer stays valid, so a new title or deadline loses nothing. */
+function identityOf(task: Task): string {
+  if (task.kind === 'code') return `step ${task.id} ${task.title ?? ''}`;
+
+  const isGenerated = task.kind === 'puzzles' && !isDrawing(task);
+  return `${isGenerated ? puzzlesKey(task) : solvedKey(task)} ${studentOf(task)}`;
+}
+
+export const answerKey = (task: Task): string => `raft-playground.task-answer ${identityOf(task)}`;
+
+/** Drafts change often. With a key of their own, no such write can race with another tab's answer. */
+export const draftKey = (task: Task): string => `raft-playground.task-draft ${identityOf(task)}`;
+
+/** Where earlier releases keep the answer. */
+export function legacyKey(task: Answerable): string {
+  const exercise = task.kind === 'puzzles' ? puzzlesKey(task) : solvedKey(task);
+  return `raft-playground.answer ${exercise} ${studentOf(task)}`;
+}

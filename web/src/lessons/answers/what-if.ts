@@ -1,0 +1,63 @@
+/** A "What if?" task in the store. The answer follows the draft, until it has a run that loses data. */
+import { signal } from '@preact/signals';
+import type { WhatIfMove, WhatIfResponse } from '../../engine/pkg/raft_playground';
+import { whatIfResponseIn } from '../../share/single-question';
+import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { examine } from '../examiner';
+import { migrate } from './migrate';
+import { isSameJson } from './same-json';
+import { judgeAnswer, scored } from './score';
+import { answerOf, keepIfBetter, keepUnlessWorse, type Answer } from './store';
+import { draftKey, type Answerable } from './task';
+
+const DEFAULT_REPLICAS = 3;
+
+interface Draft {
+  response: WhatIfResponse;
+  /** The latest run for each size of the cluster. */
+  runs: Record<number, WhatIfMove[]>;
+}
+
+/** The changes that the core is still judging. A submission waits for them. */
+export const pendingResponses = signal<readonly Promise<void>[]>([]);
+
+export const submittedResponse = (task: Answerable): WhatIfResponse => whatIfResponseIn(answerOf(task)?.text);
+
+export function whatIfDraftOf(task: Answerable): Draft {
+  const stored = objectIn(readWork(draftKey(task))) as Partial<Draft>;
+  const response = stored.response ?? submittedResponse(task);
+  const { replicas = DEFAULT_REPLICAS, moves = [] } = response;
+  return { response, runs: { ...stored.runs, [replicas]: moves } };
+}
+
+export function showResponse(task: Answerable, response: WhatIfResponse): void {
+  writeWork(draftKey(task), JSON.stringify({ ...whatIfDraftOf(task), response }));
+}
+
+export async function changeResponse(task: Answerable, given: WhatIfResponse): Promise<void> {
+  const { response: before, runs } = whatIfDraftOf(task);
+  const size = given.replicas ?? DEFAULT_REPLICAS;
+  const isResized = size !== (before.replicas ?? DEFAULT_REPLICAS);
+  const response = isResized ? { ...given, moves: runs[size] ?? [] } : given;
+  showResponse(task, response);
+
+  const judging = keepResponse(task, response);
+  pendingResponses.value = [...pendingResponses.peek(), judging];
+  await judging;
+  pendingResponses.value = pendingResponses.peek().filter((other) => other !== judging);
+}
+
+async function keepResponse(task: Answerable, response: WhatIfResponse): Promise<void> {
+  const answer = await answerFor(task, response);
+  if (answer === null) return;
+
+  // Another tab may have changed the draft while the core judged this response.
+  if (isSameJson(whatIfDraftOf(task).response, response)) keepUnlessWorse(task, answer);
+  else keepIfBetter(task, answer);
+}
+
+export async function answerFor(task: Answerable, response: WhatIfResponse): Promise<Answer | null> {
+  await migrate(task);
+  const text = await examine({ ask: 'hand_in', ...task, answers: [response] });
+  return text === null ? null : scored(task, text, await judgeAnswer(task, text));
+}

@@ -1,0 +1,119 @@
+/** Adds the attempt on the stage to the submission, and saves the file. */
+import { course } from '../panels/course';
+import { download, fileName } from '../ui/download';
+import { dismissBad } from '../state/notices';
+import { fetched } from '../state/parts';
+import { markDownloaded } from '../state/saved-work';
+import { openDialog } from '../ui/dialogs';
+import { chooseAnswer, namesOtherRule } from './answers/replace';
+import { scored } from './answers/score';
+import { answerOf, isWorse, restorePrevious, type Answer } from './answers/store';
+import { answerKey, draftKey } from './answers/task';
+import { UPLOAD_RULE } from './answers/upload-rule';
+import { tag, tellOfExercise, type CurrentExercise } from './current';
+import {
+  actsOnRun,
+  hasBegun,
+  isOnStage,
+  handInOf,
+  isMet,
+  judge,
+  canJudgeLocally,
+  namedRule,
+  pendingName,
+  revealed,
+  taskOf,
+} from './current-exercise';
+
+/** Predictions can change until the run has continued, so they must not be judged before. */
+export const isUnlocked = ({ kind }: CurrentExercise): boolean => kind === 'predict' && !revealed.value;
+
+const SHOW_TASKS = { text: 'Show all tasks', press: () => (openDialog.value = 'lessons') };
+
+/** Judges the attempt on the stage, which keeps it if it is the best so far. Null after an error. */
+async function judgeAttempt(exercise: CurrentExercise): Promise<Answer | null> {
+  const text = await handInOf(exercise);
+  if (text === null) return null;
+
+  const judged = await judge(exercise, text);
+  const answer = scored(taskOf(exercise), text, judged);
+  if (judged && !answer) tellOfExercise(`This answer cannot be graded: ${judged.reason}`, 'bad');
+  return answer;
+}
+
+export async function addToSubmission(exercise: CurrentExercise): Promise<void> {
+  if (pendingName.peek() !== null) {
+    document.getElementById('tag')?.focus();
+    return;
+  }
+
+  const task = taskOf(exercise);
+  const answer = await judgeAttempt(exercise);
+  if (answer === null) return;
+
+  const lowersScore = isWorse(task, answer);
+  if (!(await chooseAnswer(task, answer))) return;
+
+  dismissBad();
+  const open = countUnmet(exercise, answer.text);
+  const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
+  const remedy = lowersScore ? { text: 'Undo', press: () => restorePrevious(task) } : SHOW_TASKS;
+  tellOfExercise(`This answer is now in your submission.${rest}`, open > 0 ? 'info' : 'good', remedy);
+}
+
+/** Adds the attempt on the stage, unless the submission has a better one. False if that failed. */
+async function keepAttempt(exercise: CurrentExercise): Promise<boolean> {
+  const task = taskOf(exercise);
+  if (actsOnRun(exercise) && !isOnStage.peek() && answerOf(task) !== null) return true;
+  if (isUnlocked(exercise) || (!canJudgeLocally(exercise) && !hasBegun(exercise))) return true;
+
+  const answer = await judgeAttempt(exercise);
+  if (answer !== null && namesOtherRule(task, answer)) await chooseAnswer(task, answer);
+  return answer !== null;
+}
+
+async function saveAssignment(exercise: CurrentExercise): Promise<void> {
+  const assignment = course.peek();
+  if (assignment === null || !(await keepAttempt(exercise))) return;
+  const saved = await fetched(async () => (await import('./course-submission')).saveSubmission(assignment));
+  if (saved === null) return;
+  dismissBad();
+  tellOfExercise(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info', SHOW_TASKS);
+}
+
+export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Promise<void> {
+  // The change of name beside the field must be confirmed first.
+  if (pendingName.peek() !== null) {
+    document.getElementById('tag')?.focus();
+    return;
+  }
+  if (tag.peek() === '') {
+    tellOfExercise('Enter your name or ID to save a submission.', 'bad');
+    document.getElementById('tag')?.focus();
+    return;
+  }
+  if (isAssigned) return saveAssignment(exercise);
+  if (isUnlocked(exercise)) {
+    tellOfExercise('Answer the questions and continue the run first.');
+    return;
+  }
+
+  const text = await handInOf(exercise);
+  if (text === null) return;
+  const name = `${exercise.id}-${fileName(tag.peek(), 'hand-in')}.json`;
+  download(name, 'application/json', text);
+  dismissBad();
+  const open = countUnmet(exercise, text);
+  const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
+  tellOfExercise(`Saved as ${name}. Submit this file.${rest}`, open > 0 ? 'info' : 'good');
+  if (canJudgeLocally(exercise)) await judge(exercise, text);
+  markDownloaded([answerKey(taskOf(exercise)), draftKey(taskOf(exercise))]);
+}
+
+/** Counts the goal parts that the student's page knows to be unmet. Most hand-ins list them in `claim`. */
+export function countUnmet({ goal, kind }: CurrentExercise, handIn: string): number {
+  const { claim = [] } = JSON.parse(handIn) as { claim?: boolean[] };
+  // The last part is the missing rule. Only the teacher can judge it, but an empty answer is clearly unmet.
+  const unnamed = kind === 'bug' && namedRule.peek() === '' ? goal.length - 1 : -1;
+  return goal.filter((_, nth) => nth === unnamed || (claim[nth] ?? isMet(nth)) === false).length;
+}
