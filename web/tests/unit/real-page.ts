@@ -21,7 +21,7 @@ export interface RealPage {
 }
 
 /** A fresh page with the first scenario at its start. By default its clock stands still, so no time slice ends. */
-export async function realPage(clock: () => number = () => 0): Promise<RealPage> {
+export async function realPage(clock: () => number = () => 0, instance = load): Promise<RealPage> {
   vi.resetModules();
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined }));
@@ -34,7 +34,7 @@ export async function realPage(clock: () => number = () => 0): Promise<RealPage>
     hash: () => page.run.frame.value?.hash,
     told: () => page.notices.notices.value.map(({ text }) => text).join('\n'),
   };
-  const session = new Session(load, clock);
+  const session = new Session(instance, clock);
   await page.run.start(undefined, {
     async request(body) {
       // Answer asynchronously, like a worker, so that other tasks can run in between.

@@ -1,0 +1,241 @@
+/**
+ * Random work in two tabs, with reloads, late storage events and dropped submissions. The submission is saved after
+ * every step, and `verify` must agree with the list. `ANSWER_SEEDS=50` tries more seeds.
+ */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { askExercise } from '../../src/engine/ask-exercise';
+import type { ExerciseQuestion, Judgement } from '../../src/engine/exercise-protocol';
+import { courseFileOf } from '../../src/share/course-link';
+import { BUILT } from '../built-files';
+import { randomBelow, seeds } from './random';
+import {
+  COURSE,
+  HUNT,
+  LOSES_DATA,
+  PUZZLES,
+  SALT,
+  STOPPING_RUN,
+  StudentBrowser,
+  textsIn,
+  WHAT_IF,
+  type Run,
+  type Tab,
+} from './student-browser';
+
+vi.mock('../../src/lessons/examiner', () => {
+  const examine = (question: ExerciseQuestion) => Promise.resolve(askExercise(question));
+  const inquire = (question: ExerciseQuestion) => examine(question).then((answer) => ({ answer }));
+  return { examine, inquire };
+});
+
+const CLI = fileURLToPath(new URL('cli.mjs', BUILT));
+const STEPS = 50;
+
+/** Tuning and code take seconds to grade, on seeds that students cannot see. `answers.test.ts` has them. */
+const TASKS = ['who-wins', 'stop-the-cluster', 'find-the-bug', 'shrink-it', PUZZLES, WHAT_IF];
+
+class Student {
+  readonly browser = new StudentBrowser();
+  readonly zips: Uint8Array[] = [];
+  /** The latest choice in each puzzle. */
+  readonly winners: (number[] | undefined)[] = [undefined, undefined];
+  /** The task whose answer the last step changed on purpose. */
+  changed: string | null = null;
+  readonly #below: (limit: number) => number;
+
+  constructor(seed: number) {
+    this.#below = randomBelow(seed);
+  }
+
+  pick = <Item>(items: readonly Item[]): Item => items[this.#below(items.length)]!;
+  maybe = (): boolean => this.#below(2) === 0;
+
+  async step(): Promise<string> {
+    const tab = this.pick([...this.browser.tabs]);
+    const moves = {
+      schedule: () => this.#act(tab, 'stop-the-cluster', STOPPING_RUN),
+      hunt: () => this.#act(tab, 'find-the-bug', HUNT),
+      shrink: () => this.#shrink(tab),
+      predict: () => this.#predict(tab),
+      puzzle: () => this.#puzzle(tab),
+      whatIf: () => this.#whatIf(tab),
+      restore: () => this.#restore(tab),
+      drop: () => this.zips.length > 0 && tab.drop(this.pick(this.zips)),
+      reopen: () => this.#reopen(tab),
+    };
+    const [name, move] = this.pick(Object.entries(moves));
+
+    this.changed = null;
+    await move();
+    await tab.settle();
+    if (this.maybe()) await this.browser.deliverEvents();
+    return name;
+  }
+
+  async #act(tab: Tab, id: string, solution: Run): Promise<void> {
+    await tab.enter(id);
+    await tab.startOver();
+    const length = this.maybe() ? Infinity : this.#below(solution.actions.length);
+    await tab.perform({ ...solution, actions: solution.actions.slice(0, length) });
+    if (solution === HUNT) tab.namedRule.value = this.pick(['', HUNT.rule, 'ConsistencyCheck']);
+    await this.#finish(tab, id);
+  }
+
+  async #shrink(tab: Tab): Promise<void> {
+    await tab.enter('shrink-it');
+    await tab.toggleAction(this.#below(tab.keptActions.value.length));
+    await this.#finish(tab, 'shrink-it');
+  }
+
+  async #predict(tab: Tab): Promise<void> {
+    // The run of a prediction must follow from the seed too.
+    vi.spyOn(crypto, 'getRandomValues').mockReturnValue(Uint8Array.of(0, 0, 0, this.#below(256)));
+    await tab.enter('who-wins');
+    await tab.startOver();
+    tab.answers.value = {
+      leader: `S${1 + this.#below(5)}`,
+      term: this.pick(['2', '3']),
+      entries: this.pick(['2', '3']),
+    };
+    await tab.reveal(tab.exercise.value!);
+    await this.#finish(tab, 'who-wins');
+  }
+
+  async #finish(tab: Tab, id: string): Promise<void> {
+    if (tab.canJudgeLocally(tab.exercise.value!) && this.maybe()) return tab.pressCheck();
+    const replaces = this.maybe();
+    const wasAsked = await tab.add(replaces);
+    if (wasAsked && replaces) this.changed = id;
+  }
+
+  #puzzle(tab: Tab): void {
+    const place = this.#below(2);
+    const { answer } = askExercise({ ask: 'puzzles', ...tab.task(PUZZLES) })[place]!;
+    const winners = 'winners' in answer && this.maybe() ? answer.winners : [this.#below(3)];
+    tab.pickWinners(place, winners);
+    this.winners[place] = winners;
+    this.changed = PUZZLES;
+  }
+
+  async #whatIf(tab: Tab): Promise<void> {
+    const task = tab.task(WHAT_IF);
+    const change = this.pick<Partial<typeof LOSES_DATA>>([
+      {},
+      {},
+      { moves: [] },
+      { replicas: 5, moves: [] },
+      { verdict: 'stalls' },
+    ]);
+    if ('verdict' in change && tab.label(WHAT_IF) !== 'Solved') this.changed = WHAT_IF;
+    await tab.changeResponse(task, { ...LOSES_DATA, ...change });
+    if (this.maybe()) return;
+
+    const answer = (await tab.answerFor(task, tab.whatIfDraftOf(task).response))!;
+    const replaces = this.maybe();
+    const wasAsked = await tab.replying(replaces, () => tab.chooseAnswer(task, answer));
+    if (wasAsked && replaces) this.changed = WHAT_IF;
+  }
+
+  #restore(tab: Tab): void {
+    const id = TASKS.find((one) => tab.canRestore(tab.task(one)));
+    if (id === undefined) return;
+    tab.restorePrevious(tab.task(id));
+    // The earlier rule may be the wrong one.
+    if (id === 'find-the-bug') this.changed = id;
+  }
+
+  #reopen(tab: Tab): Promise<Tab> {
+    if (this.maybe()) return this.browser.reload(tab);
+    this.browser.close(tab);
+    return this.browser.open();
+  }
+}
+
+/** The verdict for each text. Most steps leave most files the same, so each is graded once. */
+function verify(texts: readonly string[]): Map<string, Judgement> {
+  const folder = mkdtempSync(join(tmpdir(), 'answers-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const files = new Map([...new Set(texts)].map((text, nth) => [`${nth}.json`, text]));
+  for (const [name, text] of files) writeFileSync(join(folder, name), text);
+  writeFileSync(join(folder, 'week.course.json'), courseFileOf({ ...COURSE, steps: [] }));
+
+  const args = [CLI, 'verify', ...files.keys(), '--exercise', 'week.course.json', '--salt', SALT, '--json'];
+  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+  const lines = stdout.trim().split('\n');
+  expect(lines, stderr).toHaveLength(files.size);
+
+  const results = lines.map((line) => JSON.parse(line) as Judgement & { file: string });
+  return new Map(results.map((result) => [files.get(result.file)!, result]));
+}
+
+/** What the list must say about a file, given the teacher's verdict. */
+function labelFor(text: string, { kind, verdict, score, parts }: Judgement): string {
+  const { rule, answers = [] } = JSON.parse(text) as { rule?: string; answers?: unknown[] };
+  if (kind === 'puzzles') return `${answers.filter(Boolean).length} of ${parts.length} answered`;
+  if (kind === 'what-if') {
+    if (parts.length === 1) return 'Answered';
+    return verdict === 'solved' ? 'Solved' : 'Needs a run';
+  }
+  if (kind === 'bug') {
+    if (!parts[0]!.met || !parts[1]!.met) return 'Needs a run';
+    return rule ? 'Answered' : 'Needs the rule';
+  }
+  if (verdict === 'solved') return 'Solved';
+  return score > 0 ? 'Partly solved' : 'Not solved';
+}
+
+function listIn(tab: Tab): Record<string, string> {
+  const rows = TASKS.map((id) => [id, tab.label(id)] as const);
+  return Object.fromEntries(rows.filter(([, label]) => label !== '' && label !== 'Not in submission'));
+}
+
+test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 2)))(
+  'the list is true and no score falls, seed %i',
+  async (seed) => {
+    const student = new Student(seed);
+    await student.browser.open();
+    await student.browser.open();
+
+    const history = [];
+    for (let step = 0; step < STEPS; step++) {
+      const name = `step ${step}: ${await student.step()}`;
+      const tab = student.pick([...student.browser.tabs]);
+      const list = listIn(tab);
+      const zip = await tab.save();
+      if (zip) student.zips.push(zip);
+      history.push({ name, list, texts: zip ? textsIn(zip) : [], changed: student.changed });
+
+      const stored = tab.puzzleAnswersIn(tab.answerOf(tab.task(PUZZLES))?.text);
+      for (const [place, winners] of student.winners.entries())
+        expect(stored[place] ?? undefined, name).toEqual(winners && { question: 'winners', winners });
+    }
+
+    const elsewhere = await new StudentBrowser({}).open();
+    await elsewhere.drop(student.zips.at(-1)!);
+    const moved = textsIn((await elsewhere.save())!);
+    history.push({ name: 'another computer', list: listIn(elsewhere), texts: moved, changed: null });
+
+    const verdicts = verify(history.flatMap(({ texts }) => texts));
+    let before = new Map<string, number>();
+    for (const { name, list, texts, changed } of history) {
+      const labels: Record<string, string> = {};
+      const scores = new Map<string, number>();
+      for (const text of texts) {
+        const judged = verdicts.get(text)!;
+        expect(['solved', 'unsolved'], name).toContain(judged.verdict);
+        labels[judged.exercise] = labelFor(text, judged);
+        scores.set(judged.exercise, judged.score);
+      }
+      expect(list, name).toEqual(labels);
+
+      for (const [id, score] of before)
+        expect(scores.get(id), `${name}, ${id}`).toBeGreaterThanOrEqual(id === changed ? 0 : score);
+      before = scores;
+    }
+  },
+);

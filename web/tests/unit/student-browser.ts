@@ -1,0 +1,172 @@
+/** A student's browser over the real core: tabs that share `localStorage`, each with its own modules and events. */
+import { readFileSync } from 'node:fs';
+import { strFromU8, unzipSync } from 'fflate';
+import { vi } from 'vitest';
+import { askExercise } from '../../src/engine/ask-exercise';
+import type { TimedAction } from '../../src/engine/exercise-protocol';
+import type { WhatIfResponse } from '../../src/engine/pkg/raft_playground';
+import type { Action } from '../../src/engine/protocol';
+import type { Course } from '../../src/share/course';
+import { realCore } from './real-core';
+import { realPage } from './real-page';
+import { stubStorage } from './stored';
+
+const instance = (await realCore())();
+
+const jsonAt = (path: string): unknown => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'));
+
+/** What the built release 9a5151be stored in Chromium for every kind of task, and the submission that it saved. */
+export const RELEASED = jsonAt('../stored/browser-with-answers.json') as Record<
+  'storage' | 'submission',
+  Record<string, string>
+>;
+
+export const COURSE = JSON.parse(RELEASED.storage['raft-playground.course']!) as Course;
+export const NAME = RELEASED.storage['raft-playground.tag']!;
+export const SALT = 'example salt for week three';
+export const PUZZLES = 'puzzles-v2-winners-easy-2';
+export const WHAT_IF = 'what-if-no-log-check';
+
+export interface Run {
+  actions: TimedAction[];
+  until_ms: number;
+}
+
+export const STOPPING_RUN = jsonAt('../../../crate/exercises/02-stop-the-cluster/solution.json') as Run;
+
+/** The solution of this student's bug hunt. */
+export const HUNT = JSON.parse(RELEASED.submission['find-the-bug.json']!) as Run & { rule: string };
+
+export const [LOSES_DATA] = (
+  JSON.parse(RELEASED.submission[`${WHAT_IF}.json`]!) as { answers: [WhatIfResponse] }
+).answers;
+
+export const textsIn = (zip: Uint8Array): string[] =>
+  Object.values(unzipSync(zip)).map((file) => strFromU8(file));
+
+export type Tab = Awaited<ReturnType<typeof loadTab>>;
+
+export class StudentBrowser {
+  readonly storage = stubStorage('localStorage');
+  readonly tabs = new Set<Tab>();
+
+  constructor(stored: Record<string, string> = { 'raft-playground.tag': NAME }) {
+    for (const [key, text] of Object.entries(stored)) this.storage.set(key, text);
+  }
+
+  async open(): Promise<Tab> {
+    const tab = await loadTab();
+    this.tabs.add(tab);
+    return tab;
+  }
+
+  /** Returns what the tab leaves in its `sessionStorage`. */
+  close(tab: Tab): string | undefined {
+    const session = stubStorage('sessionStorage');
+    tab.fire('pagehide');
+    this.tabs.delete(tab);
+    return session.get('raft-playground.at-hand');
+  }
+
+  async reload(tab: Tab): Promise<Tab> {
+    const session = this.close(tab);
+    const next = await this.open();
+    if (session !== undefined) await next.restoreTask(session);
+    await next.settle();
+    return next;
+  }
+
+  /** Until this is called, no tab has heard of the others' writes. */
+  async deliverEvents(): Promise<void> {
+    for (const tab of this.tabs) {
+      tab.fire('storage');
+      await tab.settle();
+    }
+  }
+}
+
+async function loadTab() {
+  const window = new EventTarget();
+  vi.stubGlobal('addEventListener', window.addEventListener.bind(window));
+  const page = await realPage(undefined, () => instance);
+  const modules = {
+    ...(await import('../../src/lessons/answers/code')),
+    ...(await import('../../src/lessons/answers/migrate')),
+    ...(await import('../../src/lessons/answers/puzzles')),
+    ...(await import('../../src/lessons/answers/replace')),
+    ...(await import('../../src/lessons/answers/status')),
+    ...(await import('../../src/lessons/answers/store')),
+    ...(await import('../../src/lessons/answers/what-if')),
+    ...(await import('../../src/lessons/bundled-exercises')),
+    ...(await import('../../src/lessons/continue-submission')),
+    ...(await import('../../src/lessons/course-submission')),
+    ...(await import('../../src/lessons/course-tasks')),
+    ...(await import('../../src/lessons/current')),
+    ...(await import('../../src/lessons/current-exercise')),
+    ...(await import('../../src/lessons/submit-exercise')),
+    ...(await import('../../src/lessons/restore')),
+    ...(await import('../../src/lessons/resume')),
+    ...(await import('../../src/panels/course')),
+    ...(await import('../../src/panels/programs')),
+    ...(await import('../../src/state/saved-work')),
+  };
+  const download = vi.spyOn(await import('../../src/ui/download'), 'download').mockReturnValue();
+
+  // Coding steps need the editor, which a test supplies if it wants them.
+  modules.course.value = { ...COURSE, steps: [] };
+  modules.saveOnPageHide();
+  const tasks = modules.exercisesOf(COURSE, await modules.bundledExercises(), NAME);
+  const task = (id: string) => tasks.find((one) => one.id === id)!.known!.task;
+
+  /** Replies to the question that `choosing` may ask, and returns whether it did. */
+  async function replying(replaces: boolean, choosing: () => Promise<unknown>): Promise<boolean> {
+    let wasAsked = false;
+    const stop = modules.replaceQuestion.subscribe((question) => {
+      wasAsked ||= question !== null;
+      question?.reply(replaces);
+    });
+    await choosing();
+    stop();
+    return wasAsked;
+  }
+
+  return {
+    ...modules,
+    page,
+    task,
+    replying,
+    /** False if a listener prevents the default. */
+    fire: (type: string) => window.dispatchEvent(new Event(type, { cancelable: true })),
+    label: (id: string) => modules.statusOf(task(id)).label,
+    enter: (id: string) => modules.goToExercise({ exercise: id, key: COURSE.key! }),
+    startOver: () => modules.beginExercise(modules.exercise.value!.of),
+    pressCheck: () => modules.check(modules.exercise.value!),
+    add: (replaces = false) => replying(replaces, () => modules.addToSubmission(modules.exercise.value!)),
+    drop: (zip: Uint8Array) => modules.continueFrom(textsIn(zip)),
+
+    async settle(): Promise<void> {
+      while (modules.isOpening.value) await new Promise((resolve) => setImmediate(resolve));
+    },
+
+    async perform({ actions, until_ms }: Run): Promise<void> {
+      for (const { at_ms, ...action } of actions) {
+        if (at_ms * 1000 > page.run.frame.value!.now) await page.moment.goTo(at_ms * 1000);
+        await page.run.act(action as Action);
+      }
+      await page.moment.goTo(until_ms * 1000);
+    },
+
+    pickWinners(place: number, winners: number[]): void {
+      const blank = askExercise({ ask: 'hand_in', ...task(PUZZLES), answers: [null, null] });
+      modules.answerPuzzle(task(PUZZLES), blank, place, { question: 'winners', winners });
+    },
+
+    /** Null if there is nothing to submit. */
+    async save(): Promise<Uint8Array | null> {
+      download.mockClear();
+      await modules.saveSubmission(modules.course.value!);
+      const zip = download.mock.lastCall?.[2] as Blob | undefined;
+      return zip ? new Uint8Array(await zip.arrayBuffer()) : null;
+    },
+  };
+}
