@@ -13,10 +13,14 @@ export async function keepOffline(): Promise<void> {
     // The browser looks for a new version as the page loads, so one may be on its way already.
     offerOnceInstalled(registration.installing);
     registration.addEventListener('updatefound', () => offerOnceInstalled(registration.installing));
-    // A tab can stay open for weeks without loading the page again.
-    document.addEventListener('visibilitychange', () => {
+
+    const checkForUpdate = (): void => {
       if (!document.hidden && navigator.onLine) registration.update().catch(() => undefined);
-    });
+    };
+    // Chromium's own check waits until the page is idle, which may take minutes on a busy machine.
+    if (registration.active) checkForUpdate();
+    // A tab can stay open for weeks without loading the page again.
+    document.addEventListener('visibilitychange', checkForUpdate);
   } catch {
     // A browser may refuse to cache, as in a private window. The page then needs the network.
   }
