@@ -3,7 +3,13 @@
 use crate::project;
 
 /// Parts of the names of Rust tests that run for long.
-pub const SLOW_RUST_TESTS: &[&str] = &["fuzz"];
+pub const SLOW_RUST_TESTS: &[&str] = &[
+    "a_long_run_keeps_the_evidence_of_a_late_bug",
+    "no_damaged_recording_causes_a_panic",
+    "protocols::fuzz::",
+    "search::explore::",
+    "under_any_faults_every_invariant_holds",
+];
 
 /// Files in `web/tests/unit` that run for long.
 const SLOW_UNIT_TESTS: &[&str] = &["log-parts", "share-runs", "stage-truth", "story"];
