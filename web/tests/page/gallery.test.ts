@@ -16,7 +16,11 @@ test('the gallery opens, filters and navigates by keyboard, and its scenarios op
   await she.page.keyboard.type('figure');
   await expect
     .poll(() => cards.locator('.gallery-title').allInnerTexts())
-    .toEqual(['Figure 7: six followers', 'Figure 8: an old entry is not counted', 'Figure 8 of the paper']);
+    .toEqual([
+      'Figure 7: six followers',
+      'Figure 8: an old entry is not counted',
+      'Commit old entries by counting',
+    ]);
   await she.page.keyboard.press('ArrowDown');
   await she.page.keyboard.press('ArrowRight');
   await she.page.keyboard.press('Enter');
