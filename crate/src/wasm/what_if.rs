@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::what_if::{
     self, Search, WhatIfCard, WhatIfCheck, WhatIfGallery, WhatIfGame, WhatIfGrade, WhatIfHint,
-    WhatIfProgress, WhatIfResponse, WhatIfRun, WhatIfTask, WhatIfTaskView,
+    WhatIfProgress, WhatIfQuestion, WhatIfResponse, WhatIfRun, WhatIfStallCheck, WhatIfTask, WhatIfTaskView,
 };
 
 use super::convert::{object, refusal, shown, whole};
@@ -34,10 +34,23 @@ pub fn what_if_play(game: &Ts<WhatIfGame>) -> Result<Ts<WhatIfRun>, JsValue> {
     shown(&what_if::play(&object(game, "game")?).map_err(refusal)?)
 }
 
-/// Searches for moves that lose data after those of the game. This can take seconds.
+/// Searches for moves that reach a challenge's goal, or else break the cluster. This can take seconds.
 #[wasm_bindgen]
-pub fn what_if_hint(game: &Ts<WhatIfGame>) -> Result<Ts<WhatIfHint>, JsValue> {
-    shown(&what_if::hint(&object(game, "game")?).map_err(refusal)?)
+#[allow(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot borrow an optional string")]
+pub fn what_if_hint(game: &Ts<WhatIfGame>, challenge: Option<String>) -> Result<Ts<WhatIfHint>, JsValue> {
+    shown(&what_if::hint(&object(game, "game")?, challenge.as_deref()).map_err(refusal)?)
+}
+
+/// Whether the cluster recovers after the game's moves.
+#[wasm_bindgen]
+pub fn what_if_check_stall(game: &Ts<WhatIfGame>) -> Result<Ts<WhatIfStallCheck>, JsValue> {
+    shown(&what_if::check_stall(&object(game, "game")?).map_err(refusal)?)
+}
+
+/// The gallery's question about this change, if it has one.
+#[wasm_bindgen]
+pub fn what_if_question(change: &str) -> Result<Option<Ts<WhatIfQuestion>>, JsValue> {
+    what_if::question_about(change).as_ref().map(shown).transpose()
 }
 
 /// The game as a playback file.
@@ -67,10 +80,12 @@ pub struct WhatIfSearch(Search);
 
 #[wasm_bindgen]
 impl WhatIfSearch {
-    /// `effort` multiplies the number of runs, and is at most 64.
+    /// `effort` multiplies the number of runs, and is at most 64. `replicas` chooses one cluster size.
     #[wasm_bindgen(constructor)]
-    pub fn new(change: &str, seed: f64, effort: f64) -> Result<Self, JsValue> {
-        Search::new(change, whole(seed, "seed")?, whole(effort, "effort")?).map(Self).map_err(refusal)
+    pub fn new(change: &str, seed: f64, effort: f64, replicas: Option<usize>) -> Result<Self, JsValue> {
+        Search::new(change, whole(seed, "seed")?, whole(effort, "effort")?, replicas)
+            .map(Self)
+            .map_err(refusal)
     }
 
     /// Does one slice of the work. Call it until there is an answer.

@@ -5,14 +5,15 @@ use serde::Serialize;
 use super::model::moves::{MOST_MOVES, VERSION};
 use super::model::state::{HIGHEST_VALUE, LONGEST_LOG};
 use super::rules::LONGEST_CHANGE;
-use super::rules::expression::{CONSTANTS, FUNCTIONS, KEYWORDS, Variable};
+use super::rules::expression::{CONSTANTS, FUNCTIONS, KEYWORDS, Type, Variable};
 use super::rules::lines::{Definition, LINES};
 use super::rules::parse::{DEEPEST_NESTING, LARGEST_NUMBER, LONGEST_EXPRESSION};
 
 pub const ASSUMPTIONS: [&str; 6] = [
     "This is the paper's Figure 2 on 3, 4 and 5 replicas, without no-op entries, pre-votes, reads, \
      snapshots or membership changes.",
-    "Disks store everything at once and lose nothing. A replica handles one message at a time.",
+    "Disks store everything at once, and lose only what a restart rule drops. A replica handles one message \
+     at a time.",
     "Any message can be lost. Up to three at a time can be held, and arrive late or more than once.",
     "A leader may send fewer entries than a follower lacks, or none.",
     "The search tries random runs with logs of up to six entries, so it can miss a rare or long run.",
@@ -22,8 +23,8 @@ pub const ASSUMPTIONS: [&str; 6] = [
 
 /// How the names of a section's lines start, its title, and what cannot be changed there.
 const SECTIONS: [(&str, &str, &str); 10] = [
-    ("restart.", "After a restart", "Come back as a follower with your log, and apply it from the start."),
-    ("newer.", "On seeing a later term", "Adopt that term, then handle the request or reply."),
+    ("restart.", "After a restart", "Come back as a follower, and apply your log from the start."),
+    ("newer.", "On seeing a later term", "The last three rules apply only if you adopt the term."),
     ("timeout.", "On an election timeout", "A candidate sends RequestVote. A leader never times out."),
     ("vote.", "On RequestVote", "Grant the vote if the first three conditions all hold."),
     ("tally.", "Counting votes", "A candidate counts each voter once."),
@@ -123,9 +124,13 @@ fn line(line: &Definition) -> WhatIfLine {
 
 fn words(variables: impl Iterator<Item = Variable>) -> Vec<WhatIfWord> {
     let word = |kind, name, meaning| WhatIfWord { name, kind, meaning };
+    let variables: Vec<Variable> = variables.collect();
+    let reads_message = variables.contains(&Variable::Message);
+    let constants = CONSTANTS.into_iter().filter(|&(_, _, kind, _)| kind != Type::Message || reads_message);
     variables
+        .iter()
         .map(|variable| word(WhatIfWordKind::Variable, variable.name(), variable.meaning()))
-        .chain(CONSTANTS.map(|(name, _, _, meaning)| word(WhatIfWordKind::Constant, name, meaning)))
+        .chain(constants.map(|(name, _, _, meaning)| word(WhatIfWordKind::Constant, name, meaning)))
         .chain(FUNCTIONS.map(|(name, meaning)| word(WhatIfWordKind::Function, name, meaning)))
         .chain(KEYWORDS.map(|(name, meaning)| word(WhatIfWordKind::Keyword, name, meaning)))
         .collect()

@@ -3,7 +3,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::goal::WhatIfGoal;
 use super::model::moves::WhatIfMove;
+use super::rules::Rules;
 use super::search::WhatIfVerdict;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,6 +31,12 @@ pub struct WhatIfQuestion {
     pub disputed: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub source: Option<String>,
+    /// The switch of the built-in Raft that makes the same change.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rule: Option<String>,
+    /// The bundled scenario for that switch, which has the question's title.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub scenario: Option<String>,
 }
 
 /// A question beyond Figure 2. A bundled scenario answers it, with a rule of `raft` switched off.
@@ -40,6 +48,7 @@ pub struct WhatIfSwitch {
     pub title: String,
     pub question: String,
     pub argument: String,
+    pub rule: String,
     pub scenario: String,
 }
 
@@ -50,6 +59,8 @@ pub struct WhatIfChallenge {
     pub id: String,
     pub title: String,
     pub goal: String,
+    /// The loss that `goal` describes.
+    pub target: WhatIfGoal,
     pub change: String,
     pub replicas: usize,
     pub setup: Vec<WhatIfMove>,
@@ -58,4 +69,12 @@ pub struct WhatIfChallenge {
 
 pub fn gallery() -> WhatIfGallery {
     serde_json::from_str(include_str!("gallery.json")).expect("the gallery is valid")
+}
+
+/// The question that asks about this change, however it is spaced or spelled.
+pub fn question_about(change: &str) -> Option<WhatIfQuestion> {
+    let rules = Rules::read(change).ok()?;
+    let is_same =
+        |one: &WhatIfQuestion| Rules::read(&one.change).is_ok_and(|asked| asked.is_same_change(&rules));
+    gallery().questions.into_iter().find(is_same)
 }

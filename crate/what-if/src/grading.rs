@@ -10,6 +10,7 @@ use super::model::state::Cluster;
 use super::replay::views::WhatIfLoss;
 use super::replay::words::list;
 use super::search::WhatIfVerdict;
+use super::search::recovery::never_recovers;
 
 /// Exactly one of the two fields is present.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -70,7 +71,9 @@ pub fn describe(task: &WhatIfTask) -> Result<WhatIfTaskView, BadInput> {
         },
         (None, Some(game)) => {
             let rules = game.checked_rules()?;
-            let verdict = WhatIfVerdict::of_run(&rules, game.replicas, &game.moves);
+            // Version 1.0 took a wait for a longer log for a stall, and its assignments keep their grades.
+            let end = Cluster::new(game.replicas).after(&rules, &game.moves);
+            let verdict = WhatIfVerdict::of_cluster(&end, &rules, never_recovers);
             if verdict == WhatIfVerdict::NothingFound {
                 return refuse("evidence", "the run neither loses data nor gets stuck");
             }

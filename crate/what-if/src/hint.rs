@@ -1,90 +1,205 @@
-//! "Hint" and "Show me": a way to lose data from a player's position.
+//! "Hint" and "Show me": a way from a player's position to a challenge's goal, to any loss, or to a stall.
 
 use serde::Serialize;
 
 use crate::scenario::BadInput;
 
-use super::gallery::gallery;
+use super::gallery::{WhatIfChallenge, gallery};
+use super::goal::WhatIfObstacle;
 use super::model::moves::{MOST_MOVES, WhatIfFate, WhatIfGame, WhatIfMove};
 use super::model::state::Cluster;
 use super::replay::options::option;
 use super::replay::words::{count, name};
 use super::rules::Rules;
 use super::search::losses::LossSearch;
-use super::search::{DEFAULT_SEED, LOSS_RUNS_PER_SIZE};
+use super::search::one_size::{LOSS_RUNS_PER_SIZE, SizeSearch};
+use super::search::{DEFAULT_SEED, WhatIfVerdict};
 
 const RUNS_FROM_POSITION: usize = 60_000;
 /// A hint follows the shortest of this many losses, so that one hint after another gets closer.
 const LOSSES_COMPARED: usize = 24;
+/// A challenge's hint searches this many earlier positions before it returns to the prepared solution.
+const EARLIER_POSITIONS: usize = 3;
+const STALL_SLICES: usize = 100;
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct WhatIfHint {
     pub text: String,
     /// The number of moves to take back first.
     pub undo: usize,
-    /// These moves then lose data. Empty if none were found.
+    /// These moves then reach the goal. Empty if none were found, or none are needed.
     pub moves: Vec<WhatIfMove>,
+    /// The moves get the cluster stuck, and lose no data.
+    pub stalls: bool,
+    /// Why a challenge's goal can no longer be reached.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub obstacle: Option<WhatIfObstacle>,
 }
 
-pub fn hint(game: &WhatIfGame) -> Result<WhatIfHint, BadInput> {
-    let rules = game.checked_rules()?;
-    let start = Cluster::new(game.replicas);
-    let position = start.after(&rules, &game.moves);
-    let no_hint = |text| Ok(WhatIfHint { text, undo: 0, moves: Vec::new() });
-    if position.loss.is_some() {
-        return no_hint("This run has already lost data.".into());
-    }
-    let Some(whole) = losing_run(&rules, game, &position) else {
-        return no_hint(format!("The search found no way to lose data with {} replicas.", game.replicas));
+/// `challenge` is the ID of the challenge that the game began with, if any.
+pub fn hint(game: &WhatIfGame, challenge: Option<&str>) -> Result<WhatIfHint, BadInput> {
+    let hinter = Hinter { rules: game.checked_rules()?, game };
+    let Some(id) = challenge else { return Ok(hinter.for_free_game()) };
+
+    let is_played = |one: &WhatIfChallenge| {
+        one.id == id && one.replicas == game.replicas && game.moves.starts_with(&one.setup)
     };
-
-    let kept = whole.iter().zip(&game.moves).take_while(|(a, b)| a == b).count();
-    let (undo, moves) = (game.moves.len() - kept, whole[kept..].to_vec());
-    let mut text = String::new();
-    if undo > 0 {
-        text +=
-            &format!("The search found no way from here, so undo {}. ", count(undo as i32, "move", "moves"));
+    match gallery().challenges.into_iter().find(is_played) {
+        Some(challenge) => Ok(hinter.for_challenge(&challenge)),
+        None => Err(BadInput::new("challenge".into(), "the game did not begin with this challenge".into())),
     }
-    if let Some(first) =
-        moves.first().and_then(|&next| option(&rules, &start.after(&rules, &whole[..kept]), next))
-    {
-        if let WhatIfMove::Send { from, .. } = first.next {
-            text += &format!("Select {}. ", name(from));
+}
+
+fn remark(text: &str) -> WhatIfHint {
+    WhatIfHint { text: text.into(), ..WhatIfHint::default() }
+}
+
+fn count_moves(number: usize) -> String {
+    count(number as i32, "move", "moves")
+}
+
+struct Hinter<'a> {
+    rules: Rules,
+    game: &'a WhatIfGame,
+}
+
+impl Hinter<'_> {
+    fn for_challenge(&self, challenge: &WhatIfChallenge) -> WhatIfHint {
+        let played = self.game.moves.len();
+        let is_reached = |cluster: &Cluster| challenge.target.is_reached(cluster);
+        if is_reached(&self.position(played)) {
+            return remark("You have reached the goal.");
         }
-        text +=
-            &format!("{}. You can lose data in {}.", first.label, count(moves.len() as i32, "move", "moves"));
+
+        // The search has the first word on the current position, so no argument can hide a way.
+        let obstacle_at = |kept| challenge.target.obstacle(&self.rules, &self.position(kept));
+        let earlier = (challenge.setup.len()..played).rev().filter(|&kept| obstacle_at(kept).is_none());
+        let prepared = [&challenge.setup[..], &challenge.solution].concat();
+        let found = std::iter::once(played)
+            .chain(earlier.take(EARLIER_POSITIONS))
+            .take_while(|&kept| !prepared.starts_with(&self.game.moves[..kept]))
+            .find_map(|kept| self.losing_run(kept, RUNS_FROM_POSITION, &is_reached));
+
+        let mut hint = self.follow(&found.unwrap_or(prepared));
+        if hint.undo == 0 {
+            hint.text += &format!("You can reach the goal in {}.", count_moves(hint.moves.len()));
+        } else if let Some(obstacle) = obstacle_at(played) {
+            hint.text = format!("{} Undo {} to try another way.", obstacle.text, count_moves(hint.undo));
+            hint.obstacle = Some(obstacle);
+        } else {
+            hint.text =
+                format!("The search found no way to the goal from here. Undo {}.", count_moves(hint.undo));
+        }
+        hint
     }
-    Ok(WhatIfHint { text, undo, moves })
-}
 
-/// A whole run that loses data. If possible, it continues the player's moves.
-fn losing_run(rules: &Rules, game: &WhatIfGame, position: &Cluster) -> Option<Vec<WhatIfMove>> {
-    let prepared = prepared_run(rules, game);
-    if prepared.as_ref().is_some_and(|run| run.starts_with(&game.moves)) {
-        return prepared;
+    fn for_free_game(&self) -> WhatIfHint {
+        let played = self.game.moves.len();
+        let has_loss = |cluster: &Cluster| cluster.loss.is_some();
+        if has_loss(&self.position(played)) {
+            return remark("This run has already lost data.");
+        }
+
+        let continued = self.losing_run(played, RUNS_FROM_POSITION, &has_loss);
+        if let Some(whole) = continued.or_else(|| self.losing_run(0, LOSS_RUNS_PER_SIZE, &has_loss)) {
+            let mut hint = self.follow(&whole);
+            hint.text += &format!("You can lose data in {}.", count_moves(hint.moves.len()));
+            return hint;
+        }
+
+        let Some(whole) = self.stalling_run() else {
+            let size = self.game.replicas;
+            return remark(&format!(
+                "The search found no way to lose data or get stuck with {size} replicas."
+            ));
+        };
+        let mut hint = WhatIfHint { stalls: true, ..self.follow(&whole) };
+        if hint.moves.is_empty() {
+            hint.text += "Now press “Is it stuck?”";
+        } else {
+            hint.text += &format!("You can get the cluster stuck in {}.", count_moves(hint.moves.len()));
+        }
+        hint
     }
-    let continued =
-        shortest_loss(rules, position, RUNS_FROM_POSITION).map(|rest| [&game.moves[..], &rest].concat());
-    continued
-        .filter(|run| run.len() <= MOST_MOVES)
-        .or(prepared)
-        .or_else(|| shortest_loss(rules, &Cluster::new(game.replicas), LOSS_RUNS_PER_SIZE))
+
+    /// The cluster after the player's first `kept` moves.
+    fn position(&self, kept: usize) -> Cluster {
+        Cluster::new(self.game.replicas).after(&self.rules, &self.game.moves[..kept])
+    }
+
+    /// How to get from the player's moves to `whole`. The caller adds the last sentence.
+    fn follow(&self, whole: &[WhatIfMove]) -> WhatIfHint {
+        let kept = whole.iter().zip(&self.game.moves).take_while(|(a, b)| a == b).count();
+        let undo = self.game.moves.len() - kept;
+
+        let mut text = String::new();
+        if undo > 0 {
+            text += &format!("The search found no way from here, so undo {}. ", count_moves(undo));
+        }
+        if let Some(first) = whole.get(kept).and_then(|&next| option(&self.rules, &self.position(kept), next))
+        {
+            if let WhatIfMove::Send { from, .. } = first.next {
+                text += &format!("Select {}. ", name(from));
+            }
+            text += &format!("{}. ", first.label);
+        }
+        WhatIfHint { text, undo, moves: whole[kept..].to_vec(), ..WhatIfHint::default() }
+    }
+
+    /// A whole run that starts with the player's first `kept` moves.
+    fn losing_run(
+        &self,
+        kept: usize,
+        runs: usize,
+        is_wanted: &dyn Fn(&Cluster) -> bool,
+    ) -> Option<Vec<WhatIfMove>> {
+        let position = self.position(kept);
+        if position.loss.is_some() {
+            return None;
+        }
+
+        let rest = shortest_loss(&self.rules, &position, runs, is_wanted)?;
+        (kept + rest.len() <= MOST_MOVES).then(|| [&self.game.moves[..kept], &rest].concat())
+    }
+
+    /// A whole run that gets stuck. If possible, it only adds crashes to the player's moves.
+    fn stalling_run(&self) -> Option<Vec<WhatIfMove>> {
+        let size = self.game.replicas;
+        let stalls = |moves: &[WhatIfMove]| {
+            let verdict = WhatIfVerdict::of_run(&self.rules, size, moves);
+            moves.len() <= MOST_MOVES && matches!(verdict, WhatIfVerdict::Stalls | WhatIfVerdict::Fragile)
+        };
+
+        let crash = |replica| WhatIfMove::Crash { replica };
+        let singles = (0..size).map(|one| vec![crash(one)]);
+        let pairs = (0..size).flat_map(|one| (0..one).map(move |other| vec![crash(other), crash(one)]));
+        for crashes in std::iter::once(Vec::new()).chain(singles).chain(pairs) {
+            let whole = [&self.game.moves[..], &crashes].concat();
+            if stalls(&whole) {
+                return Some(whole);
+            }
+        }
+
+        let mut search = SizeSearch::new(size, DEFAULT_SEED, 1);
+        let found = (0..STALL_SLICES).find_map(|_| {
+            search.look_for_stalls(&self.rules);
+            search.worst.take()
+        })?;
+        let whole = with_first_free_slots(&Cluster::new(size), found.moves);
+        let needed = (0..=whole.len()).find(|&length| stalls(&whole[..length]))?;
+        Some(whole[..needed].to_vec())
+    }
 }
 
-/// The setup and the solution, if the game is one of the essay's challenges.
-fn prepared_run(rules: &Rules, game: &WhatIfGame) -> Option<Vec<WhatIfMove>> {
-    let change = rules.change();
-    let mut challenges = gallery().challenges.into_iter();
-    let challenge = challenges.find(|one| {
-        one.change == change && one.replicas == game.replicas && game.moves.starts_with(&one.setup)
-    })?;
-    Some([challenge.setup, challenge.solution].concat())
-}
-
-fn shortest_loss(rules: &Rules, start: &Cluster, runs: usize) -> Option<Vec<WhatIfMove>> {
+fn shortest_loss(
+    rules: &Rules,
+    start: &Cluster,
+    runs: usize,
+    is_wanted: &dyn Fn(&Cluster) -> bool,
+) -> Option<Vec<WhatIfMove>> {
     let mut search = LossSearch::new(start, DEFAULT_SEED);
-    let losses = std::iter::from_fn(|| search.advance(rules, runs - search.runs));
+    let losses = std::iter::from_fn(|| search.advance_toward(rules, runs - search.runs, is_wanted));
     // The options offer a partial batch only without another fault.
     let is_unlisted = |next: &WhatIfMove| matches!(next, WhatIfMove::Send { entries: Some(_), fate, .. } if *fate != WhatIfFate::Deliver);
     let runs = losses.take(LOSSES_COMPARED).map(|moves| with_first_free_slots(start, moves));

@@ -10,17 +10,21 @@
 //! | `search` | random runs, the recovery after them, and shrinking |
 //! | `replay`, `waits`, `playback` | a run in words and for the stage |
 //! | `card`, `gallery` | the rule card; questions and challenges |
-//! | `answer`, `hint`, `grading` | a search's answer, help for a player, and a student's grade |
+//! | `answer`, `warnings`, `assumptions` | a search's answer, what it never tried, and what its run needs |
+//! | `hint`, `goal`, `stall_check` | help for a player |
+//! | `grading` | a student's grade |
 //!
 //! Everything here is public only for the crate `raft-playground`, and is unstable.
 
 #![doc(hidden)]
 
 mod answer;
+mod assumptions;
 mod card;
 #[cfg(any(test, fuzzing))]
 mod fuzz;
 mod gallery;
+mod goal;
 mod grading;
 mod hint;
 mod model;
@@ -28,9 +32,11 @@ mod playback;
 mod replay;
 mod rules;
 mod search;
+mod stall_check;
 #[cfg(test)]
 mod tests;
 mod waits;
+mod warnings;
 
 use playground_sim::scenario;
 
@@ -38,7 +44,7 @@ pub use answer::{Search, WhatIfProgress};
 pub use card::{WhatIfCard, card};
 #[cfg(fuzzing)]
 pub use fuzz::fuzz;
-pub use gallery::{WhatIfGallery, gallery};
+pub use gallery::{WhatIfGallery, WhatIfQuestion, gallery, question_about};
 pub use grading::{WhatIfGrade, WhatIfResponse, WhatIfTask, WhatIfTaskView, describe, grade};
 pub use hint::{WhatIfHint, hint};
 pub use model::moves::WhatIfGame;
@@ -46,3 +52,4 @@ pub use playback::playback;
 pub use replay::{WhatIfRun, play};
 pub use rules::{WhatIfCheck, check};
 pub use search::WhatIfVerdict;
+pub use stall_check::{WhatIfStallCheck, check_stall};

@@ -99,7 +99,9 @@ impl Writer {
             }
             (Move::Crash { replica }, _) => self.add("crash", json!({"member": name(replica), "text": ""})),
             (Move::Restart { replica }, _) => {
-                self.add("crash", json!({"member": name(replica), "text": ""}));
+                if !before.replicas[replica].is_down {
+                    self.add("crash", json!({"member": name(replica), "text": ""}));
+                }
                 self.now += HOP;
                 self.add("restart", json!({"member": name(replica), "text": ""}));
                 self.replica(replica, &Replica { last_applied: 0, ..before.replicas[replica] }, after);

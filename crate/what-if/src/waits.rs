@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::model::handler::{Decision, Trace};
 use super::model::state::{Cluster, WhatIfRole as Role, WhatIfRpcName as RpcName};
-use super::replay::words::{count, name, reason};
+use super::replay::words::{count, list, name, reason};
 use super::rules::Rules;
 use super::rules::lines::Line;
 use super::search::recovery::{has_progressed, recover};
@@ -27,7 +27,7 @@ struct History {
     /// The cluster when this replica last was a candidate, and when it last had an entry to commit.
     as_candidate: Option<Cluster>,
     as_leader: Option<Cluster>,
-    /// The last time that it was denied a vote, and that it ignored a reply.
+    /// Why it was last denied a vote, and why it ignores replies.
     denial: Option<Decision>,
     ignored_reply: Option<Decision>,
     /// It still takes part in AppendEntries once the cluster has settled.
@@ -38,8 +38,8 @@ struct History {
 
 pub struct Stall {
     pub waits: Vec<WhatIfWait>,
-    /// The running replicas that apply no new command.
-    pub behind: Vec<usize>,
+    /// Who is up, and who applies no new command.
+    pub text: String,
 }
 
 pub fn explain(rules: &Rules, start: &Cluster) -> Stall {
@@ -58,27 +58,51 @@ pub fn explain(rules: &Rules, start: &Cluster) -> Stall {
         }
     }
 
-    let mut stall = Stall { waits: Vec::new(), behind: Vec::new() };
+    let mut waits = Vec::new();
+    let mut behind = Vec::new();
     for (replica, history) in histories.iter().enumerate() {
         let text = if cluster.replicas[replica].is_down {
             "is down.".into()
         } else if has_progressed(start, &cluster, replica) {
             "applies new commands.".into()
         } else {
-            stall.behind.push(replica);
+            behind.push(replica);
             history.wait(rules, replica, start, &cluster)
         };
-        stall.waits.push(WhatIfWait { replica, text: format!("{} {text}", name(replica)) });
+        waits.push(WhatIfWait { replica, text: format!("{} {text}", name(replica)) });
     }
-    stall
+    Stall { waits, text: summary(start, &behind) }
+}
+
+fn summary(cluster: &Cluster, behind: &[usize]) -> String {
+    let up = cluster.running().count();
+    let running = if up == cluster.size { format!("all {up}") } else { format!("{up} of {}", cluster.size) };
+    let failure = match *behind {
+        _ if behind.len() == up => "no replica applies a new command".into(),
+        [one] => format!("{} applies no new command", name(one)),
+        _ => format!("{} apply no new command", list(behind.iter().copied().map(name))),
+    };
+    format!(
+        "After this run, {running} replicas are up and the network is perfect, but {failure} in 20 seconds."
+    )
+}
+
+/// Keeps the first of several refusals for one reason, whose terms and indexes are closest to the picture.
+fn lasting(known: Option<Decision>, latest: Option<&Decision>) -> Option<Decision> {
+    let latest = latest?;
+    let same_reason = known.filter(|known| known.line == latest.line && known.raft == latest.raft);
+    Some(same_reason.unwrap_or(*latest))
 }
 
 impl History {
     fn see(&mut self, me: usize, cluster: &Cluster, trace: &Trace, is_late: bool) {
         let own = &cluster.replicas[me];
         self.elections += i32::from(trace.of(&[Line::TimeoutTerm]).any(|one| one.replica == me));
+
+        // An inherited entry waits in Raft too, so only one from its own term explains anything.
+        let awaits_own_entry = own.commit_index < own.log.last_index() && own.log.last_term() == own.term;
         match own.role {
-            Role::Leader if is_late && own.commit_index < own.log.last_index() => {
+            Role::Leader if is_late && awaits_own_entry => {
                 self.as_leader = Some(*cluster);
             }
             Role::Candidate => {
@@ -90,15 +114,15 @@ impl History {
         let Some(rpc) = trace.rpc else { return };
         if rpc.from == me {
             let ignored = trace.of(&[Line::TallyFresh, Line::ReplyFresh]).find(|one| one.value == 0);
-            self.ignored_reply = ignored.copied();
+            self.ignored_reply = lasting(self.ignored_reply, ignored);
             if rpc.name == RpcName::RequestVote {
-                self.denial = trace.refusal().copied().or(self.denial);
+                self.denial = lasting(self.denial, trace.refusal()).or(self.denial);
             }
         }
         if rpc.name == RpcName::AppendEntries && (rpc.to == me || rpc.from == me) {
             self.has_a_leader |= is_late;
             if rpc.to == me {
-                self.rejection = trace.refusal().copied();
+                self.rejection = lasting(self.rejection, trace.refusal());
             }
         }
     }
@@ -106,7 +130,7 @@ impl History {
     fn wait(&self, rules: &Rules, me: usize, start: &Cluster, end: &Cluster) -> String {
         let campaigns = self.elections > 0 || end.replicas[me].role == Role::Candidate;
         let mut text = match (&self.as_leader, &self.as_candidate) {
-            (Some(cluster), _) => self.as_a_leader(rules, me, cluster),
+            (Some(cluster), _) => self.as_a_leader(rules, me, start, cluster),
             (_, Some(cluster)) if campaigns && !self.has_a_leader => self.as_a_candidate(rules, me, cluster),
             _ if !self.has_a_leader => "waits for a leader, and never starts an election.".into(),
             _ => self.as_a_follower(me, start, end),
@@ -117,7 +141,7 @@ impl History {
         text
     }
 
-    fn as_a_leader(&self, rules: &Rules, me: usize, cluster: &Cluster) -> String {
+    fn as_a_leader(&self, rules: &Rules, me: usize, start: &Cluster, cluster: &Cluster) -> String {
         let own = &cluster.replicas[me];
         let index = own.log.last_index();
         let copies = cluster.holders(me, index).count() as i32;
@@ -125,8 +149,9 @@ impl History {
             Some(needed) => format!("and needs {needed}"),
             None => "but leader.commits stays false".into(),
         };
+        let later = if start.replicas[me].role == Role::Leader { "" } else { "is elected later, and then " };
         let mut text = format!(
-            "waits as leader to commit a new entry. It counts {copies} of {} copies, {lack}.",
+            "{later}waits as leader to commit a new entry. It counts {copies} of {} copies, {lack}.",
             cluster.size
         );
         if let Some(why) = &self.rejection {
@@ -139,7 +164,9 @@ impl History {
         let votes = count(self.most_votes, "vote", "votes");
         let tries = match self.elections {
             0 => format!("It has {votes} and never starts another election"),
-            elections => format!("In {} it gets at most {votes}", count(elections, "election", "elections")),
+            elections => {
+                format!("In {} it gets at most {votes}", count(elections, "more election", "more elections"))
+            }
         };
         let mut text = match cluster.votes_needed(rules, me) {
             Some(needed) => format!("waits for {}. {tries}.", count(needed, "vote", "votes")),

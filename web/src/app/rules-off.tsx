@@ -2,17 +2,24 @@
 import { adopt } from '../adopt';
 import { original, switchedOff, switchRule } from '../panels/settings/switch-rule';
 import { DEFENCE_NAMES, DEFENCES } from '../state/defences';
+import { embedded } from '../state/kept';
 import { forbids } from '../state/offers';
 import { ruleSentence } from '../state/rules';
 import { can, hidesRules } from '../state/run';
+import { onDemand } from '../ui/on-demand';
 import css from './rules-off.css?inline';
 
 adopt(css);
+
+const WhatIfLink = onDemand(() => import('../panels/settings/what-if-link').then((m) => m.WhatIfLink));
 
 export function RulesOff() {
   // A rule that the reader has switched on stays, so that they can switch it off again.
   const names = [...new Set([...original.value.off, ...switchedOff.value])];
   if (names.length === 0 || !can('tune')) return null;
+
+  // The link would name the rule that an exercise hides, or lead away from the exercise or the embedded run.
+  const hasLink = names.length === 1 && !hidesRules.value && forbids.value === null && !embedded;
   return (
     <div class="rules-off" role="group" aria-label="Rules of this run">
       {hidesRules.value ? (
@@ -20,6 +27,7 @@ export function RulesOff() {
       ) : (
         names.map((name) => <RuleSwitch key={name} name={name} />)
       )}
+      {hasLink && <WhatIfLink rule={names[0]!} isShort />}
     </div>
   );
 }

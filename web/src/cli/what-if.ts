@@ -3,6 +3,7 @@ import {
   what_if_card,
   what_if_check,
   what_if_playback,
+  what_if_question,
   WhatIfSearch,
 } from '../engine/pkg/raft_playground.js';
 import { oneFile, seedOf, whole } from './arguments';
@@ -29,6 +30,7 @@ export const whatIf = command({
   options: {
     json: flag('print the answer as JSON'),
     out: output('playback', 'save the run as a playback'),
+    replicas: value('N', 'answer only for 3, 4 or 5 replicas (default: the worst of them)'),
     seed: value('N', 'the seed of the search (default 1)'),
     effort: value('N', `try N times as many runs, up to ${HIGHEST_EFFORT}`),
     rules: flag("print Raft's rules as a file to edit"),
@@ -51,6 +53,7 @@ export const whatIf = command({
     const file = oneFile('what-if', 'change', positionals);
     const seed = seedOf(values.seed) ?? 1;
     const effort = whole('effort', values.effort ?? '1', 1, HIGHEST_EFFORT);
+    const replicas = values.replicas === undefined ? undefined : whole('replicas', values.replicas, 3, 5);
     if (json && out === '-') throw new Failure('--json and --out - would both print. Give --out a file');
     if (out !== undefined) await checkIsNoInput({ name: '--out', path: out }, [file]);
     const text = await readText(file, LARGEST_FILE);
@@ -58,7 +61,7 @@ export const whatIf = command({
     if (check.errors.length > 0)
       throw new Failure(check.errors.map((error) => errorText(file, text, error)).join('\n'));
 
-    const answer = search(check.change, seed, effort);
+    const answer = search(check.change, seed, effort, replicas);
     if (out !== undefined && answer.game) await writeText(out, what_if_playback(answer.game));
     if (json) await print(`${JSON.stringify(asJson(check, answer, seed))}\n`);
     else if (out === '-') warn(inWords(check, answer).trimEnd());
@@ -68,8 +71,8 @@ export const whatIf = command({
   },
 });
 
-function search(change: string, seed: number, effort: number): WhatIfAnswer {
-  const searcher = new WhatIfSearch(change, seed, effort);
+function search(change: string, seed: number, effort: number, replicas: number | undefined): WhatIfAnswer {
+  const searcher = new WhatIfSearch(change, seed, effort, replicas);
   const progress = new Progress();
   try {
     for (;;) {
@@ -116,10 +119,38 @@ function asJson({ change }: WhatIfCheck, answer: WhatIfAnswer, seed: number): ob
     waits: answer.waits,
     recovery: answer.recovery ?? null,
     assumptions: answer.assumptions,
+    dependsOn: answer.dependsOn,
+    invariants: answer.invariants.map(({ name }) => name),
+    warnings: answer.warnings,
+    sizes: answer.sizes.map(({ replicas, verdict, text, runs }) => ({
+      replicas,
+      verdict,
+      explanation: text,
+      runs,
+    })),
+    rule: what_if_question(change)?.rule ?? null,
   };
 }
 
-function inWords({ lines }: WhatIfCheck, { headline, text, run, waits, assumptions }: WhatIfAnswer): string {
+function sizesInWords({ sizes }: WhatIfAnswer): string[] {
+  if (sizes.length === 1) return [];
+
+  const rows = sizes.map(({ replicas, headline }) => `  ${replicas} replicas: ${headline}`);
+  const differ = new Set(sizes.map(({ verdict }) => verdict)).size > 1;
+  return differ ? [...rows, 'The answer is the worst of these. Choose a size with --replicas.'] : rows;
+}
+
+function sameSwitchInWords(change: string): string[] {
+  const question = what_if_question(change);
+  if (!question?.rule) return [];
+  return [
+    `The built-in Raft has a switch for this change, "${question.title}":`,
+    `  raft-playground explore --rule ${question.rule}`,
+  ];
+}
+
+function inWords({ change, lines }: WhatIfCheck, answer: WhatIfAnswer): string {
+  const { headline, text, run, waits, assumptions } = answer;
   const diff = lines.flatMap(({ name, raft, expression }) => [
     `- ${name} = ${raft}`,
     `+ ${name} = ${expression}`,
@@ -130,9 +161,14 @@ function inWords({ lines }: WhatIfCheck, { headline, text, run, waits, assumptio
   ]);
   const paragraphs = [
     diff.length > 0 ? diff : ["The file changes none of Raft's rules."],
+    answer.warnings.map((warning) => `Warning: ${warning.text}`),
     [`${headline}. ${text}`],
+    sizesInWords(answer),
     steps ?? ['To search longer, raise --effort.'],
     waits.map((wait) => wait.text),
+    answer.dependsOn,
+    answer.invariants.map(({ name, statement }) => `${name} breaks. It means: ${statement}`),
+    sameSwitchInWords(change),
     ['Assumptions:', ...assumptions.map((assumption) => `  ${assumption}`)],
   ];
   const texts = paragraphs.map((paragraph) => paragraph.join('\n')).filter(Boolean);

@@ -5,6 +5,7 @@ import { adopt } from '../adopt';
 import { CoreWorker } from '../engine/core-client';
 import type { Bounds, ExploreChoices, ExploreFault, ExploreReport } from '../engine/pkg/raft_playground.js';
 import { openText } from '../panels/open-text';
+import { WhatIfLink } from '../panels/settings/what-if-link';
 import { copyLink } from '../panels/share/copy-link';
 import { workbench } from '../panels/view';
 import benchCss from '../panels/workbench.css?inline';
@@ -170,6 +171,7 @@ function Page({ choices }: { choices: ExploreChoices }) {
         ) : null}
       </div>
       <Result report={isRunning ? null : report.value} />
+      {now.rulesOff.length === 1 && <WhatIfLink rule={now.rulesOff[0]!} />}
     </div>
   );
 }

@@ -1,13 +1,16 @@
 /** What the search finds for a change: a run that loses data, a run that gets stuck, or nothing. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { WhatIfAnswer, WhatIfGame } from '../engine/pkg/raft_playground';
+import type { WhatIfAnswer, WhatIfGame, WhatIfWarning } from '../engine/pkg/raft_playground';
 import { fetched } from '../state/parts';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { Player } from './figure/player';
+import { Waits } from './figure/stall';
 import { FreeGame } from './free-game';
+import { goTo } from './place';
 import { longer, MAX_EFFORT, SearchStatus, useSearch } from './search';
+import { SIZES, Sizes } from './sizes';
 import { choiceOf } from './verdicts';
 
 /** By change, so that coming back from the stage or the rules repeats no search and loses no moves. */
@@ -18,9 +21,14 @@ export function Answer({ change, feedback }: { change: string; feedback?: Compon
   const search = useSearch();
   const [found, setFound] = useState(answers.get(change));
   const [part, setPart] = useState<'answer' | 'game'>('answer');
+  const [size, setSize] = useState<number>();
 
   async function find(effort: number): Promise<void> {
-    const answer = await search.start(change, effort);
+    const answer = await search.start(change, effort, (early) => {
+      setFound({ answer: early, effort });
+      // A size that finishes later must not replace the run that is playing.
+      setSize((chosen) => chosen ?? early.game?.replicas);
+    });
     if (!answer) return;
     answers.set(change, { answer, effort });
     setFound({ answer, effort });
@@ -40,20 +48,31 @@ export function Answer({ change, feedback }: { change: string; feedback?: Compon
   }
 
   const { answer, effort } = found;
-  const { verdict, game, run } = answer;
-  const { tone, icon } = choiceOf(verdict);
+  const { tone, icon } = choiceOf(answer.verdict);
+  const shown = answer.sizes.find(({ replicas }) => replicas === size) ?? answer;
+  const { game, run } = shown;
+  const replicas = shown.replicas ?? game?.replicas;
+  const isComplete = answer.sizes.length === SIZES.length;
   // A cluster that gets stuck may also lose data, in a run that has not been tried yet.
-  const canSearchLonger = verdict !== 'unsafe' && effort < MAX_EFFORT && !search.progress;
+  const canSearchLonger = shown.verdict !== 'unsafe' && effort < MAX_EFFORT && !search.progress;
+
+  function choose(chosen: number): void {
+    setSize(chosen);
+    setPart('answer');
+  }
+
   return (
     <>
       <div class="whatif-verdict" role="status">
         <h4 data-tone={tone}>
-          {run && <Icon name={icon} size={22} />}
+          {answer.run && <Icon name={icon} size={22} />}
           {answer.headline}
         </h4>
         {feedback}
-        <p>{answer.text}</p>
+        <Warnings warnings={answer.warnings} />
       </div>
+      <Sizes answers={answer.sizes} chosen={replicas} isSearching={!!search.progress} choose={choose} />
+      <p aria-live="polite">{[shown.text, ...shown.dependsOn].join(' ')}</p>
       <div class="whatif-actions whatif-parts">
         <Segments<typeof part>
           label="Show"
@@ -69,13 +88,31 @@ export function Answer({ change, feedback }: { change: string; feedback?: Compon
           <button onClick={() => void openOnStage(game)}>Open on the stage</button>
         )}
       </div>
-      <SearchStatus search={search} />
+      {isComplete && <SearchStatus search={search} />}
       {part === 'game' ? (
-        <OwnAttempt change={change} replicas={game?.replicas ?? 3} />
+        <OwnAttempt change={change} replicas={replicas ?? 3} />
       ) : (
-        <Evidence key={effort} answer={answer} />
+        <Evidence key={JSON.stringify(game)} answer={shown} />
       )}
+      {/* Below the run, which would otherwise jump when the other sizes finish. */}
+      {!isComplete && <SearchStatus search={search} />}
     </>
+  );
+}
+
+function Warnings({ warnings }: { warnings: WhatIfWarning[] }) {
+  if (warnings.length === 0) return null;
+  return (
+    <div class="whatif-callout whatif-warnings" data-tone="warn">
+      {warnings.map(({ text, suggestion }) => (
+        <p>
+          {text}{' '}
+          {suggestion !== undefined && (
+            <button onClick={() => goTo({ view: 'answer', change: suggestion })}>Ask it that way</button>
+          )}
+        </p>
+      ))}
+    </div>
   );
 }
 
@@ -83,10 +120,17 @@ async function openOnStage(game: WhatIfGame): Promise<void> {
   await (await fetched(() => import('./on-stage')))?.showOnStage(game);
 }
 
-function Evidence({ answer: { game, run, waits, assumptions } }: { answer: WhatIfAnswer }) {
+function Evidence({ answer: { game, run, waits, assumptions, invariants } }: { answer: WhatIfAnswer }) {
+  const broken = invariants.map(({ name, statement }) => `${name}: ${statement}`);
   if (!game || !run) {
     return (
       <div class="whatif-panel">
+        {broken.length > 0 && (
+          <>
+            <h4>Invariants that break</h4>
+            <List items={broken} />
+          </>
+        )}
         <h4>What the search assumes</h4>
         <List items={assumptions} />
       </div>
@@ -95,14 +139,8 @@ function Evidence({ answer: { game, run, waits, assumptions } }: { answer: WhatI
   return (
     <>
       <div class="whatif-figure">
-        <Player game={game} run={run} playFrom={0} />
+        <Player game={game} run={run} playFrom={0} stuck={waits.length > 0 && <Waits waits={waits} />} />
       </div>
-      {waits.length > 0 && (
-        <div class="whatif-panel">
-          <h4>What everyone is waiting for</h4>
-          <List items={waits.map(({ text }) => text)} />
-        </div>
-      )}
       <details>
         <summary>The run as text</summary>
         <ol>
@@ -112,7 +150,14 @@ function Evidence({ answer: { game, run, waits, assumptions } }: { answer: WhatI
             </li>
           ))}
         </ol>
+        {waits.length > 0 && <Waits waits={waits} />}
       </details>
+      {broken.length > 0 && (
+        <details>
+          <summary>Invariants that break in this run</summary>
+          <List items={broken} />
+        </details>
+      )}
       <details>
         <summary>What the search assumes</summary>
         <List items={assumptions} />

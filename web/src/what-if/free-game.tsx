@@ -3,6 +3,10 @@ import { useRef } from 'preact/hooks';
 import type { WhatIfGame, WhatIfMove } from '../engine/pkg/raft_playground';
 import { Segments } from '../ui/fields';
 import { Game } from './figure/game';
+import { SIZES } from './sizes';
+
+const LOSE_DATA = 'Can you get one write committed, and then a different one at the same index?';
+const GET_STUCK = 'Or can you get the cluster stuck while a majority is up?';
 
 interface Props {
   game: WhatIfGame;
@@ -21,7 +25,7 @@ export function FreeGame({ game, onChange, hasHelp }: Props) {
     <Segments
       label="Cluster size"
       value={String(game.replicas)}
-      options={['3', '4', '5'].map((size) => [size, `${size} replicas`])}
+      options={SIZES.map((size) => [String(size), `${size} replicas`])}
       set={(size) => resize(Number(size))}
     />
   );
@@ -31,7 +35,7 @@ export function FreeGame({ game, onChange, hasHelp }: Props) {
       onMoves={(moves) => onChange({ ...game, moves })}
       hasHelp={hasHelp}
       head={sizes}
-      goal="Can you get one write committed, and then a different one at the same index?"
+      goal={hasHelp ? `${LOSE_DATA} ${GET_STUCK}` : LOSE_DATA}
     />
   );
 }

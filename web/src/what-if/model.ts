@@ -18,6 +18,10 @@ export const checkChange = (text: string) => quickly((worker) => worker.call('wh
 
 export const replay = (game: WhatIfGame) => quickly((worker) => worker.call('whatIfPlay', [game]));
 
+export const checkStall = (game: WhatIfGame) => quickly((worker) => worker.call('whatIfCheckStall', [game]));
+
+export const questionAbout = (change: string) => quickly((worker) => worker.call('whatIfQuestion', [change]));
+
 export const writePlayback = (game: WhatIfGame) => quickly((worker) => worker.call('whatIfPlayback', [game]));
 
 export const describeTask = (task: WhatIfTask) => quickly((worker) => worker.call('whatIfTask', [task]));

@@ -11,7 +11,7 @@ import { Answer, OwnAttempt } from './answer';
 import { ChangeDiff } from './diff';
 import { Challenge } from './figure/challenge';
 import { allQuestions } from './gallery';
-import { checkChange, useModel, type Catalog } from './model';
+import { checkChange, questionAbout, useModel, type Catalog } from './model';
 import { goTo } from './place';
 import { predict, predictionOf, type Prediction } from './predictions';
 import { choiceOf, CHOICES } from './verdicts';
@@ -69,12 +69,19 @@ function Edit({ change }: { change: string }) {
   return <button onClick={() => goTo({ view: 'rules', change })}>Edit this change</button>;
 }
 
-function Argument({ question: { argument, source, disputed } }: { question: WhatIfQuestion }) {
+function Argument({ question }: { question: WhatIfQuestion }) {
+  const { title, argument, source, disputed, rule, scenario } = question;
   return (
     <>
       <h4 class="whatif-label">{disputed ? 'Why it is disputed' : 'Why'}</h4>
       <p class="whatif-prose">{argument}</p>
       {source && <p class="quiet-text">Source: {source}</p>}
+      {scenario && (
+        <p class="quiet-text">
+          The full Raft has a switch for this change, <code>{rule}</code>. Watch its scenario,{' '}
+          <a href={`#scenario.${scenario}`}>{title}</a>.
+        </p>
+      )}
     </>
   );
 }
@@ -160,12 +167,10 @@ function Feedback({ question, prediction }: { question: WhatIfQuestion; predicti
   );
 }
 
-export function ChangePage({ catalog, change }: { catalog: Catalog; change: string }) {
+export function ChangePage({ change }: { change: string }) {
   const check = useModel(checkChange, change).output;
   const isValid = check?.errors.length === 0;
-  const known = catalog.questions.find(
-    (question) => isValid && question.change.trim() === check.change.trim(),
-  );
+  const known = useModel(questionAbout, change).output;
   const after = (
     <>
       {known && <Argument question={known} />}

@@ -13,13 +13,18 @@ export const MAX_EFFORT = 64;
 
 export const longer = (effort: number): number => Math.min(4 * effort, MAX_EFFORT);
 
+type OnEarly = (answer: WhatIfAnswer) => void;
+
 export interface Search {
   /** Set while it runs. */
   progress?: WhatIfProgress;
   /** Why the last search gave no answer. */
   failure?: string;
-  /** Resolves to null if the search fails or is stopped. */
-  start(change: string, effort: number): Promise<WhatIfAnswer | null>;
+  /**
+   * Resolves to null if the search fails or is stopped. The first size that loses data ends the search, unless
+   * `onEarly` takes that answer while the other sizes go on.
+   */
+  start(change: string, effort: number, onEarly?: OnEarly): Promise<WhatIfAnswer | null>;
   stop(): void;
 }
 
@@ -27,7 +32,7 @@ export function useSearch(): Search {
   const searcher = useSearcher();
   const [status, setStatus] = useState<Pick<Search, 'progress' | 'failure'>>({});
 
-  async function start(change: string, effort: number): Promise<WhatIfAnswer | null> {
+  async function start(change: string, effort: number, onEarly?: OnEarly): Promise<WhatIfAnswer | null> {
     setStatus({ progress: { runs: 0, fraction: 0 } });
     const result = await searcher.search<WhatIfAnswer>(async (worker) => {
       const begun = await worker.call('beginWhatIf', [change, SEED, effort]);
@@ -35,6 +40,10 @@ export function useSearch(): Search {
       for (;;) {
         const progress = await worker.call('continueWhatIf', []);
         if (progress.answer) return { answer: progress.answer };
+        if (progress.early) {
+          if (!onEarly) return { answer: progress.early };
+          onEarly(progress.early);
+        }
         setStatus({ progress });
       }
     });
@@ -45,7 +54,7 @@ export function useSearch(): Search {
 
   function stop(): void {
     searcher.cancel();
-    setStatus({ failure: 'You stopped the search before it had an answer.' });
+    setStatus({ failure: 'You stopped the search before it was finished.' });
   }
 
   return { ...status, start, stop };

@@ -92,7 +92,7 @@ function View({ catalog, shown }: Props) {
     case 'rules':
       return <RuleCard card={catalog.card} change={shown.change} />;
     case 'answer':
-      return <ChangePage catalog={catalog} change={shown.change} />;
+      return <ChangePage change={shown.change} />;
     case 'entry':
       return <Entry catalog={catalog} id={shown.id} />;
   }

@@ -31,6 +31,12 @@ test('Figure 8 on three replicas takes four terms and 20 steps', async () => {
   expect(four.stdout).toContain('CommitOwnTerm breaks before that, in step 19');
 });
 
+test('it tells a broken invariant from lost data, and names the same change in what-if', async () => {
+  const { stdout } = await explore('--rule MatchNeverFalls');
+  expect(stdout).toMatch(/^Monotone breaks .* An invariant breaks, but no data loss was found/);
+  expect(stdout).toContain('"reply.match = prevLogIndex + entries" | raft-playground what-if -');
+});
+
 test('it does not pass what it has not tried', async () => {
   expect(await explore('--rule PersistBeforeReply')).toMatchObject({
     status: 2,

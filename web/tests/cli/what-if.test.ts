@@ -41,6 +41,21 @@ test('what-if marks the step that differs, and writes a playback that ends in th
   expect(tapeOf(stdout).violations).toMatchObject([{ invariant: 'StateMachineSafety' }]);
 });
 
+test('what-if has a verdict for each size, and --replicas chooses one', async () => {
+  const all = await whatIf(CHANGE);
+  expect(all.stdout).toMatch(/3 replicas: Loses data\n.*4 replicas: Loses data\n.*5 replicas: Loses data/);
+  expect(all.stdout).toContain('explore --rule CandidateLogUpToDate');
+
+  const four = await whatIf(CHANGE, '--replicas', '4', '--json');
+  expect(JSON.parse(four.stdout)).toMatchObject({ replicas: 4, sizes: [{ replicas: 4, verdict: 'unsafe' }] });
+  expect(await whatIf(CHANGE, '--replicas', '6')).toMatchObject({ status: 2, stdout: '' });
+});
+
+test('what-if warns of a comparison that never varied', async () => {
+  const { stdout } = await whatIf('vote.upToDate = term <= currentTerm', '--replicas', '3');
+  expect(stdout).toMatch(/Warning: .* was always true\..* Did you mean "term <= termBefore"\?/);
+});
+
 test('what-if points at a mistake', async () => {
   const { status, stdout, stderr } = await whatIf('# Mine\r\ntally.wins = vots > 1', '--json');
   expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
@@ -50,7 +65,7 @@ test('what-if points at a mistake', async () => {
 
 test('what-if --rules prints a file that changes nothing', async () => {
   const { stdout } = await call(['what-if', '--rules']);
-  expect(stdout.match(/^\w+\.\w+ = /gm)).toHaveLength(26);
+  expect(stdout.match(/^\w+\.\w+ = /gm)).toHaveLength(29);
   expect(what_if_check(stdout)).toEqual({ change: '', lines: [], errors: [] });
 });
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { button, caption, whatIf } from '../parts/what-if';
+import { button, caption, makeMove, whatIf } from '../parts/what-if';
 import { violations } from './axe';
 import { test } from './browser';
 import { PHONE } from './tabs';
@@ -82,4 +82,18 @@ test('a challenge fits a phone, passes axe, and can be won with the keyboard alo
   await check('the finished run');
   await page.keyboard.press('u');
   await button(view, /^S2, leader/).waitFor();
+});
+
+test("on a short phone, each move's caption comes into view", async ({ open }) => {
+  const viewport = { width: 390, height: 700 };
+  const view = whatIf(await open({ viewport, at: '#what-if.figure-8', deviceScaleFactor: 0.25 }));
+  const captionBottom = () =>
+    view.locator('.whatif-caption > :last-child').evaluate((text) => text.getBoundingClientRect().bottom);
+
+  await button(view, /^S1, leader/).click();
+  await makeMove(view, 'Write', 1);
+  await expect.poll(captionBottom).toBeLessThanOrEqual(viewport.height);
+
+  await makeMove(view, /^Send .* to S2$/, 2);
+  await expect.poll(captionBottom).toBeLessThanOrEqual(viewport.height);
 });

@@ -59,21 +59,51 @@ test('a hint marks a move, and Show me finishes the run', async ({ open }) => {
   await expect.poll(() => caption(view)).toContain('Data is lost');
 });
 
+test('a hint says why the goal has become impossible', async ({ open }) => {
+  const view = whatIf(await open({ at: '#what-if.stale-leader' }));
+  await button(view, /^S1, leader/).click();
+  await makeMove(view, 'Send x=1 to S3', 1);
+  await button(view, 'Hint').click();
+  await expect.poll(() => caption(view)).toMatch(/x=1 can no longer be lost.*Undo 1 move/);
+});
+
+test('a player crashes a replica, and shows that the cluster is stuck', async ({ open }) => {
+  const view = whatIf(await open({ at: '#what-if.commit-on-all' }));
+  await button(view, 'Try to break it first').click();
+  await button(view, /^S3, follower/).click();
+  await button(view, 'Is it stuck?').click();
+  await expect.poll(() => caption(view)).toContain('Not stuck');
+
+  await makeMove(view, 'Crash', 1);
+  await button(view, 'Is it stuck?').click();
+  await expect.poll(() => caption(view)).toMatch(/The cluster is stuck[^]*2 of 3 copies, and needs 3/);
+
+  await button(view, 'Undo').click();
+  await button(view, /^S3, crashed/).waitFor();
+});
+
 test('a question on reads leads to its scenario, and an unknown one to the gallery', async ({ open }) => {
   const page = await open({ at: '#what-if.no-such-question' });
   const view = whatIf(page);
   await view.getByText('a question that this page does not have').waitFor();
   await view.locator('[href="#what-if.read-after-confirmation"]').click();
   await button(view, 'Watch it on the stage').click();
-  await page.getByRole('button', { name: /^Scenario: *A leader that does not ask/ }).waitFor();
+  await page.getByRole('button', { name: /^Scenario: *Read from the leader's own store/ }).waitFor();
 });
 
 test('a linked change that gets stuck says what everyone is waiting for', async ({ open }) => {
   const at = await whatIfFragment({ view: 'answer', change: 'timeout.stands = false' });
   const view = whatIf(await open({ at }));
   await view.locator('.whatif-verdict', { hasText: 'Gets stuck' }).waitFor();
-  await expect.poll(() => view.locator('.whatif-panel').innerText()).toMatch(/waiting for[^]*S1[^]*S2[^]*S3/);
+  await button(view, /^Step \d/)
+    .last()
+    .click();
+  await expect.poll(() => caption(view)).toMatch(/waiting for[^]*S1[^]*S2[^]*S3/);
   await button(view, 'Search longer').waitFor();
+
+  await button(view, /^5 replicas\s*Gets stuck/).click();
+  await button(view, /^Step 5/).click();
+  await expect.poll(() => caption(view)).toContain('S5 waits');
 });
 
 test('an empty search gives its number of runs and its assumptions, and claims no more', async ({ open }) => {

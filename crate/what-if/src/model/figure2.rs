@@ -2,7 +2,7 @@
 //!
 //! Where the figure leaves a choice, a comment starts with "Choice".
 
-use crate::rules::expression::Variable;
+use crate::rules::expression::{MessageKind, Variable};
 use crate::rules::lines::Line;
 
 use super::handler::{Handler, Impossible};
@@ -13,8 +13,15 @@ use super::state::{Entry, HIGHEST_VALUE, LONGEST_LOG, Log, Loss, MOST_REPLICAS, 
 /// "State" and "All Servers".
 impl Handler<'_> {
     pub fn restart(&mut self) -> Result<(), Impossible> {
+        // The log comes first, because the other lines can only read what is left of it.
+        let whole_log = self.own().log;
+        let kept = self.number_within(Line::RestartLog, 0, whole_log.last_index());
+        self.own().log.truncate_after(kept);
+
+        // An impossible move must change nothing.
+        let term = self.new_term(Line::RestartTerm).inspect_err(|_| self.own().log = whole_log)?;
         *self.own() = Replica {
-            term: self.new_term(Line::RestartTerm)?,
+            term,
             voted_for: self.number(Line::RestartVote),
             commit_index: self.number(Line::RestartCommit),
             log: self.own().log,
@@ -51,36 +58,65 @@ impl Handler<'_> {
         }
     }
 
-    /// §5.1. Choice: a later term is adopted before the message is handled.
-    fn see_term(&mut self, sender: usize, term: i32) {
+    /// §5.1. Returns whether the term is still to be adopted once the message has been handled.
+    fn see_term(&mut self, kind: MessageKind, sender: usize, term: i32) -> bool {
+        let term_before = self.own().term;
+        self.values.set(Variable::Message, kind as i32);
         self.values.set(Variable::Sender, id(sender));
         self.values.set(Variable::Term, term);
-        if term > self.own().term {
-            let voted_for = self.number(Line::NewerVote);
-            if self.own().role != Follower && self.holds(Line::NewerStepsDown) {
-                self.own().role = Follower;
-            }
-            self.own().term = term;
-            self.own().voted_for = voted_for;
+        self.values.set(Variable::TermBefore, term_before);
+        if term <= term_before || !self.holds(Line::NewerAdopts) {
+            return false;
         }
+
+        let adopts_first = self.holds(Line::NewerFirst);
+        if adopts_first {
+            self.adopt(term);
+        }
+        !adopts_first
+    }
+
+    fn adopt(&mut self, term: i32) {
+        let voted_for = self.number(Line::NewerVote);
+        if self.own().role != Follower && self.holds(Line::NewerStepsDown) {
+            self.own().role = Follower;
+        }
+        self.own().term = term;
+        self.own().voted_for = voted_for;
     }
 
     pub fn on_request(&mut self, rpc: &Rpc) -> Reply {
-        self.see_term(rpc.from, rpc.term);
+        let kind = match rpc.name {
+            RequestVote => MessageKind::RequestVote,
+            AppendEntries => MessageKind::AppendEntries,
+        };
+        let adopts_afterward = self.see_term(kind, rpc.from, rpc.term);
+
         let accepted = match rpc.name {
             RequestVote => self.on_request_vote(rpc.from),
             AppendEntries => self.on_append_entries(rpc.log_index, &rpc.entries),
         };
+        if adopts_afterward {
+            self.adopt(rpc.term);
+        }
         Reply { term: self.own().term, accepted }
     }
 
     /// Choice: a replica knows which request a reply answers, and ignores those of earlier terms.
     pub fn on_reply(&mut self, rpc: &Rpc, reply: Reply) {
-        self.see_term(rpc.to, reply.term);
+        let kind = match rpc.name {
+            RequestVote => MessageKind::VoteReply,
+            AppendEntries => MessageKind::AppendReply,
+        };
+        let adopts_afterward = self.see_term(kind, rpc.to, reply.term);
+
         match (rpc.name, self.own().role) {
             (RequestVote, Candidate) if reply.accepted => self.on_vote(rpc.to),
             (AppendEntries, Leader) => self.on_append_reply(rpc.to, reply.accepted),
             _ => {}
+        }
+        if adopts_afterward {
+            self.adopt(reply.term);
         }
     }
 }

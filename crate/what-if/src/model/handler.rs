@@ -4,7 +4,7 @@ use crate::rules::Rules;
 use crate::rules::expression::{Values, Variable};
 use crate::rules::lines::Line;
 
-use super::state::{Cluster, HIGHEST_VALUE, Replica, Rpc, id};
+use super::state::{Cluster, HIGHEST_VALUE, Replica, Rpc, WhatIfRpcName, id};
 
 /// Why a move cannot be played.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +41,23 @@ pub struct Trace {
 impl Trace {
     pub fn of(&self, lines: &[Line]) -> impl Iterator<Item = &Decision> {
         self.decisions.iter().filter(|decision| lines.contains(&decision.line))
+    }
+
+    /// The decisions that made this move go differently than in Raft.
+    pub fn differences(&self) -> impl Iterator<Item = &Decision> {
+        const VOTE: &[Line] = &[Line::VoteFresh, Line::VoteFree, Line::VoteUpToDate];
+
+        // Which condition denies a vote makes no difference.
+        let both_deny = self.of(VOTE).any(|one| one.value == 0) && self.of(VOTE).any(|one| one.raft == 0);
+        let others = self
+            .decisions
+            .iter()
+            .filter(move |one| one.line != Line::LeaderCommits && !(both_deny && VOTE.contains(&one.line)));
+
+        // Committing an entry commits those before it, so only the highest N matters.
+        let highest_commit =
+            self.of(&[Line::LeaderCommits]).filter(|one| one.value != 0 || one.raft != 0).last();
+        others.chain(highest_commit).filter(|one| one.value != one.raft)
     }
 
     /// The first condition that made the receiver deny or reject the request.
@@ -102,7 +119,11 @@ impl<'a> Handler<'a> {
         let log = |index| own.log.term(index);
         let raft = rule.raft.value(values, &log).max(least).min(most);
         let value = match &rule.changed {
-            Some((changed, _)) => changed.value(values, &log).max(least).min(most),
+            Some((changed, _)) => {
+                let value = changed.value(values, &log).max(least).min(most);
+                rule.coverage.record(values, &log, value != raft);
+                value
+            }
             None => raft,
         };
         self.cluster.has_diverged |= value != raft;
@@ -115,8 +136,10 @@ impl<'a> Handler<'a> {
     /// Makes a request's fields available. The parser keeps each line to those that it may read.
     pub fn read_fields(&mut self, rpc: &Rpc) {
         self.values.set(Variable::SentTerm, rpc.term);
-        self.values.set(Variable::LastLogIndex, rpc.log_index);
-        self.values.set(Variable::LastLogTerm, rpc.log_term);
+        if rpc.name == WhatIfRpcName::RequestVote {
+            self.values.set(Variable::LastLogIndex, rpc.log_index);
+            self.values.set(Variable::LastLogTerm, rpc.log_term);
+        }
         self.values.set(Variable::PrevLogIndex, rpc.log_index);
         self.values.set(Variable::PrevLogTerm, rpc.log_term);
         self.values.set(Variable::Entries, rpc.entries.last_index());

@@ -126,10 +126,7 @@ pub struct WhatIfGame {
 impl WhatIfGame {
     /// Checks the game against the limits, which the model relies on, and reads its change.
     pub(crate) fn checked_rules(&self) -> Result<Rules, BadInput> {
-        if !SIZES.contains(&self.replicas) {
-            let message = format!("{} is not allowed: expected 3, 4 or 5", self.replicas);
-            return Err(BadInput::new("replicas".into(), message));
-        }
+        check_size(self.replicas)?;
         if self.moves.len() > MOST_MOVES {
             return Err(BadInput::new("moves".into(), format!("a run can have at most {MOST_MOVES} moves")));
         }
@@ -140,4 +137,11 @@ impl WhatIfGame {
         }
         Rules::read(&self.change)
     }
+}
+
+pub fn check_size(replicas: usize) -> Result<(), BadInput> {
+    if SIZES.contains(&replicas) {
+        return Ok(());
+    }
+    Err(BadInput::new("replicas".into(), format!("{replicas} is not allowed: expected 3, 4 or 5")))
 }

@@ -182,6 +182,15 @@ impl Cluster {
         &self.replicas[..self.size]
     }
 
+    pub fn running(&self) -> impl Iterator<Item = usize> {
+        (0..self.size).filter(|&one| !self.replicas[one].is_down)
+    }
+
+    /// The running replicas that consider themselves leader.
+    pub fn leaders(&self) -> impl Iterator<Item = usize> {
+        self.running().filter(|&one| self.replicas[one].role == WhatIfRole::Leader)
+    }
+
     /// The replica that `voter` has voted for, if there is one with that number.
     pub fn vote_of(&self, voter: usize) -> Option<usize> {
         (0..self.size).find(|&one| id(one) == self.replicas[voter].voted_for)

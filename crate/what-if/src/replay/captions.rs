@@ -69,6 +69,11 @@ impl Caption<'_> {
                 let own = &self.after.replicas[replica];
                 let (term, vote) = (own.term, vote(own.voted_for, replica));
                 self.say(format!("{} restarts as a follower in term {term}, with {vote}.", name(replica)));
+
+                let lost = &self.before.replicas[replica].log.entries()[own.log.entries().len()..];
+                if !lost.is_empty() {
+                    self.say(format!("Its log has lost {}.", commands(lost)));
+                }
                 self.applies(replica, 0);
             }
             Move::Crash { replica } => self.say(format!("{} crashes and stays down.", name(replica))),

@@ -17,12 +17,8 @@ pub struct WhatIfDifference {
 }
 
 pub fn differences(trace: &Trace) -> Vec<WhatIfDifference> {
-    // Committing an entry commits those before it, so only the highest N matters.
-    let highest_commit =
-        trace.of(&[Line::LeaderCommits]).filter(|one| one.value != 0 || one.raft != 0).last();
-    let others = trace.decisions.iter().filter(|one| one.line != Line::LeaderCommits);
-    let differing = others.chain(highest_commit).filter(|one| one.value != one.raft);
-    differing
+    trace
+        .differences()
         .map(|one| WhatIfDifference {
             line: one.line.name(),
             replica: one.replica,
@@ -38,6 +34,11 @@ fn in_raft(decision: &Decision, trace: &Trace) -> String {
     let majority = size / 2 + 1;
     let holds = raft != 0;
     match line {
+        Line::RestartLog => format!("kept {}, not {value}", count(raft, "entry", "entries")),
+        Line::NewerAdopts => format!("adopted term {}", values.get(Variable::Term)),
+        Line::NewerFirst => {
+            format!("adopted term {} before handling the message", values.get(Variable::Term))
+        }
         Line::RestartTerm | Line::TimeoutTerm => format!("been in term {raft}, not {value}"),
         Line::RestartVote | Line::NewerVote | Line::TimeoutVote | Line::AppendVote => {
             format!("had {} instead of {}", vote(raft, replica), vote(value, replica))
@@ -47,12 +48,7 @@ fn in_raft(decision: &Decision, trace: &Trace) -> String {
         Line::ElectedMatch | Line::ReplyMatch => format!("set matchIndex to {raft}, not {value}"),
         Line::NewerStepsDown => format!("become a follower on seeing term {}", values.get(Variable::Term)),
         Line::TimeoutStands => "started an election".into(),
-        Line::VoteFresh | Line::VoteFree | Line::VoteUpToDate if holds => {
-            match trace.of(&[Line::VoteFresh, Line::VoteFree, Line::VoteUpToDate]).find(|one| one.raft == 0) {
-                Some(other) => format!("denied the vote too, but because {}", reason(other)),
-                None => "granted the vote".into(),
-            }
-        }
+        Line::VoteFresh | Line::VoteFree | Line::VoteUpToDate if holds => "granted the vote".into(),
         Line::VoteFresh | Line::VoteFree | Line::VoteUpToDate => {
             format!("denied the vote, because {}", reason(decision))
         }
@@ -64,6 +60,9 @@ fn in_raft(decision: &Decision, trace: &Trace) -> String {
         Line::TallyWins => format!("needed {majority} votes, not {votes}"),
         Line::SendMost => format!("sent {}, not {value}", count(raft, "entry", "entries")),
         Line::AppendFresh if holds => "accepted the sender as leader".into(),
+        Line::AppendFresh if trace.refusal().is_some() => {
+            format!("refused to treat the sender as leader, because {}", reason(decision))
+        }
         Line::AppendMatches if holds => "accepted the request".into(),
         Line::AppendFresh | Line::AppendMatches => {
             format!("rejected the request, because {}", reason(decision))

@@ -26,7 +26,7 @@ pub struct WhatIfOption {
 }
 
 pub fn options(rules: &Rules, cluster: &Cluster) -> Vec<WhatIfOption> {
-    use WhatIfMove::{Deliver, Drop, Restart, Send, Timeout, Write};
+    use WhatIfMove::{Crash, Deliver, Drop, Restart, Send, Timeout, Write};
     let free_slot = (0..SLOTS).find(|&slot| cluster.held[usize::from(slot)].is_none());
     let mut moves = Vec::new();
     for replica in 0..cluster.size {
@@ -47,7 +47,7 @@ pub fn options(rules: &Rules, cluster: &Cluster) -> Vec<WhatIfOption> {
                 moves.push(Send { from: replica, to, fate: Fate::Deliver, entries: Some(most), slot: None });
             }
         }
-        moves.push(Restart { replica });
+        moves.extend([Restart { replica }, Crash { replica }]);
     }
     for slot in 0..SLOTS {
         moves.extend([Fate::Deliver, Fate::HoldReply, Fate::DropReply].map(|fate| Deliver { slot, fate }));

@@ -6,6 +6,7 @@ pub enum Type {
     Number,
     Condition,
     Role,
+    Message,
 }
 
 macro_rules! variables {
@@ -37,13 +38,15 @@ variables! {
     Size, "n", Number, "the number of replicas";
     Me, "me", Number, "this replica's number, from 1 to n";
     Role, "role", Role, "this replica's role: follower, candidate or leader";
-    CurrentTerm, "currentTerm", Number, "this replica's term";
+    CurrentTerm, "currentTerm", Number, "this replica's term; Raft adopts a message's later term before handling the message";
+    TermBefore, "termBefore", Number, "this replica's term before this message arrived";
     VotedFor, "votedFor", Number, "the replica that this one voted for, or none";
     CommitIndex, "commitIndex", Number, "the last index that this replica considers committed";
     LastIndex, "lastIndex", Number, "the index of this replica's last entry";
     LastTerm, "lastTerm", Number, "the term of this replica's last entry";
     Sender, "from", Number, "the replica that sent this message";
     Term, "term", Number, "the term in this message";
+    Message, "message", Message, "what arrived: requestVote, voteReply, appendEntries or appendReply";
     SentTerm, "sentTerm", Number, "the term in the request that this reply answers";
     LastLogIndex, "lastLogIndex", Number, "the index of the candidate's last entry";
     LastLogTerm, "lastLogTerm", Number, "the term of the candidate's last entry";
@@ -60,15 +63,42 @@ variables! {
     Granted, "granted", Condition, "this replica has just granted the vote";
 }
 
+impl Variable {
+    /// The variables that hold a log index.
+    pub const INDEXES: [Self; 8] = [
+        Self::CommitIndex,
+        Self::LastIndex,
+        Self::LastLogIndex,
+        Self::PrevLogIndex,
+        Self::LeaderCommit,
+        Self::NextIndex,
+        Self::MatchIndex,
+        Self::N,
+    ];
+}
+
 /// Name, value, type and meaning.
-pub const CONSTANTS: [(&str, i32, Type, &str); 6] = [
+pub const CONSTANTS: [(&str, i32, Type, &str); 10] = [
     ("true", 1, Type::Condition, "always"),
     ("false", 0, Type::Condition, "never"),
     ("none", 0, Type::Number, "no replica"),
     ("follower", 0, Type::Role, "a role"),
     ("candidate", 1, Type::Role, "a role"),
     ("leader", 2, Type::Role, "a role"),
+    ("requestVote", MessageKind::RequestVote as i32, Type::Message, "a RequestVote request"),
+    ("voteReply", MessageKind::VoteReply as i32, Type::Message, "the reply to a RequestVote"),
+    ("appendEntries", MessageKind::AppendEntries as i32, Type::Message, "an AppendEntries request"),
+    ("appendReply", MessageKind::AppendReply as i32, Type::Message, "the reply to an AppendEntries"),
 ];
+
+/// The values of [`Variable::Message`].
+#[derive(Clone, Copy)]
+pub enum MessageKind {
+    RequestVote,
+    VoteReply,
+    AppendEntries,
+    AppendReply,
+}
 
 pub const FUNCTIONS: [(&str, &str); 3] = [
     ("log", "log(i) is the term of this replica's entry i: 0 at index 0, and -1 if there is none"),
@@ -153,6 +183,27 @@ pub enum Expression {
 }
 
 impl Expression {
+    /// This expression and everything inside it.
+    pub fn parts(&self) -> Vec<&Self> {
+        let children: &[Self] = match self {
+            Self::Constant(_) | Self::Variable(_) => &[],
+            Self::Log(index) => std::slice::from_ref(index),
+            Self::Binary(_, sides) => &sides[..],
+            Self::If(parts) => &parts[..],
+        };
+        std::iter::once(self).chain(children.iter().flat_map(Self::parts)).collect()
+    }
+
+    pub fn reads(&self, variable: Variable) -> bool {
+        self.parts().contains(&&Self::Variable(variable))
+    }
+
+    /// The value, if it depends on no state.
+    pub fn constant(&self) -> Option<i32> {
+        let reads_state = self.parts().iter().any(|part| matches!(part, Self::Variable(_) | Self::Log(_)));
+        (!reads_state).then(|| self.value(&Values::default(), &|_| 0))
+    }
+
     /// `log` gives the term at an index. Most nodes are leaves, which are inlined to save the call.
     #[inline(always)]
     pub fn value(&self, values: &Values, log: &impl Fn(i32) -> i32) -> i32 {

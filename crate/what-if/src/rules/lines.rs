@@ -6,9 +6,12 @@ use super::expression::Variable::{self, *};
 /// In the order of [`LINES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Line {
+    RestartLog,
     RestartTerm,
     RestartVote,
     RestartCommit,
+    NewerAdopts,
+    NewerFirst,
     NewerStepsDown,
     NewerVote,
     TimeoutStands,
@@ -60,14 +63,40 @@ impl Definition {
 }
 
 const OWN_STATE: &[Variable] = &[Size, Me, Role, CurrentTerm, VotedFor, CommitIndex, LastIndex, LastTerm];
-const REQUEST_VOTE: &[Variable] = &[Sender, Term, LastLogIndex, LastLogTerm];
-const APPEND_ENTRIES: &[Variable] = &[Sender, Term, PrevLogIndex, PrevLogTerm, Entries, LeaderCommit];
+const LATER_TERM: &[Variable] = &[Sender, Term, TermBefore, Message, LastLogIndex, LastLogTerm];
+const REQUEST_VOTE: &[Variable] = &[Sender, Term, TermBefore, LastLogIndex, LastLogTerm];
+const APPEND_ENTRIES: &[Variable] =
+    &[Sender, Term, TermBefore, PrevLogIndex, PrevLogTerm, Entries, LeaderCommit];
 const ACCEPTED_ENTRIES: &[Variable] =
-    &[Sender, Term, PrevLogIndex, PrevLogTerm, Entries, LeaderCommit, Conflict];
-const APPEND_REPLY: &[Variable] =
-    &[Sender, Term, SentTerm, PrevLogIndex, PrevLogTerm, Entries, LeaderCommit, NextIndex, MatchIndex];
+    &[Sender, Term, TermBefore, PrevLogIndex, PrevLogTerm, Entries, LeaderCommit, Conflict];
+const APPEND_REPLY: &[Variable] = &[
+    Sender,
+    Term,
+    TermBefore,
+    SentTerm,
+    PrevLogIndex,
+    PrevLogTerm,
+    Entries,
+    LeaderCommit,
+    NextIndex,
+    MatchIndex,
+];
 
-pub static LINES: [Definition; 26] = [
+pub static LINES: [Definition; 29] = [
+    Definition {
+        line: Line::RestartLog,
+        name: "restart.log",
+        kind: Type::Number,
+        reads: &[],
+        paper: "Figure 2",
+        sentence: "Keep the log up to its last entry.",
+        raft: "lastIndex",
+        alternatives: &[
+            ("Keep only the committed entries.", "commitIndex"),
+            ("Lose the last entry.", "lastIndex - 1"),
+            ("Forget the log.", "0"),
+        ],
+    },
     Definition {
         line: Line::RestartTerm,
         name: "restart.term",
@@ -106,10 +135,38 @@ pub static LINES: [Definition; 26] = [
         ],
     },
     Definition {
+        line: Line::NewerAdopts,
+        name: "newer.adopts",
+        kind: Type::Condition,
+        reads: LATER_TERM,
+        paper: "§5.1",
+        sentence: "Adopt the term, whichever request or reply brings it.",
+        raft: "true",
+        alternatives: &[
+            ("Ignore the term in replies.", "message == requestVote or message == appendEntries"),
+            ("Don't adopt the term from AppendEntries.", "message != appendEntries"),
+            (
+                "Ignore the term of a candidate whose log is behind yours.",
+                "message != requestVote or lastLogTerm > lastTerm or lastLogTerm == lastTerm and \
+                 lastLogIndex >= lastIndex",
+            ),
+        ],
+    },
+    Definition {
+        line: Line::NewerFirst,
+        name: "newer.first",
+        kind: Type::Condition,
+        reads: LATER_TERM,
+        paper: "§5.1",
+        sentence: "Adopt the term before you handle the message.",
+        raft: "true",
+        alternatives: &[("Handle the message first, and adopt its term afterward.", "false")],
+    },
+    Definition {
         line: Line::NewerStepsDown,
         name: "newer.stepsDown",
         kind: Type::Condition,
-        reads: &[Sender, Term],
+        reads: LATER_TERM,
         paper: "§5.1",
         sentence: "Become a follower.",
         raft: "true",
@@ -122,7 +179,7 @@ pub static LINES: [Definition; 26] = [
         line: Line::NewerVote,
         name: "newer.vote",
         kind: Type::Number,
-        reads: &[Sender, Term],
+        reads: LATER_TERM,
         paper: "§5.2",
         sentence: "Start the new term without a vote.",
         raft: "none",
@@ -221,7 +278,7 @@ pub static LINES: [Definition; 26] = [
         line: Line::VoteResetsTimer,
         name: "vote.resetsTimer",
         kind: Type::Condition,
-        reads: &[Sender, Term, LastLogIndex, LastLogTerm, Granted],
+        reads: &[Sender, Term, TermBefore, LastLogIndex, LastLogTerm, Granted],
         paper: "§5.2",
         sentence: "Reset the election timer if you grant the vote.",
         raft: "granted",
@@ -234,7 +291,7 @@ pub static LINES: [Definition; 26] = [
         line: Line::TallyFresh,
         name: "tally.fresh",
         kind: Type::Condition,
-        reads: &[Sender, Term, SentTerm, LastLogIndex, LastLogTerm],
+        reads: &[Sender, Term, TermBefore, SentTerm, LastLogIndex, LastLogTerm],
         paper: "§5.2",
         sentence: "Count a vote only if you asked for it in this term.",
         raft: "sentTerm == currentTerm",

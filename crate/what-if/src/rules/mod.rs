@@ -1,7 +1,9 @@
 //! Raft's rules as named expressions. A change is a text that replaces some: `name = expression`.
 
+pub mod coverage;
 pub mod expression;
 pub mod lines;
+mod misreadings;
 pub mod parse;
 
 use std::ops::Range;
@@ -10,6 +12,7 @@ use serde::Serialize;
 
 use crate::scenario::BadInput;
 
+use coverage::Coverage;
 use expression::Expression;
 use lines::{Definition, LINES, Line};
 use parse::{Mistake, mistake, parse, suggestion};
@@ -27,6 +30,15 @@ pub struct Rule {
     pub raft: Expression,
     /// The expression that replaces Raft's, and its text.
     pub changed: Option<(Expression, String)>,
+    /// What the changed expression has done so far.
+    pub coverage: Coverage,
+}
+
+impl Rule {
+    /// The expression in force.
+    pub fn expression(&self) -> &Expression {
+        self.changed.as_ref().map_or(&self.raft, |(changed, _)| changed)
+    }
 }
 
 /// A change as it was understood, and its errors.
@@ -109,7 +121,16 @@ fn assignments(text: &str) -> Vec<Range<usize>> {
 
 impl Rules {
     pub fn raft() -> Self {
-        Self(LINES.iter().map(|line| Rule { raft: built_in(line.raft, line), changed: None }).collect())
+        Self(
+            LINES
+                .iter()
+                .map(|line| Rule {
+                    raft: built_in(line.raft, line),
+                    changed: None,
+                    coverage: Coverage::default(),
+                })
+                .collect(),
+        )
     }
 
     pub fn read(text: &str) -> Result<Self, BadInput> {
@@ -155,13 +176,20 @@ impl Rules {
         let expression = parse(text, body.clone(), line)?;
         let words: Vec<&str> = text[body].split_whitespace().collect();
         let rule = &mut self.0[line.line as usize];
-        rule.changed = (expression != rule.raft).then(|| (expression, words.join(" ")));
+        let typed = words.join(" ");
+        rule.coverage = Coverage::new(&typed, line, &rule.raft);
+        rule.changed = (expression != rule.raft).then_some((expression, typed));
         Ok(())
     }
 
     #[inline]
     pub fn get(&self, line: Line) -> &Rule {
         &self.0[line as usize]
+    }
+
+    /// Whether both have the same expressions, however they were spaced or spelled.
+    pub fn is_same_change(&self, other: &Self) -> bool {
+        self.0.iter().zip(&other.0).all(|(own, other)| own.expression() == other.expression())
     }
 
     pub fn changed_lines(&self) -> Vec<WhatIfChangedLine> {

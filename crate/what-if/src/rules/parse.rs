@@ -11,7 +11,9 @@ pub const DEEPEST_NESTING: usize = 32;
 pub const LARGEST_NUMBER: i32 = 10_000;
 
 /// Names that people know from the paper or from their own code, and how to write them here.
-const OTHER_NAMES: [(&str, &str); 6] = [
+const OTHER_NAMES: [(&str, &str); 8] = [
+    ("oldTerm", "termBefore"),
+    ("previousTerm", "termBefore"),
     ("null", "none"),
     ("nil", "none"),
     ("candidateId", "from"),
@@ -36,12 +38,19 @@ pub fn parse(text: &str, span: Range<usize>, line: &Definition) -> Result<Expres
     if text[span.clone()].chars().count() > LONGEST_EXPRESSION {
         return mistake(span, format!("An expression can have at most {LONGEST_EXPRESSION} characters."));
     }
-    let mut parser = Parser { text: &text[..span.end], at: span.start, depth: 0, line };
+    let mut parser = Parser::new(&text[..span.end], span.start, line);
     let whole = parser.expression(Precedence::Lowest)?;
     if !parser.peek().0.is_empty() {
         return parser.unexpected("an operator or the end of the line");
     }
     parser.require(whole, line.kind)
+}
+
+/// The comparisons in a valid expression, each with its bytes of the text.
+pub fn comparisons(text: &str, line: &Definition) -> Vec<(Range<usize>, Expression)> {
+    let mut parser = Parser::new(text, 0, line);
+    _ = parser.expression(Precedence::Lowest);
+    parser.comparisons
 }
 
 /// " Did you mean …?" if one of `known` differs from `word` only in a short stretch.
@@ -98,6 +107,7 @@ const fn type_name(kind: Type) -> &'static str {
         Type::Number => "a number",
         Type::Condition => "a condition (true or false)",
         Type::Role => "a role",
+        Type::Message => "a kind of message",
     }
 }
 
@@ -113,9 +123,14 @@ struct Parser<'a> {
     at: usize,
     depth: usize,
     line: &'a Definition,
+    comparisons: Vec<(Range<usize>, Expression)>,
 }
 
 impl<'a> Parser<'a> {
+    const fn new(text: &'a str, at: usize, line: &'a Definition) -> Self {
+        Self { text, at, depth: 0, line, comparisons: Vec::new() }
+    }
+
     /// The next token, which is empty at the end.
     fn peek(&self) -> (&'a str, Range<usize>) {
         let rest = self.text[self.at..].trim_start();
@@ -197,6 +212,9 @@ impl<'a> Parser<'a> {
             let expression =
                 binary(operator, self.require(left, operands)?, self.typed(operands, precedence)?);
             left = Typed { expression, kind, span: first.start..self.at };
+            if precedence == Precedence::Comparison {
+                self.comparisons.push((left.span.clone(), left.expression.clone()));
+            }
         }
         self.depth -= 1;
         Ok(left)

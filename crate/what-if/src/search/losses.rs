@@ -35,6 +35,16 @@ impl LossSearch {
 
     /// Tries up to `runs` more runs. Stops at the first loss, and returns it shrunk.
     pub fn advance(&mut self, rules: &Rules, runs: usize) -> Option<Vec<Move>> {
+        self.advance_toward(rules, runs, &|cluster| cluster.loss.is_some())
+    }
+
+    /// Like [`Self::advance`], but passes over losses that are not the wanted one.
+    pub fn advance_toward(
+        &mut self,
+        rules: &Rules,
+        runs: usize,
+        is_wanted: &dyn Fn(&Cluster) -> bool,
+    ) -> Option<Vec<Move>> {
         let mut walk = Walk::new(&self.start);
         for _ in 0..runs {
             self.runs += 1;
@@ -47,11 +57,12 @@ impl LossSearch {
             if walk.moves.len() > MOST_MOVES {
                 continue;
             }
-            if walk.cluster.loss.is_some() {
+            if walk.cluster.loss.is_none() {
+                self.keep(&walk);
+            } else if is_wanted(&walk.cluster) {
                 self.start_over();
-                return Some(shrink(walk.moves, &|moves| self.start.after(rules, moves).loss.is_some()));
+                return Some(shrink(walk.moves, &|moves| is_wanted(&self.start.after(rules, moves))));
             }
-            self.keep(&walk);
         }
         None
     }

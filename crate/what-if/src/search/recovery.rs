@@ -5,6 +5,7 @@ use crate::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
 use crate::model::state::{Cluster, LONGEST_LOG, MOST_REPLICAS, WhatIfRole as Role};
 use crate::rules::Rules;
 
+use super::longer_logs::could_help;
 use super::walk::Random;
 
 // All in milliseconds.
@@ -25,10 +26,25 @@ pub enum Outcome {
     LostData,
     /// A log or a term reached the model's limit, which says nothing about the rules.
     ReachedLimit,
+    /// The client filled a log, and a changed line still waits for more entries. This is a limit too.
+    NeedsLongerLog,
 }
 
 pub fn is_stuck(cluster: &Cluster, rules: &Rules) -> bool {
-    (0..TIMINGS).all(|seed| recover(cluster, rules, seed, &mut Vec::new()) == Outcome::Stuck)
+    outcome(cluster, rules) == Outcome::Stuck
+}
+
+/// Like [`is_stuck`], but also if only the length of the model's logs stands in the way.
+pub fn never_recovers(cluster: &Cluster, rules: &Rules) -> bool {
+    (0..TIMINGS).all(|seed| {
+        matches!(recover(cluster, rules, seed, &mut Vec::new()), Outcome::Stuck | Outcome::NeedsLongerLog)
+    })
+}
+
+/// The first outcome that is not `Stuck`, if any timing has one.
+pub fn outcome(cluster: &Cluster, rules: &Rules) -> Outcome {
+    let mut outcomes = (0..TIMINGS).map(|seed| recover(cluster, rules, seed, &mut Vec::new()));
+    outcomes.find(|&one| one != Outcome::Stuck).unwrap_or(Outcome::Stuck)
 }
 
 /// Whether a replica has applied a command that was written after `start`.
@@ -43,7 +59,7 @@ pub fn recover(start: &Cluster, rules: &Rules, seed: u64, moves: &mut Vec<Move>)
     let mut random = Random::new(seed, 0);
     let mut timeout = || SHORTEST_ELECTION_TIMEOUT + random.below(SHORTEST_ELECTION_TIMEOUT);
     let mut due = [(); MOST_REPLICAS].map(|()| timeout());
-    let running: Vec<usize> = (0..start.size).filter(|&one| !start.replicas[one].is_down).collect();
+    let running: Vec<usize> = start.running().collect();
     let mut reached_limit = false;
     let mut play = |cluster: &mut Cluster, next| {
         let result = cluster.play(rules, next);
@@ -82,7 +98,14 @@ pub fn recover(start: &Cluster, rules: &Rules, seed: u64, moves: &mut Vec<Move>)
             return Outcome::Recovered(now);
         }
     }
-    if reached_limit { Outcome::ReachedLimit } else { Outcome::Stuck }
+
+    if reached_limit {
+        Outcome::ReachedLimit
+    } else if could_help(&cluster, rules) {
+        Outcome::NeedsLongerLog
+    } else {
+        Outcome::Stuck
+    }
 }
 
 /// One RPC to each running peer.

@@ -1,17 +1,15 @@
 //! Searches for a position from which the cluster does not recover.
 
-use crate::model::moves::{MOST_MOVES, WhatIfFate as Fate, WhatIfMove as Move};
+use crate::model::moves::{MOST_MOVES, WhatIfMove as Move};
 use crate::model::state::Cluster;
 use crate::rules::Rules;
 
 use super::recovery::{Outcome, is_stuck, recover};
 use super::shrink::{renumber, shrink};
+use super::until_stuck::until_stuck;
 use super::walk::{Random, Walk};
 
-/// A stuck run ends with up to this many moves of the failed recovery.
-const MOVES_SHOWN: usize = 6;
-/// It takes up to this many if no changed line has decided differently yet.
-const MOST_MOVES_SHOWN: usize = 24;
+const RUNS_PER_SPLIT_VOTE: usize = 16;
 
 pub struct StallSearch {
     random: Random,
@@ -37,9 +35,11 @@ impl StallSearch {
         }
     }
 
-    /// In milliseconds, rounded to tens.
-    pub fn mean_recovery(&self) -> Option<u32> {
-        self.recovery_time.checked_div(self.recoveries).map(|mean| (mean as u32 + 5) / 10 * 10)
+    /// Over several searches, in milliseconds, rounded to tens.
+    pub fn mean_recovery<'a>(searches: impl Iterator<Item = &'a Self> + Clone) -> Option<u32> {
+        let time: u64 = searches.clone().map(|one| one.recovery_time).sum();
+        let recoveries = searches.map(|one| one.recoveries).sum();
+        time.checked_div(recoveries).map(|mean| (mean as u32 + 5) / 10 * 10)
     }
 
     /// Tries one run. Returns its moves, shrunk, if it gets stuck or happens to lose data.
@@ -48,6 +48,13 @@ impl StallSearch {
         let mut walk = Walk::new(&start);
         walk.extend(rules, &mut self.random, self.runs % 9);
         self.runs += 1;
+
+        // Turns rarely make everyone a candidate at once, least of all in a larger cluster.
+        if self.runs.is_multiple_of(RUNS_PER_SPLIT_VOTE) {
+            for replica in 0..size {
+                walk.play(rules, Move::Timeout { replica });
+            }
+        }
         if minority_down {
             let mut running: Vec<usize> = (0..size).collect();
             for _ in 0..(size - 1) / 2 {
@@ -65,45 +72,23 @@ impl StallSearch {
                 self.recoveries += 1;
                 self.recovery_time += time as u64;
             }
-            Outcome::Stuck if faults + MOST_MOVES_SHOWN <= MOST_MOVES && is_stuck(&cluster, rules) => {
+            Outcome::Stuck if faults < MOST_MOVES && is_stuck(&cluster, rules) => {
                 moves.truncate(faults);
+                let Some(unshrunk) = until_stuck(rules, size, &moves) else {
+                    self.unjudged += 1;
+                    return None;
+                };
+
                 let fails = |moves: &[Move]| is_stuck(&start.after(rules, moves), rules);
-                let mut moves = renumber(shrink(moves, &fails), &fails);
-                moves.extend(first_attempts(&start.after(rules, &moves), rules));
-                return Some(moves);
+                let moves = renumber(shrink(moves, &fails), &fails);
+                return Some(until_stuck(rules, size, &moves).unwrap_or(unshrunk));
             }
             Outcome::LostData if moves.len() <= MOST_MOVES => {
                 return Some(shrink(moves, &|moves| start.after(rules, moves).loss.is_some()));
             }
-            Outcome::LostData | Outcome::ReachedLimit => self.unjudged += 1,
+            Outcome::LostData | Outcome::ReachedLimit | Outcome::NeedsLongerLog => self.unjudged += 1,
             Outcome::Recovered(_) | Outcome::Stuck => {}
         }
         None
     }
-}
-
-/// The start of the failed recovery, up to its first repetition. A cluster can be stuck from the very
-/// beginning, and a run without moves would show nothing.
-fn first_attempts(stuck: &Cluster, rules: &Rules) -> Vec<Move> {
-    let mut recovery = Vec::new();
-    recover(stuck, rules, 0, &mut recovery);
-    // These stand for replies that come too late to matter, and would read as faults.
-    recovery.retain(|next| !matches!(next, Move::Send { fate: Fate::DropReply, .. }));
-    let mut cluster = *stuck;
-    let mut shown = Vec::new();
-    for next in recovery.into_iter().take(MOST_MOVES_SHOWN) {
-        let mut after = cluster;
-        if after.play(rules, next).is_err() || !is_stuck(&after, rules) {
-            break;
-        }
-        let repeats = after == cluster && shown.contains(&next);
-        if cluster.has_diverged && (repeats || shown.len() >= MOVES_SHOWN) {
-            break;
-        }
-        if !repeats {
-            shown.push(next);
-        }
-        cluster = after;
-    }
-    shown
 }

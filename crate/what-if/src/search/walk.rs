@@ -10,7 +10,7 @@ use crate::model::state::{Cluster, SLOTS, WhatIfRole as Role};
 use crate::rules::Rules;
 
 /// A search grows logs by at most this many entries.
-const MOST_NEW_ENTRIES: i32 = 6;
+pub const MAX_NEW_ENTRIES: i32 = 6;
 
 pub struct Random(Rand32);
 
@@ -53,7 +53,7 @@ pub struct Walk {
 
 impl Walk {
     pub fn new(cluster: &Cluster) -> Self {
-        Self { cluster: *cluster, moves: Vec::new(), longest_log: cluster.longest_log() + MOST_NEW_ENTRIES }
+        Self { cluster: *cluster, moves: Vec::new(), longest_log: cluster.longest_log() + MAX_NEW_ENTRIES }
     }
 
     /// Copies a walk from the same start, and reuses the allocation.

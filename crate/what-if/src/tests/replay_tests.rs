@@ -23,6 +23,34 @@ fn only_the_step_that_differs_from_raft_is_marked() {
 }
 
 #[test]
+fn a_vote_that_both_deny_is_not_marked() {
+    let last = play(&game("vote.free = true", 3, "T1 T3 S12 W1 S12 S32")).unwrap().steps.pop().unwrap();
+    assert!(last.caption.contains("S2 denies the vote"), "{}", last.caption);
+    assert_eq!(last.differences, []);
+}
+
+#[test]
+fn the_other_restart_lines_read_the_log_that_is_kept() {
+    let change = "restart.log = commitIndex; restart.term = lastTerm";
+    let last = play(&game(change, 3, "T1 S12 W1 S12 R2")).unwrap().steps.pop().unwrap();
+    assert_eq!(
+        last.caption,
+        "S2 restarts as a follower in term 0, with a vote for S1. Its log has lost x=1."
+    );
+}
+
+#[test]
+fn a_line_decides_which_messages_bring_a_new_term() {
+    let terms = |change| {
+        let end = play(&game(change, 3, "T1 T2 T2 S13 S12")).unwrap().steps.pop().unwrap().state;
+        end.replicas.iter().map(|one| one.term).collect::<Vec<_>>()
+    };
+    assert_eq!(terms("newer.adopts = message != voteReply"), [2, 2, 1]);
+    assert_eq!(terms("newer.adopts = message != appendReply"), [1, 2, 1]);
+    assert_eq!(terms("newer.adopts = message != requestVote"), [2, 2, 0]);
+}
+
+#[test]
 fn counts_and_reasons_follow_the_changed_rules() {
     let end = |change, script| play(&game(change, 5, script)).unwrap().steps.pop().unwrap().state.mechanisms;
     assert_eq!(end("tally.wins = votes >= 4", "T1 S12").tallies[0].counts[0].needs, 4);
@@ -65,8 +93,8 @@ fn a_challenge_takes_at_most_eight_moves_that_do_raft_no_harm() {
 #[test]
 fn one_hint_after_another_leads_to_a_loss() {
     let mut game = game("append.truncates = true", 3, "T1 S12 W1");
-    for _ in 0..hint(&game).unwrap().moves.len() {
-        let hint = hint(&game).unwrap();
+    for _ in 0..hint(&game, None).unwrap().moves.len() {
+        let hint = hint(&game, None).unwrap();
         assert_eq!(hint.undo, 0);
         let options = play(&game).unwrap().options;
         assert!(hint.moves.iter().take(1).all(|first| options.iter().any(|one| one.next == *first)));
@@ -136,4 +164,11 @@ fn moves_of_version_1_keep_their_meaning() {
     let end = play(&WhatIfGame { moves, ..game("", 3, "") }).unwrap().steps.pop().unwrap().state;
     let replicas: Vec<_> = end.replicas.iter().map(|one| (one.log.len(), one.commit_index, one.up)).collect();
     assert_eq!((replicas, end.held), (vec![(2, 0, true), (1, 0, true), (0, 0, false)], vec![]));
+}
+
+#[test]
+fn a_task_of_version_1_keeps_its_stall_at_the_limit_of_the_log() {
+    let task =
+        evidence("leader.commits = 2 * copies > n and log(N) == currentTerm and N % 20 == 0", "T1 S12");
+    assert!(passes(&task, Verdict::Stalls, 3, ""));
 }

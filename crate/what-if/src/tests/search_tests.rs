@@ -1,25 +1,21 @@
-use crate::answer::{WhatIfAnswer, answer};
+use crate::answer::WhatIfAnswer;
 use crate::model::state::{Cluster, SIZES};
 use crate::rules::Rules;
+use crate::search::WhatIfVerdict as Verdict;
 use crate::search::recovery::{Outcome, recover};
-use crate::search::{Searcher, WhatIfVerdict as Verdict};
 use crate::{Search, WhatIfGame, WhatIfTask, check, describe, gallery, play};
 
-use super::game;
+use super::{game, short_search};
 
 fn search(change: &str, seed: u64) -> WhatIfAnswer {
-    let mut search = Search::new(change, seed, 1).unwrap();
-    std::iter::repeat_with(|| search.advance()).find_map(|progress| progress.answer).unwrap()
+    let mut search = Search::new(change, seed, 1, None).unwrap();
+    std::iter::repeat_with(|| search.advance())
+        .find_map(|progress| progress.answer.or(progress.early))
+        .unwrap()
 }
 
-/// Leaves out the search for losses, which takes nearly all the time.
 fn search_for_stalls(change: &str) -> WhatIfAnswer {
-    let mut searcher = Searcher::new(Rules::read(change).unwrap(), 1, 1);
-    for size in SIZES {
-        searcher.look_for_stall(size, Verdict::Stalls);
-        searcher.look_for_stall(size, Verdict::Fragile);
-    }
-    answer(&searcher)
+    short_search(change, 1)
 }
 
 #[test]
@@ -107,13 +103,25 @@ fn the_models_limits_are_no_stall() {
 }
 
 #[test]
-fn ids_are_unique_and_every_switch_has_its_scenario() {
-    let (gallery, index) = (gallery(), include_str!("../../../scenarios/index.json"));
+fn ids_are_unique() {
+    let gallery = gallery();
     let mut ids: Vec<&String> = gallery.questions.iter().map(|one| &one.id).collect();
     ids.extend(gallery.challenges.iter().map(|one| &one.id));
-    for switch in &gallery.switches {
-        assert!(index.contains(&format!("\"id\": \"{}\"", switch.scenario)), "{}", switch.id);
-        ids.push(&switch.id);
-    }
+    ids.extend(gallery.switches.iter().map(|one| &one.id));
     assert_eq!(ids.iter().collect::<std::collections::BTreeSet<_>>().len(), ids.len());
+}
+
+#[test]
+fn a_question_and_the_scenario_of_its_switch_share_a_title() {
+    let gallery = gallery();
+    let questions =
+        gallery.questions.into_iter().filter_map(|one| Some((one.title, one.rule?, one.scenario.unwrap())));
+    let switches = gallery.switches.into_iter().map(|one| (one.title, one.rule, one.scenario));
+    for (title, rule, id) in questions.chain(switches) {
+        let path = format!("{}/../scenarios/rules/{id}.json", env!("CARGO_MANIFEST_DIR"));
+        let scenario: serde_json::Value =
+            serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+        assert_eq!(scenario["title"], title);
+        assert_eq!(scenario["rules_off"], serde_json::json!([rule]));
+    }
 }

@@ -2,6 +2,7 @@ import { MEGABYTES, SLICE } from '../../engine/exploration';
 import {
   explore_choices,
   Explorer,
+  what_if_gallery,
   type Bounds,
   type ExploreReport,
 } from '../../engine/pkg/raft_playground.js';
@@ -65,7 +66,7 @@ export const explore = command({
     await print(
       values.json
         ? `${JSON.stringify({ ...rest, rulesOff, bounds, fault: told ?? null })}\n`
-        : inWords(report),
+        : inWords(report, rulesOff),
     );
     if (fault && values.out !== undefined) await writeText(values.out, `${fault.scenario.trimEnd()}\n`);
     return fault ? FOUND : report.status === 'exhausted' ? OK : WRONG;
@@ -98,10 +99,28 @@ function exploreToTheEnd(explorer: Explorer): ExploreReport {
   return report;
 }
 
-function inWords({ verdict, caveats, fault }: ExploreReport): string {
+function sameQuestionInWords(rulesOff: string[]): string[] {
+  if (rulesOff.length !== 1) return [];
+
+  const question = what_if_gallery().questions.find(({ rule }) => rule === rulesOff[0]);
+  if (!question) return [];
+  return [
+    `"What if?" searches the same change, "${question.title}", for data loss and stalls:`,
+    `  echo "${question.change}" | raft-playground what-if -`,
+  ];
+}
+
+function inWords({ verdict, caveats, fault }: ExploreReport, rulesOff: string[]): string {
   const steps = fault?.steps.map(({ text }, nth) => `${String(nth + 1).padStart(4)}  ${text}`) ?? [];
   const broken = fault ? [`      ${fault.name}: ${fault.text}.`, ...aboutInvariant(fault.name)] : [];
-  return [verdict, ...steps, ...broken, ...caveats, 'Explored the built-in Raft, not your code.']
+  return [
+    verdict,
+    ...steps,
+    ...broken,
+    ...caveats,
+    ...sameQuestionInWords(rulesOff),
+    'Explored the built-in Raft, not your code.',
+  ]
     .map((line) => `${line}\n`)
     .join('');
 }

@@ -3,8 +3,11 @@ import type { Settings } from '../../engine/protocol';
 import { DEFENCE_NAMES, DEFENCES, defencesOff } from '../../state/defences';
 import { hidesRules } from '../../state/run';
 import { Switch } from '../../ui/fields';
+import { onDemand } from '../../ui/on-demand';
 import { switchRule } from './switch-rule';
 import { ruleSentence } from '../../state/rules';
+
+const WhatIfLink = onDemand(() => import('./what-if-link').then((m) => m.WhatIfLink));
 
 export function Rules({ run }: { run: Settings }) {
   if (!hidesRules.value) return <Switches run={run} />;
@@ -48,6 +51,7 @@ function Switches({ run }: { run: Settings }) {
                 <p class="quiet-text">
                   {reason} <code>{name}</code>
                 </p>
+                <WhatIfLink rule={name} />
               </details>
             </li>
           ))}

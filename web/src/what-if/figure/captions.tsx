@@ -73,8 +73,11 @@ export function lossText({ index, first, second, text }: WhatIfLoss, { captions 
   });
 }
 
-export function hintText({ text, undo, moves }: WhatIfHint, { captions }: Words): string {
+export function hintText({ text, undo, moves, obstacle }: WhatIfHint, { captions }: Words): string {
   if (!captions) return text;
   if (moves.length === 0) return captions.noHint;
-  return undo > 0 ? filled(captions.hintUndo, { count: undo }) : captions.hint;
+  if (undo === 0) return captions.hint;
+
+  const reason = obstacle ? filled(captions.obstacles[obstacle.kind], { command: obstacle.command }) : '';
+  return reason + filled(captions.hintUndo, { count: undo });
 }

@@ -17,6 +17,7 @@ export function Challenge({ challenge, text }: { challenge: WhatIfChallenge; tex
       game={{ change, replicas, moves }}
       onMoves={setMoves}
       setup={setup.length}
+      challenge={challenge.id}
       hasHelp
       head={<strong>{text.title}</strong>}
       goal={text.goal}

@@ -1,4 +1,4 @@
-/** "Break it yourself": the learner plays the network until two different commands are applied at one index. */
+/** "Break it yourself": the learner plays the network until data is lost, or the cluster is stuck. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { WhatIfGame, WhatIfMove } from '../../engine/pkg/raft_playground';
@@ -11,6 +11,7 @@ import { longestLog, momentAt } from './moment';
 import { actorOf, Moves } from './moves';
 import { Player, type Endings } from './player';
 import { Ring } from './ring';
+import { useStallCheck, Waits } from './stall';
 import { useWords } from './words';
 
 interface Props {
@@ -18,18 +19,22 @@ interface Props {
   onMoves(moves: WhatIfMove[]): void;
   /** How many of the moves prepare the position. They cannot be undone. */
   setup?: number;
-  /** Whether to offer Hint and Show me. */
+  /** The ID of the challenge whose goal the hints pursue. */
+  challenge?: string;
+  /** Whether to offer Hint, Show me and "Is it stuck?", which would each give away an assigned task. */
   hasHelp: boolean;
   head: ComponentChildren;
   goal: string;
   endings?: Endings;
 }
 
-export function Game({ game, onMoves, setup = 0, hasHelp, head, goal, endings }: Props) {
+export function Game({ game, onMoves, setup = 0, challenge, hasHelp, head, goal, endings }: Props) {
   const words = useWords();
   const root = useRef<HTMLDivElement>(null);
   const { input: played, output: run, error } = useModel(replay, game);
-  const hints = useHints(game);
+  const hints = useHints(game, challenge);
+  const stallCheck = useStallCheck(game);
+  const stall = stallCheck.result?.stall;
   const [selected, setSelected] = useState<number>();
   const [shownFrom, setShownFrom] = useState<number>();
   /** Where the focus should go once the player's last action is on the screen. */
@@ -41,15 +46,20 @@ export function Game({ game, onMoves, setup = 0, hasHelp, head, goal, endings }:
       const target = root.current!.querySelector<HTMLElement>('.whatif-moves button, [role="switch"]');
       (target ?? root.current!).focus({ preventScroll: true });
     }
-    // On a phone, the moves may be below the screen's edge.
+    // On a phone, the moves and their captions may be below the screen's edge.
     if (focusWanted.current === 'moves') reveal('.whatif-moves');
-    else if (focusWanted.current && run?.loss) reveal('.whatif-caption');
+    else if (focusWanted.current) reveal('.whatif-caption > :last-child');
     focusWanted.current = null;
   }, [run, selected]);
 
   useLayoutEffect(() => {
-    if (hints.hint) reveal('.whatif-callout');
-  }, [hints.hint]);
+    if (hints.hint || stallCheck.result) reveal('.whatif-callout');
+  }, [hints.hint, stallCheck.result]);
+
+  // A loss ends the game, but it may not be the one that the challenge asks for.
+  useLayoutEffect(() => {
+    if (challenge !== undefined && run?.loss) void hints.find();
+  }, [run]);
 
   const reveal = (selector: string): void => {
     root.current!.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
@@ -62,23 +72,32 @@ export function Game({ game, onMoves, setup = 0, hasHelp, head, goal, endings }:
   const setMoves = (moves: WhatIfMove[], playFrom?: number): void => {
     focusWanted.current = 'if-lost';
     setShownFrom(playFrom);
+    stallCheck.dismiss();
     onMoves(moves);
   };
   const without = (count: number) => game.moves.slice(0, Math.max(setup, game.moves.length - count));
+  const undo = (): void => {
+    // The moves that show a stall are not the player's, and go together.
+    if (stall) stallCheck.dismiss();
+    else setMoves(without(1));
+  };
   const giveHint = async (): Promise<void> => {
     const hint = await hints.find();
     if (hint?.undo === 0 && hint.moves[0]) setSelected(actorOf(hint.moves[0]));
   };
   const showMe = async (): Promise<void> => {
     const hint = await hints.find();
-    if (!hint || hint.moves.length === 0) return;
+    if (!hint || (hint.moves.length === 0 && !hint.stalls)) return;
+
     const kept = without(hint.undo);
-    setMoves([...kept, ...hint.moves], kept.length + 1);
+    const moves = [...kept, ...hint.moves];
+    setMoves(moves, kept.length + Math.min(1, hint.moves.length));
+    if (hint.stalls) await stallCheck.check({ ...game, moves });
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
     const number = Number(event.key);
-    if (event.key.toLowerCase() === (hasModifier ? 'z' : 'u')) setMoves(without(1));
+    if (event.key.toLowerCase() === (hasModifier ? 'z' : 'u')) undo();
     else if (!hasModifier && number >= 1 && number <= game.replicas) select(number - 1);
     else return;
     event.preventDefault();
@@ -86,21 +105,40 @@ export function Game({ game, onMoves, setup = 0, hasHelp, head, goal, endings }:
   };
 
   const moment = run && momentAt(run, run.steps.length, setup);
-  const hasMoved = game.moves.length > setup;
-  const canHelp = run !== undefined && !run.loss;
+  const hasMoved = game.moves.length > setup || stall !== undefined;
+  const canHelp = run !== undefined && !run.loss && !stall;
   return (
     <div class="whatif-figure" ref={root} tabIndex={-1} onKeyDown={onKeyDown}>
       <div class="whatif-figure-head">
         {head}
         <div class="whatif-tools">
-          <Tool label={words.game.undo} isEnabled={hasMoved} run={() => setMoves(without(1))} />
+          <Tool label={words.game.undo} isEnabled={hasMoved} run={undo} />
           <Tool label={words.game.startOver} isEnabled={hasMoved} run={() => setMoves(without(Infinity))} />
           {hasHelp && <Tool label={words.game.hint} isEnabled={canHelp} run={giveHint} />}
           {hasHelp && <Tool label={words.game.showMe} isEnabled={canHelp} run={showMe} />}
+          {hasHelp && challenge === undefined && (
+            <Tool label="Is it stuck?" isEnabled={canHelp} run={() => stallCheck.check(game)} />
+          )}
         </div>
       </div>
       <p class="whatif-goal">{goal}</p>
       {!run && <p class="whatif-wait">{error ?? words.loading}</p>}
+      <div aria-live="polite">
+        {run?.loss && hints.hint?.obstacle && <HintCaption hints={hints} />}
+        {stall && (
+          <p class="whatif-callout" data-tone="accent">
+            <strong>Yes, it gets stuck.</strong> {stallCheck.result?.text}
+          </p>
+        )}
+      </div>
+      {stall && (
+        <Player
+          game={stall.game}
+          run={stall.run}
+          playFrom={shownFrom}
+          stuck={<Waits waits={stall.waits} />}
+        />
+      )}
       {run?.loss && (
         <Player
           key={JSON.stringify(played)}
@@ -111,7 +149,7 @@ export function Game({ game, onMoves, setup = 0, hasHelp, head, goal, endings }:
           endings={endings}
         />
       )}
-      {moment && !run.loss && (
+      {moment && !run.loss && !stall && (
         <>
           <div class="whatif-picture">
             <Ring moment={moment} selection={{ replica: selected, select }} />
@@ -128,6 +166,11 @@ export function Game({ game, onMoves, setup = 0, hasHelp, head, goal, endings }:
           />
           <div class="whatif-caption" aria-live="polite">
             <HintCaption hints={hints} />
+            {stallCheck.result && (
+              <p class="whatif-callout" data-tone="plain">
+                {stallCheck.result.text}
+              </p>
+            )}
             {!moment.step && <p>{words.game.start}</p>}
             <StepCaption
               moment={moment}

@@ -17,7 +17,7 @@ export interface Hints extends Status {
   cancel(): void;
 }
 
-export function useHints(game: WhatIfGame): Hints {
+export function useHints(game: WhatIfGame, challenge: string | undefined): Hints {
   const searcher = useSearcher();
   const [status, setStatus] = useState<Status>({});
 
@@ -29,7 +29,7 @@ export function useHints(game: WhatIfGame): Hints {
   async function find(): Promise<WhatIfHint | null> {
     if (status.hint) return status.hint;
     setStatus({ isSearching: true });
-    const result = await searcher.search((worker) => worker.call('whatIfHint', [game]));
+    const result = await searcher.search((worker) => worker.call('whatIfHint', [game, challenge]));
     if (result === null) return null;
     setStatus('answer' in result ? { hint: result.answer } : { error: refusalText(result.refused) });
     return 'answer' in result ? result.answer : null;

@@ -10,6 +10,8 @@ export interface Moment {
   state: WhatIfState;
   /** The command that each replica applied last. */
   stores: (string | undefined)[];
+  /** The latest term that has had a leader, even one that has crashed since. */
+  latestLeaderTerm: number;
   loss: WhatIfLoss | undefined;
 }
 
@@ -18,12 +20,14 @@ export function momentAt(run: WhatIfRun, position: number, setup: number): Momen
   const taken = run.steps.slice(0, position);
   const state = taken.at(-1)?.state ?? run.start;
   const step = position > setup ? taken.at(-1) : undefined;
+  const leaders = taken.flatMap((one) => one.state.replicas.filter(({ role }) => role === 'leader'));
   return {
     position,
     step,
     before: step ? (taken.at(-2)?.state ?? run.start) : state,
     state,
     stores: state.replicas.map((_, replica) => lastApplied(taken, replica)),
+    latestLeaderTerm: Math.max(0, ...leaders.map(({ term }) => term)),
     loss: position >= run.steps.length ? run.loss : undefined,
   };
 }

@@ -1,4 +1,5 @@
 /** A finished run, step by step. If it loses data, a switch replays the same moves under Raft's own rules. */
+import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { WhatIfGame, WhatIfRun, WhatIfStep } from '../../engine/pkg/raft_playground';
 import { filled } from '../../ui/filled';
@@ -24,6 +25,8 @@ interface Props {
   /** It plays from this position. Without one, it shows the run's end. */
   playFrom?: number | undefined;
   endings?: Endings | undefined;
+  /** Why the cluster is stuck. It describes the last picture, and is only shown with that. */
+  stuck?: ComponentChildren;
 }
 
 /** In ms. */
@@ -34,7 +37,7 @@ function readingTime(step: WhatIfStep | undefined): number {
 
 const allowsMotion = (): boolean => !matchMedia('(prefers-reduced-motion: reduce)').matches;
 
-export function Player({ game, run, setup = 0, playFrom, endings = {} }: Props) {
+export function Player({ game, run, setup = 0, playFrom, endings = {}, stuck }: Props) {
   const words = useWords();
   const { player } = words;
   const end = run.steps.length;
@@ -115,6 +118,7 @@ export function Player({ game, run, setup = 0, playFrom, endings = {} }: Props) 
             <strong>{player.broken}</strong> {lossText(moment.loss, words)} {endings.won}
           </p>
         )}
+        {position === end && stuck}
         {shown !== run && position === end && !shown.loss && (
           <p class="whatif-callout" data-tone="ok">
             <strong>{player.harmless}</strong> {endings.restored ?? player.restored}

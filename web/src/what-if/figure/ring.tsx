@@ -48,9 +48,7 @@ function Replica({ at, spot, moment, selection }: ReplicaProps) {
   const replica = moment.state.replicas[at]!;
   const { name, term, up } = replica;
   const role = roleOf(replica);
-  const isDeposed =
-    role === 'leader' &&
-    moment.state.replicas.some((other) => roleOf(other) === 'leader' && other.term > term);
+  const isDeposed = role === 'leader' && term < moment.latestLeaderTerm;
   const termText = filled(picture.term, { term });
   const below = up ? termText : roles.down;
   const command = moment.stores[at];

@@ -26,6 +26,7 @@ mod words;
 
 use serde::Serialize;
 
+use crate::check::Invariant;
 use crate::raft::{Rule, Rules};
 use crate::scenario::BadInput;
 
@@ -40,6 +41,10 @@ const MEGABYTES: std::ops::RangeInclusive<u32> = 10..=3_000;
 
 /// How many states are expanded between two looks at the memory.
 const BATCH: usize = 1_024;
+
+/// "What if?" says the same, so that the two never seem to disagree about a change.
+#[doc(hidden)]
+pub const BREAKS_WITHOUT_LOSS: &str = "An invariant breaks, but no data loss was found";
 
 /// How far an exploration is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -118,6 +123,8 @@ pub struct Explorer {
     fault: Option<ExploreFault>,
     /// A sentence on the invariant that breaks first, if the fault is only the harm that follows.
     earlier: Option<String>,
+    /// A sentence on what the fault means for clients.
+    consequence: String,
 }
 
 impl Explorer {
@@ -144,6 +151,7 @@ impl Explorer {
             status,
             fault: None,
             earlier: None,
+            consequence: String::new(),
         })
     }
 
@@ -188,6 +196,16 @@ impl Explorer {
             let (name, step) = (first.invariant.name(), times.partition_point(|&at| at <= first.at));
             format!("{name} breaks before that, in step {step}. A run of the scenario reports it first.")
         });
+
+        let breaks = |invariant| checker.violations().iter().any(|one| one.invariant == invariant);
+        self.consequence = if breaks(Invariant::StateMachineSafety) {
+            "This run loses data.".into()
+        } else if breaks(Invariant::ReadFresh) {
+            "This run returns a stale read.".into()
+        } else {
+            format!("{BREAKS_WITHOUT_LOSS} up to that step. A longer run may still lose data.")
+        };
+
         scenario.title = format!("{name} breaks in {}", count(steps.len(), "step"));
         scenario.about = format!("{text}. There is no shorter schedule on {}", words::bounds(model.bounds));
         let step = |(&step, at): (&u32, crate::raft::Micros)| ExploreStep {
@@ -216,8 +234,8 @@ impl Explorer {
                 caveats.splice(..0, self.earlier.clone());
                 let length = count(fault.steps.len(), "step");
                 format!(
-                    "{} breaks in {length}. No schedule within the bounds is shorter ({states}).",
-                    fault.name
+                    "{} breaks in {length}. No schedule within the bounds is shorter ({states}). {}",
+                    fault.name, self.consequence
                 )
             }
             (ExploreStatus::Exhausted, _) => {
