@@ -1,8 +1,9 @@
 import { createReadStream, openAsBlob } from 'node:fs';
-import { access, constants, stat, writeFile } from 'node:fs/promises';
+import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { decoded, NoText, tooLarge } from '../engine/decoded';
 import { harmless, print } from './output';
+import { replaceFile } from './replace-file';
 import { Failure } from './status';
 
 /** Max bytes of any file: about V8's limit for a string. */
@@ -68,8 +69,19 @@ export async function checkWritable(name: string): Promise<void> {
 }
 
 /** Writes a file, or to standard output for "-". */
-export const writeText = (name: string, text: string): Promise<void> =>
-  name === '-' ? print(text) : writing(name, writeFile(name, harmless(text)));
+export async function writeText(name: string, text: string): Promise<void> {
+  if (name === '-') await print(text);
+  else writeOutput(name, harmless(text));
+}
+
+/** If this fails, an earlier file of that name stays as it was. */
+export function writeOutput(name: string, content: string | Uint8Array): void {
+  try {
+    replaceFile(name, content);
+  } catch (failure) {
+    throw new Failure(`cannot write ${name}: ${why(failure)}`);
+  }
+}
 
 /** Awaits a write, and turns its errors into a Failure. */
 export async function writing<T>(name: string, work: Promise<T>): Promise<T> {

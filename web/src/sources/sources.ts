@@ -11,6 +11,7 @@ import {
   withoutAnnotations,
   type Annotated,
 } from './histories/history';
+import { MAX_HISTORY_BYTES } from './histories/limits';
 import { textOf, Unreadable, type Input } from './input';
 import { clusterOf } from './logs/cluster';
 import { playbackOfLogs } from './logs/playback';
@@ -39,8 +40,6 @@ interface Source {
   read(name: string, text: string, validate: Validate): Content | Promise<Content>;
 }
 
-const LARGEST_HISTORY = 100_000_000;
-
 const SOURCES: readonly Source[] = [
   {
     recognises: isPlayback,
@@ -53,7 +52,7 @@ const SOURCES: readonly Source[] = [
   },
   {
     recognises: (start) => /^\s*\{\s*"(?:operations|initial|annotations)"/.test(start),
-    largest: LARGEST_HISTORY,
+    largest: MAX_HISTORY_BYTES,
     async read(_, text, validate) {
       await validate(withoutAnnotations(text));
       const { annotations = [], ...history } = JSON.parse(text) as History & { annotations?: unknown };
@@ -62,12 +61,12 @@ const SOURCES: readonly Source[] = [
   },
   {
     recognises: (start) => /^\s*\[\s*\{[^}]*"description"/i.test(start),
-    largest: LARGEST_HISTORY,
+    largest: MAX_HISTORY_BYTES,
     read: (_, text) => ({ bands: bandsOfAnnotations(JSON.parse(text)) }),
   },
   {
     recognises: (start) => /[\s,;]:invoke\b| jepsen\.(?:core|cli)\b/.test(start),
-    largest: LARGEST_HISTORY,
+    largest: MAX_HISTORY_BYTES,
     read: (name, text) => ({ history: timedJepsen(name, text) }),
   },
 ];

@@ -1,7 +1,8 @@
 /** What one command has learned about a Go, kept in the user's cache for the next. */
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { replaceFile } from '../replace-file';
 import { inCache } from '../user-cache';
 
 /** A note is only found again while everything in `about` stays the same. */
@@ -21,7 +22,7 @@ export function readNote(path: string, maxAgeMs = Infinity): string | null {
 export function writeNote(path: string, text: string): void {
   try {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-    writeFileSync(path, text);
+    replaceFile(path, text);
   } catch {
     // Without a cache, the next command finds it out again.
   }

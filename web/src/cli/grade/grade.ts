@@ -7,6 +7,7 @@ import { testsNamed, type CourseTest } from './course-tests';
 import { readText, writeText } from '../files';
 import type { Refusable } from '../../engine/core-calls';
 import type { GradeReport } from '../../engine/grading';
+import { RUN_FILE } from '../../share/shared-run';
 import { linesOf } from '../../engine/playback/format';
 import type { Setup } from '../../guests/service';
 import { filesIn, readProgram, VARIABLES_OPTION, variablesOf } from '../programs/read-program';
@@ -227,7 +228,7 @@ async function* inPrograms(
 }
 
 async function profileOf(name: string): Promise<string> {
-  return name === 'course' || name === 'default' ? name : readText(name);
+  return name === 'course' || name === 'default' ? name : readText(name, RUN_FILE.largest);
 }
 
 /** For our own replicas. A run of programs has this among its remarks. */

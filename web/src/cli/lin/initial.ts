@@ -1,4 +1,5 @@
 import type { InitialValues } from '../../engine/pkg/raft_playground.js';
+import { MAX_HISTORY_BYTES } from '../../sources/histories/limits';
 import { readText } from '../files';
 import { Failure } from '../status';
 
@@ -20,7 +21,7 @@ export async function readInitial(said: readonly string[]): Promise<InitialValue
 }
 
 async function readValues(file: string): Promise<Record<string, string | null>> {
-  const text = await readText(file);
+  const text = await readText(file, MAX_HISTORY_BYTES);
   let values: unknown;
   try {
     values = JSON.parse(text);

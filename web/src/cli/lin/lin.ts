@@ -6,6 +6,7 @@ import type {
 } from '../../engine/pkg/raft_playground.js';
 import { check_linearizable } from '../../engine/pkg/raft_playground.js';
 import { withoutAnnotations } from '../../sources/histories/history';
+import { MAX_HISTORY_BYTES } from '../../sources/histories/limits';
 import { readJepsen } from '../../sources/histories/jepsen';
 import { oneFile, reading, whole } from '../arguments';
 import { command } from '../command';
@@ -49,7 +50,7 @@ export const lin = command({
     if (values.budget !== undefined)
       options.budget = whole('budget', values.budget, 1, Number.MAX_SAFE_INTEGER);
     if (values.initial !== undefined) options.initial = await readInitial(values.initial);
-    const text = await readText(file);
+    const text = await readText(file, MAX_HISTORY_BYTES);
     // An empty file usually means that its writer failed, so it must not pass as linearizable.
     if (text.trim() === '') throw new Failure(`${file}: it is empty`);
     await loadCore();

@@ -22,7 +22,7 @@ import { command } from '../command';
 import { hidden, input, inputs, list, output, value } from '../options';
 import { loadCore } from '../core';
 import { exercises } from './exercises';
-import { readText, writeText, writing } from '../files';
+import { readText, writeOutput, writeText, writing } from '../files';
 import { filesIn, textOf, skippedNote, type Read } from './hand-ins';
 import { print } from '../output';
 import { checkOutputs } from '../overwrite';
@@ -71,10 +71,8 @@ export const gradescope = command({
       ...(pointsByTask && { pointsByTask }),
     };
     const files = await autograder(settings, (name) => readFile(beside(name)));
-    await writing(
-      target,
-      target.endsWith('.zip') ? writeFile(target, zipOf(files)) : unpacked(target, files),
-    );
+    if (target.endsWith('.zip')) writeOutput(target, zipOf(files));
+    else await writing(target, unpacked(target, files));
     await print(`${target}: ${target.endsWith('.zip') ? 'upload it' : 'zip its contents and upload that'}\n`);
     return OK;
   },

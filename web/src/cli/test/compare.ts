@@ -1,9 +1,10 @@
 /** Compares failure rates before and after an edit. The core decides what the counts show. */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { compare_failure_rates, type RunCounts } from '../../engine/pkg/raft_playground.js';
 import { pathKey } from '../search/paths';
 import { Failure } from '../status';
+import { replaceFile } from '../replace-file';
 import type { SelectedTest } from './pattern';
 import { isTally, readResults } from './read';
 import {
@@ -110,12 +111,9 @@ export class History {
   }
 
   save(): void {
-    // Another call may read the file at any time, so it appears whole or not at all.
-    const partial = `${this.#file}.${process.pid}`;
     try {
       mkdirSync(dirname(this.#file), { recursive: true });
-      writeFileSync(partial, JSON.stringify(this.#versions));
-      renameSync(partial, this.#file);
+      replaceFile(this.#file, JSON.stringify(this.#versions));
     } catch {
       // A cache that cannot be written only costs the next comparison.
     }

@@ -5,6 +5,7 @@ import { basename, dirname, join, sep } from 'node:path';
 import { why } from '../files';
 import { harmless, warn } from '../output';
 import { removeSync } from '../remove';
+import { replaceFile } from '../replace-file';
 import { inCache } from '../user-cache';
 import { SCRATCH, type WrittenFiles } from './engine/types';
 import type { Group } from './results';
@@ -47,7 +48,7 @@ export class Logs {
       text += `\nFiles that were too many, too large or unreadable to keep: ${written.leftOut}\n`;
     try {
       mkdirSync(this.#folder, { recursive: true });
-      writeFileSync(log, harmless(text));
+      replaceFile(log, harmless(text));
       saved.log = log;
       removeSync(files);
       for (const [path, content] of written?.contents ?? []) {
