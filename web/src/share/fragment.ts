@@ -6,6 +6,9 @@ import { unpacked } from './packing';
 /** Far above the length that the page writes, so a longer link opens if it arrives intact. */
 const MAX_FRAGMENT_LENGTH = 64_000;
 
+const DAMAGED =
+  'is damaged or truncated. Copy all of it, including any further lines, or ask the sender to share it again';
+
 interface LinkFormat {
   /** Captures the version and the payload. */
   link: RegExp;
@@ -28,6 +31,6 @@ export async function jsonIn(
   const why = versionError(found, version);
   if (why !== null) return refused(why);
   const json = await unpacked(letters, maxBytes);
-  if (json === undefined) return refused('is damaged or truncated');
+  if (json === undefined) return refused(DAMAGED);
   return json ?? refused(`unpacks to more than the limit of ${maxBytes} bytes`);
 }

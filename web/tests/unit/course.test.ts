@@ -120,7 +120,7 @@ describe('an invalid course is refused with its place', () => {
     }
     expect(await refusal(linkTo('{'))).toBe('course: is damaged: it is not valid JSON');
     expect(await refusal(linkTo('{}'))).toBe('course.title: is missing');
-    expect(await refusal('#course.1.')).toBe('link: is damaged or truncated');
+    expect(await refusal('#course.1.')).toMatch(/^link: is damaged or truncated.*ask the sender/);
   });
 
   test('wherever its link was cut short', async () => {

@@ -55,8 +55,8 @@ describe('a link that was damaged is refused', () => {
     }
   });
 
-  test('with invalid characters, or uncompressed data', async () => {
-    expect(await refusal(`${whole}%20`)).toMatch(/^link: is damaged/);
+  test('with a wrong character, or uncompressed data', async () => {
+    expect(await refusal(`${whole.slice(0, 20)}!${whole.slice(21)}`)).toMatch(/^link: is damaged/);
     expect(await refusal(`#1.${Buffer.from('AAAA'.repeat(20)).toString('base64url')}`)).toMatch(/damaged/);
   });
 
@@ -69,6 +69,24 @@ describe('a link that was damaged is refused', () => {
   });
 });
 
+test('a link opens despite what mail adds to it', async () => {
+  const endings = ['.', ').', '%3E', '%E3%80%82', '_', '--', '%20Thanks', '?utm_source=mail&x=1', '==', '%'];
+  const breaks = ['%20', '\r\n> ', '=\n', '%E2%80%8B', '%250A', '%3Cwbr%3E', '&shy;'];
+  const below = randomBelow(7);
+
+  for (let round = 0; round < 60; round++) {
+    const run = { ...RUN, seed: below(10 ** below(9)) };
+    const link = await fragmentOf(run);
+    const cut = 3 + below(link.length - 3);
+    const mailed =
+      link.slice(0, cut) +
+      breaks[round % breaks.length]! +
+      link.slice(cut) +
+      endings[round % endings.length]!;
+    expect(await readLink(mailed), mailed).toEqual(run);
+  }
+});
+
 describe('a link that asks for too much is refused', () => {
   test('too long itself', async () => {
     expect(await refusal(`#1.${'A'.repeat(70_000)}`)).toMatch(/^link: exceeds the limit of 64000 characters/);
@@ -77,6 +95,7 @@ describe('a link that asks for too much is refused', () => {
   test('small, but large once unpacked', async () => {
     const bomb = `#1.${deflateSync(Buffer.alloc(40_000_000, ' '), { level: 9 }).toString('base64url')}`;
     expect(bomb.length).toBeLessThan(64_000);
+    expect(await refusal(`${bomb}.`)).toMatch(/unpacks to more/);
     expect(await refusal(bomb)).toBe('link: unpacks to more than the limit of 4000000 bytes');
   });
 

@@ -43,7 +43,7 @@ test('a link of version 1 keeps opening, and a damaged or newer one is refused',
   const wrong = [link.slice(0, -6), link.replace('.1.', '.2.'), `#what-if.1.${await packed('{"change":1}')}`];
   const refusals = await Promise.all(wrong.map(readWhatIfLink));
   expect(refusals).toMatchObject([
-    { message: 'is damaged or truncated' },
+    { message: expect.stringContaining('is damaged or truncated') as string },
     { message: expect.stringContaining('version') as string },
     { place: 'link.change' },
   ]);
