@@ -25,7 +25,9 @@ import {
   type Section,
 } from './text.ts';
 
-const HOMEWORK_FILE = `raft-from-scratch${COURSE_FILE_ENDING}`;
+const HOMEWORK_FILE = `raft-from-scratch-2${COURSE_FILE_ENDING}`;
+/** Teachers who shared the first edition's link need this file to grade it. */
+const FIRST_HOMEWORK_FILE = `raft-from-scratch${COURSE_FILE_ENDING}`;
 
 export interface Part {
   title: string;
@@ -144,7 +146,8 @@ ${asked ? `<p><span class="cue">${asked.ask}</span> <strong>${answerOf(asked)}.<
     .join('\n');
 }
 
-export const readHomework = () => courseOf(JSON.parse(readSource('essay/text/homework.json')), 'homework');
+export const readHomework = (name = 'homework-2') =>
+  courseOf(JSON.parse(readSource(`essay/text/${name}.json`)), name);
 
 export async function lectureFiles(essay: Document, assets: Assets): Promise<[string, string][]> {
   const { head, sections } = readDocument('lecture');
@@ -187,5 +190,6 @@ ${notesHtml(parts, deck)}
       documentOf({ name: 'notes', title: WORDS.notes, description, body: linked(notes) }, assets),
     ],
     [HOMEWORK_FILE, courseFileOf(homework)],
+    [FIRST_HOMEWORK_FILE, courseFileOf(readHomework('homework'))],
   ];
 }

@@ -91,7 +91,9 @@ test('the homework is a course of existing tasks, as a link and as a file', asyn
   const homework = readHomework();
   const [, fragment] = /href="index.html(#course[^"]*)"/.exec(files.get('lecture.html')!)!;
   expect(await readCourseLink(fragment!)).toEqual(homework);
-  expect(readCourseFile(files.get('raft-from-scratch.course.json')!)).toMatchObject(homework);
+  expect(readCourseFile(files.get('raft-from-scratch-2.course.json')!)).toMatchObject(homework);
+  expect(idsOfTasks(homework).flatMap((id) => puzzleSetOf(id)?.generator ?? [])).toEqual([2, 2, 2]);
+  expect(files.get('raft-from-scratch.course.json')).toContain('puzzles-v1-safe-medium-3');
   for (const id of homework.lessons)
     expect(existsSync(new URL(`../../src/lessons/${id}`, import.meta.url)), id).toBe(true);
   const bundled = readdirSync(new URL('../../../crate/exercises', import.meta.url)).map((name) => ({
