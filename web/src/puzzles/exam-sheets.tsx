@@ -59,19 +59,21 @@ function PrintedLogs({ puzzle, withBoxes }: { puzzle: Puzzle; withBoxes?: boolea
 
 export function ExamSheet({ title, assumptions, plan, number, variant }: SheetProps) {
   return (
-    <article class="exam-sheet">
-      <div class="exam-head">
-        <h3>{title}</h3>
-        <b>Variant {number}</b>
+    <article class="exam-sheet exam-paper">
+      <div class="exam-running-head">
+        <div class="exam-head">
+          <h3>{title}</h3>
+          <b>Variant {number}</b>
+        </div>
+        <p class="exam-name">
+          Name: <span class="exam-blank" />
+        </p>
       </div>
-      <p class="exam-name">
-        Name: <span class="exam-blank" />
-        {totalPoints(plan) > 0 && (
-          <>
-            Score: <span class="exam-blank exam-score" /> of {totalPoints(plan)}
-          </>
-        )}
-      </p>
+      {totalPoints(plan) > 0 && (
+        <p class="exam-score">
+          Score: <span class="exam-blank" /> of {totalPoints(plan)}
+        </p>
+      )}
       <p class="exam-small">In each picture, a row is a log, and t2 is an entry of term 2. {assumptions}</p>
       {variant.map((generated, at) => (
         <div key={at} class="exam-question">
