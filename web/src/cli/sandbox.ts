@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { languageOf } from '../guests/guest';
 import { Service } from '../guests/service';
-import type { JudgeSandbox } from '../grading/judge-code';
+import { TOO_MUCH_OUTPUT, type JudgeSandbox } from '../grading/judge-code';
 import { Remote, type Answer, type Call, type Connect } from '../workers/remote';
 import { serve } from '../workers/serve';
 import { loadCore } from './core';
@@ -59,8 +59,7 @@ const inProcess: Connect = (hear) => {
   let line = '';
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
     line += chunk;
-    if (line.length > LONGEST_REPLY)
-      hear({ failed: 'it produces too much output: more than 80 MB in one run' });
+    if (line.length > LONGEST_REPLY) hear({ failed: TOO_MUCH_OUTPUT });
     else if (chunk.endsWith('\n')) {
       hear(answerIn(line));
       line = '';

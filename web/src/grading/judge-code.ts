@@ -4,8 +4,9 @@ import { ownSeed } from '../engine/test-file';
 import type { Program } from '../guests/guest';
 import type { Runner } from '../guests/service';
 import { readCodeHandIn } from '../share/shared-program';
+import { startWatchdog } from '../workers/watchdog';
 import { BLANK, type FailedRun, type Result } from './results';
-import { readStepFile, STEPS, type Step } from './steps';
+import { readStepFile, STEPS, stepVersionOf, type Step } from './steps';
 
 /** Where one program runs, and no other. A call fails once it is closed. */
 export interface JudgeSandbox extends Pick<Runner, 'transcribe'> {
@@ -26,6 +27,11 @@ export interface Course {
 /** Work is counted in steps. This only ends a program whose single steps take very long, in real ms for a hand-in. */
 const JUDGE_TIME_LIMIT = 600_000;
 
+const MAX_ATTEMPTS = 2;
+
+/** The only reason to close a sandbox that is counted, and so does not depend on the computer. */
+export const TOO_MUCH_OUTPUT = 'it produces too much output: more than 80 MB in one run';
+
 export async function judgeCode(text: string, course: Course): Promise<Omit<Result, 'file'>> {
   const handIn = readCodeHandIn(text);
   if ('place' in handIn)
@@ -39,33 +45,27 @@ export async function judgeCode(text: string, course: Course): Promise<Omit<Resu
       verdict: 'unknown-exercise',
       reason: 'its step is not bundled, and its file was not given',
     };
-  let sandbox: JudgeSandbox | undefined;
-  const watchdog = setTimeout(
-    () => sandbox?.close(`it took more than ${JUDGE_TIME_LIMIT / 1000} s`),
-    JUDGE_TIME_LIMIT,
-  );
+
   try {
-    const program = { main: handIn.main, files: handIn.files };
-    sandbox = course.startSandbox();
-    // None of the program runs yet, so a failure here is the judge's.
-    await sandbox.transcribe(program, null);
-    const outcome = await judgementOf(program, step, sandbox, course);
+    const outcome = await judgementOf({ main: handIn.main, files: handIn.files }, step, course);
     const met = outcome.verdict === 'solved';
+
+    // Code that passes the changed step has lost nothing by the change.
+    const isOutdated = handIn.version !== undefined && handIn.version !== stepVersionOf(step).version;
+    if (isOutdated && !met) {
+      return {
+        ...known,
+        verdict: 'other-version',
+        reason: 'it was written for other checks, faults or schedules',
+      };
+    }
     return { ...known, ...outcome, score: Number(met), parts: [{ says: step.title, met }] };
   } catch (failure) {
     return { ...known, verdict: 'unjudged', reason: (failure as Error).message };
-  } finally {
-    clearTimeout(watchdog);
-    sandbox?.close();
   }
 }
 
-async function judgementOf(
-  program: Program,
-  step: Step,
-  sandbox: JudgeSandbox,
-  course: Course,
-): Promise<CodeJudgement> {
+function judgeFor(step: Step, course: Course): CodeJudge {
   const hiddenSeed = hidden_seed({ salt: course.salt, id: step.id }) % 2 ** 31;
   const tests = (step.courseTests ? course.courseTests : []).map(({ name, text }) => ({
     name,
@@ -73,20 +73,66 @@ async function judgementOf(
     seed: ownSeed(text),
   }));
   const { checks, faults, schedules, aim } = step;
-  const judge = new CodeJudge({ checks, faults, schedules, hiddenSeed, tests, ...(aim && { aim }) });
+  return new CodeJudge({ checks, faults, schedules, hiddenSeed, tests, ...(aim && { aim }) });
+}
+
+/** Throws if the program could not be run to the end. */
+async function judgementOf(program: Program, step: Step, course: Course): Promise<CodeJudgement> {
+  const judge = judgeFor(step, course);
+  let last = undefined as FailedRun | undefined;
+  let finished = 0;
+
   try {
-    let last: FailedRun | undefined;
-    for (let job = judge.job(), nth = 0; job; job = judge.job(), nth++) {
-      last = { step, job, isInCheck: nth < schedules };
-      judge.take(await sandbox.transcribe(program, job));
-    }
+    // A second attempt continues with the run that was interrupted.
+    await inSandbox(program, course, async (sandbox) => {
+      for (let job = judge.job(); job; job = judge.job()) {
+        last = { step, job, isInCheck: finished < step.schedules };
+        judge.take(await sandbox.transcribe(program, job));
+        finished += 1;
+      }
+    });
+
     const judgement = judge.judgement();
     if (last && !['solved', 'tampered'].includes(judgement.verdict)) course.onFailure?.(last);
     return judgement;
   } catch (failure) {
-    // The sandbox has ended the program, for its time or its memory.
-    return { verdict: 'too-much-work', reason: (failure as Error).message };
+    if ((failure as Error).message !== TOO_MUCH_OUTPUT) throw failure;
+    return { verdict: 'too-much-work', reason: TOO_MUCH_OUTPUT };
   } finally {
     judge.free();
+  }
+}
+
+/** Tries again if the sandbox times out or dies: a busy computer does that to correct programs too. */
+async function inSandbox(
+  program: Program,
+  course: Course,
+  work: (sandbox: JudgeSandbox) => Promise<void>,
+): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    const sandbox = course.startSandbox();
+    const stopWatchdog = startWatchdog(JUDGE_TIME_LIMIT, () =>
+      sandbox.close(`it took more than ${JUDGE_TIME_LIMIT / 1000} s`),
+    );
+    let hasStarted = false;
+
+    try {
+      // This only loads the interpreter.
+      await sandbox.transcribe(program, null);
+      hasStarted = true;
+      await work(sandbox);
+      return;
+    } catch (failure) {
+      const { message } = failure as Error;
+      if (message === TOO_MUCH_OUTPUT) throw failure;
+      if (attempt < MAX_ATTEMPTS) continue;
+      if (!hasStarted) throw failure;
+
+      const doubt = 'A second try did not finish either. The cause may be the program or a busy computer';
+      throw new Error(`${message.replace(/\.$/, '')}. ${doubt}`, { cause: failure });
+    } finally {
+      stopWatchdog();
+      sandbox.close();
+    }
   }
 }

@@ -5,7 +5,7 @@ import { languageOf, type Language, type Program } from '../guests/guest';
 import { starter } from '../guests/starters';
 import { readProgramFile } from '../share/shared-program';
 import { objectAt, ValidationError, readJson, textAt, integerAt } from '../share/untrusted';
-import { CHECKS, FAULTS } from './found-schedule';
+import { CHECKS, FAULTS, fingerprintOf } from './found-schedule';
 import texts from './step-texts.md?raw';
 
 export interface Step {
@@ -67,6 +67,14 @@ export const planOf = ({ checks, faults, schedules, aim }: Step): SearchPlan => 
   seeds: schedules,
   ...(aim && { aim }),
 });
+
+/** The `version` in a submission: a digest of the graded parts of a teacher's step. Bundled steps have none. */
+export function stepVersionOf(step: Step | BadInput): { version?: string } {
+  if ('place' in step || STEPS.includes(step)) return {};
+
+  const graded = [step.checks.toSorted(), step.faults.toSorted(), step.schedules, step.courseTests];
+  return { version: fingerprintOf({ step: JSON.stringify(graded) }) };
+}
 
 export const fileOfStep = ({ id }: Pick<Step, 'id'>, language: Language): string =>
   `${id}.${language === 'python' ? 'py' : 'js'}`;

@@ -86,6 +86,8 @@ export async function readProgramLink(fragment: string): Promise<SharedProgram |
 export interface CodeHandIn extends FileExtras, Program {
   step: string;
   tag: string;
+  /** Which version of a teacher's step it answers. Files from release 1.0.0 do not say. */
+  version?: string;
 }
 
 const HAND_IN: FileFormat = { name: 'raft_playground_code', version: 1, holds: 'code', maxBytes: 200_000 };
@@ -96,7 +98,8 @@ export const readCodeHandIn = (text: string): CodeHandIn | BadInput =>
   readFile<CodeHandIn>(text, HAND_IN, (value, place) => {
     const all = objectAt(value, place);
     const [step, tag] = [textAt(all['step'], `${place}.step`, 60), textAt(all['tag'], `${place}.tag`, 100)];
-    return { ...programIn(all, place), step, tag };
+    const { version } = all;
+    return { ...programIn(all, place), step, tag, ...(typeof version === 'string' && { version }) };
   });
 
 const textsAt = (value: unknown, place: string): Record<string, string> =>

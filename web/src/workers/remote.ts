@@ -1,4 +1,5 @@
 /** Calls the functions that `serve` offers in a worker, a thread, the sandbox or another process. */
+import { startWatchdog } from './watchdog';
 
 export interface Call {
   method: string;
@@ -36,7 +37,7 @@ export class Remote<Api extends Functions<Api>, Progress = never> {
   /** Oldest first. */
   readonly #waiting: Waiting<Progress>[] = [];
   #closed: Error | undefined;
-  #watchdog: ReturnType<typeof setTimeout> | undefined;
+  #stopWatchdog: (() => void) | undefined;
 
   constructor(connect: Connect) {
     this.#port = connect((answer) => this.#hear(answer));
@@ -61,7 +62,7 @@ export class Remote<Api extends Functions<Api>, Progress = never> {
   close(why = 'it was stopped'): void {
     if (this.#closed) return;
     this.#closed = new Error(why);
-    clearTimeout(this.#watchdog);
+    this.#stopWatchdog?.();
     this.#port.end();
     for (const { reject } of this.#waiting.splice(0)) reject(this.#closed);
   }
@@ -77,9 +78,9 @@ export class Remote<Api extends Functions<Api>, Progress = never> {
   }
 
   #watch(): void {
-    clearTimeout(this.#watchdog);
+    this.#stopWatchdog?.();
     const limit = this.#waiting[0]?.limit;
-    if (limit) this.#watchdog = setTimeout(() => this.close(limit.why), limit.ms);
+    if (limit) this.#stopWatchdog = startWatchdog(limit.ms, () => this.close(limit.why));
   }
 }
 

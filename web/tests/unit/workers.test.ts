@@ -75,6 +75,15 @@ describe('a call', () => {
     await expect(slow).rejects.toThrow('too slow');
   });
 
+  test('outlasts a sleep of the computer, after which every pending timer is due', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const worker = start();
+    const call = worker.call('held', [1], { limit });
+    vi.runOnlyPendingTimers();
+    await worker.release();
+    expect(await call).toBe(1);
+  });
+
   test('gains no time from unrequested progress', async () => {
     vi.useFakeTimers();
     const worker = start();

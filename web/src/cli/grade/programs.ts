@@ -61,6 +61,8 @@ export async function examine(
   let processes: Processes | undefined;
   let ends: string[];
   let isOver = false;
+  let due = Infinity;
+  let longestDelay = 0;
   try {
     for (const id of exam.replicas) sockets.set(id, await bound());
     await new Promise<void>((over, fail) => {
@@ -69,6 +71,7 @@ export async function examine(
       /** Notes a call to the grader, and returns its time. */
       const noted = (note: Omit<ExamNote, 'ms'> = {}): number => {
         const ms = now();
+        if (!isOver) longestDelay = Math.max(longestDelay, ms - due);
         if (!isOver) notes.push({ ms, ...note });
         return ms;
       };
@@ -81,6 +84,7 @@ export async function examine(
           if (there !== undefined) sockets.get(to)?.send(text, there, '127.0.0.1');
         }
         clearTimeout(timer);
+        due = Math.max(deadline ?? Infinity, now());
         observer.passed(now());
         if (deadline === null) over();
         else timer = setTimeout(() => carryOut(exam.tick(noted())), deadline - now());
@@ -123,6 +127,13 @@ export async function examine(
     for (const socket of sockets.values()) socket.close();
     ends = (await processes?.end()) ?? [];
   }
+
+  if (longestDelay > MAX_DELAY_MS) {
+    observer.onOutput(
+      `${name}: the grader was held up for ${(longestDelay / 1000).toFixed(1)} s, so this result is unreliable. Run it again on an idle computer`,
+    );
+  }
+
   const { names, verdict, events } = observe_exam(text, seed, notes, observer.records, ends.length > 0);
   const remarks = saidHello ? verdict.remarks : [NO_HELLO];
   return {
@@ -131,6 +142,9 @@ export async function examine(
     playback: { header: { title: basename(args.at(-1) ?? program), ...names, seed }, events },
   };
 }
+
+/** A computer that keeps the grader waiting this long also makes replicas miss their timeouts. */
+const MAX_DELAY_MS = 1000;
 
 async function bound(): Promise<Socket> {
   // A DNS lookup takes 0.1 ms, which would count as the replica's latency.
