@@ -20,10 +20,12 @@ const FORMULA = /(^|[,;\t\r\n])(["\s\p{C}]*)(?=[=+\-@＝＋－＠])/gu;
 export const withoutFormulas = (text: string): string =>
   text.replace(FORMULA, "$1$2'").replace(/^(?=[\t\r\n])/, "'");
 
+export const inQuotes = (text: string): string => `"${text.replaceAll('"', '""')}"`;
+
 /** Quotes a cell that has a quotation mark, a line end, or one of these separators. */
 export function quoted(text: string, ...separators: string[]): string {
   const needsQuotes = /["\r\n]/.test(text) || separators.some((separator) => text.includes(separator));
-  return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
+  return needsQuotes ? inQuotes(text) : text;
 }
 
 function cell(value: string | number | null): string {

@@ -59,7 +59,10 @@ export function HandIns() {
               primary={results.value.length === 0}
               picked={takePicked}
             />
-            <FilePicker label="Choose files…" accept=".json,.zip,.csv,.tsv,.yml" picked={takePicked} />
+            <FilePicker label="Choose files…" accept=".json,.zip,.csv,.tsv,.xls,.yml" picked={takePicked} />
+            {!busy && !stale && left === 0 && results.value.some(({ verdict }) => verdict === 'unjudged') ? (
+              <button onClick={() => void judge()}>Grade again</button>
+            ) : null}
             {stale || left > 0 ? (
               <button class="primary" onClick={() => void judge()}>
                 {stale ? 'Regrade with this salt' : 'Grade all'}
@@ -129,7 +132,7 @@ export function HandIns() {
           <p>
             <b>Drop the submissions here</b>
           </p>
-          <p>Files, a folder, or the zip from Canvas, Moodle or Gradescope</p>
+          <p>Files, a folder, or the zip from Canvas, Moodle, Blackboard, Brightspace or Gradescope</p>
           <p class="quiet-text">
             The page replays each one and builds a grade sheet. Drop your gradebook too, and get it back
             filled in. Nothing leaves this browser.

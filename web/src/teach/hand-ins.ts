@@ -13,6 +13,7 @@ import { isJudged, skippedMessage } from '../share/hand-in-files';
 import { spellingsOf } from '../share/salt-spellings';
 import { beginningOf, isSame, MOST_HAND_INS, type Dropped, type Found } from '../panels/dropped';
 import { courseFilesIn, type DroppedCourse } from './course-files';
+import { countsLatest, forgetAccepted } from './grading-choices';
 import { judgeAll } from './judges';
 import { rostersAmong, setRoster, takeRoster } from './roster-state';
 import { isBlank, salt as saltSetUp, saltOf, spellingKept, spellingOfKey } from './salts';
@@ -253,6 +254,8 @@ export function clear(): void {
   submitters = new Map();
   batch(() => {
     setRoster('');
+    forgetAccepted();
+    countsLatest.value = false;
     results.value = [];
     skippedFiles.value = [];
     notJudged.value = 0;

@@ -98,7 +98,7 @@ export function WhatIfs() {
   const tasks = chosen('what-if');
   const taken = tasks.map(({ text }) => whatIfTaskIn(text).question);
   return (
-    <fieldset class="choices">
+    <fieldset class="task-group">
       <legend>What if?</legend>
       {tasks.map(({ id, title, text }) => (
         <TaskRow

@@ -1,16 +1,21 @@
 /** What the teacher should check before publishing the grades, by kind. */
 import { useSignal } from '@preact/signals';
 import { labelOfEntry } from '../grading/class/roster';
-import type { Student } from '../grading/class/sheet';
+import { hasOrderedConflict, type Student } from '../grading/class/sheet';
 import { nameOfSubmitter, type Remark } from '../grading/class/students';
+import { Switch } from '../ui/fields';
 import { count } from '../ui/format';
+import { countsLatest, isAccepted, setAccepted } from './grading-choices';
 import { chooseRow, chosenRows, roster } from './roster-state';
 import { isComplete, sheet } from './sheet-state';
 
 const HEADINGS: [Remark['kind'], string][] = [
   ['unclear match', 'Unclear matches'],
   ['other name', 'Made under another name'],
+  ['other version', 'For another version'],
   ['not graded', 'Could not be graded'],
+  ['conflict', 'Conflicting uploads'],
+  ['rejected', 'Rejected answers'],
   ['no submission', 'No submission, left blank'],
 ];
 
@@ -29,9 +34,9 @@ export function Remarks() {
 }
 
 function RemarksOfKind({ kind, heading }: { kind: Remark['kind']; heading: string }) {
-  const textOf = ({ remarks }: Student): string =>
-    remarks.flatMap((remark) => (remark.kind === kind ? remark.text : [])).join(' ');
-  const students = sheet.value.students.filter((student) => textOf(student) !== '');
+  const textsOf = ({ remarks }: Student): string[] =>
+    remarks.flatMap((remark) => (remark.kind === kind ? remark.text : []));
+  const students = sheet.value.students.filter((student) => textsOf(student).length > 0);
   if (students.length === 0) return null;
   return (
     <>
@@ -39,14 +44,60 @@ function RemarksOfKind({ kind, heading }: { kind: Remark['kind']; heading: strin
         {heading} ({count(students.length)})
       </h3>
       <ul>
+        {kind === 'other version' ? <VersionChoice students={students} /> : null}
+        {kind === 'conflict' ? <ConflictChoice students={students} /> : null}
         {students.map((student) => (
           <li key={student.key}>
-            <b>{student.name}:</b> {textOf(student)}{' '}
+            <b>{student.name}:</b> {textsOf(student).join(kind === 'conflict' ? '\n' : ' ')}{' '}
             {kind === 'unclear match' && student.entry === null ? <RowChoice student={student} /> : null}
+            {kind === 'other version' ? <AcceptButton student={student} /> : null}
           </li>
         ))}
       </ul>
     </>
+  );
+}
+
+function VersionChoice({ students }: { students: readonly Student[] }) {
+  const files = students.flatMap((student) => student.files);
+  const areAccepted = isAccepted(files);
+  return (
+    <li class="quiet-text">
+      To grade the other version in full, drop its file here by itself.{' '}
+      {students.length > 1 ? (
+        <button class="go" onClick={() => setAccepted(files, !areAccepted)}>
+          {areAccepted ? 'Undo all' : `Accept all ${count(students.length)} totals`}
+        </button>
+      ) : null}
+    </li>
+  );
+}
+
+function AcceptButton({ student: { name, files, earned } }: { student: Student }) {
+  const wasAccepted = isAccepted(files);
+  const label = wasAccepted ? 'Undo' : `Accept ${earned} of ${sheet.value.most}`;
+  return (
+    <button class="go" aria-label={`${label} for ${name}`} onClick={() => setAccepted(files, !wasAccepted)}>
+      {label}
+    </button>
+  );
+}
+
+function ConflictChoice({ students }: { students: readonly Student[] }) {
+  if (!students.some(hasOrderedConflict)) {
+    return (
+      <li class="quiet-text">
+        These files don’t show which upload is the latest. To count only one, press Clear and drop the
+        submissions without the others.
+      </li>
+    );
+  }
+  return (
+    <li>
+      <Switch on={countsLatest.value} set={(on) => (countsLatest.value = on)}>
+        Count the latest upload instead of the worse answer
+      </Switch>
+    </li>
   );
 }
 

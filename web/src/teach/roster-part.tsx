@@ -1,5 +1,6 @@
 /** The roster above the sheet: how to add one, which column gets the grades, and its download. */
-import { gradeColumns, newColumn } from '../grading/class/gradebook';
+import { canAddColumn, gradeColumns, newColumn } from '../grading/class/gradebook';
+import { formatOf } from '../grading/class/platforms';
 import type { Roster } from '../grading/class/roster';
 import { filesOfInput } from '../panels/dropped';
 import { count, plural } from '../ui/format';
@@ -9,8 +10,6 @@ import { results, wrong } from './hand-ins';
 import { FilePicker } from './parts';
 import { chosenColumn, roster, rosterError, rosterSource, setRoster, takeRoster } from './roster-state';
 import { assignmentTitle, canExport, exportGradebook, gradebook, gradeColumn } from './sheet-state';
-
-const KINDS = { Canvas: 'Canvas gradebook', Moodle: 'Moodle grading worksheet' };
 
 export function RosterPart() {
   const canAdd = rosterSource.value.file === null && results.value.length > 0;
@@ -32,11 +31,12 @@ function AddRoster() {
     <details class="class-list">
       <summary>Add your gradebook or class list, and get it back with the grades filled in</summary>
       <p class="quiet-text">
-        Drop Canvas’s gradebook export, Moodle’s grading worksheet, or any CSV with names or IDs.
+        Drop a gradebook from Canvas, Blackboard or Brightspace, Moodle’s grading worksheet, or any CSV with
+        names or IDs.
       </p>
       <FilePicker
         label="Choose a roster…"
-        accept=".csv,.tsv,.txt"
+        accept=".csv,.tsv,.txt,.xls"
         picked={(input) => void takePicked(input)}
       />
       <div class="field">
@@ -66,7 +66,7 @@ function Gradebook({ of }: { of: Roster }) {
       <p>
         <b>{rosterSource.value.file ?? 'Pasted list'}</b>{' '}
         <span class="quiet-text">
-          {of.platform ? KINDS[of.platform] : 'Roster'} ·{' '}
+          {formatOf(of.platform).label} ·{' '}
           {filled ? `${count(filled.filled)} of ${students} graded` : students}
         </span>
       </p>
@@ -91,8 +91,7 @@ function Gradebook({ of }: { of: Roster }) {
 
 function ColumnChoice({ of }: { of: Roster }) {
   const columns = gradeColumns(of);
-  // Moodle ignores a column that it did not write.
-  if (of.platform !== 'Moodle') columns.push(newColumn(assignmentTitle.value));
+  if (canAddColumn(of)) columns.push(newColumn(of, assignmentTitle.value));
   const options = columns.map(({ index, heading }): [string, string] => [
     String(index),
     index === null ? `New column: ${heading}` : heading,

@@ -6,6 +6,7 @@ import { COURSE_LIMITS, idsOfTasks, pointsOf } from '../share/course';
 import { fetched } from '../state/parts';
 import { DropHere } from '../ui/drop-here';
 import { StorageWarning } from '../ui/storage-warning';
+import { EditWarning } from './edit-warning';
 import { Feedback } from './parts';
 import { WhatIfs } from './question-lists';
 import { SaltField } from './salt-field';
@@ -113,6 +114,7 @@ function Publish() {
   return (
     <div class="give-away">
       <Contents />
+      <EditWarning />
       <div class="give-away-buttons">
         <button class="primary" disabled={why !== null} onClick={() => ifValid(copyLink)}>
           <Icon name="share" />

@@ -43,6 +43,7 @@ import {
 import { courseIn, parseExercise } from './course-files';
 import { addStep, stepsInOrder } from './course-steps';
 import { isBlank, keepSalt, markSaltDownloaded, salt, saltOf, spellingKept } from './salts';
+import { rememberShared, sharedVersion } from './shared-version';
 
 export interface FeedbackMessage {
   text: string;
@@ -134,11 +135,19 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
     });
   const known = read.key === undefined ? '' : saltOf(read);
   fill(formOf(read, all), known ?? '');
+  const sharedBefore = sharedVersion.value;
+  rememberShared(read);
   const salted = known === undefined ? ' Enter its salt again: the file does not include it.' : '';
   return {
     text: `“${read.title}” is open for editing.${salted}`,
     good: true,
-    remedy: { text: 'Undo', press: () => fill(before, saltBefore) },
+    remedy: {
+      text: 'Undo',
+      press() {
+        fill(before, saltBefore);
+        rememberShared(sharedBefore);
+      },
+    },
   };
 }
 
@@ -237,6 +246,7 @@ export async function copyLink(): Promise<void> {
   const setUp = courseSetUp();
   const came = await copyCourse(setUp);
   const made = await setUp;
+  if (made !== null && came?.good) rememberShared(made);
   if (made !== null && came !== null) feedback.value = came.good ? withSalt(made, came) : came;
 }
 
@@ -290,6 +300,7 @@ export async function saveCourse(): Promise<void> {
   if (made === null) return;
   download(`${fileName(made.title, 'course')}${COURSE_FILE_ENDING}`, 'application/json', courseFileOf(made));
   markFormDownloaded();
+  rememberShared(made);
   const text = 'Assignment saved. You and your students can open it by dropping it on this page.';
   feedback.value = withSalt(made, { text, good: true });
 }

@@ -7,6 +7,7 @@ import { puzzleSetOf, titleOfPuzzleSet } from '../lessons/puzzle-set';
 import { idsOfTasks, nameOf, nameOfStep, ownTexts } from '../share/course';
 import { download } from '../ui/download';
 import { title } from './course-form';
+import { countsLatest, forgetAccepted, isAccepted } from './grading-choices';
 import {
   course,
   judgedWith,
@@ -43,6 +44,9 @@ export const setUpCourse = computed(() => {
   return isMeant ? { ...tasks, title: title.value.trim() || 'untitled' } : null;
 });
 
+// The teacher accepted certain totals, and another assignment would give others.
+computed(() => JSON.stringify(course.value ?? tasksSetUp(bundled.value))).subscribe(forgetAccepted);
+
 /** The texts of the exercises and steps that are known here. Later ones replace earlier ones of the same id. */
 export const knownTexts = computed(() => [
   ...bundled.value.map(({ text }) => text),
@@ -76,6 +80,8 @@ export const sheet = computed(() => {
     roster: roster.value,
     skipped: isComplete.value ? skippedFiles.value : [],
     chosenRows: chosenRows.value,
+    countsLatest: countsLatest.value,
+    acceptsOtherVersion: isAccepted,
   });
 });
 

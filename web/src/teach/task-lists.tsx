@@ -31,7 +31,7 @@ const MAX_BUDGET = { actions: 500, time_ms: 600_000 } as const;
 
 export function Lessons() {
   return (
-    <fieldset class="choices">
+    <fieldset class="task-group">
       <legend>Lessons</legend>
       {LESSONS.map(({ id, title, section, minutes }) => (
         <TaskRow
@@ -49,7 +49,7 @@ export function Lessons() {
 
 export function Exercises() {
   return (
-    <fieldset class="choices">
+    <fieldset class="task-group">
       <legend>Exercises</legend>
       {bundled.value.map((exercise) => (
         <ExerciseRow key={exercise.id} {...exercise} />
@@ -103,7 +103,7 @@ export function Puzzles() {
   // A course that was written by hand may have several sets with one question.
   const further = chosen.filter((set) => chosen.find((other) => other.question === set.question) !== set);
   return (
-    <fieldset class="choices">
+    <fieldset class="task-group">
       <legend>Log puzzles</legend>
       {QUESTIONS.map(([question]) => (
         <PuzzleRow
@@ -187,7 +187,7 @@ const ownSteps = () =>
 export function Steps() {
   const replaced = ownSteps().map(({ id }) => id);
   return (
-    <fieldset class="choices">
+    <fieldset class="task-group">
       <legend>Coding steps</legend>
       {STEPS.map(({ id, title, text }, nth) => {
         const on = steps.value.some((step) => 'id' in step && step.id === id);
@@ -209,7 +209,7 @@ export function Steps() {
 
 export function Own() {
   return (
-    <fieldset class="choices">
+    <fieldset class="task-group">
       <legend>Your own exercises and steps</legend>
       {own.value
         .filter(({ text }) => questionIn(text) === null)

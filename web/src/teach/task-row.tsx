@@ -35,7 +35,7 @@ export function TaskRow({ title, about, facts, previewed, choice, remove, graded
     </span>
   );
   return (
-    <div class="task">
+    <div class="task-row">
       {choice ? (
         <label class="choice">
           <input type="checkbox" checked={choice.on} disabled={choice.disabled} onChange={choice.toggle} />

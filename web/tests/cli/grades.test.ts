@@ -45,6 +45,7 @@ function answered(tag: string, rights: (boolean | null)[]): string {
 const PREFIXES: Record<string, (name: string, id: number) => string> = {
   Canvas: (name, id) => `${name.toLowerCase().split(' ').reverse().join('')}_${id}_900${id}_`,
   Moodle: (name, id) => `${name}_${id}_assignsubmission_file/`,
+  Brightspace: (name, id) => `10${id}-77 - ${name} - Dec 4, 2026 105 PM/`,
   Gradescope: (_, id) => `submission_${id}/`,
   email: (name) => `${name} `,
 };
@@ -148,4 +149,45 @@ test('the autograder combines files, flags another name, and reports an unreadab
   expect(visible.map(({ output }) => output)).toEqual([
     expect.stringContaining('cut.zip could not be graded'),
   ]);
+});
+
+test('verify, merge and the autograder give the reasons for a conflict and a removed task', async () => {
+  const removed = 'puzzles-v1-safe-easy-1';
+  const uploads = await write(
+    'edited/submission/all.zip',
+    zipOf({
+      'W_alee_attempt_2026-12-04-10-00-00_a.json': answered('Ann Lee', [true, false, false]),
+      'W_alee_attempt_2026-12-04-11-00-00_a.json': answered('Ann Lee', [true, true, true]),
+      'W_alee_attempt_2026-12-04-11-00-00_b.json': askExercise({
+        ask: 'hand_in',
+        exercise: removed,
+        tag: 'Ann Lee',
+        answers: [{ question: 'safe', index: 1 }],
+      }),
+    }),
+  );
+  const verify = ['verify', uploads, '--exercise', course];
+  const shard = await write('edited/all.jsonl', (await call([...verify, '--json'])).stdout);
+  const grades = ['--roster', await write('edited/roster.csv', 'Username\nalee'), '--grades', '-'];
+
+  const reports: string[] = [];
+  const totals = { '': [], 1: ['--accept-other-versions'], 3: ['--accept-other-versions', '--latest'] };
+  for (const command of [verify, ['merge', shard]]) {
+    for (const [total, flags] of Object.entries(totals)) {
+      const { stdout, stderr } = await call([...command, ...grades, ...flags]);
+      expect(stdout, stderr).toBe(`Username,Week 5\nalee,${total}\n`);
+      reports.push(stderr);
+    }
+  }
+
+  const settings = { salts: [''], expected: [SET], points: 3, own: [], minutes: 40 };
+  const source = dirname(await write('edited/source/course.json', JSON.stringify(settings)));
+  const { stdout } = await call(['gradescope', source, '--grade', dirname(uploads), '--out', '-']);
+  const { score, output } = JSON.parse(stdout) as { score: number; output: string };
+  expect(score).toBe(1);
+
+  for (const report of [...reports, output]) {
+    expect(report).toContain(`another version of the assignment: it answers “${removed}”`);
+    expect(report).toContain(`“${SET}” has conflicting answers`);
+  }
 });

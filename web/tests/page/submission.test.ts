@@ -96,7 +96,7 @@ test('a student answers her own puzzles, and one file earns their points', async
 
 test('each task says how long it takes and what protects it, and has a preview', async ({ open }) => {
   const dialog = await dialogOf(await open({ at: '#teach' }));
-  const task = (title: string) => dialog.locator('.task', { hasText: title });
+  const task = (title: string) => dialog.locator('.task-row', { hasText: title });
   await expect.poll(() => task('Stop the cluster').innerText()).toMatch(/5 min.*Same for all/s);
   await expect.poll(() => task('Answer a vote').innerText()).toContain('Page can reveal it');
   await expect.poll(() => task('Find the bug').innerText()).toMatch(/Varies by student.*Page can reveal it/s);

@@ -142,7 +142,7 @@ describe('students', () => {
       ...puzzles(`leeann_1_${nth}_a.json`, tag, nth),
       sequence: `puzzles ${nth}`,
     }));
-    expect(summary(results)).toEqual(['Ann (leeann) | 0 | other name']);
+    expect(summary(results)).toEqual(['Ann (leeann) | 0 | other name | conflict']);
   });
 
   test('of a Gradescope group each get the grade', async () => {
@@ -229,6 +229,9 @@ describe('the gradebook', () => {
         '1',
         'Participant 1',
         canvas(''),
+        'Username',
+        'A [Total Pts: 5 Score] |1',
+        'Username,End-of-Line Indicator\n#a,#',
       ];
       for (let round = 0; round < 25; round++) {
         const roster = readRoster(
@@ -238,13 +241,127 @@ describe('the gradebook', () => {
         const { text } = fillGradebook(
           roster,
           sheet(uploads, { roster }),
-          columnFor(roster, '=x', 5) ?? newColumn('=x'),
+          columnFor(roster, '=x', 5) ?? newColumn(roster, '=x'),
         );
         const cells = Papa.parse<string[]>(text, { delimiter: roster.delimiter }).data.flat();
         expect(cells.filter((cell) => cell.startsWith('='))).toEqual([]);
       }
     },
   );
+});
+
+describe('Blackboard', () => {
+  const attempt = (user: string, title = 'Week 5') => `${title}_${user}_attempt_2026-12-04-10-00-00_a.json`;
+
+  test('gets quoted cells, matched by username, and a warning about its maximum', () => {
+    const head = [
+      'Last Name',
+      'First Name',
+      'Username',
+      'Total [Total Pts: up to 9 Score] |1',
+      'Week 5 [Total Pts: 100 Score] |2',
+    ];
+    const rows = (grade: string) => [head, ['Lee', 'Ann', 'alee', '', grade], ['Lee', 'Ann', 'lee', '', '']];
+    const exported = Papa.unparse(rows('Needs Grading'), { delimiter: '\t' });
+
+    const { text, warnings } = filledIn(exported, [puzzles(attempt('ALee'), 'Ann', 1)]);
+    expect(text).toBe(`${Papa.unparse(rows('5'), { quotes: true })}\r\n`);
+    expect(warnings).toEqual([expect.stringContaining('out of 100, but these grades are out of 5')]);
+  });
+
+  test.each(['Week 5', 'Quiz_3_1'])('keeps usernames with underscores apart under the title %s', (title) => {
+    const roster = rosterOf('Name,Username,A |1\nAnn,ann_lee,\nBob,bob,\nCy,lee,');
+    const results = [puzzles(attempt('ann_lee', title), 'Ann', 1), puzzles(attempt('bob', title), 'Bob', 0)];
+    expect(summary(results, { roster })).toEqual(['Ann | 5', 'Bob | 0', 'Cy | blank | no submission']);
+  });
+
+  test('adds a receipt, which is no damaged submission', () => {
+    const receipt = unjudged(attempt('alee').replace('_a.json', '.txt'), 'invalid JSON');
+    expect(summary([receipt, puzzles(attempt('alee'), 'Ann', 1, null)])).toEqual(['Ann (alee) | 2.5']);
+  });
+
+  test('is not read into a file name that a student chose on Canvas', () => {
+    const results = [
+      puzzles('leeann_1_7_a.json', 'Ann', 1),
+      puzzles(`doecarl_2_8_${attempt('alee')}`, 'Carl', 0),
+    ];
+    expect(summary(results)).toEqual(['Ann (leeann) | 5', 'Carl (doecarl) | 0']);
+  });
+});
+
+describe('Brightspace', () => {
+  const upload = puzzles('101-77 - Ann Lee - Dec 4, 2026 1005 PM/a.json', 'Ann', 1);
+  const gradebook = (heading: string, grade: string) =>
+    `Username,Last Name,First Name,${heading}End-of-Line Indicator\n#alee,Lee,Ann,${grade}#\n`;
+
+  test('gets a new column of points before the end of the line', () => {
+    expect(filledIn(gradebook('', ''), [upload]).text).toBe(gradebook('Week 5 Points Grade,', '5,'));
+  });
+
+  test('gets its own column filled, and a warning about its maximum', () => {
+    const heading = 'Week 5 Points Grade <Numeric MaxPoints:10 Weight:5>,';
+    const { text, warnings } = filledIn(gradebook(heading, ','), [upload]);
+    expect(text).toBe(gradebook(heading, '5,'));
+    expect(warnings).toEqual([expect.stringContaining('out of 10,')]);
+  });
+
+  test('leaves namesakes to the teacher', () => {
+    expect(filledIn(`${gradebook('', '')}#101,Lee,Ann,#\n`, [upload]).filled).toBe(0);
+  });
+});
+
+test.each([
+  ['W_alee_attempt_2026-11-30-23-00-00_z.json', 'W_alee_attempt_2026-12-01-08-00-00_a.json', 5],
+  ['1-7 - Ann Lee - Dec 4, 2026 1205 PM/a.json', '1-7 - Ann Lee - Dec 4, 2026 105 PM/a.json', 5],
+  ['1-7 - Ann Lee- 30 November 2026 2305 - a.json', '1-7 - Ann Lee- 1 December 2026 0805 - a.json', 5],
+  ['leeann_1_99_a.json', 'leeann_LATE_1_100_a.json', 5],
+  ['1-7 - Ann Lee - Dec 4, 2026 105 PM/a.json', '1-7 - Ann Lee - Dec 4, 2026 105 PM/b.json', 2.5],
+  ['Ann Lee_1_assignsubmission_file/a.json', 'Ann Lee_1_assignsubmission_file/a (1).json', 2.5],
+])(
+  'a conflict is listed, and the latest counts on request if the order is known: %s',
+  (draft, final, total) => {
+    const results = [puzzles(final, 'Ann', 1, null), puzzles(draft, 'Ann', 0, 1)];
+    const remarks = [{ kind: 'conflict' }];
+    expect(sheet(results).students).toMatchObject([{ total: 2.5, remarks }]);
+    expect(sheet(results, { countsLatest: true }).students).toMatchObject([{ total, remarks }]);
+  },
+);
+
+test('a changed task leaves the total blank until the teacher accepts it, but an ungraded one always does', () => {
+  const set = ['set', 'other'];
+  const withOther = (verdict: Result['verdict']): Result[] => [
+    puzzles('a', 'Ann', 1),
+    { ...unjudged('b', 'why'), tag: 'Ann', exercise: 'other', verdict },
+  ];
+  const accepting = { set, acceptsOtherVersion: () => true };
+
+  expect(summary(withOther('other-version'), { set })).toEqual(['Ann | blank | other version']);
+  expect(summary(withOther('other-version'), accepting)).toEqual(['Ann | 5 | other version']);
+  expect(summary(withOther('unjudged'), accepting)).toEqual(['Ann | blank | not graded']);
+  expect(summary(withOther('too-much-work'), { set })).toEqual(['Ann | 5 | rejected']);
+});
+
+test.each(seeds(10))('a file’s own name never changes who uploaded it (seed %i)', (seed) => {
+  const below = randomBelow(seed);
+  const prefixes = [
+    (id: number) => `lee_${id}_9_`,
+    (id: number) => `Lee_${id}_assignsubmission_file_`,
+    (id: number) => `A_${id}_attempt_2026-12-04-10-00-00_`,
+    (id: number) => `${id}-9 - Lee - Dec 4, 2026 105 PM - `,
+  ];
+  const pieces = ['_', ' - ', '7', 'x', '.zip/', ...prefixes.map((prefix) => prefix(1))];
+
+  for (const prefix of prefixes) {
+    const chosen = Array.from({ length: below(6) }, () => pieces[below(pieces.length)]).join('');
+    const rows = rowsOf([
+      puzzles(`${prefix(1)}a.json`, 'Lee', 1),
+      puzzles(`${prefix(2)}${chosen}.json`, 'Lee', 0),
+    ]);
+    expect(
+      rows.map(({ uploaders }) => uploaders[0]?.id),
+      chosen,
+    ).toEqual(['1', '2']);
+  }
 });
 
 test('only loopback addresses and files are local', () => {

@@ -28,7 +28,7 @@ describe('the sheet', () => {
     expect(lines([...results, result('bob', 'extra', 1)])).toEqual([
       'Student,Split,Vote,Extra (not counted),Total,Out of,Missing,Notes',
       'ada,1,0.5,,1.5,2,,',
-      'bob,missing,1,1,1,2,Split,',
+      expect.stringMatching(/^bob,missing,1,1,,2,Split,.*another version.*“Extra”/),
     ]);
   });
 

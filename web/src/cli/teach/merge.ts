@@ -11,7 +11,7 @@ import type { Searched } from '../search/table';
 import { outputTested, type Part } from '../test/merge';
 import { isFolderResult } from '../test/read';
 import type { FolderResult } from '../test/results';
-import { assignmentOf, gradeOutputOf } from './grades';
+import { assignmentOf, gradeOptions, gradeOutputOf } from './grades';
 import { checkFiles, outputResults, resultOptions } from './results';
 import { Failure, OK, WRONG } from '../status';
 
@@ -54,7 +54,7 @@ export const merge = command({
     }
     if (tested.length > 0 && results.size > 0)
       throw new Failure('merge cannot combine results from test with results from verify or search');
-    const wantsGrades = (values.grades ?? values.roster ?? values.column) !== undefined;
+    const wantsGrades = Object.entries(values).some(([name, value]) => name in gradeOptions && value);
     if (wantsGrades && (tested.length > 0 || ![...results.values()].every(isResult)))
       throw new Failure('--grades and --roster take results from verify');
     if (tested.length > 0) return outputTested(tested, values, cutOff.length > 0);
@@ -116,7 +116,8 @@ async function readShard(name: string): Promise<Shard> {
     const isOfTest = (result as Partial<FolderResult> | null | undefined)?.command === 'test';
     if (isFolderResult(result)) shard.tested.push(result);
     else if (isOfTest) throw new Failure(`${name}: line ${nth + 1}: this result of test --json is damaged`);
-    else if (isResult(result) || isSearched(result)) shard.results.push(result);
+    else if (isResult(result)) shard.results.push(withoutClockVerdict(result));
+    else if (isSearched(result)) shard.results.push(result);
     else if (result === undefined && beginsAsResult) {
       warn(`${name}: line ${nth + 1} was cut off or damaged, so it is skipped. Run that shard again`);
       const quotedName = /^\{"\w+":("(?:[^"\\]|\\.)*")/.exec(line)?.[1];
@@ -127,6 +128,13 @@ async function readShard(name: string): Promise<Shard> {
       );
   }
   return shard;
+}
+
+/** Release 1.0.0 blamed the program when a clock limit ended its run. */
+function withoutClockVerdict(result: Result): Result {
+  const isByClock =
+    result.verdict === 'too-much-work' && /^(it|one run) took more than \d+ s$/.test(result.reason);
+  return isByClock ? { ...result, verdict: 'unjudged' } : result;
 }
 
 function parsedOrNothing(text: string): unknown {

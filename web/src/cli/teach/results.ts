@@ -1,4 +1,11 @@
 import { counted, pointsEarned, rounded } from '../../grading/class/counting';
+import {
+  conflictReasons,
+  otherVersionReason,
+  rejectionReasons,
+  ungradedTasks,
+  type Answered,
+} from '../../grading/class/reasons';
 import { asCsv, asCsvFile, byVerdict, solved, type Result } from '../../grading/results';
 import { pointsOf, type Points } from '../../share/course';
 import { flag, output } from '../options';
@@ -81,10 +88,16 @@ export function asGradescope(
   }
   const missing = expected.filter((exercise) => !byName.has(exercise));
   const counts = (name: string): boolean => expected.length === 0 || expected.includes(name);
+  const answered = Array.from(byName, ([title, files]): Answered => {
+    const choice = counted(files);
+    const { max_points, assignment } = choice.result;
+    const worth = counts(title) ? (max_points ?? pointsOf(pointsByTask, title, points)) : 0;
+    const isRemoved = worth === 0 && assignment !== undefined && !Object.hasOwn(assignment.points, title);
+    return { ...choice, files, title, points: worth, isAssigned: counts(title) && !isRemoved };
+  });
+
   const tests = [
-    ...[...byName].map(([name, all]) => {
-      const { result } = counted(all);
-      const worth = counts(name) ? (result.max_points ?? pointsOf(pointsByTask, name, points)) : 0;
+    ...answered.map(({ title: name, result, points: worth }) => {
       return {
         name,
         score: pointsEarned(result, worth),
@@ -102,8 +115,23 @@ export function asGradescope(
     })),
   ];
   const score = rounded(tests.reduce((sum, test) => sum + test.score, 0));
-  const output = [handIns(results.length), remark].filter((line) => line !== '').join('\n');
+  const output = [handIns(results.length), remark, ...reasonsFor(answered)]
+    .filter((line) => line !== '')
+    .join('\n');
   return { score, output, tests };
+}
+
+/** Gradescope has no blank score, so the report says what the score leaves out. */
+function reasonsFor(answered: readonly Answered[]): string[] {
+  const tasks = answered.filter(({ result }) => result.exercise !== '');
+  const reasons = ungradedTasks(tasks).map((task) => `Could not grade ${task}.`);
+
+  const otherVersion = otherVersionReason(tasks);
+  if (otherVersion !== null) reasons.push(otherVersion);
+  if (reasons.length > 0)
+    reasons.push('The score covers only the other work. Submit again, or ask your teacher.');
+
+  return [...reasons, ...conflictReasons(tasks), ...rejectionReasons(tasks)].map(plain);
 }
 
 function inDetail(result: Result): string {

@@ -26,6 +26,16 @@ export function uploadCheck(
   const received = new Set(results.filter(wasJudged).map(({ exercise }) => exercise));
   const missing = expected.filter((id) => !received.has(id));
   if (missing.length > 0) problems.push(`No answer for: ${missing.join(', ')}`);
+
+  const unassigned = [...received].filter((id) => expected.length > 0 && !expected.includes(id));
+  if (unassigned.length > 0) {
+    problems.push(
+      plain(
+        `Not in this version of the assignment: ${unassigned.join(', ')}. Open its latest link, and save again.`,
+      ),
+    );
+  }
+
   problems.push(...warnings);
   return {
     name: 'Your upload',

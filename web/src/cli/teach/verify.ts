@@ -20,7 +20,7 @@ export const verify = command({
   summary: 'Grade student submissions',
   usage: 'PATH... [options]',
   description:
-    'Replays and grades submissions without trusting their claims. Grades every .json file in a folder or zip, such as a Canvas, Moodle or Gradescope export, including nested folders and zips. Code submissions need Node 25 or later.',
+    'Replays and grades submissions without trusting their claims. Grades every .json file in a folder or zip, such as an export from Canvas, Moodle, Blackboard, Brightspace or Gradescope, including nested folders and zips. Code submissions need Node 25 or later.',
   operands: { PATH: 'a submission, a folder, a zip, or - for standard input' },
   options: {
     ...saltOptions,

@@ -35,6 +35,7 @@ export const RULE_TEXTS = {
   best: 'The best one counts.',
   worst: 'The worst answer counts.',
   combination: 'They are combined. If two answers to a puzzle differ, the worse one counts.',
+  latest: 'Where answers differ, the latest upload counts.',
 };
 
 export interface Counted<File extends Result> {
@@ -43,7 +44,7 @@ export interface Counted<File extends Result> {
   rule: keyof typeof RULE_TEXTS;
   /** For puzzles, the file whose answer counts for each. */
   sources: File[];
-  /** Whether a better guess was set aside for a worse one. */
+  /** Whether two guesses at one question have different scores. */
   hasConflict: boolean;
 }
 
@@ -52,14 +53,45 @@ const bestFirst = (one: Result, other: Result): number =>
   Number(wasJudged(other)) - Number(wasJudged(one)) ||
   one.verdict.localeCompare(other.verdict, 'en');
 
-/** Takes one student's files for one task, at least one. Their order does not matter. */
-export function counted<File extends Result>(files: readonly File[]): Counted<File> {
+/** Higher for a later upload; undefined if that is unknown. */
+type UploadOrder<File> = (file: File) => number | undefined;
+
+/** Chooses among guesses at one question: the worst of the latest upload, or of all if their order is unknown. */
+function chosenGuess<File>(
+  guesses: readonly File[],
+  scoreOf: (file: File) => number,
+  orderOf?: UploadOrder<File>,
+) {
+  const worstFirst = guesses.toSorted((one, other) => scoreOf(one) - scoreOf(other));
+  const differ = (files: readonly File[]): boolean => new Set(files.map(scoreOf)).size > 1;
+
+  let latest = worstFirst;
+  if (orderOf && guesses.every((file) => orderOf(file) !== undefined)) {
+    const last = guesses.reduce((highest, file) => Math.max(highest, orderOf(file)!), -Infinity);
+    latest = worstFirst.filter((file) => orderOf(file) === last);
+  }
+
+  const hasConflict = differ(guesses);
+  return { file: latest[0], hasConflict, isByOrder: hasConflict && !differ(latest) };
+}
+
+/** Takes one student's files for one task, at least one, in any order. With `orderOf`, the latest guess counts. */
+export function counted<File extends Result>(
+  files: readonly File[],
+  orderOf?: UploadOrder<File>,
+): Counted<File> {
   const sorted = files.toSorted(bestFirst);
   const guesses = sorted.some(showsLoss) ? [] : sorted.filter((file) => isGuess(file) && !lacksVerdict(file));
   const worst = guesses.at(-1);
   if (!worst) return { result: sorted[0]!, rule: 'best', sources: [], hasConflict: false };
-  if (worst.kind === 'puzzles') return combined(guesses.toReversed());
-  return { result: worst, rule: 'worst', sources: [], hasConflict: worst.score < guesses[0]!.score };
+  if (worst.kind === 'puzzles') return combined(guesses.toReversed(), orderOf);
+
+  const {
+    file = worst,
+    hasConflict,
+    isByOrder,
+  } = chosenGuess(guesses.toReversed(), ({ score }) => score, orderOf);
+  return { result: file, rule: isByOrder ? 'latest' : 'worst', sources: [], hasConflict };
 }
 
 /** A puzzle's partial credit is a fraction whose denominator is at most this. */
@@ -82,23 +114,25 @@ function scoreOfPuzzle({ parts }: Result, nth: number): number | null {
 export const hasUnansweredPuzzle = (result: Result): boolean =>
   result.kind === 'puzzles' && result.parts.some((_, nth) => scoreOfPuzzle(result, nth) === null);
 
-/** For each puzzle, the worst answer in any file counts. An unanswered puzzle is no guess. */
-function combined<File extends Result>(worstFirst: readonly File[]): Counted<File> {
+/** Chooses an answer for each puzzle by itself. An unanswered puzzle is no guess. */
+function combined<File extends Result>(
+  worstFirst: readonly File[],
+  orderOf?: UploadOrder<File>,
+): Counted<File> {
   const first = worstFirst[0]!;
-  const sources: File[] = [];
-  let hasConflict = false;
-  for (const nth of first.parts.keys()) {
-    const scoreOf = (file: File): number => scoreOfPuzzle(file, nth)!;
+  const choices = first.parts.map((_, nth) => {
     const answered = worstFirst.filter((file) => scoreOfPuzzle(file, nth) !== null);
-    answered.sort((one, other) => scoreOf(one) - scoreOf(other));
-    hasConflict ||= new Set(answered.map(scoreOf)).size > 1;
-    sources.push(answered[0] ?? first);
-  }
+    return chosenGuess(answered, (file) => scoreOfPuzzle(file, nth)!, orderOf);
+  });
+  const sources = choices.map(({ file }) => file ?? first);
+  const hasConflict = choices.some((choice) => choice.hasConflict);
+  const rule = choices.some(({ isByOrder }) => isByOrder) ? 'latest' : 'combination';
+
   const scores = sources.map((file, nth) => scoreOfPuzzle(file, nth));
   const complete = worstFirst.find((file) =>
     scores.every((score, nth) => score === scoreOfPuzzle(file, nth)),
   );
-  if (complete) return { result: complete, rule: 'combination', sources, hasConflict };
+  if (complete) return { result: complete, rule, sources, hasConflict };
 
   const parts = sources.map((file, nth) => file.parts[nth]!);
   const right = parts.filter(({ met }) => met).length;
@@ -110,5 +144,5 @@ function combined<File extends Result>(worstFirst: readonly File[]): Counted<Fil
     verdict: isSolved ? 'solved' : 'unsolved',
     reason: isSolved ? '' : `fully correct answers: ${right} of ${parts.length}`,
   };
-  return { result, rule: 'combination', sources, hasConflict };
+  return { result, rule, sources, hasConflict };
 }

@@ -1,7 +1,9 @@
 /** Writes the totals into one column of a roster, so that the platform that exported it can import it. */
-import { BYTE_ORDER_MARK, quoted, withoutFormulas } from '../csv';
+import { BYTE_ORDER_MARK, inQuotes, quoted, withoutFormulas } from '../csv';
 import { keyOfName, wordsOf } from './names';
-import { headingOf, isEmptyRow, isPointsRow, moodleMaximumColumn, type Roster } from './roster';
+import { formatOf, PLATFORMS, type Table } from './platforms';
+import type { Roster } from './roster';
+import { headingOf, isEmptyRow, isPointsRow, numberIn } from './roster-cells';
 import type { Sheet } from './sheet';
 
 export interface GradeColumn {
@@ -10,75 +12,64 @@ export interface GradeColumn {
   heading: string;
 }
 
-const headOf = ({ rows, header }: Roster): string[] => rows[header] ?? [];
-
 const studentRows = ({ rows, entries }: Roster): string[][] => entries.map(({ row }) => rows[row]!);
 
-/** Moodle's gradebook shows a missing grade as "-". */
-const isBlank = (cell = ''): boolean => ['', '-'].includes(cell.trim());
+function tableOf(roster: Roster): Table {
+  const { rows, header } = roster;
+  return { head: rows[header] ?? [], body: [...studentRows(roster), ...rows.filter(isPointsRow)] };
+}
 
-const numberIn = (cell = ''): number => Number.parseFloat(cell.replace(',', '.'));
+/** For a missing grade, Moodle writes "-" and Blackboard writes the attempt's status. */
+const isBlank = (cell = ''): boolean => /^(-|needs\s+(grading|marking)|in\s+progress)?$/i.test(cell.trim());
 
-/** Canvas adds the assignment's ID to its title. Moodle's gradebook writes "Assignment: Title (Real)". */
-const titleIn = (heading: string): string => heading.replace(/^Assignment: |\((\d+|Real)\)\s*$/g, '');
+const titleIn = ({ platform }: Roster, heading: string): string =>
+  heading.replace(formatOf(platform).decoration, '');
+
+const DEFAULT_TITLE = 'Raft Playground';
 
 const GRADE_HEADING = /^(grade|score|points|marks?|punkte|bewertung|成绩|分数)$/;
 
 /** The existing columns that can take a grade. */
 export function gradeColumns(roster: Roster): GradeColumn[] {
-  const head = headOf(roster);
-  const all = head
+  const table = tableOf(roster);
+  return table.head
     .map((heading, index) => ({ index, heading }))
-    .filter(({ index, heading }) => heading.trim() !== '' && !roster.studentColumns.includes(index));
-  if (roster.platform === 'Canvas') {
-    const section = head.map(headingOf).indexOf('section');
-    const isComputed = (heading: string): boolean =>
-      /(Current|Final|Override) (Score|Points|Grade)/.test(heading);
-    return all.filter(
-      ({ index, heading }) => /\(\d+\)\s*$/.test(heading) || (index > section && !isComputed(heading)),
-    );
-  }
-  if (roster.platform === 'Moodle') {
-    const maximum = moodleMaximumColumn(head, studentRows(roster));
-    const grade =
-      all.find(({ heading }) => headingOf(heading) === 'grade') ??
-      all.find(({ index }) => index === maximum - 1);
-    return grade ? [grade] : all;
-  }
-  return all;
+    .filter(({ index, heading }) => heading.trim() !== '' && !roster.studentColumns.includes(index))
+    .filter(({ index }) => formatOf(roster.platform).takesGrades(index, table));
 }
 
 /** What the platform says the assignment is worth; NaN if it does not say. */
 function maximumOf(roster: Roster, { index }: GradeColumn): number {
-  if (index === null) return Number.NaN;
-  if (roster.platform !== 'Moodle') return numberIn(roster.rows.find(isPointsRow)?.[index]);
-  const students = studentRows(roster);
-  return numberIn(students[0]![moodleMaximumColumn(headOf(roster), students)]);
+  return index === null ? Number.NaN : formatOf(roster.platform).maximum(index, tableOf(roster));
 }
 
-export const newColumn = (title: string): GradeColumn => ({
-  index: null,
-  heading: title || 'Raft Playground',
-});
+export const canAddColumn = ({ platform }: Roster): boolean => formatOf(platform).newColumn !== null;
+
+export function newColumn(roster: Roster, title: string): GradeColumn {
+  const suffix = formatOf(roster.platform).newColumn?.suffix;
+  const heading = title || DEFAULT_TITLE;
+  return { index: null, heading: suffix ? titleIn(roster, heading) + suffix : heading };
+}
 
 /** The column with this heading, or else a new one. Null if several have it. */
 export function columnNamed(roster: Roster, name: string): GradeColumn | null {
-  const named = gradeColumns(roster).filter(({ heading }) =>
-    [heading, titleIn(heading)].map(keyOfName).includes(keyOfName(name)),
-  );
-  return named.length > 1 ? null : (named[0] ?? newColumn(name));
+  const named = gradeColumns(roster).filter(({ heading }) => {
+    const spellings = [heading, titleIn(roster, heading), newColumn(roster, heading).heading];
+    return spellings.map(keyOfName).includes(keyOfName(name));
+  });
+  return named.length > 1 ? null : (named[0] ?? newColumn(roster, name));
 }
 
 /** The column for an assignment with this title and these points. Null if the teacher has to choose. */
 export function columnFor(roster: Roster, title: string, most: number): GradeColumn | null {
   const columns = gradeColumns(roster);
-  if (roster.platform === 'Moodle') return columns.length === 1 ? columns[0]! : null;
-  const named = columnNamed(roster, newColumn(title).heading);
+  if (!canAddColumn(roster)) return columns.length === 1 ? columns[0]! : null;
+  const named = columnNamed(roster, title || DEFAULT_TITLE);
   if (named?.index !== null) return named;
 
   const phrase = (text: string): string => ` ${wordsOf(text).join(' ')} `;
   const resemblesTitle = ({ heading }: GradeColumn): boolean => {
-    const [ours, theirs] = [phrase(title), phrase(titleIn(heading))];
+    const [ours, theirs] = [phrase(title), phrase(titleIn(roster, heading))];
     return ours.includes(theirs) || theirs.includes(ours);
   };
   // Anything less than the exact title may be another assignment, whose grades must not be replaced.
@@ -95,7 +86,7 @@ export function columnFor(roster: Roster, title: string, most: number): GradeCol
   return likely.length === 1 && isUnused(likely[0]!) ? likely[0]! : null;
 }
 
-const isExcused = (cell = ''): boolean => cell.trim().toUpperCase() === 'EX';
+const isExcused = (cell = ''): boolean => /^(ex|exempt)$/i.test(cell.trim());
 
 /** Leaves "-", "-2" and "- good work" alone: the platform would import the apostrophe as a change. */
 function guarded(cell: string, isName: boolean): string {
@@ -112,19 +103,20 @@ export interface Gradebook {
 
 export function fillGradebook(roster: Roster, { students, most }: Sheet, column: GradeColumn): Gradebook {
   const { platform, header, studentColumns } = roster;
+  const format = formatOf(platform);
   const rows = roster.rows.map((row) =>
     row.map((cell, index) => guarded(cell, header < 0 || studentColumns.includes(index))),
   );
   const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
   const index = column.index ?? width;
-  // Both importers need the same number of cells in every row.
+  // Importers need the same number of cells in every row.
   for (const row of rows.slice(Math.max(header, 0))) {
     if (isEmptyRow(row)) continue;
     while (row.length < Math.max(width, index + 1)) row.push('');
   }
-  // Moodle reads a decimal point in every language, and Canvas reads both.
+
   const hasDecimalCommas =
-    platform !== 'Moodle' &&
+    !format.needsDecimalPoint &&
     roster.delimiter !== ',' &&
     rows.some((row) => row.some((cell) => /^\d+,\d\d?$/.test(cell)));
   const written = (points: number): string => String(points).replace('.', hasDecimalCommas ? ',' : '.');
@@ -134,13 +126,7 @@ export function fillGradebook(roster: Roster, { students, most }: Sheet, column:
     if (pointsRow) pointsRow[index] = written(most);
   }
 
-  const warnings: string[] = [];
-  const maximum = maximumOf(roster, column);
-  if (!Number.isNaN(maximum) && maximum !== most) {
-    warnings.push(
-      `“${column.heading}” is out of ${maximum}, but these grades are out of ${most}. They are not scaled, so change the maximum on your platform and export again.`,
-    );
-  }
+  const warnings = importWarnings(roster, column, most);
   let filled = 0;
   for (const { entry, name, total } of students) {
     if (entry === null) continue;
@@ -156,13 +142,54 @@ export function fillGradebook(roster: Roster, { students, most }: Sheet, column:
     row[index] = written(total);
     filled += 1;
   }
+
+  if (format.lastColumn) endRowsWith(format.lastColumn, rows.slice(header));
   return { text: fileOf(roster, rows), filled, warnings };
 }
 
-/** The platforms take the first row for the header, and Canvas reads only commas and semicolons. */
+function importWarnings(roster: Roster, column: GradeColumn, most: number): string[] {
+  const { platform, entries } = roster;
+  const format = formatOf(platform);
+  const warnings: string[] = [];
+
+  const maximum = maximumOf(roster, column);
+  if (!Number.isNaN(maximum) && maximum !== most) {
+    warnings.push(
+      `“${column.heading}” is out of ${maximum}, but these grades are out of ${most}. They are not scaled, so change the maximum on your platform and export again.`,
+    );
+  }
+
+  const advice =
+    column.index === null ? format.newColumn?.advice?.(most) : format.warningFor?.(column.heading);
+  if (advice) warnings.push(advice);
+
+  if (platform && PLATFORMS[platform].matchBy === 'name' && entries.every(({ name }) => name === '')) {
+    warnings.push(
+      `${platform} labels uploads by name, but this gradebook has no names. Export it with first and last names.`,
+    );
+  }
+  return warnings;
+}
+
+/** Moves a column to the end, or adds it there. The first row is the header. */
+function endRowsWith({ heading, cell }: { heading: string; cell: string }, rows: string[][]): void {
+  const index = rows[0]!.map(headingOf).indexOf(headingOf(heading));
+  for (const [nth, row] of rows.entries()) {
+    if (isEmptyRow(row)) continue;
+    if (index >= 0) row.splice(index, 1);
+    row.push(nth === 0 ? heading : cell);
+  }
+}
+
 function fileOf({ platform, header, delimiter, lineEnd, hasByteOrderMark }: Roster, all: string[][]): string {
-  const rows = platform ? all.slice(header).filter((row) => row.length > 1 || !isEmptyRow(row)) : all;
-  const separator = platform && delimiter !== ';' ? ',' : delimiter;
-  const lines = rows.map((row) => row.map((cell) => quoted(cell, separator)).join(separator) + lineEnd);
+  const { delimiters = [delimiter], needsQuotes, lastColumn } = formatOf(platform);
+  const separator = delimiters.includes(delimiter) ? delimiter : delimiters[0]!;
+  const written = (cell: string): string => (needsQuotes ? inQuotes(cell) : quoted(cell, separator));
+
+  // The platforms take the first row for the header. Canvas may have a row of empty cells below it.
+  const isKept = (row: string[]): boolean => !isEmptyRow(row) || (row.length > 1 && !lastColumn);
+  const rows = platform ? all.slice(header).filter(isKept) : all;
+
+  const lines = rows.map((row) => row.map(written).join(separator) + lineEnd);
   return (hasByteOrderMark ? BYTE_ORDER_MARK : '') + lines.join('');
 }

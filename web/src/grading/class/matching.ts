@@ -1,6 +1,7 @@
 /** Matches submissions to a roster's rows: by an ID, or by a whole name that only one row has. Never by less. */
 import { indexBy, lookUp } from './index-by';
 import { fitsName, formsOf, idsIn, keyOfName, shareAWord, withoutIds, wordsOf } from './names';
+import { PLATFORMS } from './platforms';
 import type { Roster, RosterEntry } from './roster';
 import type { Uploader } from './uploaders';
 
@@ -52,6 +53,12 @@ class RosterIndex {
   claimOf({ uploader, typed }: Submitter): Claim {
     const byId = uploader ? this.#withIdOf(uploader) : [];
     if (byId.length > 0) return { entries: byId, by: 'uploader ID' };
+
+    // The platform's own gradebook has every student's username, so this uploader is someone else.
+    if (uploader?.platform === this.#platform && PLATFORMS[uploader.platform].matchBy === 'username') {
+      return { entries: [], by: 'uploader ID' };
+    }
+
     if (!uploader?.name) {
       return { entries: [...new Set(typed.flatMap((name) => this.#typedAs(name)))], by: 'typed name' };
     }
@@ -79,7 +86,12 @@ class RosterIndex {
   #withIdOf({ platform, id, ids, name }: Uploader): RosterEntry[] {
     const agrees = (entry: RosterEntry): boolean =>
       name === '' || entry.name === '' || shareAWord(entry.name, name);
-    if (platform === 'Gradescope') {
+    const { matchBy } = PLATFORMS[platform];
+
+    if (matchBy === 'username')
+      return lookUp(platform === this.#platform ? this.#byPlatformId : this.#byId, ids);
+
+    if (matchBy === 'email') {
       const emails = ids.filter((one) => one.includes('@'));
       const byEmail = lookUp(this.#byId, emails);
       if (byEmail.length > 0) return byEmail;
@@ -88,12 +100,12 @@ class RosterIndex {
       const named = this.#named(name);
       return byNumber.filter((entry) => (named.length > 0 ? named.includes(entry) : agrees(entry)));
     }
+
     // Another system's numbers can equal the platform's by chance.
-    if (platform !== this.#platform)
+    if (platform !== this.#platform || matchBy === 'name')
       return lookUp(this.#byId, ids).filter((entry) => fitsName(entry.name, name));
     const entries = this.#byPlatformId.get(id) ?? [];
-    // Moodle names a group's upload in the same way, with the group's number.
-    return platform === 'Canvas' ? entries : entries.filter(agrees);
+    return matchBy === 'number' ? entries : entries.filter(agrees);
   }
 
   #typedAs(typed: string): RosterEntry[] {

@@ -1,21 +1,23 @@
-/** Reads a class: Canvas's gradebook, Moodle's grading worksheet, any other table, or a list of names. */
+/** Reads a class: a platform's gradebook, any other table, or a list of names. */
 import Papa from 'papaparse';
 import { decoded, encodingOf, NoText } from '../../engine/decoded';
 import type { BadInput } from '../../engine/protocol';
 import { BYTE_ORDER_MARK } from '../csv';
 import { keyOfName, tidy, wordsOf, type Person } from './names';
+import { formatOf, PLATFORM_NAMES, PLATFORMS, type PlatformName } from './platforms';
+import { headingOf, isEmptyRow, isPointsRow } from './roster-cells';
 
 export const MAX_ROSTER_BYTES = 10_000_000;
 
 export interface RosterEntry extends Person {
   /** Its index in the roster's `rows`. */
   row: number;
-  /** The number by which the roster's platform names this student's uploads. */
+  /** The number or username by which the roster's platform names this student's uploads. */
   platformId: string;
 }
 
 export interface Roster {
-  platform: 'Canvas' | 'Moodle' | null;
+  platform: PlatformName | null;
   /** Every row of the file, also titles and empty ones. */
   rows: string[][];
   /** The index of the header row, or -1 without one. */
@@ -38,9 +40,6 @@ export function decodeRoster(bytes: Uint8Array<ArrayBuffer>): string {
   return (isMarked ? BYTE_ORDER_MARK : '') + decoded(bytes);
 }
 
-/** A heading without case, accents, spaces and punctuation. */
-export const headingOf = (cell: string): string => wordsOf(cell).join('');
-
 const HEADINGS = {
   first: /^(student)?(first(name)?|givennames?|forename|vorname|prenom|nombre|名)$/,
   last: /^(student)?(last(name)?|surname|familyname|nachname|nom(defamille)?|apellidos?|姓)$/,
@@ -53,8 +52,6 @@ const columnsLike = (heading: RegExp, row: readonly string[]): number[] =>
 
 const knownColumns = (row: readonly string[]): number[] =>
   Object.values(HEADINGS).flatMap((heading) => columnsLike(heading, row));
-
-export const isEmptyRow = (row: readonly string[]): boolean => row.every((cell) => cell.trim() === '');
 
 /** The header is among this many rows at the top. */
 const TOP_ROWS = 30;
@@ -83,39 +80,28 @@ function delimiterOf(text: string): string {
   return best.delimiter;
 }
 
-/** Canvas's row below the header (lib/gradebook_importer.rb). */
-export const isPointsRow = (row: readonly string[]): boolean =>
-  row.some((cell) => /^\s*points\s+possible\s*$/i.test(cell));
-
-/** Moodle translates its headings, but the maximum grade has two decimals and is the same for all. */
-export function moodleMaximumColumn(head: readonly string[], students: readonly string[][]): number {
-  const [named] = columnsLike(/^maximumgrade$/, head);
-  const isMaximum = (cell: string, column: number): boolean =>
-    /^\d+[.,]\d\d$/.test(cell) && students.every((row) => row[column] === cell);
-  return named ?? students[0]?.findLastIndex(isMaximum) ?? -1;
-}
-
-/** "Participant 5501", in any language. */
-const PARTICIPANT = /^\s*[^\d\s]\D{2,}(\d+)\s*$/;
-
 /** The platform that wrote the table, and the column with its IDs. */
 function platformOf(head: readonly string[], body: readonly string[][]): [Roster['platform'], number] {
-  const headings = head.map(headingOf);
-  const id = headings.indexOf('id');
-  const hasCanvasMark =
-    headings.includes('sisloginid') ||
-    body.slice(0, 3).some(isPointsRow) ||
-    (headings[id - 1] === 'student' && head.some((cell) => /\(\d+\)$/.test(cell)));
-  if (id >= 0 && headings.includes('section') && hasCanvasMark) return ['Canvas', id];
-  const identifier = Math.max(headings.indexOf('identifier'), 0);
-  const first =
-    body
-      .slice(0, 3)
-      .map((row) => row[identifier] ?? '')
-      .find((cell) => PARTICIPANT.test(cell)) ?? '';
-  const isWorksheet =
-    /^\s*participant/i.test(first) || (head.length >= 7 && moodleMaximumColumn(head, body) > 1);
-  return first !== '' && isWorksheet ? ['Moodle', identifier] : [null, -1];
+  for (const platform of PLATFORM_NAMES) {
+    const column = formatOf(platform).idColumn({ head, body });
+    if (column >= 0) return [platform, column];
+  }
+  return [null, -1];
+}
+
+/** Brightspace puts "#" before an ID, so that spreadsheets keep its leading zeros. */
+const idIn = (cell: string): string => keyOfName(cell).replace(/^#/, '');
+
+/** A platform gives every student an ID, so a row without one is a sum or a note. Null for such a row. */
+function platformIdOf(platform: PlatformName | null, { name, ids }: Person, cell = ''): string | null {
+  if (platform === null) return wordsOf([name, ...ids].join(' ')).length > 0 ? '' : null;
+
+  const { matchBy } = PLATFORMS[platform];
+  if (matchBy === 'username') return idIn(cell) || null;
+
+  const hasNumberOrEmail = ids.some((id) => /[\d@]/.test(id));
+  if (matchBy === 'name') return hasNumberOrEmail || idIn(cell) !== '' ? '' : null;
+  return hasNumberOrEmail ? (/\d+/.exec(cell)?.[0] ?? '') : null;
 }
 
 function nameColumnsIn(head: readonly string[]): number[] {
@@ -164,7 +150,7 @@ export function readRoster(file: string): Roster | BadInput {
 
   let rows = parsed.data;
   let { header } = headerIn(rows);
-  if (header < 0 && platformOf(rows[0] ?? [], rows.slice(1))[0] === 'Moodle') header = 0;
+  if (header < 0 && platformOf(rows[0] ?? [], rows.slice(1))[0] !== null) header = 0;
   const head = rows[header] ?? [];
   // In a single column, a comma is part of a name.
   if (head.length === 1) rows = rows.map((row) => [row.join(delimiter)]);
@@ -186,13 +172,9 @@ export function readRoster(file: string): Roster | BadInput {
     const { name, ids } =
       header < 0
         ? personWithoutHeader(cells)
-        : { name: at(nameColumns).join(' '), ids: at(idColumns).map(keyOfName) };
-    const platformId = /\d+/.exec(cells[platformColumn] ?? '')?.[0] ?? '';
-    // A platform gives every student an ID, so a row without one is a sum or a note.
-    const isStudent = platform
-      ? ids.some((id) => /[\d@]/.test(id))
-      : wordsOf([name, ...ids].join(' ')).length > 0;
-    if (isStudent) entries.push({ row, name, ids, platformId });
+        : { name: at(nameColumns).join(' '), ids: at(idColumns).map(idIn).filter(Boolean) };
+    const platformId = platformIdOf(platform, { name, ids }, cells[platformColumn]);
+    if (platformId !== null) entries.push({ row, name, ids, platformId });
   }
   if (entries.length === 0) {
     return {

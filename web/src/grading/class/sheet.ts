@@ -7,8 +7,16 @@ import { counted, hasUnansweredPuzzle, pointsEarned, rounded, wasJudged, type Co
 import { submissionAt, type SubmittersByFolder } from './gradescope-metadata';
 import { indexBy } from './index-by';
 import type { ChosenRows } from './matching';
+import {
+  conflictReasons,
+  otherVersionReason,
+  rejectionReasons,
+  ungradedTasks,
+  type Answered,
+} from './reasons';
 import type { Roster } from './roster';
 import { identify, submitterKeysOf, type Identified, type Remark } from './students';
+import { isReceipt } from './upload-names';
 
 export interface Row extends Placed {
   /** The number that alike hand-ins share, from 1; 0 if there are none. */
@@ -46,8 +54,10 @@ export interface Cell extends Counted<Row> {
 export interface Student extends Identified<Row> {
   /** One for each column; null without a file. */
   cells: (Cell | null)[];
-  /** Null without a submission, or if work that could not be judged might raise it. */
+  /** Null without a submission, if unjudged work might raise it, or until the teacher accepts another version. */
   total: number | null;
+  /** The points for the work that could be judged. */
+  earned: number;
   /** The titles of the tasks without a file. */
   missing: string[];
 }
@@ -71,6 +81,10 @@ export interface Syllabus {
   chosenRows?: ChosenRows;
   /** The files that are no hand-ins, such as a PDF or the assignment itself. */
   skipped?: readonly Result[] | undefined;
+  /** Whether the latest of conflicting answers counts, instead of the worst. */
+  countsLatest?: boolean | undefined;
+  /** Whether the teacher accepts these files, although some are for another version of the assignment. */
+  acceptsOtherVersion?(files: readonly Row[]): boolean;
 }
 
 export const percent = (score: number): string => `${Math.round(score * 100)} %`;
@@ -126,7 +140,7 @@ export function sheetOf(all: readonly Row[], syllabus: Syllabus): Sheet {
     identified.flatMap(({ files }) => files),
     syllabus,
   );
-  const students = identified.map((student) => graded(student, columns));
+  const students = identified.map((student) => graded(student, columns, syllabus));
   const { compare } = new Intl.Collator('en', { numeric: true });
   students.sort((one, other) => compare(one.name, other.name));
   const most = rounded(columns.reduce((sum, { counts, points }) => (counts ? sum + points : sum), 0));
@@ -134,52 +148,76 @@ export function sheetOf(all: readonly Row[], syllabus: Syllabus): Sheet {
   return { columns, students, most, strays: all.filter((row) => !owned.has(row)) };
 }
 
-function graded(student: Identified<Row>, columns: readonly Column[]): Student {
+const uploadOrderOf = ({ uploaders }: Row): number | undefined => uploaders[0]?.order;
+
+/** Whether counting the latest upload would settle any of this student's conflicts. */
+export const hasOrderedConflict = ({ cells }: Student): boolean =>
+  cells.some((cell) => cell?.hasConflict && counted(cell.files, uploadOrderOf).rule === 'latest');
+
+function graded(student: Identified<Row>, columns: readonly Column[], syllabus: Syllabus): Student {
   const byTask = indexBy(student.files, ({ exercise }) => [exercise]);
   const cells = columns.map(({ id }) => {
     const files = byTask.get(id);
-    return files ? { ...counted(files), files } : null;
+    return files ? { ...counted(files, syllabus.countsLatest ? uploadOrderOf : undefined), files } : null;
   });
+
   const missing: string[] = [];
-  const assigned: Cell[] = [];
-  const ungraded: string[] = [];
-  let earned = 0;
+  const answered: (Cell & Answered)[] = [];
   for (const [nth, { counts, title, points }] of columns.entries()) {
     const cell = cells[nth];
     if (counts && !cell) missing.push(title);
-    if (!counts || !cell) continue;
-    assigned.push(cell);
-    earned = rounded(earned + pointsEarned(cell.result, points));
-    const failed = cell.files.find((file) => !wasJudged(file));
-    if (failed && cell.result.score < 1) ungraded.push(`${title} (${failed.reason || failed.verdict})`);
+    // Without an assignment, an unknown task says nothing about versions.
+    if (cell && (counts || syllabus.set)) answered.push({ ...cell, title, points, isAssigned: counts });
   }
-  // A file that does not even name its task may hold whatever is missing.
-  const hasGaps = missing.length > 0 || assigned.some(({ result }) => hasUnansweredPuzzle(result));
-  const unreadable = (byTask.get('') ?? []).map(({ file, reason }) => `${file} (${reason})`);
-  const isBlank = assigned.length === 0 || ungraded.length > 0 || (hasGaps && unreadable.length > 0);
-  ungraded.push(...unreadable);
+  const assigned = answered.filter(({ isAssigned }) => isAssigned);
+  const earned = rounded(assigned.reduce((sum, { result, points }) => sum + pointsEarned(result, points), 0));
 
   const remarks = [
     ...student.remarks,
     ...sharedNameRemarks(student, assigned),
     ...mixedPuzzleRemarks(assigned),
+    ...conflictReasons(answered).map((text): Remark => ({ kind: 'conflict', text })),
+    ...rejectionReasons(answered).map((text): Remark => ({ kind: 'rejected', text })),
   ];
+
+  // A file that does not even name its task may hold whatever is missing, or a correction.
+  const hasGaps =
+    missing.length > 0 ||
+    assigned.some(({ result }) => hasUnansweredPuzzle(result) || (syllabus.countsLatest && result.score < 1));
+  const unnamed = (byTask.get('') ?? []).filter(({ file }) => !isReceipt(file));
+  const unreadable = unnamed.map(({ file, reason }) => `${file} (${reason})`);
+  const ungraded = ungradedTasks(answered);
+  let isBlank = answered.length === 0 || ungraded.length > 0 || (hasGaps && unreadable.length > 0);
+
+  ungraded.push(...unreadable);
   if (ungraded.length > 0) {
     const rest = isBlank && earned > 0 ? ` The total stays blank. The other work earns ${earned}.` : '';
     remarks.push({ kind: 'not graded', text: `Could not grade ${ungraded.join('; ')}.${rest}` });
   } else if (isBlank && student.files.length > 0) {
     remarks.push({ kind: 'not graded', text: 'None of the submitted tasks is in this assignment.' });
   }
-  return { ...student, cells, total: isBlank ? null : earned, missing, remarks };
+
+  const otherVersion = otherVersionReason(answered);
+  if (otherVersion !== null) {
+    const isAccepted = syllabus.acceptsOtherVersion?.(student.files) ?? false;
+    const outcome = isAccepted ? 'You accepted that.' : 'The total stays blank until you accept that.';
+    remarks.push({
+      kind: 'other version',
+      text: `${otherVersion} The other work earns ${earned}. ${outcome}`,
+    });
+    isBlank ||= !isAccepted;
+  }
+
+  return { ...student, cells, total: isBlank ? null : earned, earned, missing, remarks };
 }
 
 /** Each name gets its own puzzles, and their `sequence` tells them apart. */
 function mixedPuzzleRemarks(cells: readonly Cell[]): Remark[] {
-  const isMixed = ({ rule, files }: Cell): boolean =>
-    rule === 'combination' && new Set(files.filter(wasJudged).map(({ sequence }) => sequence)).size > 1;
+  const isMixed = ({ sources, files }: Cell): boolean =>
+    sources.length > 0 && new Set(files.filter(wasJudged).map(({ sequence }) => sequence)).size > 1;
   if (!cells.some(isMixed)) return [];
   const text =
-    'Answered different puzzles under several names. For each puzzle number, the worse answer counts.';
+    'Answered different puzzles under several names. Only one answer counts for each puzzle number.';
   return [{ kind: 'other name', text }];
 }
 

@@ -14,11 +14,19 @@ import {
   wordsOf,
   type Person,
 } from './names';
+import { PLATFORMS } from './platforms';
 import { labelOfEntry, nameOfEntry, type Roster, type RosterEntry } from './roster';
 
 /** Something that the teacher should look at before publishing a grade. */
 export interface Remark {
-  kind: 'unclear match' | 'other name' | 'not graded' | 'no submission';
+  kind:
+    | 'unclear match'
+    | 'other name'
+    | 'other version'
+    | 'conflict'
+    | 'rejected'
+    | 'not graded'
+    | 'no submission';
   text: string;
 }
 
@@ -61,7 +69,7 @@ function submitterOf(key: string, files: readonly Placed[]): Submitter {
 
 export function nameOfSubmitter({ uploader, typed }: Submitter): string {
   if (!uploader) return typed[0]!;
-  if (uploader.name !== '' && uploader.platform !== 'Canvas') return uploader.name;
+  if (uploader.name !== '' && !PLATFORMS[uploader.platform].joinsNames) return uploader.name;
   // Canvas's "leeann" is hard to read by itself.
   const own = typed.find((name) => uploader.name === '' || fitsName(name, uploader.name));
   const account = uploader.name || uploader.id;

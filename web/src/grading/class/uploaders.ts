@@ -5,14 +5,11 @@
 import { segmentsOf, type GradescopeSubmission, type SubmittersByFolder } from './gradescope-metadata';
 import { indexBy } from './index-by';
 import { fitsName, keyOfName, tidy, type Person } from './names';
+import { PLATFORM_NAMES, PLATFORMS, type PlatformName } from './platforms';
+import type { Upload } from './upload-names';
 
-/** The name is empty if the export hides it. */
-export interface Uploader extends Person {
-  /** The same for all uploads of one student. */
-  key: string;
-  platform: 'Canvas' | 'Moodle' | 'Gradescope';
-  /** Canvas's user ID, Moodle's participant number, or the email address on Gradescope. */
-  id: string;
+export interface Uploader extends Upload {
+  platform: PlatformName;
 }
 
 interface SubmittedFile {
@@ -21,56 +18,61 @@ interface SubmittedFile {
   gradescope?: GradescopeSubmission;
 }
 
-/** `leeann_LATE_101_9001_week-5.zip`: name, user, attachment (Canvas's lib/content_zipper.rb). */
-const CANVAS = /^([\p{L}\p{M}\p{N}_-]*?)_(?:late_)?(\d+)_\d+_/iu;
-const CANVAS_ANONYMOUS = /^(?:LATE_)?anon_([A-Za-z\d]{5})_\d+_/;
-/** A folder, or the start of a file's name (Moodle's mod/assign/classes/downloader.php). */
-const MOODLE = /^(.*?)_(\d+)_assignsubmission_/;
-const DATED = /^\D*_(20\d\d_[01]?\d_[0-3]?\d|[0-3]?\d_[0-3]?\d_20\d\d)(?!\d)/;
-/** `hw_5_1_ann.zip` fits Canvas's pattern, but nobody is called "hw". */
-const COURSEWORK = /^(assignment|cs|exercise|export|homework|hw|lab|project|raft|submission|week)s?[\d_-]/i;
-
-/** A segment of a path that looks like an upload. */
-interface Candidate {
-  uploaders: Uploader[];
-  /** False for a pattern that people also use for their own files, such as `ds_3700_5_all.zip`. */
-  isCertain: boolean;
+function uploaderOn(platform: PlatformName, upload: Upload): Uploader {
+  return { ...upload, platform, key: `${platform} ${upload.key}`, name: tidy(upload.name) };
 }
 
-function uploader(platform: Uploader['platform'], id: string, name = '', ids = [id]): Uploader {
-  return { key: `${platform} ${id}`, platform, id, name: tidy(name), ids };
+/** The names in one folder that look like uploads, each with its uploaders. */
+type Candidates = Map<string, Uploader[]>;
+
+function candidatesIn(folder: string, names: readonly string[], known: SubmittersByFolder): Candidates {
+  // A student can make one name fit a second platform, but not the names beside it.
+  const readings = PLATFORM_NAMES.map((platform) => {
+    const uploads = PLATFORMS[platform].uploadsIn(names, folder);
+    return { platform, uploads, count: uploads.filter(Boolean).length };
+  });
+  readings.sort((one, other) => other.count - one.count);
+
+  const candidates: Candidates = new Map();
+  for (const [nth, name] of names.entries()) {
+    const submitters = known.get(name);
+    const reading = readings.find(({ uploads }) => uploads[nth]);
+    if (submitters) candidates.set(name, gradescopeUploaders(name, submitters));
+    else if (reading) candidates.set(name, [uploaderOn(reading.platform, reading.uploads[nth]!)]);
+  }
+  return candidates;
 }
 
-function candidateOf(segment: string, parent: string, known: SubmittersByFolder): Candidate | null {
-  const submitters = known.get(segment);
-  if (submitters) {
-    const uploaders = submitters.map(({ name, ids }) =>
-      uploader('Gradescope', ids[0] ?? `${segment} ${name}`, name, [...ids]),
-    );
-    return { uploaders, isCertain: true };
-  }
-  const isInExport = /assignment_\d+_export$/.test(parent);
-  if ((isInExport ? /^submission_\d+$/ : /^submission_\d{5,}$/).test(segment)) {
-    return { uploaders: [uploader('Gradescope', segment)], isCertain: isInExport };
-  }
-  const anonymous = CANVAS_ANONYMOUS.exec(segment);
-  if (anonymous) return { uploaders: [uploader('Canvas', `anon_${anonymous[1]}`)], isCertain: true };
+/** Gradescope numbers submissions as they arrive. */
+function gradescopeUploaders(submission: string, submitters: readonly Person[]): Uploader[] {
+  const order = Number(submission.replace(/\D/g, ''));
+  return submitters.map(({ name, ids }) => {
+    const id = ids[0] ?? `${submission} ${name}`;
+    return uploaderOn('Gradescope', { id, key: id, name, ids, order, isCertain: true });
+  });
+}
 
-  const moodle = MOODLE.exec(segment);
-  const canvas = DATED.test(segment) || COURSEWORK.test(segment) ? null : CANVAS.exec(segment);
-  // Both platforms append the student's own file name, so the pattern that ends first is the platform's.
-  if (moodle && !(canvas && canvas[0].length <= moodle[1]!.length)) {
-    const name = moodle[1] === 'Participant' ? '' : moodle[1];
-    return { uploaders: [uploader('Moodle', moodle[2]!, name)], isCertain: true };
+/** Each name in a path with the folder that holds it, innermost first. */
+function* namesIn(path: string): Generator<{ name: string; parent: string }> {
+  const segments = segmentsOf(path);
+  while (segments.length > 0) yield { name: segments.pop()!, parent: segments.join('/') };
+}
+
+function candidatesByFolder(files: readonly SubmittedFile[]): Map<string, Candidates> {
+  const known = new Map<string, Person[]>();
+  const folders = new Map<string, Set<string>>();
+  for (const { file, gradescope } of files) {
+    if (gradescope) known.set(gradescope.folder, gradescope.submitters);
+    for (const { name, parent } of namesIn(file))
+      folders.set(parent, (folders.get(parent) ?? new Set<string>()).add(name));
   }
-  if (!canvas) return null;
-  const user = uploader('Canvas', canvas[2]!, canvas[1]);
-  // `ann_5_1_x.zip` and `bob_5_1_x.zip` are not from Canvas, and not from one student.
-  return { uploaders: [{ ...user, key: `${user.key} ${keyOfName(user.name)}` }], isCertain: false };
+
+  return new Map(Array.from(folders, ([folder, names]) => [folder, candidatesIn(folder, [...names], known)]));
 }
 
 /** A candidate in the path of one file. */
-interface Occurrence extends Candidate {
+interface Occurrence {
+  uploaders: Uploader[];
   key: string;
   parent: string;
   typed: string;
@@ -79,17 +81,15 @@ interface Occurrence extends Candidate {
 }
 
 /** Outermost first. */
-function occurrencesIn({ file, tag }: SubmittedFile, known: SubmittersByFolder): Occurrence[] {
+function occurrencesIn({ file, tag }: SubmittedFile, folders: ReadonlyMap<string, Candidates>): Occurrence[] {
   const found: Occurrence[] = [];
-  const segments = segmentsOf(file);
-  while (segments.length > 0) {
-    const segment = segments.pop()!;
-    const parent = segments.join('/');
-    const candidate = candidateOf(segment, parent, known);
-    if (candidate === null) continue;
-    const { key } = candidate.uploaders[0]!;
+  for (const { name, parent } of namesIn(file)) {
+    const uploaders = folders.get(parent)!.get(name);
+    if (!uploaders) continue;
+
+    const { key } = uploaders[0]!;
     const inner = found.find((other) => other.key !== key)?.key;
-    found.unshift({ ...candidate, key, parent, typed: keyOfName(tag), inner });
+    found.unshift({ uploaders, key, parent, typed: keyOfName(tag), inner });
   }
   return found;
 }
@@ -98,8 +98,8 @@ const distinct = (texts: readonly string[]): string[] => [...new Set(texts)].fil
 
 /** Whether a candidate holds one student's files, or is named after the student who made them. */
 function isClearlyUpload(occurrences: readonly Occurrence[]): boolean {
-  const { isCertain, uploaders } = occurrences[0]!;
-  if (isCertain) return true;
+  const { uploaders } = occurrences[0]!;
+  if (uploaders[0]!.isCertain) return true;
   const names = distinct(occurrences.map(({ typed }) => typed));
   if (names.length <= 1 && occurrences.every(({ inner }) => inner === undefined)) return true;
   const fitting = names.filter((typed) => fitsName(typed, uploaders[0]!.name));
@@ -109,9 +109,8 @@ function isClearlyUpload(occurrences: readonly Occurrence[]): boolean {
 
 /** The uploaders of each file: none outside an export, and several for a group on Gradescope. */
 export function uploadersOf(files: readonly SubmittedFile[]): Uploader[][] {
-  const known = new Map<string, Person[]>();
-  for (const { gradescope } of files) if (gradescope) known.set(gradescope.folder, gradescope.submitters);
-  const byFile = files.map((file) => occurrencesIn(file, known));
+  const folders = candidatesByFolder(files);
+  const byFile = files.map((file) => occurrencesIn(file, folders));
   const byKey = indexBy(byFile.flat(), ({ key }) => [key]);
 
   const clear = [...byKey.values()].filter(isClearlyUpload);

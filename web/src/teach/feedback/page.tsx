@@ -26,6 +26,7 @@ interface Feedback {
   name: string;
   total: number | null;
   most: number;
+  isOtherVersion: boolean;
   tasks: TaskFeedback[];
 }
 
@@ -38,7 +39,7 @@ const HEAD = `<!doctype html>
 <style>${css}</style>
 `;
 
-export function feedbackPage({ title, name, total, most, tasks }: Feedback): string {
+export function feedbackPage({ title, name, total, most, isOtherVersion, tasks }: Feedback): string {
   // The DOM escapes whatever the student wrote.
   const main = document.createElement('main');
   render(
@@ -47,6 +48,12 @@ export function feedbackPage({ title, name, total, most, tasks }: Feedback): str
       <h1>
         {name} <span>{total === null ? 'Not fully graded' : `${total} of ${most}`}</span>
       </h1>
+      {isOtherVersion ? (
+        <p>
+          Your submission is for another version of this assignment. Answers to tasks that were removed or
+          changed are not counted.
+        </p>
+      ) : null}
       {tasks.map((task) => (
         <Task key={task.column.id} {...task} />
       ))}

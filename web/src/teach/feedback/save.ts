@@ -32,7 +32,11 @@ export async function saveFeedback(onProgress: (done: number, all: number) => vo
     taken.add(name);
     const file = new ZipDeflate(`${name}.html`);
     zip.add(file);
-    file.push(strToU8(feedbackPage({ title, name: student.name, total: student.total, most, tasks })), true);
+    const isOtherVersion = student.remarks.some(({ kind }) => kind === 'other version');
+    file.push(
+      strToU8(feedbackPage({ title, isOtherVersion, name: student.name, total: student.total, most, tasks })),
+      true,
+    );
   }
   zip.end();
   download(`${fileName(title, 'assignment')}-feedback.zip`, 'application/zip', new Blob(chunks));

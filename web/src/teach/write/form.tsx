@@ -1,4 +1,6 @@
 /** The exercise as a form: text, run, allowed actions and goal. */
+import { idOfExercise } from '../../share/course';
+import { sharedVersion } from '../shared-version';
 import { Select } from '../../ui/select';
 import type { ExerciseKind } from '../../engine/exercise-protocol';
 import { at, write, written } from './draft';
@@ -36,7 +38,10 @@ function setTitle(title: string): void {
   const [before, id] = [at(['title']), at(['id'])];
   const follows = id === undefined || id === '' || (typeof before === 'string' && id === idOf(before));
   write(['title'], title);
-  if (follows) write(['id'], idOf(title));
+
+  // Submissions name the exercise by its id, so a new title must not orphan them.
+  const isShared = sharedVersion.value?.exercises.some((one) => 'text' in one && idOfExercise(one) === id);
+  if (follows && !isShared) write(['id'], idOf(title));
 }
 
 function Words() {

@@ -1,0 +1,220 @@
+/** Everything in which learning platforms differ: their exports of uploads, and their gradebooks. */
+import { headingOf, isPointsRow, numberIn } from './roster-cells';
+import {
+  blackboardUploads,
+  brightspaceUpload,
+  canvasUpload,
+  gradescopeUpload,
+  moodleUpload,
+  type Upload,
+} from './upload-names';
+
+export type PlatformName = 'Gradescope' | 'Brightspace' | 'Blackboard' | 'Canvas' | 'Moodle';
+
+interface Platform {
+  /** Reads the names in one folder. Null for each that is no upload. */
+  uploadsIn(files: readonly string[], folder: string): (Upload | null)[];
+  /** How an uploader is found on the roster. */
+  matchBy: 'number' | 'number and name' | 'username' | 'email' | 'name';
+  /** Whether the export writes "leeann" for Ann Lee. */
+  joinsNames?: true;
+  gradebook?: GradebookFormat;
+}
+
+export interface Table {
+  head: readonly string[];
+  body: readonly string[][];
+}
+
+export interface GradebookFormat {
+  label: string;
+  /** The column with the students' IDs, or -1 if the table is not in this format. */
+  idColumn(table: Table): number;
+  takesGrades(column: number, table: Table): boolean;
+  /** What a heading contains besides the assignment's title. */
+  decoration: RegExp;
+  /** The most points that a column takes; NaN if the table does not say. */
+  maximum(column: number, table: Table): number;
+  /** Null if the importer ignores columns that it did not write. */
+  newColumn: { suffix?: string; advice?(maximum: number): string } | null;
+  /** Why the importer may not read the numbers in this column as points. */
+  warningFor?(heading: string): string | undefined;
+  /** The delimiters that the importer reads; undefined keeps the file's own. */
+  delimiters?: readonly string[];
+  needsQuotes?: true;
+  needsDecimalPoint?: true;
+  /** A column that must end every row. */
+  lastColumn?: { heading: string; cell: string };
+}
+
+/** Any other table, or a list of names. */
+const PLAIN_ROSTER: GradebookFormat = {
+  label: 'Roster',
+  idColumn: () => -1,
+  takesGrades: () => true,
+  // Canvas adds the assignment's ID. Moodle's full gradebook writes "Assignment: Title (Real)".
+  decoration: /^Assignment: |\((\d+|Real)\)\s*$/g,
+  maximum: (column, { body }) => numberIn(body.find(isPointsRow)?.[column]),
+  newColumn: {},
+};
+
+const CANVAS_COLUMN = /\(\d+\)\s*$/;
+/** `Week 5 [Total Pts: 100 Score] |4711` */
+const BLACKBOARD_COLUMN = /(\[[^[\]]*\]\s*)?\|\d+\s*$/;
+/** `Week 5 Points Grade <Numeric MaxPoints:100 Weight:10>` */
+const BRIGHTSPACE_COLUMN = /\sPoints\s+Grade\s*(<Numeric.*>\s*)?$/i;
+
+/** If the names in a folder fit several platforms equally well, the first one here wins. */
+export const PLATFORMS: Record<PlatformName, Platform> = {
+  Gradescope: {
+    uploadsIn: (files, folder) => files.map((file) => gradescopeUpload(file, folder)),
+    matchBy: 'email',
+  },
+
+  // See "Importing grades" in D2L's Brightspace Community.
+  Brightspace: {
+    uploadsIn: (files) => files.map(brightspaceUpload),
+    matchBy: 'name',
+    gradebook: {
+      label: 'Brightspace gradebook',
+      idColumn: brightspaceIdColumn,
+      takesGrades: (column, { head }) => BRIGHTSPACE_COLUMN.test(head[column]!),
+      decoration: BRIGHTSPACE_COLUMN,
+      maximum: (column, { head }) => numberIn(/Max\s*Points:\s*([\d.,]+)/i.exec(head[column]!)?.[1]),
+      newColumn: {
+        suffix: ' Points Grade',
+        advice: (maximum) =>
+          `When you import, let Brightspace create a numeric grade item with a maximum of ${maximum}. It caps grades at the maximum.`,
+      },
+      delimiters: [','],
+      lastColumn: { heading: 'End-of-Line Indicator', cell: '#' },
+    },
+  },
+
+  // See "Uploading or Downloading Grade Center Items for Working Offline" in Blackboard's help.
+  Blackboard: {
+    uploadsIn: blackboardUploads,
+    matchBy: 'username',
+    gradebook: {
+      label: 'Blackboard gradebook',
+      idColumn: blackboardIdColumn,
+      // A calculated column is worth "up to" some points.
+      takesGrades: (column, { head }) =>
+        !/^(lastaccess|availability|childcourseid)$|totalptsupto/.test(headingOf(head[column]!)),
+      decoration: BLACKBOARD_COLUMN,
+      maximum: (column, { head }) => numberIn(/\[[^[\]]*:\s*([\d.,]+)[^[]*$/.exec(head[column]!)?.[1]),
+      newColumn: {
+        advice: (maximum) =>
+          `Blackboard adds a new column as text, worth 0 points. After you upload, change it to a score out of ${maximum}.`,
+      },
+      warningFor(heading) {
+        const display = /\d (Percentage|Letter|Text|Complete\/Incomplete)\]/i.exec(heading)?.[1];
+        return (
+          display &&
+          `Blackboard shows this column as “${display}”, but these grades are points. Change it to “Score”, and export again.`
+        );
+      },
+      delimiters: [','],
+      needsQuotes: true,
+    },
+  },
+
+  // See lib/gradebook_importer.rb in Canvas's source.
+  Canvas: {
+    uploadsIn: (files) => files.map(canvasUpload),
+    matchBy: 'number',
+    joinsNames: true,
+    gradebook: {
+      ...PLAIN_ROSTER,
+      label: 'Canvas gradebook',
+      idColumn: canvasIdColumn,
+      takesGrades(column, { head }) {
+        const isComputed = /(Current|Final|Override) (Score|Points|Grade)/.test(head[column]!);
+        return CANVAS_COLUMN.test(head[column]!) || (column > columnOf('section', head) && !isComputed);
+      },
+      delimiters: [',', ';'],
+    },
+  },
+
+  Moodle: {
+    uploadsIn: (files) => files.map(moodleUpload),
+    // Moodle names a group's upload like a student's, with the group's number.
+    matchBy: 'number and name',
+    gradebook: {
+      ...PLAIN_ROSTER,
+      label: 'Moodle grading worksheet',
+      idColumn: moodleIdColumn,
+      takesGrades(column, table) {
+        const named = columnOf('grade', table.head);
+        const grade = named >= 0 ? named : moodleMaximumColumn(table) - 1;
+        return grade < 0 || column === grade;
+      },
+      maximum: (_, table) => numberIn(table.body[0]?.[moodleMaximumColumn(table)]),
+      newColumn: null,
+      delimiters: [',', ';'],
+      needsDecimalPoint: true,
+    },
+  },
+};
+
+export const PLATFORM_NAMES = Object.keys(PLATFORMS) as PlatformName[];
+
+export const formatOf = (platform: PlatformName | null): GradebookFormat =>
+  (platform && PLATFORMS[platform].gradebook) ?? PLAIN_ROSTER;
+
+const columnOf = (heading: string, head: Table['head']): number =>
+  head.findIndex((cell) => headingOf(cell) === heading);
+
+function brightspaceIdColumn({ head }: Table): number {
+  const hasMark =
+    columnOf('endoflineindicator', head) >= 0 || head.some((cell) => BRIGHTSPACE_COLUMN.test(cell));
+  if (!hasMark) return -1;
+
+  const username = columnOf('username', head);
+  return username >= 0 ? username : columnOf('orgdefinedid', head);
+}
+
+function blackboardIdColumn({ head }: Table): number {
+  const username = columnOf('username', head);
+  const firstGrade = head.findIndex((cell) => BLACKBOARD_COLUMN.test(cell));
+
+  // Blackboard translates its headings, but the username follows the two names.
+  if (username < 0) return firstGrade > 2 ? 2 : -1;
+
+  const hasUserColumns = columnOf('lastaccess', head) >= 0 && columnOf('availability', head) >= 0;
+  return firstGrade >= 0 || hasUserColumns ? username : -1;
+}
+
+function canvasIdColumn({ head, body }: Table): number {
+  const headings = head.map(headingOf);
+  const id = headings.indexOf('id');
+  const hasMark =
+    headings.includes('sisloginid') ||
+    body.slice(0, 3).some(isPointsRow) ||
+    (headings[id - 1] === 'student' && head.some((cell) => CANVAS_COLUMN.test(cell)));
+  return hasMark && headings.includes('section') ? id : -1;
+}
+
+/** "Participant 5501", in any language. */
+const PARTICIPANT = /^\s*[^\d\s]\D{2,}(\d+)\s*$/;
+
+function moodleIdColumn(table: Table): number {
+  const identifier = Math.max(columnOf('identifier', table.head), 0);
+  const topCells = table.body.slice(0, 3).map((row) => row[identifier] ?? '');
+  const first = topCells.find((cell) => PARTICIPANT.test(cell));
+  if (first === undefined) return -1;
+
+  const isWorksheet =
+    /^\s*participant/i.test(first) || (table.head.length >= 7 && moodleMaximumColumn(table) > 1);
+  return isWorksheet ? identifier : -1;
+}
+
+/** Moodle translates its headings, but the maximum grade has two decimals and is the same for all. */
+function moodleMaximumColumn({ head, body }: Table): number {
+  const named = columnOf('maximumgrade', head);
+  if (named >= 0) return named;
+
+  const isMaximum = (cell: string, column: number): boolean =>
+    /^\d+[.,]\d\d$/.test(cell) && body.every((row) => row[column] === cell);
+  return body[0]?.findLastIndex(isMaximum) ?? -1;
+}

@@ -1,0 +1,75 @@
+/** Why a total is lower than the student may expect, in the same words for the sheet and the autograder. */
+import type { Result } from '../results';
+import { pointsEarned, wasJudged, type Counted } from './counting';
+import { segmentsOf } from './gradescope-metadata';
+
+/** One student's files for one task. */
+export interface Answered extends Counted<Result> {
+  files: readonly Result[];
+  title: string;
+  points: number;
+  isAssigned: boolean;
+}
+
+/** A file that could not be judged only matters while it might raise the score. */
+function unjudgedFiles({ files, result, isAssigned }: Answered): Result[] {
+  return isAssigned && result.score < 1 ? files.filter((file) => !wasJudged(file)) : [];
+}
+
+/** Null if every answer fits the assignment as it is now. */
+export function otherVersionReason(tasks: readonly Answered[]): string | null {
+  const differences: string[] = [];
+  for (const task of tasks) {
+    const outdated = unjudgedFiles(task).find(({ verdict }) => verdict === 'other-version');
+    if (outdated) differences.push(`“${task.title}” differs (${outdated.reason})`);
+    if (!task.isAssigned) differences.push(`it answers “${task.title}”, which is not in this one`);
+  }
+
+  if (differences.length === 0) return null;
+  return `The submission is for another version of the assignment: ${differences.join('; ')}.`;
+}
+
+/** Each task that could not be graded for any other reason, with that reason. */
+export function ungradedTasks(tasks: readonly Answered[]): string[] {
+  return tasks.flatMap((task) => {
+    const failed = unjudgedFiles(task).find(({ verdict }) => verdict !== 'other-version');
+    return failed ? `${task.title} (${failed.reason || failed.verdict})` : [];
+  });
+}
+
+/** A sentence for each answer that broke a rule or a counted limit. */
+export function rejectionReasons(tasks: readonly Answered[]): string[] {
+  return tasks.flatMap(({ title, result, isAssigned }) => {
+    const isScored = result.verdict === 'solved' || result.verdict === 'unsolved';
+    if (!isAssigned || isScored || !wasJudged(result)) return [];
+    return `“${title}” earns no points (${result.verdict}): ${result.reason.replace(/\.$/, '')}.`;
+  });
+}
+
+/** A student who tries every answer may upload hundreds. */
+const MAX_FILES_NAMED = 4;
+
+/** What each file earns, and what counts, for each task with conflicting answers. */
+export function conflictReasons(tasks: readonly Answered[]): string[] {
+  const conflicts = tasks.filter(({ isAssigned, hasConflict }) => isAssigned && hasConflict);
+  return conflicts.map(({ title, files, points, result, rule }) => {
+    const judged = files.filter(wasJudged).sort((one, other) => one.file.localeCompare(other.file, 'en'));
+    const names = distinctParts(judged.map(({ file }) => file));
+    const scores = judged
+      .slice(0, MAX_FILES_NAMED)
+      .map((file, nth) => `${pointsEarned(file, points)} in ${names[nth]}`);
+    if (judged.length > scores.length) scores.push(`${judged.length - scores.length} more`);
+
+    const which = rule === 'latest' ? 'latest' : 'worse';
+    const scope = result.kind === 'puzzles' ? ' to each puzzle' : '';
+    const outcome = `The ${which} answer${scope} counts: ${pointsEarned(result, points)} of ${points}.`;
+    return `“${title}” has conflicting answers (${scores.join(', ')}). ${outcome}`;
+  });
+}
+
+/** Leaves out the folders and file names that all paths share. */
+function distinctParts(paths: readonly string[]): string[] {
+  const all = paths.map(segmentsOf);
+  const isShared = all[0]!.map((segment, nth) => all.every((other) => other[nth] === segment));
+  return all.map((segments) => segments.filter((_, nth) => !isShared[nth]).join('/') || segments.at(-1)!);
+}

@@ -1,0 +1,117 @@
+/** Reads the names that learning platforms give to the files and folders in an export. */
+import { idsIn, keyOfName, type Person } from './names';
+
+/** The name is empty if the export leaves it out. */
+export interface Upload extends Person {
+  /** The platform's number or username for the student. */
+  id: string;
+  /** The same for all uploads of one student. */
+  key: string;
+  /** Higher for a later upload, if the export tells. */
+  order?: number | undefined;
+  /** False for a pattern that people also use for their own files, such as `ds_3700_5_all.zip`. */
+  isCertain: boolean;
+}
+
+const uploadBy = (id: string, name = ''): Upload => ({ id, key: id, ids: [id], name, isCertain: true });
+
+/** A folder, or the start of a file's name (Moodle's mod/assign/classes/downloader.php). */
+const MOODLE = /^(.*?)_(\d+)_assignsubmission_/;
+
+export function moodleUpload(file: string): Upload | null {
+  const [, name, id] = MOODLE.exec(file) ?? [];
+  return id === undefined ? null : uploadBy(id, name === 'Participant' ? '' : name);
+}
+
+/** `leeann_LATE_101_9001_week-5.zip`: name, user, attachment (Canvas's lib/content_zipper.rb). */
+const CANVAS = /^([\p{L}\p{M}\p{N}_-]*?)_(?:late_)?(\d+)_(\d+)_/iu;
+const CANVAS_ANONYMOUS = /^(?:LATE_)?(anon_[A-Za-z\d]{5})_(\d+)_/;
+const DATED = /^\D*_(20\d\d_[01]?\d_[0-3]?\d|[0-3]?\d_[0-3]?\d_20\d\d)(?!\d)/;
+/** `hw_5_1_ann.zip` fits Canvas's pattern, but nobody is called "hw". */
+const COURSEWORK = /^(assignment|cs|exercise|export|homework|hw|lab|project|raft|submission|week)s?[\d_-]/i;
+
+/** Canvas numbers attachments as they arrive. */
+export function canvasUpload(file: string): Upload | null {
+  const anonymous = CANVAS_ANONYMOUS.exec(file);
+  if (anonymous) return { ...uploadBy(anonymous[1]!), order: Number(anonymous[2]) };
+
+  const match = CANVAS.exec(file);
+  if (!match || DATED.test(file) || COURSEWORK.test(file)) return null;
+  const [prefix, name = '', id = '', attachment] = match;
+
+  // Moodle also appends the student's own file name, so the pattern that ends first is the platform's.
+  const nameOnMoodle = MOODLE.exec(file)?.[1];
+  if (nameOnMoodle !== undefined && nameOnMoodle.length < prefix.length) return null;
+
+  // `ann_5_1_x.zip` and `bob_5_1_x.zip` are not from Canvas, and not from one student.
+  const key = `${id} ${keyOfName(name)}`;
+  return { ...uploadBy(id, name), key, order: Number(attachment), isCertain: false };
+}
+
+/** Only the export's metadata says who is behind a submission's number. */
+export function gradescopeUpload(file: string, folder: string): Upload | null {
+  const isInExport = /assignment_\d+_export$/.test(folder);
+  const pattern = isInExport ? /^submission_\d+$/ : /^submission_\d{5,}$/;
+  return pattern.test(file) ? { ...uploadBy(file), isCertain: isInExport } : null;
+}
+
+/** `Week 5_alee_attempt_2026-12-04-10-00-00_week-5.zip`: the assignment's title, the username, the time. */
+const BLACKBOARD = /^(.{3,300}?)_(?:attempt|intento|poging|tentativ[aeo]|versuch)_(\d{4}(?:-\d\d){5})(?!\d)/i;
+
+/** Blackboard adds a text file about each attempt. */
+export const isReceipt = (path: string): boolean =>
+  path.split(/[/\\]/).at(-1)!.replace(BLACKBOARD, '') === '.txt';
+
+/** Both the title and a username may contain underscores. The title is what all uploads start with. */
+export function blackboardUploads(files: readonly string[]): (Upload | null)[] {
+  const attempts = files.map((file) => {
+    const [, prefix = '', time = ''] = BLACKBOARD.exec(file) ?? [];
+    const words = keyOfName(prefix).split('_');
+    return words.length < 2 ? null : { words, order: Number(time.replaceAll('-', '')) };
+  });
+
+  const all = attempts.filter((attempt) => attempt !== null);
+  const isInTitle = (nth: number): boolean =>
+    all.every(({ words }) => nth < words.length - 1 && words[nth] === all[0]!.words[nth]);
+  let titleLength = 1;
+  while (all.length > 0 && isInTitle(titleLength)) titleLength++;
+
+  return attempts.map((attempt) => {
+    if (attempt === null) return null;
+    const { words, order } = attempt;
+
+    // All usernames may start alike too, so the roster decides among the longer readings.
+    const ids = Array.from({ length: titleLength }, (_, nth) => words.slice(nth + 1).join('_'));
+    return { ...uploadBy(ids.at(-1)!), key: words.join('_'), ids, order };
+  });
+}
+
+/** `101-9001 - Ann Lee - Dec 4, 2026 1005 PM`: user, assignment, name, and the time in the teacher's locale. */
+const BRIGHTSPACE =
+  /^(\d+)-\d+ - (.{1,200}?) ?- ?(\p{L}+\.? \d\d?|\d\d?\.? [\p{L}. ]{3,20}?),? (\d{4}),? (\d\d?)[:_.h]?(\d\d)(?:\s?([AP])\.?M)?/iu;
+const BRIGHTSPACE_OTHER_DATE = /^(\d{3,})-\d{3,} - (.{1,200}?) - .{0,20}20\d\d/;
+const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
+
+export function brightspaceUpload(file: string): Upload | null {
+  const match = BRIGHTSPACE.exec(file) ?? BRIGHTSPACE_OTHER_DATE.exec(file);
+  if (!match) return null;
+  const [, id = '', name = '', ...time] = match;
+
+  // The user's number is internal, and appears in no gradebook.
+  return {
+    ...uploadBy(id, name),
+    ids: idsIn(name),
+    order: brightspaceTime(time),
+    isCertain: time.length > 0,
+  };
+}
+
+/** Undefined for a month in another language. */
+function brightspaceTime([date = '', year, hour, minute, halfOfDay]: readonly string[]): number | undefined {
+  const month = MONTHS.findIndex((name) => date.toLowerCase().includes(name));
+  if (month < 0) return undefined;
+
+  let hours = Number(hour);
+  if (halfOfDay) hours = (hours % 12) + (halfOfDay.toUpperCase() === 'P' ? 12 : 0);
+  return Date.UTC(Number(year), month, Number(date.replace(/\D/g, '')), hours, Number(minute));
+}

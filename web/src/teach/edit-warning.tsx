@@ -1,0 +1,56 @@
+/** Warns that the form no longer fits the assignment that students may be working on. */
+import type { Course } from '../share/course';
+import { COURSE_FILE_ENDING, courseFileOf } from '../share/course-link';
+import { download, fileName } from '../ui/download';
+import { salt, saltOf } from './salts';
+import { bundled, tasksSetUp } from './set-up';
+import { rememberShared, sharedVersion } from './shared-version';
+import { taskChanges } from './task-changes';
+
+const MAX_LINES = 4;
+
+function hasOtherSalt(shared: Course): boolean {
+  const now = salt.value.trim().normalize();
+  if (shared.key === undefined) return now !== '';
+
+  const earlier = saltOf(shared);
+  return earlier !== undefined && earlier.trim().normalize() !== now;
+}
+
+function saveEarlier(shared: Course): void {
+  const name = `${fileName(shared.title, 'course')}-earlier${COURSE_FILE_ENDING}`;
+  download(name, 'application/json', courseFileOf(shared));
+}
+
+export function EditWarning() {
+  const shared = sharedVersion.value;
+  if (shared === null || bundled.value.length === 0) return null;
+
+  const changes = taskChanges(shared, tasksSetUp(bundled.value), bundled.value);
+  if (hasOtherSalt(shared)) changes.unshift('Changed: the salt');
+  if (changes.length === 0) return null;
+
+  return (
+    <section class="edit-warning" aria-label="Changes since you shared" aria-live="polite">
+      <p>
+        <b>Do students already have “{shared.title}”?</b> Their link won’t change, so they can’t earn points
+        for changed or added tasks. Keep the earlier version to grade their work.
+      </p>
+      <ul>
+        {changes.slice(0, MAX_LINES).map((change, nth) => (
+          <li key={nth}>{change}</li>
+        ))}
+        {changes.length > MAX_LINES ? <li>and {changes.length - MAX_LINES} more</li> : null}
+      </ul>
+      <p>
+        <button class="go" onClick={() => saveEarlier(shared)}>
+          Save the earlier version
+        </button>
+        {' · '}
+        <button class="go" onClick={() => rememberShared(null)}>
+          Dismiss
+        </button>
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,24 @@
+/** The teacher's decisions about conflicting uploads and other versions of the assignment. None of this is stored. */
+import { signal } from '@preact/signals';
+import type { Result } from '../grading/results';
+
+export const countsLatest = signal(false);
+
+/** By path, so that a decision outlasts adding a roster, but does not cover files that arrive later. */
+const accepted = signal<ReadonlySet<string>>(new Set());
+
+export const isAccepted = (files: readonly Result[]): boolean =>
+  files.every(({ file }) => accepted.value.has(file));
+
+export function setAccepted(files: readonly Result[], accepts: boolean): void {
+  const paths = new Set(accepted.value);
+  for (const { file } of files) {
+    if (accepts) paths.add(file);
+    else paths.delete(file);
+  }
+  accepted.value = paths;
+}
+
+export function forgetAccepted(): void {
+  accepted.value = new Set();
+}

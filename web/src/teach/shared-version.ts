@@ -1,0 +1,25 @@
+/** The assignment as students may have it: the one that the teacher last shared, or opened from its file. */
+import { signal } from '@preact/signals';
+import type { Course } from '../share/course';
+import { courseFileOf, readCourseFile } from '../share/course-link';
+import { keep, kept } from '../state/kept';
+
+const STORAGE_KEY = 'raft-playground.shared-assignment';
+
+function readStored(): Course | null {
+  const course = readCourseFile(kept(STORAGE_KEY) ?? '');
+  return 'place' in course ? null : course;
+}
+
+export const sharedVersion = signal(readStored());
+
+export function rememberShared(course: Course | null): void {
+  sharedVersion.value = course;
+  keep(STORAGE_KEY, course && courseFileOf(course));
+}
+
+if (typeof addEventListener === 'function') {
+  addEventListener('storage', ({ key }) => {
+    if (key === STORAGE_KEY) sharedVersion.value = readStored();
+  });
+}

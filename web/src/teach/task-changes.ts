@@ -1,0 +1,63 @@
+/** Compares two versions of an assignment, to warn the teacher. The grader goes by each answer's own version. */
+import { readStepFile, STEPS, stepVersionOf } from '../grading/steps';
+import { puzzleSetOf, titleOfPuzzleSet } from '../lessons/puzzle-set';
+import { idOfExercise, idOfStep, nameOf, nameOfStep, type Course } from '../share/course';
+
+type Tasks = Pick<Course, 'exercises' | 'steps'>;
+type Bundled = readonly { id: string; text: string }[];
+
+/** The keys that `exercise/version.rs` leaves out of a version. */
+const UNGRADED_KEYS = ['$schema', 'title', 'section', 'text', 'hints'];
+
+function withSortedKeys(_: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
+}
+
+function gradedPartsOf(exercise: string): string {
+  const graded = Object.entries(JSON.parse(exercise) as object).filter(
+    ([key]) => !UNGRADED_KEYS.includes(key),
+  );
+  return JSON.stringify(Object.fromEntries(graded), withSortedKeys);
+}
+
+function tasksById({ exercises, steps = [] }: Tasks, bundled: Bundled) {
+  const tasks = new Map<string, { title: string | undefined; graded?: string | undefined }>();
+
+  for (const exercise of exercises) {
+    const id = idOfExercise(exercise);
+    const text = 'text' in exercise ? exercise.text : bundled.find((one) => one.id === id)?.text;
+    const set = puzzleSetOf(id);
+    if (text === undefined) tasks.set(id, { title: set ? titleOfPuzzleSet(set) : id });
+    else tasks.set(id, { title: nameOf(text)?.title, graded: gradedPartsOf(text) });
+  }
+
+  for (const step of steps) {
+    const id = idOfStep(step);
+    if ('id' in step) tasks.set(id, { title: STEPS.find((one) => one.id === id)?.title });
+    else
+      tasks.set(id, {
+        title: nameOfStep(step.text)?.title,
+        graded: stepVersionOf(readStepFile(step.text)).version,
+      });
+  }
+  return tasks;
+}
+
+/** A line for each change that can cost a student points. */
+export function taskChanges(earlier: Tasks, later: Tasks, bundled: Bundled): string[] {
+  const before = tasksById(earlier, bundled);
+  const after = tasksById(later, bundled);
+  const changes: string[] = [];
+
+  for (const [id, { title = id, graded }] of before) {
+    const now = after.get(id);
+    if (!now) changes.push(`Removed: ${title}`);
+    else if (now.graded !== graded) changes.push(`Changed: ${title}`);
+  }
+
+  for (const [id, { title = id }] of after) {
+    if (!before.has(id)) changes.push(`Added: ${title}`);
+  }
+  return changes;
+}
