@@ -3,7 +3,7 @@
  * a zip, and so do Canvas and Gradescope.
  */
 import { strToU8, zipSync } from 'fflate';
-import { STEPS } from '../grading/steps';
+import { readStepFile, STEPS, stepVersionOf } from '../grading/steps';
 import type { Program } from '../guests/guest';
 import { type Course, type CourseStep } from '../share/course';
 import { codeHandInFile } from '../share/shared-program';
@@ -128,7 +128,9 @@ async function codeFor(step: CourseStep, tag: string, inEditor?: InEditor): Prom
 
   // Tells the student's other browsers that this code passed. The grader ignores it.
   const ofFile = passed ? { checked: digestOfCode(passed) } : {};
-  const file = { task, text: codeHandInFile({ step: id, tag, main: code.main, files: code.files, ofFile }) };
+  const version = 'text' in step ? stepVersionOf(readStepFile(step.text)) : {};
+  const text = codeHandInFile({ step: id, ...version, tag, main: code.main, files: code.files, ofFile });
+  const file = { task, text };
   if (passed === null) return { id, title, file, state: 'unchecked' };
   return { id, title, file, state: isEdited ? 'edited' : 'done' };
 }

@@ -1,6 +1,6 @@
 /** The parts of the workbench that only a step has: its task, and the form that hands it in. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { methodsOfStep, type Step } from '../../grading/steps';
+import { methodsOfStep, stepVersionOf, type Step } from '../../grading/steps';
 import { languageOf } from '../../guests/guest';
 import { UPLOAD_RULE } from '../../lessons/answers/upload-rule';
 import { MAX_TAG_LENGTH, tag } from '../../lessons/current';
@@ -74,7 +74,7 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
       download(
         `${step.id}-${fileName(name, 'hand-in')}.json`,
         'application/json',
-        codeHandInFile({ step: step.id, tag: name, main, files }),
+        codeHandInFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files }),
       );
   };
   return (
