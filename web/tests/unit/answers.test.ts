@@ -81,12 +81,16 @@ test('a run continues in a new tab, and the first tab follows it', async () => {
   await second.enter(STOP);
   expect(second.page.hash()).toBe(first.page.hash());
 
+  // While a run plays, only its edits are stored.
+  second.page.run.play();
   await second.page.run.act({ do: 'crash', replica: 'S3' });
+  await second.page.run.act({ do: 'restart', replica: 'S3' });
   await browser.deliverEvents();
+  expect(first.page.hash()).toBe(second.page.hash());
   expect(first.page.run.actions.value).toEqual(second.page.run.actions.value);
 
   await second.page.run.act({ do: 'crash', replica: 'S4' });
-  expect((await browser.reload(first)).page.run.actions.value).toHaveLength(3);
+  expect((await browser.reload(first)).page.run.actions.value).toHaveLength(4);
 });
 
 test('a run that loses data survives other sizes, verdicts and starting over', async () => {

@@ -3,6 +3,7 @@ import { batch, computed, effect, untracked } from '@preact/signals';
 import { playing } from '../../state/run';
 import { exercise, tag, type CurrentExercise } from '../current';
 import {
+  actsOnRun,
   awaitsName,
   currentDraft,
   isDraftStale,
@@ -37,6 +38,12 @@ function save(): void {
   batch(() => keepDraft(taskOf(at), draft));
 }
 
+/** The stage reports a new action before its frame. A tab that stopped short of it would undo it with its next one. */
+function afterLastAction(draft: ExerciseDraft): ExerciseDraft {
+  const lastMs = draft.actions?.at(-1)?.at_ms ?? 0;
+  return { ...draft, until_ms: Math.max(draft.until_ms ?? 0, lastMs) };
+}
+
 effect(() => {
   const at = tracked.value;
   const isAnother = latest?.at !== at;
@@ -47,6 +54,7 @@ effect(() => {
 
   const isEdited = workIn(latest.draft) !== seenWork.get(latest.at);
   if (isAnother) written = isEdited ? '' : JSON.stringify(latest.draft);
+  else if (isEdited && actsOnRun(latest.at)) latest.draft = afterLastAction(latest.draft);
   if (!playing.value || isEdited) untracked(save);
 });
 
