@@ -167,6 +167,21 @@ fn the_first_chunk_of_another_snapshot_starts_over() {
 }
 
 #[test]
+fn chunks_from_two_leaders_are_never_joined() {
+    let mut rig = follower();
+    rig.hears(1, install(2, (6, 1), 0, 4));
+
+    // S3's snapshot covers the same entries, but its bytes may differ.
+    assert_eq!(rig.hears(3, install(3, (6, 1), 4, 6)), [(s(3), received(3, 6, 4, 0))]);
+    assert_eq!(rig.incoming(), None);
+    assert_eq!(rig.hears(3, install(3, (6, 1), 0, 2)), [(s(3), received(3, 6, 0, 2))]);
+    assert_eq!(rig.restored(), []);
+
+    rig.hears(3, install(3, (6, 1), 2, 6));
+    assert_eq!(rig.restored(), [snapshot(6, 1)]);
+}
+
+#[test]
 fn an_append_that_overtakes_the_last_chunk_makes_it_unnecessary() {
     let mut rig = cluster_of(3).named(2).log(&[1, 1]).term(2).follower();
     rig.hears(1, install(2, (4, 1), 0, 2));

@@ -22,8 +22,8 @@ use super::types::{LogIndex, Micros, NodeId, Term};
 
 /// A snapshot, which replaces the first entries of a log (Figure 12).
 ///
-/// Replicas that have applied the same entries make the same snapshot, byte for byte. It must contain everything that
-/// has to outlive the entries: the state machine, including what it knows about its clients, and the configuration.
+/// A snapshot must contain everything that has to outlive the entries: the state machine, including what it knows about
+/// its clients, and the configuration. Replicas may encode the same state in different bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
     /// lastIncludedIndex: the last entry that the snapshot covers.
@@ -39,6 +39,8 @@ pub struct Snapshot {
 /// A snapshot that is still arriving. A crash loses it.
 #[derive(Clone, Debug)]
 pub(super) struct Incoming {
+    /// The term of the leader that sends it.
+    pub term: Term,
     /// Index and term of its last entry.
     pub last: (LogIndex, Term),
     /// The bytes that have arrived, from the first on.
@@ -61,7 +63,8 @@ impl Node {
     /// The last entry of the snapshot that is still arriving, and how many of its bytes are here.
     #[must_use]
     pub fn incoming(&self) -> Option<(LogIndex, usize)> {
-        self.incoming.as_ref().map(|incoming| (incoming.last.0, incoming.bytes.len()))
+        let incoming = self.incoming.as_ref()?;
+        (incoming.term == self.term).then_some((incoming.last.0, incoming.bytes.len()))
     }
 
     /// Replaces the log up to `last` by a snapshot of the state machine. Does nothing if `last` is not
@@ -228,7 +231,7 @@ impl Node {
             effects.tell(Event::SnapshotNotNeeded { leader, index: last.0 });
             Received::Whole
         } else {
-            self.take_part(now, leader, last, part, effects)
+            self.take_part(now, leader, term, last, part, effects)
         };
         self.answer(
             leader,
@@ -250,13 +253,15 @@ impl Node {
         &mut self,
         now: Micros,
         leader: NodeId,
+        term: Term,
         last: (LogIndex, Term),
         Part { offset, data, done, configuration }: Part,
         effects: &mut impl Effects,
     ) -> Received {
+        // Two leaders may encode the same state differently, so parts from different terms never fit together.
         let mut incoming = match self.incoming.take() {
-            Some(incoming) if incoming.last == last => incoming,
-            _ if offset == 0 => Box::new(Incoming { last, bytes: Vec::new() }),
+            Some(incoming) if incoming.term == term && incoming.last == last => incoming,
+            _ if offset == 0 => Box::new(Incoming { term, last, bytes: Vec::new() }),
             other => {
                 self.incoming = other;
                 return Received::Part { offset, bytes: 0 };
