@@ -176,6 +176,38 @@ fn a_re_added_replica_is_probed_again() {
     assert_eq!(carried(message), Some((1, vec![1, 1, 1])), "what it is known to hold is not sent again");
 }
 
+/// S3 acknowledged entry 1, was removed by entry 2, and is added again by entry 3.
+fn leader_that_adds_a_replica_again() -> Rig {
+    let mut rig = leader_of(3);
+    rig.is_to(Change::Remove(s(3)));
+    rig.hears(2, matched(1, 2));
+    rig.is_to(Change::AddVoter(s(3)));
+    rig.hears(2, matched(1, 3));
+    rig
+}
+
+#[test]
+fn a_replica_that_returns_with_an_empty_disk_gets_the_whole_log() {
+    let mut rig = leader_that_adds_a_replica_again();
+    let sent = rig.hears(3, conflict(1, 1, (0, 0)));
+    assert_eq!(carried(&sent[0].1), Some((0, vec![1, 1, 1])));
+
+    rig.hears(3, matched(1, 3));
+    assert_eq!(rig.configuration(), voters(&[1, 2, 3]));
+}
+
+#[test]
+fn an_answer_from_before_a_removal_neither_promotes_a_replica_nor_blocks_it() {
+    let mut rig = leader_that_adds_a_replica_again();
+    rig.hears(3, conflict(1, 1, (0, 0)));
+    rig.hears(3, matched(1, 1));
+    assert_eq!(rig.configuration(), learning(voters(&[1, 2]), &[3]));
+
+    rig.waits(Micros::from_millis(200));
+    let sent = rig.hears(3, conflict(1, 1, (0, 0)));
+    assert_eq!(carried(&sent[0].1), Some((0, vec![1, 1, 1])));
+}
+
 #[test]
 fn a_re_added_replica_gets_its_missing_entries_at_once() {
     let mut rig = leader(cluster_of(3).settings(|settings| settings.window = 1));

@@ -160,6 +160,8 @@ impl Membership {
             // These only save work and repeated events.
             committed: _,
             open: _,
+            // A removed replica never returns.
+            removals: _,
         } = self;
         debug_assert!(goal.is_none(), "a removal waits for nobody");
         out.push((*stands).into());

@@ -66,6 +66,8 @@ pub(super) struct Membership {
     pub open: bool,
     /// The change that this leader is working on.
     pub goal: Option<Goal>,
+    /// The replicas that this leader has removed, each with the index of the configuration that did so.
+    pub removals: Vec<(NodeId, LogIndex)>,
 }
 
 /// A change whose new voters are still catching up, in rounds (dissertation §4.2.1).
@@ -127,6 +129,7 @@ impl Membership {
             committed: false,
             open: true,
             goal: None,
+            removals: Vec::new(),
         };
         if let Some(snapshot) = log.snapshot() {
             membership.begin_with(snapshot);
@@ -336,8 +339,14 @@ impl Node {
         effects.tell(Event::Configured { index, configuration });
         if self.role == Role::Leader {
             self.make_room(now);
+
+            for node in before.members().without(configuration.members()).iter() {
+                self.membership.removals.retain(|&(removed, _)| removed != node);
+                self.membership.removals.push((node, index));
+            }
+
             for node in configuration.members().without(before.members()).iter() {
-                // It may have been a member before, and still hold what it held then.
+                // A former member may still hold its old log. The probe finds out: see `predates_removal`.
                 let progress = &mut self.progress[node.index()];
                 progress.probe_from(progress.next);
                 // Nothing was sent to it while it was not a member.
@@ -346,6 +355,15 @@ impl Node {
             }
             self.judge_rounds_anew(now, effects);
         }
+    }
+
+    /// Whether `node` may have acknowledged `index` before this leader removed it.
+    ///
+    /// A removed replica may return with an empty disk, so such a matchIndex is only a guess at where to probe. It
+    /// cannot commit an entry or promote the replica: the removal, a later entry, is committed before the replica returns.
+    #[doc(hidden)]
+    pub fn predates_removal(&self, node: NodeId, index: LogIndex) -> bool {
+        self.membership.removals.iter().any(|&(removed, removed_at)| removed == node && index < removed_at)
     }
 
     /// Makes room in `progress` for this leader and every replica that it sends entries to.
@@ -399,7 +417,8 @@ impl Node {
     }
 
     /// Makes a new leader look at the configuration again: an earlier leader may have left a change unfinished.
-    pub(super) const fn reopen_configuration(&mut self) {
+    pub(super) fn reopen_configuration(&mut self) {
+        self.membership.removals.clear();
         self.membership.open = true;
         self.membership.goal = None;
     }

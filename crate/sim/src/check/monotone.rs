@@ -1,5 +1,5 @@
 //! Monotone: some numbers never decrease (§5.1, Figure 2). The durable term never does; term, commit index and last
-//! applied don't between crashes; matchIndex doesn't while the same leader leads (§5.3).
+//! applied don't between crashes; matchIndex doesn't while the same leader leads (§5.3), unless it removes that member.
 
 use std::fmt::Display;
 
@@ -26,7 +26,7 @@ impl Check for Monotone {
     fn learnt(look: &Look<'_>, id: NodeId, known: &Progress) -> CheckResult {
         // `seen` resets matchIndex when a replica becomes leader, so a new leader passes.
         let (before, now) = (look.seen.matched(id), known.matched);
-        if now >= before {
+        if now >= before || look.leader().is_some_and(|leader| leader.predates_removal(id, before)) {
             return Ok(());
         }
         let text = format!("the matchIndex for {id} decreases from {before} to {now} on {}", look.node);

@@ -42,6 +42,10 @@ impl Cluster {
         if node.term() > leader.term() {
             return None;
         }
+        // The leader does lower the matchIndex of a member that it removed and added again.
+        if leader.predates_removal(follower, matched) {
+            return None;
+        }
         let differs = match (node.log().term_at(matched), leader.log().term_at(matched)) {
             (Some(theirs), Some(own)) => theirs != own,
             _ => false,
