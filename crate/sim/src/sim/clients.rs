@@ -11,6 +11,7 @@ use super::action::{MessageId, Target};
 use super::address::{Address, ClientId};
 use super::envelope::{Body, Reply, RequestId};
 use super::inbox::Inbox;
+use super::open_requests::OpenRequests;
 use super::post::Post;
 use super::retry_timers::RetryTimers;
 use super::seats::{Seat, SessionPlace};
@@ -77,8 +78,7 @@ pub struct Clients {
     /// Whether they open sessions.
     sessions: bool,
     retry_timers: RetryTimers,
-    /// The unanswered requests in the order of sending, each with its index in the history.
-    open: Vec<(RequestId, usize)>,
+    open: OpenRequests,
     history: Chunks<Exchange>,
     requests: u64,
     random: Rand32,
@@ -107,7 +107,7 @@ impl Clients {
             seats: vec![Seat::default(); usize::from(count)],
             sessions: false,
             retry_timers: RetryTimers::default(),
-            open: Vec::new(),
+            open: OpenRequests::default(),
             history: Chunks::default(),
             requests: 0,
             random: Rand32::new_inc(seed, 3_000),
@@ -161,19 +161,14 @@ impl Clients {
     /// The session mark for a command that is sent now.
     fn mark(&self, exchange: &Exchange) -> Option<Mark> {
         let SessionPlace { session, sequence } = *exchange.in_session.as_deref()?;
-        let others = self.open.iter().filter_map(|&(_, place)| self.history.get(place));
-        let unanswered = others
-            .filter(|other| other.client == exchange.client)
-            .filter_map(|other| other.in_session.as_deref())
-            .filter(|in_session| in_session.session == session)
-            .fold(sequence, |least, in_session| least.min(in_session.sequence));
+        let unanswered = self.seats[exchange.client.index()].lowest_unanswered(session).unwrap_or(sequence);
         Some(Mark { session, sequence, unanswered })
     }
 
     fn send(&mut self, place: usize, to: NodeId, counter: &mut Counter<'_>) {
         self.requests += 1;
         let id = RequestId(self.requests);
-        self.open.push((id, place));
+        self.open.add(id, place, is_pending(&self.history));
         let Some(exchange) = self.history.get_mut(place) else { return };
         // The network does not duplicate requests, so this message gets the next id.
         exchange.last = (id, to, MessageId(counter.post.last_id().0 + 1));
@@ -224,8 +219,7 @@ impl Clients {
 
     /// The index in the history of an unanswered request.
     fn place(&self, id: RequestId) -> Option<usize> {
-        let open = self.open.binary_search_by_key(&id, |&(id, _)| id).ok()?;
-        Some(self.open[open].1)
+        self.open.get(id, is_pending(&self.history))
     }
 
     /// When the client will retry this request, if it will.
@@ -279,8 +273,7 @@ impl Clients {
         (id, reply): (RequestId, Reply),
         counter: &mut Counter<'_>,
     ) {
-        let open = self.open.binary_search_by_key(&id, |&(id, _)| id);
-        let place = open.ok().map(|open| self.open.remove(open).1);
+        let place = self.open.close(id, is_pending(&self.history));
         if let Some(counters) = &mut counter.post.grader.books {
             let asked = place.and_then(|place| self.history.get(place));
             let right = asked.is_none_or(|asked| self.beliefs.allow(client, &asked.op, &reply));
@@ -305,8 +298,7 @@ impl Clients {
             Answered::Redirect | Answered::Again => figures.redirected += 1,
         }
         self.settle(client, place, by, (id, reply), counter);
-        let open = &self.open;
-        self.retry_timers.forget(|id| open.binary_search_by_key(&id, |&(id, _)| id).is_err());
+        self.retry_timers.forget(|id| self.open.get(id, is_pending(&self.history)).is_none());
     }
 
     fn settle(
@@ -347,14 +339,13 @@ impl Clients {
         if opened.is_none() {
             self.inboxes[client.index()].hear(place);
         }
-        let (in_session, silences) = (exchange.in_session.as_deref().copied(), exchange.silences);
-        // After a timeout, other requests for the same operation may be open. Their answers no longer matter.
-        if silences > 0 {
-            self.open.retain(|&(_, other)| other != place);
-        }
+
         let seat = &mut self.seats[client.index()];
-        if let (Some(in_session), true) = (in_session, expired) {
-            seat.leave(in_session.session);
+        if let Some(&in_session) = exchange.in_session.as_deref() {
+            seat.answered(in_session);
+            if expired {
+                seat.leave(in_session.session);
+            }
         }
         if let Some(session) = opened {
             for place in seat.take(session) {
@@ -391,6 +382,11 @@ impl Clients {
     pub const fn history(&self) -> &Chunks<Exchange> {
         &self.history
     }
+}
+
+/// Tells whether the operation at an index of the history still lacks its final answer.
+fn is_pending(history: &Chunks<Exchange>) -> impl Fn(usize) -> bool {
+    |index| history.get(index).is_some_and(|exchange| exchange.answer.is_none())
 }
 
 #[cfg(test)]

@@ -32,6 +32,7 @@ mod held_up;
 mod host;
 mod inbox;
 mod network;
+mod open_requests;
 mod operator;
 mod perform;
 mod post;

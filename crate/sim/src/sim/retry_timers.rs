@@ -1,6 +1,7 @@
 //! The timeouts after which clients retry.
 
-use std::collections::VecDeque;
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 
 use crate::kv::Op;
 use crate::raft::Micros;
@@ -19,8 +20,8 @@ const MOST_DOUBLINGS: u8 = 6;
 pub struct RetryTimers {
     /// The first timeout; zero for none.
     length: Micros,
-    /// In the order of time.
-    over: VecDeque<(Micros, RequestId)>,
+    /// The earliest deadline is on top, and among equal ones the oldest request.
+    over: BinaryHeap<Reverse<(Micros, RequestId)>>,
 }
 
 impl RetryTimers {
@@ -34,37 +35,34 @@ impl RetryTimers {
             _ if self.length == Micros::ZERO => return,
             _ => doubled,
         };
-        let over = now.after(length);
-        // Timeouts rarely change, so this is mostly the end.
-        let place = self.over.partition_point(|&(other, _)| other <= over);
-        self.over.insert(place, (over, id));
+        self.over.push(Reverse((now.after(length), id)));
     }
 
     /// Removes and returns the next request that has timed out by `now`.
     pub fn next_over(&mut self, now: Micros) -> Option<RequestId> {
-        let &(over, id) = self.over.front()?;
+        let &Reverse((over, id)) = self.over.peek()?;
         (over <= now).then(|| {
-            self.over.pop_front();
+            self.over.pop();
             id
         })
     }
 
     /// Drops answered requests from the front.
     pub fn forget(&mut self, answered: impl Fn(RequestId) -> bool) {
-        while self.over.front().is_some_and(|&(_, id)| answered(id)) {
-            self.over.pop_front();
+        while self.over.peek().is_some_and(|&Reverse((_, id))| answered(id)) {
+            self.over.pop();
         }
     }
 
     /// When the next request times out.
     #[must_use]
     pub fn deadline(&self) -> Micros {
-        self.over.front().map_or(Micros::NEVER, |&(over, _)| over)
+        self.over.peek().map_or(Micros::NEVER, |&Reverse((over, _))| over)
     }
 
     /// When this request times out, if ever.
     pub fn over(&self, id: RequestId) -> Option<Micros> {
-        self.over.iter().find(|&&(_, waiting)| waiting == id).map(|&(over, _)| over)
+        self.over.iter().find(|&&Reverse((_, waiting))| waiting == id).map(|&Reverse((over, _))| over)
     }
 
     /// Changes the first timeout of later requests.

@@ -1,10 +1,12 @@
 //! A client's side of its session: the id of the session, and the next sequence number (§8).
 
+use std::collections::VecDeque;
+
 use crate::kv::Sequence;
 use crate::raft::LogIndex;
 
 /// A command's place in a session of its client.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SessionPlace {
     /// The session.
     pub session: LogIndex,
@@ -20,6 +22,8 @@ pub struct Seat {
     last: Sequence,
     /// The operations that wait for the session, by index in the history.
     waiting: Vec<usize>,
+    /// The commands without a final answer, sorted. Some may belong to sessions that have expired.
+    unanswered: VecDeque<SessionPlace>,
 }
 
 impl Seat {
@@ -27,7 +31,23 @@ impl Seat {
     pub fn next_place(&mut self) -> Option<SessionPlace> {
         let session = self.session?;
         self.last = Sequence(self.last.0 + 1);
-        Some(SessionPlace { session, sequence: self.last })
+
+        let place = SessionPlace { session, sequence: self.last };
+        self.unanswered.insert(self.unanswered.partition_point(|&other| other < place), place);
+        Some(place)
+    }
+
+    /// Notes that a command has its final answer.
+    pub fn answered(&mut self, place: SessionPlace) {
+        if let Ok(index) = self.unanswered.binary_search(&place) {
+            self.unanswered.remove(index);
+        }
+    }
+
+    /// The lowest sequence number in a session that has no final answer.
+    pub fn lowest_unanswered(&self, session: LogIndex) -> Option<Sequence> {
+        let first = self.unanswered.get(self.unanswered.partition_point(|place| place.session < session))?;
+        (first.session == session).then_some(first.sequence)
     }
 
     /// Lets an operation wait for the session. Returns whether it is the first one.

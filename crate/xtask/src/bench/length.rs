@@ -11,10 +11,11 @@ use crate::process::output;
 const LENGTHS: [&str; 3] = ["10000", "100000", "1000000"];
 
 /// The kinds of runs, by their names in the program and in the table.
-const KINDS: [(&str, &str); 3] = [
+const KINDS: [(&str, &str); 4] = [
     ("plain", "puts one at a time, logs whole"),
     ("compacting", "puts one at a time, a snapshot every 1,000 entries"),
     ("clients", "eight clients put and get, 1 % of messages lost"),
+    ("outage", "five clients retry while a majority is down"),
 ];
 
 /// Max ratio of an event's time in the longest run to that in the shortest.

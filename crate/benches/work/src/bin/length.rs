@@ -1,4 +1,4 @@
-//! `length <events> <plain|compacting|clients> <bare|checked>`: prints the seconds of one run of this length,
+//! `length <events> <plain|compacting|clients|outage> <bare|checked>`: prints the seconds of one run of this length,
 //! the actual number of events, and the bytes in memory at its end.
 
 use std::time::Instant;
@@ -24,8 +24,9 @@ fn main() {
 
 fn measure(kind: &str, events: u64, watcher: impl Watcher) {
     let start = Instant::now();
-    let run = if kind == "clients" {
-        let mut run = Run::new(&with_clients(), watcher);
+    let run = if kind == "clients" || kind == "outage" {
+        let scenario = if kind == "outage" { with_outage() } else { with_clients() };
+        let mut run = Run::new(&scenario, watcher);
         run.run_until_that(Micros::NEVER, |cluster| cluster.post().counters.processed >= events);
         run
     } else {
@@ -66,4 +67,20 @@ fn with_clients() -> Scenario {
         workload: Workload::Steady { rate: 200.0, gets: 0.5 },
         ..Scenario::default()
     }
+}
+
+/// Clients in sessions that keep retrying while a majority is down, so unanswered requests pile up.
+fn with_outage() -> Scenario {
+    let file = r#"{
+        "clients": 5,
+        "workload": { "rate": 20 },
+        "asking": { "retry_ms": 200, "sessions": true },
+        "actions": [
+            { "at_ms": 10, "do": "time_out", "replica": "S1" },
+            { "at_ms": 1000, "do": "crash", "replica": "S3" },
+            { "at_ms": 1000, "do": "crash", "replica": "S4" },
+            { "at_ms": 1000, "do": "crash", "replica": "S5" }
+        ]
+    }"#;
+    Scenario::read(file).expect("the scenario is valid")
 }

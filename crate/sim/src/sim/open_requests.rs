@@ -1,0 +1,43 @@
+//! The requests that clients have sent, and whose answers still matter.
+//!
+//! A long outage leaves many thousands of them, so no operation here may scan or shift the whole list each time.
+
+use super::envelope::RequestId;
+
+/// Sweeping a shorter list is not worth the time.
+const MIN_SWEEP: usize = 16;
+
+/// Maps request IDs to their operations in the history. `is_pending` says whether an operation still lacks its answer.
+#[derive(Clone, Debug, Default)]
+pub(super) struct OpenRequests {
+    /// In the order of sending. An answered request has `None` until the next sweep.
+    requests: Vec<(RequestId, Option<usize>)>,
+    /// The length at which closed requests are swept out.
+    sweep_at: usize,
+}
+
+impl OpenRequests {
+    /// Adds the newest request, which is for the operation at `index` in the history.
+    pub fn add(&mut self, id: RequestId, index: usize, is_pending: impl Fn(usize) -> bool) {
+        if self.requests.len() >= self.sweep_at {
+            self.requests.retain(|&(_, index)| index.is_some_and(&is_pending));
+            self.sweep_at = MIN_SWEEP.max(2 * self.requests.len());
+        }
+        self.requests.push((id, Some(index)));
+    }
+
+    /// The history index of a request's operation, unless the request or the operation is answered.
+    pub fn get(&self, id: RequestId, is_pending: impl Fn(usize) -> bool) -> Option<usize> {
+        self.requests[self.position(id)?].1.filter(|&index| is_pending(index))
+    }
+
+    /// Like `get`, and marks the request as answered.
+    pub fn close(&mut self, id: RequestId, is_pending: impl Fn(usize) -> bool) -> Option<usize> {
+        let position = self.position(id)?;
+        self.requests[position].1.take().filter(|&index| is_pending(index))
+    }
+
+    fn position(&self, id: RequestId) -> Option<usize> {
+        self.requests.binary_search_by_key(&id, |&(id, _)| id).ok()
+    }
+}
