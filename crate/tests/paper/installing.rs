@@ -278,7 +278,7 @@ fn a_compaction_that_is_not_durable_yet_lets_durable_entries_count() {
 #[test]
 fn chunks_are_dropped_when_their_entries_arrive_another_way() {
     let mut rig = cluster_of(3).named(2).log(&[1, 1]).term(2).follower();
-    rig.hears(1, install(2, (4, 1), 0, 2));
+    rig.hears(3, install(3, (4, 1), 0, 2));
     rig.hears(3, append(3, (2, 1), &[1], 3));
     assert_eq!((rig.commit(), rig.incoming()), (3, Some((4, 2))), "entry 4 is still missing");
     rig.hears(3, append(3, (3, 1), &[1, 3], 4));

@@ -198,14 +198,19 @@ fn a_replica_that_returns_with_an_empty_disk_gets_the_whole_log() {
 
 #[test]
 fn an_answer_from_before_a_removal_neither_promotes_a_replica_nor_blocks_it() {
-    let mut rig = leader_that_adds_a_replica_again();
-    rig.hears(3, conflict(1, 1, (0, 0)));
-    rig.hears(3, matched(1, 1));
+    let mut rig = leader_of(3);
+    rig.is_asked(7);
+    rig.is_to(Change::Remove(s(3)));
+    rig.hears(2, matched(1, 3));
+    rig.is_to(Change::AddVoter(s(3)));
+    rig.hears(2, matched(1, 4));
+
+    rig.hears(3, matched(1, 2));
     assert_eq!(rig.configuration(), learning(voters(&[1, 2]), &[3]));
 
     rig.waits(Micros::from_millis(200));
-    let sent = rig.hears(3, conflict(1, 1, (0, 0)));
-    assert_eq!(carried(&sent[0].1), Some((0, vec![1, 1, 1])));
+    let sent = rig.hears(3, conflict(1, 2, (0, 0)));
+    assert_eq!(carried(&sent[0].1), Some((0, vec![1, 1, 1, 1])));
 }
 
 #[test]

@@ -14,7 +14,7 @@ use super::event::{ChangeRefusal, Event, Role};
 use super::log::{Log, Payload};
 use super::node::Node;
 use super::nodes::NodeSet;
-use super::progress::Progress;
+use super::progress::{Pace, Progress};
 use super::rule::Rule;
 use super::snapshot::Snapshot;
 use super::types::{LogIndex, Micros, NodeId};
@@ -66,8 +66,18 @@ pub(super) struct Membership {
     pub open: bool,
     /// The change that this leader is working on.
     pub goal: Option<Goal>,
-    /// The replicas that this leader has removed, each with the index of the configuration that did so.
-    pub removals: Vec<(NodeId, LogIndex)>,
+    /// The replicas that this leader has removed.
+    pub removals: Vec<Removal>,
+}
+
+/// What a leader remembers of a replica that it has removed, in case the replica returns.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Removal {
+    node: NodeId,
+    /// The index of the configuration that removed it.
+    index: LogIndex,
+    /// Its matchIndex at that time.
+    matched: LogIndex,
 }
 
 /// A change whose new voters are still catching up, in rounds (dissertation §4.2.1).
@@ -341,12 +351,13 @@ impl Node {
             self.make_room(now);
 
             for node in before.members().without(configuration.members()).iter() {
-                self.membership.removals.retain(|&(removed, _)| removed != node);
-                self.membership.removals.push((node, index));
+                let matched = self.progress[node.index()].matched;
+                self.membership.removals.retain(|removal| removal.node != node);
+                self.membership.removals.push(Removal { node, index, matched });
             }
 
             for node in configuration.members().without(before.members()).iter() {
-                // A former member may still hold its old log. The probe finds out: see `predates_removal`.
+                // A former member may still hold its old log. The probe finds out: see `forget_lost_log`.
                 let progress = &mut self.progress[node.index()];
                 progress.probe_from(progress.next);
                 // Nothing was sent to it while it was not a member.
@@ -363,7 +374,31 @@ impl Node {
     /// cannot commit an entry or promote the replica: the removal, a later entry, is committed before the replica returns.
     #[doc(hidden)]
     pub fn predates_removal(&self, node: NodeId, index: LogIndex) -> bool {
-        self.membership.removals.iter().any(|&(removed, removed_at)| removed == node && index < removed_at)
+        self.membership.removals.iter().any(|removal| removal.node == node && index < removal.index)
+    }
+
+    /// Resets matchIndex to 0 if a rejection at `previous` shows that a former member has returned without its log.
+    #[cold]
+    pub(super) fn forget_lost_log(&mut self, now: Micros, node: NodeId, previous: LogIndex) {
+        let progress = &self.progress[node.index()];
+        let is_probed = matches!(progress.pace, Pace::Probe { .. }) && progress.next == previous.next();
+        if !is_probed || previous != progress.matched || !self.predates_removal(node, previous) {
+            return;
+        }
+
+        // If matchIndex has moved since the removal, either that acknowledgement or this rejection came late. Only a
+        // replica that really lacks the entry keeps rejecting it.
+        let is_unchanged = self
+            .membership
+            .removals
+            .iter()
+            .any(|removal| removal.node == node && removal.matched == previous);
+        let keeps_rejecting = progress.heard.after(self.min_election_timeout()) <= now;
+        if is_unchanged || keeps_rejecting {
+            let progress = &mut self.progress[node.index()];
+            progress.matched = LogIndex::ZERO;
+            progress.told_commit = LogIndex::ZERO;
+        }
     }
 
     /// Makes room in `progress` for this leader and every replica that it sends entries to.

@@ -283,6 +283,7 @@ impl Node {
         match outcome {
             Appended::Matched(index) => self.learn_match(now, from, index, effects),
             Appended::Conflict { previous_index, hint_index, hint_term } => {
+                self.forget_lost_log(now, from, previous_index);
                 if !self.learn_conflict(from, previous_index, (hint_index, hint_term)) {
                     let why = Lateness::OldRefusal { previous: previous_index };
                     effects.tell(Event::TooLate { from, why });
@@ -329,16 +330,7 @@ impl Node {
     /// hint's index and term. Returns false if the answer is out of date.
     fn learn_conflict(&mut self, from: NodeId, previous: LogIndex, hint: (LogIndex, Term)) -> bool {
         let agreed = self.log.last_up_to(hint.0, hint.1);
-        let may_have_new_disk = self.predates_removal(from, previous);
         let progress = &mut self.progress[from.index()];
-
-        // A former member rejects a probe at its old matchIndex: it has returned without that log.
-        let probes_match = matches!(progress.pace, Pace::Probe { .. }) && progress.next == progress.matched.next();
-        if may_have_new_disk && probes_match && previous == progress.matched {
-            progress.matched = LogIndex::ZERO;
-            progress.told_commit = LogIndex::ZERO;
-        }
-
         // Entries that are known to match cannot conflict, and only the latest probe matters.
         let probed = match progress.pace {
             Pace::Probe { .. } => previous.next() == progress.next,
