@@ -2,11 +2,57 @@
 
 use std::collections::BTreeMap;
 
-use crate::raft::{Event, Message, Node, NodeId, NodeSet, Role, Rule, VoteRefusal};
-use crate::sim::{Address, Body, Kind, Record, What};
+use crate::raft::{Event, Message, Node, NodeId, NodeSet, Role, Rule, Term};
+use crate::sim::{Address, Body, Kind, MessageSummary, Record, What};
 
 use super::Reason;
 use super::case::{Case, names, needed, tally};
+
+/// One election or pre-vote. It tells its own messages from those of the candidate's earlier attempts.
+#[derive(Clone, Copy)]
+pub(super) enum Ballot {
+    Vote(Term),
+    PreVote(Term),
+}
+
+impl Ballot {
+    fn of(candidate: &Node) -> Self {
+        match candidate.role() {
+            Role::PreCandidate => Self::PreVote(candidate.term().next()),
+            _ => Self::Vote(candidate.term()),
+        }
+    }
+
+    pub(super) fn is_request(self, message: &Message) -> bool {
+        match (self, message) {
+            (Self::Vote(own), Message::RequestVote { term, .. })
+            | (Self::PreVote(own), Message::PreVote { asked: term, .. }) => own == *term,
+            _ => false,
+        }
+    }
+
+    fn is_answer(self, message: &Message) -> bool {
+        match (self, message) {
+            (Self::Vote(own), Message::Vote { term, .. })
+            | (Self::PreVote(own), Message::PreVoteAnswer { asked: term, .. }) => own == *term,
+            _ => false,
+        }
+    }
+
+    pub(super) fn was_request(self, message: &MessageSummary) -> bool {
+        match self {
+            Self::Vote(term) => message.kind == Kind::RequestVote && message.term == term,
+            Self::PreVote(term) => message.kind == Kind::PreVote && message.term == term,
+        }
+    }
+
+    pub(super) fn was_answer(self, message: &MessageSummary) -> bool {
+        match self {
+            Self::Vote(term) => message.kind == Kind::Vote && message.term == term,
+            Self::PreVote(term) => message.kind == Kind::PreVoteAnswer && message.term == term,
+        }
+    }
+}
 
 /// Candidates and pre-candidates, latest term first.
 pub(super) fn standing(case: Case<'_>) -> impl Iterator<Item = &Node> {
@@ -87,7 +133,7 @@ fn refusals(case: Case<'_>, node: &Node, begun: usize) -> BTreeMap<NodeId, usize
     let mut found = BTreeMap::new();
     for (number, record) in case.trace.rare(begun..case.trace.len()) {
         if let Some(Address::Replica(voter)) = record.subject
-            && refuses(record, node)
+            && refuses(case, record, node)
         {
             found.insert(voter, number);
         }
@@ -96,20 +142,12 @@ fn refusals(case: Case<'_>, node: &Node, begun: usize) -> BTreeMap<NodeId, usize
 }
 
 /// Whether a voter refuses this candidacy, not an earlier one whose requests arrived late.
-fn refuses(record: &Record, candidate: &Node) -> bool {
-    // A pre-candidate may still get answers to its last real candidacy.
-    let ((What::Node(Event::PreVoteRefused { to, why }), Role::PreCandidate)
-    | (What::Node(Event::VoteRefused { to, why }), Role::Candidate)) = (record.what, candidate.role())
-    else {
+fn refuses(case: Case<'_>, record: &Record, candidate: &Node) -> bool {
+    let What::Node(Event::VoteRefused { to, .. } | Event::PreVoteRefused { to, .. }) = record.what else {
         return false;
     };
-    let is_of_its_term = match why {
-        VoteRefusal::AlreadyVoted { term, .. } | VoteRefusal::StaleTerm { theirs: term, .. } => {
-            term == candidate.term()
-        }
-        _ => true,
-    };
-    to == candidate.id() && is_of_its_term
+    let request = case.cluster.past_messages().of(record);
+    to == candidate.id() && request.is_some_and(|request| Ballot::of(candidate).was_request(request))
 }
 
 /// Why a vote that was not refused has not arrived.
@@ -123,13 +161,13 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
         return Reason::of(format!("{id}'s own vote counts when it is durable, at {due} ms."))
             .by(Rule::PersistBeforeReply);
     }
-    let answers =
-        |body: &Body| matches!(body, Body::Raft(Message::Vote { .. } | Message::PreVoteAnswer { .. }));
-    if let Some(soon) = is_asked_soon(case, id, voter).or_else(|| case.unread(voter, id, answers)) {
+    let ballot = Ballot::of(node);
+    let answers = |body: &Body| matches!(body, Body::Raft(message) if ballot.is_answer(message));
+    if let Some(soon) = is_asked_soon(case, ballot, id, voter).or_else(|| case.unread(voter, id, answers)) {
         return soon;
     }
     if let Some(own) = case.cluster.replica(id)
-        && own.held_back().any(|(to, message)| to == voter && asks(message))
+        && own.held_back().any(|(to, message)| to == voter && ballot.is_request(message))
     {
         let due = own.disk().deadline();
         return Reason::of(format!("{id} asks {voter} when its own vote is durable, at {due} ms."))
@@ -138,7 +176,7 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
     if let Some(vote) = case.under_way(voter, id, |envelope| answers(&envelope.body)) {
         return Reason::of(format!("{voter}'s answer would arrive at {} ms.", vote.arrives));
     }
-    let waits = |held: (NodeId, &Message)| held.0 == id && matches!(held.1, Message::Vote { .. });
+    let waits = |held: (NodeId, &Message)| held.0 == id && ballot.is_answer(held.1);
     if replica.held_back().any(waits) {
         let due = replica.disk().deadline();
         return Reason::of(format!(
@@ -146,9 +184,10 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
         ))
         .by(Rule::PersistBeforeReply);
     }
+    // A lost answer comes first: it shows that a request got through, even if another copy did not.
     let lost = case
-        .lost(id, voter, &[Kind::RequestVote, Kind::PreVote], begun)
-        .or_else(|| case.lost(voter, id, &[Kind::Vote, Kind::PreVoteAnswer], begun));
+        .lost(voter, id, case.since(begun), |message| ballot.was_answer(message))
+        .or_else(|| case.lost(id, voter, case.since(begun), |message| ballot.was_request(message)));
     if let Some(lost) = lost {
         return case.told(lost);
     }
@@ -156,13 +195,14 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
     cut.map_or_else(|| Reason::of(format!("{id} is waiting for {voter}.")), |(from, to)| case.cut(from, to))
 }
 
-fn asks(message: &Message) -> bool {
-    matches!(message, Message::RequestVote { .. } | Message::PreVote { .. })
-}
-
 /// The reason that a vote request is in flight or unread.
-pub(super) fn is_asked_soon(case: Case<'_>, candidate: NodeId, voter: NodeId) -> Option<Reason> {
-    let is_request = |body: &Body| matches!(body, Body::Raft(message) if asks(message));
+pub(super) fn is_asked_soon(
+    case: Case<'_>,
+    ballot: Ballot,
+    candidate: NodeId,
+    voter: NodeId,
+) -> Option<Reason> {
+    let is_request = |body: &Body| matches!(body, Body::Raft(message) if ballot.is_request(message));
     let request = case.under_way(candidate, voter, |envelope| is_request(&envelope.body));
     request
         .map(|request| Reason::of(format!("{voter} gets the request at {} ms.", request.arrives)))

@@ -73,7 +73,9 @@ impl Case<'_> {
             .by(Rule::PersistBeforeReply);
         }
         let answers = |body: &Body| {
-            matches!(body, Body::Raft(Message::AppendAnswer { .. })) && body.index() >= place.index
+            matches!(body, Body::Raft(Message::AppendAnswer { .. }))
+                && body.term() == leader.term()
+                && body.index() >= place.index
         };
         if let Some(answer) = self.under_way(to, from, |envelope| answers(&envelope.body)) {
             return Reason::of(format!(
@@ -84,7 +86,9 @@ impl Case<'_> {
         if let Some(unread) = self.unread(to, from, answers) {
             return unread;
         }
-        let lost = self.lost(to, from, &[Kind::AppendAnswer], 0);
+        let lost = self.lost(to, from, self.since(0), |message| {
+            message.kind == Kind::AppendAnswer && message.term == leader.term() && message.covers(place.index)
+        });
         let appends =
             |envelope: &Envelope| matches!(envelope.body, Body::Raft(Message::AppendEntries { .. }));
         let next = match self.under_way(from, to, appends) {
@@ -99,7 +103,9 @@ impl Case<'_> {
     fn has_not_arrived(self, leader: &Node, replica: &Replica, known: &Progress, place: Place) -> Reason {
         let (from, to) = (leader.id(), replica.id());
         let carries = |body: &Body| match body {
-            Body::Raft(Message::AppendEntries { previous_index, entries, .. }) => {
+            Body::Raft(Message::AppendEntries { term, previous_index, entries, .. })
+                if *term == leader.term() =>
+            {
                 let last = previous_index.0 + entries.len() as u64;
                 *previous_index < place.index && place.index.0 <= last
             }
@@ -132,6 +138,7 @@ impl Case<'_> {
                     to,
                     |event| matches!(event, Event::AppendRefused { leader, .. } if *leader == from),
                 );
+                let refused = refused.filter(|&refused| self.elected(from) < Some(refused));
                 Reason::of(format!(
                     "{from} is probing for where {to}'s log matches its own, now at nextIndex {}, and retries {when}.",
                     known.next
@@ -144,7 +151,11 @@ impl Case<'_> {
                 in_flight.len()
             )),
             Pace::Replicate { .. } => {
-                let lost = self.lost(from, to, &[Kind::Append], 0);
+                let lost = self.lost(from, to, self.since(0), |message| {
+                    message.kind == Kind::Append
+                        && message.term == leader.term()
+                        && message.covers(place.index)
+                });
                 Reason::of(format!(
                     "{from} has sent it to {to}, which does not hold it; {from} contacts {to} again {when}."
                 ))

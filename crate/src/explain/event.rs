@@ -72,7 +72,7 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
         Some(Cause::Vote(voter)) => vote::decided(case, voter, number),
         Some(Cause::Lateness(who, from, why)) => match case.cluster.rejects_lost_entries(&record) {
             Some(matched) => answer.because(host::lost_entries(case, (who, from), matched, number)),
-            None => answer.because([late::reason(who, from, why)]),
+            None => answer.because([late::reason(case, number, (who, from), why)]),
         },
         Some(Cause::Commit(id, index)) => {
             let entry = entry::explain(case, Some(id), index);

@@ -123,7 +123,7 @@ pub(super) fn lost_entries(
         "{follower} had acknowledged the entries up to {matched}, and then lost entry {matched}. It rejects every AppendEntries that follows that entry."
     );
     let ignored = format!(
-        "{leader} never lowers {follower}'s matchIndex, because Raft assumes that a follower keeps what it has acknowledged. So {leader} does not send the lost entries again. {follower} catches up only after the next election, or from a snapshot."
+        "{leader} never lowers {follower}'s matchIndex, because Raft assumes that a follower keeps what it has acknowledged. So {leader} does not send the lost entries again. {follower} catches up only after the next election, from a snapshot, or if you remove it and add it again."
     );
     [
         Reason::of(lost).since(loss.and_then(|loss| case.moment(loss))),

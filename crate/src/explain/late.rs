@@ -1,11 +1,14 @@
 //! Why was a late message ignored?
 
 use crate::raft::{Event, Lateness, NodeId};
+use crate::sim::What;
 
 use super::Reason;
+use super::case::Case;
+use super::leadership::ends_leadership;
 
 /// Compares what the message is about with the current state.
-pub(super) fn reason(who: NodeId, from: NodeId, why: Lateness) -> Reason {
+pub(super) fn reason(case: Case<'_>, number: usize, (who, from): (NodeId, NodeId), why: Lateness) -> Reason {
     let text = match why {
         Lateness::NoCandidate { term } => {
             format!("{from} answers in term {term}, but {who} is no longer a candidate.")
@@ -18,6 +21,9 @@ pub(super) fn reason(who: NodeId, from: NodeId, why: Lateness) -> Reason {
         }
         Lateness::OldRequest { theirs, mine } => {
             format!("{from} sent it in term {theirs}, and {who} is in term {mine}.")
+        }
+        Lateness::NoLeader { deposed: true } if !was_deposed(case, who, number) => {
+            return Reason::of(format!("{who} no longer leads."));
         }
         Lateness::NoLeader { deposed: true } => format!("A later term has deposed {who}."),
         Lateness::NoLeader { deposed: false } => format!("{who} no longer leads this term."),
@@ -37,4 +43,11 @@ pub(super) fn reason(who: NodeId, from: NodeId, why: Lateness) -> Reason {
         Some(rule) => reason.by(rule),
         None => reason,
     }
+}
+
+/// Whether a later term ended a replica's last leadership. It may have crashed or stepped down before it heard of one.
+fn was_deposed(case: Case<'_>, who: NodeId, before: usize) -> bool {
+    let end =
+        case.last_before(before, |record| record.subject == Some(who.into()) && ends_leadership(record));
+    matches!(end.and_then(|end| case.what(end)), Some(What::Node(Event::BecameFollower { .. })))
 }

@@ -1,10 +1,10 @@
 //! Why is there no leader, or why this one?
 
-use crate::raft::{Event, Micros, Node, NodeId, NodeSet, ReadWay, Role, Rule};
+use crate::raft::{Event, Micros, Node, NodeId, NodeSet, Role, Rule, Rules, Term};
 use crate::sim::What;
 
-use super::case::{Case, names, needed, tally};
-use super::{Answer, Reason, candidacy, leadership};
+use super::case::{Case, event_of, names, needed, tally};
+use super::{Answer, Moment, Reason, candidacy, lasting, leadership};
 
 pub(super) fn explain(case: Case<'_>) -> Answer {
     match case.cluster.newest_leader() {
@@ -32,7 +32,9 @@ fn leads(case: Case<'_>, leader: &Node) -> Answer {
     let is_paused = case.is_paused(id);
     let powerless = without_quorum(case, leader).filter(|_| !is_paused);
     let silent = case.silence(id, case.cluster.now());
+    let replaced = elected.and_then(|elected| replaced(case, leader, elected));
     let but = match (&silent, &powerless) {
+        _ if replaced.is_some() => ", but has been replaced",
         _ if is_paused => ", but is paused",
         (Some(_), _) => ", but is waiting for its disk",
         (_, Some(_)) if case.suffice(leader, case.reach(id).heard_by) => {
@@ -42,6 +44,7 @@ fn leads(case: Case<'_>, leader: &Node) -> Answer {
         _ => "",
     };
     Answer::of(format!("{id} leads term {term}, since {since} ms{but}."))
+        .because(replaced)
         .because(case.paused(id))
         .because(silent.map(|number| case.told(number)))
         .because(powerless)
@@ -52,11 +55,32 @@ fn leads(case: Case<'_>, leader: &Node) -> Answer {
         .because(other_leaders(case, leader))
 }
 
+/// A later term has had a leader, which is gone again.
+fn replaced(case: Case<'_>, leader: &Node, elected: usize) -> Option<Reason> {
+    let successor = case.first_between(
+        case.since(elected),
+        |record| matches!(record.what, What::Node(Event::BecameLeader { term, .. }) if term > leader.term()),
+    )?;
+    let text = format!(
+        "{} has won a later term, and {} has not heard of that.",
+        case.subject(successor)?,
+        leader.id()
+    );
+    Some(Reason::of(text).since(case.moment(successor)))
+}
+
 /// The votes that won the election in this record.
 pub(super) fn won(case: Case<'_>, elected: usize) -> Option<Reason> {
     let What::Node(Event::BecameLeader { term, votes }) = case.trace.get(elected)?.what else { return None };
-    let text =
-        format!("It won term {term} with votes from {}: a majority of the voters at the time.", names(votes));
+    let (configuration, _) = case.configuration_at(case.subject(elected)?, elected);
+    let is_majority =
+        case.rules() == Rules::default() || configuration.decided_by(votes, case.nobody(), Rules::default());
+    let count = if is_majority {
+        "a majority of the voters at the time"
+    } else {
+        "too few, but a rule is switched off"
+    };
+    let text = format!("It won term {term} with votes from {}: {count}.", names(votes));
     Some(Reason::of(text).by(Rule::MajorityOfVoters).since(case.moment(elected)))
 }
 
@@ -88,7 +112,7 @@ pub(super) fn without_quorum(case: Case<'_>, leader: &Node) -> Option<Reason> {
     if let Some(cut) = case.cut_one_way(leader, "messages") {
         return Some(Reason { text: format!("{}. It counts {few}", cut.text), ..cut });
     }
-    let last = last_fault(case).and_then(|last| case.moment(last));
+    let last = last_fault(case, leader);
     Some(Reason::of(format!("It reaches {few}")).by(Rule::MajorityOfVoters).since(last))
 }
 
@@ -108,12 +132,22 @@ fn steps_down(case: Case<'_>, leader: &Node, at: Micros) -> String {
     format!("at {last} ms{earliest}")
 }
 
-/// The last crash, cut or pause that lasts.
-fn last_fault(case: Case<'_>) -> Option<usize> {
-    case.last(|record| {
-        matches!(record.what, What::Crashed { .. } | What::Link { cut: true, .. } | What::CutOff { .. })
-            || case.cluster.incident(record).is_some_and(|incident| incident.until == Micros::NEVER)
-    })
+/// The last crash, pause or cut that still keeps a voter from this replica.
+fn last_fault(case: Case<'_>, node: &Node) -> Option<Moment> {
+    let mut faults = Vec::new();
+    for voter in node.configuration().all_voters().iter().filter(|&voter| voter != node.id()) {
+        faults.extend(if case.is_up(voter) { case.paused(voter) } else { Some(case.down(voter)) });
+    }
+    let moments = faults.into_iter().flat_map(|fault| fault.moments);
+    moments.chain(last_cut(case, node)).max_by_key(|moment| moment.event)
+}
+
+/// The last cut that still lies between this replica and a voter.
+fn last_cut(case: Case<'_>, node: &Node) -> Option<Moment> {
+    let links =
+        node.configuration().all_voters().iter().flat_map(|voter| [(node.id(), voter), (voter, node.id())]);
+    let cut_links = links.filter(|&(from, to)| case.is_cut(from, to));
+    case.moment(cut_links.filter_map(|(from, to)| case.cut_before(case.trace.len(), from, to)).max()?)
 }
 
 fn hands_over(case: Case<'_>, leader: &Node) -> Option<Reason> {
@@ -129,11 +163,7 @@ fn hands_over(case: Case<'_>, leader: &Node) -> Option<Reason> {
 pub(super) fn deposed(case: Case<'_>, leader: &Node) -> Option<Reason> {
     let newer = case.nodes().filter(|node| node.term() > leader.term()).max_by_key(|node| node.term())?;
     let (id, other, term) = (leader.id(), newer.id(), newer.term());
-    let entered = case.last_of(other, |event| match event {
-        Event::BecameCandidate { term: opened } => *opened == term,
-        Event::BecameFollower { term: entered, was } => *entered == term && *was != Role::Candidate,
-        _ => false,
-    });
+    let entered = case.entered(other, term, case.trace.len(), Micros::NEVER);
     Some(
         Reason::of(format!("{other} is in term {term}: {id} {}.", once_it_hears(case, "that")))
             .by(Rule::StepDownOnHigherTerm)
@@ -144,11 +174,9 @@ pub(super) fn deposed(case: Case<'_>, leader: &Node) -> Option<Reason> {
 /// What a leader does once it hears of a later term. With PreVote, CheckQuorum or leases it may refuse a vote
 /// request of that term and stay leader (dissertation §4.2.3, §6.4.1).
 fn once_it_hears(case: Case<'_>, of: &str) -> String {
-    let settings = &case.cluster.blueprint().settings;
-    let may_refuse = settings.pre_vote || settings.check_quorum || settings.reads == ReadWay::Lease;
     if !case.rules().on(Rule::StepDownOnHigherTerm) {
         format!("stays leader when it hears of {of}, because the rule that makes it step down is off")
-    } else if may_refuse {
+    } else if lasting::protects_leaders(case) {
         format!("steps down as soon as it hears of {of}, except through a vote request, which it may reject")
     } else {
         format!("steps down as soon as it hears of {of}")
@@ -162,18 +190,42 @@ fn other_leaders(case: Case<'_>, leader: &Node) -> Vec<Reason> {
         .map(|other| {
             let (id, term) = (other.id(), other.term());
             if term == leader.term() {
-                let reason =
-                    Reason::of(format!("{id} also leads term {term}, because a rule is switched off."));
-                // With several rules off, we cannot tell which one is to blame.
-                return match case.rules().off().collect::<Vec<_>>()[..] {
-                    [rule] => reason.by(rule),
-                    _ => reason,
-                };
+                return second_leader(case, id, leader.id(), term);
             }
             let end = once_it_hears(case, &format!("term {}", leader.term()));
             Reason::of(format!("{id} still leads term {term}: it {end}.")).by(Rule::StepDownOnHigherTerm)
         })
         .collect()
+}
+
+/// Why a term has two leaders.
+fn second_leader(case: Case<'_>, id: NodeId, first: NodeId, term: Term) -> Reason {
+    let also = format!("{id} also leads term {term}");
+
+    for voter in case.cluster.blueprint().roster.replicas.iter() {
+        let vote_for =
+            |to| case.last(event_of(voter, move |event| *event == Event::VoteGranted { to, term }));
+        let (Some(one), Some(other)) = (vote_for(id), vote_for(first)) else { continue };
+        let between = one.min(other)..one.max(other);
+        let loss = case.first_between(between.clone(), |record| {
+            case.is_incident(record, voter, |incident| incident.what.replaces_disk())
+        });
+        if let Some(loss) = loss {
+            let text = format!(
+                "{also}, because {voter} voted for both: it forgot its first vote when its disk was replaced."
+            );
+            let moments = [between.start, loss, between.end].map(|number| case.moment(number));
+            return Reason::of(text).since(moments.into_iter().flatten());
+        }
+    }
+
+    let blames_rule = Reason::of(format!("{also}, because a rule is switched off."));
+    match case.rules().off().collect::<Vec<_>>()[..] {
+        [] => Reason::of(format!("{also}.")),
+        [rule] => blames_rule.by(rule),
+        // With several rules off, we cannot tell which one is to blame.
+        _ => blames_rule,
+    }
 }
 
 /// Why no election can succeed, if that is so.
@@ -277,12 +329,12 @@ fn cut_off(case: Case<'_>) -> Vec<Reason> {
 }
 
 fn cut_off_from_all(case: Case<'_>, side: NodeSet) -> Option<Reason> {
-    let last = case.last(|record| matches!(record.what, What::Link { cut: true, .. } | What::CutOff { .. }));
+    let last = side.iter().filter_map(|id| last_cut(case, case.node(id)?)).max_by_key(|moment| moment.event);
     let verb = if side.len() == 1 { "does" } else { "do" };
     (!side.is_empty()).then(|| {
         Reason::of(format!("Because of cut links, {} {verb} not reach a majority.", names(side)))
             .by(Rule::MajorityOfVoters)
-            .since(last.and_then(|last| case.moment(last)))
+            .since(last)
     })
 }
 

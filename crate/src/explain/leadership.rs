@@ -1,10 +1,13 @@
 //! Who led when, and how the previous leadership ended.
 
 use crate::raft::{Event, Micros, NodeId, Role, Term};
-use crate::sim::{Address, Record, What};
+use crate::sim::{Kind, MessageSummary, Outcome, Record, What};
 
 use super::Reason;
 use super::case::{Case, event_of};
+
+/// Messages of a leader. Each resets the receiver's election timer.
+pub(super) const OF_A_LEADER: [Kind; 3] = [Kind::Heartbeat, Kind::Append, Kind::InstallSnapshot];
 
 impl Case<'_> {
     /// The record of a replica's last election.
@@ -80,14 +83,14 @@ pub(super) fn ended_by(case: Case<'_>, who: NodeId, end: usize) -> Vec<Reason> {
     else {
         return Vec::new();
     };
-    let opened = opened(case, end);
-    let by = opened.and_then(|opened| subject(case, opened));
+    let opened = case.origin_of_term(end);
+    let by = opened.and_then(|opened| case.subject(opened));
     let last = Leadership { case, who, begun, next: opened.map_or(end, |opened| opened + 1), winner: by };
     let mut reasons = last.causes();
     reasons.extend(last.out_of_reach(end));
     let told = case.told(end);
     if let Some(by) = by {
-        let text = format!("{by} had started that term.");
+        let text = format!("{by} had started that term.{}", relayed(case, who, end, by));
         reasons.push(
             Reason { text, moments: Vec::new(), ..told }.since(opened.and_then(|opened| case.moment(opened))),
         );
@@ -97,23 +100,14 @@ pub(super) fn ended_by(case: Case<'_>, who: NodeId, end: usize) -> Vec<Reason> {
     reasons
 }
 
-/// The replica that a record is about.
-fn subject(case: Case<'_>, number: usize) -> Option<NodeId> {
-    match case.trace.get(number)?.subject? {
-        Address::Replica(id) => Some(id),
-        Address::Client(_) => None,
+/// Names the message that deposed a leader, if it did not come from the replica that started the term.
+fn relayed(case: Case<'_>, who: NodeId, stepped_down: usize, starter: NodeId) -> String {
+    match case.message_of(stepped_down) {
+        Some(message) if message.from != starter.into() => {
+            format!(" {who} learned of it from {}'s {}.", message.from, message.kind.name())
+        }
+        _ => String::new(),
     }
-}
-
-/// The first candidate of the term that made a leader step down.
-fn opened(case: Case<'_>, stepped_down: usize) -> Option<usize> {
-    let What::Node(Event::BecameFollower { term: begun, .. }) = case.trace.get(stepped_down)?.what else {
-        return None;
-    };
-    case.first_between(
-        0..stepped_down,
-        |record| matches!(record.what, What::Node(Event::BecameCandidate { term }) if term == begun),
-    )
 }
 
 /// A leadership, and the election after it.
@@ -133,7 +127,7 @@ impl<'a> Leadership<'a> {
     fn before(case: Case<'a>, next: usize) -> Option<Self> {
         let elected = |record: &Record| matches!(record.what, What::Node(Event::BecameLeader { .. }));
         let begun = case.last_before(next, elected)?;
-        Some(Self { case, who: subject(case, begun)?, begun, next, winner: subject(case, next) })
+        Some(Self { case, who: case.subject(begun)?, begun, next, winner: case.subject(next) })
     }
 
     /// Why it ended, most important reason first.
@@ -160,23 +154,29 @@ impl<'a> Leadership<'a> {
         let end = self.end()?;
         let told = case.told(end);
         let opened = self.opened_by_another(end);
-        let by = opened.and_then(|opened| case.trace.get(opened)?.subject);
-        let by = by.map_or_else(String::new, |by| format!(" {by} had started it."));
+        let by = match opened.and_then(|opened| case.subject(opened)) {
+            Some(by) => format!(" {by} had started it.{}", relayed(case, who, end, by)),
+            None => String::new(),
+        };
+
         // A leader that never heard of the next one is still its predecessor.
-        let led = if end < self.next { "was the leader" } else { "was the leader, and found out only later" };
-        let text = match case.trace.get(end)?.what {
-            What::Crashed { .. } if end < self.next => {
-                format!("Earlier, {who} was the leader until it crashed.")
+        let text = match (case.what(end)?, end < self.next) {
+            (What::Crashed { .. }, true) => format!("Earlier, {who} was the leader until it crashed."),
+            (_, true) => format!("Earlier, {who} was the leader: {}{by}", told.text),
+            (What::Node(Event::BecameFollower { .. }), false) => {
+                format!("Earlier, {who} was the leader, and found out only later: {}{by}", told.text)
             }
-            _ => format!("Earlier, {who} {led}: {}{by}", told.text),
+            (_, false) => {
+                format!("Earlier, {who} was the leader, and kept leading after this election: {}", told.text)
+            }
         };
         Some(Reason { text, ..told }.since(opened.and_then(|opened| case.moment(opened))))
     }
 
-    /// The first candidate of the term that made the leader step down, unless it won the next election.
+    /// The candidacy whose term made the leader step down, unless it won the next election.
     fn opened_by_another(self, stepped_down: usize) -> Option<usize> {
-        let opened = opened(self.case, stepped_down)?;
-        (subject(self.case, opened) != self.winner).then_some(opened)
+        let opened = self.case.origin_of_term(stepped_down)?;
+        (self.case.subject(opened) != self.winner).then_some(opened)
     }
 
     /// The record in which the next winner started its candidacy.
@@ -205,8 +205,18 @@ impl<'a> Leadership<'a> {
 
     /// Whether the next leader could not hear this one when it stood.
     fn cut_from(self, winner: NodeId) -> Option<Reason> {
-        let who = self.who;
-        let told = self.case.told(self.unhealed((who, winner), self.stood(winner)?)?);
+        let Self { case, who, begun, .. } = self;
+        let stood = self.stood(winner)?;
+        let cut = self.unhealed((who, winner), stood)?;
+
+        // A cut explains nothing if the leader was already gone, and had nothing to send.
+        let is_of_leader = |message: &MessageSummary| OF_A_LEADER.contains(&message.kind);
+        let missed_message = case.lost(who, winner, begun.max(cut)..stood, is_of_leader).is_some();
+        if stood < begun || !(missed_message || case.led(who, stood).is_some()) {
+            return None;
+        }
+
+        let told = case.told(cut);
         let text = format!("Earlier, {who} was the leader, but {winner} could not hear it: {}", told.text);
         Some(Reason { text, ..told })
     }
@@ -222,7 +232,12 @@ impl<'a> Leadership<'a> {
             What::HealedAll => true,
             _ => false,
         };
-        self.case.first_between(cut..end, heals).is_none().then_some(cut)
+        let regrouped = self
+            .case
+            .cluster
+            .partitions_sparing(ends)
+            .any(|at| self.case.at(cut) < at && at <= self.case.at(end));
+        (!regrouped && self.case.first_between(cut..end, heals).is_none()).then_some(cut)
     }
 
     /// The cuts and crashes that kept others from answering a leader that stepped down for lack of a quorum.
@@ -232,18 +247,24 @@ impl<'a> Leadership<'a> {
         else {
             return Vec::new();
         };
-        let silent = case.cluster.newest_configuration().all_voters().without(answered);
-        let kept = silent.iter().filter_map(|id| {
-            let turns = |record: &Record| {
-                record.subject == Some(id.into())
-                    && matches!(record.what, What::Crashed { .. } | What::Restarted { .. })
-            };
-            let last = case.last_before(end, turns);
-            let crash = last.filter(|&last| {
-                matches!(case.trace.get(last).map(|record| record.what), Some(What::Crashed { .. }))
-            });
-            crash.or_else(|| self.unhealed((who, id), end)).or_else(|| self.unhealed((id, who), end))
-        });
+
+        // A fault counts only if it stopped a message that could have led to an answer since the last check.
+        let timeout = case.cluster.blueprint_at(case.at(end)).settings.election_timeout_least;
+        let latency = case.cluster.network_at(case.at(end)).latency_most;
+        let fault = |from: NodeId, to: NodeId| {
+            let lost = case.lost(from, to, self.begun..end, |_| true)?;
+            if case.at(lost).after(timeout).after(latency) < case.at(end) {
+                return None;
+            }
+            match case.what(lost)? {
+                What::Ended { how: Outcome::Down, .. } => case.crash_before(lost, to),
+                What::Ended { how: Outcome::Cut, .. } => case.cut_before(lost, from, to),
+                _ => Some(lost),
+            }
+        };
+
+        let silent = case.configuration_at(who, end).0.all_voters().without(answered);
+        let kept = silent.iter().filter_map(|id| fault(who, id).or_else(|| fault(id, who)));
         kept.map(|number| case.told(number)).collect()
     }
 
@@ -256,10 +277,17 @@ impl<'a> Leadership<'a> {
             let raft = &case.cluster.blueprint_at(stood).settings;
             let number = case.silence(who, Micros(stood.0.saturating_sub(raft.heartbeat.0)))?;
             let lasted = case.at(number).after(raft.election_timeout_least) <= stood.after(raft.heartbeat);
-            (begun <= number && lasted).then_some(number)
+            (begun <= number && lasted && case.led(who, number).is_some()).then_some(number)
         };
+
+        // Only the candidate that replaced or deposed the leader matters.
+        let deposed_by = self.end().and_then(|end| case.subject(case.origin_of_term(end)?));
+        let rivals =
+            [self.winner, deposed_by].map(|rival| rival.filter(|&rival| rival != who).map(Into::into));
         let stood = case.first_between(begun..next, |record| {
-            matches!(record.what, What::Node(Event::BecameCandidate { .. })) && waited(record.at).is_some()
+            matches!(record.what, What::Node(Event::BecameCandidate { .. }))
+                && rivals.contains(&record.subject)
+                && waited(record.at).is_some()
         })?;
         let told = case.told(waited(case.at(stood))?);
         Some(Reason { text: format!("Earlier, {who} was the leader, but was silent: {}", told.text), ..told })
@@ -269,8 +297,9 @@ impl<'a> Leadership<'a> {
     /// (dissertation §6.2).
     fn not_answered(self) -> Vec<Reason> {
         let Self { case, who, .. } = self;
+        let Some(end) = self.end() else { return Vec::new() };
         let Some(Record { at, what: What::Node(Event::LostQuorum { answered, .. }), .. }) =
-            self.end().and_then(|end| case.trace.get(end))
+            case.trace.get(end)
         else {
             return Vec::new();
         };
@@ -278,7 +307,7 @@ impl<'a> Leadership<'a> {
         // single wait must fill most of that time.
         let watched = case.cluster.blueprint_at(at).settings.election_timeout_least.0;
         let before = |share: u64| Micros(at.0.saturating_sub(watched / 4 * share));
-        let silent = case.cluster.newest_configuration().all_voters().without(answered);
+        let silent = case.configuration_at(who, end).0.all_voters().without(answered);
         let waits = silent.iter().filter_map(|id| {
             let wait = case.silence(id, before(3))?;
             (case.silence(id, before(1)) == Some(wait)).then_some((id, wait))

@@ -95,9 +95,7 @@ fn met_a_cut(case: Case<'_>, (from, to): (NodeId, NodeId), end: usize) -> Reason
 }
 
 fn found_down(case: Case<'_>, to: NodeId, end: usize) -> Reason {
-    let crash = case.last_before(end, |record| {
-        record.subject == Some(to.into()) && matches!(record.what, What::Crashed { .. })
-    });
+    let crash = case.crash_before(end, to);
     Reason::of(format!("{to} was down when it arrived. Messages to a crashed replica are dropped."))
         .since(crash.and_then(|crash| case.moment(crash)))
 }

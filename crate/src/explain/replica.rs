@@ -6,6 +6,7 @@ use crate::sim::{Replica, What};
 use super::case::{Case, configuration_of, names};
 use super::entry::of_earlier_term_only;
 use super::leader::{nobody_can_lead, without_quorum};
+use super::leadership::ends_leadership;
 use super::{Answer, Reason, candidacy, host};
 
 pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
@@ -105,8 +106,15 @@ fn timer_reason(case: Case<'_>, node: &Node, due: Micros) -> Reason {
         return Reason::of(format!("Its election timer was set manually, and {end}."))
             .since(case.moment(by_hand));
     }
-    let learnt = case.last_of(id, |event| {
-        matches!(event, Event::LearntLeader { .. } | Event::VoteGranted { .. } | Event::BecameFollower { .. })
+    let learnt = case.last(|record| {
+        let sets_timer = match record.what {
+            What::Node(
+                Event::LearntLeader { .. } | Event::VoteGranted { .. } | Event::BecamePreCandidate { .. },
+            )
+            | What::Restarted { .. } => true,
+            _ => ends_leadership(record),
+        };
+        record.subject == Some(id.into()) && sets_timer
     });
     let random = case.rules().on(Rule::RandomizedTimeouts);
     let drawn = if random {

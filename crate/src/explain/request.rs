@@ -4,7 +4,7 @@ use crate::kv::{Command, Op};
 use crate::raft::{Event, Micros, Node, NodeId, Payload, Role, Rule};
 use crate::sim::{Address, Answered, Body, ClientId, Exchange, Kind, Record, Reply, RequestId, Wait, What};
 
-use super::case::Case;
+use super::case::{Case, event_of};
 use super::found::found;
 use super::{Answer, Reason, entry, leader, replica};
 
@@ -43,13 +43,13 @@ pub(super) fn place_of(case: Case<'_>, client: ClientId, mut id: RequestId) -> O
         }
         // A retry is recorded right after its cause.
         id = (0..case.trace.len()).rev().find_map(|number| match case.trace.get(number)? {
-            Record { subject, what: What::Asked { id: next, .. }, .. } if subject == who => {
+            Record { subject, what: What::Asked { id: next, .. }, message, .. } if subject == who => {
                 let before = case.trace.get(number.checked_sub(1)?)?;
                 let leads_on = matches!(
                     before.what,
                     What::Answered { id: of, how: Answered::Redirect, .. } | What::OutOfPatience { id: of } if of == id
                 );
-                (before.subject == who && leads_on).then_some(next)
+                (before.subject == who && before.message == message && leads_on).then_some(next)
             }
             _ => None,
         })?;
@@ -75,7 +75,8 @@ fn route(case: Case<'_>, exchange: &Exchange) -> Vec<usize> {
         else {
             break;
         };
-        if let (number, Record { subject, what, .. }) = before
+        if let (number, Record { subject, what, message, .. }) = before
+            && case.trace.get(asked).is_some_and(|request| request.message == message)
             && subject == who
             && let What::Answered { id, how: Answered::Redirect, .. } | What::OutOfPatience { id } = what
         {
@@ -98,7 +99,7 @@ fn step(case: Case<'_>, exchange: &Exchange, number: usize) -> Vec<Reason> {
     }
 }
 
-/// Why a replica redirected a client. The answer was in flight for at least the minimum latency.
+/// Why a replica redirected a client.
 fn redirected(
     case: Case<'_>,
     exchange: &Exchange,
@@ -106,20 +107,26 @@ fn redirected(
     number: usize,
 ) -> Vec<Reason> {
     let client = exchange.client;
-    let way = case.cluster.post().network.settings().latency_least;
-    let known = case.followed(by, number, way);
-    let text = match known {
-        Some((_, Some((leader, term)))) => {
+    let Some(redirect) = case.message_of(number) else { return Vec::new() };
+
+    // What counts is whom the replica followed when it answered, not when the answer arrived.
+    let follows = event_of(
+        by,
+        |event| matches!(*event, Event::LearntLeader { leader, .. } if Some(leader) == redirect.leader),
+    );
+    let known = case.last_before(number, |record| record.at <= redirect.sent && follows(record));
+    let text = match known.and_then(|known| case.what(known)) {
+        Some(What::Node(Event::LearntLeader { leader, term })) => {
             format!(
                 "{by} redirected {client} to {leader}, which it followed in term {term}: only a leader handles requests."
             )
         }
+        _ if redirect.leader == Some(by) => {
+            format!("{by} redirected {client} because too many requests were waiting.")
+        }
         _ => format!("{by} redirected {client} because it was not the leader."),
     };
-    let moments = [known.map(|(known, _)| known), Some(number)]
-        .into_iter()
-        .flatten()
-        .filter_map(|number| case.moment(number));
+    let moments = [known, Some(number)].into_iter().flatten().filter_map(|number| case.moment(number));
     let wrote = gave_way(case, exchange, (by, id), number);
     wrote.into_iter().chain([Reason::of(text).since(moments)]).collect()
 }
@@ -134,13 +141,25 @@ fn gave_way(
     let asked = case
         .any_before(answered, |record| matches!(record.what, What::Asked { id: asked, .. } if asked == id))?;
     let replica = case.cluster.replica(by)?;
+
+    // An entry does not name its request. So if an equal operation was pending too, it could be that one's.
+    let mut history = case.cluster.clients().history().iter_from(0);
+    let has_twin = history.any(|other| {
+        let overlaps = other.asked <= case.at(answered)
+            && other.answer.as_ref().is_none_or(|(at, ..)| *at >= case.at(asked));
+        overlaps && other.op == exchange.op && !std::ptr::eq(other, exchange)
+    });
+    if has_twin {
+        return None;
+    }
+
     let entry = |number: usize| match case.trace.get(number)? {
         Record { subject, what: What::Node(Event::Appended { last, term, .. }), .. }
             if subject == Some(by.into()) =>
         {
             let Payload::Command(command) = &replica.entry_ever(last, term)?.payload else { return None };
             let is_it = Command::decode(command).is_ok_and(|command| command.op == *exchange.op);
-            let is_gone = replica.log().term_at(last).is_some_and(|now| now != term);
+            let is_gone = (case.committed)(last).is_some_and(|committed| committed != term);
             (is_it && is_gone && case.led(by, number) == Some(term)).then_some((number, last, term))
         }
         _ => None,
@@ -161,7 +180,7 @@ fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeI
     ));
     let last = case.any_before(case.trace.len(), |record| {
         let Some((id, _)) = exchange.last_request() else { return false };
-        matches!(record.what, What::Answered { id: answered, how, .. } if answered == id && how != Answered::Again)
+        record.at == at && matches!(record.what, What::Answered { id: answered, how, .. } if answered == id && how != Answered::Again)
     });
     let moment = last.and_then(|last| case.moment(last));
     let reason = match (reply, &**op) {
@@ -300,28 +319,41 @@ fn unheard(case: Case<'_>, at: NodeId) -> Option<Reason> {
 
 /// How a request or its answer was lost without the client noticing.
 fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option<Reason> {
-    let (client, message) = (Address::Client(exchange.client), Some(exchange.last_message()));
+    let message = Some(exchange.last_message());
     let first = (asked..case.trace.len())
         .filter_map(|number| Some((number, case.trace.get(number)?)))
         .find(|(_, record)| record.message == message && !matches!(record.what, What::Handled { .. }));
     if let Some((end, Record { what: What::Ended { .. }, .. })) = first {
         return Some(case.told(end));
     }
-    // It arrived, and was answered or forgotten.
+
+    // The request arrived, so either its answer was lost or the replica forgot it.
+    let (id, _) = exchange.last_request()?;
+    let lost_answer = case.first_between(case.since(asked), |record| {
+        matches!(record.what, What::Ended { kind: Kind::Answer, .. })
+            && case.cluster.past_messages().of(record).is_some_and(|message| message.answers == Some(id))
+    });
+    if let Some(lost_answer) = lost_answer {
+        return Some(case.told(lost_answer));
+    }
+
     let arrived = first.map(|(arrived, _)| arrived);
-    let ends = |record: &Record| match record.what {
+    let entry = first.and_then(|(_, record)| record.entries()).map(|(index, _)| index);
+    let forgets = |record: &Record| match record.what {
         What::Crashed { .. } => true,
-        What::Node(Event::Installed { .. }) => arrived.is_some(),
-        What::Ended { to: receiver, kind: Kind::Answer, .. } => receiver == client,
+        What::Node(Event::Installed { index, .. }) => entry.is_none_or(|entry| entry <= index),
         _ => false,
     };
-    let since = case.trace.rare(arrived.unwrap_or(asked)..case.trace.len());
-    let ends: Vec<_> =
-        since.filter(|(_, record)| record.subject == Some(to.into()) && ends(record)).collect();
-    // An answer may have been to another request, and a crash may have come before this one.
-    let was_answered = ends.iter().any(|(_, record)| matches!(record.what, What::Ended { .. }));
-    let is_sure = ends.len() == 1 || arrived.is_some() && !was_answered;
-    let &(end, record) = ends.first().filter(|_| is_sure)?;
+    let since = case.trace.rare(case.since(arrived.unwrap_or(asked)));
+    let mut ends = since.filter(|(_, record)| record.subject == Some(to.into()) && forgets(record));
+    let (end, record) = ends.next()?;
+
+    // Without a record of the arrival, the first of several crashes may have come before the request.
+    let is_sure = entry.is_some() || arrived.is_some() && matches!(record.what, What::Crashed { .. });
+    if !is_sure && ends.next().is_some() {
+        return None;
+    }
+
     let told = case.told(end);
     let text = match record.what {
         What::Crashed { .. } => format!("{} It lost its pending requests.", told.text),

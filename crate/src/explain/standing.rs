@@ -1,14 +1,11 @@
 //! Why did this replica start an election?
 
-use crate::raft::{Event, Micros, NodeId, Role, Rule, Term};
-use crate::sim::{Address, Handled, Kind, Outcome, Record, What};
+use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, Micros, NodeId, Role, Rule, Term};
+use crate::sim::{Address, Handled, Outcome, Record, What};
 
-use super::case::{Case, event_of};
-use super::leadership::ends_leadership;
+use super::case::{Case, configuration_name, event_of};
+use super::leadership::{OF_A_LEADER, ends_leadership};
 use super::{Answer, Reason};
-
-/// Messages of a leader. Each resets the receiver's election timer.
-const OF_A_LEADER: [Kind; 3] = [Kind::Heartbeat, Kind::Append, Kind::InstallSnapshot];
 
 pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
     let begins =
@@ -70,6 +67,7 @@ fn cause(case: Case<'_>, id: NodeId, number: usize) -> Option<(Cause, usize)> {
             let by_hand = case.last_before(before, |record| {
                 record.subject == Some(id.into()) && record.what == What::TimedOut && record.at > since
             });
+            let by_hand = by_hand.filter(|&by_hand| !was_refused(case, id, by_hand));
             return Some(by_hand.map_or((Cause::Timer { since }, before), |by_hand| (Cause::Hand, by_hand)));
         }
         _ => {}
@@ -79,6 +77,16 @@ fn cause(case: Case<'_>, id: NodeId, number: usize) -> Option<(Cause, usize)> {
         event_of(id, |event| matches!(event, Event::BecamePreCandidate { term: asked } if *asked == term));
     let asked = case.last_before(number, asks)?;
     Some((Cause::PreVotes { asked }, asked))
+}
+
+/// Whether a forced timeout had no effect, because the replica was not allowed to start an election.
+fn was_refused(case: Case<'_>, id: NodeId, timeout: usize) -> bool {
+    let refuses = event_of(id, |event| match *event {
+        Event::VoteRefused { to, .. } => to == id,
+        Event::DoesNotStand => true,
+        _ => false,
+    });
+    case.trace.get(timeout + 1).is_some_and(|next| refuses(&next))
 }
 
 fn reasons(case: Case<'_>, id: NodeId, cause: &Cause, by: usize) -> Vec<Reason> {
@@ -135,6 +143,9 @@ fn set_by(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> (Option<usiz
     let sets = |record: &Record| match record.what {
         What::Restarted { .. } => Some("it restarted".to_owned()),
         What::Node(event) => match event {
+            Event::LearntLeader { leader, term } => {
+                Some(format!("it last heard from {leader}, the leader of term {term}"))
+            }
             Event::VoteGranted { to, term } if to != id => Some(format!("it voted for {to} in term {term}")),
             Event::BecameCandidate { term } => Some(format!("it started an election in term {term}")),
             Event::BecamePreCandidate { term } => Some(format!("it asked whether it would win term {term}")),
@@ -150,12 +161,15 @@ fn set_by(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> (Option<usiz
         let is_then = record.at == since && record.subject == Some(id.into());
         is_then.then(|| sets(record)).flatten().map(|why| (Some(number), why))
     });
-    found.unwrap_or_else(|| match followed(case, id, since, end) {
-        Some((learnt, leader, term)) => {
-            (Some(learnt), format!("it last heard from {leader}, the leader of term {term}"))
-        }
-        None => (None, "the run began".to_owned()),
-    })
+    if let Some(found) = found {
+        return found;
+    }
+
+    // Without a record at that time, it was a heartbeat from the leader that the replica knew.
+    let learns = event_of(id, |event| matches!(event, Event::LearntLeader { .. }));
+    let learnt = case.last_before(end, |record| record.at <= since && learns(record));
+    let why = learnt.and_then(|learnt| sets(&case.trace.get(learnt)?));
+    (learnt, why.unwrap_or_else(|| "the run began".to_owned()))
 }
 
 /// The leader that a replica followed at a time before record `end`, and since which record.
@@ -181,7 +195,8 @@ fn voted_in_vain(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> Optio
     let vote = case.last_before(end, |record| record.at == since && votes(record))?;
     let What::Node(Event::VoteGranted { to, term }) = case.trace.get(vote)?.what else { return None };
     let wins = |record: &Record| matches!(record.what, What::Node(Event::BecameLeader { term: won, .. }) if won == term);
-    if case.first_between(vote..end, wins).is_some() {
+    // The candidate may have won before this vote was cast.
+    if case.last_before(end, wins).is_some() {
         return None;
     }
     let turns = |record: &Record| {
@@ -239,10 +254,12 @@ fn of_leader(
     }
     // Messages sent before the leadership ended may have been lost too.
     if case.at(until) > since {
+        let led_since = since.max(case.at(begun));
         let found = lost(case, (leader, id), since, end)
             .into_iter()
-            .chain(waited(case, leader, since, until))
-            .chain(case.was_paused(leader, since, case.at(until)))
+            .chain(rejected(case, (leader, id), since, end))
+            .chain(waited(case, leader, led_since, until))
+            .chain(case.was_paused(leader, led_since, case.at(until)))
             .chain(left_out(case, leader, id, until));
         reasons.extend(found);
     }
@@ -289,6 +306,20 @@ fn lost(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usiz
     .collect()
 }
 
+/// A leader's message that arrived, but did not reset the timer because its term was over.
+fn rejected(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usize) -> Option<Reason> {
+    let rejects = event_of(id, |event| match *event {
+        Event::AppendRefused { leader: from, why: AppendRefusal::StaleTerm { .. } }
+        | Event::TooLate { from, why: Lateness::OldRequest { .. } } => from == leader,
+        _ => false,
+    });
+    let told = case.told(case.last_before(end, |record| record.at >= since && rejects(record))?);
+    Some(Reason {
+        text: format!("A message from an earlier term does not reset the timer: {}", told.text),
+        ..told
+    })
+}
+
 /// A leader's longest disk wait in that time, if it made others miss heartbeats.
 fn waited(case: Case<'_>, leader: NodeId, since: Micros, until: usize) -> Option<Reason> {
     let overlap = |record: &Record| match record.what {
@@ -309,15 +340,17 @@ fn waited(case: Case<'_>, leader: NodeId, since: Micros, until: usize) -> Option
 
 /// The reason that a leader sends nothing to a replica outside its configuration (dissertation §4.2.3).
 fn left_out(case: Case<'_>, leader: NodeId, id: NodeId, until: usize) -> Option<Reason> {
-    let configured = event_of(leader, |event| matches!(event, Event::Configured { .. }));
-    let newest = case.last_before(until, configured)?;
-    let What::Node(Event::Configured { index, configuration }) = case.trace.get(newest)?.what else {
+    let (configuration, record) = case.configuration_at(leader, until);
+    if configuration.members().contains(id) {
         return None;
+    }
+
+    let name = match record.and_then(|record| case.what(record)) {
+        Some(What::Node(Event::Configured { index, .. })) => configuration_name(index),
+        _ => configuration_name(LogIndex::ZERO),
     };
-    (!configuration.members().contains(id)).then(|| {
-        Reason::of(format!("{leader} sent {id} nothing: {id} is not in the configuration of entry {index}."))
-            .since(case.moment(newest))
-    })
+    let text = format!("{leader} sent {id} nothing: {id} is not in {name}.");
+    Some(Reason::of(text).since(record.and_then(|record| case.moment(record))))
 }
 
 /// Nothing was lost: the next message was still on its way, or not due.

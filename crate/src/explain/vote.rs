@@ -1,9 +1,9 @@
 //! Why did this replica vote, or why did it not?
 
-use crate::raft::{Event, Lateness, LogIndex, Message, NodeId, Rule, Term, VoteRefusal};
-use crate::sim::{Address, Body, Kind, Record, What};
+use crate::raft::{Event, Lateness, LogIndex, Message, Micros, NodeId, Rule, Term, VoteRefusal};
+use crate::sim::{Address, Body, Kind, MessageSummary, What};
 
-use super::candidacy::{self, still_out};
+use super::candidacy::{self, Ballot, still_out};
 use super::case::{Case, configuration_of, event_of};
 use super::{Answer, Reason};
 
@@ -50,37 +50,57 @@ const fn begins(event: &Event) -> bool {
     matches!(event, Event::BecameCandidate { .. } | Event::BecamePreCandidate { .. })
 }
 
-/// An election has begun, but the replica has not decided on it.
-fn undecided(case: Case<'_>, voter: NodeId, asked: usize) -> Answer {
-    let Some(Record { subject: Some(Address::Replica(candidate)), .. }) = case.trace.get(asked) else {
-        return Answer::of(format!("Nobody has asked {voter} for its vote yet."));
+/// An election has begun in record `begun`, but the replica has not decided on it.
+fn undecided(case: Case<'_>, voter: NodeId, begun: usize) -> Answer {
+    let nobody = Answer::of(format!("Nobody has asked {voter} for its vote yet."));
+    let Some(candidate) = case.subject(begun) else { return nobody };
+    let ballot = match case.what(begun) {
+        Some(What::Node(Event::BecameCandidate { term })) => Ballot::Vote(term),
+        Some(What::Node(Event::BecamePreCandidate { term })) => Ballot::PreVote(term),
+        _ => return nobody,
     };
-    let begun = case.told(asked);
-    let answer = Answer::of(format!("{voter} has not decided on {candidate}'s request for its vote."));
-    let Some(node) = case.node(candidate) else {
-        return answer.because([case.down(candidate), begun]);
+
+    let is_request =
+        |message: &MessageSummary| message.from == candidate.into() && ballot.was_request(message);
+    let is_any_request = |message: &MessageSummary| matches!(message.kind, Kind::RequestVote | Kind::PreVote);
+    let was_asked = was_sent(case, voter, case.at(begun), is_request);
+    let answer = if was_asked {
+        Answer::of(format!("{voter} has not decided on {candidate}'s request for its vote."))
+    } else if was_sent(case, voter, Micros::ZERO, is_any_request) {
+        Answer::of(format!("{candidate} has not asked {voter} for its vote in its last election."))
+    } else {
+        nobody
     };
-    if !candidacy::stands(node) {
-        if let Some(soon) = candidacy::is_asked_soon(case, candidate, voter) {
-            return answer.because([soon, begun]);
+
+    let reason = match case.node(candidate).filter(|node| candidacy::stands(node)) {
+        Some(node) if node.configuration().all_voters().contains(voter) => {
+            Some(still_out(case, node, voter, begun))
         }
-        let lost = case.lost(candidate, voter, &[Kind::RequestVote, Kind::PreVote], asked);
-        let reason = lost.map_or_else(
-            || {
-                Reason::of(format!(
-                    "{candidate} did not ask {voter}: it was not a voter in {candidate}'s configuration, or the election was over before the request was sent."
-                ))
-            },
-            |lost| case.told(lost),
-        );
-        return answer.because([reason, begun]);
-    }
-    if !node.configuration().all_voters().contains(voter) {
-        let by = configuration_of(node);
-        let reason = format!("{candidate} asks only the voters of {by}, and {voter} is not one of them.");
-        return answer.because([Reason::of(reason).by(Rule::MajorityOfVoters), begun]);
-    }
-    answer.because([still_out(case, node, voter, asked), begun])
+        Some(node) => {
+            let by = configuration_of(node);
+            let text = format!("{candidate} asks only the voters of {by}, and {voter} is not one of them.");
+            Some(Reason::of(text).by(Rule::MajorityOfVoters))
+        }
+        None if was_asked => candidacy::is_asked_soon(case, ballot, candidate, voter).or_else(|| {
+            // A request that arrived but was never read was lost in a crash.
+            let crash = case.crash_before(case.trace.len(), voter).filter(|&crash| begun < crash);
+            Some(case.told(case.lost(candidate, voter, case.since(begun), is_request).or(crash)?))
+        }),
+        None if case.configuration_at(candidate, begun).0.all_voters().contains(voter) => {
+            Some(Reason::of(format!("{candidate}'s election was over before the request was sent.")))
+        }
+        None => {
+            Some(Reason::of(format!("{voter} was not a voter in {candidate}'s configuration at the time.")))
+        }
+    };
+    answer.because(reason).because([case.told(begun)])
+}
+
+/// Whether a matching vote request has been on its way to this replica at any time from `start` on.
+fn was_sent(case: Case<'_>, to: NodeId, start: Micros, wanted: impl Fn(&MessageSummary) -> bool) -> bool {
+    let past = case.cluster.past_messages().between(start, Micros::NEVER).copied();
+    let in_flight = case.cluster.post().in_flight().map(MessageSummary::of);
+    past.chain(in_flight).any(|message| message.to == to.into() && wanted(&message))
 }
 
 pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer {
@@ -97,7 +117,7 @@ pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer 
         Event::VoteGranted { to, term } => answer
             .because(granted(case, voter, to, term, decision))
             .because(what_became_of_it(case, voter, to, term, decision)),
-        Event::PreVoteGranted { to, term } => answer.because([Reason::of(format!(
+        Event::PreVoteGranted { to, term } if case.rules().on(Rule::CandidateLogUpToDate) => answer.because([Reason::of(format!(
             "{voter} has not heard from a leader, and {to}'s log is not behind its own. A pre-vote does not bind {voter} in term {term}."
         ))
         .since(case.moment(decision))]),
@@ -125,12 +145,10 @@ fn what_became_of_it(
     term: Term,
     decision: usize,
 ) -> Option<Reason> {
-    let votes = |body: &Body| matches!(body, Body::Raft(Message::Vote { granted: true, .. }));
+    let vote = Message::Vote { term, granted: true };
+    let votes = |body: &Body| matches!(body, Body::Raft(message) if *message == vote);
     let replica = case.cluster.replica(voter)?;
-    if replica
-        .held_back()
-        .any(|(receiver, message)| receiver == to && matches!(message, Message::Vote { .. }))
-    {
+    if replica.held_back().any(|(receiver, message)| receiver == to && *message == vote) {
         let due = replica.disk().deadline();
         let text = format!("It is sent once it is durable: {voter}'s disk is ready at {due} ms.");
         return Some(Reason::of(text).by(Rule::PersistBeforeReply));
@@ -150,7 +168,9 @@ fn what_became_of_it(
         _ => false,
     });
     let uncounted = case.last(left_out).filter(|&number| decision < number);
-    let lost = case.lost(voter, to, &[Kind::Vote], decision);
+    let lost = case.lost(voter, to, case.since(decision), |message| {
+        Ballot::Vote(term).was_answer(message) && message.sent >= case.at(decision)
+    });
     uncounted.or(lost).map(|number| case.told(number))
 }
 
@@ -159,14 +179,33 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
     let before = |wanted: &dyn Fn(&Event) -> bool, who: NodeId| {
         case.last_before(decision, event_of(who, wanted)).and_then(|number| case.moment(number))
     };
-    let wrote = |who: NodeId, index: LogIndex| {
-        case.wrote(who, index, decision).and_then(|number| case.moment(number))
+    let wrote = |who: NodeId, (term, index): (Term, LogIndex)| {
+        // The candidate may have written more since it asked, and an entry may have come with a snapshot.
+        let asked = if who == to { case.message_of(decision)?.sent } else { Micros::NEVER };
+        let (number, ..) = case.writes_and_commits(decision).find(|&(number, by, event)| {
+            let is_entry =
+                matches!(event, Event::Appended { last, term: of, .. } if last == index && of == term);
+            by == who && is_entry && case.at(number) <= asked
+        })?;
+        case.moment(number)
+    };
+    // A replica also protects a leader after a restart, and while it leads itself.
+    let knew_leader = || {
+        let number = case.last_before(decision, |record| {
+            record.subject == Some(voter.into())
+                && matches!(
+                    record.what,
+                    What::Restarted { .. }
+                        | What::Node(Event::LearntLeader { .. } | Event::BecameLeader { .. })
+                )
+        });
+        case.moment(number?)
     };
     let rule = case.trace.get(decision).and_then(|record| record.rule());
     let (text, moments) = match why {
         VoteRefusal::StaleTerm { theirs, mine } => (
             format!("{to} asked in term {theirs}, but {voter} was already in term {mine}."),
-            vec![before(&|event| enters(event, mine), voter)],
+            vec![case.entered(voter, mine, decision, Micros::NEVER).and_then(|number| case.moment(number))],
         ),
         VoteRefusal::AlreadyVoted { candidate, term } => (
             format!("{voter} has one vote in term {term}, and {candidate} has it."),
@@ -177,14 +216,14 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
         ),
         VoteRefusal::LogBehind { theirs: (Term::ZERO, _), mine } => (
             format!("{to}'s log is empty, and {voter}'s ends with entry {} of term {}.", mine.1, mine.0),
-            vec![wrote(voter, mine.1)],
+            vec![wrote(voter, mine)],
         ),
         VoteRefusal::LogBehind { theirs, mine } => (
             format!(
                 "{to}'s log ends with entry {} of term {}, {voter}'s with entry {} of term {}: the later term is more up to date, or the longer log if the terms are equal.",
                 theirs.1, theirs.0, mine.1, mine.0
             ),
-            vec![wrote(voter, mine.1), wrote(to, theirs.1)],
+            vec![wrote(voter, mine), wrote(to, theirs)],
         ),
         VoteRefusal::LeaderAlive { leader } if leader == Some(voter) => (
             format!(
@@ -200,26 +239,16 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
                 format!(
                     "{voter} may have heard from {whom} within the minimum election timeout, {least} ms, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3)."
                 ),
-                vec![before(
-                    &|event| matches!(event, Event::LearntLeader { .. } | Event::BecameLeader { .. }),
-                    voter,
-                )],
+                vec![knew_leader()],
             )
         }
         VoteRefusal::LeaderHeard { until } => (
             format!(
                 "{voter} has promised not to vote before {until} ms, because a leader may be serving reads under its lease."
             ),
-            vec![before(&|event| matches!(event, Event::LearntLeader { .. }), voter)],
+            vec![knew_leader()],
         ),
     };
     let moments = moments.into_iter().flatten().chain(case.moment(decision));
     Reason { text, rule, moments: Vec::new() }.since(moments)
-}
-
-fn enters(event: &Event, entered: Term) -> bool {
-    match *event {
-        Event::BecameFollower { term, .. } | Event::BecameCandidate { term } => term == entered,
-        _ => false,
-    }
 }

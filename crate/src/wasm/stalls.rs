@@ -1,10 +1,11 @@
-//! The stalls of a run, for JavaScript.
+//! The stalls and lasting troubles of a run, for JavaScript.
 
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use crate::check::stalls::stalls;
+use crate::explain::lasting_causes;
 use crate::raft::Micros;
 
 use super::convert::shown;
@@ -25,6 +26,12 @@ pub struct StallView {
 
 #[wasm_bindgen]
 impl Simulation {
+    /// The troubles that will not end by themselves, each with its remedy.
+    #[must_use]
+    pub fn lasting_causes(&self) -> Vec<String> {
+        lasting_causes(&self.moment.cluster, &self.trace).into_iter().map(|reason| reason.text).collect()
+    }
+
     /// The stalls up to `now`, in order of time.
     ///
     /// # Errors

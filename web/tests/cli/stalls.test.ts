@@ -64,3 +64,13 @@ test('a cluster without writes, or one that elects another leader, has no stall'
   expect(await stallsOf([], { workload: { rate: 20, gets: 1 } })).toEqual([]);
   expect(await stallsOf([], { raft: { pre_vote: true, check_quorum: true } })).toEqual([]);
 });
+
+test('run notes a removed replica that keeps forcing elections, and still exits with 0', async () => {
+  const actions = [
+    { at_ms: 10, do: 'time_out', replica: 'S1' },
+    { at_ms: 300, do: 'remove', replica: 'S3' },
+  ];
+  const { status, stdout } = await call(['run', '-'], JSON.stringify({ end_ms: 2000, actions }));
+  expect(stdout).toMatch(/^note +S3 was removed from the cluster.* stop S3 or turn on PreVote/m);
+  expect(status).toBe(0);
+});

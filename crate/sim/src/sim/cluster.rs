@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::kv::{LastRead, Op};
-use crate::raft::{Configuration, Micros, Node, NodeId, ReadWay, Role};
+use crate::raft::{Configuration, Micros, Node, NodeId, NodeSet, ReadWay, Role};
 
 use super::action::{MessageId, Order};
 use super::address::{Address, ClientId};
@@ -14,6 +14,7 @@ use super::envelope::{Body, Ended, Envelope, Outcome};
 use super::faults::{Defences, IgnoredRejections, Incident};
 use super::network::Network;
 use super::operator::{Ask, Operator};
+use super::past_messages::PastMessages;
 use super::post::{Post, Slot};
 use super::replica::{Blueprint, Replica, Surroundings};
 use super::setup::Changes;
@@ -49,6 +50,9 @@ pub struct Cluster {
     pub(super) incidents: Vec<Incident>,
     pub(super) ignored_rejections: Vec<IgnoredRejections>,
     pub(super) records: Vec<Record>,
+    past_messages: PastMessages,
+    /// The time of each partition, and whom each replica could not reach after it.
+    pub(super) partitions: Vec<(Micros, Rc<[NodeSet]>)>,
     read: LastRead,
     /// The replica that works in this event, and the sender of the message that it works on.
     at_work: (Option<NodeId>, Option<NodeId>),
@@ -88,6 +92,8 @@ impl Cluster {
             incidents: Vec::new(),
             ignored_rejections: Vec::new(),
             records: Vec::new(),
+            past_messages: PastMessages::default(),
+            partitions: Vec::new(),
             read: LastRead::default(),
             at_work: (None, None),
             blueprint,
@@ -141,9 +147,16 @@ impl Cluster {
         let opened = self.post.open(slot);
         if let Some(envelope) = &*opened {
             self.hand_over(envelope);
+
+            let mut is_needed = false;
             for record in &mut self.records[first..] {
                 record.message = Some(envelope.id);
+                is_needed |= PastMessages::is_needed_for(record);
             }
+            if is_needed {
+                self.past_messages.keep(envelope, self.now);
+            }
+
             if !self.incidents.is_empty() {
                 self.note_ignored_rejection(first);
             }
@@ -373,7 +386,9 @@ impl Cluster {
     fn lose_backlog(&mut self, id: NodeId) {
         let Backlog { unread, asks } = std::mem::take(&mut self.replicas[id.index()].backlog);
         for (_, slot) in unread {
-            self.post.take(slot);
+            if let Some(envelope) = self.post.take(slot) {
+                self.past_messages.keep(&envelope, self.now);
+            }
         }
         for ask in asks {
             match ask.order {
@@ -463,6 +478,7 @@ impl Cluster {
     }
 
     pub(super) fn tell_end(&mut self, envelope: &Envelope, how: Outcome) {
+        self.past_messages.keep(envelope, self.now);
         let what = What::Ended { to: envelope.to, kind: envelope.body.kind(), how };
         let message = Some(envelope.id);
         self.records.push(Record { at: self.now, subject: Some(envelope.from), what, message });
@@ -511,6 +527,12 @@ impl Cluster {
     #[must_use]
     pub fn records(&self) -> &[Record] {
         &self.records
+    }
+
+    /// The messages that explanations follow.
+    #[doc(hidden)]
+    pub const fn past_messages(&self) -> &PastMessages {
+        &self.past_messages
     }
 
     /// The replica that worked in the last event. There is never more than one.

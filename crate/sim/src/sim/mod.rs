@@ -14,7 +14,7 @@
 //!
 //! Memory grows with a run's trace, script, client history, logs and the ledgers of the checks. Compaction bounds the
 //! logs and what the ledgers know of entries. The rest stays: the trace, a vote per replica and term, requests without
-//! an answer, and the keys that clients know. `cargo xtask bench length` measures it.
+//! an answer, `past_messages`, and the keys that clients know. `cargo xtask bench length` measures it.
 
 pub(crate) mod action;
 pub mod actions;
@@ -34,6 +34,7 @@ mod inbox;
 mod network;
 mod open_requests;
 mod operator;
+mod past_messages;
 mod perform;
 mod post;
 pub(crate) mod replica;
@@ -69,6 +70,8 @@ pub use disk::Disk;
 pub use envelope::{Body, Ended, Envelope, Kind, Outcome, Reply, RequestId};
 pub use inbox::Inbox;
 pub use network::Network;
+#[doc(hidden)]
+pub use past_messages::{MessageSummary, PastMessages};
 pub use perform::QueueCommand;
 pub use post::{Counters, Post, Slot, Ticket};
 pub use replica::{Blueprint, Replica, Surroundings, Written};

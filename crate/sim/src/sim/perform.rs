@@ -132,11 +132,21 @@ impl Cluster {
     #[inline(never)]
     pub(super) fn partition(&mut self, groups: &[Vec<NodeId>]) {
         self.post.network.partition(groups, self.blueprint.roster.replicas);
+        let cuts = self.replicas.iter().map(|replica| self.post.network.cuts_from(replica.id()));
+        self.partitions.push((self.now, cuts.collect()));
+
         // All groups but the largest count as cut off.
         let greatest = groups.iter().max_by_key(|group| group.len());
         for group in groups.iter().filter(|&group| Some(group) != greatest) {
             self.tell(None, What::CutOff { side: group.iter().copied().collect() });
         }
+    }
+
+    /// The times of the partitions that left this link open. Records do not show that: a partition heals the links
+    /// within each group, and does not touch a replica that is in none.
+    #[doc(hidden)]
+    pub fn partitions_sparing(&self, (from, to): Link) -> impl Iterator<Item = Micros> {
+        self.partitions.iter().filter(move |(_, cuts)| !cuts[from.index()].contains(to)).map(|&(at, _)| at)
     }
 
     #[inline(never)]

@@ -123,7 +123,7 @@ fn an_election_mentions_the_preceding_pre_vote() {
 fn a_replica_that_was_removed_is_sent_nothing() {
     // Dissertation §4.2.3
     let run = hasty(1100, "", r#", { "at_ms": 500, "do": "remove", "replica": "S3" }"#);
-    run.says(OF_S3, &["871.483 ms: S3 starts an election in term 2: it heard nothing from a leader for its election timeout, 371.483 ms.", "Its election timer was set at 500.000 ms, when it last heard from S1, the leader of term 1, and ran out after 371.483 ms. [RandomizedTimeouts, §5.2] <- 50.000 S3 follows S1 in term 1 <- 871.483 S3 has not heard from a leader in time", "S1 sent S3 nothing: S3 is not in the configuration of entry 2. <- 500.000 S1 uses the configuration in entry 2 from now on: S1, S2"]);
+    run.says(OF_S3, &["871.483 ms: S3 starts an election in term 2: it heard nothing from a leader for its election timeout, 371.483 ms.", "S3 was removed from the cluster, but does not know it. It gets no heartbeats, so it keeps starting elections, and has deposed a leader once. To end this, stop S3 or turn on PreVote (dissertation §4.2.3). <- 520.000 The configuration of entry 2 is committed: S1, S2 <- 881.483 S1 steps down: term 2 has begun", "Its election timer was set at 500.000 ms, when it last heard from S1, the leader of term 1, and ran out after 371.483 ms. [RandomizedTimeouts, §5.2] <- 50.000 S3 follows S1 in term 1 <- 871.483 S3 has not heard from a leader in time", "S1 sent S3 nothing: S3 is not in the configuration of entry 2. <- 500.000 S1 uses the configuration in entry 2 from now on: S1, S2"]);
 }
 
 #[test]

@@ -171,7 +171,7 @@ fn a_non_voter_is_not_asked() {
         60,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "voters": ["S1", "S2"], "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S3" }"#, &["S3 has not decided on S1's request for its vote.", "S1 asks only the voters of the initial configuration, and S3 is not one of them. [MajorityOfVoters, §5.2]", "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1"]);
+    run.says(r#"{ "about": "vote", "voter": "S3" }"#, &["Nobody has asked S3 for its vote yet.", "S1 asks only the voters of the initial configuration, and S3 is not one of them. [MajorityOfVoters, §5.2]", "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1"]);
 }
 
 #[test]

@@ -34,6 +34,8 @@ interface Outcome extends Counters {
   history?: LinearizabilityReport & History;
   /** When a majority could talk and writes waited, but nothing was committed. Times are in µs. */
   stalls: Stall[];
+  /** The troubles at the end of the run that will not end by themselves, each with its remedy. */
+  notes: string[];
   /** The hash that names the run. */
   hash: string;
 }
@@ -87,6 +89,7 @@ export const run = command({
       linearizable,
       ...(linearizable === 'not linearizable' ? { history: { ...report, ...core.history() } } : {}),
       stalls: core.stalls(now),
+      notes: core.lasting_causes(),
       hash: core.hash(),
     };
     await print(values.json === true ? `${JSON.stringify(outcome)}\n` : inWords(outcome));
@@ -138,6 +141,7 @@ function inWords(outcome: Outcome): string {
     ...(violation ? aboutInvariant(violation.invariant) : []).map((text): [string, string] => ['', text]),
     ['history', linearizable(outcome)],
     ...stalled(outcome),
+    ...outcome.notes.map((note): [string, string] => ['note', note]),
     ['hash', outcome.hash],
   ];
   return rows.map(([name, shown]) => `${name.padEnd(12)}${shown}\n`).join('');

@@ -1,0 +1,136 @@
+//! Runs that are too rare to rely on chance for, and the remedies that answers suggest.
+
+use raft_playground::explain::{Question, lasting_causes};
+use raft_playground::raft::{Micros, NodeId};
+use raft_playground::sim::{ExtendedScenario, Run};
+
+use crate::witness::Witness;
+use crate::{Audit, ask, watched};
+
+fn played(file: &str) -> Run<Witness> {
+    let mut run = watched(&ExtendedScenario::read(file).expect("the scenario is valid"));
+    run.run_until(Micros::NEVER);
+    run
+}
+
+/// Plays a scenario with more actions at its end.
+fn played_with(file: &str, actions: &str) -> Run<Witness> {
+    played(&format!("{}, {actions}]}}", file.strip_suffix("]}").expect("the actions come last")))
+}
+
+/// An answer's text, which has passed the check.
+fn checked(run: &Run<Witness>, question: Question) -> String {
+    let answer = ask(run, question);
+    let mut audit = Audit::new();
+    audit.check(run, question, &answer);
+    assert!(audit.failures.is_empty(), "{:?}", audit.failures);
+    answer.reasons.iter().fold(answer.verdict.clone(), |text, reason| text + "\n" + &reason.text)
+}
+
+fn has_lasting_cause(run: &Run<Witness>) -> bool {
+    !lasting_causes(run.cluster(), &run.watcher.trace).is_empty()
+}
+
+#[test]
+fn an_isolated_candidate_is_not_blamed_for_a_term_with_the_same_number() {
+    let run = played(
+        r#"{"end_ms": 1200, "actions": [
+            {"at_ms": 10, "do": "time_out", "replica": "S1"},
+            {"at_ms": 200, "do": "isolate", "replica": "S5"},
+            {"at_ms": 1000, "do": "time_out", "replica": "S2"}]}"#,
+    );
+    assert!(!checked(&run, Question::Leader).contains("S5 had started"));
+
+    let answer = ask(&run, Question::Leader);
+    let mut moments = answer.reasons.iter().flat_map(|reason| &reason.moments);
+    let event = moments.find(|moment| moment.text.starts_with("S1 steps down")).expect("S1 is deposed").event;
+    let question = Question::Event { event };
+    assert!(checked(&run, question).contains("S2 had started that term."));
+
+    // The check itself must notice the wrong name.
+    let mut wrong = ask(&run, question);
+    for reason in &mut wrong.reasons {
+        reason.text = reason.text.replace("S2 had", "S5 had");
+    }
+    let mut audit = Audit::new();
+    audit.check(&run, question, &wrong);
+    assert_eq!(audit.failures.len(), 1);
+}
+
+#[test]
+fn two_leaders_are_traced_to_the_restored_voter() {
+    let run = played(
+        r#"{"replicas": 3, "network": {"latency_ms": [10, 10]}, "end_ms": 110, "actions": [
+            {"at_ms": 1, "do": "cut", "links": [["S1", "S3"], ["S3", "S1"]]},
+            {"at_ms": 10, "do": "time_out", "replica": "S1"},
+            {"at_ms": 60, "do": "isolate", "replica": "S1"},
+            {"at_ms": 70, "do": "restore", "replica": "S2"},
+            {"at_ms": 80, "do": "time_out", "replica": "S3"}]}"#,
+    );
+    assert!(checked(&run, Question::Leader).contains("S1 also leads term 1, because S2 voted for both"));
+}
+
+#[test]
+fn a_learner_was_never_asked() {
+    let run = played(
+        r#"{"replicas": 4, "voters": 3, "end_ms": 420, "actions": [
+            {"at_ms": 10, "do": "time_out", "replica": "S1"},
+            {"at_ms": 100, "do": "add", "replica": "S4", "as": "learner"},
+            {"at_ms": 400, "do": "crash", "replica": "S1"}]}"#,
+    );
+    let answer = checked(&run, Question::Vote { voter: NodeId(3), candidate: None });
+    assert!(answer.starts_with("Nobody has asked S4 for its vote yet."), "{answer}");
+}
+
+#[test]
+fn a_replica_that_keeps_forcing_elections_is_named_and_the_remedies_work() {
+    let removed = r#"{"workload": {"rate": 20}, "end_ms": 10000, "actions": [
+            {"at_ms": 10, "do": "time_out", "replica": "S1"},
+            {"at_ms": 300, "do": "remove", "replica": "S3"}]}"#;
+    let hears_nobody = r#"{"replicas": 3, "end_ms": 10000, "actions": [
+            {"at_ms": 10, "do": "time_out", "replica": "S1"},
+            {"at_ms": 300, "do": "cut", "links": [["S1", "S3"], ["S2", "S3"]]}]}"#;
+
+    for (file, cause) in [(removed, "S3 was removed from the cluster"), (hears_nobody, "S3 can send, but")] {
+        assert!(checked(&played(file), Question::Leader).contains(cause), "{cause}");
+
+        for remedy in [r#""do": "crash", "replica": "S3""#, r#""do": "tune", "raft": {"pre_vote": true}"#] {
+            let run = played_with(file, &format!(r#"{{"at_ms": 3000, {remedy}}}"#));
+            let leader = run.cluster().newest_leader().expect("somebody leads").id();
+            let mut later = run.watcher.steps.iter().filter(|step| step.at > Micros::from_millis(5_000));
+            assert!(later.all(|step| step.states[leader.index()].leads()), "{remedy}");
+            assert!(!has_lasting_cause(&run), "{remedy}");
+        }
+    }
+}
+
+#[test]
+fn a_member_that_never_catches_up_is_named_and_the_remedies_work() {
+    let file = r#"{"replicas": 3, "raft": {"pre_vote": true}, "end_ms": 4000, "actions": [
+            {"at_ms": 10, "do": "time_out", "replica": "S1"},
+            {"at_ms": 300, "do": "restore", "replica": "S3"}]}"#;
+    assert!(checked(&played(file), Question::Leader).contains("S3 is not catching up: it lost entry 1"));
+
+    let add_again = r#"{"at_ms": 1000, "do": "remove", "replica": "S3"}, {"at_ms": 1500, "do": "add", "replica": "S3", "as": "voter"}"#;
+    for remedy in [add_again, r#"{"at_ms": 1000, "do": "transfer", "replica": "S2"}"#] {
+        let run = played_with(file, remedy);
+        let replicas = run.cluster().replicas();
+        assert_eq!(replicas[2].applied(), replicas[0].applied(), "{remedy}");
+        assert_eq!(run.watcher.checker.violation(), None, "{remedy}");
+        assert!(!has_lasting_cause(&run), "{remedy}");
+    }
+}
+
+#[test]
+fn a_new_voter_that_the_leader_gave_up_on_is_named_until_it_is_added_again() {
+    let file = r#"{"replicas": 4, "voters": 3, "end_ms": 6000, "actions": [
+            {"at_ms": 10, "do": "time_out", "replica": "S1"},
+            {"at_ms": 100, "do": "crash", "replica": "S4"},
+            {"at_ms": 200, "do": "add", "replica": "S4", "as": "voter"},
+            {"at_ms": 4000, "do": "restart", "replica": "S4"}]}"#;
+    assert!(checked(&played(file), Question::Leader).contains("S4 stays a learner"));
+    assert!(!has_lasting_cause(&played_with(
+        file,
+        r#"{"at_ms": 5000, "do": "add", "replica": "S4", "as": "voter"}"#
+    )));
+}

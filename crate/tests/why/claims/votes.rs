@@ -1,0 +1,163 @@
+//! Claims about vote requests and their answers.
+
+use raft_playground::explain::Question;
+use raft_playground::raft::{Message, NodeId, Role};
+use raft_playground::sim::{Body, Kind};
+
+use super::{Claim, Said};
+use crate::witness::Sent;
+
+pub(super) const CLAIMS: &[Claim] = &[
+    ("Nobody has asked $ for its vote", |said, found| {
+        Some(
+            !said
+                .witness
+                .messages
+                .iter()
+                .any(|sent| is_request(sent) && sent.envelope.to == found.ids[0].into()),
+        )
+    }),
+    ("$ has not decided on $'s request", |said, found| {
+        let requests = last_requests(said, found.ids[1], found.ids[0])?;
+        Some(!requests.is_empty() && !requests.iter().any(|sent| sent.was_read_by(said.last_step())))
+    }),
+    ("$ has not asked $ for its vote", |said, found| {
+        Some(last_requests(said, found.ids[0], found.ids[1])?.is_empty())
+    }),
+    ("$ was not a voter in $'s configuration at the time", |said, found| {
+        let began = last_candidacy(said, found.ids[1])?;
+        Some(!said.after(began, found.ids[1]).configuration.all_voters().contains(found.ids[0]))
+    }),
+    ("$'s election was over before the request was sent", |said, found| {
+        let Question::Vote { voter, .. } = said.question else { return None };
+        let began = last_candidacy(said, found.ids[0])?;
+        Some(said.after(began, found.ids[0]).configuration.all_voters().contains(voter))
+    }),
+    ("$ had not voted for anyone else in term #, and $'s log", |said, found| {
+        let [voter, candidate] = found.ids[..] else { return None };
+        let step = said.cited(0)?;
+        let before = said.before(step, voter);
+        let was_free = before.term < found.numbers[0] || before.vote.is_none_or(|vote| vote == candidate);
+        Some(was_free && offered_log(said, step, candidate, voter)? >= before.log_end)
+    }),
+    ("$ has not heard from a leader, and $'s log", |said, found| {
+        let step = said.cited(0)?;
+        Some(offered_log(said, step, found.ids[1], found.ids[0])? >= said.before(step, found.ids[0]).log_end)
+    }),
+    ("$ asked in term #, but $ was already in term #", |said, found| {
+        let request = said.message_in(said.last_cited()?)?;
+        let entered = said.cited(0)?;
+        let voter = found.ids[1];
+        let enters = said.before(entered, voter).term < found.numbers[1]
+            && said.after(entered, voter).term >= found.numbers[1];
+        Some(request.links(found.ids[0], voter) && request.term() == found.numbers[0] && enters)
+    }),
+    ("$ has one vote in term #, and $ has it", |said, found| {
+        let state = said.after(said.cited(0)?, found.ids[0]);
+        Some(state.term == found.numbers[0] && state.vote == Some(found.ids[1]))
+    }),
+    ("$'s log is empty, and $'s ends", |said, found| is_behind(said, found.ids[0], found.ids[1])),
+    ("$'s log ends with entry # of term #, $'s with", |said, found| {
+        is_behind(said, found.ids[0], found.ids[1])
+    }),
+    ("$ is the leader, so it rejects", |said, found| {
+        Some(said.before(said.last_cited()?, found.ids[0]).leads())
+    }),
+    ("$ may have heard from $ within", |said, found| {
+        Some(said.message_in(said.cited(0)?)?.links(found.ids[1], found.ids[0]))
+    }),
+    ("$ may have heard from a leader before its restart", |said, _| {
+        Some(said.moments[0].text.contains("restarts"))
+    }),
+    ("$ has promised not to vote before", |said, found| {
+        Some((said.cited(0)?..said.last_cited()?).all(|step| said.after(step, found.ids[0]).role.is_some()))
+    }),
+    ("& ha* already voted in term # for others", |said, found| {
+        for (nth, voter) in found.list.iter().enumerate() {
+            let state = said.after(said.cited(nth)?, voter);
+            let request = said.message_in(said.cited(nth)?)?;
+            if request.term() != found.numbers[0] || request.envelope.from == state.vote?.into() {
+                return Some(false);
+            }
+        }
+        Some(true)
+    }),
+    ("$ rejects the vote request from $", |said, found| is_of_last_election(said, found.ids[1])),
+    ("$ would not vote for $", |said, found| is_of_last_election(said, found.ids[1])),
+    ("$'s RequestVote *", |said, found| is_of_last_election(said, found.ids[0])),
+    ("$'s PreVote *", |said, found| is_of_last_election(said, found.ids[0])),
+    ("$'s pre-vote *$", |said, found| is_of_last_election(said, found.ids[1])),
+    ("$'s vote to $ is", |said, found| {
+        match crate::pattern::find("ms: $ votes for $ in term #", &said.answer.verdict) {
+            Some(vote) => Some(said.message_in(said.cited(0)?)?.term() == vote.numbers[0]),
+            None => is_of_last_election(said, found.ids[1]),
+        }
+    }),
+];
+
+fn is_request(sent: &Sent) -> bool {
+    matches!(sent.envelope.body.kind(), Kind::RequestVote | Kind::PreVote)
+}
+
+/// The step in which a replica last began an election or a pre-vote.
+fn last_candidacy(said: &Said<'_>, id: NodeId) -> Option<usize> {
+    (1..=said.last_step()).rfind(|&step| {
+        let state = said.after(step, id);
+        match state.role {
+            Some(Role::PreCandidate) => state.timer_step == step,
+            Some(Role::Candidate | Role::Leader) => said.before(step, id).term < state.term,
+            _ => false,
+        }
+    })
+}
+
+/// Whether a request or answer counts in the election that began in this step.
+fn belongs_to(said: &Said<'_>, sent: &Sent, candidate: NodeId, began: usize) -> bool {
+    let state = said.after(began, candidate);
+    let is_pre_vote = state.role == Some(Role::PreCandidate);
+    match sent.envelope.body {
+        Body::Raft(Message::PreVote { asked, .. } | Message::PreVoteAnswer { asked, .. }) => {
+            is_pre_vote && asked.0 == state.term + 1
+        }
+        _ => !is_pre_vote && sent.term() == state.term,
+    }
+}
+
+fn last_requests<'a>(said: &'a Said<'_>, candidate: NodeId, voter: NodeId) -> Option<Vec<&'a Sent>> {
+    let began = last_candidacy(said, candidate)?;
+    let requests = said.messages(candidate, voter).filter(|sent| is_request(sent) && sent.step >= began);
+    Some(requests.filter(|sent| belongs_to(said, sent, candidate, began)).collect())
+}
+
+/// A refused or lost message explains a missing vote only if it was part of that election.
+fn is_of_last_election(said: &Said<'_>, candidate: NodeId) -> Option<bool> {
+    let quotes_record = said.moments.first().is_some_and(|moment| said.text.starts_with(&moment.text));
+    let is_about_past = matches!(said.question, Question::Message { .. } | Question::Event { .. });
+    if !quotes_record || is_about_past {
+        return Some(true);
+    }
+    Some(belongs_to(said, said.message_in(said.cited(0)?)?, candidate, last_candidacy(said, candidate)?))
+}
+
+/// The end of the candidate's log, according to the request that the voter read in this step.
+fn offered_log(said: &Said<'_>, step: usize, candidate: NodeId, voter: NodeId) -> Option<(u64, u64)> {
+    let request = said.message_in(step).filter(|sent| sent.links(candidate, voter))?;
+    match request.envelope.body {
+        Body::Raft(
+            Message::RequestVote { last_term, last_index, .. }
+            | Message::PreVote { last_term, last_index, .. },
+        ) => Some((last_term.0, last_index.0)),
+        _ => None,
+    }
+}
+
+fn is_behind(said: &Said<'_>, candidate: NodeId, voter: NodeId) -> Option<bool> {
+    let refused = said.last_cited()?;
+    for nth in 0..said.moments.len() {
+        let writer = super::replica(said.cited_record(nth)?.subject)?;
+        if !said.leads_to(writer, said.cited(nth)?, refused) {
+            return Some(false);
+        }
+    }
+    Some(offered_log(said, refused, candidate, voter)? < said.before(refused, voter).log_end)
+}

@@ -1,0 +1,211 @@
+//! Checks on seeded random runs that "Why?" tells the truth: each cause that an answer names happened, and messages
+//! lead from it to the effect. The check reads the sentences as a user sees them, and shares no code with `explain`.
+//!
+//! `WHY_SEEDS=0..10000 cargo test --test why -- --nocapture` checks more runs than the usual sample.
+
+mod cases;
+mod claims;
+mod pattern;
+mod witness;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use oorandom::Rand32;
+use raft_playground::explain::{Answer, Question, explain_with, has_cause};
+use raft_playground::raft::{LogIndex, Micros, NodeId, Rules};
+use raft_playground::search::{CALM, scenario};
+use raft_playground::sim::faults::HostFault;
+use raft_playground::sim::{ExtendedScenario, MessageId, Run, Scripted, Topic};
+
+use claims::{Claim, Said};
+use witness::Witness;
+
+const SAMPLE: Range<u64> = 0..100;
+const STOPS_PER_RUN: u64 = 4;
+
+#[test]
+fn every_named_cause_happened_and_led_to_its_effect() {
+    let mut audit = Audit::new();
+    for seed in seeds() {
+        let mut random = Rand32::new_inc(seed, 9);
+        let mut run = watched(&random_scenario(seed, &mut random));
+
+        let stretch = CALM.0 / STOPS_PER_RUN;
+        for stop in 0..STOPS_PER_RUN {
+            let seen = run.watcher.records.len();
+            run.run_until(Micros(stop * stretch + below(&mut random, stretch)));
+            for question in questions(&run, seen, &mut random) {
+                audit.check(&run, question, &ask(&run, question));
+            }
+        }
+    }
+
+    eprintln!(
+        "{} answers; {} sentences checked, and {} without a claim",
+        audit.answers, audit.checked, audit.unchecked
+    );
+    for (pattern, (count, example)) in &audit.failures {
+        eprintln!("\n{count} × {pattern}\n{example}");
+    }
+    assert!(audit.failures.is_empty(), "some answers are false");
+}
+
+fn seeds() -> Range<u64> {
+    let Ok(range) = std::env::var("WHY_SEEDS") else { return SAMPLE };
+    let (start, end) = range.split_once("..").expect("WHY_SEEDS is a range");
+    start.parse().expect("a number")..end.parse().expect("a number")
+}
+
+fn below(random: &mut Rand32, end: u64) -> u64 {
+    random.rand_range(0..end.max(1) as u32).into()
+}
+
+/// The search's random faults, in every third run with pauses and a lost disk.
+fn random_scenario(seed: u64, random: &mut Rand32) -> ExtendedScenario {
+    let mut drawn = ExtendedScenario::from(scenario(seed, Rules::default()));
+    if !seed.is_multiple_of(3) {
+        return drawn;
+    }
+
+    let loss = if seed.is_multiple_of(2) { HostFault::Restore } else { HostFault::Wipe };
+    for [first, second] in [[HostFault::Pause, HostFault::Resume], [HostFault::Backup, loss]] {
+        let replica = NodeId(below(random, drawn.base.replicas.into()) as u8);
+        let at = Micros(below(random, CALM.0));
+        let later = at.after(Micros(below(random, 1_000_000)));
+        drawn.script.push(Scripted::Host { at, replica, fault: first });
+        drawn.script.push(Scripted::Host { at: later, replica, fault: second });
+    }
+    drawn
+}
+
+fn watched(scenario: &ExtendedScenario) -> Run<Witness> {
+    let mut run = Run::extended(scenario, Witness::default());
+    // The witness's step 0 is the state before the first event.
+    run.after_direct_input();
+    run
+}
+
+fn ask(run: &Run<Witness>, question: Question) -> Answer {
+    explain_with(question, run.cluster(), &run.watcher.trace, &|index| {
+        run.watcher.checker.committed_term(index)
+    })
+}
+
+/// Questions of every kind. Those about events are about the records from number `seen` on.
+fn questions(run: &Run<Witness>, seen: usize, random: &mut Rand32) -> Vec<Question> {
+    let cluster = run.cluster();
+    let mut questions = vec![Question::Leader];
+
+    for replica in cluster.replicas() {
+        let id = replica.id();
+        let other = NodeId(below(random, cluster.replicas().len() as u64) as u8);
+        let near_end = (replica.log().last_index().0 + 1).saturating_sub(below(random, 4)).max(1);
+        questions.extend([
+            Question::Replica { replica: id },
+            Question::Election { replica: id },
+            Question::Vote { voter: id, candidate: (other != id).then_some(other) },
+            Question::Entry { replica: Some(id), index: LogIndex(near_end) },
+        ]);
+    }
+
+    let history = cluster.clients().history();
+    for _ in 0..4 {
+        let number = below(random, history.len() as u64) as usize;
+        if let Some(exchange) = history.get(number) {
+            questions.push(Question::Request { client: exchange.client, number: Some(number) });
+        }
+        questions
+            .push(Question::Message { message: MessageId(1 + below(random, cluster.post().last_id().0)) });
+    }
+
+    // Changes of leadership are rare and have the longest chains of causes, so all of them are asked about.
+    for (event, (record, _)) in run.watcher.records.iter().enumerate().skip(seen) {
+        let one_in = if Topic::of(&record.what) == Topic::Election && !record.is_aside() { 1 } else { 40 };
+        if has_cause(record) && below(random, one_in) == 0 {
+            questions.push(Question::Event { event });
+        }
+    }
+    questions
+}
+
+/// The tally of all checked answers.
+struct Audit {
+    /// The claims that may match a sentence, by its text without digits. Trying all of them each time is slow.
+    claims: BTreeMap<Vec<u8>, Vec<Claim>>,
+    answers: usize,
+    checked: usize,
+    unchecked: usize,
+    /// For each pattern: how often it was false, and the first such sentence.
+    failures: BTreeMap<String, (usize, String)>,
+}
+
+impl Audit {
+    fn new() -> Self {
+        Self { claims: BTreeMap::new(), answers: 0, checked: 0, unchecked: 0, failures: BTreeMap::new() }
+    }
+
+    fn check(&mut self, run: &Run<Witness>, question: Question, answer: &Answer) {
+        self.answers += 1;
+        let verdict = Said {
+            witness: &run.watcher,
+            cluster: run.cluster(),
+            question,
+            answer,
+            text: &answer.verdict,
+            moments: &[],
+        };
+        self.check_sentence(&verdict);
+        for reason in &answer.reasons {
+            self.check_sentence(&Said { text: &reason.text, moments: &reason.moments, ..verdict });
+        }
+    }
+
+    fn check_sentence(&mut self, said: &Said<'_>) {
+        let mut letters = said.text.as_bytes().to_vec();
+        letters.retain(|byte| !byte.is_ascii_digit());
+        let claims = self.claims.entry(letters).or_insert_with(|| {
+            claims::all()
+                .into_iter()
+                .filter(|(pattern, _)| said.text.contains(pattern::keyword(pattern)))
+                .collect()
+        });
+
+        let mut has_claim = false;
+        let mut failed = Vec::new();
+        for &(pattern, is_true) in &*claims {
+            if let Some(found) = pattern::find(pattern, said.text) {
+                has_claim = true;
+                if is_true(said, &found) != Some(true) {
+                    failed.push(pattern.to_owned());
+                }
+            }
+        }
+
+        // A reason that points into the past names a cause. So it needs a claim, unless it only quotes the record.
+        let names_cause =
+            said.moments.first().is_some_and(|moment| said.text.trim_end_matches('.') != moment.text);
+        if names_cause && !has_claim {
+            failed.push(format!(
+                "no claim for: {}",
+                said.text.replace(|symbol: char| symbol.is_ascii_digit() || symbol == ',', "")
+            ));
+        }
+
+        self.checked += usize::from(has_claim);
+        self.unchecked += usize::from(!has_claim);
+        for pattern in failed {
+            self.failures.entry(pattern).or_insert_with(|| (0, example(said))).0 += 1;
+        }
+    }
+}
+
+fn example(said: &Said<'_>) -> String {
+    let seed = said.cluster.blueprint().seed;
+    let mut lines = vec![
+        format!("seed {seed} at {} ms, {:?}: {}", said.cluster.now(), said.question, said.answer.verdict),
+        said.text.to_owned(),
+    ];
+    lines.extend(said.moments.iter().map(|moment| format!("{} ms: {}", moment.at, moment.text)));
+    lines.join("\n    ")
+}
