@@ -113,6 +113,7 @@ test.each([
   );
   expect(logged).toEqual(['fig-a', 'fig-b']);
   expect([end.headline, ...end.details]).toEqual([
+    'fig-a began to shut down while it was the leader.',
     'fig-b had no leader at 11:02:09.',
     'fig-a began to stop at 11:02:00.',
   ]);

@@ -9,6 +9,7 @@ import { isWholeList } from './member-lists';
 import { IN_VAIN } from './members-at-end';
 import { lastSigns, LATE_FAILURE, showsLeader, type Sign } from './signs';
 import { hasStatement, statementOn, type Statement } from './statements';
+import { STOPPING } from './stops';
 import { listed } from './words';
 
 export interface Annotated {
@@ -28,9 +29,6 @@ const MOST_PEERS = 4;
 
 /** Servers repeat a warning about each of their peers within this many ms. */
 const SAME_TIME = 30_000;
-
-/** systemd kills a service that has not stopped after 90 s. */
-const STOPPING = 100_000;
 
 const isElection = ({ kind }: Fact) => kind === 'pre-candidate' || kind === 'candidate' || kind === 'asks';
 const isConnection = ({ kind }: Fact) =>

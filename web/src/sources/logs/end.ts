@@ -99,7 +99,8 @@ export function endOf(scene: Scene): End {
       return `${names} ${how === 'died' ? 'died' : 'began to stop'}${at}. Later lines follow, so ${isOne ? 'it' : 'they'} may have restarted.`;
     // The problem that follows tells the death.
     if (how === 'died') return `${names} ${isOne ? 'has' : 'have'} been down${times}.`;
-    return `${names} ${isOne ? 'is down: it was' : 'are down: they were'} stopped${times}.`;
+    const orLater = own.some(({ down: line }) => line!.isUntimed) ? ' or later' : '';
+    return `${names} ${isOne ? 'is down: it was' : 'are down: they were'} stopped${times}${orLater}.`;
   });
   const firstSign = Math.min(...seekers.map(({ seeking }) => seeking[0]!.at));
   const have = `${listed(seekers.map(({ name }) => name))} ${seekers.length === 1 ? 'has' : 'have'}`;

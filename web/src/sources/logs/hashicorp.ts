@@ -4,6 +4,7 @@
  */
 import { death, exit, failureIn, reasonIn, serviceMessages } from './errors';
 import { duration, field, numberOf, type Dialect, type Kind, type Reason, type Said } from './facts';
+import { programOf } from './lines';
 
 type Reader = Dialect['messages'][string];
 
@@ -113,6 +114,22 @@ const backendFails =
     /^(?:: |")/.test(after) && /\[(?:WARN|ERROR)\]|level": ?"(?:warn|error)/.test(line)
       ? { kind: 'backend-fails', detail }
       : undefined;
+
+/** The agents also log the signals that they survive, such as the hangup that reloads their settings. */
+const STOP_SIGNAL = /\b(?:terminated|interrupt)\b|"signal":(?:2|15)\b/;
+
+const toldToStop = (): Said => ({ kind: 'stops', detail: 'signal' });
+
+/** Many other programs in a machine's journal use the same words when they stop. */
+function isOfAgent(line: string, before: string): boolean {
+  const program = programOf(before);
+  if (program !== undefined && /(?:^|\/)(?:consul|nomad)$/.test(program)) return true;
+  if (/\] +agent: $/.test(before) || line.includes('"@module":"agent"')) return true;
+  return program === undefined && /(?:==>|\[INFO\]) $/.test(before);
+}
+
+const caughtSignal: Reader = (line, before, after) =>
+  isOfAgent(line, before) && STOP_SIGNAL.test(after) ? toldToStop() : undefined;
 
 export const hashicorp: Dialect = {
   name: 'HashiCorp’s raft',
@@ -262,6 +279,14 @@ export const hashicorp: Dialect = {
     'error initializing listener': death,
     'adding lan server': named,
     'adding server': named,
+    'caught: signal=': caughtSignal,
+    'caught signal:': caughtSignal,
+    'caught second signal': caughtSignal,
+    'message":"caught"': (line) =>
+      /"@module":"agent"/.test(line) && STOP_SIGNAL.test(line) ? toldToStop() : undefined,
+    'vault shutdown triggered': toldToStop,
+    'graceful shutdown disabled. exiting': toldToStop,
+    'requesting shutdown': (line, before) => (isOfAgent(line, before) ? { kind: 'stops' } : undefined),
     'gracefully shutting down agent': just('stops'),
     'shutting down server': (line) =>
       /consul|nomad|agent\.server/.test(line) ? { kind: 'stops' } : undefined,

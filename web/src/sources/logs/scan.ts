@@ -19,6 +19,7 @@ import {
   serverNamed,
   serverOf,
 } from './servers';
+import { withoutUntimedRepeats } from './stops';
 import { Stream } from './stream';
 import { Warnings } from './warnings';
 
@@ -29,7 +30,7 @@ const START = 65_536;
 
 /** These lines answer the question even without a time. Panics and the lines of a long error have none. */
 const DECISIVE =
-  /^(?:dies|supervisor-dies|wrong-cluster|bad-certificate|rejects-certificate|cannot-join|no-peers|non-voter|not-established|quota|clock-drift|expects|removed|not-listed|two-bootstraps|other-expect)$/;
+  /^(?:stops|dies|supervisor-dies|wrong-cluster|bad-certificate|rejects-certificate|cannot-join|no-peers|non-voter|not-established|quota|clock-drift|expects|removed|not-listed|two-bootstraps|other-expect)$/;
 const isDecisive = ({ kind, reason }: Said) =>
   DECISIVE.test(kind) || reason === 'full-disk' || reason === 'unresolved';
 
@@ -179,6 +180,7 @@ export class Scan {
       const last = file.recent.last(stream.label);
       if (last) stream.facts.push(endOf(last, file));
       stream.facts.sort((one, other) => one.line - other.line);
+      stream.facts = withoutUntimedRepeats(stream.facts);
       this.streams.push(stream);
     }
     if (file.streams.size === 0 && file.serverLine) {

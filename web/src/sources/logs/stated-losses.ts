@@ -36,6 +36,12 @@ function steppedDown(line: Fact, before: readonly Fact[], product: Product): Sta
   return { cause, why, leader: line.self, successor: undefined, lines: reason ? [reason, line] : [line] };
 }
 
+/** Whether a step-down follows the first of these lines at once. A leader that is stopped may not get to log one. */
+function logsStepDown(lines: readonly Fact[]): boolean {
+  const next = lines.find((line) => isStepDown(line) || line.kind === 'follower' || line.kind === 'starts');
+  return next !== undefined && next.kind !== 'starts' && next.at - lines[0]!.at <= NEAR;
+}
+
 function lossesOfWriter(own: readonly Fact[], product: Product): Stated[] {
   const losses: Stated[] = [];
   const hasBackend = own.some(({ kind }) => kind === 'backend-fails');
@@ -51,6 +57,11 @@ function lossesOfWriter(own: readonly Fact[], product: Product): Stated[] {
         const loss = steppedDown(line, own.slice(Math.max(0, i - LOOKED_BACK), i), product);
         losses.push(kind === 'follower' ? { ...loss, lines: [elected!, ...loss.lines] } : loss);
       }
+      [elected, lastStepDown] = [undefined, at];
+    } else if (kind === 'stops' && elected && !logsStepDown(own.slice(i, i + LOOKED_BACK))) {
+      const stop = statementOn({ line, who: self, whom: '', product }).why;
+      const why = stop.replace(/\.$/, ' while it was the leader.');
+      losses.push({ cause: 'shutdown', why, leader: self, successor: undefined, lines: [elected, line] });
       [elected, lastStepDown] = [undefined, at];
     } else if (kind === 'lost' && peer !== undefined) givenUp = line;
     const isWin = kind === 'leader' || kind === 'won' || kind === 'no-contact';

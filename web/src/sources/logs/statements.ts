@@ -155,6 +155,7 @@ function election({ line, who }: Subject): Statement {
 
 function stop({ line, who }: Subject): Statement {
   if (line.reason === 'sealed') return { why: `${who} was sealed.` };
+  if (line.detail === 'signal') return { why: `${who} was told to stop.` };
   return {
     why:
       line.detail === 'service'

@@ -11,6 +11,7 @@ import { membersAtEnd } from './members-at-end';
 import { problemsOf, type Problem } from './problems';
 import type { Scan } from './scan';
 import { isWarning } from './servers';
+import { otherStops } from './stops';
 import type { Warning } from './warnings';
 import { agreeing, capitalized, counted, listed } from './words';
 
@@ -38,6 +39,13 @@ export function reportOn(cluster: Cluster, { lines, warnings }: Pick<Scan, 'line
   const answer: Answer = cluster.lacks.length > 0 ? readExcerpt(cluster) : verdictOn(cluster);
   const told = answer.excerpt?.annotations ?? [...answer.losses, ...answer.problems];
   const quoted = told.flatMap(({ evidence }) => evidence);
+
+  const mentioned = new Set([
+    ...quoted.map(({ member, at }) => `${member} ${at}`),
+    ...answer.end.down.map(({ member, since }) => `${member} ${since}`),
+  ]);
+  answer.end.details.push(...otherStops(cluster, ({ self, at }) => mentioned.has(`${self} ${at}`)));
+
   // The logs of a whole cluster have many known warnings that only follow from the diagnosis.
   if (!answer.excerpt && (cluster.logged.length === 1 || quoted.length === 0))
     for (const fact of unusedWarnings(cluster, quoted)) warnings.add(fact);
