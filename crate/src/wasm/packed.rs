@@ -71,7 +71,12 @@ pub(super) fn flight(slot: Slot, envelope: &Envelope) -> [f64; FLIGHT] {
 }
 
 /// A replica (`REPLICA`), with its membership in the newest configuration.
-pub(super) fn replica(replica: &Replica, configuration: Configuration, note: Note) -> [f64; 16] {
+pub(super) fn replica(
+    replica: &Replica,
+    configuration: Configuration,
+    note: Note,
+    is_replaced: bool,
+) -> [f64; 17] {
     let node = replica.node();
     let (durable, durable_log) = replica.disk().durable();
     let id = |id: Option<NodeId>| id.map_or(-1.0, |id| f64::from(id.0));
@@ -99,6 +104,7 @@ pub(super) fn replica(replica: &Replica, configuration: Configuration, note: Not
         replica.down_since().map_or(-1.0, time),
         membership(replica.id(), configuration),
         f64::from(note as u8),
+        f64::from(u8::from(is_replaced)),
     ]
 }
 

@@ -18,6 +18,7 @@ use super::handover::Handover;
 use super::observer::Observer;
 use super::packed::{self, header};
 use super::predicates::Sought;
+use super::views::caption::{Caption, OwnRequest};
 use super::views::mechanisms::Recent;
 
 /// A cluster in virtual time. The driver owns the queue: it calls [`Simulation::deliver`], [`Simulation::wake`] or
@@ -45,8 +46,7 @@ pub(super) struct Moment {
     pub(super) cluster: Cluster,
     pub(super) script: Script,
     pub(super) checker: Checker,
-    /// The number of the newest record worth a caption.
-    pub(super) caption: Option<usize>,
+    pub(super) caption: Caption,
     pub(super) cuts: Cuts,
     pub(super) recent: Recent,
 }
@@ -57,7 +57,7 @@ impl Moment {
             cluster: Cluster::extended(scenario),
             script,
             checker: Checker::default(),
-            caption: None,
+            caption: Caption::default(),
             cuts: Cuts::default(),
             recent: Recent::default(),
         }
@@ -123,8 +123,12 @@ impl Simulation {
     pub fn act(&mut self, now: f64) {
         // To reschedule a message, the queue needs the arrival time that it had before the action.
         self.write_flights();
-        let Moment { cluster, script, cuts, .. } = &mut self.moment;
+        let Moment { cluster, script, cuts, caption, .. } = &mut self.moment;
+        let requests = cluster.clients().history().len();
         let command = script.take_any().and_then(|scripted| cluster.perform(scripted, packed::micros(now)));
+        if cluster.clients().history().len() > requests {
+            caption.request = Some(OwnRequest { index: requests, record: self.trace.len() });
+        }
         cuts.note(packed::micros(now), cluster);
         self.handover.header[header::VERB] = 0.0;
         if let Some(QueueCommand { message, handling }) = command {
@@ -319,9 +323,9 @@ impl Simulation {
         checker.see(cluster, cluster.records());
         if !cluster.records().is_empty() {
             for record in cluster.records() {
-                let shown = || caption.and_then(|number| self.trace.get(number));
+                let shown = || caption.record.and_then(|number| self.trace.get(number));
                 if record.notable() || record.outdates(shown) {
-                    *caption = Some(self.trace.len());
+                    caption.record = Some(self.trace.len());
                 }
                 self.trace.push(record);
                 recent.see(record, cluster);
@@ -333,7 +337,7 @@ impl Simulation {
             Record { at: broken.at, subject: None, what, message: None }
         });
         if let Some(record) = newly {
-            *caption = Some(self.trace.len());
+            caption.record = Some(self.trace.len());
             self.trace.push(&record);
         }
         self.handover.fill(cluster);

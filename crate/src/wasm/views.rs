@@ -1,5 +1,6 @@
 //! What the page shows as text, as objects. tsify makes the TypeScript types from these structs.
 
+pub(super) mod caption;
 mod changes;
 pub(super) mod mechanisms;
 mod quorums;

@@ -435,6 +435,7 @@ function pastOf({ core, queue }: Run): Past {
     operations: core.history().operations,
     faults: core.faults(),
     stalls: core.stalls(queue.now),
+    notes: core.lasting_causes(),
     entries: core.history_entries(),
     report: core.linearizability(),
   };

@@ -42,6 +42,7 @@ export function clusterStatus(replicas: Float64Array): string {
     return `${lost.up} of ${lost.voters} ${are(lost.up)} up; ${lost.needed} ${are(lost.needed)} needed.`;
   const leader = leaderRow(replicas);
   if (leader < 0) return 'No leader.';
+  if (isDeposed(replicas, leader)) return `No leader. S${leader + 1} thinks it still leads.`;
   const leads = `S${leader + 1} leads term ${replicas[leader * REPLICA.STRIDE + REPLICA.TERM]!}.`;
   for (let row = 0; row < replicas.length / REPLICA.STRIDE; row++) {
     if (isDeposed(replicas, row)) return `${leads} S${row + 1} thinks it still leads.`;

@@ -22,12 +22,12 @@ const hasSelected = signal(false);
 selected.subscribe((pick) => (hasSelected.value = hasSelected.peek() || pick !== null));
 
 export function Caption() {
-  // Every frame has the caption; its run, branch and number tell whether it is a new one.
+  // Every frame has the caption; its run, branch, number and text tell whether it is a new one.
   const identity = useComputed(() => {
     const { caption, branch, now = 0 } = frame.value ?? {};
     // An event that is old in real time may no longer hold.
     if (!caption || now - caption.at > LINGERS * speed.value) return null;
-    return `${runsSeen.value} ${branch} ${caption.number}`;
+    return `${runsSeen.value} ${branch} ${caption.number} ${caption.text}`;
   });
   const event = identity.value === null ? null : (frame.peek()?.caption ?? null);
   const hint =

@@ -27,8 +27,11 @@ export function leaderRow(replicas: Float64Array): number {
  * Whether this leader has been replaced by one of a later term. With a rule switched off there may be two leaders of
  * the same term: neither is deposed.
  */
-export const isDeposed = (replicas: Float64Array, row: number): boolean =>
-  isLeader(replicas, row) && termOf(replicas, row) < termOf(replicas, leaderRow(replicas));
+export function isDeposed(replicas: Float64Array, row: number): boolean {
+  if (!isLeader(replicas, row)) return false;
+  const wasReplaced = replicas[row * REPLICA.STRIDE + REPLICA.REPLACED] === 1;
+  return wasReplaced || termOf(replicas, row) < termOf(replicas, leaderRow(replicas));
+}
 
 /** A replica's membership. In a joint configuration, `old` votes only in the outgoing set, and `both` in both. */
 export type Member = 'voter' | 'learner' | 'outside' | 'old' | 'both';

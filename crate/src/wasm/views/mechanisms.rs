@@ -6,8 +6,8 @@
 use serde::Serialize;
 use tsify::Tsify;
 
-use crate::raft::{Event, Node, ReadWay, Role};
-use crate::sim::{Address, Cluster, Record, What};
+use crate::raft::{Event, Node, NodeId, NodeSet, ReadWay, Role};
+use crate::sim::{Address, Cluster, Record, Replica, What};
 use crate::wasm::packed::time;
 use crate::wasm::simulation::Moment;
 
@@ -21,6 +21,8 @@ use super::values::{ClientView, StoreView, recent_keys};
 pub(in crate::wasm) struct Recent {
     denials: Denials,
     repairs: Repairs,
+    /// The replicas whose last leadership overlapped with one of a later term.
+    pub replaced: NodeSet,
 }
 
 impl Recent {
@@ -34,10 +36,23 @@ impl Recent {
         match event {
             Event::Committed { .. } => return,
             Event::Appended { .. } if !self.repairs.is_open(replica) => return,
+            Event::BecameLeader { .. } => self.note_election(replica, cluster),
             _ => {}
         }
         self.denials.see(replica, event, cluster);
         self.repairs.see(replica, event, cluster);
+    }
+
+    #[cold]
+    fn note_election(&mut self, winner: NodeId, cluster: &Cluster) {
+        self.replaced = self.replaced.without(NodeSet::only(winner));
+
+        let newest_term = cluster.newest_leader().map(Node::term);
+        for node in cluster.replicas().iter().filter_map(Replica::node) {
+            if node.role() == Role::Leader && Some(node.term()) < newest_term {
+                self.replaced.insert(node.id());
+            }
+        }
     }
 }
 

@@ -92,7 +92,7 @@ export class Tape {
   /** The list of events as people read it, and those of them that are worth a caption. */
   readonly lines: EventView[] = [];
   readonly captions: EventView[] = [];
-  readonly elections: Timed[] = [];
+  readonly elections: (Timed & { term: number | undefined })[] = [];
   readonly commits = [{ at: -1, index: 0 }];
   readonly violations: Violation[] = [];
   readonly #chosen: Meanings;
@@ -261,7 +261,7 @@ export class Tape {
     if (takesRole) now.since = at;
     const commits = commitIndex > this.commits.at(-1)!.index;
     if (commits) this.commits.push({ at, index: commitIndex });
-    if (takesRole && role === 'leader') this.elections.push({ at });
+    if (takesRole && role === 'leader') this.elections.push({ at, term });
     if (takesRole && role !== undefined && role !== 'follower') {
       this.#tell('election', member, `${member} becomes ${role}${inTerm}`, told);
     } else if (votedFor && votedFor !== member && (isNewTerm || changed.includes('votedFor'))) {

@@ -39,7 +39,19 @@ export function glanceAt(tape: Tape, now: number): Glance {
     .standingsAt(now)
     .forEach(
       (
-        { role, term, votedFor, leader, commitIndex, length, snapshot, downSince, membership, isPaused },
+        {
+          role,
+          term,
+          votedFor,
+          leader,
+          commitIndex,
+          length,
+          snapshot,
+          downSince,
+          membership,
+          isPaused,
+          since,
+        },
         row,
       ) => {
         const record = replicas.subarray(row * REPLICA.STRIDE);
@@ -54,9 +66,17 @@ export function glanceAt(tape: Tape, now: number): Glance {
         record[REPLICA.DOWN_SINCE] = downSince ?? -1;
         record[REPLICA.MEMBERSHIP] = MEMBERSHIPS[membership ?? 'voter'];
         record[REPLICA.NOTE] = isPaused ? NOTE.PAUSED : 0;
+        record[REPLICA.REPLACED] = Number(role === 'leader' && hasLaterLeader(tape, term, since, now));
       },
     );
   return { now, hash: '', replicas, cuts: Uint32Array.from(lastBy(tape.links, now)!.cuts) };
+}
+
+/** Whether a later term than `term` was won between two times. */
+function hasLaterLeader({ elections }: Tape, term: number | undefined, from: number, to: number): boolean {
+  if (term === undefined) return false;
+  const between = elections.slice(countBy(elections, from - 1), countBy(elections, to));
+  return between.some((election) => election.term !== undefined && election.term > term);
 }
 
 /** A message as `FLIGHT` and `ARROW` lay it out. */

@@ -1,4 +1,4 @@
-/** Tells of the longest stall of the run, beside the verdict: a history in which nothing happens is linearizable too. */
+/** Tells of the run's longest stall and lasting troubles, beside the verdict: a history in which nothing happens is linearizable too. */
 import { byLength, stallText } from '../../engine/stalls';
 import { goTo } from '../../state/moment';
 import { past } from '../../state/recording';
@@ -6,6 +6,23 @@ import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 
 export function Stalls() {
+  return (
+    <>
+      <LongestStall />
+      {past.value?.notes?.map((note) => (
+        <div key={note} class="history-verdict open">
+          <span class="badge">
+            <Icon name="warn" size={14} />
+            Note
+          </span>
+          <p>{note}</p>
+        </div>
+      ))}
+    </>
+  );
+}
+
+function LongestStall() {
   const [longest, ...others] = byLength(past.value?.stalls ?? []);
   if (!longest) return null;
   return (

@@ -55,7 +55,8 @@ export function cardContents(frame: FactFrame, room: Room, options: FactOptions)
   // Last, since a side's label has the most places to choose from.
   for (const { members, verdict, share, source, tone } of sideLabels(frame, options)) {
     const count = source ? [share, source] : [share];
-    const look = { lines: room === 'roomy' ? [verdict, ...count] : [verdict], tone };
+    const lines = [verdict, `This side: ${share}`, ...count.slice(1)];
+    const look = { lines: room === 'roomy' ? lines : [verdict], tone };
     const sentence = `The side of ${members.map(name).join(', ')}: ${verdict}; ${count.join(' ')}.`;
     cards.push({ kind: 'side', owner: members[0]!, members, look, sentence, isWrong: false });
   }
@@ -234,7 +235,10 @@ function clientCard(
     told.push(`stale, because ${pair} was already committed`);
   }
   if (waitsFor !== undefined) {
-    if (room === 'roomy' || answer === undefined) look.lines.push(`waiting: ${shortened(waitsFor, most)}`);
+    // Where only one fits, an old "ok" must not hide a request that is stuck. A stale answer always shows.
+    const waiting = `waiting: ${shortened(waitsFor, most)}`;
+    if (!stale) look.lines = room === 'roomy' ? [waiting, ...look.lines] : [waiting];
+    else if (room === 'roomy') look.lines.push(waiting);
     told.push(`waiting for ${shortened(waitsFor, 100)}`);
   }
   if (look.lines.length === 0) return null;

@@ -1,0 +1,97 @@
+/** The caption and the labels of the stage stay true as a run goes on. */
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { Instance } from '../../src/engine/core';
+import type { Frame } from '../../src/engine/protocol';
+import { Session } from '../../src/engine/session';
+import { clusterStatus } from '../../src/panels/cluster-status';
+import { cardContents, type Room } from '../../src/scene/draw/card-contents';
+import { isDeposed } from '../../src/state/roles';
+import { realCore } from './real-core';
+import { frameOf } from './replies';
+
+let load: () => Instance;
+beforeAll(async () => void (load = await realCore()));
+
+const CLUSTER = {
+  replicas: 3,
+  clients: 1,
+  raft: { election_timeout_ms: [3000, 6000] },
+  network: { latency_ms: [10, 10] },
+};
+
+/** Opens a run, and returns a function that goes to a time in ms. */
+function opened(actions: object[]): (ms: number) => Frame {
+  const session = new Session(load, () => 0);
+  frameOf(session.answer({ type: 'open', text: JSON.stringify({ ...CLUSTER, actions }) }));
+  return (ms) => {
+    session.answer({ type: 'go', to: ms * 1000 });
+    return frameOf(session.answer({ type: 'advance', to: ms * 1000 }));
+  };
+}
+
+const linesOf = (frame: Frame, room: Room, kind: 'side' | 'client'): string[][] =>
+  cardContents(frame, room, {}).flatMap((card) => (card.kind === kind ? [card.look.lines] : []));
+
+describe('a follower that missed a put', () => {
+  const actions = [
+    { at_ms: 1, do: 'time_out', replica: 'S1' },
+    { at_ms: 45, do: 'crash', replica: 'S3' },
+    { at_ms: 50, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'x', value: '1' },
+    { at_ms: 100, do: 'time_out', replica: 'S2' },
+    { at_ms: 125, do: 'restart', replica: 'S3' },
+    { at_ms: 200, do: 'request', client: 'C1', to: 'S2', op: 'put', key: 'x', value: '2' },
+  ];
+
+  test('the caption about its log ends with the repair, and returns when you go back', () => {
+    const at = opened(actions);
+    expect(at(165).caption).toBeNull();
+    expect(at(135).caption?.text).toContain("S3's log ends at 1");
+  });
+
+  test('the caption follows a put to its answer', () => {
+    const at = opened(actions);
+    expect([205, 215, 245].map((ms) => at(ms).caption?.text)).toEqual([
+      'C1 has sent put x=2 to S2, and waits for the answer',
+      "C1's put x=2 waits at S2: entry 4 must be committed first",
+      "C1's put x=2 is done: S2 applied it as entry 4",
+    ]);
+  });
+});
+
+describe('an isolated leader whose successor crashes', () => {
+  const actions = [
+    { at_ms: 1, do: 'time_out', replica: 'S1' },
+    { at_ms: 45, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'x', value: '1' },
+    { at_ms: 100, do: 'isolate', replica: 'S1' },
+    { at_ms: 101, do: 'time_out', replica: 'S2' },
+    { at_ms: 150, do: 'request', client: 'C1', to: 'S2', op: 'put', key: 'x', value: '2' },
+    { at_ms: 200, do: 'crash', replica: 'S2' },
+    { at_ms: 205, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'x', value: '1' },
+  ];
+
+  test('stays marked as replaced until it steps down, but not when it wins again', () => {
+    const at = opened([
+      ...actions,
+      { at_ms: 250, do: 'heal' },
+      { at_ms: 250, do: 'restart', replica: 'S2' },
+      { at_ms: 400, do: 'time_out', replica: 'S3' },
+      { at_ms: 600, do: 'time_out', replica: 'S1' },
+    ]);
+    expect([110, 190, 240].map((ms) => isDeposed(at(ms).replicas, 0))).toEqual([false, true, true]);
+    expect(clusterStatus(at(240).replicas)).toBe('No leader. S1 thinks it still leads.');
+    expect(clusterStatus(at(700).replicas)).toBe('S1 leads term 4.');
+  });
+
+  test('a count says that it is for one side', () => {
+    expect(linesOf(opened(actions)(240), 'roomy', 'side')).toContainEqual([
+      'No majority',
+      'This side: 1 of 3 replicas up',
+    ]);
+  });
+
+  test('a waiting request comes before an earlier answer', () => {
+    const frame = opened(actions)(240);
+    expect(linesOf(frame, 'tight', 'client')).toEqual([['waiting: put x=1']]);
+    expect(linesOf(frame, 'roomy', 'client')).toEqual([['waiting: put x=1', 'put x=2: ok']]);
+  });
+});
