@@ -186,7 +186,11 @@ test('verify, merge and the autograder give the reasons for a conflict and a rem
   const { score, output } = JSON.parse(stdout) as { score: number; output: string };
   expect(score).toBe(1);
 
-  for (const report of [...reports, output]) {
+  // Students may read the summary while the tests are hidden, so it must not compare their guesses.
+  expect(output).toContain(removed);
+  expect(output).not.toContain(SET);
+
+  for (const report of [...reports, stdout]) {
     expect(report).toContain(`another version of the assignment: it answers “${removed}”`);
     expect(report).toContain(`“${SET}” has conflicting answers`);
   }

@@ -2,7 +2,6 @@ import { counted, pointsEarned, rounded } from '../../grading/class/counting';
 import {
   conflictReasons,
   otherVersionReason,
-  rejectionReasons,
   ungradedTasks,
   type Answered,
 } from '../../grading/class/reasons';
@@ -97,13 +96,15 @@ export function asGradescope(
   });
 
   const tests = [
-    ...answered.map(({ title: name, result, points: worth }) => {
+    ...answered.map((task) => {
+      const { title: name, result, points: worth } = task;
+      const details = [inDetail(result), ...conflictReasons([task]).map(plain)].join('\n');
       return {
         name,
         score: pointsEarned(result, worth),
         max_score: worth,
         status: solved(result) ? 'passed' : 'failed',
-        output: `${counts(name) ? '' : 'not assigned, and worth no points\n'}${inDetail(result)}`,
+        output: `${counts(name) ? '' : 'not assigned, and worth no points\n'}${details}`,
       };
     }),
     ...missing.map((name) => ({
@@ -121,7 +122,10 @@ export function asGradescope(
   return { score, output, tests };
 }
 
-/** Gradescope has no blank score, so the report says what the score leaves out. */
+/**
+ * Gradescope has no blank score, so the report says what the score leaves out. Its `visibility` is documented only for
+ * tests, so whatever tells a right answer from a wrong one belongs in the task's test instead.
+ */
 function reasonsFor(answered: readonly Answered[]): string[] {
   const tasks = answered.filter(({ result }) => result.exercise !== '');
   const reasons = ungradedTasks(tasks).map((task) => `Could not grade ${task}.`);
@@ -131,7 +135,7 @@ function reasonsFor(answered: readonly Answered[]): string[] {
   if (reasons.length > 0)
     reasons.push('The score covers only the other work. Submit again, or ask your teacher.');
 
-  return [...reasons, ...conflictReasons(tasks), ...rejectionReasons(tasks)].map(plain);
+  return reasons.map(plain);
 }
 
 function inDetail(result: Result): string {
