@@ -10,7 +10,7 @@ import { fetched } from '../state/parts';
 import { rereadWork } from '../state/saved-work';
 import { openDialog } from '../ui/dialogs';
 import { plural } from '../ui/format';
-import { codeAnswer, codeOf, codeTaskOf, digestOfCode } from './answers/code';
+import { codeOf, codeTaskOf, digestOfCode } from './answers/code';
 import { draftIn, keepDraft, storedDraft, submittedDraft, workIn } from './answers/exercise-draft';
 import { migrate } from './answers/migrate';
 import { puzzleAnswersIn, withPuzzleAnswers } from './answers/puzzles';
@@ -123,14 +123,16 @@ async function loadCode(text: string, { steps = [] }: Course): Promise<Outcome> 
   if (step === undefined) return 'rejected';
 
   const task = codeTaskOf(step);
-  const { passed } = await codeOf(task);
+  const { passed, isOutdated } = await codeOf(task);
   const stored = await (await programs())?.storeCodeOfStep(step, code);
   if (!stored) return 'rejected';
 
-  if (code.ofFile?.['checked'] === digestOfCode(code)) {
-    keepIfBetter(task, codeAnswer(task, code, true));
-    solveCodeStep(task.id);
-  }
-  if (passed !== null && digestOfCode(passed) !== digestOfCode(code)) return 'kept';
+  const hasPassed = code.ofFile?.['checked'] === digestOfCode(code);
+  if (hasPassed) solveCodeStep(task.id);
+
+  const isBetter = hasPassed && (passed === null || (isOutdated && code.version === task.version));
+  if (isBetter) updateRecord(task, { answer: { text, score: 1 } });
+  else if (passed !== null && digestOfCode(passed) !== digestOfCode(code)) return 'kept';
+
   return stored.hadOtherCode ? 'replaced' : 'loaded';
 }

@@ -23,7 +23,7 @@ async function openFile(text: string): Promise<void> {
 
 function StepRow({ step, title }: { step: CourseStep; title: string }) {
   const task = codeTaskOf(step);
-  const code = useSignal<StepCode>({ draft: null, passed: null, isEdited: false });
+  const code = useSignal<StepCode>({ draft: null, passed: null, isEdited: false, isOutdated: false });
   const { draft, passed, isEdited } = code.value;
   const status = statusOfCode(code.value);
 

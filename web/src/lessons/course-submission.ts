@@ -3,7 +3,7 @@
  * a zip, and so do Canvas and Gradescope.
  */
 import { strToU8, zipSync } from 'fflate';
-import { readStepFile, STEPS, stepVersionOf } from '../grading/steps';
+import { STEPS } from '../grading/steps';
 import type { Program } from '../guests/guest';
 import { type Course, type CourseStep } from '../share/course';
 import { codeHandInFile } from '../share/shared-program';
@@ -26,7 +26,7 @@ interface Part {
   /** Null without an answer. */
   file: { task: Task; text: string } | null;
   /** `edited`: the file has code that passed Check, but the editor has other code. */
-  state: 'done' | 'missing' | 'unfinished' | 'unchecked' | 'edited';
+  state: 'done' | 'missing' | 'unfinished' | 'unchecked' | 'edited' | 'outdated';
 }
 
 /** The code that the student is looking at. It may not be the version that they edited last. */
@@ -84,6 +84,9 @@ function caveatsOf(parts: readonly Part[]): string[] {
   const unchecked = quoted(titlesOf('unchecked'));
   if (unchecked) sentences.push(`Your latest code for ${unchecked} has not passed Check in this browser.`);
 
+  const outdated = quoted(titlesOf('outdated'));
+  if (outdated) sentences.push(`Your teacher has changed ${outdated}. Check your code, and save again.`);
+
   const edited = quoted(titlesOf('edited'));
   if (edited)
     sentences.push(
@@ -122,15 +125,26 @@ async function codeFor(step: CourseStep, tag: string, inEditor?: InEditor): Prom
   const { id } = task;
   const title = task.title ?? STEPS.find((bundled) => bundled.id === id)?.title ?? id;
 
-  const { draft, passed, isEdited } = await codeOf(task, inEditor?.step === id ? inEditor.code : undefined);
+  const { draft, passed, isEdited, isOutdated } = await codeOf(
+    task,
+    inEditor?.step === id ? inEditor.code : undefined,
+  );
   const code = passed ?? draft;
   if (code === null) return { id, title, file: null, state: 'missing' };
 
   // Tells the student's other browsers that this code passed. The grader ignores it.
   const ofFile = passed ? { checked: digestOfCode(passed) } : {};
-  const version = 'text' in step ? stepVersionOf(readStepFile(step.text)) : {};
-  const text = codeHandInFile({ step: id, ...version, tag, main: code.main, files: code.files, ofFile });
+  const version = passed?.version ?? task.version;
+  const text = codeHandInFile({
+    step: id,
+    ...(version && { version }),
+    tag,
+    main: code.main,
+    files: code.files,
+    ofFile,
+  });
   const file = { task, text };
+  if (isOutdated) return { id, title, file, state: 'outdated' };
   if (passed === null) return { id, title, file, state: 'unchecked' };
   return { id, title, file, state: isEdited ? 'edited' : 'done' };
 }

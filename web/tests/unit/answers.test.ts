@@ -4,7 +4,7 @@ import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
 import type { Program } from '../../src/guests/guest';
 import { idOfExercise } from '../../src/share/course';
-import { readCodeHandIn } from '../../src/share/shared-program';
+import { programFile, readCodeHandIn, UNPLAYED } from '../../src/share/shared-program';
 import {
   COURSE,
   HUNT,
@@ -126,6 +126,43 @@ test('code that passed stays in the submission, also on another computer', async
   expect(await school.statusOfStep(STEP)).toEqual({ label: 'Needs a check', isDone: false });
   school.restorePrevious(STEP);
   expect(await school.statusOfStep(STEP)).toEqual({ label: 'Solved', isDone: true });
+});
+
+test('code that passed an earlier version of a step stays, but is not listed as solved', async () => {
+  const code = (text: string): Program => ({ main: 'own.js', files: { 'own.js': text } });
+  function ownStep(schedules: number, text: string) {
+    const step = { id: 'own', title: 'Own', text, checks: [], faults: [], schedules };
+    return { text: programFile({ ...UNPLAYED, ...code(''), step }) };
+  }
+  const first = ownStep(1, 'Vote.');
+  const harder = ownStep(50, 'Vote.');
+
+  async function openHarder(): Promise<Tab> {
+    const tab = await new StudentBrowser().open();
+    withEditor(tab, null);
+    tab.course.value = { ...COURSE, steps: [harder] };
+    return tab;
+  }
+
+  const home = await openHarder();
+  home.keepPassedCode(home.codeTaskOf(first), code('early'));
+  expect((await home.statusOfStep(ownStep(1, 'Reworded.'))).label).toBe('Solved');
+  expect((await home.statusOfStep(harder)).label).toBe('Step changed: check again');
+
+  const early = (await home.save())!;
+  const { version } = home.codeTaskOf(first);
+  expect(readCodeHandIn(textsIn(early)[0]!)).toMatchObject({ ...code('early'), version });
+
+  home.keepPassedCode(home.codeTaskOf(harder), code('late'));
+  const late = (await home.save())!;
+
+  const school = await openHarder();
+  const labels: string[] = [];
+  for (const zip of [early, late, early]) {
+    await school.drop(zip);
+    labels.push((await school.statusOfStep(harder)).label);
+  }
+  expect(labels).toEqual(['Step changed: check again', 'Solved', 'Solved']);
 });
 
 describe('hidden answers', () => {

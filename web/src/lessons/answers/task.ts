@@ -14,6 +14,8 @@ export interface CodeTask {
   kind: 'code';
   id: string;
   title?: string;
+  /** The graded parts of a teacher's step. Its versions share one record, so an edit loses no code. */
+  version?: string;
 }
 
 export type Task = Answerable | CodeTask;

@@ -1,6 +1,6 @@
 /** Opens and checks the steps of "Write Raft", and remembers which are solved. */
 import { computed, signal } from '@preact/signals';
-import { fileOfStep, planOf, starterOf, type Step } from '../../grading/steps';
+import { fileOfStep, planOf, readStep, starterOf, stepVersionOf, type Step } from '../../grading/steps';
 import type { Language } from '../../guests/guest';
 import { keepPassedCode, migrateCode } from '../../lessons/answers/code';
 import type { CodeTask } from '../../lessons/answers/task';
@@ -21,7 +21,7 @@ export const solved = computed(solvedCodeSteps);
 function taskOf(step: unknown): CodeTask {
   if (typeof step === 'string') return { kind: 'code', id: step };
   const { id, title } = step as Step;
-  return { kind: 'code', id, title };
+  return { kind: 'code', id, title, ...stepVersionOf(readStep(step)) };
 }
 
 openWork.subscribe((work) => {
