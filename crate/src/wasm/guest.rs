@@ -134,6 +134,10 @@ impl ProgramRun {
     pub(super) const fn run(&self) -> &Run {
         &self.run
     }
+
+    pub(super) const fn run_mut(&mut self) -> &mut Run {
+        &mut self.run
+    }
 }
 
 /// A run whose actions are known from the start.

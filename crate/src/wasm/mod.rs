@@ -11,6 +11,7 @@
 //! small functions that run for every message are marked `#[inline]`, and those that such a path calls from one
 //! place only `#[inline(always)]`.
 
+mod causes;
 mod convert;
 mod course;
 mod diagram;

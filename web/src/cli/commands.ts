@@ -1,6 +1,7 @@
 import * as commander from 'commander';
 import { version } from '../../package.json';
 import { Unreadable } from '../sources/input';
+import { check } from './check/check';
 import { explore } from './runs/explore';
 import { grade } from './grade/grade';
 import { gradescope } from './teach/gradescope';
@@ -21,24 +22,15 @@ import { verify } from './teach/verify';
 import { whatIf } from './what-if';
 import { why } from './why';
 
-/** In the order of the help. */
-export const COMMANDS: readonly Command[] = [
-  search,
-  test,
-  open,
-  grade,
-  serve,
-  why,
-  lin,
-  run,
-  trace,
-  explore,
-  puzzle,
-  whatIf,
-  verify,
-  merge,
-  gradescope,
-];
+/** The commands by who needs them, in the order of the help. */
+const GROUPS: Record<string, Command[]> = {
+  'For students who write Raft': [check, test, search, grade, open],
+  'For learners': [serve, puzzle, whatIf],
+  'For teachers': [verify, merge, gradescope],
+  'For engineers': [why, lin, run, trace, explore],
+};
+
+export const COMMANDS: readonly Command[] = Object.values(GROUPS).flat();
 
 /** Runs the command that the arguments name, and returns the exit status. */
 export async function main(args: string[]): Promise<number> {
@@ -66,17 +58,25 @@ function withHelpAsOption(args: string[]): string[] {
 /** The list of commands, or the version. Anything else is a typo, and the `Failure` suggests what was meant. */
 function overview(args: string[]): string {
   const parser = new commander.Command(PROGRAM_NAME)
-    .usage('COMMAND [options]')
-    .description('Find bugs in your Raft, explain server logs, and grade submissions.')
     .version(version)
-    .helpCommand('help', "Show a command's options and examples: help COMMAND")
-    .configureHelp({ subcommandTerm: (one) => one.name(), visibleOptions: () => [] })
-    .addHelpText('after', `\nStart here: run "${PROGRAM_NAME} search" in the folder with your Raft.`);
-  for (const { about } of COMMANDS) parser.command(about.name).summary(about.summary);
+    .helpCommand(true)
+    .configureHelp({ formatHelp: listOfCommands });
+  for (const { about } of COMMANDS) parser.command(about.name);
   const helpCall = `${PROGRAM_NAME} help`;
   const text = args[0] === '--' ? undefined : parse(parser, args, helpCall);
   if (text === undefined) throw new Failure(`the command must come first. For help, run: ${helpCall}`);
   return text;
+}
+
+/** Commander's own layout would not fit a screen of 24 lines. */
+function listOfCommands(): string {
+  const lines = [`Usage: ${PROGRAM_NAME} COMMAND [options]`];
+  for (const [heading, commands] of Object.entries(GROUPS)) {
+    lines.push(`${heading}:`);
+    for (const { about } of commands) lines.push(`  ${about.name.padEnd(12)}${about.summary}`);
+  }
+  lines.push('', `For a command's options and examples, run: ${PROGRAM_NAME} help COMMAND`);
+  return `${lines.join('\n')}\n`;
 }
 
 function told(failure: unknown): string {

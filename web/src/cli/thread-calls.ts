@@ -3,6 +3,7 @@ import type { MessagePort } from 'node:worker_threads';
 import { coreCalls } from '../engine/core-calls';
 import { judge_hand_in } from '../engine/pkg/raft_playground.js';
 import type { Result } from '../grading/results';
+import { runTest } from '../grading/run-test';
 import { Service, type Setup } from '../guests/service';
 import { isCode, withoutSteps } from '../share/hand-in-files';
 import { judgedWithAny, type Spellings } from '../share/salt-spellings';
@@ -30,6 +31,8 @@ async function threadCalls(reportProgress: () => void) {
     ...coreCalls,
     judge,
     examine: (setup: Setup, records: boolean) => examineVirtually(service, setup, records, reportProgress),
+    runTest: (setup: Setup, explainsTiers: boolean) => runTest(service, setup, explainsTiers),
+    milestones: service.milestones.bind(service),
     trial: service.trial.bind(service),
   };
 }

@@ -41,6 +41,12 @@ export const codeIn = ({ main, files, go }: Program): Program => ({ main, files,
 export const languageOf = ({ main }: Pick<Program, 'main'>): Language =>
   /\.[cm]?js$/i.test(main) ? 'javascript' : 'python';
 
+/** A warning of the language's own compiler. */
+export interface CompilerWarning {
+  text: string;
+  place: Place;
+}
+
 /** A program that is loaded for one run. */
 export interface Guest {
   /** Starts a process, or restarts it with the files that it kept. It first works in `step`. */

@@ -1,6 +1,6 @@
 /**
  * Asks a run which lines ran. Runs repeat exactly, so the run on the stage keeps no such record: a replay with a probe
- * finds it on demand. What a probe finds does not pass through the core.
+ * finds it on demand.
  */
 import type { Place, VariableChange } from '../engine/playback/events';
 import {

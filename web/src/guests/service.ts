@@ -1,9 +1,11 @@
 /** Serves requests to run programs, one run at a time: in the page's sandbox, and in workers of the command line. */
 import { refusable } from '../engine/core';
-import { baseline_job, ProgramRun, Trial } from '../engine/pkg/raft_playground.js';
+import { baseline_job, Causes, ProgramRun, Trial } from '../engine/pkg/raft_playground.js';
 import type {
   AnyProtocol,
   FindingReport,
+  MilestoneVerdict,
+  ProblemReport,
   ProgramNames,
   ProgramVerdict,
   RunSetup,
@@ -12,11 +14,12 @@ import type {
 } from '../engine/pkg/raft_playground.js';
 import type { Progress } from '../engine/playback/player';
 import type { Action, BadInput } from '../engine/protocol';
+import { recordPaths, reportsOf } from './causes';
 import { Driver } from './driver';
 import { compiled } from './go/built';
 import { goGuest } from './go/process';
 import { rawNodeGuest } from './go/rawnode/guest';
-import { languageOf, type Guest, type Program, type Step } from './guest';
+import { languageOf, type CompilerWarning, type Guest, type Program, type Step } from './guest';
 import { javascriptGuest } from './javascript/runtime';
 import { Prober, type ProbedStep, type Query } from './probe';
 import type { Python } from './python/runtime';
@@ -29,7 +32,17 @@ export type ShownFinding = Pick<FindingReport, 'at' | 'text' | 'place'>;
 export interface Setup extends RunSetup {
   program: Program;
   protocol: AnyProtocol;
+  /** Whether the run keeps what `explain` needs. */
+  explains?: boolean;
 }
+
+export interface MilestoneResult extends MilestoneVerdict {
+  problem: ProblemReport | undefined;
+  warnings: CompilerWarning[];
+}
+
+/** A run of milestones ends once they are decided, which is tested this often, in µs. */
+const MILESTONE_INTERVAL = 1_000_000;
 
 /** `run` replies with what it has after this much real time, in ms. This never changes the run. */
 const REPLY_INTERVAL = 100;
@@ -61,16 +74,21 @@ export class Service {
   }
 
   /** Starts a run to play. Without `records` it is the same run, but faster and without events. */
-  async start({ program, protocol, ...setup }: Setup, records: boolean): Promise<ProgramNames | BadInput> {
+  async start(
+    { program, protocol, explains, ...setup }: Setup,
+    records: boolean,
+  ): Promise<ProgramNames | BadInput> {
     const job = refusable(baseline_job)(protocol);
     if ('refused' in job) return job.refused;
     const baseline = job.answer && (await this.#baseline(program, job.answer)).baseline;
-    return this.#start(
+    const started = this.#start(
       await this.#guestOf(program),
       protocol,
       { ...setup, ...(baseline && { baseline }) },
       records,
     );
+    if (explains) this.#current?.run.keep_transcript();
+    return started;
   }
 
   /** Starts the same run for `probe`. It needs no baseline run, since Raft's rules do not change it. */
@@ -126,6 +144,53 @@ export class Service {
     return Promise.resolve(this.#current!.run.verdict());
   }
 
+  /** Why the finished test has failed or lost credit. `setup` is the one that started it. This ends the run. */
+  explain(setup: Setup): Promise<ProblemReport[]> {
+    const causes = new Causes();
+    causes.judge_test(this.#current!.run);
+    return this.#withLines(causes, setup);
+  }
+
+  /** Runs the `nth` test of milestones until they are decided. */
+  async milestones(setup: Setup, nth: number): Promise<MilestoneResult> {
+    await this.start({ ...setup, explains: true }, false);
+    const { run, driver } = this.#current!;
+    run.limit_work();
+
+    const causes = new Causes();
+    let verdict: MilestoneVerdict | undefined;
+    for (let to = MILESTONE_INTERVAL; !verdict; to += MILESTONE_INTERVAL) {
+      run.play(to, false);
+      await driver.drive(
+        () => run.next(false),
+        (step) => run.took(step),
+      );
+      verdict = causes.judge_milestones(run, nth);
+    }
+
+    const [problem] = await this.#withLines(causes, setup);
+    return { ...verdict, problem, warnings: await this.warnings(setup.program) };
+  }
+
+  /** Ends the run, and frees `causes`. */
+  async #withLines(causes: Causes, { program, protocol, ...setup }: Setup): Promise<ProblemReport[]> {
+    const guest = await this.#guestOf(program);
+    const replay = new ProgramRun(protocol, setup, false);
+    try {
+      await recordPaths(causes, guest, replay);
+      return reportsOf(causes, program);
+    } finally {
+      replay.free();
+      causes.free();
+    }
+  }
+
+  /** Call it after a run of this program. */
+  async warnings(program: Program): Promise<CompilerWarning[]> {
+    if (languageOf(program) !== 'python') return [];
+    return (await this.#python)?.warnings(program) ?? [];
+  }
+
   /** Runs a job of the search. */
   trial(program: Program, job: TrialJob): Promise<TrialOutcome> {
     return this.#trial(program, job, () => undefined);
@@ -162,5 +227,14 @@ export class Service {
 /** The service, or something that passes calls on to it. */
 export type Runner = Pick<
   Service,
-  'start' | 'startProbed' | 'probe' | 'run' | 'act' | 'verdict' | 'trial' | 'transcribe'
+  | 'start'
+  | 'startProbed'
+  | 'probe'
+  | 'run'
+  | 'act'
+  | 'verdict'
+  | 'explain'
+  | 'milestones'
+  | 'trial'
+  | 'transcribe'
 >;

@@ -16,7 +16,7 @@ const OPEN = 'raft-playground.open-program';
 /** Null until `loaded` resolves, and while no program is open. */
 export const draft = computed(() => openWork.value?.program.value ?? null);
 
-export type Tab = 'Code' | 'Variables' | 'Tests' | 'Bugs' | 'Compare' | 'Overview';
+export type Tab = 'Code' | 'Progress' | 'Variables' | 'Tests' | 'Bugs' | 'Compare' | 'Overview';
 export const tab = signal<Tab>('Code');
 
 /** What the overview shows: the steps, or the ways to bring a program. Null until she has chosen. */
@@ -108,7 +108,7 @@ export function reopen(work: Work, isNewVersion = false): void {
     if (work !== openWork.peek() && !isNewVersion) programsOpened.value += 1;
     openWork.value = work;
     shown.value = { file: work.program.peek()!.main };
-    if (!isNewVersion || tab.peek() !== 'Bugs') tab.value = 'Code';
+    if (!isNewVersion || !['Bugs', 'Progress'].includes(tab.peek())) tab.value = 'Code';
   });
 }
 

@@ -110,11 +110,11 @@ test('bad arguments and bad files are reported with exit status 2', async () => 
   expect(await call([])).toMatchObject({
     status: 2,
     stdout: '',
-    stderr: expect.stringContaining('Commands:') as string,
+    stderr: expect.stringContaining('For teachers:') as string,
   });
   expect(await call(['help'])).toMatchObject({
     status: 0,
-    stdout: expect.stringContaining('Commands:') as string,
+    stdout: expect.stringContaining('For teachers:') as string,
   });
 });
 

@@ -115,6 +115,7 @@ const SHARED = new Set(
 
 /** A guide describes these commands, so this page links to it instead. */
 const GUIDES: Partial<Record<string, string>> = {
+  check: 'check.md',
   search: 'search.md',
   test: 'go-test.md',
   open: 'go.md#watch-it-on-the-page',

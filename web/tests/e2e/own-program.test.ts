@@ -26,9 +26,7 @@ test('dropped Python files run on the stage, also after an offline reload', asyn
       ],
       ['README.md', '# My Raft'],
     ]);
-    await expect
-      .poll(() => she.page.locator('.bench .primary:visible').allInnerTexts())
-      .toEqual(['Find bugs']);
+    await expect.poll(() => she.page.locator('.bench .primary:visible').allInnerTexts()).toEqual(['Check']);
     await presses(she, 'Run');
     await crowned(she);
     await presses(she, 'Variables');
@@ -76,6 +74,21 @@ test('a failed seed opens before its failure, an edit reruns and compares it, an
   await she.page.reload();
   await presses(she, 'Tests');
   await reads(she, '.bench-page', /0 of 1 passed, before your last change/);
+});
+
+test('Check names the next thing to fix, shows its run, and notices the fix', async ({ visit }) => {
+  const she = await visit();
+  await she.drops('replica.js', starter('javascript', 'elections').files['replica.js']!);
+  await presses(she, 'Check');
+  await reads(she, '.check-page h3', /Next to fix: replicates before answering/);
+  await reads(she, '.check-page mark', /type: 'ok'/);
+  await presses(she, 'Watch this run');
+  await reads(she, '.bench-status', /The stage shows this run/);
+
+  await she.drops('replica.js', starter('javascript', 'replication').files['replica.js']!);
+  await reads(she, '.check-page', /You changed the code/);
+  await presses(she, 'Check');
+  await reads(she, '.check-page', /Next to fix: elects again.*Fixed: replicates before answering/s);
 });
 
 test('a program in a link waits for Run, and reaches neither storage nor the network', async ({

@@ -126,7 +126,13 @@ test('in a course, a solved step offers the course’s next step', async ({ visi
 test('each tab has one primary button', async ({ visit }) => {
   const she = await visit();
   await writes(she, 'Bring your own', 'Python', 'Complete Raft');
-  const wanted = { Code: 'Run', Variables: 'Run', Tests: 'Run 17 tests', Bugs: 'Find bugs' };
+  const wanted = {
+    Code: 'Run',
+    Progress: 'Check',
+    Variables: 'Run',
+    Tests: 'Run 17 tests',
+    Bugs: 'Find bugs',
+  };
   for (const [tab, name] of Object.entries(wanted)) {
     await button(she, tab).click();
     await expect.poll(() => primary(she)).toEqual([name]);

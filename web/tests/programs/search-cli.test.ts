@@ -254,7 +254,7 @@ test('an exit fails the test, and the report says that the older grader lets it 
   expect(cli('grade test.json --virtual -- complete.js').stdout).not.toContain('older grader');
 });
 
-test('grade gives the line of a broken rule, and of an exception after it', () => {
+test('grade gives the line of the exception that fails the test, and then that of an earlier broken rule', () => {
   write('test.json', JSON.stringify({ ...SHORT, mix: 0.2 }));
   const early =
     "if (this.role === 'leader' && type === 'put') { this.append({ op: type, key, value }); return this.send({ dst: src, type: 'ok', MID }); } //";
@@ -266,7 +266,7 @@ test('grade gives the line of a broken rule, and of an exception after it', () =
   const lineOf = (text: string): number => source.slice(0, source.indexOf(text)).split('\n').length;
   expect(cli('grade test.json --virtual -- both.js').stdout).toMatch(
     new RegExp(
-      `§5.* \\(both\\.js:${lineOf(early)} .*\\n.* throws Error: bye\\. \\(both\\.js:${lineOf('bye')} `,
+      `throws Error: bye\\. \\(both\\.js:${lineOf('bye')} .*\\n.*§5.* \\(both\\.js:${lineOf(early)} `,
     ),
   );
 });

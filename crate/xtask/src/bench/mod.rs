@@ -1,5 +1,6 @@
 //! `cargo xtask bench`: measures speed and memory, and prints each figure beside its goal.
 
+mod check;
 mod explore;
 mod go_test;
 mod grade;
@@ -31,13 +32,14 @@ struct Options {
 
 type Bench = (&'static str, fn(&Options) -> Outcome);
 
-const BENCHES: [Bench; 13] = [
+const BENCHES: [Bench; 14] = [
     ("work", work::run),
     ("length", length::run),
     ("page", page::run),
     ("program", program::run),
     ("search", search::run),
     ("mistakes", mistakes::run),
+    ("check", check::run),
     ("go-test", go_test::run),
     ("explore", explore::run),
     ("puzzles", puzzles::run),

@@ -42,6 +42,7 @@ const column = (text: string, width: number): string => `${text.padEnd(width - 1
 function tiersInWords({ bounds, tiers }: FigureTally, seeds: number): string {
   if (bounds === null) return '';
   const earned = TIERS.filter((tier) => tiers[tier] > 0);
+  if (earned.length === 0) return 'skipped';
   return earned.map((tier) => (tiers[tier] === seeds ? tier : `${tier} ${tiers[tier]}`)).join(', ');
 }
 

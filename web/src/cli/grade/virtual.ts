@@ -3,8 +3,8 @@ import nodeModule from 'node:module';
 import { fileURLToPath } from 'node:url';
 import type * as Pyodide from 'pyodide';
 import type { Refusable } from '../../engine/core-calls';
-import type { FindingReport } from '../../engine/pkg/raft_playground.js';
-import type { PlaybackEvent } from '../../engine/playback/events';
+import type { FindingReport, ProblemReport } from '../../engine/pkg/raft_playground.js';
+import type { Place, PlaybackEvent } from '../../engine/playback/events';
 import { placeWithCallers } from '../../grading/report';
 import { Python } from '../../guests/python/runtime';
 import { PYTHON_FOLDER } from '../../guests/python/files';
@@ -19,7 +19,7 @@ export async function examineVirtually(
   reportProgress: () => void,
 ): Promise<Refusable<Examined>> {
   const { program, seed } = setup;
-  const started = await service.start(setup, records);
+  const started = await service.start({ ...setup, explains: true }, records);
   if ('place' in started) return { refused: started };
   const parts: PlaybackEvent[][] = [];
   for (let over = false; !over;) {
@@ -30,19 +30,36 @@ export async function examineVirtually(
   }
   const verdict = await service.verdict();
   const { report, laterError, isTried, hasBrokenRule, remarks } = verdict;
+  const problems = isTried ? await service.explain(setup) : [];
+  const warnings = report.passed ? [] : await service.warnings(program);
   const { fault, droppedRequest } = records
     ? verdict
     : await withPlaces(service, setup, verdict, reportProgress);
-  const told = [fault ?? [], laterError ?? [], droppedRequest ?? []]
-    .flat()
-    .map(
-      ({ at, text, place }) =>
-        `seed ${seed}, at ${(at / 1e6).toFixed(3)} s: ${text}${place ? ` (${placeWithCallers(place)})` : ''}`,
-    );
+
+  // The reason for the result comes first. The earliest finding may be about something else.
+  const told = problems.flatMap((problem) => linesOfProblem(problem, seed));
+  for (const { at, text, place } of [fault ?? [], laterError ?? [], droppedRequest ?? []].flat()) {
+    const line = (known = place): string =>
+      `seed ${seed}, at ${(at / 1e6).toFixed(3)} s: ${withPlace(text, known)}`;
+    if (text === problems[0]?.text) told[0] = line(place ?? problems[0].excerpt?.place);
+    else told.push(line());
+  }
+  told.push(...warnings.map(({ text, place }) => withPlace(text, place)));
+
   const header = { title: program.main, ...started, seed };
   const all = [...told, ...(isTried ? remarks : [NOT_TRIED]).map((remark) => `seed ${seed}: ${remark}`)];
   const playback = { header, events: parts.flat() };
   return { answer: { report, isTried, hasBrokenRule, remarks: all.map(plain), playback } };
+}
+
+const withPlace = (text: string, place: Place | undefined): string =>
+  place ? `${text} (${placeWithCallers(place)})` : text;
+
+function linesOfProblem({ text, excerpt, details }: ProblemReport, seed: number): string[] {
+  return [
+    `seed ${seed}: ${withPlace(text, excerpt?.place)}`,
+    ...details.map((detail) => `  ${withPlace(detail.text, detail.excerpt?.place)}`),
+  ];
 }
 
 const NOT_TRIED =

@@ -19,7 +19,7 @@ import { filesOfFolder, withImported } from './program-folder';
 import { Failure } from '../status';
 
 /** The command or option that needs the program, for error messages. */
-type User = '--virtual' | 'search';
+type User = '--virtual' | 'search' | 'check';
 
 /** The words after `--` without the interpreter: people write the same call as without --virtual. */
 export const filesIn = (call: readonly string[]): string[] =>
@@ -78,8 +78,11 @@ async function ofMainFile(path: string, user: User): Promise<Gathered | BadInput
       throw new Failure(
         `${path} is a Node program, which cannot run in virtual time. ${await gradeAdvice(path, undefined)}`,
       );
-    const advice =
-      user === 'search' ? 'the search supports only these and MIT 6.5840 (Go)' : 'grade it without --virtual';
+    const advice = {
+      search: 'the search supports only these and MIT 6.5840 (Go)',
+      check: 'check supports only these. For a Go lab, run test or search on its folder',
+      '--virtual': 'grade it without --virtual',
+    }[user];
     throw new Failure(
       `${path} is neither Python nor JavaScript: ${advice}. ${await gradeAdvice(path, languageOfFile(path))}`,
     );

@@ -72,7 +72,10 @@ export function placeText(place: Place, { pathOf }: Printing): string {
   return placeWithCallers({ ...onDisk(place), callers: (place.callers ?? []).map(onDisk) });
 }
 
-function excerptText({ intro, place, lines, label, facts, sentAt }: Excerpt, printing: Printing): string {
+export function excerptText(
+  { intro, place, lines, label, facts, sentAt }: Excerpt,
+  printing: Printing,
+): string {
   const { terminal } = printing;
   const digits = String(lines.at(-1)?.number ?? '').length;
   const margin = (number: number | ''): string => `  ${String(number).padStart(digits)} |  `;

@@ -1,6 +1,9 @@
+import type { PartResult } from '../../grading/check/check';
 import type { ProgramResult, SearchPlan } from '../../grading/search-program';
 import type { Program } from '../../guests/guest';
 import type { Descriptor } from '../../protocols/descriptor';
+import type { Pool } from '../../workers/pool';
+import type { Thread } from '../threads';
 import type { KindOption, SearchValues } from './options';
 import type { Kept } from './text';
 
@@ -28,6 +31,8 @@ export interface ProgramKind {
   ): SearchPlan;
   /** Notes that name options of the command line. */
   notes?(result: ProgramResult, plan: SearchPlan, path: string): string[] | Promise<string[]>;
+  /** Checks the milestones that need no fault. A search says little about a program that fails one. */
+  basics?(program: Program, pool: Pool<Thread>): Promise<PartResult>;
   /** The last line of a bug's report. */
   afterBug?(out: string | undefined): string;
   /** Whether `--again` prints "Fixed." without notes. Scripts may compare the output with that. */

@@ -14,6 +14,7 @@ import { CompileError, Failure, INTERRUPTED, NoCompiler, OK } from '../status';
 import { shardOf } from '../teach/hand-ins';
 import { Terminal, type Colour } from '../terminal';
 import { asFailure, MOST_THREADS, startThreads, type Thread } from '../threads';
+import { isVague, warnIfUnfinished } from './unfinished';
 import { goesFurther, keepSearch, lastSearch, searchKey } from './last-search';
 import type { SearchValues } from './options';
 import { foldersAround, pathKey, pathOf, placesOf, shortPath } from './paths';
@@ -197,13 +198,23 @@ async function searched(path: string, program: Program, search: Search): Promise
   const limit = { ms: kind.secondsPerRun * 1000, why };
   const trial = (thread: Thread, job: TrialJob) => thread.call('trial', [program, job], { limit });
   const pool = startThreads(MOST_THREADS);
-  const hooks = { onProgress: stage.onProgress, onBugs: announcer(path, search), signal: interrupt };
+
+  const announce = announcer(path, search);
+  const isForPerson = !search.hasRows && !search.values.json && !search.values['among-ours'] && !kept;
+  let basics: Promise<void> | undefined;
+  const onBugs = (bugs: ProgramBug[]): void => {
+    announce(bugs);
+    if (isForPerson && bugs.some(isVague)) basics ??= warnIfUnfinished(path, program, kind, interrupt);
+  };
+
+  const hooks = { onProgress: stage.onProgress, onBugs, signal: interrupt };
   try {
     return await searchProgram(pool, trial, plan, { ...hooks, ...(kept && { again: kept.found }) });
   } catch (failure) {
     return asFailure(failure);
   } finally {
     pool.close();
+    await basics;
   }
 }
 

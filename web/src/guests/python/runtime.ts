@@ -3,7 +3,7 @@
  * suspended while it waits. `_playground` is the Python side.
  */
 import type { loadPyodide, PyodideAPI } from 'pyodide';
-import type { Process, Guest, Launch, Output, Program, Step } from '../guest';
+import type { CompilerWarning, Process, Guest, Launch, Output, Program, Step } from '../guest';
 import type { Probed } from '../probe';
 import { FileLimits, limitMemory } from './limits';
 import { watchReads, type FileNode } from './reads-back';
@@ -79,6 +79,15 @@ export class Python {
     this.#files = new FileLimits(pyodide);
     const get = (): number => (++this.#looks === MOST_LOOKS ? STOP : 0);
     pyodide.setInterruptBuffer(Object.defineProperty({}, 0, { get, set() {} }) as Int32Array);
+  }
+
+  warnings({ files, main }: Program): CompilerWarning[] {
+    const sources = Object.entries(files).filter(([name]) => name === main || name.endsWith('.py'));
+    const compiler = this.#pyodide.pyimport('_playground.compiler') as {
+      warnings_in(sources: string): string;
+    };
+    this.#looks = 0;
+    return JSON.parse(compiler.warnings_in(JSON.stringify(Object.fromEntries(sources)))) as CompilerWarning[];
   }
 
   /** All processes of the guest before must have been killed. */

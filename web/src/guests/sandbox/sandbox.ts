@@ -160,13 +160,20 @@ export class Sandbox implements Runner {
 
   verdict: Runner['verdict'] = () => this.#call('verdict');
 
+  explain: Runner['explain'] = (setup) => this.#call('explain', setup);
+
+  milestones: Runner['milestones'] = async (setup, nth) => {
+    await this.#prepare(setup.program);
+    return this.#call('milestones', setup, nth);
+  };
+
   /** A program shares the worker with the core, so it could forge what comes out of it. */
   #distrust(mistake: string | null): void {
     if (mistake !== null) throw new Error(`The sandbox sent an invalid message: ${mistake}.`);
   }
 
   #call<Method extends keyof Runner>(method: Method, ...args: Parameters<Runner[Method]>) {
-    const ms = ['start', 'startProbed', 'trial', 'transcribe'].includes(method)
+    const ms = ['start', 'startProbed', 'trial', 'transcribe', 'explain', 'milestones'].includes(method)
       ? TIME_LIMITS.start
       : TIME_LIMITS.other;
     return this.#worker.call(method, args, { limit: limitOf(ms) });

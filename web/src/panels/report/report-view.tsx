@@ -109,7 +109,7 @@ const Facts = ({ all, sentAt, linkTo }: { all: string[]; sentAt?: Place | undefi
     </ul>
   );
 
-function Source({ excerpt, linkTo }: { excerpt: Excerpt; linkTo: LinkTo }) {
+export function Source({ excerpt, linkTo }: { excerpt: Excerpt; linkTo: LinkTo }) {
   const { intro, place, lines, label, facts, sentAt } = excerpt;
   return (
     <>

@@ -1,7 +1,9 @@
 /** Runs the course's tests on the draft, in one sandbox for each core. The browser keeps the results. */
 import { computed, signal } from '@preact/signals';
+import type { ProblemReport } from '../../engine/pkg/raft_playground.js';
+import { runTest, type TestResult } from '../../grading/run-test';
 import { Sandbox } from '../../guests/sandbox/sandbox';
-import type { ShownFinding, Verdict } from '../../guests/service';
+import type { ShownFinding } from '../../guests/service';
 import type { SharedProgram } from '../../share/shared-program';
 import { bundledTests, runsOf, type CourseTest } from '../../state/grader';
 import { keep, kept } from '../../state/kept';
@@ -18,6 +20,8 @@ export interface Result {
   faults: Record<number, ShownFinding | null>;
   /** The remarks on the same seeds. Results that were stored earlier have none. */
   remarks?: Record<number, string[]>;
+  /** Why one seed has failed or lost credit: the first of the findings, if there are any. */
+  problems?: ProblemReport[];
 }
 
 interface Results {
@@ -100,8 +104,8 @@ export async function runTests(tests: readonly CourseTest[], seeds: number): Pro
   show();
   try {
     await mine.each(runsOf(tests, seeds), async (sandbox, job) => {
-      const verdict = await judged(sandbox, { ...program, ...job });
-      byTest.set(job.test.name, withVerdict(byTest.get(job.test.name), verdict));
+      const result = await judged(sandbox, { ...program, ...job }, seeds === 1);
+      byTest.set(job.test.name, withVerdict(byTest.get(job.test.name), result));
       count.done += 1;
       show();
     });
@@ -112,19 +116,16 @@ export async function runTests(tests: readonly CourseTest[], seeds: number): Pro
   resume();
 }
 
-async function judged(sandbox: Sandbox, program: SharedProgram): Promise<Verdict> {
-  const started = await sandbox.start(setupOf(program), false);
-  if ('place' in started)
-    throw new Error(`${program.test?.name ?? ''}: ${started.place}: ${started.message}`);
-  while (!(await sandbox.run(Infinity, false)).over);
-  const verdict = await sandbox.verdict();
+async function judged(sandbox: Sandbox, program: SharedProgram, explainsTiers: boolean): Promise<TestResult> {
+  const { verdict, problems } = await runTest(sandbox, setupOf(program), explainsTiers);
   // The course may well pass a program that needs what our runtimes lack, so such a run gets no row.
   if (!verdict.isTried)
     throw new Error(`${headingOf('not tried')}: ${(verdict.laterError ?? verdict.fault)?.text ?? ''}`);
-  return verdict;
+  return { verdict, problems };
 }
 
-function withVerdict(before: Result | undefined, { report, fault, remarks }: Verdict): Result {
+function withVerdict(before: Result | undefined, { verdict, problems }: TestResult): Result {
+  const { report, fault, remarks } = verdict;
   // A broken rule changes no verdict, but makes the seed worth a look.
   const violation = report.opinion.violation ?? (fault?.rule ? fault.text : null);
   const tally = withReport(before?.tally ?? NOTHING, {
@@ -133,8 +134,10 @@ function withVerdict(before: Result | undefined, { report, fault, remarks }: Ver
   });
   const faults = { ...before?.faults, [report.seed]: fault };
   const remarked = { ...before?.remarks, [report.seed]: remarks };
+  const isShown = (tally.findings[0] ?? report).seed === report.seed;
   return {
     tally,
+    problems: isShown ? problems : (before?.problems ?? []),
     remarks: Object.fromEntries(tally.findings.map(({ seed }) => [seed, remarked[seed] ?? []])),
     faults: Object.fromEntries(tally.findings.map(({ seed }) => [seed, faults[seed] ?? null])),
   };

@@ -5,6 +5,7 @@ import { limits, range, worst } from '../../panels/grader/format';
 import { Icon } from '../../ui/icons';
 import { MOST_SEEDS, tests, type CourseTest } from '../../state/grader';
 import { TIERS, worstTier, type FigureTally } from '../../grading/tally';
+import { Problem } from './problem';
 import { findInProgram } from './search';
 import { lookOf } from '../workbench/main-action';
 import { openSeed } from '../running';
@@ -108,6 +109,18 @@ function Figure({ figure, seeds }: { figure: FigureTally; seeds: number }) {
   );
 }
 
+/** The reason for a failure is always in view. Those for lost credit would fill the page. */
+function Causes({ problems, passes }: { problems: NonNullable<Result['problems']>; passes: boolean }) {
+  const all = problems.map((problem, nth) => <Problem key={nth} problem={problem} />);
+  if (!passes) return <>{all}</>;
+  return (
+    <details class="quiet-text">
+      <summary>Why it earns less than full credit</summary>
+      {all}
+    </details>
+  );
+}
+
 function Row({ test, result }: { test: CourseTest; result: Result | undefined }) {
   const { name, text } = test;
   const tally = result?.tally;
@@ -138,12 +151,12 @@ function Row({ test, result }: { test: CourseTest; result: Result | undefined })
           ))}
         </div>
       ) : null}
+      {result?.problems?.length ? <Causes problems={result.problems} passes={passes} /> : null}
       {result && tally?.findings[0] ? (
         <p>
-          {[
-            findingOf(result, tally.findings[0]).text,
-            ...(result.remarks?.[tally.findings[0].seed] ?? []),
-          ].join(' ')}{' '}
+          {[findingOf(result, tally.findings[0]).text, ...(result.remarks?.[tally.findings[0].seed] ?? [])]
+            .filter((sentence) => sentence !== result.problems?.[0]?.text)
+            .join(' ')}{' '}
           {tally.findings.map((finding, nth) => (
             <button
               key={finding.seed}

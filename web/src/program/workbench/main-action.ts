@@ -1,5 +1,6 @@
 /** Which of the workbench's buttons is the primary one. */
 import { computed } from '@preact/signals';
+import { protocolOf } from '../../protocols/protocols';
 import { draft, postponed, tab } from '../draft';
 import { nextStep } from '../steps/next-step';
 import { hasPassed } from '../steps/stepping';
@@ -10,11 +11,13 @@ import { passesAll } from '../checks/testing';
 export const mainAction = computed(() => {
   if (postponed.value) return 'save';
   if (draft.value?.step !== undefined) return hasPassed.value && nextStep.value ? 'next' : 'check';
+  if (tab.value === 'Progress') return 'check';
   if (tab.value === 'Tests') return passesAll.value ? 'search' : 'tests';
   if (tab.value === 'Bugs' || areAllFixed.value) return 'search';
   // People who drop their own file come to have it checked.
   const isUnsearched = openWork.value?.isOwn === true && knownBugs.value.length === 0;
-  return isUnsearched ? 'first search' : 'run';
+  if (!isUnsearched) return 'run';
+  return protocolOf(draft.value).hasTests ? 'check' : 'first search';
 });
 
 /** The class of the button for an action. */

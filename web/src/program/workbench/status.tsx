@@ -11,6 +11,7 @@ import { goingTo, goTo } from '../../state/moment';
 import { frame } from '../../state/run';
 import { ms } from '../../ui/format';
 import { showLine, tab } from '../draft';
+import { checkState } from '../checks/checking';
 import { isOfThisCode, searchPanel } from '../checks/panel';
 import { finding, isOutdated, isSameRun, onStage, replaying, starting, trouble, verdict } from '../running';
 import { areOutdated, firstFindingOf, results } from '../checks/testing';
@@ -41,7 +42,7 @@ function hintFor({ step, main, files, test }: SharedProgram): string {
   if (step === undefined && test?.fault !== undefined)
     return 'Run replays the found schedule in a sandbox with no network.';
   if (step === undefined)
-    return `Run starts ${main} in a sandbox with no network.${tab.value === 'Bugs' ? '' : ' To search for bugs, open Bugs.'}`;
+    return `Run starts ${main} in a sandbox with no network.${['Bugs', 'Progress'].includes(tab.value) ? '' : ' To search for bugs, open Bugs.'}`;
   if (searchPanel.outcome.value?.version === files) return '';
   return files[main]?.includes('TODO')
     ? 'Write the parts marked TODO, then press Check.'
@@ -92,7 +93,8 @@ function Failure({ found: { at, text, place }, program: { test, seed } }: Props 
       Go to {ms(at)} ms
     </button>
   );
-  if (isReported)
+  const isChecked = tab.value === 'Progress' && checkState.value?.problem?.text === text;
+  if (isReported || isChecked)
     return (
       <p>
         The stage shows this run. <span class="unseen">{text} </span>

@@ -21,6 +21,8 @@ import { onDemand } from '../../ui/on-demand';
 import { Select } from '../../ui/select';
 import { bringsGo, change, draft, findsAsked, isLoaded, path, shown, tab, whenStored } from '../draft';
 import { Bugs, BugStrip } from '../checks/bugs';
+import { cancelCheck, checkDraft, isCheckRunning } from '../checks/checking';
+import { Progress } from '../checks/progress';
 import { searchPanel } from '../checks/panel';
 import { BuildState } from '../go/go';
 import css from './layout.css?inline';
@@ -45,11 +47,16 @@ adopt(css);
 const Editor = onDemand(() => import('../editor/editor').then((m) => m.Editor));
 const Compare = onDemand(() => import('../editor/compare').then((m) => m.Compare));
 
-const PAGES = { Code: () => null, Variables, Tests, Bugs, Compare };
+const PAGES = { Code: () => null, Progress, Variables, Tests, Bugs, Compare };
+
+/** A coding step has a check of its own. */
+const hasMilestones = (program: SharedProgram | null): boolean =>
+  protocolOf(program).hasTests && program?.step === undefined;
 
 const pagesOf = (program: SharedProgram | null) =>
   (Object.keys(PAGES) as (keyof typeof PAGES)[]).filter(
-    (name) => name !== 'Tests' || protocolOf(program).hasTests,
+    (name) =>
+      (name !== 'Tests' || protocolOf(program).hasTests) && (name !== 'Progress' || hasMilestones(program)),
   );
 
 /** A narrower stage has no room for the names of messages, in CSS pixels. */
@@ -295,6 +302,7 @@ function Tools({ program, step }: Props) {
             Find bugs
           </button>
         )}
+        {hasMilestones(program) && <CheckButton />}
         {step && (
           <button
             class={isChecking ? 'check' : `check ${lookOf('check')}`}
@@ -305,6 +313,19 @@ function Tools({ program, step }: Props) {
         )}
       </div>
     </div>
+  );
+}
+
+function CheckButton() {
+  const isRunning = isCheckRunning.value;
+  return (
+    <button
+      class={isRunning ? 'check' : `check ${lookOf('check')}`}
+      title="Find the next thing to fix"
+      onClick={() => (isRunning ? cancelCheck() : void checkDraft())}
+    >
+      {isRunning ? 'Cancel' : 'Check'}
+    </button>
   );
 }
 

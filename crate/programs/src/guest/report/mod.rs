@@ -1,4 +1,4 @@
-//! Findings and actions as sentences, with the protocol's names. No other code words them, and none edits them.
+//! Findings and actions as sentences, with the protocol's names. No other code words findings, and none edits them.
 
 pub mod actions;
 mod advice;

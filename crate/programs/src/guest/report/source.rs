@@ -183,6 +183,25 @@ impl Source {
         words(head).last().filter(|_| !self.is_branch(first) && !self.begins_with(first, &["for", "while"]))
     }
 
+    /// The line of this number without its indentation.
+    pub fn code_at(&self, number: usize) -> &str {
+        self.line(number).map_or("", |line| self.code(line))
+    }
+
+    /// The numbers of the lines that are indented under the line of this number.
+    pub fn body_at(&self, number: usize) -> Vec<usize> {
+        self.line(number).into_iter().flat_map(|line| self.body(line)).map(|line| line + 1).collect()
+    }
+
+    /// The line of this number with its nearest neighbors in the same function.
+    pub fn around(&self, number: usize, before: usize, after: usize) -> Vec<SourceLine> {
+        let Some(line) = self.line(number) else { return Vec::new() };
+        let function = self.blocks(line).last().copied().unwrap_or(line);
+        let nearby = line.saturating_sub(before)..=line + after;
+        let own = self.body(function).chain([function, line]);
+        self.lines(&own.filter(|one| nearby.contains(one)).collect())
+    }
+
     fn line(&self, number: usize) -> Option<usize> {
         number.checked_sub(1).filter(|&line| line < self.0.len())
     }

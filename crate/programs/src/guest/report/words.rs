@@ -24,6 +24,11 @@ pub fn list(words: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     }
 }
 
+/// "1 replica", "2 replicas"
+pub fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
 pub fn schedules(count: usize) -> String {
-    format!("{count} schedule{}", if count == 1 { "" } else { "s" })
+    counted(count, "schedule")
 }

@@ -171,13 +171,24 @@ def _describe(failure: BaseException | None) -> tuple[str, object]:
     lines = [(frame.f_code, line) for frame, line in walk_tb(failure.__traceback__)]
     where = place_with_callers((code, line) for code, line in reversed(lines) if code.co_filename.startswith(PROGRAM))
     if isinstance(failure, SystemExit):
-        return f"exits with status {failure.code or 0}", where
+        return f"exits with status {failure.code or 0}{_caught_error(failure)}", where
     text = f"raises {type(failure).__name__}: {failure}".removesuffix(": ")[: system.LONGEST_LINE]
     if isinstance(failure, MemoryError):
         text += f" (the limit is {MOST_MEGABYTES} MB for all replicas together)"
     if isinstance(failure, ModuleNotFoundError):
         text += " (it needs all of its own files, and only the standard library is installed)"
     return text, where
+
+
+def _caught_error(ending: SystemExit) -> str:
+    """Some programs catch every error and exit, which hides the line that matters."""
+    caught = ending.__context__
+    lines = list(walk_tb(caught.__traceback__)) if caught else []
+    if not lines or not lines[-1][0].f_code.co_filename.startswith(PROGRAM):
+        return ""
+
+    frame, line = lines[-1]
+    return f" after catching {type(caught).__name__} from {frame.f_code.co_filename.removeprefix(PROGRAM)}:{line}"
 
 
 def _report(failure: BaseException) -> None:

@@ -29,6 +29,7 @@ use super::guess::{guess_rpc, stated_term};
 use super::inspector::Inspector;
 use super::stall::SteadyRequests;
 use super::timer::Timer;
+use super::transcript::Transcript;
 use super::vote_lines::VoteLines;
 
 /// The replica that runs the program among ours.
@@ -55,6 +56,8 @@ pub struct CourseAdapter {
     pub(super) conformance: Option<Conformance>,
     pub(super) values: Values,
     pub(super) timer: Option<Timer>,
+    /// None unless the run is to be explained.
+    pub(super) transcript: Option<Transcript>,
     vote_lines: VoteLines,
     /// None without the monitor's rules, and among ours.
     pub(super) request_watch: Option<RequestWatch>,
@@ -96,11 +99,19 @@ impl CourseAdapter {
             conformance: None,
             values: Values::default(),
             timer: None,
+            transcript: None,
             vote_lines: VoteLines::default(),
             request_watch: None,
             steady_requests: None,
             inferred: BTreeMap::new(),
         })
+    }
+
+    /// Among our replicas, the messages would say little about the program, so such a run keeps none.
+    pub fn keep_transcript(&mut self) {
+        if !self.among_ours {
+            self.transcript = Some(Transcript::default());
+        }
     }
 
     /// `heard` is the datagram that the grader has just read.
@@ -219,6 +230,10 @@ impl Adapter for CourseAdapter {
     }
 
     fn before_sending(&mut self, step: &Stepped<'_>, observer: &mut Observer) {
+        if let Some(transcript) = &mut self.transcript {
+            transcript.add(step, &observer.monitor.history);
+        }
+
         // A step that ends the process may not have reported its variables.
         let ends = step.output.iter().any(|one| matches!(one, Output::Exit(_) | Output::Stuck(_)));
         let (Address::Replica(id), false) = (step.process, ends) else { return };
@@ -273,6 +288,10 @@ impl Adapter for CourseAdapter {
     }
 
     fn waited(&mut self, now: Micros, observer: &mut Observer) {
+        if let Some(transcript) = &mut self.transcript {
+            transcript.now = now;
+        }
+
         let check = self.conformance.as_mut().filter(|_| !observer.down.contains(FIRST));
         blame(now, check.and_then(|check| check.wait(now)), observer);
     }
@@ -336,6 +355,9 @@ impl Adapter for CourseAdapter {
     }
 
     fn crashed(&mut self, replica: NodeId) {
+        if let Some(transcript) = &mut self.transcript {
+            transcript.crashes.push((transcript.now, replica));
+        }
         if let Some(watch) = &mut self.request_watch {
             watch.crashed(replica);
         }

@@ -5,10 +5,12 @@
 //! - [`schedules`], [`step_scripts`], [`ending`], [`stall`]: faults, and how a trial ends. [`diagnosis`] and [`timer`]
 //!   serve the diagnosis of a stall.
 //! - [`verdict`], [`judge`]: the verdict of a test, and that on a hand-in. [`ours`] is our replica in this protocol.
+//! - [`milestones`] and [`causes`] read the [`transcript`] of a run, for `check` and for a failed test.
 
 pub mod adapter;
 mod appends;
 mod baseline;
+pub mod causes;
 mod diagnosis;
 pub mod ending;
 mod entry;
@@ -20,6 +22,7 @@ pub mod judge;
 mod layout;
 mod like;
 pub mod live;
+pub mod milestones;
 mod ours;
 mod peer_indexes;
 mod reader;
@@ -34,6 +37,7 @@ mod symptoms;
 #[cfg(test)]
 mod tests;
 mod timer;
+pub mod transcript;
 pub mod verdict;
 mod vote_lines;
 

@@ -60,7 +60,13 @@ impl CourseAdapter {
             for figure in &mut report.verdict.figures {
                 figure.tier = figure.tier.map(|_| Tier::None);
             }
-        } else if has_exited {
+        } else if !report.passed() {
+            // The course's grader skips the performance of a test that has failed.
+            for figure in &mut report.verdict.figures {
+                figure.tier = None;
+            }
+        }
+        if has_exited && !never_ran {
             remarks.push(OLDER_GRADER.into());
         }
         Graded { report, finding, remarks }

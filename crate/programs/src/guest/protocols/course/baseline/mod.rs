@@ -155,7 +155,7 @@ impl<'a> Finder<'a> {
     /// Why no variable could have passed the test of this meaning.
     fn lacks(&self, meaning: Meaning) -> Option<&'static str> {
         match meaning {
-            _ if self.leads.is_empty() => Some("no replica became leader in the baseline run"),
+            _ if self.leads.is_empty() => Some("the baseline run showed no lasting leader"),
             Meaning::VotedFor if !self.layout.has(Meaning::Term) => Some("the term is not known"),
             Meaning::VotedFor if self.election().is_none() => {
                 Some("no election was recognized in the baseline run")

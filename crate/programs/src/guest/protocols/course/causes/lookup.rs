@@ -1,0 +1,234 @@
+//! Picks the line to mark, from the lines that ran in a few steps.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use serde::Deserialize;
+
+use crate::guest::engine::message::Message;
+use crate::guest::engine::process::Place;
+use crate::guest::observe::naming::deciding_line;
+use crate::guest::report::source::Source;
+
+/// A statement that ran.
+#[derive(Deserialize)]
+pub struct PathLine {
+    place: Place,
+    /// How many datagrams the step had sent after it.
+    sent: usize,
+    /// Whether it changed an item of a list or a dictionary.
+    stores: bool,
+}
+
+/// What a replay has recorded.
+#[derive(Default)]
+pub struct Paths {
+    pub by_step: BTreeMap<usize, Vec<PathLine>>,
+    pub sources: BTreeMap<String, Source>,
+}
+
+/// The `nth` datagram of a step.
+#[derive(Clone, Copy)]
+pub struct Sending {
+    pub step: usize,
+    pub nth: usize,
+}
+
+/// A way to find a line. The numbers are those of steps.
+pub enum Lookup {
+    Known(Place),
+    Sender(Sending),
+    /// The statement that let the program run to its end.
+    Exit(usize),
+    /// The line at which a step ended.
+    Wait(usize),
+    /// The last line that ran, if the last of these steps could not run any.
+    Blocked(Vec<usize>),
+    /// The last line that put something into a collection.
+    Storage(usize),
+    /// The last line that ran for a message of this type, and not in the `unrelated` steps.
+    HandlingEnd {
+        step: usize,
+        name: String,
+        unrelated: Vec<usize>,
+    },
+    /// The last condition on the way to `success` that the `failed` steps also reached.
+    Divergence {
+        success: Sending,
+        failed: Vec<usize>,
+        label: &'static str,
+    },
+}
+
+pub struct Mark {
+    pub place: Place,
+    pub label: Option<String>,
+}
+
+fn mark(place: &Place, label: &str) -> Option<Mark> {
+    Some(Mark { place: place.clone(), label: Some(label.into()) })
+}
+
+impl Lookup {
+    pub fn steps(&self) -> Vec<usize> {
+        match self {
+            Self::Known(_) => Vec::new(),
+            Self::Sender(Sending { step, .. })
+            | Self::Exit(step)
+            | Self::Wait(step)
+            | Self::Storage(step) => vec![*step],
+            Self::Blocked(steps) => steps.clone(),
+            Self::HandlingEnd { step, unrelated: others, .. }
+            | Self::Divergence { success: Sending { step, .. }, failed: others, .. } => {
+                [&[*step], &others[..]].concat()
+            }
+        }
+    }
+
+    pub fn find(&self, paths: &Paths) -> Option<Mark> {
+        // A step without a complete path may have run any line.
+        if !self.steps().iter().all(|step| paths.by_step.contains_key(step)) {
+            return None;
+        }
+
+        match self {
+            Self::Known(place) => Some(Mark { place: place.clone(), label: None }),
+            Self::Sender(sending) => {
+                let place = Some(Rc::new(paths.up_to(*sending)?.last()?.place.clone()));
+                let decided = deciding_line(&Message { place, ..Message::new("", "") })?;
+                mark(&decided, "sends this message")
+            }
+            Self::Exit(step) => paths.exit(*step),
+            Self::Wait(step) => {
+                let last = &paths.of(*step).last()?.place;
+                // A JavaScript program returns to our runtime, and waits at no line of its own.
+                if !["recv", "select"].iter().any(|call| paths.code(last).contains(call)) {
+                    return None;
+                }
+                mark(last, "waits here until a message arrives")
+            }
+            Self::Blocked(steps) => {
+                if !paths.of(*steps.last()?).is_empty() {
+                    return None;
+                }
+                let last = steps.iter().rev().find_map(|&step| paths.of(step).last())?;
+                mark(&last.place, "waits here, and reads no more messages")
+            }
+            Self::Storage(step) => {
+                let last = paths.of(*step).iter().rfind(|line| line.stores)?;
+                mark(&last.place, "the last line that stores something before the wait")
+            }
+            Self::HandlingEnd { step, name, unrelated } => paths.handling_end(*step, name, unrelated),
+            Self::Divergence { success, failed, label } => {
+                let (sender, before) = paths.up_to(*success)?.split_last()?;
+                if paths.has_run(&sender.place, failed) {
+                    return None;
+                }
+                let shared = before.iter().rfind(|line| {
+                    paths.begins_with(&line.place, &["if", "elif", "else", "case", "while", "for"])
+                        && paths.has_run(&line.place, failed)
+                })?;
+                mark(&shared.place, label)
+            }
+        }
+    }
+}
+
+impl Paths {
+    fn of(&self, step: usize) -> &[PathLine] {
+        self.by_step.get(&step).map_or(&[], Vec::as_slice)
+    }
+
+    fn up_to(&self, Sending { step, nth }: Sending) -> Option<&[PathLine]> {
+        let path = self.of(step);
+        let sender = path.iter().position(|line| line.sent > nth)?;
+        Some(&path[..=sender])
+    }
+
+    /// A place includes its callers, so a helper counts anew for each line that calls it.
+    fn has_run(&self, place: &Place, steps: &[usize]) -> bool {
+        steps.iter().any(|&step| self.of(step).iter().any(|line| line.place == *place))
+    }
+
+    fn code(&self, place: &Place) -> &str {
+        self.sources.get(&place.file).map_or("", |source| source.code_at(place.line as usize))
+    }
+
+    fn begins_with(&self, place: &Place, keywords: &[&str]) -> bool {
+        let mut words = self.code(place).split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+        words.find(|word| !word.is_empty()).is_some_and(|word| keywords.contains(&word))
+    }
+
+    /// Cleanup may follow the statement that leaves the main loop. A helper's `return` is deeper than that loop.
+    fn exit(&self, step: usize) -> Option<Mark> {
+        let path = self.of(step);
+        let depth = path.first()?.place.callers.len();
+        let leaves = |line: &&PathLine| {
+            line.place.callers.len() <= depth
+                && self.begins_with(&line.place, &["break", "return", "while", "except"])
+        };
+        let last = path.iter().rfind(leaves).or(path.last())?;
+        mark(&last.place, "after this line, the program runs to its end")
+    }
+
+    /// The conditions in a step that name this type of message.
+    fn dispatches(&self, step: usize, name: &str) -> Vec<&Place> {
+        let literals = [format!("\"{name}\""), format!("'{name}'")];
+        let is_dispatch = |place: &&Place| {
+            let code = self.code(place);
+            let is_negated = code.contains("!=") || code.contains("not in");
+            let names_type = literals.iter().any(|literal| code.contains(literal));
+            names_type && !is_negated && self.begins_with(place, &["if", "elif", "else"])
+        };
+        self.of(step).iter().map(|line| &line.place).filter(is_dispatch).collect()
+    }
+
+    fn body(&self, condition: &Place) -> Vec<usize> {
+        self.sources
+            .get(&condition.file)
+            .map(|source| source.body_at(condition.line as usize))
+            .unwrap_or_default()
+    }
+
+    /// The lines that ran under a condition, with the functions that they called.
+    fn branch(&self, step: usize, condition: &Place) -> Vec<&PathLine> {
+        let body = self.body(condition);
+        let is_in_body =
+            |place: &Place| place.file == condition.file && body.contains(&(place.line as usize));
+        let is_inline =
+            |place: &Place| body.is_empty() && place.file == condition.file && place.line == condition.line;
+        let is_inside = |line: &&PathLine| {
+            is_in_body(&line.place)
+                || line.place.callers.iter().any(|caller| is_in_body(caller) || is_inline(caller))
+        };
+        self.of(step).iter().filter(is_inside).collect()
+    }
+
+    fn handling_end(&self, step: usize, name: &str, unrelated: &[usize]) -> Option<Mark> {
+        let dispatches = self.dispatches(step, name);
+        let mut branches = dispatches.iter().map(|condition| self.branch(step, condition));
+        let handler = branches.rfind(|branch| !branch.is_empty());
+
+        // A body on the condition's own line may have run unseen.
+        if handler.is_none()
+            && let Some(missed) = dispatches.last()
+            && dispatches.iter().all(|condition| !self.body(condition).is_empty())
+        {
+            return mark(missed, &format!("this condition is false for that {name}"));
+        }
+
+        let lines = handler.unwrap_or_else(|| self.of(step).iter().collect());
+        let last = lines
+            .iter()
+            .rfind(|line| !self.says_little(&line.place) && !self.has_run(&line.place, unrelated))?;
+        mark(&last.place, &format!("the handling of that {name} gets this far"))
+    }
+
+    /// Such a line is rarely where a handler stops, although it may be the last to run.
+    fn says_little(&self, place: &Place) -> bool {
+        let code = self.code(place);
+        let is_method_head =
+            place.function.as_ref().is_some_and(|name| code.starts_with(&format!("{name}(")));
+        is_method_head || code.starts_with("return ") || self.begins_with(place, &["for", "print", "console"])
+    }
+}

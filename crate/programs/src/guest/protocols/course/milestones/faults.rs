@@ -1,0 +1,159 @@
+//! The milestones of a run in which the leader crashes, and of one with a partition.
+
+use crate::guest::observe::history::Operation;
+use crate::guest::protocols::course::causes::problem::Problem;
+use crate::guest::protocols::course::causes::requests;
+use crate::guest::protocols::course::causes::view::View;
+use crate::guest::protocols::course::transcript::{Input, MessageRecord};
+use crate::guest::report::words::seconds;
+use crate::raft::{Micros, NodeId};
+
+use super::outcome::{MIN_REQUESTS, Outcome, elects, serves};
+
+/// When the clients start, the fault strikes, and the partition ends.
+pub const START: Micros = Micros(5_000_000);
+pub const FAULT: Micros = Micros(8_000_000);
+pub const HEAL: Micros = Micros(12_000_000);
+
+/// The cluster has had time to notice the end of the partition.
+const SETTLED: Micros = Micros(13_000_000);
+
+const NO_CRASH: &str = "the grader could not tell from the \"leader\" fields which replica to crash";
+
+fn leader_crash(view: &View<'_>) -> Option<(Micros, NodeId)> {
+    let &(at, crashed) = view.transcript.crashes.first()?;
+    let claim = view.transcript.messages.iter().rfind(|one| one.is_claim && one.at <= at)?;
+    (claim.from == crashed).then_some((at, crashed))
+}
+
+/// Tells a problem's reader what has happened before it.
+fn in_context(outcome: Outcome, sentence: &str) -> Outcome {
+    match outcome {
+        Outcome::Failed(problem) => Outcome::Failed(problem.after(sentence)),
+        Outcome::Overdue(problem) => Outcome::Overdue(problem.after(sentence)),
+        other => other,
+    }
+}
+
+fn after_crash(view: &View<'_>, judge: fn(&View<'_>, Micros) -> Outcome) -> Outcome {
+    let Some((at, leader)) = leader_crash(view) else { return Outcome::Unknown(NO_CRASH) };
+    in_context(judge(view, at), &format!("The leader, {}, crashes at {}.", view.name(leader), seconds(at)))
+}
+
+pub fn elects_again(view: &View<'_>) -> Outcome {
+    after_crash(view, elects)
+}
+
+pub fn keeps_data(view: &View<'_>) -> Outcome {
+    after_crash(view, |view, crash| {
+        if let Some(problem) = requests::wrong_value(view, &view.operations(&|one| one.invoked >= crash)) {
+            return Outcome::Failed(problem);
+        }
+
+        // Requests may get lost until there is a new leader.
+        let elected = view.leaders(crash).first().map_or(crash, |claim| claim.at);
+        let is_old = |get: &Operation| {
+            let mut earlier = view.history.puts(&get.request.key).filter(|put| put.invoked <= get.invoked);
+            earlier.all(|put| put.invoked < crash)
+        };
+        let puts = view.operations(&|one| one.invoked >= elected && one.request.value.is_some());
+        let gets =
+            view.operations(&|one| one.invoked >= elected && one.request.value.is_none() && is_old(one));
+        serves(view, &puts, "puts after the election").and_then(|| serves(view, &gets, "gets of older keys"))
+    })
+}
+
+pub fn repairs_log(view: &View<'_>) -> Outcome {
+    let puts = view.operations(&|one| one.invoked >= SETTLED && one.request.value.is_some());
+    let gets = view.operations(&|one| one.invoked >= SETTLED && one.request.value.is_none());
+    let outcome = match requests::wrong_value(view, &gets) {
+        Some(problem) => Outcome::Failed(problem),
+        None => serves(view, &puts, "later puts")
+            .and_then(|| serves(view, &gets, "later gets"))
+            .and_then(|| all_catch_up(view)),
+    };
+    in_context(outcome, "A partition cuts off two replicas from 8 s to 12 s.")
+}
+
+/// The values that were put and acknowledged in this time. A snapshot would leave out those that were overwritten.
+fn lasting_values<'a>(view: &View<'a>, from: Micros, to: Micros) -> Vec<&'a str> {
+    let is_last =
+        |put: &Operation| view.history.puts(&put.request.key).all(|other| other.invoked <= put.invoked);
+    let puts = view.operations(&|put| put.invoked >= from && put.returned_at() < to && is_last(put));
+    puts.into_iter().filter_map(|put| view.operation(put).request.value.as_deref()).collect()
+}
+
+fn all_catch_up(view: &View<'_>) -> Outcome {
+    let replicas = view.adapter.names.all();
+    let had_by =
+        |replica, value: &str, time| view.transcript.receipt(replica, value).is_some_and(|at| at < time);
+
+    // A program may encode its entries, or send them to no more than a majority.
+    let mut values = view.history.operations().iter().filter_map(|put| put.request.value.as_deref());
+    if !values.any(|value| replicas.iter().all(|id| had_by(id, value, FAULT))) {
+        return Outcome::Unknown("no value was seen to reach all replicas, even before the partition");
+    }
+
+    let mut outcome = Outcome::Unknown("no replica missed a put during the partition");
+    for replica in replicas.iter() {
+        let mut missed = lasting_values(view, FAULT, HEAL);
+        missed.retain(|value| !had_by(replica, value, HEAL));
+        if !missed.is_empty() {
+            outcome = catches_up(view, replica, &missed);
+            if !matches!(outcome, Outcome::Passed) {
+                break;
+            }
+        }
+    }
+    outcome
+}
+
+fn catches_up(view: &View<'_>, replica: NodeId, missed: &[&str]) -> Outcome {
+    let transcript = view.transcript;
+    let received = missed.iter().filter(|value| transcript.receipt(replica, value).is_some()).count();
+    let responses =
+        Vec::from_iter(view.peer_messages(HEAL).filter(|one| one.from == replica && !one.is_of_election));
+    let still_rejects = responses.iter().rev().take(MIN_REQUESTS).any(|one| one.refuses);
+    if received == missed.len() && !still_rejects {
+        return Outcome::Passed;
+    }
+
+    // A type of message that only appears now may be a snapshot that we cannot read.
+    let usual = Vec::from_iter(view.peer_messages(Micros::ZERO).take_while(|one| one.at < FAULT));
+    let is_new_type =
+        |message: &MessageRecord| message.is_claim && usual.iter().all(|one| one.name != message.name);
+    let gets_new_type = view.steps_of(replica, 0).any(|step| match transcript.steps[step].input {
+        Input::Message(number) => is_new_type(&transcript.messages[number]),
+        _ => false,
+    });
+    if received > 0 || gets_new_type || missed.len() < MIN_REQUESTS {
+        return Outcome::Unknown("the messages do not show that the cut-off replicas caught up");
+    }
+
+    let text = format!(
+        "{} misses {} acknowledged values, and no message has brought it any of them by {}.",
+        view.name(replica),
+        missed.len(),
+        seconds(view.run.now),
+    );
+    let mut problem = Problem::new(HEAL, text);
+    let settled = || responses.iter().filter(|one| one.at >= SETTLED);
+    if let Some(&arrival) = settled().filter(|one| one.refuses).find_map(|one| one.arrivals.first()) {
+        problem.text.push_str(" It sends rejections, but the leader does not go back to those entries.");
+        problem.lookups = view.handling(arrival);
+    } else if let Some(response) = settled().next() {
+        problem.text.push_str(&format!(
+            " It sends {}. Check that it reports a gap in its log, and that the leader fills it.",
+            response.name
+        ));
+        problem.lookups.extend(view.sender(response));
+    } else {
+        let from_leader =
+            view.peer_messages(SETTLED).filter(|one| one.is_claim).flat_map(|one| &one.arrivals);
+        if let Some(step) = from_leader.copied().find(|&step| transcript.steps[step].replica == replica) {
+            problem.text.push_str(" It hears from the leader, but does not respond.");
+            problem.lookups = view.handling(step);
+        }
+    }
+    Outcome::Overdue(problem)
+}

@@ -1,0 +1,94 @@
+//! What a run has shown of one milestone so far, and the judgments that several milestones share.
+
+use crate::guest::protocols::course::causes::problem::Problem;
+use crate::guest::protocols::course::causes::view::View;
+use crate::guest::protocols::course::causes::{elections, requests};
+use crate::guest::report::words::seconds;
+use crate::raft::Micros;
+
+/// A request may wait this long, for example for a batch to fill.
+pub const PATIENCE: Micros = Micros(4_000_000);
+
+/// Fewer requests than this show nothing.
+pub const MIN_REQUESTS: usize = 3;
+
+/// A replica that leads this long has won its election.
+const STABLE: Micros = Micros(2_000_000);
+
+pub enum Outcome {
+    Passed,
+    Failed(Problem),
+    /// Fails unless the rest of the run changes that.
+    Overdue(Problem),
+    /// Says why it cannot be judged, unless the rest of the run changes that.
+    Unknown(&'static str),
+}
+
+impl Outcome {
+    /// Lets a judgment go on only if this part of it has passed.
+    pub fn and_then(self, next: impl FnOnce() -> Self) -> Self {
+        if matches!(self, Self::Passed) { next() } else { self }
+    }
+}
+
+/// Like the course, this lets half of the operations go unanswered. `what` is their name in the plural.
+pub fn serves(view: &View<'_>, operations: &[usize], what: &str) -> Outcome {
+    let is_served = |number: &usize| view.operation(*number).returned.is_some();
+    let served = operations.iter().copied().filter(is_served).count();
+    if served >= MIN_REQUESTS && 2 * served >= operations.len() {
+        return Outcome::Passed;
+    }
+
+    let is_due = |number: &usize| view.operation(*number).invoked.after(PATIENCE) <= view.run.now;
+    let overdue =
+        Vec::from_iter(operations.iter().copied().filter(|number| is_due(number) && !is_served(number)));
+    if overdue.len() >= MIN_REQUESTS
+        && overdue.len() > served
+        && let Some(problem) = requests::unserved(view, &overdue)
+    {
+        let count = format!("{} of {} {what} get no \"ok\".", operations.len() - served, operations.len());
+        return Outcome::Overdue(problem.after(&count));
+    }
+    Outcome::Unknown("the run had too few such requests")
+}
+
+/// Whether a replica leads at some time after `since`.
+pub fn elects(view: &View<'_>, since: Micros) -> Outcome {
+    let leaders = view.leaders(since);
+    let has_peer_messages =
+        view.peer_messages(since).any(|one| view.is_up(one.from) && !one.arrivals.is_empty());
+    let works = view.has_served(since) && has_peer_messages;
+
+    let Some(last) = leaders.last() else {
+        let mut answers = view.transcript.attempts.iter().filter_map(|attempt| view.answer(attempt));
+        let names_leader = answers.any(|one| one.at >= since && one.leader.is_some_and(|id| view.is_up(id)));
+        if works || (names_leader && !has_peer_messages) {
+            return Outcome::Unknown("no replica names itself in the \"leader\" field");
+        }
+        return Outcome::Overdue(elections::no_leader(view, since).after("No replica acts as the leader."));
+    };
+
+    let ends = leaders.iter().skip(1).map(|next| next.at).chain([view.run.now]);
+    let is_stable = leaders.iter().zip(ends).any(|(claim, end)| claim.at.after(STABLE) <= end);
+    if is_stable && !has_peer_messages {
+        return Outcome::Unknown("a replica leads, but without any message between replicas");
+    }
+    if works || is_stable {
+        return Outcome::Passed;
+    }
+
+    let [first, second, _, _, ..] = leaders[..] else {
+        return Outcome::Unknown("a leader appeared too late");
+    };
+    let text = format!(
+        "No leader lasts for 2 s: the replica that acts as the leader changes {} times by {}. First, {} takes over from {}.",
+        leaders.len() - 1,
+        seconds(last.at),
+        view.name(second.from),
+        view.name(first.from),
+    );
+    let mut requests = view.peer_messages(first.at).filter(|one| one.is_of_election && !one.is_response);
+    let challenge = requests.find(|one| one.from == second.from && one.at <= second.at).unwrap_or(second);
+    let text = format!("{text} It begins by sending {}.", challenge.name);
+    Outcome::Overdue(Problem::new(challenge.at, text).marking(view.sender(challenge)))
+}

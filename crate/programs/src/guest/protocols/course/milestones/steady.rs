@@ -1,0 +1,140 @@
+//! The milestones of a run without faults.
+
+use std::collections::BTreeMap;
+
+use crate::guest::protocols::course::causes::problem::Problem;
+use crate::guest::protocols::course::causes::view::View;
+use crate::guest::protocols::course::causes::{failures, requests};
+use crate::guest::protocols::course::transcript::{Attempt, Input, Purpose};
+use crate::guest::report::words::counted;
+use crate::raft::{Micros, NodeId, NodeSet};
+
+use super::outcome::{MIN_REQUESTS, Outcome, PATIENCE, elects, serves};
+
+/// An exit fails the first milestone of any run, so this only adds the protocol.
+pub fn stays_up(view: &View<'_>) -> Outcome {
+    failures::invalid_message(view).map_or(Outcome::Passed, Outcome::Failed)
+}
+
+pub fn elects_leader(view: &View<'_>) -> Outcome {
+    elects(view, Micros::ZERO)
+}
+
+/// A follower may name the leader in any answer, or pass the request on.
+pub fn redirects(view: &View<'_>) -> Outcome {
+    let steps = &view.transcript.steps;
+    let leaders = view.leaders(Micros::ZERO);
+    let mut helped = 0;
+    let mut ignored = Vec::new();
+
+    for attempt in &view.transcript.attempts {
+        let step = &steps[attempt.step];
+        let known = leaders.partition_point(|claim| claim.step < attempt.step);
+        let Some(leader) = leaders[..known].last().filter(|claim| claim.from != step.replica) else {
+            continue;
+        };
+
+        let passes_on = view.sent_in(attempt.step).iter().any(|one| one.purpose == Purpose::ToReplicas);
+        match view.answer(attempt) {
+            Some(answer) if answer.purpose == Purpose::Ok || answer.leader == Some(leader.from) => {
+                helped += 1;
+            }
+            None if !passes_on && step.at.after(PATIENCE) <= view.run.now => ignored.push(attempt),
+            _ => {}
+        }
+    }
+
+    if helped > ignored.len() {
+        return Outcome::Passed;
+    }
+
+    let may_forward_later =
+        view.peer_messages(Micros::ZERO).any(|one| one.has_request && !one.is_claim && !one.is_response);
+    if helped == 0
+        && !may_forward_later
+        && ignored.len() >= MIN_REQUESTS
+        && let Some(problem) = requests::unanswered(view, &ignored)
+    {
+        return Outcome::Overdue(
+            problem.after("Followers leave requests unanswered instead of redirecting them."),
+        );
+    }
+    Outcome::Unknown("too few followers named the leader to a client")
+}
+
+pub fn answers(view: &View<'_>) -> Outcome {
+    let puts = view.operations(&|one| one.request.value.is_some() && view.earlier_puts(one) == 0);
+    let gets = view.operations(&|one| one.request.value.is_none() && view.earlier_puts(one) == 1);
+    if let Some(problem) = requests::wrong_value(view, &gets) {
+        return Outcome::Failed(problem);
+    }
+    serves(view, &puts, "puts of a new key").and_then(|| serves(view, &gets, "gets"))
+}
+
+pub fn overwrites(view: &View<'_>) -> Outcome {
+    let puts = view.operations(&|one| one.request.value.is_some() && view.earlier_puts(one) > 0);
+    let gets = view.operations(&|one| one.request.value.is_none() && view.earlier_puts(one) > 1);
+    if let Some(problem) = requests::wrong_value(view, &gets) {
+        return Outcome::Failed(problem);
+    }
+    serves(view, &puts, "puts of an existing key")
+        .and_then(|| serves(view, &gets, "gets of an overwritten key"))
+}
+
+pub fn replicates(view: &View<'_>) -> Outcome {
+    let puts = view.operations(&|one| one.request.value.is_some() && one.returned.is_some());
+    for &put in &puts {
+        // A client repeats a value while its put is open, and a replica may recognize that.
+        let request = &view.operation(put).request;
+        if view.history.operations()[..put].iter().any(|earlier| earlier.request == *request) {
+            continue;
+        }
+
+        let Some(first) = view.attempts(put).next() else { continue };
+        let Some(answer) = view.last_attempt(put).and_then(|last| view.answer(last)) else { continue };
+        let others = witnesses(view, first, answer.step).without(NodeSet::only(answer.from)).len();
+        if others + 1 < view.majority() {
+            let heard = if others == 0 {
+                "no other replica".into()
+            } else {
+                format!("only {}", counted(others, "other replica"))
+            };
+            let text = format!(
+                "{} answers a put with \"ok\" when {heard} can have confirmed it. It needs {} confirmations, or a crash can lose the put.",
+                view.name(answer.from),
+                view.majority() - 1,
+            );
+            return Outcome::Failed(Problem::new(answer.at, text).marking(view.sender(answer)));
+        }
+    }
+
+    if puts.len() >= MIN_REQUESTS { Outcome::Passed } else { Outcome::Unknown("too few puts were answered") }
+}
+
+/// The replicas on any chain of messages from a request to the step `last`. No other replica can have confirmed the
+/// request, however the program encodes its entries.
+fn witnesses(view: &View<'_>, request: &Attempt, last: usize) -> NodeSet {
+    let transcript = view.transcript;
+    let mut by_replica = BTreeMap::<NodeId, NodeSet>::new();
+    let mut by_step = Vec::new();
+
+    for step in &transcript.steps[request.step..=last] {
+        let news = match step.input {
+            Input::Request(number) if transcript.attempts[number].operation == request.operation => {
+                NodeSet::only(step.replica)
+            }
+            Input::Message(number) => {
+                let sent_in = transcript.messages[number].step.checked_sub(request.step);
+                sent_in.map(|nth| by_step[nth]).unwrap_or_default()
+            }
+            _ => NodeSet::default(),
+        };
+
+        let known = by_replica.entry(step.replica).or_default();
+        if !news.is_empty() {
+            *known = known.with(news).with(NodeSet::only(step.replica));
+        }
+        by_step.push(*known);
+    }
+    by_step.pop().unwrap_or_default()
+}

@@ -1,0 +1,93 @@
+//! The milestones of a CS 3700 program, and the causes of its failures. `web/src/guests/causes.ts` is the other side.
+
+use tsify::Ts;
+use wasm_bindgen::prelude::*;
+
+use crate::guest::engine::work::Work;
+use crate::guest::protocols::course::adapter::CourseAdapter;
+use crate::guest::protocols::course::causes::failures;
+use crate::guest::protocols::course::causes::lookup::Paths;
+use crate::guest::protocols::course::causes::problem::{Problem, ProblemReport};
+use crate::guest::protocols::course::causes::view::View;
+use crate::guest::protocols::course::milestones::list::{MilestoneTest, MilestoneVerdict, RUNS};
+use crate::guest::report::source::Source;
+
+use super::convert::{bad, shown};
+use super::guest::ProgramRun;
+
+/// The `nth` run that shows milestones; none after the last.
+#[wasm_bindgen]
+pub fn milestone_test(nth: usize) -> Result<Option<Ts<MilestoneTest>>, JsValue> {
+    RUNS.get(nth).map(|run| shown(&run.test())).transpose()
+}
+
+#[wasm_bindgen]
+impl ProgramRun {
+    /// Lets `Causes` read this run. Call it before the first step.
+    pub fn keep_transcript(&mut self) {
+        if let Some(adapter) = self.run_mut().adapter_as_mut::<CourseAdapter>() {
+            adapter.keep_transcript();
+        }
+    }
+
+    /// Ends the run once the program has done as much work as a search allows.
+    pub fn limit_work(&mut self) {
+        self.run_mut().limit = Work::OF_SEARCH;
+    }
+}
+
+/// The problems of one run, while a replay finds their lines.
+#[wasm_bindgen]
+#[derive(Default)]
+pub struct Causes {
+    problems: Vec<Problem>,
+    paths: Paths,
+}
+
+#[wasm_bindgen]
+impl Causes {
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// Takes the problems of a finished test.
+    pub fn judge_test(&mut self, run: &ProgramRun) {
+        self.problems = View::of(run.run()).map(|view| failures::of_test(&view)).unwrap_or_default();
+    }
+
+    /// Takes the problem of the `nth` run of milestones. Returns nothing while that run has to go on.
+    pub fn judge_milestones(
+        &mut self,
+        run: &ProgramRun,
+        nth: usize,
+    ) -> Result<Option<Ts<MilestoneVerdict>>, JsValue> {
+        let (Some(view), Some(milestones)) = (View::of(run.run()), RUNS.get(nth)) else {
+            return Err(bad("run", "this run shows no milestones".into()));
+        };
+        let Some(mut verdict) = milestones.verdict(&view) else { return Ok(None) };
+        self.problems.extend(verdict.problem.take());
+        shown(&verdict).map(Some)
+    }
+
+    /// The steps whose lines the replay has to record, counted from 0 over all processes.
+    pub fn steps(&self) -> Vec<usize> {
+        self.problems.iter().flat_map(Problem::steps).collect()
+    }
+
+    /// `lines` is JSON. A path that cannot be read marks no line.
+    pub fn add_path(&mut self, step: usize, lines: &str) {
+        if let Ok(lines) = serde_json::from_str(lines) {
+            self.paths.by_step.insert(step, lines);
+        }
+    }
+
+    pub fn add_file(&mut self, name: String, text: &str) {
+        self.paths.sources.insert(name, Source::new(text));
+    }
+
+    /// None after the last problem.
+    pub fn report(&self, nth: usize) -> Result<Option<Ts<ProblemReport>>, JsValue> {
+        self.problems.get(nth).map(|problem| shown(&problem.report(&self.paths))).transpose()
+    }
+}

@@ -1,0 +1,60 @@
+/** The result of a check, for a terminal or a pipe. */
+import type { CheckStage, StageStatus } from '../../engine/pkg/raft_playground.js';
+import { NOTHING_TO_FIX, type CheckState } from '../../grading/check/check';
+import { headingOf } from '../../grading/report';
+import type { Printing } from '../search/bug-text';
+import { problemText, warningsText } from '../search/problem-text';
+import { programCall } from '../shell';
+import type { Colour, Terminal } from '../terminal';
+
+const MARKS: Record<StageStatus, [mark: string, color: Colour]> = {
+  passed: ['ok', 'green'],
+  failed: ['FAIL', 'red'],
+  unknown: ['?', 'yellow'],
+  'not-checked': ['', 'dim'],
+};
+
+export function stageText({ title, status, note }: CheckStage, terminal: Terminal): string {
+  const [mark, leadColour] = MARKS[status];
+  const remark = status === 'unknown' ? `cannot tell: ${note ?? ''}` : note;
+  return terminal.paragraph(remark === undefined ? title : `${title} (${remark})`, {
+    lead: `  ${mark.padEnd(6)}`,
+    leadColour,
+  });
+}
+
+/** All that follows the rows. `replayFile` holds the failing run. */
+export function endingText(state: CheckState, replayFile: string | undefined, printing: Printing): string {
+  const { terminal } = printing;
+  const { result, problem, advice, warnings, stages } = state;
+  const blocks: string[] = [];
+
+  if (problem) {
+    const isObstacle = result === 'not tried' || result === 'does not compile';
+    const text = isObstacle ? `${headingOf(result)}: ${problem.text}` : problem.text;
+    blocks.push(problemText({ ...problem, text }, printing));
+  } else {
+    blocks.push(terminal.paragraph(NOTHING_TO_FIX, { colour: 'green' }));
+    blocks.push(...advice.map((one) => problemText(one, printing)));
+  }
+  if (result === 'not tried')
+    blocks.push(
+      terminal.paragraph(
+        'This says nothing about your Raft. "grade -- PROGRAM" tests any program in real time.',
+      ),
+    );
+  blocks.push(warningsText(warnings, printing));
+
+  const unchecked = stages.filter(({ status }) => status === 'not-checked').map(({ title }) => title);
+  let last = '';
+  if (result === 'broken' && unchecked.length > 0)
+    last += terminal.paragraph(`Not checked yet: ${unchecked.join('; ')}.`, { colour: 'dim' });
+  if (replayFile !== undefined) {
+    last += terminal.paragraph(
+      `To watch this run, start "${programCall()} serve" and open this file on the page:`,
+    );
+    last += `  ${terminal.paint('bold', replayFile)}\n`;
+  }
+
+  return [...blocks, last].map((block) => (block === '' ? '' : `\n${block}`)).join('');
+}

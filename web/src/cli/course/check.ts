@@ -1,0 +1,31 @@
+/** What `check` does for Python and JavaScript programs of the course. */
+import { courseParts, type CourseCheck } from '../../grading/check/course';
+import type { Program } from '../../guests/guest';
+import type { Pool } from '../../workers/pool';
+import { courseTests } from '../grade/course-tests';
+import { programAt, readProgram } from '../programs/read-program';
+import type { Checker } from '../protocol';
+import type { Thread } from '../threads';
+
+const limit = {
+  ms: 300_000,
+  why: 'the check was stopped: one run took more than 300 seconds. There may be an infinite loop',
+};
+
+export function inThreads(program: Program, pool: Pool<Thread>): CourseCheck<Thread> {
+  return {
+    program,
+    pool,
+    variables: {},
+    tests: courseTests,
+    milestones: (thread, ...args) => thread.call('milestones', args, { limit }),
+    test: (thread, ...args) => thread.call('runTest', args, { limit }),
+    trial: (thread, job) => thread.call('trial', [program, job], { limit }),
+  };
+}
+
+export const COURSE_CHECK: Checker = {
+  read: (path) => readProgram([path], 'check'),
+  stateOf: (path) => programAt(path, 'check').then(({ program }) => JSON.stringify(program), String),
+  parts: (program, pool) => courseParts(inThreads(program, pool)),
+};

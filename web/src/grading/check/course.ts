@@ -1,0 +1,219 @@
+/** The parts of the check for a CS 3700 program. The core must be loaded. */
+import {
+  milestone_test,
+  type MilestoneTest,
+  type ProblemReport,
+  type TrialJob,
+  type TrialOutcome,
+} from '../../engine/pkg/raft_playground.js';
+import { ownSeed } from '../../engine/test-file';
+import type { Program } from '../../guests/guest';
+import type { MilestoneResult, Setup } from '../../guests/service';
+import { COURSE } from '../../protocols/course/descriptor';
+import { UNPLAYED, type SharedProgram } from '../../share/shared-program';
+import type { Closable, Pool } from '../../workers/pool';
+import { FAULTS } from '../found-schedule';
+import type { TestResult } from '../run-test';
+import { withBrokenRule } from './broken-rule';
+import type { Part, PartResult } from './check';
+import { searchPart } from './search';
+
+/** The first schedules of a search include every targeted case. */
+const SCHEDULES = 60;
+
+/** A run opens this long before its problem, in µs: a few hops of the grader's network. */
+const BEFORE = 500;
+
+/** A test that may have failed by bad luck has to pass with this many other seeds. */
+const OTHER_SEEDS = 2;
+
+/** A program that gets as far as these milestones has the variables that Raft's rules need. */
+const OF_LOGS = ['keeps-data', 'repairs-log'];
+
+interface Test {
+  name: string;
+  text: string;
+}
+
+export interface CourseCheck<Worker extends Closable> {
+  program: Program;
+  variables: Record<string, string>;
+  tests: readonly Test[];
+  pool: Pool<Worker>;
+  milestones(worker: Worker, setup: Setup, nth: number): Promise<MilestoneResult>;
+  test(worker: Worker, setup: Setup, explainsTiers: boolean): Promise<TestResult>;
+  trial(worker: Worker, job: TrialJob): Promise<TrialOutcome>;
+}
+
+export function courseParts<Worker extends Closable>(check: CourseCheck<Worker>): Part[] {
+  const plan = COURSE.plan({ faults: FAULTS, probes: true, seeds: SCHEDULES, variables: check.variables });
+  return [...milestoneParts(check), testsPart(check), searchPart(check, plan)];
+}
+
+/** Without Raft's rules, which would only slow the run down. */
+function setupOf(program: Program, { text }: Test, seed: number): Setup {
+  return { program, protocol: COURSE.toCore({ amongOurs: false }), test: text, seed };
+}
+
+function replayAt(
+  program: Program,
+  { name, text }: Test,
+  seed: number,
+  { at }: ProblemReport,
+): SharedProgram {
+  return { ...UNPLAYED, ...program, test: { name, text }, seed, now: Math.max(0, at - BEFORE) };
+}
+
+function withRules<Worker extends Closable>(
+  check: CourseCheck<Worker>,
+  worker: Worker,
+  { text }: Test,
+  problem: ProblemReport,
+): Promise<ProblemReport> {
+  const protocol = COURSE.toCore({ amongOurs: false }, check.variables);
+  return withBrokenRule(problem, protocol, { test: text, seed: ownSeed(text) }, (job) =>
+    check.trial(worker, job),
+  );
+}
+
+export function milestoneParts<Worker extends Closable>(check: CourseCheck<Worker>): Part[] {
+  const parts: Part[] = [];
+  for (let test = milestone_test(0); test; test = milestone_test(parts.length))
+    parts.push(milestonePart(check, test, parts.length));
+  return parts;
+}
+
+const nameOfRun = (milestone: string): string => `milestone ${milestone}`;
+
+function milestonePart<Worker extends Closable>(
+  check: CourseCheck<Worker>,
+  test: MilestoneTest,
+  nth: number,
+): Part {
+  const { program, pool } = check;
+  const seed = ownSeed(test.text);
+  let judged: Promise<MilestoneResult> | undefined;
+  // Always the same worker, since loading Python takes longer than these runs.
+  const judge = () => (judged ??= check.milestones(pool.workers[0]!, setupOf(program, test, seed), nth));
+
+  return {
+    stages: test.stages,
+    isSlow: false,
+
+    async run(tell) {
+      tell(`milestones ${test.name}`);
+      const result = await judge();
+      const failed = result.stages.find(({ status }) => status === 'failed');
+      if (!failed || !result.problem) return result;
+
+      const problem = OF_LOGS.includes(failed.id)
+        ? await withRules(check, pool.workers[0]!, test, result.problem)
+        : result.problem;
+      return {
+        ...result,
+        problem,
+        replay: replayAt(program, { ...test, name: nameOfRun(failed.id) }, seed, result.problem),
+      };
+    },
+
+    async retry(earlier) {
+      const row = test.stages.findIndex(({ id }) => nameOfRun(id) === earlier.test?.name);
+      if (row < 0) return undefined;
+
+      const { title, status } = (await judge()).stages[row]!;
+      if (status === 'failed') return { title, verdict: 'still fails' };
+      return { title, verdict: status === 'passed' ? 'fixed' : 'unknown' };
+    },
+  };
+}
+
+const losesCredit = ({ verdict }: TestResult): boolean =>
+  verdict.report.figures.some(({ tier }) => tier === 'partial' || tier === 'none');
+
+/** The grader now and then fails a correct Raft: after a slow election, or when a client's get overlaps its own put. */
+function mayBeBadLuck({ verdict: { report, fault } }: TestResult): boolean {
+  const isOverlap = fault?.name === 'Overlapping put' && report.opinion.linearizable === 'linearizable';
+  return report.counts.died === 0 && (report.counts.incorrect === 0 || isOverlap);
+}
+
+function testsPart<Worker extends Closable>(check: CourseCheck<Worker>): Part {
+  const { program, pool, tests } = check;
+  const stage = { id: 'tests', title: `passes the course’s ${tests.length} tests` };
+  const results = new Map<Test, TestResult>();
+  const unlucky = new Set<Test>();
+  let knownFailure: PartResult | null = null;
+
+  async function passesOtherSeeds(worker: Worker, test: Test): Promise<boolean> {
+    for (let nth = 1; nth <= OTHER_SEEDS; nth++) {
+      const { verdict } = await check.test(worker, setupOf(program, test, ownSeed(test.text) + nth), false);
+      if (!verdict.report.passed) return false;
+    }
+    return true;
+  }
+
+  async function failureOf(worker: Worker, test: Test): Promise<PartResult | null> {
+    const seed = ownSeed(test.text);
+    const result = results.get(test) ?? (await check.test(worker, setupOf(program, test, seed), false));
+    results.set(test, result);
+
+    const { report, isTried } = result.verdict;
+    if (report.passed || unlucky.has(test)) return null;
+
+    const problem = result.problems[0] ?? { at: 0, text: report.reasons.join('; '), details: [] };
+    if (!isTried) return { stages: [], problem, obstacle: 'not tried' };
+
+    if (mayBeBadLuck(result) && (await passesOtherSeeds(worker, test))) {
+      unlucky.add(test);
+      return null;
+    }
+    return {
+      stages: [{ ...stage, status: 'failed', note: `${test.name} fails with seed ${seed}` }],
+      problem: await withRules(check, worker, test, problem),
+      replay: replayAt(program, test, seed, problem),
+    };
+  }
+
+  /** One test's reasons fit the screen, and the other tests usually have the same ones. */
+  async function adviceOn(test: Test): Promise<ProblemReport[]> {
+    const setup = setupOf(program, test, ownSeed(test.text));
+    const { problems } = await pool.run((worker) => check.test(worker, setup, true));
+    return problems.map((problem) => ({ ...problem, text: `In ${test.name}, ${problem.text}` }));
+  }
+
+  return {
+    stages: [{ ...stage, status: 'not-checked' }],
+    isSlow: true,
+
+    async run(tell) {
+      if (knownFailure) return knownFailure;
+
+      const failure = await pool.firstOf(tests.length, (worker, nth) => {
+        tell(`test ${nth + 1} of ${tests.length}, ${tests[nth]!.name}`);
+        return failureOf(worker, tests[nth]!);
+      });
+      if (failure) return failure.result;
+
+      const costly = tests.filter((test) => losesCredit(results.get(test)!));
+      const notes = tests
+        .filter((test) => unlucky.has(test))
+        .map(({ name }) => `${name} fails with 1 of ${OTHER_SEEDS + 1} seeds`);
+      if (costly.length > 0) notes.push(`${costly.length} with less than full credit`);
+
+      const status = unlucky.size > 0 ? 'unknown' : 'passed';
+      return {
+        stages: [{ ...stage, status, ...(notes.length > 0 && { note: notes.join('; ') }) }],
+        advice: costly[0] ? await adviceOn(costly[0]) : [],
+      };
+    },
+
+    async retry(earlier) {
+      const test = tests.find(({ name }) => name === earlier.test?.name);
+      if (!test) return undefined;
+
+      const title = `the test ${test.name}`;
+      knownFailure = await failureOf(pool.workers[0]!, test);
+      if (knownFailure?.obstacle || unlucky.has(test)) return { title, verdict: 'unknown' };
+      return { title, verdict: knownFailure ? 'still fails' : 'fixed' };
+    },
+  };
+}

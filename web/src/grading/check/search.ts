@@ -1,0 +1,85 @@
+/** The last part of the check, in any protocol: a short search that stops at its first bug. */
+import type { ProblemReport, TrialJob, TrialOutcome } from '../../engine/pkg/raft_playground.js';
+import type { Program } from '../../guests/guest';
+import type { Closable, Pool } from '../../workers/pool';
+import { foundIn, replayOf, type FoundSchedule } from '../found-schedule';
+import { fullReportOf } from '../full-report';
+import { actionLinesOf, planFor, searchProgram, type SearchPlan } from '../search-program';
+import type { Part, PartResult } from './check';
+
+interface Searcher<Worker extends Closable> {
+  program: Program;
+  variables: Record<string, string>;
+  pool: Pool<Worker>;
+  trial: (worker: Worker, job: TrialJob) => Promise<TrialOutcome>;
+}
+
+export function searchPart<Worker extends Closable>(
+  { program, variables, pool, trial }: Searcher<Worker>,
+  plan: SearchPlan,
+): Part {
+  const stage = { id: 'search', title: `survives ${plan.seeds} schedules of rare faults` };
+  let knownBug: FoundSchedule | null = null;
+
+  const failure = (found: FoundSchedule): PartResult => ({
+    stages: [{ ...stage, status: 'failed', note: found.fault.name }],
+    problem: problemOf(found, program),
+    replay: { ...program, ...replayOf(found, program.files), meanings: variables },
+  });
+
+  return {
+    stages: [{ ...stage, status: 'not-checked' }],
+    isSlow: true,
+
+    async run(tell) {
+      if (knownBug) return failure(knownBug);
+
+      const { found, obstacle, rules, rulesOff, limited } = await searchProgram(pool, trial, plan, {
+        onProgress: (now) =>
+          tell('tried' in now ? `schedule ${now.tried} of ${plan.seeds}` : 'simplifying a failing schedule'),
+      });
+      if (found) return failure(found);
+      if (obstacle) return { stages: [{ ...stage, status: 'unknown', note: obstacle.text }] };
+
+      const notes: string[] = [];
+      if (rulesOff.length > 0)
+        notes.push(`only ${rules.length} of ${rules.length + rulesOff.length} rules could be checked`);
+      if (limited > 0) notes.push(`${limited} ended early`);
+      return {
+        stages: [{ ...stage, status: 'passed', ...(notes.length > 0 && { note: notes.join('; ') }) }],
+      };
+    },
+
+    async retry(earlier) {
+      const again = foundIn(earlier);
+      if (!again || 'place' in actionLinesOf(again)) return undefined;
+
+      const title = `the bug “${again.fault.name}”`;
+      const { found, recheck } = await searchProgram(pool, trial, planFor(again, variables), {
+        again,
+        rechecks: again.fault,
+      });
+      if (found && recheck?.verdict === 'still-fails') {
+        knownBug = found;
+        return { title, verdict: 'still fails' };
+      }
+      return { title, verdict: recheck?.verdict === 'fixed' ? 'fixed' : 'unknown' };
+    },
+  };
+}
+
+/** The top of the bug's report. The replay has all of it. */
+function problemOf(found: FoundSchedule, { files }: Program): ProblemReport {
+  const { at, text } = found.fault;
+  const report = fullReportOf(found, files);
+  if (!report) return { at, text, details: [] };
+
+  const [excerpt] = report.excerpts;
+  const sentences = [report.rule ?? [], report.notes].flat();
+  return {
+    at,
+    text: report.headline,
+    ...(excerpt && { excerpt }),
+    details: sentences.map((sentence) => ({ at, text: sentence, details: [] })),
+  };
+}

@@ -1,0 +1,242 @@
+/** The milestones of `check`, the causes that it shares with `grade` and `search`, and its command. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import type { ProblemReport } from '../../src/engine/pkg/raft_playground.js';
+import { runCheck, type CheckState, type Part } from '../../src/grading/check/check';
+import { courseParts, milestoneParts, type CourseCheck } from '../../src/grading/check/course';
+import { searchPart } from '../../src/grading/check/search';
+import { runTest } from '../../src/grading/run-test';
+import type { Program } from '../../src/guests/guest';
+import { starter } from '../../src/guests/starters';
+import { readProgramFile, type SharedProgram } from '../../src/share/shared-program';
+import { Pool, type Closable } from '../../src/workers/pool';
+import { CORRECT } from './rafts/rafts';
+import { planForCourse, service, setupOf, testFile } from './run';
+import { edited } from './wrong-solutions';
+
+const COMPLETE = starter('javascript', 'complete');
+
+const shortTest = (more: object = {}): string =>
+  testFile({
+    replicas: 5,
+    requests: 40,
+    mix: 0.2,
+    tests: {
+      maximum_get_generation_fail_fraction: 1,
+      benchmarks: {
+        total_msgs: [50, 100, 1500],
+        failures: [0, 1, 2],
+        duplicates: [0, 2, 5],
+        median_latency: [0.001, 0.005, 0.02],
+      },
+    },
+    ...more,
+  });
+
+const CRASH = shortTest({ events: [{ type: 'kill_leader', time: 1 }] });
+
+function checkOf(program: Program): CourseCheck<Closable> {
+  return {
+    program,
+    variables: {},
+    tests: [{ name: 'crash', text: CRASH }],
+    pool: new Pool(() => ({ isOpen: true, close() {} }), 1),
+    milestones: (_, setup, nth) => service.milestones(setup, nth),
+    test: (_, setup, explainsTiers) => runTest(service, setup, explainsTiers),
+    trial: (_, job) => service.trial(program, job),
+  };
+}
+
+const checked = (parts: Part[], earlier?: SharedProgram) => runCheck(parts, earlier, () => undefined);
+const milestonesOf = (program: Program) => checked(milestoneParts(checkOf(program)));
+const idsWith = (status: string, { stages }: CheckState) =>
+  stages.filter((stage) => stage.status === status).map(({ id }) => id);
+
+function markedLine(problem: ProblemReport | undefined): string {
+  const excerpt = problem?.excerpt;
+  return excerpt?.lines.find(({ number }) => number === excerpt.place.line)?.text ?? '';
+}
+
+// Python is slower, so it only runs the design that JavaScript lacks.
+const DESIGNS = CORRECT.filter(({ name }) => /javascript|forwarding/.test(name));
+
+test.each([{ name: 'the starter', program: COMPLETE }, ...DESIGNS])(
+  'no milestone fails on $name',
+  async ({ program }) => {
+    const state = await milestonesOf(program);
+    expect(state.problem).toBeUndefined();
+    expect(idsWith('passed', state).length).toBeGreaterThanOrEqual(8);
+  },
+);
+
+const NO_SECOND_ELECTION = [
+  'else this.startElection();',
+  'else if (this.leader === null)\n this.startElection();',
+] as const;
+
+// oxfmt-ignore
+const UNFINISHED: [milestone: string, right: string, wrong: string, sentence: RegExp, line: string][] = [
+  ['stays-up', 'this.votes.add(', 'this.vote.add(', /throws TypeError/, 'this.vote.add('],
+  ['stays-up', "type: 'redirect', MID", "type: 'redirect'", /counts as incorrect.*MID/, "'redirect'"],
+  ['elects', 'const byTerm', 'if (msg.term > 0) return;\n$&', /RequestVote arrives \d+ times/, 'msg.term > 0'],
+  ['elects', 'byIndex) >= 0', 'byIndex) > 0', /denies its vote/, '{ voteGranted }'],
+  ['elects', 'this.votes.size', 'this.votes.length', /from 4 replicas, but does not announce/, 'this.votes.length'],
+  ['redirects', "this.send({ dst: src, type: 'redirect', MID });", '', /^Followers leave/, 'return'],
+  ['answers', '// Gets go', "return this.send({ dst: src, type: 'fail', MID }); //", /The leader, 000., answers a put with "fail"/, "'fail'"],
+  ['answers', 'this.store.set(key, value)', 'this.store.set(value, key)', /answers a get of .* with ""/, "type: 'ok'"],
+  ['overwrites', "if (op === 'put') this", "if (op === 'put' && this.store.has(key)) continue;\n$&", /no reply at all.*already exists/, 'this.store.has(key)'],
+  ['replicates', 'copies.length + 1', 'copies.length + 2', /only 1 other replica/, "type: 'ok'"],
+  ['elects-again', ...NO_SECOND_ELECTION, /Nobody starts an election/, 'this.leader === null'],
+  ['keeps-data', "if (op === 'put') this", "if (op === 'put' && this.role === 'leader') this", /crashes.*answers a get/, "type: 'ok'"],
+  ['repairs-log', 'const first = this.nextIndex[peer];', 'const first = Math.max(1, this.log.length - 2);', /no message has brought it any/, 'nextIndex'],
+];
+
+test.each(UNFINISHED)(
+  'the milestone %s fails without %j',
+  async (milestone, right, wrong, sentence, line) => {
+    const state = await milestonesOf(edited('javascript', right, wrong));
+    expect(idsWith('failed', state)).toEqual([milestone]);
+    expect(state.problem?.text).toMatch(sentence);
+    expect(markedLine(state.problem)).toContain(line);
+  },
+);
+
+test('a milestone that cannot be judged does not stop the check', async () => {
+  const state = await milestonesOf(edited('javascript', "type: 'redirect', MID", "$&, leader: 'FFFF'"));
+  expect(idsWith('unknown', state)).toContain('redirects');
+  expect(idsWith('passed', state)).toContain('replicates');
+});
+
+test.each([
+  ['== "RequestVote":', 'is "RequestVote":', 'is "RequestVote"', ['SyntaxWarning']],
+  ['                self.tick()\n', '$&                break\n', 'break', []],
+  [
+    'timeout = self.deadline - time.time()',
+    'self.socket.recv(65535)\n            continue',
+    'self.socket.recv',
+    [],
+  ],
+])('Python without %j gets its line and its warnings', async (right, wrong, line, warnings) => {
+  const state = await milestonesOf(edited('python', right, wrong));
+  expect(markedLine(state.problem)).toContain(line);
+  expect(state.warnings.map(({ text }) => text.split(':')[0])).toEqual(warnings);
+});
+
+test('an exit in an exception handler names the line of that exception', async () => {
+  const files = { 'a.py': 'try:\n    {}[1]\nexcept Exception:\n    raise SystemExit(1)' };
+  const { problem } = await milestonesOf({ main: 'a.py', files });
+  expect(problem?.text).toContain('after catching KeyError from a.py:2');
+});
+
+test('a failed test gives the reason for its failure, and earns no tier', async () => {
+  const program = edited('javascript', ...NO_SECOND_ELECTION);
+  const { verdict, problems } = await runTest(service, setupOf(program, { test: CRASH }), true);
+  expect(problems[0]?.text).toMatch(/after 000. crashes .* Nobody starts an election/);
+  expect(verdict.report.figures.map(({ tier }) => tier)).toEqual([null, null, null, null]);
+});
+
+test('lost tiers name the messages, and what the median request waits for', async () => {
+  const program = edited(
+    'javascript',
+    /this.replicate\(\);(?=\s+this.advanceCommit)/,
+    "if (command.op === 'no_op') $&",
+  );
+  const { problems } = await runTest(service, setupOf(program, { test: shortTest() }), true);
+  const [messages, latency] = problems;
+  expect(
+    messages?.details.map(({ text, excerpt }) => `${text} in ${excerpt?.place.function ?? ''}`),
+  ).toContainEqual(expect.stringMatching(/^\d+ AppendEntries after a timer in sendEntries$/));
+  expect(latency?.text).toMatch(/until a timer makes 000. send AppendEntries/);
+  expect(latency?.excerpt?.place.function).toBe('append');
+});
+
+const onlyTests = (program: Program) =>
+  courseParts(checkOf(program)).filter(({ stages }) => stages[0]?.id === 'tests');
+const onlySearch = (program: Program) => [searchPart(checkOf(program), planForCourse({ seeds: 1 }))];
+
+test.each([
+  ['test', onlyTests, edited('javascript', ...NO_SECOND_ELECTION)],
+  ['schedule', onlySearch, starter('javascript', 'elections')],
+])('the next check says whether a failed %s is fixed', async (_, partsOf, broken) => {
+  const { replay } = await checked(partsOf(broken));
+  expect(await checked(partsOf(broken), replay)).toMatchObject({
+    result: 'broken',
+    previous: { verdict: 'still fails' },
+  });
+  expect(await checked(partsOf(COMPLETE), replay)).toMatchObject({
+    result: 'nothing broke',
+    previous: { verdict: 'fixed' },
+  });
+});
+
+test('a rule that was broken earlier comes after the reason for a failure', async () => {
+  const { problem } = await checked(onlyTests(starter('javascript', 'elections')));
+  expect(problem?.text).toContain('answers a get of');
+  expect(problem?.details[0]).toMatchObject({
+    text: expect.stringContaining('A rule was broken') as string,
+    excerpt: { place: { file: 'replica.js' } },
+  });
+});
+
+const script = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
+const cwd = mkdtempSync(join(tmpdir(), 'raft-check-'));
+const env = { ...process.env, HOME: cwd, XDG_CACHE_HOME: cwd, LOCALAPPDATA: cwd };
+afterAll(() => rmSync(cwd, { recursive: true, maxRetries: 5 }));
+
+const cli = (...args: string[]) =>
+  spawnSync(process.execPath, [script, ...args], { cwd, env, encoding: 'utf8' });
+const write = (name: string, { main, files }: Program): void => writeFileSync(join(cwd, name), files[main]!);
+
+test('the command prints one screen, keeps the run, and notices its fix on a save', async () => {
+  write('replica.js', starter('javascript', 'elections'));
+  const { stdout, status } = cli('check');
+  const lines = stdout.trimEnd().split('\n');
+  expect(status).toBe(1);
+  expect(stdout).toMatch(
+    /ok +elects a leader.*FAIL +replicates before answering.*--> replica\.js:\d+.*Not checked yet/s,
+  );
+  expect(lines.length).toBeLessThanOrEqual(24);
+  expect(readProgramFile(readFileSync(lines.at(-1)!.trim(), 'utf8'))).toMatchObject({ main: 'replica.js' });
+
+  const child = spawn(process.execPath, [script, 'check', '--watch', '--json'], { cwd, env });
+  const exited = once(child, 'exit');
+  onTestFinished(async () => {
+    child.kill();
+    await exited;
+  });
+  const results = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  const next = async () => JSON.parse((await results.next()).value as string) as CheckState;
+  expect((await next()).previous?.verdict).toBe('still fails');
+
+  write('replica.js', starter('javascript', 'replication'));
+  const state = await next();
+  expect(state.previous).toEqual({ title: 'replicates before answering', verdict: 'fixed' });
+  expect(idsWith('failed', state)).toEqual(['elects-again']);
+});
+
+test('a typo and a Go lab have status 2', () => {
+  mkdirSync(join(cwd, 'other', 'raft'), { recursive: true });
+  writeFileSync(join(cwd, 'other', 'typo.js'), 'class {');
+  const typo = cli('check', 'other/typo.js');
+  expect([typo.status, typo.stdout]).toEqual([2, expect.stringContaining('Does not compile')]);
+
+  writeFileSync(
+    join(cwd, 'other', 'raft', 'raft.go'),
+    readFileSync(new URL('rafts/lab-raft.go', import.meta.url)),
+  );
+  const go = cli('check', 'other/raft');
+  expect([go.status, go.stderr]).toEqual([2, expect.stringMatching(/ test other.* search other/s)]);
+});
+
+test('a search that stalls names the milestone to fix first', () => {
+  write('stalls.js', edited('javascript', 'this.votes.size', 'this.votes.length'));
+  expect(cli('search', 'stalls.js', '--seeds', '1').stderr).toMatch(
+    /Fix this first.*elects a leader.* in onVote/s,
+  );
+});
