@@ -31,10 +31,12 @@ pub fn could_help(cluster: &Cluster, rules: &Rules) -> bool {
 fn gives_way(rules: &Rules, decision: &Decision, log: &Log) -> bool {
     let expression = rules.get(decision.line).expression();
 
-    // Thresholds and batch sizes lie near the numbers in the line.
-    let numbers = expression.parts().into_iter().filter_map(Expression::constant);
+    // Thresholds and batch sizes lie near the numbers in the line, which may be computed, as in `20 * n`.
+    let term_at = |index| log.term(index);
+    let numbers = expression.parts().into_iter().map(|part| part.value(&decision.values, &term_at));
     let mut lengths: Vec<i32> = numbers.map(|number| number.clamp(LONGEST_LOG, HIGHEST_VALUE)).collect();
     lengths.extend([LONGEST_LOG, HIGHEST_VALUE]);
+    lengths.sort_unstable();
     lengths.dedup();
 
     let mut growths = lengths.iter().flat_map(|length| length - LONGEST_LOG..length + LONGEST_LOG);

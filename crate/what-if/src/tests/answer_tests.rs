@@ -51,6 +51,7 @@ fn a_rare_loss_is_found_for_five_replicas_too() {
 fn waiting_for_more_entries_than_a_log_holds_is_no_stall() {
     for change in [
         "leader.commits = 2 * copies > n and log(N) == currentTerm and N % 20 == 0",
+        "leader.commits = 2 * copies > n and log(N) == currentTerm and N % (20 * n) == 0",
         "leader.commits = 2 * copies > n and log(N) == currentTerm and lastIndex - N == 1000",
         "send.most = if lastIndex - nextIndex >= 30 then 30 else 0",
         "append.commit = max(commitIndex, min(leaderCommit, prevLogIndex + entries) - 25)",
