@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 /** The folders of `src`, lowest first, as in `crate/ARCHITECTURE.md`. Each may import those before it. */
 export const LAYERS = [
   ...['workers', 'engine', 'library', 'guests', 'sources', 'share', 'protocols', 'grading', 'cli'],
-  ...['state', 'ui', 'scene', 'panels', 'diagram', 'export', 'puzzles', 'what-if', 'lessons'],
+  ...['state', 'ui', 'site', 'scene', 'panels', 'diagram', 'export', 'puzzles', 'what-if', 'lessons'],
   ...['search', 'program', 'teach', 'app', 'embed', 'essay', 'main'],
 ];
 

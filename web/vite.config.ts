@@ -9,6 +9,7 @@ import { offerPackage } from './packaging/preview.ts';
 import { serviceWorker } from './offline/plugin.ts';
 import { BUILD_TARGET } from './oldest-browsers.ts';
 import { IS_QUICK, quickCore, quickLabel, SITE } from './quick-build.ts';
+import { catalog } from './site/plugin.ts';
 import { workerEntries } from './worker-entries.ts';
 
 /**
@@ -89,6 +90,7 @@ export default defineConfig({
     iconInPage(),
     bareImports(),
     guestFiles(),
+    catalog(),
     manual(),
     essay({ oxc, worker, plugins: [quickCore(), unusedClasses()] }),
     smallerFirstLoad(),
@@ -115,7 +117,7 @@ export default defineConfig({
             // Every visit needs these right after the stage. With their imports they would be fifty requests.
             {
               name: 'controls',
-              test: /src\/(app\/(commentary|globals|header|near|panels|rules-off|settled|story|toolbar)|panels\/transport|scene\/(cuts|gestures|overlays))\.tsx?$/,
+              test: /src\/(app\/(commentary|globals|header-tools|near|panels|place|rules-off|run-bar|settled|story|toolbar)|panels\/transport|scene\/(cuts|gestures|overlays))\.tsx?$/,
             },
             // All scenarios but the first are a few lines each, so they share one chunk.
             { name: 'scenarios', test: /scenarios\/.*\.json/ },

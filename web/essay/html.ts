@@ -1,6 +1,7 @@
 /** The HTML that the essay, the glossary and the lecture share. */
 import { POLICY } from '../content-security-policy.ts';
 import { escaped } from '../manual/markdown.ts';
+import { headerHtml } from '../site/header.ts';
 import { WORDS, type Words } from '../src/essay/words.ts';
 import { ESSAY_LINK, LECTURE_NOTES_LINK } from '../src/state/essay.ts';
 import { CHINESE, type Language } from '../src/state/language.ts';
@@ -58,14 +59,16 @@ ${withLinksIn(language, body)}
 `;
 }
 
-export function siteHeader(file = '', language: Language = 'en'): string {
+export function siteHeader(file: string, language: Language = 'en'): string {
   const words = wordsIn(language);
-  return `<header class="site">
-<a class="skip" href="#text">${words.skip}</a>
-<a class="brand" href="index.html"><img src="favicon.svg" alt="" width="22" height="22">${words.site}</a>
-<nav aria-label="${words.site}"><a href="${ESSAY_LINK}">${words.essay}</a><a href="glossary.html">${words.glossary}</a><a href="${LECTURE_NOTES_LINK}">${words.lecture}</a></nav>
-${languageSwitch(file, language)}
-</header>`;
+  const pages = `<a href="${ESSAY_LINK}">${words.essay}</a><a href="glossary.html">${words.glossary}</a><a href="${LECTURE_NOTES_LINK}">${words.lecture}</a>`;
+  return headerHtml({
+    root: '',
+    language,
+    current: file === LECTURE_NOTES_LINK ? 'teach' : 'learn',
+    skipLink: `<a class="skip" href="#text">${words.skip}</a>`,
+    links: pages + languageSwitch(file, language),
+  });
 }
 
 export const blockHtml = (block: Block): string => blockHtmlIn(WORDS, block);

@@ -169,7 +169,7 @@ ${deck.map(slideHtml).join('\n')}
 <button id="previous">${words.previous}</button><button id="next">${words.next}</button><button id="full-screen">${words.fullScreen}</button>
 </footer>`;
 
-  const notes = `${siteHeader()}
+  const notes = `${siteHeader(LECTURE_NOTES_LINK)}
 <main id="text">
 <header class="title"><h1>${WORDS.notes}</h1>${description}</header>
 <p class="actions"><a class="button primary" href="${LECTURE_LINK}">${words.start}</a><a class="button" href="${homeworkLink}">${words.homework}</a><button id="print">${words.print}</button></p>

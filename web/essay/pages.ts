@@ -1,7 +1,8 @@
 /** The files of the essay and its companions, by name. */
 import { escaped } from '../manual/markdown.ts';
-import { PATH } from '../src/lessons/path.ts';
-import { CHAPTERS, ESSAY_LINK, type ChapterId } from '../src/state/essay.ts';
+import { withPage } from '../src/site/activity.ts';
+import { activityAfter } from '../src/site/catalog.ts';
+import { ESSAY_LINK } from '../src/state/essay.ts';
 import { KEPT_THEME } from '../src/state/kept.ts';
 import { CHINESE, type Language } from '../src/state/language.ts';
 import { linkIn, translationNote } from '../translations/pages.ts';
@@ -17,7 +18,7 @@ import {
   type Page,
 } from './html.ts';
 import { lectureFiles } from './lecture.ts';
-import { curled, readDocument, readGlossary, readSource, type Block } from './text.ts';
+import { curled, readDocument, readGlossary, type Block, type Section } from './text.ts';
 
 const GLOSSARY_LINK = 'glossary.html';
 
@@ -41,21 +42,19 @@ export async function essayFiles(assets: Assets): Promise<Map<string, string>> {
   ]);
 }
 
-/** These chapters come before Raft, so the path lists their lessons under later ones. */
-const LATER_LESSONS: Partial<Record<ChapterId, string[]>> = {
-  copies: ['04-the-log'],
-  failover: ['02-first-election', '06-a-cut-network'],
-};
+/** A chapter ends with the path's next activity. `sections` has the chapters' titles in this language. */
+function nextLink(chapter: string, sections: Section[], language: Language): string {
+  const next = activityAfter(`read ${chapter}`);
+  if (!next) return '';
 
-function lessonLinks(section: string, language: Language): string {
-  const chapter = CHAPTERS.find(({ id }) => id === section);
-  if (!chapter) return '';
-  const links = (PATH[chapter.id].lessons ?? LATER_LESSONS[chapter.id] ?? []).map((id) => {
-    const { title } = JSON.parse(readSource(`lessons/${id}/checks.json`)) as { title: string };
-    return `<a href="index.html#lesson.${id}" lang="en">${escaped(title)}</a>`;
-  });
   const words = wordsIn(language);
-  return `<p class="lessons on-screen">${words.lesson}${words.colon}${links.join(' · ')}</p>`;
+  let address = withPage(next.address);
+  let label = `${words.lesson}${words.colon}<span lang="en">${escaped(next.title)}</span>`;
+  if (next.kind === 'read') {
+    address = `#${next.id}`;
+    label = words.next + words.colon + escaped(sections.find(({ id }) => id === next.id)!.title);
+  }
+  return `<p class="chapter-end on-screen"><a class="button primary next-activity" href="${address}">${label}</a></p>`;
 }
 
 function essayPage(language: Language): Page {
@@ -68,7 +67,7 @@ function essayPage(language: Language): Page {
     ({ id, title, blocks }) => `<section id="${id}">
 <h2><a href="#${id}">${escaped(title)}</a></h2>
 ${blocks.map(htmlOf).join('\n')}
-${lessonLinks(id, language)}
+${nextLink(id, sections, language)}
 </section>`,
   );
   const body = `${siteHeader(ESSAY_LINK, language)}

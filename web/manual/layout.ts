@@ -1,5 +1,6 @@
 /** The HTML around a page of the manual: the header with the search, the list of pages, and the page's contents. */
 import { POLICY } from '../content-security-policy.ts';
+import { headerHtml } from '../site/header.ts';
 import { CHINESE, type Language } from '../src/state/language.ts';
 import { alternateLinks, languageSwitch, linkIn, withLinksIn } from '../translations/pages.ts';
 import { escaped, htmlName, type Page } from './markdown.ts';
@@ -10,18 +11,12 @@ export const HOME = 'index.html';
 const LABELS = {
   en: {
     skip: 'Skip to the text',
-    manual: 'Manual',
-    search: 'Search the manual',
     pages: 'Pages',
-    open: 'Open the playground',
     contents: 'On this page',
   },
   [CHINESE]: {
     skip: '跳到正文',
-    manual: '手册',
-    search: '搜索手册（仅限英文）',
     pages: '目录',
-    open: '打开 Playground',
     contents: '本页内容',
   },
 };
@@ -76,6 +71,12 @@ function movedNotices({ file }: Page): string {
 
 export function documentOf(page: Page, groups: Group[], language: Language = 'en'): string {
   const labels = LABELS[language];
+  const header = headerHtml({
+    root: '../',
+    language,
+    skipLink: `<a class="skip" href="#text-of-the-page">${labels.skip}</a>`,
+    links: `<a class="to-pages" href="#pages-of-the-manual">${labels.pages}</a>${languageSwitch(page.file, language)}`,
+  });
   const html = `<!doctype html>
 <html lang="${language}">
 <head>
@@ -90,17 +91,7 @@ ${alternateLinks(page.file)}
 <script src="manual.js"></script>
 </head>
 <body>
-<header>
-<a class="skip" href="#text-of-the-page">${labels.skip}</a>
-<a class="brand" href="${HOME}"><img src="../favicon.svg" alt="" width="24" height="24"><b>Raft Playground</b> ${labels.manual}</a>
-<div class="search" role="search" hidden>
-<input type="search" aria-label="${labels.search}" placeholder="${labels.search}" autocomplete="off" spellcheck="false">
-<div class="results" lang="en" hidden><p role="status"></p><ul></ul></div>
-</div>
-<a class="to-pages" href="#pages-of-the-manual">${labels.pages}</a>
-${languageSwitch(page.file, language)}
-<a class="open" href="../index.html">${labels.open}</a>
-</header>
+${header}
 <main id="text-of-the-page"${page.file === HOME ? ' class="home"' : ''}>
 ${page.sections.map(({ html }) => html).join('')}${movedNotices(page)}</main>
 ${contents(page, labels.contents)}

@@ -2,9 +2,10 @@
 import { kept, KEPT_THEME } from '../src/state/kept.ts';
 import { redirectToTranslation, startLanguageSwitch } from '../src/state/language.ts';
 import { completeCommands } from './commands.ts';
-import { startSearch } from './search-box.ts';
+import { startSearch } from '../src/site/search-box.ts';
 import '../src/tokens.css';
 import './manual.css';
+import '../src/site/header.css';
 
 redirectToTranslation();
 
@@ -21,7 +22,7 @@ addEventListener('hashchange', followMovedSection);
 addEventListener('DOMContentLoaded', () => {
   followMovedSection();
   startLanguageSwitch();
-  startSearch(document.querySelector('.search')!);
+  startSearch(document.querySelector('.site-search')!, 'manual');
   void completeCommands();
 });
 

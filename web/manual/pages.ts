@@ -1,5 +1,6 @@
 /** The manual's files, from whatever Markdown files `web/docs` has. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
 import { CHINESE, type Language } from '../src/state/language.ts';
 import { glossaryOf } from '../src/ui/glossary-entries.ts';
 import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '../translations/pages.ts';
@@ -7,7 +8,7 @@ import chineseWords from '../translations/zh/words.json' with { type: 'json' };
 import { FLAKY_LAB, flakyLab, withoutLabLink } from './flaky-lab.ts';
 import { documentOf, groupsOf, HOME } from './layout.ts';
 import { escaped, pageOf, type Page } from './markdown.ts';
-import type { Entry } from './search.ts';
+import type { Entry } from '../src/site/search.ts';
 
 const DOCS = new URL('../docs/', import.meta.url);
 
@@ -39,7 +40,7 @@ function chinesePage(name: string, text: string): Page {
   return page;
 }
 
-/** The HTML pages, the files that they link to, and the text for the search, by name. */
+/** The HTML pages and the files that they link to, by name. */
 export function manualFiles({ withLab } = { withLab: true }): Map<string, string | Uint8Array> {
   const read = (name: string, language: Language): string => {
     const text = readText(`docs/${name}`, language);
@@ -61,13 +62,19 @@ export function manualFiles({ withLab } = { withLab: true }): Map<string, string
     ...chinese.map((page) => [linkIn(CHINESE, page.file), documentOf(page, chineseGroups, CHINESE)] as const),
     ...attached.map((name) => [name, readFileSync(new URL(name, DOCS))] as const),
     ...(withLab ? [[FLAKY_LAB, flakyLab()] as const] : []),
-    ['search.json', JSON.stringify(listed.flatMap(entriesOf))],
   ]);
+}
+
+/** The sections of the manual and the glossary, for the site's search. */
+export function manualEntries(): Entry[] {
+  const names = readdirSync(DOCS).filter((name) => name.endsWith('.md'));
+  const pages = names.sort().map((name) => pageOf(name, readText(`docs/${name}`, 'en')));
+  return [...pages, glossary()].flatMap(entriesOf);
 }
 
 function entriesOf({ file, title, sections }: Page): Entry[] {
   // The home page's lists only repeat the titles of other pages.
   return sections
     .filter(({ text, depth }) => text !== '' && !(file === HOME && depth === 3))
-    .map(({ id, heading, text }) => ({ id: `${file}#${id}`, title, heading, text }));
+    .map(({ id, heading, text }) => ({ id: `${posix.join('manual', file)}#${id}`, title, heading, text }));
 }

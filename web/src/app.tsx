@@ -1,5 +1,6 @@
 /** The page. Only the stage is part of the first load; everything around it follows once the cluster runs. */
 import { useSignalEffect } from '@preact/signals';
+import { Header } from './app/header';
 import { inStory } from './app/opening';
 import { StageArea } from './app/stage-area';
 import { openDialog } from './ui/dialogs';
@@ -7,7 +8,7 @@ import { onDemand } from './ui/on-demand';
 import { onceRunning } from './state/run';
 import { applyTheme } from './state/theme';
 
-const Navigation = onDemand(() => import('./app/header').then((m) => m.Navigation), onceRunning);
+const RunBar = onDemand(() => import('./app/run-bar').then((m) => m.RunBar), onceRunning);
 const Toolbar = onDemand(() => import('./app/toolbar').then((m) => m.Toolbar), onceRunning);
 const Panels = onDemand(() => import('./app/panels').then((m) => m.Panels), onceRunning);
 const Transport = onDemand(() => import('./panels/transport').then((m) => m.Transport), onceRunning);
@@ -21,12 +22,14 @@ export function App() {
       <a class="skip" href="#stage">
         Skip to the stage
       </a>
-      <header class="top" data-region tabIndex={-1}>
-        <Mark />
-        <h1>Raft Playground</h1>
-        <Navigation />
-      </header>
-      <StageArea>
+      <Header />
+      <StageArea
+        bar={
+          <div class="run-bar">
+            <RunBar />
+          </div>
+        }
+      >
         {inStory.value ? null : (
           <div class="toolbar">
             <Toolbar />
@@ -38,17 +41,5 @@ export function App() {
       {openDialog.value ? <Dialogs /> : null}
       <Globals />
     </>
-  );
-}
-
-/** The logo: a leader's ring. */
-function Mark() {
-  return (
-    <svg width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true">
-      <circle r="6" fill="none" stroke="var(--accent)" stroke-width="2.4" />
-      <circle cy="-9" r="2.6" fill="var(--accent)" />
-      <circle cx="-7.8" cy="4.5" r="2.6" fill="var(--accent)" />
-      <circle cx="7.8" cy="4.5" r="2.6" fill="var(--accent)" />
-    </svg>
   );
 }

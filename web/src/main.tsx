@@ -3,13 +3,16 @@ import { App } from './app';
 import { bufferKeys } from './app/early-keys';
 import { openPage } from './app/opening';
 import './tokens.css';
+import './site/header.css';
 import './app.css';
 import './ui/notices.css';
 import { setSubmissionLoader } from './panels/own-submission';
 import { setProgramLoader } from './panels/programs';
 import { embedded } from './state/kept';
+import { setActivityLoader } from './state/learning';
 import { fetched } from './state/parts';
 
+setActivityLoader(() => import('./lessons/addresses'));
 setProgramLoader(() => import('./program/open'));
 setSubmissionLoader(() => import('./lessons/continue-submission'));
 openPage();

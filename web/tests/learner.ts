@@ -6,22 +6,22 @@ import type { Person } from './person';
 export const lesson = (she: Person) => she.page.getByRole('region', { name: 'Lesson' });
 export const exercise = (she: Person) => she.page.getByRole('region', { name: 'Exercise' });
 
-/** Opens the chapter of Learn that lists this title, and returns its button. */
+/** The card in Learn with this title, after unfolding its branch if it is optional. Chapters share titles with lessons. */
 export async function listed(she: Person, title: string): Promise<Locator> {
-  const has = she.page.getByText(title, { exact: true });
-  const item = she.page.locator('button.path-item').filter({ has });
-  const chapter = she.page.locator('.path-chapter').filter({ has: item });
-  await chapter.waitFor();
-  if ((await chapter.getAttribute('open')) === null) await chapter.locator('summary').first().click();
+  const has = she.page.locator('strong').getByText(title, { exact: true });
+  const item = she.page.locator('a.site-card[href^="#"]').filter({ has }).first();
+  await item.waitFor({ state: 'attached' });
+  if (!(await item.isVisible()))
+    await she.page.locator('.path-optional').filter({ has }).first().locator('summary').click();
   return item;
 }
 
 export async function chooses(she: Person, title: string): Promise<void> {
   await she.page.keyboard.press('j');
-  const dialog = she.page.getByRole('dialog', { name: 'Lessons and exercises' });
+  const learn = she.page.getByRole('main', { name: 'Learn' });
   await (await listed(she, title)).click();
-  // The dialog closes once the choice has loaded.
-  await dialog.waitFor({ state: 'detached' });
+  // Learn closes once the choice has loaded.
+  await learn.waitFor({ state: 'detached' });
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { cardNamed, sectionLink } from './parts/site';
 
 export interface Leader {
   name: string;
@@ -58,7 +59,7 @@ export class Person {
     this.history = page.getByRole('region', { name: 'History' });
     this.diagram = page.getByRole('region', { name: 'Space–time diagram' });
     this.find = page.getByRole('region', { name: 'Find' });
-    this.grader = page.getByRole('dialog', { name: 'Course tests' });
+    this.grader = page.getByRole('main', { name: 'Course tests' });
     this.notices = page.locator('.notice');
   }
 
@@ -176,7 +177,7 @@ export class Person {
   async canBegin(): Promise<void> {
     await this.page.waitForFunction(
       () =>
-        ['.drop-over', '.time-line', '.menu-button', '.scene-messages', '.bottom-panels, .tabs'].every(
+        ['.drop-over', '.time-line', '.site-tools', '.scene-messages', '.bottom-panels, .tabs'].every(
           (part) => document.querySelector(part) !== null,
         ),
       null,
@@ -194,15 +195,21 @@ export class Person {
     return this.page.locator('.menu button', { hasText: text });
   }
 
-  async picks(menu: 'View' | 'More' | 'Network', text: string): Promise<void> {
+  async picks(menu: 'View' | 'Tools' | 'More' | 'Network', text: string): Promise<void> {
     await this.page.getByRole('button', { name: menu, exact: true }).click();
     await this.item(text).filter({ visible: true }).click();
+  }
+
+  /** Follows a link of the header, and then a card of that place. */
+  async goesTo(section: string, card?: string): Promise<void> {
+    await sectionLink(this.page, section).click();
+    if (card !== undefined) await cardNamed(this.page, card).click();
   }
 
   /** Opens a panel, unless it is open, and returns it. */
   async shows(panel: Panel): Promise<Locator> {
     if (await this[panel].isVisible()) return this[panel];
-    if (panel === 'settings') await this.picks('More', 'Settings');
+    if (panel === 'settings') await this.picks('Tools', 'Settings');
     else if (panel === 'client') await this.page.keyboard.press('p');
     else if (panel in KEYS) await this.page.keyboard.press(KEYS[panel]!);
     await this[panel].waitFor();
@@ -309,7 +316,7 @@ export class Person {
   async chooses(title: string): Promise<void> {
     await this.page.getByRole('button', { name: /^Scenario: / }).click();
     await this.page
-      .getByRole('dialog', { name: 'Scenarios' })
+      .getByRole('main', { name: 'Scenarios' })
       .getByRole('button')
       .getByText(title, { exact: true })
       .click();

@@ -12,13 +12,7 @@ import { Dialog } from '../ui/dialog';
 
 const Export = onDemand(() => import('../export/export-dialog').then((m) => m.ExportDialog));
 
-const Grader = onDemand(() => import('../panels/grader/grader').then((m) => m.Grader));
-
-const Gallery = onDemand(() => import('../panels/gallery/gallery').then((m) => m.Gallery));
-
-const Puzzles = onDemand(() => import('../puzzles/puzzles-dialog').then((m) => m.PuzzlesDialog));
-
-const WhatIf = onDemand(() => import('../what-if/what-if-dialog').then((m) => m.WhatIfDialog));
+const Language = onDemand(() => import('../lessons/language-dialog').then((m) => m.LanguageDialog));
 
 const Share = onDemand(() => import('../panels/share/share-dialog').then((m) => m.ShareDialog));
 
@@ -28,14 +22,8 @@ export function Dialogs() {
       return <HelpDialog bound={Object.keys(BINDINGS) as KeyName[]} />;
     case 'paste':
       return <PasteDialog />;
-    case 'grader':
-      return <Grader />;
-    case 'gallery':
-      return <Gallery />;
-    case 'puzzles':
-      return <Puzzles />;
-    case 'what-if':
-      return <WhatIf />;
+    case 'language':
+      return <Language />;
     case 'share':
       return <Share />;
     case 'copy':
@@ -46,10 +34,8 @@ export function Dialogs() {
       return <CutGroups />;
     case 'export':
       return <Export />;
-    // `Globals` shows these, since they outlive their dialogs.
-    case 'lessons':
-    case 'teach':
-    case null:
+    // `Globals` shows the places.
+    default:
       return null;
   }
 }

@@ -1,25 +1,33 @@
-/** Page-wide parts that load once the cluster runs: shortcuts, drop and paste, announcements, and lessons. */
+/** Page-wide parts that load once the cluster runs: shortcuts, drop and paste, announcements, lessons and places. */
 import { useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { Announcer } from '../panels/announcer';
-import { openDialog } from '../ui/dialogs';
+import { openDialog, openPlace, PLACES } from '../ui/dialogs';
 import { DropArea } from '../panels/drop-area';
 import { onDemand } from '../ui/on-demand';
 import { keepPanels, presenting } from '../panels/view';
 import { Legend } from '../scene/legend';
 import { isKeptByNewer } from '../state/kept';
 import { tell } from '../state/notices';
-import { learning } from '../state/learning';
+import { activityOnStage, learning } from '../state/learning';
 import { highlightLinked } from '../panels/highlight';
 import { takeBufferedKeys } from './early-keys';
 import { onFocus, onKey } from './keys';
+import { Place } from './place';
+import { title } from '../panels/open-text';
 
 const Lessons = onDemand(() => import('../lessons/lessons-on-page').then((m) => m.LessonsOnPage));
 const Presenter = onDemand(() => import('../panels/presenter/presenter').then((m) => m.PresenterBar));
-const Teach = onDemand(() => import('../teach/teach-dialog').then((m) => m.TeachDialog));
 
 const KEPT_BY_NEWER =
   'A newer version of this page has saved your progress, assignments and salts in this browser. To keep them intact, this version saves nothing. Reload to update.';
+
+function showTitle(): void {
+  const parts = ['Raft Playground'];
+  if (openPlace.value) parts.unshift(PLACES[openPlace.value].title);
+  else if (activityOnStage.value) parts.unshift(title.value);
+  document.title = parts.join(' · ');
+}
 
 export function Globals() {
   // As early as possible: Safari lets a key copy a link only within its own event, not when it is replayed.
@@ -41,13 +49,16 @@ export function Globals() {
     // Teachers preview their exercises in the students' UI.
     if (openDialog.value === 'lessons' || openDialog.value === 'teach') learning.value = true;
   });
+  useSignalEffect(showTitle);
+
+  const place = openPlace.value;
   return (
     <>
       {presenting.value ? <Presenter legend={<Legend />} /> : null}
       <Announcer />
       <DropArea />
       {learning.value ? <Lessons /> : null}
-      {openDialog.value === 'teach' ? <Teach /> : null}
+      {place && <Place key={place} name={place} />}
     </>
   );
 }

@@ -15,7 +15,7 @@ import {
   presenting,
   toggleSettings,
 } from '../panels/view';
-import { openDialog, type DialogName } from '../ui/dialogs';
+import { openDialog, openPlace, type DialogName } from '../ui/dialogs';
 import type { KeyName } from '../panels/help';
 import { cutCount, replicaName } from '../panels/packed';
 import { copyLink } from '../panels/share/copy-link';
@@ -89,7 +89,8 @@ function leave(): void {
 
 /** Focuses the next region of the page, as F6 does in many programs. */
 function nextRegion(back: boolean): void {
-  const regions = [...document.querySelectorAll<HTMLElement>('[data-region]')];
+  const selector = openPlace.peek() ? '.top, .place-body' : '[data-region]';
+  const regions = [...document.querySelectorAll<HTMLElement>(selector)];
   // The logs can be a region within the stage.
   const at = regions.findLastIndex((region) => region.contains(document.activeElement));
   const to = at < 0 ? 0 : (at + (back ? -1 : 1) + regions.length) % regions.length;
@@ -195,6 +196,11 @@ const REPEATED = new Set(['.', 'ArrowRight', ',', 'ArrowLeft', '[', ']']);
 export function onKey(e: KeyboardEvent): void {
   // Modal dialogs and menus handle their own keys, and nothing behind them should act.
   if (document.querySelector('dialog:modal, [popover]:popover-open')) return;
+  // The stage's shortcuts rest while a place hides it.
+  if (openPlace.peek() && e.key !== 'F6') {
+    if (e.key === 'Escape' && !e.defaultPrevented && !e.isComposing) leave();
+    return;
+  }
   if ((e.ctrlKey || e.metaKey) && !e.altKey && undoes(e)) return;
   if (e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey || e.isComposing) return;
   const target = e.target instanceof Element ? e.target : null;

@@ -1,15 +1,16 @@
 /** Start-up work that waits until the cluster runs. */
 import { keepOffline } from '../panels/offline';
 import { keepAddress } from '../panels/share/address';
+import { isActivityAddress } from '../panels/share/routes';
 import { workbench } from '../panels/view';
 import { keepSpeed } from '../state/preferences';
 import { embedded, keep, keptOnReload } from '../state/kept';
-import { openLessonBefore, learning } from '../state/learning';
+import { activities, openLessonBefore } from '../state/learning';
 import { fetched } from '../state/parts';
 import { frame, open } from '../state/run';
 import { notices } from '../state/notices';
 import { FIRST_SCENARIO } from '../state/scenarios';
-import { explore, readLogs, write } from './header';
+import { explore, readLogs, write } from './run-bar';
 
 /** The delay before caching the page for offline use, in real ms. */
 const OFFLINE_DELAY = 2000;
@@ -30,7 +31,9 @@ const WORKBENCHES = new Map([
 export async function settled(): Promise<void> {
   // Read first: a program's link sets this mark, and `keptOnReload` would remove it again.
   const wasWriting = !embedded && keptOnReload('raft-playground.writing') !== null;
-  await keepAddress();
+  // The address of a lesson or exercise would open it without the work that the tab has saved.
+  const restoresFirst = !embedded && isActivityAddress(location.hash);
+  await keepAddress(restoresFirst ? restoreActivity : undefined);
   if (frame.peek() === null) {
     // The link was refused. Opening a run clears errors, but this one explains why it is another run.
     const told = notices.peek();
@@ -44,8 +47,12 @@ export async function settled(): Promise<void> {
   workbench.subscribe((shown) => keep(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));
   // Wait, so that fetching the remaining files does not slow down the start.
   setTimeout(() => void keepOffline(), OFFLINE_DELAY);
+  if (!restoresFirst) await restoreActivity();
+}
+
+async function restoreActivity(): Promise<void> {
   const left = openLessonBefore();
   if (left === null) return;
-  learning.value = true;
+  await activities();
   await (await fetched(() => import('../lessons/restore')))?.restoreTask(left);
 }

@@ -16,8 +16,14 @@ const RulesOff = onDemand(() => import('./rules-off').then((m) => m.RulesOff), o
 const Story = onDemand(() => import('./story').then((m) => m.Story), onceRunning);
 const StoryButton = onDemand(() => import('./story').then((m) => m.StoryButton), onceRunning);
 
-/** `children` go into the upper corners, which the ring leaves free. */
-export function StageArea({ children }: { children: ComponentChildren }) {
+interface StageAreaProps {
+  /** The row above the stage. The introduction has its first sentence there instead. */
+  bar?: ComponentChildren;
+  /** These go into the upper corners, which the ring leaves free. */
+  children: ComponentChildren;
+}
+
+export function StageArea({ bar, children }: StageAreaProps) {
   const story = inStory.value;
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -28,6 +34,7 @@ export function StageArea({ children }: { children: ComponentChildren }) {
   }, []);
   return (
     <main ref={root} class="stage" id="stage" data-region data-story={story} tabIndex={-1} aria-label="Stage">
+      {story ? null : bar}
       {story ? <WhatRaftIs /> : <RulesOff />}
       <div class="stage-row">
         <div class="stage-ring">

@@ -13,7 +13,7 @@ import { beatOf, CHAPTERS, followsStory, type Beat } from './beats';
 import { Near, NearSelection } from './near';
 import { inStory, playStory } from './opening';
 import css from './story.css?inline';
-import { write } from './header';
+import { write } from './run-bar';
 
 adopt(css);
 

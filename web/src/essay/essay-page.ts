@@ -23,6 +23,10 @@ export function startEssay(): void {
     mountQuestion(question, () => markRead(question.closest('section')!));
   }
 
+  for (const next of document.querySelectorAll('.next-activity')) {
+    next.addEventListener('click', () => markRead(next.closest('section')!));
+  }
+
   // The current chapter is the one in the middle of the screen. Going on to the next one finishes it.
   let current: Element | undefined;
   const chapters = new IntersectionObserver(

@@ -1,9 +1,11 @@
 /** The script of the essay, the glossary, the lecture and its notes. Their text shows without it. */
+import { startSearch } from '../site/search-box';
 import { redirectToTranslation, startLanguageSwitch } from '../state/language';
 import { startEssay } from './essay-page';
 import { startLecture } from './lecture-page';
 import '../tokens.css';
 import './styles/text.css';
+import '../site/header.css';
 import './styles/figure.css';
 import './styles/lecture.css';
 import './styles/diagram.css';
@@ -16,6 +18,9 @@ startLanguageSwitch();
 if (page === 'essay' && !isLeaving) startEssay();
 if (page === 'lecture') startLecture();
 document.querySelector('#print')?.addEventListener('click', () => print());
+
+const search = document.querySelector<HTMLElement>('.site-search');
+if (search) startSearch(search, 'essay');
 
 addEventListener('load', () => {
   // The playground's worker caches these pages too. If the browser refuses, they need the network.

@@ -5,6 +5,7 @@ import { count, ms } from '../ui/format';
 import { Icon } from '../ui/icons';
 import { ManualLink } from '../ui/manual-link';
 import { presenting, room, view } from '../panels/view';
+import { NextLink, usePathPosition } from '../site/next';
 import { slowFrame } from '../state/paced-frame';
 import { playing } from '../state/run';
 import { visitCount } from './resume';
@@ -27,6 +28,8 @@ import {
 } from './current-exercise';
 import { Work } from './exercise-work';
 import { HandIn, NameField, UnsavedExercise } from './hand-in';
+import { nextAfter } from './next-task';
+import { isSolved } from './progress';
 import { Prose } from './prose';
 import { useSignal } from '@preact/signals';
 
@@ -115,7 +118,20 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
         <Hints hints={exercise.hints} />
         {waits ? null : <HandIn exercise={exercise} />}
       </div>
+      {exercise.back ? null : <Footer exercise={exercise} />}
     </section>
+  );
+}
+
+function Footer({ exercise }: { exercise: CurrentExercise }) {
+  const key = `exercise ${exercise.id}` as const;
+  usePathPosition(key);
+
+  const isDone = isSolved({ ...exercise.of, kind: exercise.kind });
+  return (
+    <footer class="guide-end exercise-end" data-done={isDone}>
+      <NextLink to={nextAfter(key)} isDone={isDone} />
+    </footer>
   );
 }
 

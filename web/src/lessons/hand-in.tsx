@@ -20,7 +20,6 @@ import {
   setName,
   taskOf,
 } from './current-exercise';
-import { NextExercise } from './next-exercise';
 import { addToSubmission, handIn, isUnlocked } from './submit-exercise';
 
 const EarlierNames = onDemand(() => import('./earlier-names').then((m) => m.EarlierNames));
@@ -52,7 +51,6 @@ export function HandIn({ exercise }: { exercise: CurrentExercise }) {
       </div>
       {exercise.back ? null : <StoredAnswer exercise={exercise} />}
       {judgement.value && exercise.kind !== 'predict' ? <Verdict of={judgement.value} /> : null}
-      <NextExercise after={exercise} />
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { useComputed, useSignal } from '@preact/signals';
 import type { RenderableProps } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { AskFirst } from '../ui/fields';
-import { openDialog } from '../ui/dialogs';
+import { NextLink, usePathPosition } from '../site/next';
 import { Icon } from '../ui/icons';
 import { ManualLink } from '../ui/manual-link';
 import { showOnly } from '../scene/layers';
@@ -15,7 +15,7 @@ import { departureOf } from './departure';
 import { doneInRun, watchTasks } from './lesson-tasks';
 import { LESSONS, type Lesson, type LessonStep } from './lesson';
 import { LessonProse } from './lesson-prose';
-import { nextLessonInChapter } from './path';
+import { nextAfter } from './next-task';
 import {
   backToLessonRun,
   followOwnActions,
@@ -32,6 +32,7 @@ import { isRunOf } from './watch-progress';
 export function LessonCard({ lesson }: { lesson: Lesson }) {
   useEffect(() => watchTasks(lesson), [lesson]);
   useEffect(() => followOwnActions(lesson), [lesson]);
+  usePathPosition(`lesson ${lesson.id}`);
   const isOnStage = isRunOf(lesson.scenario);
   useEffect(() => (isOnStage ? arrangeStage(lesson) : undefined), [lesson, isOnStage]);
   return (
@@ -328,8 +329,20 @@ function Reveal({ of, fresh }: { of: string; fresh: boolean }) {
   );
 }
 
-/** One button throughout, so that it keeps the focus: it does the task, skips to the result, and then leads on. */
+/** One button until the lesson's end, so that it keeps the focus: it does the task, skips to the result, and leads on. */
 function MainButton(props: TaskProps) {
+  const { lesson, step, place, done } = props;
+  if (place + 1 === lesson.steps.length && (done || 'read' in step.task)) {
+    return (
+      <NextLink
+        to={nextAfter(`lesson ${lesson.id}`)}
+        isDone
+        takesFocus
+        onClick={() => finish(lesson.id, place)}
+      />
+    );
+  }
+
   const { label, press } = mainAction(props);
   return (
     <button class="primary" disabled={!press} onClick={() => void press?.()}>
@@ -344,20 +357,12 @@ function mainAction({ lesson, step: { task }, place, done }: TaskProps): {
 } {
   if (playingTask.value === place) return nextMove();
   if ('do' in task && !done) return { label: task.button ?? 'Show me', press: () => playTask(lesson, place) };
-  const isLast = place + 1 === lesson.steps.length;
-  const nextLesson = nextLessonInChapter(lesson.id);
-  let label = 'Next';
-  if (isLast) label = nextLesson ? 'Next lesson' : 'Finish';
+
+  const label = 'Next';
   if ('predict' in task && !done) return { label };
   const press = async (): Promise<void> => {
     finish(lesson.id, place);
-    if (!isLast) await goToStep(lesson, place + 1);
-    else if (nextLesson) await goToLesson(nextLesson);
-    else {
-      // Learn shows what comes next.
-      leaveLesson();
-      openDialog.value = 'lessons';
-    }
+    await goToStep(lesson, place + 1);
   };
   return { label, press };
 }

@@ -1,22 +1,20 @@
-/** The lazily loaded UI of lessons and exercises: the list, and the card of the current one. */
+/** The lazily loaded UI of lessons and exercises: the card of the current one. */
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
-import { openDialog } from '../ui/dialogs';
+import { title } from '../panels/open-text';
 import { isGuideBeside, wantsGuide, toggleGuide } from '../panels/presenter/guide';
 import { isGuided, view, presenting } from '../panels/view';
-import { wantedLesson } from '../state/learning';
-import { tell } from '../state/notices';
+import { ACTIVITIES } from '../site/catalog';
+import { captions, latest } from '../state/tour';
+import './addresses';
 import { exercise, lesson } from './current';
 import { ExerciseCard } from './exercise-card';
 import css from './guide.css?inline';
-import { LearnDialog } from './learn-dialog';
-import { LESSONS } from './lesson';
 import { LessonCard } from './lesson-card';
 import './opening-speed';
-import { markWatchedTours } from './path-items';
 import { followPresenter } from './presenting';
+import { finish } from './progress';
 import { saveOnPageHide } from './restore';
-import { goToLesson } from './resume';
 import { effect } from '@preact/signals';
 
 adopt(css);
@@ -38,15 +36,17 @@ function BackButton() {
   );
 }
 
-function openWantedLesson(id: string | null): void {
-  if (id === null) return;
-  wantedLesson.value = null;
-  if (LESSONS.some((known) => known.id === id)) void goToLesson(id);
-  else tell('This link points to a lesson that this page does not have.');
-}
+/** Records each bundled tour that reaches its last caption. Returns a function that stops this. */
+const markWatchedTours = (): (() => void) =>
+  effect(() => {
+    if (latest.value === 0 || latest.value < captions.value.length) return;
+    const watched = ACTIVITIES.find(
+      (activity) => activity.kind === 'scenario' && activity.title === title.peek(),
+    );
+    if (watched) finish(`watched ${watched.id}`, 0);
+  });
 
 export function LessonsOnPage() {
-  useEffect(() => wantedLesson.subscribe(openWantedLesson), []);
   useEffect(markWatchedTours, []);
   useEffect(saveOnPageHide, []);
   useEffect(() => effect(() => void (isGuided.value = lesson.value !== null || exercise.value !== null)), []);
@@ -56,7 +56,6 @@ export function LessonsOnPage() {
       {lesson.value ? <LessonCard lesson={lesson.value} /> : null}
       {exercise.value ? <ExerciseCard exercise={exercise.value} /> : null}
       {lesson.value || exercise.value ? <BackButton /> : null}
-      {openDialog.value === 'lessons' ? <LearnDialog /> : null}
     </>
   );
 }

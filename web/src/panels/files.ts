@@ -180,7 +180,7 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
       // Show one notice for a whole folder of hand-ins.
       dismiss(handIn);
       handIn = tell(
-        `${file?.name ?? 'This'} is a submission: grade it under “More”, “For teachers”. To continue your own work, open the assignment’s link first, and then drop your submission.`,
+        `${file?.name ?? 'This'} is a submission: grade it under “Teach”, “Submissions”. To continue your own work, open the assignment’s link first, and then drop your submission.`,
       );
       return false;
     case 'other':

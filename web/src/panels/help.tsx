@@ -36,7 +36,7 @@ const SHORTCUTS = {
   diagram: { group: 'Page', keys: ['0'], does: 'Space–time diagram' },
   split: { group: 'Page', keys: [';'], does: 'Show one panel, or two side by side' },
   find: { group: 'Page', keys: ['F'], does: 'Find a moment, watch values' },
-  lessons: { group: 'Page', keys: ['J'], does: 'Lessons' },
+  lessons: { group: 'Page', keys: ['J'], does: 'Learn' },
   grader: { group: 'Page', keys: ['V'], does: 'Course tests on our Raft' },
   why: { group: 'Page', keys: ['W'], does: 'Explain the selection, or who leads' },
 

@@ -11,6 +11,7 @@ interface Programs {
   openServed(secret: string): void;
   explainGo(): void;
   openProgram(): void;
+  openOwn(): Promise<void>;
   openSteps(): void;
   openBundledStep(step: Step, language: Language): Promise<void>;
   codeOfStep(step: string | Pick<Step, 'id' | 'title'>): Promise<Program | null>;

@@ -1,16 +1,13 @@
-/** Opens the dialog of log puzzles from other parts of the page, without loading it beforehand. */
-import { puzzleRequest, type PuzzleRequest } from '../state/puzzles';
+/** Opens the log puzzles from the stage, without loading them beforehand. */
+import { puzzleRequest } from '../state/puzzles';
 import { openDialog } from '../ui/dialogs';
-import type { QuestionId } from './questions';
 
-function open(request: PuzzleRequest): void {
-  puzzleRequest.value = request;
+export function openStageLogs(): void {
+  puzzleRequest.value = { show: 'stage' };
   openDialog.value = 'puzzles';
 }
 
-export const openPuzzles = (): void => open({ show: 'drawing' });
-
-/** Pauses the run on the stage, and asks about its logs. */
-export const openStageLogs = (): void => open({ show: 'stage' });
-
-export const openPractice = (question?: QuestionId): void => open({ show: 'practice', question });
+export function openPuzzles(): void {
+  puzzleRequest.value = { show: 'drawing' };
+  openDialog.value = 'puzzles';
+}

@@ -1,10 +1,11 @@
 /** Endless practice: one generated puzzle after another. Only the first answer to each counts. */
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import { NextOnPath } from '../site/next';
 import { tellWrong } from '../state/notices';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
-import { PRACTICE_GOAL, recordAttempt, solvedCount, tallyOf } from './progress';
+import { isPracticed, PRACTICE_GOAL, recordAttempt, solvedCount, tallyOf } from './progress';
 import { PuzzleQuestionView } from './question';
 import { DIFFICULTIES, DIFFICULTY_TITLES, QUESTIONS } from './questions';
 import { copyPuzzleLink } from './sharing';
@@ -69,13 +70,14 @@ export function Practice({ limits, explore }: PracticeProps) {
   const now = round.value;
   const box = useRef<HTMLDivElement>(null);
   const wantsFocus = useRef(false);
-  // "Next puzzle" is after the form, so the focus goes back to the new question.
+  // "Another puzzle" is after the form, so the focus goes back to the new question.
   useEffect(() => {
     if (wantsFocus.current) box.current?.querySelector<HTMLElement>('.puzzle-form input')?.focus();
     wantsFocus.current = false;
   }, [now?.generated]);
   if (now === null) return null;
   const { spec, generated, answer, result } = now;
+  const isDone = result !== null && isPracticed(spec.question);
   const next = (): void => {
     wantsFocus.current = true;
     void nextPuzzle(limits);
@@ -108,11 +110,11 @@ export function Practice({ limits, explore }: PracticeProps) {
         {/* The same buttons before and after the answer, so that they keep the focus. */}
         <div class="puzzle-row">
           <button
-            class="primary"
+            class={isDone ? '' : 'primary'}
             aria-disabled={result === null && answer === null}
             onClick={() => (result === null ? void check(now) : next())}
           >
-            {result === null ? 'Check' : 'Next puzzle'}
+            {result === null ? 'Check' : 'Another puzzle'}
           </button>
           <button
             onClick={() =>
@@ -125,6 +127,7 @@ export function Practice({ limits, explore }: PracticeProps) {
           <button class="quiet" onClick={() => void copyPuzzleLink(Promise.resolve({ practice: spec }))}>
             Copy link
           </button>
+          <NextOnPath after={`puzzle ${spec.question}`} isDone={isDone} />
         </div>
       </PuzzleQuestionView>
       <p class="quiet-text puzzle-footnote">{limits.assumptions}</p>

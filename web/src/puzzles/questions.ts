@@ -8,6 +8,12 @@ export const QUESTION_TITLES = {
 
 export type QuestionId = keyof typeof QUESTION_TITLES;
 
+export const QUESTION_SUMMARIES: Record<QuestionId, string> = {
+  possible: 'Look at the logs of a cluster, and decide whether Raft could have produced them.',
+  winners: 'Compare the logs of a cluster, and find every replica that could become leader.',
+  safe: 'Find the entries that no future leader can overwrite.',
+};
+
 export const QUESTIONS = Object.entries(QUESTION_TITLES) as [id: QuestionId, title: string][];
 
 export const DIFFICULTY_TITLES = { easy: 'Easy', medium: 'Medium', hard: 'Hard' };

@@ -23,8 +23,6 @@ export const CHAPTERS = [
 
 export type ChapterId = (typeof CHAPTERS)[number]['id'];
 
-export const chapterLink = (id: ChapterId): string => `${ESSAY_LINK}#${id}`;
-
 const STORAGE_KEY = 'raft-playground.essay';
 
 /** The ids of the chapters that were read in this browser. */

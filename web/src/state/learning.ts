@@ -1,20 +1,39 @@
 /**
  * Whether lessons and exercises are loaded: once the user has asked for them, or if one was open before a reload.
- * The tab remembers which one until it is closed. It is not in the URL, since people share that.
+ * The tab remembers which one until it is closed.
  */
 import { signal } from '@preact/signals';
 import { keep, keptOnReload } from './kept';
+import { fetched } from './parts';
 
 const KEPT = 'raft-playground.at-hand';
 
 export const learning = signal(false);
 
-/** The lesson that a link asks for, until the lessons have loaded and opened it. */
-export const wantedLesson = signal<string | null>(null);
+/** The address of the lesson or exercise whose run is on the stage. */
+export const activityOnStage = signal<string | null>(null);
 
-export function wantLesson(id: string): void {
-  wantedLesson.value = id;
+interface Activities {
+  openLesson(target: string): Promise<void>;
+  openExercise(id: string): Promise<void>;
+  openStep(id: string): Promise<void>;
+  leave(): void;
+}
+
+let load: () => Promise<Activities>;
+
+/** The lessons are a layer above the routes, so `main.tsx` says how to load them. */
+export const setActivityLoader = (loader: typeof load): void => void (load = loader);
+
+/** Null if the code could not be fetched, which is reported. */
+export function activities(): Promise<Activities | null> {
   learning.value = true;
+  return fetched(load);
+}
+
+/** Closes the lesson or exercise, if one is open. */
+export async function leaveActivity(): Promise<void> {
+  if (learning.peek()) (await activities())?.leave();
 }
 
 /** Stores which lesson or exercise is open; null for none. */

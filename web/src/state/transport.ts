@@ -49,6 +49,7 @@ export class Transport {
   /** The speed that the opening rule set last; null once a person has chosen one. */
   #ruled: number | null = OPENING_SPEED;
   #scheduled = false;
+  #suspensions = 0;
   #advancing = false;
   /** The real time for which virtual time has been requested already. */
   #lastTick: number | null = null;
@@ -76,6 +77,16 @@ export class Transport {
   pause(): void {
     this.timesPaused++;
     this.playing.value = false;
+  }
+
+  /** Stops time while nobody sees the stage, whether or not the run is playing. Returns a function that ends this. */
+  suspend(): () => void {
+    this.#suspensions += 1;
+    return () => {
+      this.#suspensions -= 1;
+      this.#lastTick = null;
+      this.#schedule();
+    };
   }
 
   /** Sets the speed that a person has chosen. This ends the opening rule, even if the rule had set the same speed. */
@@ -130,7 +141,7 @@ export class Transport {
     this.#scheduled = true;
     this.#ports.onNextFrame((ms) => {
       this.#scheduled = false;
-      if (!this.playing.value) return;
+      if (!this.playing.value || this.#suspensions > 0) return;
       this.#tick(ms);
       this.#schedule();
     });

@@ -1,20 +1,35 @@
-import { signal } from '@preact/signals';
+/** What covers the stage: a dialog, or a place. A place is a page of its own, with an address and a title. */
+import { computed, signal } from '@preact/signals';
+
+export const PLACES = {
+  lessons: { title: 'Learn', section: 'learn' },
+  gallery: { title: 'Scenarios', section: 'play' },
+  challenges: { title: 'Challenges', section: 'challenges' },
+  puzzles: { title: 'Log puzzles', section: 'challenges' },
+  'what-if': { title: 'What if?', section: 'challenges' },
+  debug: { title: 'Debug', section: 'debug' },
+  grader: { title: 'Course tests on our Raft', section: 'debug' },
+  teach: { title: 'For teachers', section: 'teach' },
+} as const;
+
+export type PlaceName = keyof typeof PLACES;
 
 export type DialogName =
+  | PlaceName
   | 'help'
   | 'paste'
   | 'groups'
   | 'members'
-  | 'grader'
   | 'share'
   | 'copy'
   | 'export'
-  | 'gallery'
-  | 'lessons'
-  | 'puzzles'
-  | 'what-if'
-  | 'teach';
+  | 'language';
 
 export const openDialog = signal<DialogName | null>(null);
+
+export const openPlace = computed(() => {
+  const name = openDialog.value;
+  return name !== null && name in PLACES ? (name as PlaceName) : null;
+});
 
 export const isModal = signal(false);

@@ -1,4 +1,4 @@
-/** Takes files dropped anywhere on the dialog, so that they do not open on the stage behind it. */
+/** Takes files dropped anywhere on the place, so that they do not open on the stage behind it. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -12,16 +12,16 @@ export function DropHere({ take, children }: DropHereProps) {
   const box = useRef<HTMLDivElement>(null);
   const over = useSignal(false);
   useEffect(() => {
-    const dialog = box.current?.closest('dialog');
+    const place = box.current?.closest<HTMLElement>('.place');
     const off = new AbortController();
     const listen = (type: 'dragover' | 'dragleave' | 'drop', on: (e: DragEvent) => void) =>
-      dialog?.addEventListener(type, on, { signal: off.signal });
+      place?.addEventListener(type, on, { signal: off.signal });
     listen('dragover', (e) => {
       e.preventDefault();
       over.value = true;
     });
     listen('dragleave', (e) => {
-      if (e.target === dialog || !dialog?.contains(e.relatedTarget as Node | null)) over.value = false;
+      if (e.target === place || !place?.contains(e.relatedTarget as Node | null)) over.value = false;
     });
     listen('drop', (e) => {
       e.preventDefault();

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
-import { Icon } from './icons';
+import { Icon, type IconName } from './icons';
 import css from './menu.css?inline';
 import { tellOfMoment } from '../state/run';
 
@@ -25,13 +25,15 @@ interface MenuProps {
   /** A line separates the groups, which may have titles. Items that do not apply are `false`. */
   groups: (Items | { title: string; items: Items })[];
   look?: string;
+  /** Shown instead of the name. */
+  icon?: IconName;
   children?: ComponentChildren;
 }
 
 /** The width in menu.css, plus a margin. */
 const WIDTH = 288;
 
-export function Menu({ name, groups, look = 'quiet', children }: MenuProps) {
+export function Menu({ name, groups, look = 'quiet', icon, children }: MenuProps) {
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
   const place = (button: HTMLElement): void => {
@@ -46,14 +48,16 @@ export function Menu({ name, groups, look = 'quiet', children }: MenuProps) {
   return (
     <>
       <button
-        class={look}
+        class={icon ? `${look} square` : look}
+        aria-label={icon && name}
+        title={icon && name}
         popovertarget={id}
         aria-haspopup="menu"
         onClick={(event) => place(event.currentTarget)}
       >
         {children}
-        {name}
-        <Icon name="down" size={12} />
+        {icon ? null : name}
+        <Icon name={icon ?? 'down'} size={icon ? 18 : 12} />
       </button>
       <div ref={box} id={id} popover="auto" class="menu" role="menu" aria-label={name} onKeyDown={move}>
         {filled.map(({ title, items }, group) => (

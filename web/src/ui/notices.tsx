@@ -1,12 +1,12 @@
 /** Toasts that report the results of the user's actions. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { dismiss, notices, type Notice } from '../state/notices';
-import { isModal } from './dialogs';
+import { isModal, openPlace } from './dialogs';
 
 /** Real ms until a notice closes, unless it is hovered or offers an action. */
 const DISMISS_AFTER_MS = { good: 6_000, info: 15_000, bad: 30_000 } as const;
 
-/** Notices appear below the stage, or inside an open modal dialog, which makes everything else inert. */
+/** Notices appear below the stage, or inside the dialog or place that covers it. */
 export function Notices({ inDialog = false }) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -19,9 +19,11 @@ export function Notices({ inDialog = false }) {
     sizes.observe(box.current!);
     return () => sizes.disconnect();
   }, []);
+
+  const isStageCovered = isModal.value || openPlace.value !== null;
   return (
     <div ref={box} class="notices" role="status" aria-live="polite">
-      {isModal.value === inDialog &&
+      {isStageCovered === inDialog &&
         notices.value.toReversed().map((notice) => <Toast key={notice.id} notice={notice} />)}
     </div>
   );

@@ -16,7 +16,7 @@ const sectionOf = (question: Question): string =>
   'verdict' in question ? question.topic : 'Beyond Figure 2';
 
 /** In the gallery's order. */
-export function allQuestions({ questions, switches }: Catalog): Question[] {
+function allQuestions({ questions, switches }: Catalog): Question[] {
   const all = [...questions, ...switches];
   const sections = all.map(sectionOf);
   return all.toSorted((a, b) => sections.indexOf(sectionOf(a)) - sections.indexOf(sectionOf(b)));

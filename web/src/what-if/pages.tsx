@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { WhatIfChallenge, WhatIfQuestion, WhatIfSwitch } from '../engine/pkg/raft_playground';
 import { openAtStart } from '../panels/gallery/open-at-start';
+import { NextOnPath } from '../site/next';
 import { fetched } from '../state/parts';
 import { bundledScenarios } from '../state/scenarios';
 import { close } from '../ui/dialog';
@@ -10,8 +11,7 @@ import { Icon } from '../ui/icons';
 import { Answer, OwnAttempt } from './answer';
 import { ChangeDiff } from './diff';
 import { Challenge } from './figure/challenge';
-import { allQuestions } from './gallery';
-import { checkChange, questionAbout, useModel, type Catalog } from './model';
+import { checkChange, questionAbout, useModel } from './model';
 import { goTo } from './place';
 import { predict, predictionOf, type Prediction } from './predictions';
 import { choiceOf, CHOICES } from './verdicts';
@@ -55,14 +55,8 @@ function Page({ topic, title, text, change, isAsking = false, after, children }:
   );
 }
 
-function Next({ among, id, label }: { among: { id: string }[]; id: string; label: string }) {
-  const next = among[among.findIndex((one) => one.id === id) + 1];
-  return (
-    <button onClick={() => goTo(next ? { view: 'entry', id: next.id } : { view: 'gallery' })}>
-      {next ? label : 'All questions'}
-      <Icon name="right" size={14} />
-    </button>
-  );
+function Next({ id }: { id: string }) {
+  return <NextOnPath after={`what-if ${id}`} isDone={predictionOf(id) !== undefined} />;
 }
 
 function Edit({ change }: { change: string }) {
@@ -86,7 +80,7 @@ function Argument({ question }: { question: WhatIfQuestion }) {
   );
 }
 
-export function QuestionPage({ catalog, question }: { catalog: Catalog; question: WhatIfQuestion }) {
+export function QuestionPage({ question }: { question: WhatIfQuestion }) {
   const { id, topic, title, change } = question;
   const prediction = predictionOf(id);
   const after = (
@@ -94,7 +88,7 @@ export function QuestionPage({ catalog, question }: { catalog: Catalog; question
       {prediction && <Argument question={question} />}
       <div class="whatif-actions">
         <Edit change={change} />
-        <Next among={allQuestions(catalog)} id={id} label="Next question" />
+        <Next id={id} />
       </div>
     </>
   );
@@ -189,12 +183,12 @@ export function ChangePage({ change }: { change: string }) {
   );
 }
 
-export function ChallengePage({ catalog, challenge }: { catalog: Catalog; challenge: WhatIfChallenge }) {
+export function ChallengePage({ challenge }: { challenge: WhatIfChallenge }) {
   const { id, title, goal, change } = challenge;
   const after = (
     <div class="whatif-actions">
       <Edit change={change} />
-      <Next among={catalog.challenges} id={id} label="Next challenge" />
+      <Next id={id} />
     </div>
   );
   const text = 'You play the network. You decide who times out, who restarts, and which messages arrive.';
@@ -206,7 +200,7 @@ export function ChallengePage({ catalog, challenge }: { catalog: Catalog; challe
 }
 
 /** A question that the model cannot express. The built-in Raft has a switch and a scenario for it. */
-export function SwitchPage({ catalog, question }: { catalog: Catalog; question: WhatIfSwitch }) {
+export function SwitchPage({ question }: { question: WhatIfSwitch }) {
   const { id, topic, title, argument } = question;
   const isAnswered = predictionOf(id) !== undefined;
   const watch = async (): Promise<void> => {
@@ -215,7 +209,7 @@ export function SwitchPage({ catalog, question }: { catalog: Catalog; question: 
   };
   const after = (
     <div class="whatif-actions">
-      <Next among={allQuestions(catalog)} id={id} label="Next question" />
+      <Next id={id} />
     </div>
   );
   return (

@@ -1,6 +1,7 @@
 /** What the learner has predicted. It lasts as long as the tab, so the next class starts afresh. */
 import { signal } from '@preact/signals';
 import type { WhatIfVerdict } from '../engine/pkg/raft_playground';
+import { markAnswered } from '../site/position';
 import { keep, kept } from '../state/kept';
 import { CHOICES } from './verdicts';
 
@@ -23,4 +24,5 @@ export function predict(id: string, prediction: Prediction | null): void {
   else all.set(id, prediction);
   stored.value = all.toString();
   keep(STORAGE_KEY, stored.peek(), 'sessionStorage');
+  if (prediction !== null) markAnswered(id);
 }

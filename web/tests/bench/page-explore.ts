@@ -5,7 +5,7 @@ import { openWith, type Bench } from './page-bench';
 const RULES = '../crate/scenarios/rules';
 
 async function pick(page: Page, item: string): Promise<void> {
-  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('button', { name: 'Tools', exact: true }).click();
   await page.locator('button:visible', { hasText: item }).click();
 }
 

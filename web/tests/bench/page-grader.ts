@@ -47,7 +47,7 @@ async function opened({ browser, address }: Bench): Promise<Page> {
 
 /** Runs all tests with this many seeds, and returns the time that the page reports. */
 async function run(page: Page, seeds: number): Promise<number> {
-  const dialog = page.getByRole('dialog', { name: 'Course tests' });
+  const dialog = page.getByRole('main', { name: 'Course tests' });
   await dialog.getByRole('row').filter({ hasText: 'advanced-4' }).waitFor();
   await dialog.getByLabel('Seeds', { exact: true }).fill(String(seeds));
   await dialog.getByRole('button', { name: 'Run all' }).click();

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { opensWrite } from '../parts/site';
 import { basename } from 'node:path';
 import type { Bench } from './page-bench';
 import { Threads } from './page-threads';
@@ -33,7 +34,7 @@ export async function program({ browser, address, rounds }: Bench): Promise<Reco
   };
 
   await page.goto(`${address}#stage`);
-  await press('Write');
+  await opensWrite(page);
   await press('Bring your own');
   const first = await ready(1);
   await press('Steps and programs');

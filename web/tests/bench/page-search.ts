@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { opensWrite } from '../parts/site';
 import type { Page } from 'playwright-core';
 import { openWith, type Bench } from './page-bench';
 
@@ -18,7 +19,7 @@ export async function search(bench: Bench): Promise<Record<string, number>> {
   for (const file of readdirSync(RULES)) {
     const { rules_off } = JSON.parse(readFileSync(`${RULES}/${file}`, 'utf8')) as { rules_off: string[] };
     const page = await openWith(bench, { rules_off });
-    await page.getByRole('button', { name: 'More', exact: true }).click();
+    await page.getByRole('button', { name: 'Tools', exact: true }).click();
     const took = await seconds(page);
     figures[`${(await page.locator('.finding').isVisible()) ? 'found' : 'missed'}-${rules_off.join()}`] =
       took;
@@ -26,7 +27,8 @@ export async function search(bench: Bench): Promise<Record<string, number>> {
   }
   const page = await bench.browser.newPage();
   await page.goto(`${bench.address}#stage`);
-  for (const name of ['Write', 'Bring your own', 'Python', 'Complete Raft', 'Bugs'])
+  await opensWrite(page);
+  for (const name of ['Bring your own', 'Python', 'Complete Raft', 'Bugs'])
     await page.getByRole('button', { name, exact: true }).click();
   figures['program'] = await seconds(page);
   await page.getByText('Nothing broke in 100 schedules').waitFor();

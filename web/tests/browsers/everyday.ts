@@ -46,7 +46,8 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
 
   test("a user's program runs, or the page names the browsers that can run Python", async ({ she }) => {
     await she.opens();
-    await she.clicks('button', 'Write');
+    await she.clicks('.site-sections a', 'Debug');
+    await she.clicks('.site-card strong', 'Write Raft');
     const canSuspend = await she.runs(() => 'Suspending' in WebAssembly);
     for (const name of ['Bring your own', 'Python', 'Complete Raft']) await she.clicks('button', name);
     await she.clicks('button', 'Run');
@@ -121,8 +122,8 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     await she.sees('.notice', /The HTML for this run was copied/);
     await she.presses('Escape');
     await she.types('v');
-    await she.clicks('dialog button', 'Run simple-1');
-    await she.sees('dialog tr', /simple-1.*passed/s);
+    await she.clicks('.place button', 'Run simple-1');
+    await she.sees('.place tr', /simple-1.*passed/s);
   });
 
   test('a figure in the essay runs until its rule breaks', async ({ she }) => {
@@ -144,9 +145,9 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
 
   test('a drawn puzzle is solved, and a generated one shows its solution', async ({ she }) => {
     await she.opens('#puzzles');
-    await she.sees('dialog [role="status"]', /Can it occur\? Yes/);
-    await she.clicks('dialog label', 'Practice');
-    await she.activates('dialog button', 'Show the solution');
+    await she.sees('.place [role="status"]', /Can it occur\? Yes/);
+    await she.clicks('.place label', 'Practice');
+    await she.activates('.place button', 'Show the solution');
     await she.sees('.puzzle-solution', /Answer: \S/);
   });
 

@@ -38,7 +38,7 @@ async function* panels(she: Person, phone: boolean): AsyncGenerator<string> {
   await page.getByText(/^(passed|failed)$/).waitFor();
   yield 'the course tests';
   await page.keyboard.press('Escape');
-  await page.getByRole('dialog', { name: 'Course tests' }).waitFor({ state: 'detached' });
+  await page.getByRole('main', { name: 'Course tests' }).waitFor({ state: 'detached' });
 }
 
 /** The dialogs and menus. */
@@ -90,9 +90,14 @@ async function* lessons(she: Person): AsyncGenerator<string> {
   await card.getByRole('button', { name: 'Check' }).click();
   await card.getByText('Not solved yet').waitFor();
   yield 'an exercise that is not solved yet';
-  await page.keyboard.press('j');
-  await page.getByRole('button', { name: 'For teachers…' }).click();
-  const dialog = page.getByRole('dialog', { name: 'For teachers' });
+  await she.goesTo('Debug');
+  await page.getByRole('heading', { name: 'What do you have?' }).waitFor();
+  yield 'Debug';
+  await she.goesTo('Challenges');
+  await page.getByRole('button', { name: 'Log puzzles' }).click();
+  yield 'Challenges';
+  await page.getByRole('link', { name: 'Teach', exact: true }).click();
+  const dialog = page.getByRole('main', { name: 'For teachers' });
   await dialog.getByRole('checkbox', { name: /^Two leaders at once/ }).check();
   yield 'setting up a course';
   await dialog.getByRole('radio', { name: 'Submissions' }).check();

@@ -37,12 +37,14 @@ test("Enter alone drives the first visit's story, which ends with a working clus
   await expect.poll(() => boxes(she.stage)).toEqual(stage);
 });
 
-test('the default page has at most 15 controls around the replicas, and remembers its panels', async ({
+test('the default page has at most 15 controls below its header, and remembers its panels', async ({
   visit,
 }) => {
   const she = await visit({ panels: '' });
   await she.stage.getByRole('button', { name: /leads term 1/ }).waitFor();
-  const controls = she.page.locator(':is(button, input, select, a:not(.skip), [role="slider"]):visible');
+  const controls = she.page.locator(
+    ':is(button, input, select, a:not(.skip), [role="slider"]):not(.top *):visible',
+  );
   for (const size of [PHONE, LAPTOP]) {
     await she.page.setViewportSize(size);
     await she.seesPictures(2);
@@ -141,7 +143,7 @@ test('a lesson and the long exercises need no scrolling on a laptop', async ({ v
 test('no text on the presented stage is smaller than 24 px at 1080p', async ({ visit }) => {
   const she = await visit({ panels: '', viewport: { width: 1920, height: 1080 } });
   await she.standsAt(100, ORDERLY);
-  await she.picks('More', 'Present');
+  await she.picks('Tools', 'Present');
   const texts = she.page.locator(
     ':is(.scene text, .scene li, .say p, .standing, .logs-canvas, .logs-names span):visible',
   );

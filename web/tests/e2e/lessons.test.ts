@@ -3,38 +3,17 @@ import { chooses, exercise, lesson, worksAt } from '../learner';
 import type { Person } from '../person';
 import { test } from './browser';
 
-test('the button for teachers is visible as soon as the list of lessons opens', async ({ visit }) => {
-  const she = await visit();
-  for (const [width, height] of [
-    [1440, 900],
-    [390, 844],
-  ] as const) {
-    await she.page.setViewportSize({ width, height });
-    await she.page.keyboard.press('j');
-    const list = she.page.getByRole('dialog', { name: 'Lessons and exercises' });
-    await list.getByRole('button', { name: 'Skip' }).waitFor();
-    const below = () =>
-      list.evaluate((dialog) => {
-        const last = dialog.querySelector('.dialog-end button')!.getBoundingClientRect();
-        return last.bottom - dialog.getBoundingClientRect().bottom;
-      });
-    await expect.poll(below, { message: `${width}` }).toBeLessThan(0);
-    await she.page.keyboard.press('Escape');
-    await list.waitFor({ state: 'detached' });
-  }
-});
-
 test('a chosen lesson or exercise takes the focus from the list', async ({ visit }) => {
   const she = await visit();
   const focused = () => she.page.evaluate(() => document.activeElement?.textContent);
-  await she.page.getByRole('button', { name: 'Learn', exact: true }).focus();
+  await she.page.getByRole('link', { name: 'Learn', exact: true }).focus();
   await chooses(she, 'One server');
   await expect.poll(focused).toBe('Store a value');
-  await she.page.getByRole('button', { name: 'Learn', exact: true }).focus();
+  await she.page.getByRole('link', { name: 'Learn', exact: true }).focus();
   await chooses(she, 'The first election');
   await expect.poll(focused).toBe('Whose timer runs out first?');
   for (const title of ['Two leaders at once', 'Two leaders at once']) {
-    await she.page.getByRole('button', { name: 'Learn', exact: true }).focus();
+    await she.page.getByRole('link', { name: 'Learn', exact: true }).focus();
     await chooses(she, title);
     await expect.poll(focused).toBe(title);
   }
@@ -159,7 +138,7 @@ function outOfSight(she: Person, parts: string): Promise<number> {
 
 test('Learn leads to the real bugs, and the gallery’s list to its other chapters', async ({ visit }) => {
   const she = await visit();
-  const gallery = she.page.getByRole('dialog', { name: 'Scenarios' });
+  const gallery = she.page.getByRole('main', { name: 'Scenarios' });
   const topOf = async (name: string) => (await gallery.getByRole('heading', { name }).boundingBox())!.y;
   await she.page.keyboard.press('j');
   await she.page.getByRole('button', { name: 'Bugs that really happened' }).click();

@@ -19,7 +19,7 @@ test('showing or hiding a notice restyles only the elements that make room for i
   expect(Math.max(...styled)).toBeLessThan(60);
 });
 
-test('an error in a dialog appears inside it, covers and moves nothing, and can be dismissed', async ({
+test('an error in a place or a dialog appears inside it, covers and moves nothing, and can be dismissed', async ({
   visit,
 }) => {
   const she = await visit();
@@ -31,8 +31,8 @@ test('an error in a dialog appears inside it, covers and moves nothing, and can 
   ] as const) {
     await she.page.setViewportSize({ width, height });
     await she.page.keyboard.press('j');
-    await she.page.getByRole('button', { name: 'For teachers…' }).click();
-    const dialog = she.page.getByRole('dialog', { name: 'For teachers' });
+    await she.page.getByRole('link', { name: 'Teach', exact: true }).click();
+    const dialog = she.page.getByRole('main', { name: 'For teachers' });
     await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
     const top = async () => (await dialog.boundingBox())!.y;
     const before = await top();
@@ -42,10 +42,10 @@ test('an error in a dialog appears inside it, covers and moves nothing, and can 
       buffer: Buffer.from([0xff, 0xd8, 0xff]),
     };
     await dialog.locator('input[type="file"]').first().setInputFiles([picture]);
-    // Everything outside an open dialog is inert, also for screen readers.
+    // The stage is hidden, also for screen readers.
     const told = dialog.getByRole('status').filter({ hasText: 'photo.json' });
     await told.waitFor();
-    await expect.poll(() => isBelow(told, dialog), { message: `${width}` }).toBe(true);
+    await expect.poll(() => isBelow(told, dialog.locator('.place-body')), { message: `${width}` }).toBe(true);
     await expect.poll(top, { message: `${width}` }).toBe(before);
     await dialog.press('Escape');
     await dialog.waitFor({ state: 'detached' });

@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { opensWrite } from '../parts/site';
 import { starter } from '../../src/guests/starters';
 import { programFragment } from '../../src/share/shared-program';
 import type { Person } from '../person';
@@ -50,7 +51,7 @@ test('a failed seed opens before its failure, an edit reruns and compares it, an
   visit,
 }) => {
   const she = await visit();
-  await she.page.getByRole('button', { name: 'Write', exact: true }).click();
+  await opensWrite(she.page);
   for (const name of ['Bring your own', 'JavaScript', 'Elections only']) await presses(she, name);
   await presses(she, 'Tests');
   await presses(she, 'Test crash-3');
@@ -117,7 +118,8 @@ throw new Error([origin, ...[() => indexedDB.open('x'), () => caches.keys(), () 
 
 test('the check of a step shows the smallest schedule in which its starter fails', async ({ visit }) => {
   const she = await visit();
-  for (const name of ['Write', 'Learn by writing it', 'JavaScript', 'Answer a vote Start here', 'Check'])
+  await opensWrite(she.page);
+  for (const name of ['Learn by writing it', 'JavaScript', 'Answer a vote Start here', 'Check'])
     await she.page.getByRole('button', { name, exact: true }).first().click();
   await she.seesRun('write-vote.js · found schedule');
   await expect

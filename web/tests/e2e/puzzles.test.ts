@@ -5,11 +5,11 @@ import { PHONE } from './tabs';
 
 test('the puzzles fit a phone, pass axe, and print only the exam', async ({ open }) => {
   const page = await open({ viewport: PHONE, at: '#puzzles', colorScheme: 'light', deviceScaleFactor: 0.25 });
-  const dialog = page.getByRole('dialog', { name: 'Log puzzles' });
+  const dialog = page.getByRole('main', { name: 'Log puzzles' });
   const press = (name: string) => dialog.getByRole('button', { name, exact: true }).click();
   const check = async (part: string): Promise<void> => {
     const found = await violations(page, true);
-    const overflow = await dialog.evaluate((box) => box.scrollWidth - box.clientWidth);
+    const overflow = await dialog.locator('.place-body').evaluate((box) => box.scrollWidth - box.clientWidth);
     expect({ found, overflow }, part).toEqual({ found: [], overflow: 0 });
   };
   await dialog.getByRole('button', { name: 'Who can win?' }).click();

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { opensWrite } from '../parts/site';
 import { programFile, programFragment } from '../../src/share/shared-program';
 import { test } from './browser';
 
@@ -53,14 +54,16 @@ test('a teacher’s link reopens the student’s code, and Write stays open afte
 
 test('a step opens with the typed code, also in another tab', async ({ visit }) => {
   const { page } = await visit();
-  for (const name of ['Write', 'Learn by writing it', 'JavaScript', FIRST_STEP]) await press(page, name);
+  await opensWrite(page);
+  for (const name of ['Learn by writing it', 'JavaScript', FIRST_STEP]) await press(page, name);
   await type(page, '// mine');
   await press(page, 'Options');
   await page.getByRole('menuitem', { name: 'Reset to the starter' }).click();
   await expect.poll(() => code(page)).not.toContain('// mine');
   const other = await page.context().newPage();
   await other.goto(page.url());
-  for (const name of ['Write', 'Steps and programs', FIRST_STEP]) await press(other, name);
+  await opensWrite(other);
+  for (const name of ['Steps and programs', FIRST_STEP]) await press(other, name);
   await type(other, ' too');
   await expect.poll(() => code(other)).toContain('// mine too');
 });
@@ -100,7 +103,7 @@ test('a teacher’s draft of release 0.1 opens, and a file does not replace its 
   const id = () => page.locator('#step-id').inputValue();
   await expect.poll(id).toBe('week-5-beats');
   await page
-    .locator('dialog input[type=file]')
+    .locator('.place input[type=file]')
     .first()
     .setInputFiles({
       name: 'a.json',
@@ -109,6 +112,7 @@ test('a teacher’s draft of release 0.1 opens, and a file does not replace its 
     });
   await expect.poll(id).toBe('week-2');
   await page.keyboard.press('Escape');
-  for (const name of ['Write', 'Steps and programs', 'Open replica.js']) await press(page, name);
+  await opensWrite(page);
+  for (const name of ['Steps and programs', 'Open replica.js']) await press(page, name);
   await expect.poll(() => code(page)).toContain('A key-value store on Raft');
 });

@@ -94,7 +94,7 @@ test('the submission has the checked answer and the latest code, under the name 
   await page.getByRole('button', { name: 'JavaScript', exact: true }).click();
   await page.locator('.cm-content').click();
   await page.keyboard.insertText('/* Ada was here */');
-  await page.getByRole('button', { name: 'Learn', exact: true }).click();
+  await page.getByRole('link', { name: 'Learn', exact: true }).click();
   await list.getByText('Needs a check').waitFor();
   await list.getByRole('button', { name: 'Save submission' }).click();
   await list.getByText('Enter your name to save a submission.').waitFor();

@@ -27,6 +27,11 @@ async function presses(page: Page, name: string | RegExp, key = 'Tab'): Promise<
   await page.keyboard.press('Enter');
 }
 
+async function follows(page: Page, name: string | RegExp): Promise<void> {
+  await reaches(page.getByRole('link', { name, exact: true }));
+  await page.keyboard.press('Enter');
+}
+
 async function isAccessible(page: Page): Promise<void> {
   const found = await violations(page);
   expect(found).toEqual([]);
@@ -38,7 +43,8 @@ test('a student gets from a failure to its line, mends it there and solves the s
   const { keyboard } = page;
   const editor = page.locator('.cm-content');
   await keyboard.press('Space');
-  await presses(page, 'Write');
+  await follows(page, 'Debug');
+  await follows(page, /^Write Raft/);
   await expect.poll(() => hasFocus(page.getByRole('heading', { name: 'Write Raft' }))).toBe(true);
   for (const name of ['Learn by writing it', 'JavaScript', 'Check and append entries'])
     await presses(page, name);
@@ -79,9 +85,7 @@ test('a teacher sets a course with a step, reads what a salt is, and sees who is
   const { page } = await visit(LAPTOP);
   const { keyboard } = page;
   await keyboard.press('Space');
-  await presses(page, 'More');
-  await reaches(page.getByRole('menuitem', { name: 'For teachers' }), 'ArrowDown');
-  await keyboard.press('Enter');
+  await follows(page, 'Teach');
   for (const name of [/^Two leaders at once/, /^Check and append entries/]) {
     await reaches(page.getByRole('checkbox', { name }));
     await keyboard.press('Space');
@@ -92,7 +96,7 @@ test('a teacher sets a course with a step, reads what a salt is, and sees who is
   await keyboard.press('ArrowRight');
   // Playwright turns on its interception without waiting for it, and a key could get there first.
   const choosing = page.waitForEvent('filechooser', SLOW);
-  await reaches(page.getByRole('dialog').getByRole('button', { name: 'Choose files…' }));
+  await reaches(page.getByRole('main').getByRole('button', { name: 'Choose files…' }));
   await keyboard.press('Space');
   const chooser = await choosing;
   await chooser.setFiles(fileURLToPath(new URL('../stored/hand-ins/two-leaders.json', import.meta.url)));

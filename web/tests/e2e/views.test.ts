@@ -7,7 +7,7 @@ test('Reload keeps the open view, its tab and the run under it', async ({ open }
   await title.waitFor();
   await page.waitForURL(/#1\./);
   await page.evaluate(() => (location.hash = '#puzzles'));
-  const dialog = page.getByRole('dialog', { name: 'Log puzzles' });
+  const dialog = page.getByRole('main', { name: 'Log puzzles' });
   await dialog.getByRole('radio', { name: 'Practice' }).check();
   await page.waitForURL(/#puzzle\.\d/);
   const puzzle = page.url();
@@ -16,7 +16,7 @@ test('Reload keeps the open view, its tab and the run under it', async ({ open }
   await page.reload();
   await dialog.getByRole('button', { name: 'Check' }).waitFor();
   expect(page.url()).toBe(puzzle);
-  await dialog.getByRole('button', { name: 'Close' }).click();
+  await page.getByRole('link', { name: 'Play', exact: true }).click();
   await title.waitFor();
 });
 
@@ -24,7 +24,7 @@ test('Back and Forward go from view to view, and leave the stage alone', async (
   const page = await open({ at: '#scenario.figure-8' });
   const title = page.locator('.menu-button .title');
   await title.getByText('Figure 8').click();
-  const gallery = page.locator('dialog:modal');
+  const gallery = page.getByRole('main', { name: 'Scenarios' });
   await gallery.getByText('An election, step by step').click();
   await title.getByText('An election').waitFor();
   await page.goBack();
@@ -40,4 +40,28 @@ test('Back and Forward go from view to view, and leave the stage alone', async (
   await page.goBack();
   await gallery.waitFor();
   await expect.poll(() => title.textContent()).toContain('An election');
+});
+
+test('Next and Back lead between Learn, the essay and a lesson, and the search opens an exercise', async ({
+  visit,
+}) => {
+  const she = await visit({ panels: '' });
+  const { page } = she;
+  const lesson = page.getByRole('region', { name: 'Lesson' });
+  await she.goesTo('Learn');
+  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  await page.locator('#one-server .next-activity').click();
+  await lesson.getByRole('heading', { name: 'Store a value' }).waitFor();
+
+  await she.goesTo('Learn');
+  await page.getByText('1 of 30 done').waitFor();
+  await page.getByRole('searchbox').fill('stop the cluster');
+  await page.keyboard.press('Enter');
+  await she.seesRun('Stop the cluster');
+
+  await page.goBack();
+  await page.getByRole('main', { name: 'Learn' }).waitFor();
+  await page.goBack();
+  await lesson.waitFor();
+  expect(page.url()).toMatch(/#lesson\.01-one-server$/);
 });

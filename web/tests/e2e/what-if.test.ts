@@ -59,7 +59,7 @@ test('a challenge fits a phone, passes axe, and can be won with the keyboard alo
   const view = whatIf(page);
   const check = async (part: string): Promise<void> => {
     const found = await violations(page, true);
-    const overflow = await view.evaluate((box) => box.scrollWidth - box.clientWidth);
+    const overflow = await view.locator('.place-body').evaluate((box) => box.scrollWidth - box.clientWidth);
     expect({ found, overflow }, part).toEqual({ found: [], overflow: 0 });
   };
   const pressFocused = async (name: string): Promise<void> => {

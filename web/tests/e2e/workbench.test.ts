@@ -1,5 +1,6 @@
 /** Working on a step on a small laptop: room to write, and a stage that matches the code. */
 import { expect } from 'vitest';
+import { opensWrite } from '../parts/site';
 import { starter } from '../../src/guests/starters';
 import type { Person } from '../person';
 import { violations } from './axe';
@@ -19,7 +20,9 @@ async function presses(she: Person, ...names: (string | RegExp)[]): Promise<void
 }
 
 const opensStep = (she: Person) =>
-  presses(she, 'Write', 'Learn by writing it', 'JavaScript', 'Check and append entries');
+  opensWrite(she.page).then(() =>
+    presses(she, 'Learn by writing it', 'JavaScript', 'Check and append entries'),
+  );
 
 const widthOf = async (she: Person, selector: string) =>
   (await she.page.locator(selector).boundingBox())!.width;

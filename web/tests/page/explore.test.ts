@@ -6,7 +6,7 @@ test('every schedule is tried: a fault opens on the stage, and a pass names its 
 }) => {
   const she = await visit();
   await she.opens({ title: 'Broken', replicas: 3, rules_off: ['CandidateLogUpToDate'] });
-  await she.picks('More', 'Try every schedule');
+  await she.picks('Tools', 'Try every schedule');
   const panel = she.page.getByRole('complementary', { name: 'Try every schedule' });
   const start = () => panel.getByRole('button', { name: 'Try every schedule' }).click();
   await start();

@@ -7,7 +7,7 @@ test('the gallery opens, filters and navigates by keyboard, and its scenarios op
   const she = await visit();
   await she.seesLeader();
   await she.page.keyboard.press('q');
-  const gallery = she.page.getByRole('dialog', { name: 'Scenarios' });
+  const gallery = she.page.getByRole('main', { name: 'Scenarios' });
   const cards = gallery.locator('.gallery-card');
   await expect.poll(() => cards.count()).toBeGreaterThanOrEqual(20);
   // Each has a picture of its cluster.
@@ -92,7 +92,7 @@ test('the scenario menu opens the gallery, which searches all names', async ({ v
   await she.seesLeader();
 
   await she.page.getByRole('button', { name: /^Scenario:/ }).click();
-  const gallery = she.page.getByRole('dialog', { name: 'Scenarios' });
+  const gallery = she.page.getByRole('main', { name: 'Scenarios' });
   await gallery.getByText('84 scenarios').waitFor();
   await gallery.getByRole('searchbox').fill('crash-3');
   await expect.poll(() => gallery.locator('section button').allInnerTexts()).toEqual(['crash-3']);

@@ -216,7 +216,7 @@ test('switching the profile clears the results', async ({ visit }) => {
 test('on a phone the tests are cards', async ({ visit }) => {
   const she = await visit({ viewport: { width: 390, height: 844 } });
   await she.seesLeader();
-  await she.picks('More', 'Course tests');
+  await she.goesTo('Debug', 'Course tests on our Raft');
   const card = she.grader.getByRole('article').filter({ hasText: 'simple-1' });
   await card.getByRole('button', { name: 'Run simple-1' }).click();
   await card.getByText(/^(passed|failed)$/).waitFor();

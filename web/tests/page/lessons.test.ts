@@ -92,12 +92,12 @@ test('a lesson explains a step once it is done, and progress survives a reload',
   await she.page.keyboard.press('j');
   // The lesson that was begun is the next step, and continues with its earlier tasks done.
   await (await listed(she, 'The first election')).getByText('2 of 6').waitFor();
-  await nextStep(she).getByRole('button', { name: 'Continue' }).click();
+  await nextStep(she).getByRole('link', { name: 'Continue' }).click();
   await lesson(she).getByRole('heading', { name: 'How many votes?' }).waitFor();
   await expect.poll(() => she.leaders()).toEqual([{ name: 'S3', term: 1 }]);
 });
 
-test("a reload restores a lesson's position, but a link to its run does not open the lesson", async ({
+test("a reload and its address restore a lesson's position, but a link to its run does not open the lesson", async ({
   visit,
 }) => {
   const she = await visit();
@@ -113,7 +113,13 @@ test("a reload restores a lesson's position, but a link to its run does not open
   await second.waitFor();
   await expect.poll(() => she.hash()).toBe(hash);
 
-  const other = await visit({ at: new URL(she.page.url()).hash });
+  const newTab = await visit({ at: (await she.address()).hash });
+  await lesson(newTab).getByRole('heading', { name: 'What survives a crash?' }).waitFor();
+
+  await she.page.keyboard.press('l');
+  await she.seesNotice(/copied/);
+  const link = await she.page.evaluate(() => navigator.clipboard.readText());
+  const other = await visit({ at: new URL(link).hash });
   await expect.poll(() => other.hash()).toBe(hash);
   await expect.poll(() => lesson(other).count()).toBe(0);
 });
@@ -254,7 +260,7 @@ test('the next step follows what was read, skipped and watched', async ({ visit 
   await she.page.keyboard.press('j');
   await expect.poll(() => nextStep(she).getByRole('link').getAttribute('href')).toBe('raft.html#one-server');
   await nextStep(she).getByRole('button', { name: 'Skip' }).click();
-  await nextStep(she).getByText('Try: One server').waitFor();
+  await nextStep(she).getByText('Next · Lesson').waitFor();
   await she.page.evaluate(() => localStorage.setItem('raft-playground.essay', '{"read":["copies"]}'));
 
   await (await listed(she, 'Xraft: a vote from an earlier term')).click();
@@ -265,8 +271,9 @@ test('the next step follows what was read, skipped and watched', async ({ visit 
   await she.page.getByRole('region', { name: 'Tour' }).getByText('4 / 4').waitFor();
   await she.page.keyboard.press('j');
   await nextStep(she)
-    .getByText(/^2 of \d+ done/)
+    .getByText(/^1 of \d+ done/)
     .waitFor();
+  await (await listed(she, 'Xraft: a vote from an earlier term')).getByText('Done').waitFor();
 });
 
 test('a clicker gives the answers of a presented lesson, does its tasks, and takes them back', async ({
@@ -371,10 +378,10 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await exercise(she).getByRole('button', { name: 'Check' }).click();
   await exercise(she).getByText('Solved').waitFor();
   await handsIn(she, 'Ada', /: solved, two-leaders of Ada/);
-  const next = exercise(she).getByRole('button', { name: /^Next exercise/ });
-  await next.click();
-  await exercise(she).getByRole('heading', { name: 'Tune the timeouts' }).waitFor();
-  await expect.poll(() => next.count()).toBe(0);
+  await exercise(she)
+    .getByRole('link', { name: /^Next: / })
+    .click();
+  await exercise(she).getByRole('heading', { name: 'An entry survives its leader' }).waitFor();
 });
 
 test('exercise 9: Figure 8 overwrites a committed entry', async ({ visit }) => {

@@ -6,7 +6,7 @@ import type { Person } from '../person';
 import { realCore } from '../unit/real-core';
 import { test } from './page';
 
-const dialog = (she: Person) => she.page.getByRole('dialog', { name: 'Log puzzles' });
+const dialog = (she: Person) => she.page.getByRole('main', { name: 'Log puzzles' });
 const button = (she: Person, name: string) => dialog(she).getByRole('button', { name, exact: true });
 const answers = (she: Person) => dialog(she).locator('[aria-busy="false"] .puzzle-brief').allInnerTexts();
 const textBox = (she: Person) => dialog(she).locator('textarea');
@@ -99,7 +99,7 @@ test('practice grades an answer, shows the solution, and keeps the count', async
   await expect.poll(() => dialog(she).innerText()).not.toContain(solution[0]!.text);
   await button(she, 'Check').click();
   await button(she, solution[0]!.text).waitFor();
-  await button(she, 'Next puzzle').click();
+  await button(she, 'Another puzzle').click();
   await button(she, 'Show the solution').click();
   const progress = () => dialog(she).locator('.puzzle-progress').innerText();
   await expect.poll(progress).toContain('Easy: 1 of 2 right');

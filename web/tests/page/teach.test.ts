@@ -141,14 +141,14 @@ test('a teacher adds a step of her own to a course, and a student opens it from 
 
 test("the teachers' dialog reopens after a reload, until it is closed", async ({ open }) => {
   const page = await open({ at: '#teach' });
-  const dialog = page.getByRole('dialog', { name: 'For teachers' });
+  const dialog = page.getByRole('main', { name: 'For teachers' });
   await dialog.waitFor();
   await page.reload();
-  await dialog.getByRole('button', { name: 'Close' }).click();
+  await page.getByRole('link', { name: 'Play', exact: true }).click();
   await dialog.waitFor({ state: 'detached' });
   await page.reload();
-  await page.getByRole('button', { name: 'Learn', exact: true }).click();
-  await page.getByRole('dialog', { name: 'Lessons' }).waitFor();
+  await page.getByRole('link', { name: 'Learn', exact: true }).click();
+  await page.getByRole('main', { name: 'Learn' }).waitFor();
   await expect.poll(() => dialog.count()).toBe(0);
 });
 
@@ -181,7 +181,7 @@ test('a teacher builds an exercise from actions on the stage, tries it and share
   await page.keyboard.press('c');
   await she.standsStill();
   await page.keyboard.press('j');
-  await page.getByRole('button', { name: 'For teachers…' }).click();
+  await page.getByRole('link', { name: 'Teach', exact: true }).click();
   const dialog = await dialogOf(page);
   await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
   await dialog.getByRole('button', { name: 'New, from the run on the stage' }).click();

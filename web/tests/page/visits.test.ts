@@ -19,7 +19,7 @@ test('Esc and a second visit skip the story, and More plays it again', async ({ 
 });
 
 test.for([
-  ['#learn', 'Lessons and exercises', 'learn.html'],
+  ['#learn', 'Learn Raft', 'learn.html'],
   ['#write', 'Write Raft', 'programs.html'],
   ['#logs', 'Why is there no leader?', 'logs.html'],
 ] as const)(

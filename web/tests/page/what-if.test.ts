@@ -9,7 +9,7 @@ test('a question hides its answer until the prediction, and its run opens on the
   const she = await visit();
   const { page } = she;
   const view = whatIf(page);
-  await she.picks('More', 'What if? Change a rule');
+  await she.goesTo('Challenges', 'What if?');
   await view.getByRole('link', { name: /^Vote without comparing logs/ }).click();
   await button(view, 'Skip to the answer').waitFor();
   await expect.poll(() => view.innerText()).not.toContain('Source:');

@@ -1,5 +1,6 @@
 /** The workbench, as far as it needs no sandbox. Runs, checks and layout are in `../e2e/workbench.test.ts`. */
 import { expect } from 'vitest';
+import { opensWrite } from '../parts/site';
 import { NOTHING, type Tally } from '../../src/grading/tally';
 import { starter } from '../../src/guests/starters';
 import { courseFileOf } from '../../src/share/course-link';
@@ -14,7 +15,7 @@ const primary = (she: Person) =>
 const heading = (she: Person) => bench(she).locator('.bench-head h2').innerText();
 
 async function writes(she: Person, ...names: (string | RegExp)[]): Promise<void> {
-  await she.page.getByRole('button', { name: 'Write', exact: true }).click();
+  await opensWrite(she.page);
   for (const name of names) await button(she, name).click();
 }
 
@@ -45,12 +46,12 @@ test('Write begins with two choices, and asks for the language once', async ({ v
 
 test('More leads to her own program: it asks for one, and then opens its bugs', async ({ visit }) => {
   const she = await visit();
-  await she.picks('More', 'Debug your program');
+  await she.goesTo('Debug', 'Python or JavaScript');
   await button(she, 'Choose files…').waitFor();
   await button(she, 'JavaScript').click();
   await button(she, 'Complete Raft').click();
   await button(she, 'Close your program').click();
-  await she.picks('More', 'Debug your program');
+  await she.goesTo('Debug', 'Python or JavaScript');
   await button(she, 'Find bugs').waitFor();
 });
 
@@ -117,7 +118,7 @@ test('in a course, a solved step offers the course’s next step', async ({ visi
   const steps = [{ id: 'write-vote' }, { text }, { id: 'write-crash' }];
   await she.page.evaluate(() => localStorage.setItem('raft-playground.steps-solved', 'write-vote week-2'));
   await she.drops('a.course.json', courseFileOf({ title: 'Week 2', lessons: [], exercises: [], steps }));
-  await she.page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).click();
+  await she.goesTo('Play');
   await writes(she, 'Learn by writing it', 'JavaScript', /^Answer a vote/, 'Next step: Our own');
   await button(she, 'Next step: Survive a crash').click();
   await expect.poll(() => heading(she)).toBe('6. Survive a crash');

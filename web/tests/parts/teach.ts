@@ -2,7 +2,7 @@
 import type { Locator, Page } from 'playwright-core';
 
 export async function dialogOf(page: Page): Promise<Locator> {
-  const dialog = page.getByRole('dialog', { name: 'For teachers' });
+  const dialog = page.getByRole('main', { name: 'For teachers' });
   await dialog.waitFor();
   return dialog;
 }

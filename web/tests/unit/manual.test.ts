@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { groupsOf } from '../../manual/layout';
 import { isSource, pageOf } from '../../manual/markdown';
 import { movedFrom } from '../../manual/moved';
-import { manualFiles } from '../../manual/pages';
-import { searchIn, type Entry } from '../../manual/search';
+import { manualEntries, manualFiles } from '../../manual/pages';
+import { searchIn } from '../../src/site/search';
 import { OLDEST_BROWSERS } from '../../oldest-browsers';
 import { engines } from '../../package.json';
 import { PACKAGE_FILE, packageAddress } from '../../src/share/npm-package';
@@ -19,7 +19,7 @@ const pages = [...files.keys()].filter((name) => name.endsWith('.html'));
 
 /** The site's other files, and the parts of the playground that an address can open. */
 const ELSEWHERE =
-  /^(https?:|manual\.(css|js)$|\.\.\/favicon\.svg$|\.\.\/((raft|glossary)(-zh)?|lecture|lecture-notes)\.html(#[\w-]+)?$|\.\.\/index\.html(#(learn|write|teach|logs|puzzles|practice|what-if|scenario\.[\w-]+))?$)/;
+  /^(https?:|manual\.(css|js)$|\.\.\/favicon\.svg$|\.\.\/((raft|glossary)(-zh)?|lecture|lecture-notes)\.html(#[\w-]+)?$|\.\.\/index\.html(#(learn|play|challenges|debug|write|teach|logs|puzzles|practice|what-if|scenario\.[\w-]+))?$)/;
 
 function resolves(target: string, from = ''): boolean {
   const [name, anchor] = target.replace('?lang=en', '').split('#') as [string, string?];
@@ -123,7 +123,7 @@ test('anchors are those of GitHub, HTML stays text, and a source file is named b
   );
 });
 
-const search = searchIn(JSON.parse(textOf('search.json')) as Entry[]);
+const search = searchIn(manualEntries());
 
 test.for(['salt', 'SALT', 'What is a salt?', 'sallt'])('a search for "%s" leads with the salt', (query) => {
   const [first] = search(query);
@@ -133,7 +133,7 @@ test.for(['salt', 'SALT', 'What is a salt?', 'sallt'])('a search for "%s" leads 
 });
 
 test('a search for "consensus" leads with its definition in the glossary', () => {
-  expect(search('consensus')[0]!.id).toBe('../glossary.html#consensus');
+  expect(search('consensus')[0]!.id).toBe('glossary.html#consensus');
   expect(textOf('search.html')).toContain('<a href="../glossary.html">Glossary</a>');
 });
 
@@ -144,7 +144,7 @@ test.for([
   ['Fig. 8', /^(rules|checks)\.html/, /Figure 8/],
 ] as const)('a search for "%s" leads to its subject', ([query, page, words]) => {
   const [first] = search(query);
-  expect(first!.id).toMatch(page);
+  expect(first!.id.replace('manual/', '')).toMatch(page);
   expect(`${first!.heading} ${first!.excerpt[1] ?? ''}`).toMatch(words);
 });
 

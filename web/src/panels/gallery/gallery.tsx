@@ -3,7 +3,7 @@ import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Bundled } from '../../state/scenario-list';
 import { adopt } from '../../adopt';
-import { close, Dialog } from '../../ui/dialog';
+import { close } from '../../ui/dialog';
 import { plural } from '../../ui/format';
 import { cards, chapters, matching, type GalleryEntry } from './entries';
 import css from './gallery.css?inline';
@@ -25,55 +25,54 @@ export function Gallery() {
   const count = shown.value.length + others.length;
   const box = useRef<HTMLDivElement>(null);
   const found = chapters(shown.value);
-  // After an early second render this effect runs before the dialog's own, which opens it.
-  useEffect(() => queueMicrotask(() => goToChapter(box.current!, takeWantedChapter())), []);
+  useEffect(() => {
+    box.current!.querySelector('input')!.focus();
+    goToChapter(box.current!, takeWantedChapter());
+  }, []);
 
   return (
-    <Dialog title="Scenarios" help="scenarios">
-      <div
-        class="gallery"
-        ref={box}
-        onKeyDown={(event) => {
-          if (moveFocus(event, box.current)) event.preventDefault();
-        }}
-      >
-        <div class="gallery-head">
-          <input
-            type="search"
-            autofocus
-            aria-label="Search the scenarios"
-            placeholder="Search:  vote, §5.4, lease …"
-            value={typed.value}
-            onInput={(event) => (typed.value = event.currentTarget.value)}
-          />
-          <p class="quiet-text" role="status">
-            {plural(count, 'scenario')}
-          </p>
-          <OwnFile />
-        </div>
-        <nav class="gallery-chapters" aria-label="Chapters">
-          {[...found.map(({ name }) => name), ...headingsOf(others)].map((name) => (
-            <button key={name} class="quiet" onClick={() => goToChapter(box.current!, name)}>
-              {name}
-            </button>
-          ))}
-        </nav>
-        <div>
-          {found.map(({ name, entries }) => (
-            <section key={name}>
-              <h3>{name}</h3>
-              <div class="gallery-cards">
-                {entries.map((entry) => (
-                  <Entry key={entry.scenario.id} entry={entry} />
-                ))}
-              </div>
-            </section>
-          ))}
-          <ScenarioList of={others} />
-          {count === 0 ? <p class="quiet-text">No scenarios match.</p> : null}
-        </div>
+    <div
+      class="gallery"
+      ref={box}
+      onKeyDown={(event) => {
+        if (moveFocus(event, box.current)) event.preventDefault();
+      }}
+    >
+      <div class="gallery-head">
+        <input
+          type="search"
+          aria-label="Search the scenarios"
+          placeholder="Search:  vote, §5.4, lease …"
+          value={typed.value}
+          onInput={(event) => (typed.value = event.currentTarget.value)}
+        />
+        <p class="quiet-text" role="status">
+          {plural(count, 'scenario')}
+        </p>
+        <OwnFile />
       </div>
-    </Dialog>
+      <nav class="gallery-chapters" aria-label="Chapters">
+        {[...found.map(({ name }) => name), ...headingsOf(others)].map((name) => (
+          <button key={name} class="quiet" onClick={() => goToChapter(box.current!, name)}>
+            {name}
+          </button>
+        ))}
+      </nav>
+      <div>
+        {found.map(({ name, entries }) => (
+          <section key={name}>
+            <h3>{name}</h3>
+            <div class="gallery-cards">
+              {entries.map((entry) => (
+                <Entry key={entry.scenario.id} entry={entry} />
+              ))}
+            </div>
+          </section>
+        ))}
+        <ScenarioList of={others} />
+        {count === 0 ? <p class="quiet-text">No scenarios match.</p> : null}
+      </div>
+    </div>
   );
 }
 
@@ -82,7 +81,7 @@ function goToChapter(box: HTMLElement, name: string | undefined): void {
   const section = [...box.querySelectorAll('h3')].find((head) => head.textContent === name)?.parentElement;
   if (!section) return;
   const below = box.querySelector('.gallery-head')!.getBoundingClientRect().bottom;
-  box.closest('dialog')!.scrollTop += section.getBoundingClientRect().top - below;
+  box.closest('.place-body')!.scrollTop += section.getBoundingClientRect().top - below;
   section.querySelector('button')?.focus({ preventScroll: true });
 }
 

@@ -18,7 +18,6 @@ import {
 import { tell } from '../../state/notices';
 import { bundledScenarios } from '../../state/scenarios';
 import { adopt } from '../../adopt';
-import { Dialog } from '../../ui/dialog';
 import { DropHere } from '../../ui/drop-here';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
@@ -39,26 +38,24 @@ export function Grader() {
     return dismissUndo;
   }, []);
   return (
-    <Dialog title="Course tests on our Raft" help="tests">
-      <DropHere take={takeDropped}>
-        <div class="grader">
-          <p class="grader-whose">
-            <b>These results are for the Raft built into this page, not for your program.</b> To test yours,
-            close this and press “Write”, or use the command line.
-          </p>
-          <Controls />
-          <Feedback />
-          {room.value === 'wide' ? <Table /> : <Cards />}
-          <p class="quiet-text grader-notes">
-            The small numbers are the limits for bonus, full and partial credit. With several seeds, the worst
-            tier is shown. Latency is simulated at 100 µs per hop.
-            {[...tallies.value.values()].some(({ warnings }) => warnings.length > 0)
-              ? ' *: the grader ignores a field of this file; the test’s details say which.'
-              : ''}
-          </p>
-        </div>
-      </DropHere>
-    </Dialog>
+    <DropHere take={takeDropped}>
+      <div class="grader">
+        <p class="grader-whose">
+          <b>These results are for the Raft built into this page, not for your program.</b> To test yours,
+          close this and press “Write”, or use the command line.
+        </p>
+        <Controls />
+        <Feedback />
+        {room.value === 'wide' ? <Table /> : <Cards />}
+        <p class="quiet-text grader-notes">
+          The small numbers are the limits for bonus, full and partial credit. With several seeds, the worst
+          tier is shown. Latency is simulated at 100 µs per hop.
+          {[...tallies.value.values()].some(({ warnings }) => warnings.length > 0)
+            ? ' *: the grader ignores a field of this file; the test’s details say which.'
+            : ''}
+        </p>
+      </div>
+    </DropHere>
   );
 }
 

@@ -54,7 +54,7 @@ export async function nextStep(): Promise<void> {
 function followClicker(): () => void {
   const onKey = (e: KeyboardEvent): void => {
     if (e.key !== 'PageDown' && e.key !== 'PageUp') return;
-    if (e.ctrlKey || e.metaKey || e.altKey || document.querySelector('dialog:modal')) return;
+    if (e.ctrlKey || e.metaKey || e.altKey || openDialog.peek()) return;
     e.preventDefault();
     e.stopPropagation();
     if (e.repeat) return;

@@ -1,5 +1,5 @@
 /**
- * Keeps the open view in the address bar, or else the current run, and opens links entered there.
+ * Keeps the open view or activity in the address bar, or else the current run, and opens links entered there.
  *
  * Opening or closing a view adds an entry to the browser's history. Back and Forward between those
  * entries change only the view, so they never discard work on the stage.
@@ -7,6 +7,7 @@
 import { effect } from '@preact/signals';
 import { fragmentOf, isLink, MAX_LINK_LENGTH, readLink } from '../../share/link';
 import { embedded, isOpenedAnew, keep, keptOnReload } from '../../state/kept';
+import { activityOnStage, leaveActivity } from '../../state/learning';
 import { goingTo } from '../../state/moment';
 import { changes, frame, playing, runsSeen } from '../../state/run';
 import { selected } from '../../state/selection';
@@ -14,7 +15,7 @@ import { openDialog, type DialogName } from '../../ui/dialogs';
 import { bottomPanels, view } from '../view';
 import { openShared } from './opening';
 import { runOnScreen, whyNotShareable } from './on-screen';
-import { openView, routeOf } from './routes';
+import { isActivityAddress, openView, routeOf } from './routes';
 
 /** Min real ms between URL updates. Browsers limit the rate, and a playing run outdates the URL anyway. */
 const UPDATE_INTERVAL_MS = { playing: 2000, standing: 300 } as const;
@@ -44,14 +45,17 @@ let viewOfEntry: DialogName | undefined;
 /** How many addresses are being opened. The views that they open need no further entry. */
 let following = 0;
 
-/** Starts syncing the URL. In an embed that is the frame's URL, which is not visible. */
-export async function keepAddress(): Promise<void> {
+/** Starts syncing the URL. In an embed that is the frame's URL, which is not visible. `restore` runs before the URL opens. */
+export async function keepAddress(restore?: () => Promise<void>): Promise<void> {
   addEventListener('hashchange', () => void openAddress());
+  if (!embedded) document.body.addEventListener('click', followLink);
   const coveredRun = embedded ? null : keptOnReload(COVERED_RUN);
   if (coveredRun && routeOf(location.hash)) await openRun(coveredRun, false);
+  await restore?.();
   await openAddress(isOpenedAnew());
   // Right away, so that an immediate reload finds the view.
   openView.subscribe(() => queueMicrotask(showAddress));
+  activityOnStage.subscribe(() => queueMicrotask(showAddress));
   let later: ReturnType<typeof setTimeout> | undefined;
   effect(() => {
     // Everything that the URL holds, except the settings, which change along with these.
@@ -77,6 +81,20 @@ export async function keepAddress(): Promise<void> {
   });
 }
 
+/** A link within the page adds an entry that shares the stage. The browser's own entry would start a new visit. */
+function followLink(event: MouseEvent): void {
+  if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+  const link = event.target instanceof Element ? event.target.closest('a') : null;
+  const fragment = link?.getAttribute('href') ?? '';
+  if (!routeOf(fragment)) return;
+
+  event.preventDefault();
+  const isHere = fragment === location.hash || (fragment === '#play' && !routeOf(location.hash));
+  if (isHere) history.replaceState(stateOf(fragment), '', fragment);
+  else history.pushState(stateOf(fragment), '', fragment);
+  void openAddress();
+}
+
 async function openAddress(isNew = true): Promise<void> {
   if (!hasUnopenedLink()) return;
   written = location.hash;
@@ -85,14 +103,23 @@ async function openAddress(isNew = true): Promise<void> {
   const route = routeOf(written);
   following += 1;
   try {
-    if (openView.peek()) openDialog.value = null;
+    // An activity closes the view once it has loaded, so that the previous run does not show meanwhile.
+    if (openView.peek() && !isActivityAddress(written)) openDialog.value = null;
+
     if (route) await route();
     else if (!sharesStage) await openRun(written, isNew);
+    else if (activityOnStage.peek()) await returnToRun(written);
   } finally {
     following -= 1;
     viewOfEntry = openView.peek()?.name;
   }
   void write();
+}
+
+/** Goes back from a lesson or exercise, which keeps its work, to the run that it replaced. */
+async function returnToRun(fragment: string): Promise<void> {
+  await leaveActivity();
+  if (isLink(fragment)) await openRun(fragment, false);
 }
 
 async function openRun(fragment: string, isNew: boolean): Promise<void> {
@@ -131,8 +158,9 @@ function showAddress(): void {
   // The user may have entered a link whose `hashchange` has not fired yet.
   if (following > 0 || hasUnopenedLink()) return;
   const shown = embedded ? null : openView.peek();
-  if (!embedded) keep(COVERED_RUN, shown && runFragment, 'sessionStorage');
-  const fragment = shown?.address ?? runFragment;
+  const cover = shown?.address ?? activityOnStage.peek();
+  if (!embedded) keep(COVERED_RUN, cover && runFragment, 'sessionStorage');
+  const fragment = cover ?? runFragment;
   const next = location.href.split('#')[0]! + fragment;
   if (shown?.name !== viewOfEntry) history.pushState(stateOf(fragment), '', next);
   else if (next !== location.href || !isOwnEntry()) history.replaceState(stateOf(fragment), '', next);

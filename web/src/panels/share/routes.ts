@@ -1,11 +1,12 @@
 /** The fragments that open something other than a shared run. The manual links to them. */
 import { computed } from '@preact/signals';
-import { wantLesson } from '../../state/learning';
+import { activities, leaveActivity } from '../../state/learning';
 import { fetched } from '../../state/parts';
 import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../../state/puzzles';
 import { TEACH_PARTS, teachPart } from '../../state/teach-part';
 import { whatIfAddress } from '../../state/what-if';
-import { openDialog, type DialogName } from '../../ui/dialogs';
+import { openDialog, openPlace, type PlaceName } from '../../ui/dialogs';
+import { openGallery, REAL_BUGS } from '../gallery/open';
 import { programs } from '../programs';
 
 /** `rest` is what follows the route's name and its dot. */
@@ -14,9 +15,16 @@ type Open = (rest: string, fragment: string) => unknown;
 /** A name that ends in a dot matches every fragment that starts with it. */
 const ROUTES: Record<string, Open> = {
   '#learn': () => (openDialog.value = 'lessons'),
-  '#lesson.': wantLesson,
+  '#play': leaveActivity,
+  '#challenges': () => (openDialog.value = 'challenges'),
+  '#debug': openDebug,
+  '#debug.': openDebug,
+  '#lesson.': async (target) => (await activities())?.openLesson(target),
+  '#exercise.': async (id) => (await activities())?.openExercise(id),
+  '#step.': async (id) => (await activities())?.openStep(id),
   '#course.': async (_, link) => (await fetched(() => import('../course')))?.openCourseLink(link),
   '#gallery': () => (openDialog.value = 'gallery'),
+  '#gallery.': (chapter) => openGallery(chapter === 'real-bugs' ? REAL_BUGS : undefined),
   '#scenario.': async (id) => (await fetched(() => import('./bundled-link')))?.openBundled(id),
   '#course-tests': () => (openDialog.value = 'grader'),
   '#puzzles': (_, link) => openPuzzles(link, { show: 'drawing' }),
@@ -37,8 +45,10 @@ const ROUTES: Record<string, Open> = {
     (await fetched(() => import('../recorded-test/served')))?.openServedTest(secret),
 };
 
-/** The dialogs that are views of their own, each with the fragment that opens it as it is now. */
-const VIEWS: Partial<Record<DialogName, () => string>> = {
+/** The fragment that opens each place as it is now. */
+const VIEWS: Record<PlaceName, () => string> = {
+  challenges: () => '#challenges',
+  debug: () => '#debug',
   lessons: () => '#learn',
   gallery: () => '#gallery',
   grader: () => '#course-tests',
@@ -49,9 +59,8 @@ const VIEWS: Partial<Record<DialogName, () => string>> = {
 
 /** The view that covers the stage; null if there is none. */
 export const openView = computed(() => {
-  const name = openDialog.value;
-  const address = name && VIEWS[name]?.();
-  return address ? { name, address } : null;
+  const name = openPlace.value;
+  return name && { name, address: VIEWS[name]() };
 });
 
 /** A function that opens the fragment; null if no route matches it. */
@@ -59,6 +68,15 @@ export function routeOf(fragment: string): (() => unknown) | null {
   const name = /^#[^.]*\.?/.exec(fragment)?.[0] ?? '';
   const open = ROUTES[name];
   return open ? () => open(fragment.slice(name.length), fragment) : null;
+}
+
+/** Whether the fragment opens a lesson or an exercise. */
+export const isActivityAddress = (fragment: string): boolean => /^#(lesson|exercise)\./.test(fragment);
+
+async function openDebug(choice: string): Promise<void> {
+  if (choice === 'program') await (await programs())?.openOwn();
+  else if (choice === 'go') (await programs())?.explainGo();
+  else openDialog.value = 'debug';
 }
 
 function openPuzzles(address: string, request: PuzzleRequest): void {

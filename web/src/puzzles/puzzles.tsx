@@ -1,12 +1,10 @@
-/** The dialog of log puzzles: draw and ask, practice, and print an exam. */
+/** The page of log puzzles: draw and ask, practice, and print an exam. */
 import { effect, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { puzzleFragment, readPuzzleLink } from '../share/puzzle-link';
 import { tellWrong } from '../state/notices';
 import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../state/puzzles';
-import { pauseFor } from '../state/run';
-import { Dialog } from '../ui/dialog';
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
 import { draw, drawFirst, drawText, topic } from './board';
@@ -98,13 +96,11 @@ function explore(puzzle: Puzzle, question: PuzzleSpec['question']): void {
   topic.value = question;
   game.value = null;
   part.value = 'draw';
-  document.querySelector<HTMLElement>('dialog:has(.puzzles)')?.focus();
+  document.querySelector<HTMLElement>('.place-body')?.focus();
 }
 
-export function PuzzlesDialog() {
+export function Puzzles() {
   const limits = loaded.value;
-  // The dialog covers the stage, whose logs should stay as the user last saw them.
-  useEffect(pauseFor, []);
   useEffect(() => {
     let isFirst = true;
     return puzzleRequest.subscribe((request) => {
@@ -119,30 +115,28 @@ export function PuzzlesDialog() {
     if (chosen === 'practice') void follow({ show: 'practice' });
   };
   return (
-    <Dialog title="Log puzzles" help="puzzles">
-      <div class="puzzles">
-        <div class="puzzle-parts">
-          <Segments<Part>
-            label="Part"
-            value={part.value}
-            options={[
-              ['draw', 'Draw and ask'],
-              ['practice', 'Practice'],
-              ['exam', 'Print an exam'],
-            ]}
-            set={choose}
-          />
-        </div>
-        {typeof limits === 'string' ? (
-          <p role="status">{limits}</p>
-        ) : (
-          <>
-            {part.value === 'draw' && <DrawAndAsk limits={limits} />}
-            {part.value === 'practice' && <Practice limits={limits} explore={explore} />}
-            {part.value === 'exam' && <ExamPrinter />}
-          </>
-        )}
+    <div class="puzzles">
+      <div class="puzzle-parts">
+        <Segments<Part>
+          label="Part"
+          value={part.value}
+          options={[
+            ['draw', 'Draw and ask'],
+            ['practice', 'Practice'],
+            ['exam', 'Print an exam'],
+          ]}
+          set={choose}
+        />
       </div>
-    </Dialog>
+      {typeof limits === 'string' ? (
+        <p role="status">{limits}</p>
+      ) : (
+        <>
+          {part.value === 'draw' && <DrawAndAsk limits={limits} />}
+          {part.value === 'practice' && <Practice limits={limits} explore={explore} />}
+          {part.value === 'exam' && <ExamPrinter />}
+        </>
+      )}
+    </div>
   );
 }

@@ -1,9 +1,7 @@
 /** "What if?": the gallery of questions, the rules to change, and what a change breaks. */
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { adopt } from '../adopt';
 import type { WhatIfPlace } from '../share/what-if-link';
-import { pauseFor } from '../state/run';
-import { Dialog } from '../ui/dialog';
 import { Icon } from '../ui/icons';
 import { ChallengePage, ChangePage, QuestionPage, SwitchPage } from './pages';
 import { Gallery } from './gallery';
@@ -15,25 +13,21 @@ import css from './what-if.css?inline';
 
 adopt(css);
 
-export function WhatIfDialog() {
+export function WhatIf() {
   const [attempt, setAttempt] = useState(0);
   const { output: catalog, error } = useModel(loadCatalog, attempt);
   const shown = place.value;
-  // The dialog covers the stage, which would compete with the search for the processor.
-  useEffect(pauseFor, []);
   return (
-    <Dialog title="What if?" help="whatIf">
-      <div class="whatif">
-        {catalog && shown ? (
-          <Views catalog={catalog} shown={shown} />
-        ) : (
-          <p class="whatif-wait" role="status">
-            {error ?? 'Loading…'}
-            {error && <button onClick={() => setAttempt(attempt + 1)}>Try again</button>}
-          </p>
-        )}
-      </div>
-    </Dialog>
+    <div class="whatif">
+      {catalog && shown ? (
+        <Views catalog={catalog} shown={shown} />
+      ) : (
+        <p class="whatif-wait" role="status">
+          {error ?? 'Loading…'}
+          {error && <button onClick={() => setAttempt(attempt + 1)}>Try again</button>}
+        </p>
+      )}
+    </div>
   );
 }
 
@@ -53,7 +47,7 @@ function Views({ catalog, shown }: Props) {
 
   // A new view starts at its top. The gallery returns to the card that was opened.
   useLayoutEffect(() => {
-    root.current!.closest('dialog')!.scrollTop = 0;
+    root.current!.closest('.place-body')!.scrollTop = 0;
     const card = root.current!.querySelector<HTMLElement>(`a[href="#what-if.${lastEntry.current}"]`);
     if (card) card.focus();
     else root.current!.focus({ preventScroll: true });
@@ -100,11 +94,11 @@ function View({ catalog, shown }: Props) {
 
 function Entry({ catalog, id }: { catalog: Catalog; id: string }) {
   const question = catalog.questions.find((one) => one.id === id);
-  if (question) return <QuestionPage catalog={catalog} question={question} />;
+  if (question) return <QuestionPage question={question} />;
   const switched = catalog.switches.find((one) => one.id === id);
-  if (switched) return <SwitchPage catalog={catalog} question={switched} />;
+  if (switched) return <SwitchPage question={switched} />;
   const challenge = catalog.challenges.find((one) => one.id === id);
-  if (challenge) return <ChallengePage catalog={catalog} challenge={challenge} />;
+  if (challenge) return <ChallengePage challenge={challenge} />;
   return (
     <>
       <p class="whatif-callout" data-tone="warn" role="alert">

@@ -1,13 +1,15 @@
-/** Finds the sections of the manual that match some words. */
+/** Finds the activities, tools, terms and sections of the manual that match some words. */
 import MiniSearch from 'minisearch';
 
 export interface Entry {
-  /** The section's address. */
+  /** Its address, from the site's root. */
   id: string;
-  /** The title of its page. */
+  /** Its kind, or the title of its page. */
   title: string;
   heading: string;
   text: string;
+  /** Words that find it, but are not shown. */
+  keywords?: string;
 }
 
 export interface Hit extends Entry {
@@ -18,8 +20,8 @@ export interface Hit extends Entry {
 /** People type whole questions, such as "what is a salt". */
 const IGNORED = new Set('a an are can do does how i in is it my of the to what where which why'.split(' '));
 
-/** A figure of the paper is one word, or "figure 8" would find every page that has figures and an 8. */
-const WORD = /\b[Ff]ig(?:ure|\.)? ?\d+|[\p{L}\p{N}]+/gu;
+/** "6.824" is one word. So is a figure of the paper, or "figure 8" would find every page that has figures and an 8. */
+const WORD = /\b[Ff]ig(?:ure|\.)? ?\d+|\d+(?:\.\d+)+|[\p{L}\p{N}]+/gu;
 
 /** Words that people search for, and the words of the manual that they stand for. "Go" is not the verb "go". */
 const SYNONYMS = new Map([
@@ -27,6 +29,11 @@ const SYNONYMS = new Map([
   ['grading', ['grade', 'Grade', 'grader', 'Gradescope']],
   ['autograder', ['Gradescope', 'grader']],
   ['homework', ['assignment', 'exercise', 'exercises', 'Exercise']],
+  ['6.824', ['6.5840']],
+  ['netsplit', ['partition', 'Partition']],
+  ['reconfiguration', ['membership', 'Membership']],
+  ['compaction', ['Snapshot', 'Snapshots']],
+  ['persistence', ['Durable', 'persist']],
   ['js', ['JavaScript']],
 ]);
 
@@ -43,15 +50,20 @@ const EXCERPT = 170;
 const LEAD = 50;
 
 /** The measurements of a subject come after its explanation. */
-const boostDocument = (id: string): number => (id.startsWith('figures.html') ? 0.6 : 1);
+const boostDocument = (id: string): number => (id.startsWith('manual/figures.html') ? 0.6 : 1);
 
 export function searchIn(entries: Entry[]): (query: string) => Hit[] {
   const byId = new Map(entries.map((entry) => [entry.id, entry]));
   const index = new MiniSearch<Entry>({
-    fields: ['title', 'heading', 'text'],
+    fields: ['title', 'heading', 'text', 'keywords'],
     tokenize: (text) => text.match(WORD) ?? [],
     processTerm: (word) => [termOf(word) ?? [], synonymsOf(word)].flat(),
-    searchOptions: { boost: { heading: 4, title: 1.5 }, prefix: true, processTerm: termOf, boostDocument },
+    searchOptions: {
+      boost: { heading: 4, keywords: 2, title: 1.5 },
+      prefix: true,
+      processTerm: termOf,
+      boostDocument,
+    },
   });
   index.addAll(entries);
   return (query) => {
@@ -64,7 +76,7 @@ export function searchIn(entries: Entry[]): (query: string) => Hit[] {
   };
 }
 
-/** `terms` are words of the index, so they have only letters and digits. */
+/** `terms` are words of the index, so they have only letters, digits and dots. */
 function excerptOf(text: string, terms: string[]): string[] {
   const words = terms.flatMap((term) => [
     term.replace(/^figure(?=\d)/, 'figure ?'),

@@ -1,13 +1,26 @@
-/** The search field in the manual's header, with its list of results. */
-import { searchIn, type Entry, type Hit } from './search.ts';
+/** The search field in the site's header, with its list of results. */
+import type { Entry, Hit } from './search.ts';
 
 const MAX_HITS = 12;
 
-type Search = ReturnType<typeof searchIn>;
+type Search = (query: string) => Hit[];
 
-async function load(): Promise<Search | null> {
+/** The kind of page that has the search field. */
+type Host = 'playground' | 'essay' | 'manual';
+
+function linkFrom(host: Host, address: string): string {
+  if (host === 'manual') return `../${address}`;
+  // The playground may be open under its folder's address, and must not reload.
+  return host === 'playground' ? address.replace(/^index\.html#/, '#') : address;
+}
+
+async function load(host: Host): Promise<Search | null> {
   try {
-    return searchIn((await (await fetch('search.json')).json()) as Entry[]);
+    const [{ searchIn }, response] = await Promise.all([
+      import('./search.ts'),
+      fetch(linkFrom(host, 'search.json')),
+    ]);
+    return searchIn((await response.json()) as Entry[]);
   } catch {
     return null;
   }
@@ -19,42 +32,50 @@ function element<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, ...children:
   return made;
 }
 
-function itemOf({ id, title, heading, excerpt }: Hit): HTMLElement {
+function itemOf({ id, title, heading, excerpt }: Hit, host: Host): HTMLElement {
   const pieces = excerpt.map((piece, nth) => (nth % 2 === 1 ? element('mark', piece) : piece));
   const page = element('small', title === heading ? '' : title);
   const link = element('a', element('b', heading), ' ', page, element('p', ...pieces));
-  link.href = id;
+  link.href = linkFrom(host, id);
   return element('li', link);
 }
 
 function summary(count: number): string {
-  if (count > MAX_HITS) return `The best ${MAX_HITS} of ${count} sections`;
-  return count === 0 ? 'Nothing found' : count === 1 ? '1 section' : `${count} sections`;
+  if (count > MAX_HITS) return `The best ${MAX_HITS} of ${count} results`;
+  return count === 0 ? 'Nothing found' : count === 1 ? '1 result' : `${count} results`;
 }
 
-export function startSearch(box: HTMLElement): void {
+export function startSearch(box: HTMLElement, host: Host): void {
   const field = box.querySelector('input')!;
-  const results = box.querySelector<HTMLElement>('.results')!;
-  const status = results.querySelector('p')!;
-  const list = results.querySelector('ul')!;
+  const status = element('p');
+  status.setAttribute('role', 'status');
+  const list = element('ul');
+  const results = element('div', status, list);
+  Object.assign(results, { className: 'site-results', lang: 'en', hidden: true });
+  box.append(results);
+
   let loading: Promise<Search | null> | undefined;
 
   async function show(): Promise<void> {
-    const search = await (loading ??= load());
+    const search = await (loading ??= load(host));
     // Try again at the next key.
     if (!search) loading = undefined;
     const query = field.value.trim();
     const hits = search?.(query) ?? [];
     results.hidden = query === '';
     status.textContent = search ? summary(hits.length) : 'The search could not be loaded. Are you offline?';
-    list.replaceChildren(...hits.slice(0, MAX_HITS).map(itemOf));
+    list.replaceChildren(...hits.slice(0, MAX_HITS).map((hit) => itemOf(hit, host)));
   }
 
   function onKey(event: KeyboardEvent): void {
+    // The playground's shortcuts must not act on keys that are meant for the search.
+    if (event.key !== 'F6') event.stopPropagation();
     if (event.isComposing) return;
+
     if (event.key === 'Escape') {
+      if (field.value === '') field.blur();
+      else field.focus();
       field.value = '';
-      field.focus();
       results.hidden = true;
     } else if (event.key === 'Enter' && event.target === field) {
       void show().then(() => list.querySelector('a')?.click());
@@ -70,7 +91,11 @@ export function startSearch(box: HTMLElement): void {
   field.addEventListener('input', () => void show());
   box.addEventListener('keydown', onKey);
   // A result may be on this page, which then does not reload.
-  list.addEventListener('click', () => (results.hidden = true));
+  list.addEventListener('click', () => {
+    results.hidden = true;
+    field.value = '';
+    field.blur();
+  });
   for (const type of ['pointerdown', 'focusin'])
     document.addEventListener(type, ({ target }) => {
       if (!box.contains(target as Node)) results.hidden = true;

@@ -1,8 +1,7 @@
-/** The teachers' dialog: set up a course, judge hand-ins and write exercises. Nothing leaves the browser. */
+/** The teachers' page: set up a course, judge hand-ins and write exercises. Nothing leaves the browser. */
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { teachPart as part, type TeachPart } from '../state/teach-part';
-import { Dialog } from '../ui/dialog';
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
 import { HandIns } from './hand-ins-part';
@@ -21,27 +20,25 @@ const Exam = onDemand(() => import('../puzzles/exam').then((m) => m.ExamPrinter)
 
 const PARTS = { 'set-up': SetUp, 'hand-ins': HandIns, write: Write, exam: Exam };
 
-export function TeachDialog() {
+export function Teach() {
   useEffect(() => void loadBundled(), []);
   const Part = PARTS[part.value];
   return (
-    <Dialog title="For teachers" help="teaching">
-      <div class="teach">
-        <div class="teach-parts">
-          <Segments<TeachPart>
-            label="Part"
-            value={part.value}
-            options={[
-              ['set-up', 'Create an assignment'],
-              ['hand-ins', 'Submissions'],
-              ['write', 'Write an exercise'],
-              ['exam', 'Print an exam'],
-            ]}
-            set={(chosen) => (part.value = chosen)}
-          />
-        </div>
-        <Part />
+    <div class="teach">
+      <div class="teach-parts">
+        <Segments<TeachPart>
+          label="Part"
+          value={part.value}
+          options={[
+            ['set-up', 'Create an assignment'],
+            ['hand-ins', 'Submissions'],
+            ['write', 'Write an exercise'],
+            ['exam', 'Print an exam'],
+          ]}
+          set={(chosen) => (part.value = chosen)}
+        />
       </div>
-    </Dialog>
+      <Part />
+    </div>
   );
 }

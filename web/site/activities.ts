@@ -1,0 +1,44 @@
+/** Joins the content with the path. This runs at build time: `plugin.ts` gives the page only the result. */
+import { addressOf, KIND_NAMES, type Activity, type ActivityKey } from '../src/site/activity.ts';
+import { CHAPTERS, type ChapterId } from '../src/state/essay.ts';
+import { readContent, type Content } from './content.ts';
+import { COVERED_BY, PATH } from './path.ts';
+
+const NAMED = new Set(Object.values(PATH).flatMap(({ core, optional }) => [...core, ...optional]));
+
+const kindOrder = (key: ActivityKey): number => Object.keys(KIND_NAMES).indexOf(key.split(' ')[0]!);
+
+function buildCatalog(): Activity[] {
+  const unplaced = new Map<ActivityKey, Content>(
+    readContent().map((content) => [`${content.kind} ${content.id}`, content]),
+  );
+  const activities: Activity[] = [];
+
+  function add(key: ActivityKey, topic: ChapterId, track: Activity['track']): void {
+    const content = unplaced.get(key);
+    if (!content) throw new Error(`site/path.ts: "${key}" does not exist, or is listed twice`);
+
+    unplaced.delete(key);
+    activities.push({ ...content, key, topic, track, address: addressOf(content.kind, content.id) });
+  }
+
+  for (const { id: topic } of CHAPTERS) {
+    const { core, optional } = PATH[topic];
+    for (const key of core) add(key, topic, 'core');
+
+    const byTopic = [...unplaced.keys()].filter(
+      (key) => unplaced.get(key)?.topic === topic && !NAMED.has(key),
+    );
+    const branch = [...optional, ...byTopic].sort((a, b) => kindOrder(a) - kindOrder(b));
+    for (const key of branch) add(key, topic, 'optional');
+
+    for (const [id, cover] of Object.entries(COVERED_BY)) {
+      if (core.includes(cover) || optional.includes(cover)) add(`scenario ${id}`, topic, 'unlisted');
+    }
+  }
+
+  if (unplaced.size > 0) throw new Error(`site/path.ts must list ${[...unplaced.keys()].join(', ')}`);
+  return activities;
+}
+
+export const ACTIVITIES: readonly Activity[] = buildCatalog();

@@ -1,0 +1,52 @@
+/** The right end of the header: the search, the manual and the page's own settings. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { version } from '../../package.json';
+import { room } from '../panels/view';
+import { startSearch } from '../site/search-box';
+import { SEARCH_HINT } from '../site/sections';
+import { leaveActivity } from '../state/learning';
+import { theme, type Theme } from '../state/theme';
+import { openDialog } from '../ui/dialogs';
+import { ManualLink } from '../ui/manual-link';
+import { manualAddress } from '../ui/manual-topics';
+import { Menu } from '../ui/menu';
+import { playStory } from './opening';
+
+const NEXT_THEME: Record<Theme, Theme> = { system: 'light', light: 'dark', dark: 'system' };
+
+async function playIntroduction(): Promise<void> {
+  openDialog.value = null;
+  await leaveActivity();
+  await playStory();
+}
+
+export function HeaderTools() {
+  const search = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => startSearch(search.current!, 'playground'), []);
+
+  const isPhone = room.value === 'phone';
+  const items = [
+    isPhone && { text: 'Help', run: () => open(manualAddress('home'), '_blank', 'noopener') },
+    { text: 'Play the introduction', run: playIntroduction },
+    { text: `Theme: ${theme.value}`, run: () => (theme.value = NEXT_THEME[theme.value]) },
+    !isPhone && { text: 'Keyboard shortcuts', shortcut: '?', run: () => (openDialog.value = 'help') },
+  ];
+
+  return (
+    <>
+      <div ref={search} class="site-search" role="search">
+        <input
+          type="search"
+          aria-label="Search the site"
+          placeholder={SEARCH_HINT}
+          autoComplete="off"
+          spellcheck={false}
+        />
+      </div>
+      <div class="site-tools">
+        {isPhone ? null : <ManualLink topic="home" text="Help" />}
+        <Menu name="More" icon="more" groups={[{ title: `This page (version ${version})`, items }]} />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,112 @@
+/** The row above the stage: the run's name, and the tools that work on this run. */
+import { openDialog, openPlace, type DialogName } from '../ui/dialogs';
+import {
+  splitBottomPanel,
+  toggleBottomPanel,
+  bottomPanels,
+  isGuided,
+  isSeen,
+  workbench,
+  room,
+  shown,
+  timeTools,
+  togglePanel,
+  type BottomPanel,
+  type View,
+  toggleSettings,
+} from '../panels/view';
+import { Icon } from '../ui/icons';
+import { onDemand } from '../ui/on-demand';
+import { Menu, type Item } from '../ui/menu';
+import { title } from '../panels/open-text';
+import { openStageLogs } from '../puzzles/open';
+import { mayHaveProgress } from '../site/position';
+import { redo, undo } from '../state/moment';
+import { fetched } from '../state/parts';
+import { can, restart } from '../state/run';
+import { explainMarks } from '../panels/timeline/line';
+
+const ContinueLink = onDemand(() => import('../lessons/continue-link').then((m) => m.ContinueLink));
+
+const opens = (name: DialogName) => () => (openDialog.value = openDialog.value === name ? null : name);
+// The column's content loads first, or it would open blank and then change its width.
+const programs = () =>
+  fetched(() => import('../program/workbench/workbench').then(() => import('../program/open')));
+export const write = async () => (await programs())?.openProgram();
+export const readLogs = async () => (await fetched(() => import('../panels/sources/open')))?.openLogsPanel();
+const findFault = async () => (await fetched(() => import('../search/scenario-panel')))?.findInScenario();
+export const explore = async () => (await fetched(() => import('../search/explore-panel')))?.openExplorer();
+const present = async () => (await fetched(() => import('../panels/presenter/presenter')))?.togglePresenter();
+
+const panel = (text: string, which: View): Item => ({
+  text,
+  on: shown.value.includes(which),
+  run: () => togglePanel(which),
+});
+const bottomPanelItem = (text: string, which: BottomPanel, shortcut: string): Item => ({
+  text,
+  shortcut,
+  on: isSeen(which),
+  run: () => toggleBottomPanel(which),
+});
+
+export function RunBar() {
+  const phone = room.value === 'phone';
+  const isFreePlay = !isGuided.value && !workbench.value && !openPlace.value;
+
+  const views = [
+    // A phone has tabs for these.
+    phone ? [] : [panel('Details', 'inspector'), panel('Events', 'events'), panel('Client', 'client')],
+    [
+      bottomPanelItem('Diagram', 'diagram', '0'),
+      bottomPanelItem('History', 'history', 'Y'),
+      can('act') && bottomPanelItem('Branches', 'branches', 'B'),
+      bottomPanelItem('Find', 'find', 'F'),
+      !phone && {
+        text: 'Two side by side',
+        shortcut: ';',
+        on: bottomPanels.value.length > 1,
+        run: splitBottomPanel,
+      },
+    ],
+    [
+      { text: 'Time tools', on: timeTools.value, run: () => (timeTools.value = !timeTools.value) },
+      { text: 'Timeline legend', run: explainMarks },
+    ],
+  ];
+  const tools = [
+    [
+      can('act') && { text: 'Undo', shortcut: 'U', run: undo },
+      can('act') && { text: 'Redo', shortcut: 'K', run: redo },
+      { text: 'Start the run over', shortcut: 'R', run: restart },
+      can('tune') && { text: 'Settings', shortcut: 'S', run: toggleSettings },
+    ],
+    [
+      can('tune') && { text: 'Try random schedules', run: findFault },
+      can('tune') && { text: 'Try every schedule', run: explore },
+      { text: 'Ask about these logs', run: openStageLogs },
+    ],
+    [
+      phone && can('share') && { text: 'Share', run: opens('share') },
+      { text: 'Present', shortcut: 'Z', run: present },
+    ],
+  ];
+
+  return (
+    <>
+      <button class="quiet menu-button" title="Open a scenario or a file (O)" onClick={opens('gallery')}>
+        <span class="unseen">Scenario: </span>
+        <span class="title">{title}</span>
+        <Icon name="down" size={12} />
+      </button>
+      {isFreePlay && mayHaveProgress() && <ContinueLink />}
+      {!phone && can('share') && (
+        <button class="quiet" onClick={opens('share')}>
+          Share
+        </button>
+      )}
+      <Menu name="View" groups={views} />
+      <Menu name="Tools" groups={tools} />
+    </>
+  );
+}

@@ -1,0 +1,79 @@
+/** Opens lessons, exercises and coding steps by their addresses, and publishes the address of the open one. */
+import { effect, signal } from '@preact/signals';
+import { course } from '../panels/course';
+import { addressOf } from '../site/activity';
+import { findActivity } from '../site/catalog';
+import { activityOnStage } from '../state/learning';
+import { tell } from '../state/notices';
+import { openDialog } from '../ui/dialogs';
+import { awaitsLanguage, openCodeStep } from './code-steps';
+import { resolveExercise } from './course-exercise';
+import { exercise, leaveLesson, lesson, step } from './current';
+import { isOnStage, leaveExercise } from './current-exercise';
+import { tasksOf } from './next-task';
+import { goToStep } from './play-task';
+import { goToExercise, goToLesson } from './resume';
+import { isRunOf } from './watch-progress';
+
+function currentAddress(): string | null {
+  if (lesson.value && isRunOf(lesson.value.scenario)) {
+    const address = addressOf('lesson', lesson.value.id);
+    return step.value === 0 ? address : `${address}.${step.value + 1}`;
+  }
+
+  // An author's preview exists only in this tab.
+  if (exercise.value && !exercise.value.back && isOnStage.value)
+    return addressOf('exercise', exercise.value.id);
+  return null;
+}
+
+effect(() => void (activityOnStage.value = currentAddress()));
+
+function tellUnknown(what: string): void {
+  tell(`This link points to ${what} that this page does not have.`);
+}
+
+/** `target` is a lesson's ID, and may end in a dot and the number of a step. */
+export async function openLesson(target: string): Promise<void> {
+  const [id = '', stepNumber] = target.split('.');
+  if (!findActivity(`lesson ${id}`)) {
+    tellUnknown('a lesson');
+    return;
+  }
+  await goToLesson(id);
+
+  const opened = lesson.peek();
+  const index = Number(stepNumber) - 1;
+  if (opened?.id === id && opened.steps[index] && index !== step.peek()) await goToStep(opened, index);
+}
+
+export async function openExercise(id: string): Promise<void> {
+  const key = `exercise ${id}`;
+  const assignment = course.peek();
+  const isAssigned = assignment !== null && tasksOf(assignment).some((task) => task.key === key && task.link);
+
+  if (isAssigned || findActivity(key)) await goToExercise(resolveExercise(id));
+  else tellUnknown('an exercise');
+}
+
+/** The coding step that the dialog asks a language for. */
+export const stepToOpen = signal('');
+
+export async function openStep(id: string): Promise<void> {
+  if (!findActivity(`code ${id}`)) {
+    tellUnknown('a coding step');
+    return;
+  }
+  leave();
+  await openCodeStep(id);
+
+  if (awaitsLanguage.peek() === id) {
+    stepToOpen.value = id;
+    openDialog.value = 'language';
+  }
+}
+
+export function leave(): void {
+  leaveLesson();
+  if (exercise.peek()) leaveExercise();
+}

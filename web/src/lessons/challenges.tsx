@@ -1,0 +1,51 @@
+/** Challenges: the exercises, log puzzles and "What if?" questions, by topic. */
+import { signal } from '@preact/signals';
+import { isChallenge, type ActivityKind } from '../site/activity';
+import { Card, CardGroup, Intro } from '../site/cards';
+import { ACTIVITIES } from '../site/catalog';
+import { DESTINATIONS } from '../site/destinations';
+import { CHAPTERS } from '../state/essay';
+import { ActivityCard } from './activity-card';
+
+const FILTERS: [ActivityKind | null, string][] = [
+  [null, 'All'],
+  ['exercise', 'Exercises'],
+  ['puzzle', 'Log puzzles'],
+  ['what-if', 'What if?'],
+];
+
+const filter = signal<ActivityKind | null>(null);
+
+export function Challenges() {
+  const shown = ACTIVITIES.filter(isChallenge).filter(({ kind }) => !filter.value || kind === filter.value);
+  const topics = CHAPTERS.filter(({ id }) => shown.some(({ topic }) => topic === id));
+
+  return (
+    <>
+      <Intro title="Test what you know">
+        Steer a cluster into trouble, read its logs, or predict what a changed rule breaks.
+      </Intro>
+      <div class="site-filters" role="group" aria-label="Kind of challenge">
+        {FILTERS.map(([kind, name]) => (
+          <button key={name} aria-pressed={kind === filter.value} onClick={() => (filter.value = kind)}>
+            {name}
+          </button>
+        ))}
+      </div>
+      {topics.map(({ id, title }) => (
+        <CardGroup key={id} title={title}>
+          {shown
+            .filter(({ topic }) => topic === id)
+            .map((activity) => (
+              <ActivityCard key={activity.key} activity={activity} />
+            ))}
+        </CardGroup>
+      ))}
+      <CardGroup title="Make your own">
+        <Card to={DESTINATIONS.whatIf} />
+        <Card to={DESTINATIONS.drawLogs} />
+        <Card to={DESTINATIONS.write} />
+      </CardGroup>
+    </>
+  );
+}

@@ -1,0 +1,21 @@
+/** The first coding step asks for a language. */
+import { findActivity } from '../site/catalog';
+import { Dialog } from '../ui/dialog';
+import { stepToOpen } from './addresses';
+import { LANGUAGES, openCodeStep } from './code-steps';
+
+export function LanguageDialog() {
+  const id = stepToOpen.value;
+  return (
+    <Dialog title={findActivity(`code ${id}`)!.title} help="steps">
+      <p>Which language do you want to use?</p>
+      <div class="dialog-end">
+        {LANGUAGES.map(([language, name]) => (
+          <button key={name} onClick={() => void openCodeStep(id, language)}>
+            {name}
+          </button>
+        ))}
+      </div>
+    </Dialog>
+  );
+}

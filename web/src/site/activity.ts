@@ -1,0 +1,58 @@
+/** An activity is anything that a learner can open and finish. */
+import type { ExerciseKind } from '../engine/exercise-protocol';
+import type { ChapterId } from '../state/essay';
+
+export const KIND_NAMES = {
+  read: 'Reading',
+  lesson: 'Lesson',
+  exercise: 'Exercise',
+  puzzle: 'Log puzzles',
+  'what-if': 'What if?',
+  code: 'Coding step',
+  scenario: 'Tour',
+};
+
+export type ActivityKind = keyof typeof KIND_NAMES;
+
+/** IDs are unique only within a kind. Stored progress refers to these keys, so they must not change. */
+export type ActivityKey = `${ActivityKind} ${string}`;
+
+export interface Activity {
+  key: ActivityKey;
+  kind: ActivityKind;
+  id: string;
+  title: string;
+  /** A sentence or two of plain text. A challenge's summary never gives away its answer. */
+  summary: string;
+  topic: ChapterId;
+  /** An estimate. */
+  minutes: number;
+  /** A fragment of the playground's address, or another page. */
+  address: string;
+  /** Further words that the search finds it by. */
+  keywords: string;
+  /** Whether it is on the main path, on an optional branch, or only in the gallery and the search. */
+  track: 'core' | 'optional' | 'unlisted';
+  /** The number of a lesson's steps. */
+  steps?: number;
+  exerciseKind?: ExerciseKind;
+}
+
+const ADDRESS_PREFIXES: Record<ActivityKind, string> = {
+  read: 'raft.html#',
+  lesson: '#lesson.',
+  exercise: '#exercise.',
+  puzzle: '#practice.',
+  'what-if': '#what-if.',
+  code: '#step.',
+  scenario: '#scenario.',
+};
+
+export const addressOf = (kind: ActivityKind, id: string): string => ADDRESS_PREFIXES[kind] + id;
+
+/** An address as the site's other pages link to it. */
+export const withPage = (address: string): string =>
+  address.startsWith('#') ? `index.html${address}` : address;
+
+export const isChallenge = ({ kind }: Activity): boolean =>
+  kind === 'exercise' || kind === 'puzzle' || kind === 'what-if';

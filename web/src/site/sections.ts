@@ -1,0 +1,12 @@
+/** The links of the site's header. Each key is also the fragment that opens the section. */
+export const SECTIONS = {
+  learn: 'Learn',
+  play: 'Play',
+  challenges: 'Challenges',
+  debug: 'Debug',
+  teach: 'Teach',
+};
+
+export type Section = keyof typeof SECTIONS;
+
+export const SEARCH_HINT = 'Search: split brain, votedFor…';

@@ -1,0 +1,87 @@
+/** The places under the header, the activities' addresses, and the path that joins them. */
+import { expect } from 'vitest';
+import { courseFile } from '../../src/share/course-link';
+import type { Activity } from '../../src/site/activity';
+import { ACTIVITIES, CORE } from '../../src/site/catalog';
+import { exercise, lesson } from '../learner';
+import type { Person } from '../person';
+import { test } from './page';
+
+const hashOf = async (she: Person): Promise<string> => (await she.address()).hash;
+
+async function seesActivity(she: Person, { kind, title }: Activity): Promise<void> {
+  if (kind === 'scenario') await she.seesRun(title);
+  else if (kind === 'lesson') await lesson(she).locator('.eyebrow', { hasText: title }).waitFor();
+  else if (kind === 'puzzle')
+    await expect.poll(() => she.page.getByRole('radio', { name: title }).isChecked()).toBe(true);
+  else await she.page.locator('h2, h3', { hasText: title }).first().waitFor();
+}
+
+/** Does a lesson's last step, whose button does the earlier tasks too. */
+async function finishesLesson(she: Person): Promise<void> {
+  const card = lesson(she);
+  await card.locator('.guide-steps button').last().click();
+  while (!(await card.locator('.next-activity').isVisible())) {
+    await card.locator('.guide-options button, button.primary').first().click();
+    await she.seesPictures(3);
+  }
+}
+
+test('Next leads through the whole main path in order', async ({ visit }) => {
+  const she = await visit({ panels: '' });
+  const next = she.page.locator('.next-activity');
+
+  for (const [index, activity] of CORE.entries()) {
+    // The essay is another page. `unit/essay-text.test.ts` checks where its chapters lead.
+    if (activity.kind === 'read') continue;
+    if (CORE[index - 1]!.kind === 'read') await she.page.goto(new URL(activity.address, she.page.url()).href);
+    else await next.click();
+
+    await seesActivity(she, activity);
+    if (activity.kind === 'lesson') await finishesLesson(she);
+    await expect.poll(() => next.getAttribute('href')).toBe(CORE[index + 1]?.address ?? '#learn');
+  }
+});
+
+test.for(['lesson', 'exercise', 'puzzle', 'what-if', 'code', 'scenario'])(
+  'the address of the last %s opens it on a first visit',
+  async (kind, { visit }) => {
+    const activity = ACTIVITIES.findLast((one) => one.kind === kind)!;
+    await seesActivity(await visit({ panels: null, at: activity.address }), activity);
+  },
+);
+
+test('a place has an address and a title, and the run waits behind it', async ({ visit }) => {
+  const she = await visit({ panels: '' });
+  await she.goesTo('Debug');
+  await expect.poll(() => hashOf(she)).toBe('#debug');
+  await expect.poll(() => she.page.evaluate(() => document.title)).toBe('Debug · Raft Playground');
+
+  const before = await she.clock();
+  await she.page.keyboard.press('.');
+  await she.seesPictures(10);
+  await expect.poll(() => she.clock()).toBe(before);
+
+  await she.goesTo('Play');
+  await she.untilClock(before + 1);
+});
+
+test('a later visit continues with the activity that was open', async ({ visit }) => {
+  const she = await visit({ panels: '', at: '#exercise.split-vote' });
+  await she.seesRun('A split vote');
+  await expect.poll(() => hashOf(she)).toBe('#exercise.split-vote');
+
+  await she.page.goto(she.page.url().split('#')[0]!);
+  await she.page.locator('.run-continue').click();
+  await exercise(she).getByRole('heading', { name: 'A split vote' }).waitFor();
+});
+
+test('in an assignment, Next follows its tasks and ends at its page', async ({ visit }) => {
+  const she = await visit({ panels: '' });
+  const exercises = [{ id: 'stale-read' }, { id: 'split-vote' }];
+  await she.drops('week.course.json', courseFile({ title: 'Week 1', lessons: [], exercises }));
+  await she.page.getByRole('button', { name: /^A stale read/ }).click();
+  await exercise(she).getByRole('link', { name: 'Next: A split vote' }).click();
+  await exercise(she).getByRole('link', { name: 'Back to the assignment' }).click();
+  await she.page.getByRole('region', { name: 'Assignment' }).waitFor();
+});
