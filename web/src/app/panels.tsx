@@ -24,7 +24,7 @@ import {
 } from '../panels/view';
 import { showOnly } from '../scene/layers';
 import { Logs } from '../scene/logs';
-import { can, onceRunning } from '../state/run';
+import { can, narration, onceRunning } from '../state/run';
 import { areLogsBeside, hasOnlyLogs } from './logs-place';
 import { inStory } from './opening';
 import css from './panels.css?inline';
@@ -92,8 +92,14 @@ function OfRun() {
   if (inStory.value) return <BottomPanels of={['logs']} />;
   const open = ORDER.filter((panel) => shown.value.includes(panel));
   if (room.value === 'phone') {
-    // The logs stay in view while they matter: during a lesson about them, and while sending a request.
-    const keepsLogs = shown.value.length === 0 ? lessonShowsLogs.value === true : open[0] === 'client';
+    // The logs stay in view while they matter: during a tour or a lesson about them, and while sending a request.
+    const isTour =
+      narration.value !== null &&
+      !isGuided.value &&
+      !workbench.value &&
+      !settingsOpen.value &&
+      !presenting.value;
+    const keepsLogs = shown.value.length === 0 ? (lessonShowsLogs.value ?? isTour) : open[0] === 'client';
     return (
       <>
         {keepsLogs ? <div class="kept-logs">{panelNamed('logs')}</div> : null}
@@ -110,14 +116,14 @@ function OfRun() {
       </>
     );
   }
-  // The client form goes next to the clients, unless that side is taken.
-  const isLeftFree = room.value === 'wide' && !presenting.value && !isGuided.value && !workbench.value;
+  // The client form goes next to the clients, unless that side is taken. It shares the column of a lesson or exercise.
+  const isLeftFree = room.value === 'wide' && !presenting.value && !workbench.value;
   const isWithoutLogs = lessonShowsLogs.value === false && bottomPanels.value.join() === 'logs';
   const right = open.filter((panel) => panel !== 'client' || !isLeftFree);
   return (
     <>
       {right.length < open.length ? (
-        <aside class="left" aria-label="Left panel">
+        <aside class={isGuided.value ? 'left below-guide' : 'left'} aria-label="Left panel">
           <Closable panel="client" />
         </aside>
       ) : null}

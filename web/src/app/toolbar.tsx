@@ -4,13 +4,14 @@ import { openDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
 import { Menu } from '../ui/menu';
 import { cutCount } from '../panels/packed';
-import { ask } from '../panels/view';
+import { ask, room } from '../panels/view';
 import { tool } from '../scene/tool';
-import { changedFrame } from '../state/paced-frame';
+import { changedFrame, clients } from '../state/paced-frame';
 import { lostQuorum, clusterStatus } from '../panels/cluster-status';
 import { act, can, playback, tellOfMoment } from '../state/run';
 import { question } from '../state/selection';
 import { forbids } from '../state/offers';
+import { nextGet, nextPut, sendRequest } from '../panels/quick-request';
 import { Orders } from '../panels/orders';
 
 export function Toolbar() {
@@ -52,7 +53,8 @@ export function Toolbar() {
   ];
   return (
     <>
-      {can('request') && (
+      {playback.value ? null : <QuickRequests refusal={noPut} />}
+      {playback.value && can('request') && (
         <button
           aria-disabled={noPut !== undefined}
           title={noPut ?? (startsCommands ? `${verb} a command (P)` : 'Store or read a value (P)')}
@@ -70,6 +72,33 @@ export function Toolbar() {
       {takesOrders ? <Orders /> : null}
       {can('explain') && <Standing />}
     </>
+  );
+}
+
+function QuickRequests({ refusal }: { refusal: string | undefined }) {
+  const put = nextPut.value;
+  const get = nextGet.value;
+  const reason = refusal ?? (clients.value === 0 ? 'This run has no clients.' : undefined);
+
+  const button = (title: string, press: () => unknown) => ({
+    'aria-disabled': reason !== undefined,
+    title: reason ?? title,
+    onClick: () => (reason ? tellOfMoment(reason) : void press()),
+  });
+
+  return (
+    <div class="quick-requests" role="group" aria-label="Requests">
+      <button {...button(`${put.client} stores this value`, () => sendRequest(put))}>
+        Put {put.key}={put.value}
+      </button>
+      <button {...button(`${get.client} reads ${get.key}`, () => sendRequest(get))}>Get</button>
+      {/* A phone has a tab for the form. */}
+      {room.value !== 'phone' && (
+        <button aria-label="Another request…" {...button('Another request… (P)', () => ask({ op: 'put' }))}>
+          <Icon name="more" size={14} />
+        </button>
+      )}
+    </div>
   );
 }
 

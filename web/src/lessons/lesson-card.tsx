@@ -27,6 +27,7 @@ import {
 } from './play-task';
 import { doneIn, finish } from './progress';
 import { answer, answered } from './presenting';
+import { offerTaskRequests } from './task-requests';
 import { isRunOf } from './watch-progress';
 
 export function LessonCard({ lesson }: { lesson: Lesson }) {
@@ -35,6 +36,7 @@ export function LessonCard({ lesson }: { lesson: Lesson }) {
   usePathPosition(`lesson ${lesson.id}`);
   const isOnStage = isRunOf(lesson.scenario);
   useEffect(() => (isOnStage ? arrangeStage(lesson) : undefined), [lesson, isOnStage]);
+  useEffect(() => (isOnStage ? offerTaskRequests(lesson) : undefined), [lesson, isOnStage]);
   return (
     <section class="guide lesson" aria-label="Lesson" data-region tabIndex={-1}>
       <header class="guide-head">
@@ -110,9 +112,15 @@ function CurrentStep({ lesson }: { lesson: Lesson }) {
   const last = Math.max(place, playingTask.value ?? 0, ...(doneInRun.value ?? []));
   const departure = departureOf(lesson, last, actions.value.slice(0, count.value));
   const back = () => void backToLessonRun(lesson, place, done);
-  if (departure === 'actions') return <OwnRun title={step.title} back={back} />;
+
+  // Any way to a task's goal counts. But a question needs the lesson's run, and so does a scripted task.
+  const hasStoppedScript = actions.value.some(({ endsScript }) => endsScript);
+  const canReachGoal = 'do' in step.task && !hasStoppedScript;
+  if (departure === 'actions' && !canReachGoal) return <OwnRun title={step.title} back={back} />;
 
   let difference = departure && 'The text names other keys, values or clients than you used.';
+  if (departure === 'actions')
+    difference = 'Any way to the goal counts, but the text describes other moves than yours.';
   if (doneInRun.value && playingTask.value !== place && isAtOtherStep(lesson, place, doneInRun.value)) {
     difference = 'The text describes another moment of this run.';
   }

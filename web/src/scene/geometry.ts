@@ -94,6 +94,8 @@ const OVER_LINKS = 14;
 /** The size of each upper corner that the toolbar takes (`.toolbar` in menu.css). */
 const TOOLS_HEIGHT = 56;
 const toolsWidth = (width: number): number => (width < 800 ? 206 : 310);
+/** The buttons for requests and the network need more than a narrow stage's corner. */
+const REQUEST_TOOLS_WIDTH = 240;
 /** Between the edge of a circle and the arc of its timer. */
 const TIMER_GAP = 6;
 /** Between that arc and the start of lines and messages. */
@@ -182,7 +184,8 @@ export function controlBoxes({ width, height }: Layout) {
   if (width < NARROW) return [];
   const corner = { y: 0, width: toolsWidth(width) - 30, height: TOOLS_HEIGHT - 10 };
   const legend = { x: width - 460, y: height - 22, width: 460, height: height > SHORT ? 22 : 0 };
-  return [{ ...corner, x: 0 }, { ...corner, x: width - corner.width }, legend];
+  const requests = { ...corner, x: 0, width: Math.max(corner.width, REQUEST_TOOLS_WIDTH) };
+  return [requests, { ...corner, x: width - corner.width }, legend];
 }
 
 function isCovered({ replicas, roomy }: ReturnType<typeof ringOf>, width: number): boolean {

@@ -152,7 +152,9 @@ export async function step(): Promise<void> {
 
 /** Applies an action to the run. A refusal is both returned and shown. */
 export async function act(action: Action): Promise<BadInput | null> {
-  const endsScript = beganAsStory() || (frame.peek()?.now ?? 0) < lessonScriptEnd.peek();
+  // Free play sends a few requests by itself, but only until the user takes over.
+  const isFreePlay = scenarioText.peek() === FIRST_SCENARIO;
+  const endsScript = isFreePlay || beganAsStory() || (frame.peek()?.now ?? 0) < lessonScriptEnd.peek();
   const why = refusal(await ask({ type: 'act', action, ...(endsScript && { endsScript }) }));
   // Form fields still show the refused value: reset them.
   if (why !== null && settings.peek() !== null) settings.value = { ...settings.peek()! };

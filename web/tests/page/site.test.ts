@@ -85,3 +85,40 @@ test('in an assignment, Next follows its tasks and ends at its page', async ({ v
   await exercise(she).getByRole('link', { name: 'Back to the assignment' }).click();
   await she.page.getByRole('region', { name: 'Assignment' }).waitFor();
 });
+
+test("a lesson's goal counts when another move reaches it", async ({ visit }) => {
+  const she = await visit({ panels: '', at: '#lesson.04-the-log.5' });
+  await lesson(she).getByRole('button', { name: 'Elect S2 and reconnect S3' }).waitFor();
+  await she.standsStill();
+  await she.clicks('S2', 'right');
+  await she.page.getByRole('menuitem', { name: 'Make it leader' }).click();
+  await lesson(she).getByText('Any way to the goal counts').waitFor();
+
+  await she.setSpeed('1/4');
+  await she.play();
+  await she.seesLeader(1);
+  await she.page.keyboard.press('h');
+  await lesson(she).getByText('Done', { exact: true }).waitFor();
+});
+
+test("Put sends what a lesson's step asks for", async ({ visit }) => {
+  const she = await visit({ panels: '', at: '#lesson.04-the-log' });
+  await lesson(she).waitFor();
+  await she.standsStill();
+  for (const name of ['Put x=1', 'Put y=1']) await she.toolbar.getByRole('button', { name }).click();
+  await lesson(she).getByText('Done', { exact: true }).waitFor();
+});
+
+test('in free play, each put has a new value, and the first one stops the scripted requests', async ({
+  visit,
+}) => {
+  const she = await visit({ panels: 'client' });
+  await she.seesLeader();
+  for (const name of ['Put x=1', 'Put x=2', 'Get']) await she.toolbar.getByRole('button', { name }).click();
+
+  await she.setSpeed('5');
+  await she.untilClock(3000);
+  await expect
+    .poll(() => she.answers())
+    .toEqual([/get x/, /put x=2/, /put x=1/].map((like): unknown => expect.stringMatching(like)));
+});

@@ -1,0 +1,29 @@
+/** Makes the stage's Put and Get buttons send what the lesson's current step asks for. */
+import { computed, effect } from '@preact/signals';
+import { requestsOfTask, type Request } from '../panels/quick-request';
+import { actions, frame } from '../state/run';
+import { step } from './current';
+import type { Lesson, LessonStep } from './lesson';
+
+const sentCount = computed(() => {
+  const now = frame.value?.now ?? 0;
+  return actions.value.filter(({ at, action }) => at <= now && action.do === 'request').length;
+});
+
+function requestsIn({ task }: LessonStep): Request[] {
+  const requests = (task.by ?? []).filter((action) => action.do === 'request');
+  return requests.map((action) => {
+    const request = { ...action, to: action.to === 'newest leader' ? 'leader' : action.to };
+    delete request.after_ms;
+    return request as Request;
+  });
+}
+
+/** Returns a function that brings back the usual requests. */
+export const offerTaskRequests = ({ steps }: Lesson): (() => void) =>
+  effect(() => {
+    const earlier = steps.slice(0, step.value).flatMap(requestsIn);
+    const upToThisStep = steps.slice(0, step.value + 1).flatMap(requestsIn);
+    requestsOfTask.value = upToThisStep.slice(Math.max(earlier.length, sentCount.value));
+    return () => void (requestsOfTask.value = []);
+  });

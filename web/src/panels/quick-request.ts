@@ -1,0 +1,55 @@
+/** The put and the get that the stage's buttons send with one click. */
+import { computed, signal } from '@preact/signals';
+import type { Action } from '../engine/protocol';
+import { act, actions, frame, scenarioText } from '../state/run';
+import { announceAnswer } from './announcer';
+
+export type Request = Extract<Action, { do: 'request' }>;
+
+/** The requests that the open lesson's step asks for, and that have not been sent yet. */
+export const requestsOfTask = signal<readonly Request[]>([]);
+
+const DEFAULTS = { do: 'request', client: 'C1', to: 'leader', key: 'x' } as const;
+
+const script = computed(() => {
+  // The core has accepted the text. `trim` removes a byte order mark.
+  const scenario = JSON.parse(scenarioText.value?.trim() ?? '{}') as {
+    actions?: (Action & { at_ms: number })[];
+  };
+  return scenario.actions ?? [];
+});
+
+/** The smallest number that no earlier action has put, so that each put is visible in the stores. */
+const unusedValue = computed(() => {
+  const now = frame.value?.now ?? 0;
+  const own = actions.value.filter(({ at }) => at <= now);
+  const scriptEnd = own.find(({ endsScript }) => endsScript)?.at ?? now;
+  const earlier = [
+    ...script.value.filter(({ at_ms }) => at_ms * 1000 <= scriptEnd),
+    ...own.map(({ action }) => action),
+  ];
+  const used = new Set(earlier.map((action) => ('value' in action ? action.value : null)));
+
+  let value = 1;
+  while (used.has(String(value))) value += 1;
+  return String(value);
+});
+
+export const nextPut = computed(
+  () =>
+    requestsOfTask.value.find((request) => request.op === 'put') ?? {
+      ...DEFAULTS,
+      op: 'put' as const,
+      value: unusedValue.value,
+    },
+);
+
+export const nextGet = computed(
+  () => requestsOfTask.value.find((request) => request.op === 'get') ?? { ...DEFAULTS, op: 'get' as const },
+);
+
+export async function sendRequest(request: Request): Promise<void> {
+  const now = frame.peek()?.now ?? 0;
+  const refusal = await act(request);
+  if (!refusal) announceAnswer(request.client, now);
+}
