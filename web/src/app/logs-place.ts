@@ -6,4 +6,9 @@ export const hasOnlyLogs = signal(innerHeight >= 480);
 
 export const stageWidth = signal(innerWidth);
 
-export const areLogsBeside = computed(() => hasOnlyLogs.value && stageWidth.value >= 860);
+/** Beside a task's card, logs below the stage would leave the ring too little height. */
+export const isBesideTask = signal(false);
+
+export const areLogsBeside = computed(
+  () => hasOnlyLogs.value && stageWidth.value >= (isBesideTask.value ? 780 : 860),
+);

@@ -25,7 +25,7 @@ import {
 import { showOnly } from '../scene/layers';
 import { Logs } from '../scene/logs';
 import { can, narration, onceRunning } from '../state/run';
-import { areLogsBeside, hasOnlyLogs } from './logs-place';
+import { areLogsBeside, hasOnlyLogs, isBesideTask } from './logs-place';
 import { inStory } from './opening';
 import css from './panels.css?inline';
 import { question } from '../state/selection';
@@ -72,6 +72,7 @@ export function Panels() {
   const isAlone = inStory.value || (bottomPanels.value.join() === 'logs' && lessonShowsLogs.value !== false);
   const mayBeBeside = isAlone && room.value !== 'phone';
   useLayoutEffect(() => void (hasOnlyLogs.value = mayBeBeside), [mayBeBeside]);
+  useLayoutEffect(() => void (isBesideTask.value = isGuided.value), [isGuided.value]);
   // The introduction explains none of the indexes.
   useSignalEffect(() => (inStory.value ? showOnly({ symbols: ['committed', 'uncommitted'] }) : undefined));
   const bench = inStory.value ? null : workbench.value;

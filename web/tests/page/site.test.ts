@@ -1,6 +1,6 @@
 /** The places under the header, the activities' addresses, and the path that joins them. */
 import { expect } from 'vitest';
-import { courseFile } from '../../src/share/course-link';
+import { courseFileOf } from '../../src/share/course-link';
 import type { Activity } from '../../src/site/activity';
 import { ACTIVITIES, CORE } from '../../src/site/catalog';
 import { exercise, lesson } from '../learner';
@@ -79,7 +79,7 @@ test('a later visit continues with the activity that was open', async ({ visit }
 test('in an assignment, Next follows its tasks and ends at its page', async ({ visit }) => {
   const she = await visit({ panels: '' });
   const exercises = [{ id: 'stale-read' }, { id: 'split-vote' }];
-  await she.drops('week.course.json', courseFile({ title: 'Week 1', lessons: [], exercises }));
+  await she.drops('week.course.json', courseFileOf({ title: 'Week 1', lessons: [], exercises }));
   await she.page.getByRole('button', { name: /^A stale read/ }).click();
   await exercise(she).getByRole('link', { name: 'Next: A split vote' }).click();
   await exercise(she).getByRole('link', { name: 'Back to the assignment' }).click();

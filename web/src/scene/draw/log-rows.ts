@@ -194,7 +194,7 @@ export function rowShapes(rows: readonly LogRow[], links: readonly LogLink[], gr
   for (const [at, row] of rows.entries()) {
     const own = [...cellsOf(row, at, grid), ...markersOf(row, at, grid)];
     if (row.dimmed) shapes.push(...faded(own, 0.33));
-    else shapes.push(...(row.down ? faded(own, 0.6) : own));
+    else shapes.push(...(row.down ? own.flatMap(asCrashed) : own));
     for (const { index, last = index, kind } of uncovered(row.marks ?? [])) {
       const cell = cellBox(grid, at, index);
       marks.push(...markShapes(kind, { ...cell, width: cell.width + (last - index) * grid.pitch.x }, rise));
@@ -236,6 +236,12 @@ function cellsOf({ cells, marks = [] }: LogRow, row: number, grid: Grid): Shape[
     else shapes.push({ kind: 'rect', ...grown(box, -0.5), radius: 4, stroke: 'line', line: 1, opacity: 0.6 });
   }
   return shapes;
+}
+
+/** Fades a crashed replica's cells. Their text takes the page's color instead, so it stays readable in both themes. */
+function asCrashed(shape: Shape): Shape[] {
+  if (shape.kind !== 'text') return faded([shape], 0.35);
+  return [shape.fill === 'term-ink' ? { ...shape, fill: 'ink' } : shape];
 }
 
 const grown = ({ x, y, width, height }: Box, by: number): Box => ({
