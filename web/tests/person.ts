@@ -195,7 +195,7 @@ export class Person {
     return this.page.locator('.menu button', { hasText: text });
   }
 
-  async picks(menu: 'View' | 'Tools' | 'More' | 'Network', text: string): Promise<void> {
+  async picks(menu: 'View' | 'Tools' | 'More' | 'Options' | 'Network', text: string): Promise<void> {
     await this.page.getByRole('button', { name: menu, exact: true }).click();
     await this.item(text).filter({ visible: true }).click();
   }

@@ -3,7 +3,9 @@ import { useEffect, useRef } from 'preact/hooks';
 import { AskFirst } from '../ui/fields';
 import { count, ms } from '../ui/format';
 import { Icon } from '../ui/icons';
-import { ManualLink } from '../ui/manual-link';
+import { manualAddress } from '../ui/manual-topics';
+import { Menu } from '../ui/menu';
+import { statusOf } from './answers/status';
 import { presenting, room, view } from '../panels/view';
 import { NextLink, usePathPosition } from '../site/next';
 import { slowFrame } from '../state/paced-frame';
@@ -25,9 +27,10 @@ import {
   partsOf,
   resumeStage,
   goalProgress,
+  taskOf,
 } from './current-exercise';
 import { Work } from './exercise-work';
-import { HandIn, NameField, UnsavedExercise } from './hand-in';
+import { HandIn, isInAssignment, NameField, UnsavedExercise } from './hand-in';
 import { nextAfter } from './next-task';
 import { isSolved } from './progress';
 import { Prose } from './prose';
@@ -50,6 +53,17 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
     whole.value = false;
     if (panel) head.current?.parentElement?.scrollTo(0, 0);
   }, [panel, exercise.id]);
+
+  const wantsFile = useSignal(false);
+  const offerFile = (): void => {
+    wantsFile.value = true;
+    requestAnimationFrame(() => document.getElementById('tag')?.focus());
+  };
+  const options = [
+    { text: 'Save a submission…', run: offerFile },
+    { text: 'Help', run: () => open(manualAddress('learn'), '_blank', 'noopener') },
+  ];
+
   return (
     <section
       class="guide"
@@ -78,7 +92,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
         >
           Start over
         </AskFirst>
-        <ManualLink topic="learn" />
+        <Menu name="Options" icon="more" groups={[options]} />
         <button
           class="quiet square"
           aria-label="Close the exercise"
@@ -116,7 +130,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
         <Prose of={exercise.text} />
         {waits ? null : <Work exercise={exercise} />}
         <Hints hints={exercise.hints} />
-        {waits ? null : <HandIn exercise={exercise} />}
+        {waits ? null : <HandIn exercise={exercise} wantsFile={wantsFile.value} />}
       </div>
       {exercise.back ? null : <Footer exercise={exercise} />}
     </section>
@@ -127,7 +141,8 @@ function Footer({ exercise }: { exercise: CurrentExercise }) {
   const key = `exercise ${exercise.id}` as const;
   usePathPosition(key);
 
-  const isDone = isSolved({ ...exercise.of, kind: exercise.kind });
+  const task = taskOf(exercise);
+  const isDone = isInAssignment(exercise) ? statusOf(task).isDone : isSolved(task);
   return (
     <footer class="guide-end exercise-end" data-done={isDone}>
       <NextLink to={nextAfter(key)} isDone={isDone} />

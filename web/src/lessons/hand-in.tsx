@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { Judgement } from '../engine/exercise-protocol';
 import { course } from '../panels/course';
+import { isStorageRefusing } from '../state/saved-work';
 import { onDemand } from '../ui/on-demand';
 import { StorageWarning } from '../ui/storage-warning';
 import { storedDraft, submittedDraft, workIn } from './answers/exercise-draft';
@@ -24,30 +25,40 @@ import { addToSubmission, handIn, isUnlocked } from './submit-exercise';
 
 const EarlierNames = onDemand(() => import('./earlier-names').then((m) => m.EarlierNames));
 
-const isInAssignment = ({ back, id }: CurrentExercise): boolean => back === undefined && isInCourse(id);
+export const isInAssignment = ({ back, id }: CurrentExercise): boolean =>
+  back === undefined && isInCourse(id);
 
-export function HandIn({ exercise }: { exercise: CurrentExercise }) {
+export function HandIn({ exercise, wantsFile }: { exercise: CurrentExercise; wantsFile: boolean }) {
   const isAssigned = isInAssignment(exercise);
   const isOpen = isUnlocked(exercise);
+  // Someone who only practices needs neither a name nor a file, unless the browser cannot store their work.
+  const offersFile = isAssigned || wantsFile || isStorageRefusing.value;
+
   return (
     <div class="hand-in">
-      {isPersonal(exercise) ? null : <NameField />}
+      {offersFile && !isPersonal(exercise) ? <NameField /> : null}
       <div class="hand-in-buttons">
         {canBeChecked(exercise) ? (
           <button onClick={() => ifValid(() => check(exercise))}>Check</button>
         ) : null}
         {isAssigned ? (
-          <button class="primary" disabled={isOpen} onClick={() => ifValid(() => addToSubmission(exercise))}>
+          <button
+            class={statusOf(taskOf(exercise)).isDone ? '' : 'primary'}
+            disabled={isOpen}
+            onClick={() => ifValid(() => addToSubmission(exercise))}
+          >
             Add to submission
           </button>
         ) : null}
-        <button
-          class={isAssigned ? 'quiet' : 'primary'}
-          disabled={isOpen}
-          onClick={() => ifValid(() => handIn(exercise, isAssigned))}
-        >
-          Save submission
-        </button>
+        {offersFile && (
+          <button
+            class={isAssigned ? 'quiet' : ''}
+            disabled={isOpen}
+            onClick={() => ifValid(() => handIn(exercise, isAssigned))}
+          >
+            Save submission
+          </button>
+        )}
       </div>
       {exercise.back ? null : <StoredAnswer exercise={exercise} />}
       {judgement.value && exercise.kind !== 'predict' ? <Verdict of={judgement.value} /> : null}

@@ -57,7 +57,7 @@ test("on a phone a lesson's task and an exercise's goal are visible, whatever wa
 
   for (const title of ['A split vote', 'Two leaders at once', 'Figure 8']) {
     await worksAt(she, title);
-    await exercise(she).getByRole('button', { name: 'Save submission' }).scrollIntoViewIfNeeded();
+    await exercise(she).getByRole('button', { name: 'Check' }).scrollIntoViewIfNeeded();
     await she.page.getByRole('button', { name: 'Client', exact: true }).click();
     await expect.poll(() => goalsOutOfSight(she), { message: title }).toBe(0);
   }

@@ -41,6 +41,7 @@ const puts = async (she: Person, to: string, value: string): Promise<void> => {
 
 /** Saves the hand-in under a name, and expects this verdict from the command line. */
 async function handsIn(she: Person, name: string, judged: RegExp): Promise<void> {
+  await she.picks('Options', 'Save a submission');
   await exercise(she).getByLabel('Name or ID').fill(name);
   const [download] = await Promise.all([
     she.page.waitForEvent('download'),
@@ -53,6 +54,7 @@ async function handsIn(she: Person, name: string, judged: RegExp): Promise<void>
 test("a hand-in holds the exercise's run and the student's name", async ({ visit }) => {
   const she = await visit();
   await worksAt(she, 'Stop the cluster');
+  await she.picks('Options', 'Save a submission');
   await exercise(she).getByLabel('Name or ID').fill('李娜');
   await she.clicks('S4');
   await she.page.keyboard.press('c');
