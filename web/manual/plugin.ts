@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
 import { BUILD_TARGET } from '../oldest-browsers.ts';
@@ -5,6 +6,11 @@ import { manualFiles } from './pages.ts';
 
 /** `cargo xtask package --without-lab` sets the variable. */
 const WITH_LAB = process.env['RAFT_PLAYGROUND_WITHOUT_LAB'] === undefined;
+
+/** The style sheet's name for the typeface. A library build would inline the file, which the policy forbids. */
+const TYPEFACE = 'source-sans-3.woff2';
+const TYPEFACE_SOURCE =
+  '../node_modules/@fontsource-variable/source-sans-3/files/source-sans-3-latin-wght-normal.woff2';
 
 /** Writes the manual to `manual/`. The page only links to it, so it adds nothing to the first load. */
 export function manual(): Plugin {
@@ -36,7 +42,7 @@ async function allFiles(): Promise<Map<string, string | Uint8Array>> {
       write: false,
       target: BUILD_TARGET,
       reportCompressedSize: false,
-      rolldownOptions: { checks: { bundlerTimings: false } },
+      rolldownOptions: { external: [TYPEFACE], checks: { bundlerTimings: false } },
       lib: {
         entry: fileURLToPath(new URL('main.ts', import.meta.url)),
         // A classic script runs before the first paint, so the page never shows in the wrong theme.
@@ -48,6 +54,7 @@ async function allFiles(): Promise<Map<string, string | Uint8Array>> {
     },
   });
   const files = manualFiles({ withLab: WITH_LAB });
+  files.set(TYPEFACE, readFileSync(new URL(TYPEFACE_SOURCE, import.meta.url)));
   for (const file of [built].flat().flatMap((result) => ('output' in result ? result.output : [])))
     files.set(file.fileName, file.type === 'chunk' ? file.code : file.source);
   return files;

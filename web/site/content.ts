@@ -10,6 +10,7 @@ import { QUESTION_SUMMARIES, QUESTIONS } from '../src/puzzles/questions.ts';
 import type { Activity } from '../src/site/activity.ts';
 import { CHAPTERS, type ChapterId } from '../src/state/essay.ts';
 import { ruleSentence } from '../src/state/rules.ts';
+import { factsOfExercise, factsOfStep } from '../src/teach/task-facts.ts';
 import { CHAPTER_OF_TOPIC } from './path.ts';
 
 export type Content = Omit<Activity, 'key' | 'topic' | 'address' | 'track'> & {
@@ -20,7 +21,7 @@ export type Content = Omit<Activity, 'key' | 'topic' | 'address' | 'track'> & {
 const WEB = new URL('../', import.meta.url);
 
 /** Estimates for the kinds whose files give no duration. */
-const MINUTES = { read: 3, exercise: 8, puzzle: 8, question: 4, game: 6, code: 30, scenario: 3 };
+const MINUTES = { read: 3, puzzle: 6, question: 4, game: 6, scenario: 3 };
 
 /** A summary takes whole sentences until it has this many characters. */
 const MIN_SUMMARY_LENGTH = 70;
@@ -81,7 +82,7 @@ function exercise(folder: string): Content {
     id,
     title,
     summary,
-    minutes: MINUTES.exercise,
+    minutes: factsOfExercise(id, kind, false).minutes,
     keywords: section,
     exerciseKind: kind,
   };
@@ -138,7 +139,7 @@ function codingSteps(): Content[] {
     id,
     title,
     summary: summaryOf(text),
-    minutes: MINUTES.code,
+    minutes: factsOfStep(id).minutes,
     keywords: 'implement',
   }));
 }

@@ -6,10 +6,10 @@ import type { Person } from './person';
 export const lesson = (she: Person) => she.page.getByRole('region', { name: 'Lesson' });
 export const exercise = (she: Person) => she.page.getByRole('region', { name: 'Exercise' });
 
-/** The card in Learn with this title, after unfolding its branch if it is optional. Chapters share titles with lessons. */
+/** The card in Learn with this title, after unfolding its branch if it is optional. */
 export async function listed(she: Person, title: string): Promise<Locator> {
   const has = she.page.locator('strong').getByText(title, { exact: true });
-  const item = she.page.locator('a.site-card[href^="#"]').filter({ has }).first();
+  const item = she.page.locator('a.site-card').filter({ has }).first();
   await item.waitFor({ state: 'attached' });
   if (!(await item.isVisible()))
     await she.page.locator('.path-optional').filter({ has }).first().locator('summary').click();

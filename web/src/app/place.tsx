@@ -34,29 +34,43 @@ const HELP_TOPICS: Partial<Record<PlaceName, ManualTopic>> = {
   'what-if': 'whatIf',
 };
 
+/** Challenges is a long list, which people return to after each challenge. */
+let challengesScroll = 0;
+
 export function Place({ name }: { name: PlaceName }) {
-  const root = useRef<HTMLElement>(null);
+  const root = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => transport.suspend(), []);
   useLayoutEffect(() => {
     const place = root.current!;
     const opener = document.activeElement;
+    // With `:has(.place)` instead, any change in the page would restyle all of it.
+    const { classList } = place.closest('#app')!;
+    classList.add('has-place');
     if (!place.contains(opener)) place.focus();
 
-    // The stage can take the focus only once this place is gone.
-    return () =>
+    return () => {
+      classList.remove('has-place');
+      // The next place, or an activity's card, may take the focus first.
       queueMicrotask(() => {
         if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus();
       });
+    };
+  }, []);
+  useLayoutEffect(() => {
+    if (name !== 'challenges') return undefined;
+    const place = root.current!;
+    place.scrollTop = challengesScroll;
+    return () => void (challengesScroll = place.scrollTop);
   }, []);
 
   const Content = CONTENTS[name];
   const help = HELP_TOPICS[name];
   return (
     <main class="place" aria-label={PLACES[name].title} data-place={name}>
-      <section ref={root} class="place-body" data-region tabIndex={-1}>
+      <div ref={root} class="place-body" data-region tabIndex={-1}>
         {help && <TitleBar name={name} help={help} />}
         <Content />
-      </section>
+      </div>
       <Notices inDialog />
     </main>
   );

@@ -105,8 +105,8 @@ export function RunBar() {
           Share
         </button>
       )}
-      <Menu name="View" groups={views} />
-      <Menu name="Tools" groups={tools} />
+      {phone ? null : <Menu name="View" groups={views} />}
+      <Menu name="Tools" groups={phone ? [...views, ...tools] : tools} />
     </>
   );
 }

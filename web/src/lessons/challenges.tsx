@@ -23,7 +23,9 @@ export function Challenges() {
   return (
     <>
       <Intro title="Test what you know">
-        Steer a cluster into trouble, read its logs, or predict what a changed rule breaks.
+        Steer a cluster into trouble, read its logs, or predict what a changed rule breaks. You can also{' '}
+        <a href={DESTINATIONS.whatIf.address}>change a rule yourself</a>, or{' '}
+        <a href={DESTINATIONS.drawLogs.address}>ask about your own logs</a>.
       </Intro>
       <div class="site-filters" role="group" aria-label="Kind of challenge">
         {FILTERS.map(([kind, name]) => (

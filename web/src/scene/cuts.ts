@@ -160,6 +160,6 @@ const taken = ({ x, y, anchor }: Place, half: number) => ({
 /** Half the width of a letter and of a role's label, and the height of a line, including the free space around them. */
 const HALF_LETTER = 3.5;
 const HALF_ROLE = 32;
-const LINE = 15;
+const LINE = 18;
 /** From the centre of a cross to that of the word "cut". */
 const CROSS_ROOM = 18;

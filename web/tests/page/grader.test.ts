@@ -61,7 +61,8 @@ test('a group run over several seeds reports k of N', async ({ visit }) => {
       .waitFor();
   }
   await she.grader.getByText(/12 runs in [\d.]+ s/).waitFor();
-  // The stage paused for the tests and now continues.
+  // The stage paused for the tests, and continues once it is in view.
+  await she.goesTo('Play');
   await she.untilClock((await she.clock()) + 50);
 });
 

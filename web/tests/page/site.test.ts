@@ -21,10 +21,9 @@ async function seesActivity(she: Person, { kind, title }: Activity): Promise<voi
 async function finishesLesson(she: Person): Promise<void> {
   const card = lesson(she);
   await card.locator('.guide-steps button').last().click();
-  while (!(await card.locator('.next-activity').isVisible())) {
-    await card.locator('.guide-options button, button.primary').first().click();
-    await she.seesPictures(3);
-  }
+  await she.setSpeed('1');
+  await card.locator('.guide-options button, button.primary').first().click();
+  await card.locator('.next-activity').waitFor();
 }
 
 test('Next leads through the whole main path in order', async ({ visit }) => {
@@ -116,7 +115,7 @@ test('in free play, each put has a new value, and the first one stops the script
   await she.seesLeader();
   for (const name of ['Put x=1', 'Put x=2', 'Get']) await she.toolbar.getByRole('button', { name }).click();
 
-  await she.setSpeed('5');
+  await she.setSpeed('1');
   await she.untilClock(3000);
   await expect
     .poll(() => she.answers())

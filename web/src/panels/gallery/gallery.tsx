@@ -1,6 +1,6 @@
 /** The gallery: the scenarios that show Raft best, in learning order. */
 import { useComputed, useSignal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Bundled } from '../../state/scenario-list';
 import { adopt } from '../../adopt';
 import { close } from '../../ui/dialog';
@@ -25,10 +25,9 @@ export function Gallery() {
   const count = shown.value.length + others.length;
   const box = useRef<HTMLDivElement>(null);
   const found = chapters(shown.value);
-  useEffect(() => {
-    box.current!.querySelector('input')!.focus();
-    goToChapter(box.current!, takeWantedChapter());
-  }, []);
+  // A layout effect, so that the very next keystroke lands in the field.
+  useLayoutEffect(() => box.current!.querySelector('input')!.focus(), []);
+  useEffect(() => goToChapter(box.current!, takeWantedChapter()), []);
 
   return (
     <div

@@ -1,12 +1,14 @@
 /** The fragments that open something other than a shared run. The manual links to them. */
 import { computed } from '@preact/signals';
-import { activities, leaveActivity } from '../../state/learning';
+import { activities, activityOnStage, leaveActivity } from '../../state/learning';
 import { fetched } from '../../state/parts';
 import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../../state/puzzles';
+import { FIRST_SCENARIO } from '../../state/scenarios';
 import { TEACH_PARTS, teachPart } from '../../state/teach-part';
 import { whatIfAddress } from '../../state/what-if';
 import { openDialog, openPlace, type PlaceName } from '../../ui/dialogs';
 import { openGallery, REAL_BUGS } from '../gallery/open';
+import { openText } from '../open-text';
 import { programs } from '../programs';
 
 /** `rest` is what follows the route's name and its dot. */
@@ -15,7 +17,7 @@ type Open = (rest: string, fragment: string) => unknown;
 /** A name that ends in a dot matches every fragment that starts with it. */
 const ROUTES: Record<string, Open> = {
   '#learn': () => (openDialog.value = 'lessons'),
-  '#play': leaveActivity,
+  '#play': openFreePlay,
   '#challenges': () => (openDialog.value = 'challenges'),
   '#debug': openDebug,
   '#debug.': openDebug,
@@ -72,6 +74,13 @@ export function routeOf(fragment: string): (() => unknown) | null {
 
 /** Whether the fragment opens a lesson or an exercise. */
 export const isActivityAddress = (fragment: string): boolean => /^#(lesson|exercise)\./.test(fragment);
+
+/** Returns to the stage. A task's run often has slow timers or a missing rule, so the usual cluster replaces it. */
+async function openFreePlay(): Promise<void> {
+  const hadActivity = activityOnStage.peek() !== null;
+  await leaveActivity();
+  if (hadActivity) await openText(FIRST_SCENARIO);
+}
 
 async function openDebug(choice: string): Promise<void> {
   if (choice === 'program') await (await programs())?.openOwn();
