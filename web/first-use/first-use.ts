@@ -18,6 +18,7 @@ openPage();
 play(3000);
 sendRequests();
 injectFaults();
+interruptScript();
 printCounters((initSync as () => object)());
 
 /** Opens the first scenario with the logs visible. */
@@ -55,6 +56,17 @@ function injectFaults(): void {
   act({ do: 'isolate', replica: 'S2' });
   play(1000);
   act({ do: 'heal' });
+  play(1000);
+}
+
+/** Acts while the first scenario still has scripted requests, which cancels them. */
+function interruptScript(): void {
+  openPage();
+  now = 0;
+  play(300);
+
+  const action: Action = { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' };
+  request({ type: 'act', action, endsScript: true });
   play(1000);
 }
 

@@ -1,16 +1,17 @@
 /** The right end of the header: the search, the manual and the page's own settings. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { version } from '../../package.json';
-import { room } from '../panels/view';
+import { isGuided, room, shown } from '../panels/view';
 import { startSearch } from '../site/search-box';
 import { SEARCH_HINT } from '../site/sections';
 import { leaveActivity } from '../state/learning';
 import { theme, type Theme } from '../state/theme';
-import { openDialog } from '../ui/dialogs';
+import { openDialog, openPlace } from '../ui/dialogs';
 import { ManualLink } from '../ui/manual-link';
 import { manualAddress } from '../ui/manual-topics';
 import { Menu } from '../ui/menu';
 import { playStory } from './opening';
+import { toolGroups, viewGroups } from './run-bar';
 
 const NEXT_THEME: Record<Theme, Theme> = { system: 'light', light: 'dark', dark: 'system' };
 
@@ -32,6 +33,10 @@ export function HeaderTools() {
     !isPhone && { text: 'Keyboard shortcuts', shortcut: '?', run: () => (openDialog.value = 'help') },
   ];
 
+  // On a phone, a task or a panel takes the room of the run's bar.
+  const lacksRunBar = isPhone && !openPlace.value && (isGuided.value || shown.value.length > 0);
+  const runGroups = lacksRunBar ? [...viewGroups(true), ...toolGroups(true)] : [];
+
   return (
     <>
       <div ref={search} class="site-search" role="search">
@@ -45,7 +50,11 @@ export function HeaderTools() {
       </div>
       <div class="site-tools">
         {isPhone ? null : <ManualLink topic="home" text="Help" />}
-        <Menu name="More" icon="more" groups={[{ title: `This page (version ${version})`, items }]} />
+        <Menu
+          name="More"
+          icon="more"
+          groups={[...runGroups, { title: `This page (version ${version})`, items }]}
+        />
       </div>
     </>
   );

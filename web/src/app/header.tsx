@@ -16,10 +16,10 @@ export function Header() {
   const current = currentSection();
   return (
     <header class="top site-header" data-region tabIndex={-1}>
-      <div class="site-brand">
+      <a class="site-brand" href="./">
         <Logo />
         <h1>Raft Playground</h1>
-      </div>
+      </a>
       <nav class="site-sections" aria-label="Site">
         {Object.entries(SECTIONS).map(([id, name]) => (
           <a key={id} href={`#${id}`} aria-current={id === current}>

@@ -43,7 +43,7 @@ export function Place({ name }: { name: PlaceName }) {
   useLayoutEffect(() => {
     const place = root.current!;
     const opener = document.activeElement;
-    // With `:has(.place)` instead, any change in the page would restyle all of it.
+    // With `:has(.site-place)` instead, any change in the page would restyle all of it.
     const { classList } = place.closest('#app')!;
     classList.add('has-place');
     if (!place.contains(opener)) place.focus();
@@ -66,7 +66,7 @@ export function Place({ name }: { name: PlaceName }) {
   const Content = CONTENTS[name];
   const help = HELP_TOPICS[name];
   return (
-    <main class="place" aria-label={PLACES[name].title} data-place={name}>
+    <main class="site-place" aria-label={PLACES[name].title} data-place={name}>
       <div ref={root} class="place-body" data-region tabIndex={-1}>
         {help && <TitleBar name={name} help={help} />}
         <Content />

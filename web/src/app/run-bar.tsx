@@ -50,11 +50,8 @@ const bottomPanelItem = (text: string, which: BottomPanel, shortcut: string): It
   run: () => toggleBottomPanel(which),
 });
 
-export function RunBar() {
-  const phone = room.value === 'phone';
-  const isFreePlay = !isGuided.value && !workbench.value && !openPlace.value;
-
-  const views = [
+export function viewGroups(phone: boolean) {
+  return [
     // A phone has tabs for these.
     phone ? [] : [panel('Details', 'inspector'), panel('Events', 'events'), panel('Client', 'client')],
     [
@@ -74,7 +71,10 @@ export function RunBar() {
       { text: 'Timeline legend', run: explainMarks },
     ],
   ];
-  const tools = [
+}
+
+export function toolGroups(phone: boolean) {
+  return [
     [
       can('act') && { text: 'Undo', shortcut: 'U', run: undo },
       can('act') && { text: 'Redo', shortcut: 'K', run: redo },
@@ -91,6 +91,13 @@ export function RunBar() {
       { text: 'Present', shortcut: 'Z', run: present },
     ],
   ];
+}
+
+export function RunBar() {
+  const phone = room.value === 'phone';
+  const isFreePlay = !isGuided.value && !workbench.value && !openPlace.value;
+  const views = viewGroups(phone);
+  const tools = toolGroups(phone);
 
   return (
     <>

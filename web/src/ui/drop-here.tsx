@@ -12,7 +12,7 @@ export function DropHere({ take, children }: DropHereProps) {
   const box = useRef<HTMLDivElement>(null);
   const over = useSignal(false);
   useEffect(() => {
-    const place = box.current?.closest<HTMLElement>('.place');
+    const place = box.current?.closest<HTMLElement>('.site-place');
     const off = new AbortController();
     const listen = (type: 'dragover' | 'dragleave' | 'drop', on: (e: DragEvent) => void) =>
       place?.addEventListener(type, on, { signal: off.signal });

@@ -25,7 +25,7 @@ async function measure(bench: Bench, { id, change, verdict }: WhatIfQuestion) {
     element.click();
     return new Promise<{ seconds: number; headline: string }>((resolve) => {
       new MutationObserver(() => {
-        const text = document.querySelector('.whatif-verdict h4, .place [role="alert"]')?.textContent;
+        const text = document.querySelector('.whatif-verdict h4, .site-place [role="alert"]')?.textContent;
         if (text) resolve({ seconds: (performance.now() - began) / 1000, headline: text.trim() });
       }).observe(document.body, { childList: true, subtree: true });
     });

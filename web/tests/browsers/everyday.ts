@@ -122,8 +122,8 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     await she.sees('.notice', /The HTML for this run was copied/);
     await she.presses('Escape');
     await she.types('v');
-    await she.clicks('.place button', 'Run simple-1');
-    await she.sees('.place tr', /simple-1.*passed/s);
+    await she.clicks('.site-place button', 'Run simple-1');
+    await she.sees('.site-place tr', /simple-1.*passed/s);
   });
 
   test('a figure in the essay runs until its rule breaks', async ({ she }) => {
@@ -145,9 +145,9 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
 
   test('a drawn puzzle is solved, and a generated one shows its solution', async ({ she }) => {
     await she.opens('#puzzles');
-    await she.sees('.place [role="status"]', /Can it occur\? Yes/);
-    await she.clicks('.place label', 'Practice');
-    await she.activates('.place button', 'Show the solution');
+    await she.sees('.site-place [role="status"]', /Can it occur\? Yes/);
+    await she.clicks('.site-place label', 'Practice');
+    await she.activates('.site-place button', 'Show the solution');
     await she.sees('.puzzle-solution', /Answer: \S/);
   });
 

@@ -25,10 +25,10 @@ test('the whole page fits at 1440×900, and no size scrolls sideways', async ({ 
   await fitsAtEverySize('the page');
   for (const key of ['s', '?', 'g', 'v', 'o']) {
     await she.page.keyboard.press(key);
-    await she.page.locator('dialog, .place :is(.grader, .gallery)').waitFor();
+    await she.page.locator('dialog, .site-place :is(.grader, .gallery)').waitFor();
     await fitsAtEverySize(key);
     await she.page.keyboard.press('Escape');
-    await she.page.locator('dialog, .place :is(.grader, .gallery)').waitFor({ state: 'detached' });
+    await she.page.locator('dialog, .site-place :is(.grader, .gallery)').waitFor({ state: 'detached' });
   }
 });
 

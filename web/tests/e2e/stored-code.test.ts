@@ -103,7 +103,7 @@ test('a teacher’s draft of release 0.1 opens, and a file does not replace its 
   const id = () => page.locator('#step-id').inputValue();
   await expect.poll(id).toBe('week-5-beats');
   await page
-    .locator('.place input[type=file]')
+    .locator('.site-place input[type=file]')
     .first()
     .setInputFiles({
       name: 'a.json',

@@ -7,6 +7,9 @@ import { exercise, lesson } from '../learner';
 import type { Person } from '../person';
 import { test } from './page';
 
+/** In virtual time. Pressing the button any sooner would start its search for the result again. */
+const FRAMES_TO_PREPARE_TASK = 40;
+
 const hashOf = async (she: Person): Promise<string> => (await she.address()).hash;
 
 async function seesActivity(she: Person, { kind, title }: Activity): Promise<void> {
@@ -21,14 +24,22 @@ async function seesActivity(she: Person, { kind, title }: Activity): Promise<voi
 async function finishesLesson(she: Person): Promise<void> {
   const card = lesson(she);
   await card.locator('.guide-steps button').last().click();
-  await she.setSpeed('1');
-  await card.locator('.guide-options button, button.primary').first().click();
-  await card.locator('.next-activity').waitFor();
+
+  // The same button starts the task, steps through a repair, and skips to its result.
+  for (let presses = 0; !(await card.locator('.next-activity').isVisible()); presses++) {
+    const text = await card.innerText();
+    expect(presses, text).toBeLessThan(10);
+    await card.evaluate((box) =>
+      box.querySelector<HTMLElement>('.guide-options button, button.primary')?.click(),
+    );
+    await she.seesPictures(FRAMES_TO_PREPARE_TASK);
+  }
 }
 
 test('Next leads through the whole main path in order', async ({ visit }) => {
   const she = await visit({ panels: '' });
-  const next = she.page.locator('.next-activity');
+  // Without styles, a lesson's card stays visible behind a place.
+  const next = she.page.locator('.next-activity').last();
 
   for (const [index, activity] of CORE.entries()) {
     // The essay is another page. `unit/essay-text.test.ts` checks where its chapters lead.

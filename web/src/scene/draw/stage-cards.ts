@@ -47,6 +47,9 @@ const COST_OF_PLACE = 6;
 /** Inside the ring, a card hides messages. */
 const COST_OF_LINKS = 500;
 
+/** A side's card has many places to choose from, so it touches a replica only as a last resort. */
+const COST_OF_TOUCHING = 1500;
+
 /** A card is left out if it would cover more than this share of its own area. */
 const MOST_COVERED = { store: 0.06, client: 0.06, note: 0.06, side: 0.3 };
 
@@ -82,6 +85,7 @@ export function placeCards(
       for (const other of fixed) covered += overlap(box, other);
       // A side's card may cover more than other cards, but a covered label cannot be read.
       if (kind === 'side' && labels.some((label) => hides(box, label))) continue;
+      if (kind === 'side' && touchesReplica(box, layout, labels)) cost += COST_OF_TOUCHING;
       for (const { card, yields } of placed) {
         if (displaces && yields) cost += overlap(box, card) > 0 ? 400 : 0;
         else covered += overlap(box, card);
@@ -100,6 +104,12 @@ export function placeCards(
     placed.push({ card, yields: !displaces });
   }
   return placed.map(({ card }) => card);
+}
+
+function touchesReplica(box: Box, layout: Layout, labels: Box[]): boolean {
+  // A label's letters reach a little beyond its box.
+  const padded = { ...box, y: box.y - 3, height: box.height + 6 };
+  return coveredCircles(box, layout) > 0 || labels.some((label) => overlap(padded, label) > 0);
 }
 
 /** A card's drawings, from wide to narrow. */
