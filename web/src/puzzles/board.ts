@@ -1,4 +1,4 @@
-/** The logs in "Draw and ask", and the solver's answers to them. Both outlast the dialog. */
+/** The logs in "Draw and ask", and the solver's answers to them. Both outlast the place. */
 import { batch, signal } from '@preact/signals';
 import type { BadInput } from '../engine/protocol';
 import type { Topic } from '../share/puzzle-link';

@@ -37,7 +37,7 @@ export async function drawStage(limits: PuzzleLimits): Promise<void> {
 const isInField = ({ target }: Event): boolean =>
   target instanceof Element && target.matches('textarea, input[type="text"]');
 
-/** Logs can be pasted anywhere in the dialog. Otherwise the page would open them as a scenario. */
+/** Logs can be pasted anywhere in the place. Otherwise the page would open them as a scenario. */
 function pasteLogs(event: ClipboardEvent): void {
   const text = event.clipboardData?.getData('text/plain') ?? '';
   if (isInField(event) || text.trim() === '' || game.peek()) return;

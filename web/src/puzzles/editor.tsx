@@ -94,7 +94,7 @@ export function LogsGrid({ puzzle, limits, marks }: EditorProps & { marks: reado
     '+': () => edits.raise(1),
     '=': () => edits.raise(1),
     '-': () => edits.raise(-1),
-    // People type "1 1 2". The space must not scroll the dialog.
+    // People type "1 1 2". The space must not scroll the place.
     ' ': () => undefined,
   };
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -1,4 +1,4 @@
-/** What the dialog of log puzzles should show next. Links and lessons ask for it before the dialog has loaded. */
+/** What the place of log puzzles should show next. Links and lessons ask for it before the place has loaded. */
 import { signal } from '@preact/signals';
 
 export type PuzzleRequest =
@@ -8,8 +8,8 @@ export type PuzzleRequest =
   | { show: 'practice'; question?: 'possible' | 'winners' | 'safe' | undefined }
   | { show: 'link'; fragment: string };
 
-/** The dialog resets it once it has followed the request. */
+/** The place resets it once it has followed the request. */
 export const puzzleRequest = signal<PuzzleRequest | null>(null);
 
-/** The fragment that opens the dialog as it is now. */
+/** The fragment that opens the place as it is now. */
 export const puzzleAddress = signal('#puzzles');

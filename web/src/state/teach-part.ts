@@ -1,4 +1,4 @@
-/** The open tab of the teachers' dialog. An address can name it before the dialog has loaded. */
+/** The open tab of the teachers' place. An address can name it before the place has loaded. */
 import { signal } from '@preact/signals';
 
 export const TEACH_PARTS = ['set-up', 'hand-ins', 'write', 'exam'] as const;

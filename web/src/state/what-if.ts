@@ -1,4 +1,4 @@
-/** The fragment of what "What if?" shows. Links set it before the dialog has loaded. */
+/** The fragment of what "What if?" shows. Links set it before the place has loaded. */
 import { signal } from '@preact/signals';
 
 export const whatIfAddress = signal('#what-if');

@@ -1,4 +1,4 @@
-/** Controls shared by the tabs of the teachers' dialog. */
+/** Controls shared by the tabs of the teachers' place. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { FeedbackMessage } from './set-up';
 

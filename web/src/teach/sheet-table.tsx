@@ -229,7 +229,7 @@ function Opened() {
   };
   const onKeyDown = (e: KeyboardEvent): void => {
     if (e.key !== 'Escape') return;
-    // Keep the dialog open.
+    // Keep the place open.
     e.preventDefault();
     close();
   };

@@ -1,4 +1,4 @@
-/** Which view the dialog shows, kept in step with its address. */
+/** Which view "What if?" shows, kept in step with its address. */
 import { signal } from '@preact/signals';
 import { readWhatIfLink, whatIfFragment, type WhatIfPlace } from '../share/what-if-link';
 import { tell, tellWrong } from '../state/notices';

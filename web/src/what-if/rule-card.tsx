@@ -106,7 +106,7 @@ function Rule({ card, rule, expression, mistake, isOpen, setOpen, onChange }: Ru
     toggle.current!.focus();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    // Escape closes the completions first, then the editor, and only then the dialog.
+    // Escape closes the completions first, then the editor, and only then the place.
     if (event.key !== 'Escape' || event.defaultPrevented || !isOpen) return;
     event.preventDefault();
     finish();

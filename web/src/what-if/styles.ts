@@ -1,4 +1,4 @@
-/** The styles that the dialog and an assignment's task share. The essay's build has `figure.css` in its own sheet. */
+/** The styles that the place and an assignment's task share. The essay's build has `figure.css` in its own sheet. */
 import { adopt } from '../adopt';
 import common from './common.css?inline';
 import figure from './figure/figure.css?inline';
