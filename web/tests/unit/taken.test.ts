@@ -111,7 +111,7 @@ describe('hand-ins are judged', () => {
     expect(handIns.salt.value).toBe('between us');
     expect(salts.salt.value, 'the course that is being set up keeps its own').toBe('next week');
     expect(handIns.wrongSalt.value).toBeNull();
-    salts.publishedSalts.value = [];
+    salts.forgetSalts();
   });
 
   test('without a salt if their course has none', async () => {
