@@ -177,7 +177,7 @@ export class Person {
   async canBegin(): Promise<void> {
     await this.page.waitForFunction(
       () =>
-        ['.drop-over', '.time-line', '.site-tools', '.scene-messages', '.bottom-panels, .tabs'].every(
+        ['.drop-over', '.time-line', '.top button', '.scene-messages', '.bottom-panels, .tabs'].every(
           (part) => document.querySelector(part) !== null,
         ),
       null,

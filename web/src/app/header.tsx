@@ -16,7 +16,7 @@ export function Header() {
   const current = currentSection();
   return (
     <header class="top site-header" data-region tabIndex={-1}>
-      <a class="site-brand" href="./">
+      <a class="site-brand" href="index.html">
         <Logo />
         <h1>Raft Playground</h1>
       </a>

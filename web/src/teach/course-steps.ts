@@ -36,7 +36,7 @@ export function addStep(file: string, text: string): FeedbackMessage {
   const starter = starterIn(program, id);
   if (starter === null)
     return refused(
-      'its code was edited under Write, so it may contain a solution. Add the step’s original file.',
+      'its code was edited in “Write Raft”, so it may contain a solution. Add the step’s original file.',
     );
   const added = { text: programFile(starter) };
   if (added.text.length > COURSE_LIMITS.text)

@@ -1,7 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { opensWrite } from '../parts/site';
 import { version } from '../../package.json';
 import { Person } from '../person';
 import { test as base } from './browser';
@@ -104,7 +103,7 @@ test('a student with two open tabs gets a replaced site, and keeps her work', as
   host.publish(DIST);
   host.instead.set('service-worker.js', (file) => file.replace(/^const VERSION = "/, '$&next-'));
   // The editor has not loaded yet, and the host no longer has an earlier release's files.
-  await opensWrite(she.page);
+  await page.evaluate(() => (location.hash = '#write'));
   for (const name of ['Learn by writing it', 'JavaScript', 'Answer a vote Start here']) await press(name);
   await type('// before');
   const other = new Person(await page.context().newPage());

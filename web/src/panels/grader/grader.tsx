@@ -42,7 +42,7 @@ export function Grader() {
       <div class="grader">
         <p class="grader-whose">
           <b>These results are for the Raft built into this page, not for your program.</b> To test yours,
-          close this and press “Write”, or use the command line.
+          choose “Debug” above, or use the command line.
         </p>
         <Controls />
         <Feedback />

@@ -94,7 +94,7 @@ async function setAside(file: string, name: string, replace: () => void): Promis
     });
     return;
   }
-  if (work) tell(`${name} is kept with its solution under Write, “Steps and programs”.`);
+  if (work) tell(`${name} is kept with its solution under Debug, “Write Raft”, “Steps and programs”.`);
   replace();
 }
 
