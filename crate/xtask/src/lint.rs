@@ -24,9 +24,9 @@ const OF_THE_PAGE: [Check; 5] = [
 ];
 
 /// Checks the core and the page at the same time, since most checks keep only one processor busy.
-pub fn everything() -> Outcome {
+pub fn everything(build: Build) -> Outcome {
     setup::prerequisites::check()?;
-    side_by_side(core, || page(Build::Dev))
+    side_by_side(core, || page(build))
 }
 
 pub fn core() -> Outcome {

@@ -73,7 +73,7 @@ fn main() -> ExitCode {
         ["package"] => package::with_lab(),
         ["package", "--without-lab"] => package::without_lab(),
         ["release", tag] => release::publish(tag),
-        ["lint"] => lint::everything(),
+        ["lint"] => lint::everything(Build::Full),
         ["test", arguments @ ..] => test::with_arguments(arguments),
         ["bench", names @ ..] => bench::named_benches(names),
         ["search", arguments @ ..] => search::random_runs(arguments),

@@ -17,8 +17,10 @@ const SLOW_UNIT_TESTS: &[&str] = &["log-parts", "share-runs", "stage-truth", "st
 /// Files in `web/tests/page` that cover what most visitors do.
 const MAIN_FLOWS: &[&str] = &["faults", "lessons", "requests", "share", "submission", "time", "why"];
 
-/// Only the full build splits the core, so the suite `build` runs this file.
-pub const FULL_BUILD_TEST: &str = "tests/unit/core-rest.test.ts";
+/// The suite `build` runs these: only the full build splits the core, and the traces must survive its optimizations.
+pub const FULL_BUILD_TESTS: [&str; 2] = [SPLIT_TEST, "tests/unit/trace-hashes.test.ts"];
+
+pub const SPLIT_TEST: &str = "tests/unit/core-rest.test.ts";
 
 /// Test files, by their paths from `web`.
 pub struct Division {
@@ -28,7 +30,7 @@ pub struct Division {
 
 pub fn unit_tests() -> Division {
     let mut files = test_files("tests/unit");
-    files.retain(|file| file != FULL_BUILD_TEST);
+    files.retain(|file| !FULL_BUILD_TESTS.contains(&file.as_str()));
 
     let (slow, quick) = files.into_iter().partition(|file| is_among(file, SLOW_UNIT_TESTS));
     Division { quick, slow }
@@ -43,7 +45,7 @@ fn is_among(file: &str, names: &[&str]) -> bool {
     names.iter().any(|name| file.contains(&format!("/{name}.test.")))
 }
 
-fn test_files(folder: &str) -> Vec<String> {
+pub fn test_files(folder: &str) -> Vec<String> {
     let web = project::web();
     let mut files = Vec::new();
     for file in project::files_in(&web.join(folder)) {

@@ -30,7 +30,7 @@ pub fn run(suite: &str, filter: Option<&str>) -> Outcome {
             suites::firefox(Dev, &by_test_name)?;
             suites::webkit(Dev, &by_test_name)
         }
-        "lint" => lint::everything(),
+        "lint" => lint::everything(Dev),
         _ => {
             Err(format!("The suite {suite} cannot use a development build. Run `cargo xtask test {suite}`."))
         }
@@ -38,9 +38,8 @@ pub fn run(suite: &str, filter: Option<&str>) -> Outcome {
 }
 
 fn web(filter: &str) -> Outcome {
-    let division = files::unit_tests();
-    let mut files = [division.quick, division.slow].concat();
-    files.retain(|file| file.contains(filter));
+    let mut files = files::test_files("tests/unit");
+    files.retain(|file| file.contains(filter) && file != files::SPLIT_TEST);
 
     if files.is_empty() {
         return Err(format!("No file of the suite web has {filter:?} in its name."));
@@ -150,6 +149,13 @@ mod tests {
 
     fn matching(filter: &str) -> Vec<String> {
         targets().into_iter().filter(|target| target.has_test(filter)).map(|target| target.name).collect()
+    }
+
+    #[test]
+    fn every_listed_slow_test_exists() {
+        for name in super::files::SLOW_RUST_TESTS {
+            assert!(!matching(name).is_empty(), "{name}");
+        }
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::files::{FULL_BUILD_TEST, SLOW_RUST_TESTS};
+use super::files::{FULL_BUILD_TESTS, SLOW_RUST_TESTS};
 use crate::build::{self, Build};
 use crate::process::{command, finish_tests};
 use crate::{Outcome, project, setup};
@@ -23,11 +23,11 @@ pub fn set_up() -> Outcome {
     setup::wasm_pack()
 }
 
-/// The size of the first load, and the split of the core that keeps it small.
+/// The size of the first load, and the core after it was optimized and split.
 pub fn first_load() -> Outcome {
     Build::Full.prepare_site()?;
     build::check_first_load()?;
-    web(Build::Full, &[FULL_BUILD_TEST])
+    web(Build::Full, &FULL_BUILD_TESTS)
 }
 
 pub fn cargo_test() -> Command {
