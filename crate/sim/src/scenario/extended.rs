@@ -103,16 +103,16 @@ fn defences(off: Item<'_>) -> Result<Defences, BadInput> {
 
 /// A [`Scripted`] without its time. Our other crates can match it exhaustively, so they cannot miss a new variant.
 #[doc(hidden)]
-pub enum Untimed {
-    Base(Action),
+pub enum Untimed<'a> {
+    Base(&'a Action),
     Host(NodeId, HostFault),
 }
 
 impl Scripted {
     #[doc(hidden)]
-    pub fn untimed(&self) -> Untimed {
+    pub fn untimed(&self) -> Untimed<'_> {
         match *self {
-            Self::Base(ref timed) => Untimed::Base(timed.action.clone()),
+            Self::Base(ref timed) => Untimed::Base(&timed.action),
             Self::Host { replica, fault, .. } => Untimed::Host(replica, fault),
         }
     }

@@ -84,7 +84,7 @@ impl Action {
             |name| BadInput::new("action.do".into(), format!("programs do not support the action {name}"));
         let cast = Cast { replicas: names.replicas.len() as u8, clients: names.clients.len() as u8 };
         let action = match Scripted::read(&written(json), Micros::ZERO, cast)?.untimed() {
-            Untimed::Base(action) => action,
+            Untimed::Base(action) => action.clone(),
             Untimed::Host(replica, fault @ (HostFault::Pause | HostFault::Resume)) => {
                 return Ok(Self::Host(replica, fault));
             }

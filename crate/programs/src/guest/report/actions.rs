@@ -45,7 +45,7 @@ pub fn lines_of(scenario: &ExtendedScenario) -> Vec<ActionLine> {
     let wording =
         Wording { names: Names { replicas, clients: Vec::new() }, requests: Requests::OfNamedClients };
     let line = |scripted: &Scripted| match scripted.untimed() {
-        Untimed::Base(action) => wording.line(scripted.at(), &action.into()),
+        Untimed::Base(action) => wording.line(scripted.at(), &action.clone().into()),
         Untimed::Host(replica, fault) => wording.line(scripted.at(), &Action::Host(replica, fault)),
     };
     scenario.script.iter().map(line).collect()

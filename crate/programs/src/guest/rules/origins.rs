@@ -51,8 +51,8 @@ fn is_outside(next: &Tracked, entries: usize) -> bool {
     usize::try_from(next.entry).ok().is_none_or(|entry| entry == 0 || entry - 1 > entries)
 }
 
-/// Whether an index that was out of range may have come from this nextIndex. Go names the index in brackets, as in "[7]" or
-/// "[7:5]". An error without such a number fits any.
+/// Whether an index that was out of range may have come from this nextIndex. Go names the index in brackets, as in "\[7\]" or
+/// "\[7:5\]". An error without such a number fits any.
 fn fits_error(next: &Tracked, state: &State, error: &str) -> bool {
     let bracketed =
         error.split_once('[').and_then(|(_, rest)| rest.split_once(']')).map_or("", |(inner, _)| inner);

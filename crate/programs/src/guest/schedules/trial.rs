@@ -200,6 +200,7 @@ impl Trial {
     }
 
     /// What the driver has to do next; none at the end.
+    #[allow(clippy::should_implement_trait, reason = "the driver must answer each call before the next")]
     pub fn next(&mut self) -> Option<ProcessCall> {
         let call = if self.has_played { None } else { self.play() };
         self.has_played = call.is_none();
