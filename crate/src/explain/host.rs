@@ -1,8 +1,8 @@
 //! Pauses, wrong clocks and lost disks, as reasons and as events to explain.
 
-use crate::raft::{LogIndex, Micros, NodeId, NodeSet, ReadWay, Rule};
+use crate::raft::{Event, LogIndex, Micros, NodeId, NodeSet, ReadWay, Rule};
 use crate::sim::faults::{Defence, Happened, Incident, Rate};
-use crate::sim::{Record, Replica};
+use crate::sim::{Record, Replica, What};
 
 use super::case::Case;
 use super::{Answer, Question, Reason};
@@ -69,10 +69,18 @@ impl Case<'_> {
     fn forgot(self, id: NodeId) -> Option<Reason> {
         let loss =
             self.last_incident(id, |incident| incident.what.loses_entries()).filter(|_| self.is_up(id))?;
-        let text = format!(
-            "{id} lost part or all of its disk at {} ms, and rejoined under its old name. The others still rely on what it had acknowledged.",
-            self.at(loss)
-        );
+        let removal = self.first_between(loss..self.trace.len(), |record| match record.what {
+            What::Node(Event::ConfigurationCommitted { configuration, .. }) => {
+                !configuration.members().contains(id)
+            }
+            _ => false,
+        });
+
+        let mut text = format!("{id} lost part or all of its disk at {} ms", self.at(loss));
+        if removal.is_none() {
+            text += ", and rejoined under its old name. The others still rely on what it had acknowledged";
+        }
+        text += ".";
         Some(Reason::of(text).since(self.moment(loss)))
     }
 }

@@ -87,7 +87,33 @@ fn stays_behind(case: Case<'_>, id: NodeId) -> Option<Reason> {
     if !case.cluster.newest_configuration().members().contains(id) {
         return None;
     }
-    case.refuses(id).or_else(|| lost_entries(case, id)).or_else(|| never_promoted(case, id))
+    case.refuses(id)
+        .or_else(|| lost_entries(case, id))
+        .or_else(|| never_promoted(case, id))
+        .or_else(|| cut_from_leader(case, id))
+}
+
+/// A member that cannot hear the leader, and cannot force an election either. A whole partition needs no note.
+pub(super) fn cut_from_leader(case: Case<'_>, id: NodeId) -> Option<Reason> {
+    let node = case.node(id)?;
+    let leader = case.cluster.newest_leader()?;
+    let leader_id = leader.id();
+    let is_behind =
+        leader.configuration().members().contains(id) && node.log().last_index() < leader.commit_index();
+    let can_depose = node.stands() && !protects_leaders(case);
+    if !is_behind || can_depose || !case.is_cut(leader_id, id) {
+        return None;
+    }
+
+    let cut = case.cut_before(case.trace.len(), leader_id, id)?;
+    if !matches!(case.what(cut)?, What::Link { .. }) {
+        return None;
+    }
+
+    let text = format!(
+        "{id} is not catching up: its link from the leader, {leader_id}, is cut. To end this, heal the links between them."
+    );
+    Some(Reason::of(text).since(case.moment(cut)))
 }
 
 fn lost_entries(case: Case<'_>, id: NodeId) -> Option<Reason> {

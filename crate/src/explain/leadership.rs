@@ -1,6 +1,7 @@
 //! Who led when, and how the previous leadership ended.
 
 use crate::raft::{Event, Micros, NodeId, Role, Term};
+use crate::sim::faults::{Happened, Incident};
 use crate::sim::{Kind, MessageSummary, Outcome, Record, What};
 
 use super::Reason;
@@ -136,6 +137,7 @@ impl<'a> Leadership<'a> {
         if let Some(winner) = self.winner {
             reasons.extend(self.handed_over(winner));
             reasons.extend(self.cut_from(winner));
+            reasons.extend(self.paused_for(winner));
         }
         reasons.extend(self.held_up());
         reasons.extend(self.not_answered());
@@ -219,6 +221,25 @@ impl<'a> Leadership<'a> {
         let told = case.told(cut);
         let text = format!("Earlier, {who} was the leader, but {winner} could not hear it: {}", told.text);
         Some(Reason { text, ..told })
+    }
+
+    /// Whether the leader was paused when the next one stood, and had missed a heartbeat by then.
+    fn paused_for(self, winner: NodeId) -> Option<Reason> {
+        let Self { case, who, .. } = self;
+        let stood = self.stood(winner)?;
+        case.led(who, stood)?;
+
+        let at = case.at(stood);
+        let heartbeat = case.cluster.blueprint_at(at).settings.heartbeat;
+        let silences =
+            |one: &Incident| one.what == Happened::Paused && one.at.after(heartbeat) < at && at < one.until;
+        let pause = case.first_between(self.begun..stood.max(self.begun), |record| {
+            case.is_incident(record, who, silences)
+        })?;
+
+        let text =
+            format!("Earlier, {who} was the leader, but was paused when {winner} started its election.");
+        Some(Reason::of(text).since(case.moment(pause)).since(case.moment(stood)))
     }
 
     /// The cut that blocked this link at record `end`.

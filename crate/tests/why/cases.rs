@@ -99,7 +99,7 @@ fn a_replica_that_keeps_forcing_elections_is_named_and_the_remedies_work() {
             let leader = run.cluster().newest_leader().expect("somebody leads").id();
             let mut later = run.watcher.steps.iter().filter(|step| step.at > Micros::from_millis(5_000));
             assert!(later.all(|step| step.states[leader.index()].leads()), "{remedy}");
-            assert!(!has_lasting_cause(&run), "{remedy}");
+            assert!(!checked(&run, Question::Leader).contains("keeps starting elections"), "{remedy}");
         }
     }
 }
@@ -133,4 +133,42 @@ fn a_new_voter_that_the_leader_gave_up_on_is_named_until_it_is_added_again() {
         file,
         r#"{"at_ms": 5000, "do": "add", "replica": "S4", "as": "voter"}"#
     )));
+}
+
+#[test]
+fn a_pause_that_cost_the_leadership_is_named_after_it_has_ended() {
+    let run = played(
+        r#"{"replicas": 3, "end_ms": 1000, "actions": [
+            {"at_ms": 1, "do": "time_out", "replica": "S1"},
+            {"at_ms": 100, "do": "pause", "replica": "S1"},
+            {"at_ms": 800, "do": "resume", "replica": "S1"}]}"#,
+    );
+    assert!(checked(&run, Question::Leader).contains("S1 was the leader, but was paused when"));
+}
+
+#[test]
+fn nobody_relies_on_a_lost_disk_after_its_replica_was_removed() {
+    let file = r#"{"replicas": 3, "end_ms": 2000, "actions": [
+            {"at_ms": 1, "do": "time_out", "replica": "S1"},
+            {"at_ms": 300, "do": "restore", "replica": "S3"}]}"#;
+    let add_again =
+        r#"{"at_ms": 800, "do": "remove", "replica": "S3"}, {"at_ms": 900, "do": "add", "replica": "S3"}"#;
+
+    let question = Question::Replica { replica: NodeId(2) };
+    assert!(checked(&played(file), question).contains("still rely"));
+    assert!(!checked(&played_with(file, add_again), question).contains("still rely"));
+}
+
+#[test]
+fn a_member_that_cannot_hear_the_leader_is_named_until_the_link_is_healed() {
+    let file = r#"{"replicas": 3, "raft": {"pre_vote": true}, "workload": {"rate": 10}, "end_ms": 2000, "actions": [
+            {"at_ms": 1, "do": "time_out", "replica": "S1"},
+            {"at_ms": 300, "do": "cut", "links": [["S1", "S3"]]}]}"#;
+    let run = played(file);
+    assert!(has_lasting_cause(&run));
+    assert!(
+        checked(&run, Question::Replica { replica: NodeId(2) })
+            .contains("its link from the leader, S1, is cut")
+    );
+    assert!(!has_lasting_cause(&played_with(file, r#"{"at_ms": 1500, "do": "heal"}"#)));
 }

@@ -61,6 +61,12 @@ pub(super) const CLAIMS: &[Claim] = &[
         transferred(said, found.ids[0], found.ids[1])
     }),
     ("$ transferred leadership to $: ", |said, found| transferred(said, found.ids[0], found.ids[1])),
+    ("$ was the leader, but was paused when $ started", |said, found| {
+        let [leader, rival] = found.ids[..] else { return None };
+        let stood = said.cited(1)?;
+        let mut states = (said.cited(0)?..=stood).map(|step| said.after(step, leader));
+        Some(starts_term(said, rival, stood) && states.all(|state| state.leads() && state.is_paused))
+    }),
     ("$ was the leader, but was silent", |said, found| {
         Some(said.after(said.cited(0)?, found.ids[0]).leads())
     }),

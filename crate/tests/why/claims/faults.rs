@@ -25,6 +25,11 @@ pub(super) const CLAIMS: &[Claim] =
             }
             Some(stays_cut(said, said.cited(0)?, found.ids[0], found.ids[1]))
         }),
+        ("$ is not catching up: its link from the leader, $, is cut", |said, found| {
+            let [member, leader] = found.ids[..] else { return None };
+            let is_behind = said.now(member).log_end.1 < said.now(leader).commit;
+            Some(is_behind && said.now(leader).leads() && stays_cut(said, said.cited(0)?, leader, member))
+        }),
         ("$ gets what $ sends, but its answers are blocked", |said, found| {
             let [follower, leader] = found.ids[..] else { return None };
             Some(
