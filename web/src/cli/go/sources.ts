@@ -1,9 +1,10 @@
 /** Reads the Go files in one folder. */
 import { existsSync } from 'node:fs';
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { reading } from '../files';
 import type { Failure } from '../status';
+import { readSource } from './read-source';
 
 const SKIPPED = /^(\.|node_modules$|vendor$)/;
 /** Go ignores names that begin with a dot or an underscore. */
@@ -32,11 +33,7 @@ export async function readFolder(path: string): Promise<Folder> {
     if (what.isDirectory()) {
       if (!SKIPPED.test(entry.name)) folder.folders.push(inner);
     } else if (GO_SOURCE.test(entry.name)) {
-      const text = await orNothing(inner, async () => {
-        // Reading a pipe would never end.
-        if (!(await stat(inner)).isFile()) throw new Error('it is not a file');
-        return readFile(inner, 'utf8');
-      });
+      const text = await orNothing(inner, () => Promise.resolve(readSource(inner)));
       if (text !== undefined) folder.sources[entry.name] = text;
     } else if (what.isFile()) folder.otherFiles.push(inner);
   }

@@ -1,10 +1,9 @@
 /** How the packages of a lab import each other: in modules, in GOPATH, or by relative paths. */
-import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import type { Overlay } from '../../guests/go/library-patches';
-import { why } from '../files';
+import { readSource } from '../go/read-source';
 import type { LabOnDisk } from './folder';
-import { Failure } from '../status';
 
 /** The Raft is built in a folder of this name if Go cannot import its own, such as `raft1 - copy`. */
 const STAND_IN = 'playground_raft';
@@ -39,13 +38,7 @@ const ancestorsOf = (folder: string): string[] =>
 
 const slashed = (from: string, to: string): string => relative(from, to).split(sep).join('/');
 
-function textOf(file: string): string {
-  try {
-    return readFileSync(file, 'utf8').replace(/^\uFEFF/, '');
-  } catch (failure) {
-    throw new Failure(`cannot read ${file}: ${why(failure)}`);
-  }
-}
+const textOf = (file: string): string => readSource(file).replace(/^\uFEFF/, '');
 
 /** `labrpc` is the import path of that package in the Raft. `work` is a temporary folder. */
 export function layoutOf(lab: LabOnDisk, labrpc: string, work: string): Layout {

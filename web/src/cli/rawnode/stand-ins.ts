@@ -2,9 +2,10 @@
  * Some solutions to TinyKV hold values of `kv/raftstore`, whose database does not compile to WebAssembly. A stand-in for
  * a package has an empty type for each name that is used, or the constant of that name.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Overlay } from '../../guests/go/library-patches';
+import { readSource } from '../go/read-source';
 import { sourcesOf, type Sources } from '../go/sources';
 
 export interface Module {
@@ -30,7 +31,7 @@ export function standIns(imports: string[], users: Sources, module: Module): Ove
     const [folder, name] = [folderOf(path, module), path.split('/').at(-1)!];
     const used = [...code.matchAll(/\b(\w+)\.([A-Z]\w*)/g)].filter(([, qualifier]) => qualifier === name);
     const files = (existsSync(folder) ? readdirSync(folder) : []).filter((file) => file.endsWith('.go'));
-    const original = files.map((file) => readFileSync(join(folder, file), 'utf8')).join('\n');
+    const original = files.map((file) => readSource(join(folder, file))).join('\n');
     const declarations = new Set(used.map(([, , one]) => declarationOf(one!, original)));
     for (const file of files) overlay[join(folder, file)] = null;
     overlay[join(folder, 'playground.go')] = [`package ${name}`, ...declarations, ''].join('\n');

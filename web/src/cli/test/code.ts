@@ -1,7 +1,8 @@
 /** The Go files that a test binary was built from, as they are on disk. */
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
+import { readSource } from '../go/read-source';
 
 const slashed = (path: string): string => path.replaceAll('\\', '/');
 
@@ -22,7 +23,7 @@ export class Code {
 
   static read(folder: string, files: readonly string[]): Code {
     const onDisk = files.filter((file) => existsSync(file));
-    return new Code(folder, Object.fromEntries(onDisk.map((file) => [file, readFileSync(file, 'utf8')])));
+    return new Code(folder, Object.fromEntries(onDisk.map((file) => [file, readSource(file)])));
   }
 
   /** Whether a path in a stack trace is one of these files, and not part of Go or of a downloaded module. */

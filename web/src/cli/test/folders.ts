@@ -1,7 +1,8 @@
 /** Finds the Go packages that the operands of `test` mean. This needs no Go, so it only looks for texts. */
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { reading } from '../files';
+import { readSource } from '../go/read-source';
 import { Failure } from '../status';
 import type { Selector } from './pattern';
 
@@ -80,6 +81,6 @@ async function packagesBelow(top: string): Promise<{ packages: Package[]; isComp
 async function testsIn(file: string): Promise<string[]> {
   // Reading a pipe would never end.
   if (!(await stat(file).catch(() => null))?.isFile()) return [];
-  const text = await reading(file, () => readFile(file, 'utf8'));
+  const text = readSource(file);
   return [...text.matchAll(TEST_FUNCTION)].map(([, name]) => name!);
 }

@@ -1,5 +1,5 @@
 /** The edits that the user's own sources need in order to run in virtual time. They only ever exist in an overlay. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { PlacedName } from '../../../guests/go/instrument';
 import {
@@ -10,6 +10,7 @@ import {
 } from '../../../guests/go/sim/daemons';
 import { applyPatches } from '../../../guests/go/sim/patch';
 import type { Instrumenter } from '../../go/instrumenter';
+import { readSource } from '../../go/read-source';
 import type { Toolchain } from '../../go/toolchain';
 import type { SourcePackage, Sources } from './types';
 
@@ -29,7 +30,7 @@ export class OverlaidSources implements Sources {
   }
 
   read(path: string): string {
-    return this.edited[path] ?? readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
+    return this.edited[path] ?? readSource(path).replace(/^\uFEFF/, '');
   }
 
   write(path: string, text: string): void {

@@ -1,11 +1,11 @@
 /** Records one run of a test of MIT's lab, and says why it has failed. */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join, normalize } from 'node:path';
 import type { TestExplanation, TestFailure } from '../../../engine/pkg/raft_playground.js';
 import { linesOfRecordedTest, type RecordedTest } from '../../../share/recorded-test';
 import { loadCore } from '../../core';
-import { reading, writeText } from '../../files';
+import { writeText } from '../../files';
+import { readSource } from '../../go/read-source';
 import type { Workspace } from '../../go/workspace';
 import { shortPath } from '../../search/paths';
 import type { Terminal } from '../../terminal';
@@ -89,7 +89,7 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
   // A data race has its own lines, whatever the recorded run has done.
   if (difference !== undefined && failure?.kind !== 'race') return notExplained(difference);
 
-  const files = await textsOf(built.files);
+  const files = textsOf(built.files);
   const recording = difference === undefined ? path : undefined;
   const analysis = await analyze({ recording, failure, files, wantsPlayback, signal: request.signal });
   if (isStuck(run) && run.repeats)
@@ -139,10 +139,9 @@ async function record(
   return existsSync(path) ? undefined : 'the test wrote no recording';
 }
 
-async function textsOf(paths: Record<string, string>): Promise<Record<string, string>> {
+function textsOf(paths: Record<string, string>): Record<string, string> {
   const texts: Record<string, string> = {};
-  for (const [name, path] of Object.entries(paths))
-    texts[name] = await reading(path, () => readFile(path, 'utf8'));
+  for (const [name, path] of Object.entries(paths)) texts[name] = readSource(path);
   return texts;
 }
 
