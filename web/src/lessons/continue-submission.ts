@@ -1,7 +1,8 @@
 /** Loads a student's own submission into this browser, to continue the assignment here. No work is lost. */
+import type { Program } from '../guests/guest';
 import { course } from '../panels/course';
 import { programs } from '../panels/programs';
-import { idOfStep, type Course } from '../share/course';
+import { idOfStep, type Course, type CourseStep } from '../share/course';
 import { isCode } from '../share/hand-in-files';
 import { readCodeHandIn } from '../share/shared-program';
 import { whatIfResponseIn } from '../share/single-question';
@@ -26,7 +27,15 @@ import { MAX_TAG_LENGTH, tag } from './current';
 import { solve } from './progress';
 
 /** `kept`: this browser has another answer, which stays. `replaced`: it has other code, which stays stored. */
-type Outcome = 'loaded' | 'kept' | 'replaced' | 'rejected';
+type Outcome = 'loaded' | 'kept' | 'replaced' | 'rejected' | OfferedCode;
+
+/** Code that would replace unchecked work. Only the student knows which of the two is newer. */
+interface OfferedCode {
+  step: CourseStep;
+  code: Program;
+}
+
+const EARLIER_CODE = 'This browser’s earlier code is under “Steps and programs”.';
 
 function nameIn(text: string): string {
   const { tag: name } = (isCode(text) ? readCodeHandIn(text) : JSON.parse(text)) as { tag?: unknown };
@@ -61,12 +70,29 @@ export async function continueFrom(texts: readonly string[]): Promise<boolean> {
   const sentences = [`Loaded the submission of ${name}.`];
   if (outcomes.includes('kept'))
     sentences.push('Where this browser had a different answer, that answer stays.');
-  if (outcomes.includes('replaced'))
-    sentences.push('This browser’s earlier code is under “Steps and programs”.');
+  if (outcomes.includes('replaced')) sentences.push(EARLIER_CODE);
   if (rejected > 0)
     sentences.push(`Skipped ${plural(rejected, 'file')}: damaged, or for another assignment.`);
-  tell(sentences.join(' '), sentences.length > 1 ? 'info' : 'good');
+
+  const offered = outcomes.filter((outcome) => typeof outcome === 'object');
+  if (offered.length > 0) {
+    sentences.push(
+      `This browser has different code for ${plural(offered.length, 'step')}, and that code stays.`,
+    );
+    tell(sentences.join(' '), 'info', { text: 'Use the file’s code', press: () => void acceptCode(offered) });
+  } else {
+    tell(sentences.join(' '), sentences.length > 1 ? 'info' : 'good');
+  }
   return true;
+}
+
+async function acceptCode(offered: readonly OfferedCode[]): Promise<void> {
+  const editor = await programs();
+  if (editor === null) return;
+
+  for (const { step, code } of offered) await editor.storeCodeOfStep(step, code);
+  rereadWork();
+  tell(`The file’s code is now your draft. ${EARLIER_CODE}`);
 }
 
 async function loadAnswer(text: string, tasks: readonly CourseTask[]): Promise<Outcome> {
@@ -123,16 +149,20 @@ async function loadCode(text: string, { steps = [] }: Course): Promise<Outcome> 
   if (step === undefined) return 'rejected';
 
   const task = codeTaskOf(step);
-  const { passed, isOutdated } = await codeOf(task);
+  const { draft, passed, isEdited, isOutdated } = await codeOf(task);
+  const hasPassed = code.ofFile?.['checked'] === digestOfCode(code);
+  const isBetter = hasPassed && code.version === task.version && (passed === null || isOutdated);
+
+  const isDraftUnchecked = draft !== null && (passed === null || isEdited);
+  const replacesWork = isDraftUnchecked && digestOfCode(draft) !== digestOfCode(code);
+  if (replacesWork && !isBetter) return { step, code };
+
   const stored = await (await programs())?.storeCodeOfStep(step, code);
   if (!stored) return 'rejected';
 
-  const hasPassed = code.ofFile?.['checked'] === digestOfCode(code);
   if (hasPassed) solveCodeStep(task.id);
-
-  const isBetter = hasPassed && (passed === null || (isOutdated && code.version === task.version));
-  if (isBetter) updateRecord(task, { answer: { text, score: 1 } });
+  if (isBetter || (hasPassed && passed === null)) updateRecord(task, { answer: { text, score: 1 } });
   else if (passed !== null && digestOfCode(passed) !== digestOfCode(code)) return 'kept';
 
-  return stored.hadOtherCode ? 'replaced' : 'loaded';
+  return replacesWork || stored.hadOtherCode ? 'replaced' : 'loaded';
 }

@@ -15,6 +15,7 @@ import { otherNamesIn } from './answers/other-names';
 import { statusOf } from './answers/status';
 import { answerOf } from './answers/store';
 import { answerKey, draftKey, needsName, type Answerable, type Task } from './answers/task';
+import { attemptsJudged } from './answers/unchecked';
 import { pendingResponses } from './answers/what-if';
 import { bundledExercises } from './bundled-exercises';
 import { exercisesOf } from './course-tasks';
@@ -99,6 +100,7 @@ function caveatsOf(parts: readonly Part[]): string[] {
 async function partsOf(course: Course, tag: string, inEditor?: InEditor): Promise<Part[]> {
   const bundled = await bundledExercises();
   await Promise.all(pendingResponses.peek());
+  await attemptsJudged();
 
   const parts: Part[] = [];
   for (const { id, known } of exercisesOf(course, bundled, tag)) {

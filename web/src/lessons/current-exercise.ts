@@ -21,8 +21,9 @@ import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from './answe
 import { migrate } from './answers/migrate';
 import { isSameJson } from './answers/same-json';
 import { HUNT_SCORES, judgeAnswer, scored } from './answers/score';
-import { answerOf, keepIfBetter } from './answers/store';
+import { answerOf, keepChecked } from './answers/store';
 import { hidesRule, normalizeTag, type Answerable } from './answers/task';
+import { keepIfSolved } from './answers/unchecked';
 import { examine, inquire } from './examiner';
 import { watchProgress, isRunOf, timed } from './watch-progress';
 import { isSolved, solve } from './progress';
@@ -382,7 +383,7 @@ export async function judge(at: CurrentExercise, handIn: string): Promise<Judgem
   await migrate(task);
 
   const answer = scored(task, handIn, judged);
-  if (answer) keepIfBetter(task, answer);
+  if (answer) keepChecked(task, answer);
   if (judged?.verdict === 'solved' && canJudgeLocally(at)) solve(task);
   return judged;
 }
@@ -465,6 +466,7 @@ export function watchExercise(at: CurrentExercise): () => void {
   const ends: (() => void)[] = [];
   if (actsOnRun(at)) ends.push(watchRun(at));
   if (at.kind === 'shrink') ends.push(watchShrunkRun(at));
+  if (at.kind === 'shrink' || at.kind === 'tune') ends.push(keepSolutions(at));
   if (at.kind !== 'predict') ends.push(clearVerdictOnEdit(at));
   if (at.kind === 'bug' && awaitsName(at)) ends.push(holdUntilNamed(at));
   return () => {
@@ -543,6 +545,14 @@ const watchShrunkRun = (at: CurrentExercise) =>
       if (keptActions.peek() === mine) setProgress(at, progress);
     });
   });
+
+/** Judges every edit, so that neither the next one nor starting over can lose a solution. */
+function keepSolutions(at: CurrentExercise): () => void {
+  const work = computed(() => [keptActions.value, tuning.value]);
+  return work.subscribe(() => {
+    if (exercise.peek() === at && !at.back && hasBegun(at)) keepIfSolved(taskOf(at), workOf(at));
+  });
+}
 
 function clearVerdictOnEdit(at: CurrentExercise): () => void {
   const done = computed(() => [

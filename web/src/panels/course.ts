@@ -1,15 +1,27 @@
 /** The student's course, from a link or a file. The browser stores it until the student leaves it. */
 import { batch, signal } from '@preact/signals';
 import type { BadInput } from '../engine/protocol';
-import { nameOf, readCourse, type Course } from '../share/course';
+import { nameOf, nameOfStep, readCourse, type Course } from '../share/course';
 import { readCourseFile, readCourseLink } from '../share/course-link';
+import { readProgramFile } from '../share/shared-program';
 import { tell, tellWrong } from '../state/notices';
 import { readWork, writeWork } from '../state/saved-work';
+import { rememberStep } from '../state/step-titles';
 import { openDialog } from '../ui/dialogs';
 
 const STORAGE_KEY = 'raft-playground.course';
 
 export const course = signal<Course | null>(keptCourse());
+
+course.subscribe((joined) => {
+  for (const step of joined?.steps ?? []) {
+    if (!('text' in step)) continue;
+
+    const name = nameOfStep(step.text);
+    const starter = readProgramFile(step.text);
+    if (name !== null && 'files' in starter) rememberStep(name, starter.files);
+  }
+});
 
 export const openCourseLink = async (fragment: string): Promise<boolean> =>
   take(await readCourseLink(fragment));

@@ -1,7 +1,7 @@
 /** Opens the workbench: as it was left, or with files or a link. No new program runs until a person presses Run. */
 import { computed, effect } from '@preact/signals';
 import type { BadInput } from '../engine/protocol';
-import type { Step } from '../grading/steps';
+import { readStep, type Step } from '../grading/steps';
 import { gatherFolder, toldOfLeftOut, type Gathered } from '../guests/gather';
 import type { Language, Program } from '../guests/guest';
 import { programIn, withFiles } from '../guests/program-files';
@@ -11,6 +11,7 @@ import type { CourseStep } from '../share/course';
 import { readProgramFile, readProgramLink, UNPLAYED, type SharedProgram } from '../share/shared-program';
 import { keep } from '../state/kept';
 import { tell, tellWrong } from '../state/notices';
+import { rememberStep } from '../state/step-titles';
 import {
   bringsGo,
   change,
@@ -136,6 +137,12 @@ async function openShared(shared: SharedProgram | BadInput, name?: string): Prom
   }
   // A saved version must not pass for the folder that `open` follows.
   delete shared.go?.origin;
+
+  if (isStarterOfStep(shared) && typeof shared.step === 'object') {
+    const step = readStep(shared.step);
+    if (!('place' in step)) rememberStep(step, shared.files);
+  }
+
   await switchTo(() => {
     const own = isStarterOfStep(shared) ? workOnStep(shared.step, shared.main) : undefined;
     if (own && !isSameCode(own.program.peek()!, shared)) continueStep(own, shared);

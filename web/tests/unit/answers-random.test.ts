@@ -36,8 +36,16 @@ vi.mock('../../src/lessons/examiner', () => {
 const CLI = fileURLToPath(new URL('cli.mjs', BUILT));
 const STEPS = 50;
 
-/** Tuning and code take seconds to grade, on seeds that students cannot see. `answers.test.ts` has them. */
-const TASKS = ['who-wins', 'stop-the-cluster', 'find-the-bug', 'shrink-it', PUZZLES, WHAT_IF];
+/** Code takes seconds to grade. `answers.test.ts` has it. */
+const TASKS = [
+  'who-wins',
+  'stop-the-cluster',
+  'find-the-bug',
+  'shrink-it',
+  'tune-timeouts',
+  PUZZLES,
+  WHAT_IF,
+];
 
 class Student {
   readonly browser = new StudentBrowser();
@@ -61,6 +69,7 @@ class Student {
       schedule: () => this.#act(tab, 'stop-the-cluster', STOPPING_RUN),
       hunt: () => this.#act(tab, 'find-the-bug', HUNT),
       shrink: () => this.#shrink(tab),
+      tune: () => this.#tune(tab),
       predict: () => this.#predict(tab),
       puzzle: () => this.#puzzle(tab),
       whatIf: () => this.#whatIf(tab),
@@ -90,6 +99,13 @@ class Student {
     await tab.enter('shrink-it');
     await tab.toggleAction(this.#below(tab.keptActions.value.length));
     await this.#finish(tab, 'shrink-it');
+  }
+
+  /** Both settings get the same verdict on the practice seeds as on the secret ones. */
+  async #tune(tab: Tab): Promise<void> {
+    await tab.enter('tune-timeouts');
+    tab.tuning.value = { election_timeout_ms: [200, 600], heartbeat_ms: this.pick([50, 70]) };
+    await this.#finish(tab, 'tune-timeouts');
   }
 
   async #predict(tab: Tab): Promise<void> {
@@ -185,7 +201,7 @@ function labelFor(text: string, { kind, verdict, score, parts }: Judgement): str
     if (!parts[0]!.met || !parts[1]!.met) return 'Needs a run';
     return rule ? 'Answered' : 'Needs the rule';
   }
-  if (verdict === 'solved') return 'Solved';
+  if (verdict === 'solved') return kind === 'tune' ? 'Solved on practice seeds' : 'Solved';
   return score > 0 ? 'Partly solved' : 'Not solved';
 }
 

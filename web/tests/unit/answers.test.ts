@@ -27,6 +27,8 @@ vi.mock('../../src/lessons/examiner', () => {
 const STOP = 'stop-the-cluster';
 const STEP = { kind: 'code', id: 'write-vote' } as const;
 
+const code = (text: string): Program => ({ main: 'a.js', files: { 'a.js': text } });
+
 async function solveStop(tab: Tab): Promise<void> {
   await tab.enter(STOP);
   await tab.perform(STOPPING_RUN);
@@ -34,9 +36,9 @@ async function solveStop(tab: Tab): Promise<void> {
 }
 
 /** Gives a tab the assignment's coding step, and an editor that holds one program. */
-function withEditor(tab: Tab, code: Program | null) {
+function withEditor(tab: Tab, draft: Program | null) {
   const editor = {
-    code,
+    code: draft,
     codeOfStep: () => Promise.resolve(editor.code),
     storeCodeOfStep(_: unknown, dropped: Program) {
       editor.code = dropped;
@@ -107,7 +109,6 @@ test('a run that loses data survives other sizes, verdicts and starting over', a
 });
 
 test('code that passed stays in the submission, also on another computer', async () => {
-  const code = (text: string) => ({ main: 'a.js', files: { 'a.js': text } });
   const home = await new StudentBrowser().open();
   const editor = withEditor(home, code('early'));
   const early = (await home.save())!;
@@ -129,7 +130,6 @@ test('code that passed stays in the submission, also on another computer', async
 });
 
 test('code that passed an earlier version of a step stays, but is not listed as solved', async () => {
-  const code = (text: string): Program => ({ main: 'own.js', files: { 'own.js': text } });
   function ownStep(schedules: number, text: string) {
     const step = { id: 'own', title: 'Own', text, checks: [], faults: [], schedules };
     return { text: programFile({ ...UNPLAYED, ...code(''), step }) };
@@ -163,6 +163,76 @@ test('code that passed an earlier version of a step stays, but is not listed as 
     labels.push((await school.statusOfStep(harder)).label);
   }
   expect(labels).toEqual(['Step changed: check again', 'Solved', 'Solved']);
+});
+
+test('a retitled step keeps its code, and another step with the same ID gets none', async () => {
+  const browser = new StudentBrowser();
+  async function join(title: string, starter: string) {
+    const step = { id: 'my-step', title, text: 'Write it.', checks: [], faults: [], schedules: 1 };
+    const file = { text: programFile({ ...UNPLAYED, ...code(starter), step }) };
+    const tab = await browser.open();
+    withEditor(tab, null);
+    tab.course.value = { ...COURSE, steps: [file] };
+    return { tab, file };
+  }
+
+  const first = await join('Votes', 'vote() {}');
+  first.tab.keepPassedCode(first.tab.codeTaskOf(first.file), code('right'));
+
+  const other = await join('Logs', 'append() {}');
+  expect(await other.tab.save()).toBeNull();
+
+  const { tab, file } = await join('Voting', 'vote() {}');
+  expect((await tab.statusOfStep(file)).label).toBe('Solved');
+  expect(textsIn((await tab.save())!)[0]).toContain('right');
+});
+
+test('a dropped submission replaces unchecked code only on request', async () => {
+  const tab = await new StudentBrowser().open();
+  const editor = withEditor(tab, code('older'));
+  const older = (await tab.save())!;
+  editor.code = code('newer');
+
+  await tab.drop(older);
+  expect(textsIn((await tab.save())!)[0]).toContain('newer');
+
+  tab.notices.value.find(({ text }) => text.includes('that code stays'))!.remedy!.press();
+  expect(textsIn((await tab.save())!)[0]).toContain('older');
+});
+
+describe('a solution that was never checked', () => {
+  test('survives more shrinking and starting over', async () => {
+    const tab = await new StudentBrowser().open();
+    await tab.enter('shrink-it');
+    const stop = tab.watchExercise(tab.exercise.value!);
+    tab.keptActions.value = tab.keptActions.value.map((_, nth) => [0, 5, 6, 10, 11].includes(nth));
+    await tab.toggleAction(11);
+    await tab.startOver();
+    stop();
+
+    const [text] = textsIn((await tab.save())!);
+    expect(askExercise({ ask: 'judge', hand_in: text! }).verdict).toBe('solved');
+    expect(tab.label('shrink-it')).toBe('Solved');
+  });
+
+  test('survives more tuning, and gives way to one that is checked', async () => {
+    const tab = await new StudentBrowser().open();
+    const tune = (heartbeat_ms: number) =>
+      (tab.tuning.value = { election_timeout_ms: [200, 600], heartbeat_ms });
+    const submitted = async (): Promise<unknown> => JSON.parse(textsIn((await tab.save())!)[0]!);
+
+    await tab.enter('tune-timeouts');
+    const stop = tab.watchExercise(tab.exercise.value!);
+    tune(71);
+    tune(30);
+    await tab.startOver();
+    stop();
+    expect(await submitted()).toMatchObject({ settings: { heartbeat_ms: 71 } });
+
+    tune(70);
+    await tab.pressCheck();
+    expect(await submitted()).toMatchObject({ settings: { heartbeat_ms: 70 } });
+  });
 });
 
 describe('hidden answers', () => {

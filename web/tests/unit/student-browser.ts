@@ -108,6 +108,7 @@ async function loadTab() {
     ...(await import('../../src/lessons/resume')),
     ...(await import('../../src/panels/course')),
     ...(await import('../../src/panels/programs')),
+    ...(await import('../../src/state/notices')),
     ...(await import('../../src/state/saved-work')),
   };
   const download = vi.spyOn(await import('../../src/ui/download'), 'download').mockReturnValue();

@@ -109,6 +109,21 @@ describe('one tab', () => {
     expect(workOnStep(step, 'week.py')).toBeUndefined();
   });
 
+  test('finds the code for a step that has a new title', async () => {
+    const tab = await newTab();
+    const { rememberStep } = await import('../../src/state/step-titles');
+    const step = { id: 'week', title: 'Votes' };
+    rememberStep(step, { 'week.js': 'blank' });
+    await tab.open('week.js', 'blank', step);
+    tab.type(' mine');
+    await tab.flush();
+
+    const retitled = { ...step, title: 'Voting' };
+    rememberStep(retitled, { 'week.js': 'blank' });
+    const { workOnStep } = await newTab();
+    expect(codeOf(workOnStep(retitled, 'week.js')!.program.value)).toBe('blank mine');
+  });
+
   test('deletes only the chosen program', async () => {
     const tab = await newTab();
     for (const text of ['a', 'b']) await tab.open('replica.py', text);

@@ -8,6 +8,8 @@ export interface Answer {
   text: string;
   /** From 0 to 1, counting only what students may see. It is always written together with its text. */
   score: number;
+  /** Set if the page noticed this solution by itself. */
+  unchecked?: true;
 }
 
 export interface TaskRecord {
@@ -20,12 +22,12 @@ export interface TaskRecord {
 
 /** Null if the stored value is damaged. */
 export function answerIn(stored: unknown): Answer | null {
-  const { text, score } = (stored ?? {}) as Record<string, unknown>;
+  const { text, score, unchecked } = (stored ?? {}) as Record<string, unknown>;
   if (typeof text !== 'string') return null;
 
   const file = objectIn(text);
   if (!('hand_in' in file || 'raft_playground_code' in file)) return null;
-  return { text, score: typeof score === 'number' ? score : 0 };
+  return { text, score: typeof score === 'number' ? score : 0, ...(unchecked === true && { unchecked }) };
 }
 
 export function recordOf(task: Task): TaskRecord {
@@ -60,6 +62,16 @@ export function keepIfBetter(task: Task, answer: Answer): boolean {
   const isBetter = before === null || answer.score > before.score;
   if (isBetter) updateRecord(task, { answer });
   return isBetter;
+}
+
+export function keepUnchecked(task: Task, answer: Answer): void {
+  keepIfBetter(task, { ...answer, unchecked: true });
+}
+
+/** Settings that the student only passed through may do worse on secret seeds than those that they check. */
+export function keepChecked(task: Task, answer: Answer): void {
+  if (answerOf(task)?.unchecked) keepUnlessWorse(task, answer);
+  else keepIfBetter(task, answer);
 }
 
 /** For a task whose latest answer counts, except that an experiment never replaces a solution. */

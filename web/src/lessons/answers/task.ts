@@ -1,5 +1,6 @@
 /** What identifies a task in the store. */
 import type { ForWhom, Judgement } from '../../engine/exercise-protocol';
+import { firstTitleOf } from '../../state/step-titles';
 import { solvedKey } from '../progress';
 
 export type TaskKind = Exclude<Judgement['kind'], ''>;
@@ -9,7 +10,7 @@ export interface Answerable extends ForWhom {
   kind: TaskKind;
 }
 
-/** A bundled coding step by its ID, or a teacher's by its ID and title, as the editor tells them apart. */
+/** A bundled coding step by its ID, or a teacher's by its ID and first title, as the editor tells them apart. */
 export interface CodeTask {
   kind: 'code';
   id: string;
@@ -44,7 +45,10 @@ const puzzlesKey = ({ key = '', exercise }: Answerable): string => `${key} ${exe
 
 /** Stays the same for as long as an answer stays valid, so a new title or deadline loses nothing. */
 function identityOf(task: Task): string {
-  if (task.kind === 'code') return `step ${task.id} ${task.title ?? ''}`;
+  if (task.kind === 'code') {
+    const { id, title } = task;
+    return `step ${id} ${title === undefined ? '' : firstTitleOf({ id, title })}`;
+  }
 
   const isGenerated = task.kind === 'puzzles' && !isDrawing(task);
   return `${isGenerated ? puzzlesKey(task) : solvedKey(task)} ${studentOf(task)}`;

@@ -2,16 +2,17 @@
 import { signal, type Signal } from '@preact/signals';
 import type { Program } from '../../guests/guest';
 import { programFile, readProgramFile, type SharedProgram } from '../../share/shared-program';
+import { firstTitleOf } from '../../state/step-titles';
 import type { WorkRecord } from './database';
 
 export const isSameCode = (one: Program, other: Program): boolean =>
   one.main === other.main && JSON.stringify(one.files) === JSON.stringify(other.files);
 
-/** Tells steps apart. A teacher's step counts with its title too, because teachers reuse the form's default id. */
+/** Tells steps apart. A teacher's step counts with its first title too, because teachers reuse the form's default id. */
 export function stepKey(step: unknown): string {
   if (typeof step !== 'object' || step === null) return JSON.stringify(step ?? null);
   const { id, title } = step as Record<string, unknown>;
-  return JSON.stringify([id, title]);
+  return JSON.stringify([id, firstTitleOf({ id: String(id), title: String(title) })]);
 }
 
 export const isSameWork = (one: SharedProgram, other: SharedProgram): boolean =>
