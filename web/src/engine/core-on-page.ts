@@ -1,12 +1,12 @@
 /** Loads a core on the page's own thread, for what directs sandboxes: the search, and the judge of code. */
 import { compiledCore } from './core-address';
-import { loadWasm } from './wasm';
+import { loadWasmWithoutBlocking } from './wasm';
 
 let loaded: Promise<unknown> | undefined;
 
 export function loadCoreOnPage(): Promise<unknown> {
   return (loaded ??= compiledCore()
-    .then(({ first, rest }) => loadWasm({ first, rest: () => rest }))
+    .then(({ first, rest }) => loadWasmWithoutBlocking({ first, rest: () => rest }))
     .catch((failure: unknown) => {
       loaded = undefined;
       throw failure;

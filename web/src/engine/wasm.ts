@@ -1,4 +1,10 @@
-import { __wbg_reset_state, fresh_seed, initSync, setRestLoader, Simulation } from './pkg/raft_playground.js';
+import initialize, {
+  __wbg_reset_state,
+  fresh_seed,
+  initSync,
+  setRestLoader,
+  Simulation,
+} from './pkg/raft_playground.js';
 import type { InitOutput } from './pkg/raft_playground.js';
 import type { Instance } from './core';
 import { fetchCompiled, firstOfCore, restOfCore } from './core-address';
@@ -28,7 +34,7 @@ export async function loadWasm(files?: CoreFiles): Promise<() => Instance> {
     // The second file adds its functions to the table of the current instance.
     new WebAssembly.Instance(rest, { core: { ...exportsInUse() } });
   });
-  initSync({ module: files === undefined ? await fetchCompiled(firstOfCore()) : compiled(files.first) });
+  initSync({ module: files?.first ?? (await fetchCompiled(firstOfCore())) });
   let fresh = true;
   return () => {
     if (!fresh) __wbg_reset_state();
@@ -41,6 +47,15 @@ export async function loadWasm(files?: CoreFiles): Promise<() => Instance> {
       freshSeed: () => fresh_seed(),
     };
   };
+}
+
+/**
+ * Like `loadWasm`, for a page's own thread. There Chrome refuses to instantiate more than 8 MB synchronously, and a
+ * quick build's core is larger.
+ */
+export async function loadWasmWithoutBlocking(files: CoreFiles): Promise<() => Instance> {
+  await initialize({ module_or_path: files.first });
+  return loadWasm(files);
 }
 
 const compiled = (file: BufferSource | WebAssembly.Module): WebAssembly.Module =>

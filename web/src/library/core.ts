@@ -1,4 +1,4 @@
-import { loadWasm } from '../engine/wasm';
+import { loadWasmWithoutBlocking } from '../engine/wasm';
 import type { Instance } from '../engine/core';
 import first from '../engine/pkg/raft_playground_bg.wasm?url';
 import rest from '../engine/pkg/raft_playground_rest.wasm?url';
@@ -8,7 +8,7 @@ export const core: Instance = await load();
 
 async function load(): Promise<Instance> {
   const [now, later] = await Promise.all([bytes(first), bytes(rest)]);
-  const start = await loadWasm({ first: now, rest: () => later });
+  const start = await loadWasmWithoutBlocking({ first: now, rest: () => later });
   return start();
 }
 

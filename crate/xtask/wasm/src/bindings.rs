@@ -21,7 +21,8 @@ pub fn generate(linked: &Path, folder: &Path, names: Names) -> Outcome {
     Bindgen::new()
         .input_path(linked)
         .typescript(true)
-        .omit_default_module_path(false)
+        // Every caller passes the module, and a user's bundler would look for the default file.
+        .omit_default_module_path(true)
         // The page calls this function to replace an instance that failed.
         .reset_state_function(true)
         .demangle(names == Names::Keep)
