@@ -44,7 +44,7 @@ fn lessons() -> Vec<Lesson> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/src/lessons");
     let listed = fs::read_dir(folder).expect("the folder of lessons is there");
     let mut folders: Vec<PathBuf> = listed.map(|entry| entry.expect("it lists").path()).collect();
-    folders.retain(|path| path.is_dir());
+    folders.retain(|path| path.join("text.md").exists());
     folders.sort();
     folders.iter().map(|folder| lesson(folder)).collect()
 }

@@ -14,13 +14,13 @@ function importsProtocol(file: string): boolean {
   return imports.some((path) => PROTOCOL_FOLDER.test(path));
 }
 
-test('outside their own folders, only the lists of protocols and runtimes import a protocol', () => {
+test('outside their own folders, only the lists of protocols, runtimes and checks import a protocol', () => {
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => /\.tsx?$/.test(file) && !PROTOCOL_FOLDER.test(file));
 
   expect(new Set(files.filter(importsProtocol))).toEqual(
-    new Set(['cli/protocols.ts', 'guests/service.ts', 'protocols/protocols.ts']),
+    new Set(['cli/protocols.ts', 'grading/check/course.ts', 'guests/service.ts', 'protocols/protocols.ts']),
   );
 });
 
