@@ -1,6 +1,6 @@
 //! Pauses, wrong clocks and lost disks, as reasons and as events to explain.
 
-use crate::raft::{Event, LogIndex, Micros, NodeId, NodeSet, ReadWay, Rule};
+use crate::raft::{Event, Log, LogIndex, Micros, NodeId, NodeSet, ReadWay, Rule};
 use crate::sim::faults::{Defence, Happened, Incident, Rate};
 use crate::sim::{Record, Replica, What};
 
@@ -9,7 +9,7 @@ use super::{Answer, Question, Reason};
 
 const REPLACE: &str = "An operator must remove it from the configuration, and add a spare under a new name.";
 
-impl Case<'_> {
+impl<'a> Case<'a> {
     pub(super) fn is_paused(self, id: NodeId) -> bool {
         self.cluster.replica(id).is_some_and(Replica::is_paused)
     }
@@ -17,6 +17,15 @@ impl Case<'_> {
     /// Whether a record is a matching incident of this replica.
     pub(super) fn is_incident(self, record: &Record, id: NodeId, wanted: impl Fn(&Incident) -> bool) -> bool {
         self.cluster.incident(record).is_some_and(|incident| incident.replica == id && wanted(incident))
+    }
+
+    /// The log that was on the disk before, if this record is of a wipe, a restore or a cut at a damaged entry.
+    pub(super) fn lost_log(self, record: &Record) -> Option<&'a Log> {
+        let id = self.cluster.incident(record).filter(|incident| incident.what.loses_entries())?.replica;
+
+        let earlier = self.cluster.incidents().iter().take(record.what.incident()?);
+        let losses = earlier.filter(|incident| incident.replica == id && incident.what.loses_entries());
+        self.cluster.replica(id)?.lost_logs().get(losses.count())
     }
 
     /// The number of the record of a replica's newest matching incident.

@@ -1,7 +1,7 @@
 //! Runs that are too rare to rely on chance for, and the remedies that answers suggest.
 
 use raft_playground::explain::{Question, lasting_causes};
-use raft_playground::raft::{Micros, NodeId};
+use raft_playground::raft::{LogIndex, Micros, NodeId};
 use raft_playground::sim::{ExtendedScenario, Run};
 
 use crate::witness::Witness;
@@ -171,4 +171,25 @@ fn a_member_that_cannot_hear_the_leader_is_named_until_the_link_is_healed() {
             .contains("its link from the leader, S1, is cut")
     );
     assert!(!has_lasting_cause(&played_with(file, r#"{"at_ms": 1500, "do": "heal"}"#)));
+}
+
+#[test]
+fn a_lost_disk_is_blamed_only_for_the_entries_that_were_on_it() {
+    // Entry 1 is durable on S3 when it crashes, and entry 2 is not.
+    let file = r#"{"replicas": 3, "clients": 1, "network": {"latency_ms": [20, 20]},
+        "disk": {"sync_ms_of": {"S3": 40}}, "end_ms": 460, "actions": [
+            {"at_ms": 1, "do": "restore", "replica": "S3"},
+            {"at_ms": 10, "do": "time_out", "replica": "S1"},
+            {"at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3"},
+            {"at_ms": 345, "do": "crash", "replica": "S3"},
+            {"at_ms": 350, "do": "isolate", "replica": "S3"}]}"#;
+
+    for fault in ["restore", "wipe"] {
+        let run = played_with(file, &format!(r#"{{"at_ms": 400, "do": "{fault}", "replica": "S3"}}"#));
+
+        for (index, cause) in [(1, "S3's disk is"), (2, "S3 crashes and loses")] {
+            let answer = checked(&run, Question::Entry { replica: Some(NodeId(2)), index: LogIndex(index) });
+            assert!(answer.lines().nth(1).is_some_and(|reason| reason.starts_with(cause)), "{answer}");
+        }
+    }
 }
