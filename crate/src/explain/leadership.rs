@@ -194,10 +194,7 @@ impl<'a> Leadership<'a> {
         let told = self.stood(winner)?.checked_sub(1)?;
         let by_it = event_of(winner, |event| matches!(event, Event::ToldToStand { by, .. } if *by == who));
         case.trace.get(told).filter(by_it)?;
-        let started = case.last_before(
-            told,
-            event_of(who, |event| matches!(event, Event::TransferStarted { to, .. } if *to == winner)),
-        );
+        let started = case.transfer_start(told, who, winner);
         let started = started.filter(|&started| begun < started).and_then(|started| case.moment(started));
         Some(
             Reason::of(format!("Earlier, {who} was the leader, and transferred leadership to {winner}."))
@@ -209,7 +206,7 @@ impl<'a> Leadership<'a> {
     fn cut_from(self, winner: NodeId) -> Option<Reason> {
         let Self { case, who, begun, .. } = self;
         let stood = self.stood(winner)?;
-        let cut = self.unhealed((who, winner), stood)?;
+        let cut = case.unhealed((who, winner), stood)?;
 
         // A cut explains nothing if the leader was already gone, and had nothing to send.
         let is_of_leader = |message: &MessageSummary| OF_A_LEADER.contains(&message.kind);
@@ -242,25 +239,6 @@ impl<'a> Leadership<'a> {
         Some(Reason::of(text).since(case.moment(pause)).since(case.moment(stood)))
     }
 
-    /// The cut that blocked this link at record `end`.
-    fn unhealed(self, ends: (NodeId, NodeId), end: usize) -> Option<usize> {
-        let (one, other) = ends;
-        let cut = self.case.cut_before(end, one, other)?;
-        let heals = |record: &Record| match record.what {
-            What::Link { from, to, cut: false, both_ways } => {
-                (from, to) == ends || both_ways && (to, from) == ends
-            }
-            What::HealedAll => true,
-            _ => false,
-        };
-        let regrouped = self
-            .case
-            .cluster
-            .partitions_sparing(ends)
-            .any(|at| self.case.at(cut) < at && at <= self.case.at(end));
-        (!regrouped && self.case.first_between(cut..end, heals).is_none()).then_some(cut)
-    }
-
     /// The cuts and crashes that kept others from answering a leader that stepped down for lack of a quorum.
     fn out_of_reach(self, end: usize) -> Vec<Reason> {
         let Self { case, who, .. } = self;
@@ -279,7 +257,7 @@ impl<'a> Leadership<'a> {
             }
             match case.what(lost)? {
                 What::Ended { how: Outcome::Down, .. } => case.crash_before(lost, to),
-                What::Ended { how: Outcome::Cut, .. } => case.cut_before(lost, from, to),
+                What::Ended { how: Outcome::Cut, .. } => case.blocking_cut(lost, from, to),
                 _ => Some(lost),
             }
         };

@@ -89,7 +89,7 @@ pub(super) fn ended(case: Case<'_>, number: usize) -> Option<Answer> {
 
 /// The cut that blocked a message may be healed by now.
 fn met_a_cut(case: Case<'_>, (from, to): (NodeId, NodeId), end: usize) -> Reason {
-    let made = case.cut_before(end, from, to);
+    let made = case.blocking_cut(end, from, to);
     Reason::of(format!("The link from {from} to {to} was cut when it was sent or when it was due."))
         .since(made.and_then(|made| case.moment(made)))
 }

@@ -115,6 +115,22 @@ fn redirected(
         |event| matches!(*event, Event::LearntLeader { leader, .. } if Some(leader) == redirect.leader),
     );
     let known = case.last_before(number, |record| record.at <= redirect.sent && follows(record));
+
+    // A replica reads a backlog at one instant. If it followed this leader in two terms at that instant, the trace
+    // does not say in which of them it answered.
+    let moves_on = event_of(by, |event| {
+        matches!(
+            event,
+            Event::BecameFollower { .. } | Event::BecamePreCandidate { .. } | Event::BecameCandidate { .. }
+        )
+    });
+    let is_ambiguous = |known: usize| {
+        let had_moved_on = |record: &Record| record.at < redirect.sent && moves_on(record);
+        case.at(known) == redirect.sent
+            && case.last_before(known, &follows) > case.last_before(known, had_moved_on)
+    };
+    let known = known.filter(|&known| !is_ambiguous(known));
+
     let text = match known.and_then(|known| case.what(known)) {
         Some(What::Node(Event::LearntLeader { leader, term })) => {
             format!(

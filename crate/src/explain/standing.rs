@@ -92,9 +92,7 @@ fn was_refused(case: Case<'_>, id: NodeId, timeout: usize) -> bool {
 fn reasons(case: Case<'_>, id: NodeId, cause: &Cause, by: usize) -> Vec<Reason> {
     match *cause {
         Cause::Told { by: leader } => {
-            let started =
-                event_of(leader, |event| matches!(event, Event::TransferStarted { to, .. } if *to == id));
-            let started = case.last_before(by, started);
+            let started = case.transfer_start(by, leader, id);
             vec![
                 Reason::of(format!(
                     "{leader} transferred leadership to {id}: a replica that gets TimeoutNow starts an election at once, whatever its election timer says (dissertation §3.10)."
@@ -290,7 +288,7 @@ fn lost(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usiz
         let (last, _) = such.next()?;
         let messages = if count == 1 { "A message".to_owned() } else { format!("{count} messages") };
         let were = if count == 1 { "was" } else { "were" };
-        let cut = (wanted == Outcome::Cut).then(|| case.cut_before(*last, leader, id)).flatten();
+        let cut = (wanted == Outcome::Cut).then(|| case.blocking_cut(*last, leader, id)).flatten();
         let moments = cut.into_iter().chain([*last]).filter_map(|number| case.moment(number));
         Some(
             Reason::of(format!("{messages} from {leader} to {id} {were} {how} in that time.")).since(moments),

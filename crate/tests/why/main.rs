@@ -26,8 +26,23 @@ const STOPS_PER_RUN: u64 = 4;
 
 #[test]
 fn every_named_cause_happened_and_led_to_its_effect() {
+    check_runs(seeds());
+}
+
+#[test]
+fn causes_are_told_apart_from_similar_events_nearby() {
+    check_runs([
+        2760, // A restore follows the crash that lost an entry.
+        3994, // A torn write keeps its truncation, but not its entry.
+        5238, // A second transfer begins while the first TimeoutNow is in flight.
+        7944, // A replica follows one leader in two terms at one instant.
+        9841, // A link is cut again and healed while a blocked message is in flight.
+    ]);
+}
+
+fn check_runs(seeds: impl IntoIterator<Item = u64>) {
     let mut audit = Audit::new();
-    for seed in seeds() {
+    for seed in seeds {
         let mut random = Rand32::new_inc(seed, 9);
         let mut run = watched(&random_scenario(seed, &mut random));
 
