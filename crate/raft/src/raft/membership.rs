@@ -381,7 +381,8 @@ impl Node {
     #[cold]
     pub(super) fn forget_lost_log(&mut self, now: Micros, node: NodeId, previous: LogIndex) {
         let progress = &self.progress[node.index()];
-        let is_probed = matches!(progress.pace, Pace::Probe { .. }) && progress.next == progress.matched.next();
+        let is_probed =
+            matches!(progress.pace, Pace::Probe { .. }) && progress.next == progress.matched.next();
         if !is_probed || previous != progress.matched || !self.predates_removal(node, previous) {
             return;
         }
