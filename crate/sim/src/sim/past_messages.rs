@@ -45,7 +45,9 @@ impl MessageSummary {
         let answers = if let Body::Answer { id, .. } = body { Some(*id) } else { None };
         let entries = match body {
             Body::Raft(Message::AppendEntries { previous_index, entries, .. }) => {
-                (previous_index.next(), LogIndex(previous_index.0 + entries.len() as u64))
+                // A forged message may have any index.
+                let after = |count: u64| LogIndex(previous_index.0.saturating_add(count));
+                (after(1), after(entries.len() as u64))
             }
             _ => (LogIndex(1), body.index()),
         };
