@@ -5,7 +5,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { call } from '../command-line';
 import * as search from '../../src/cli/lab/build';
 import { whyNotBegun } from '../../src/cli/lab/check/lab-parts';
-import { Failure } from '../../src/cli/status';
+import { CompileError, Failure } from '../../src/cli/status';
 import * as engine from '../../src/cli/test/engine/build';
 import type { CodePlace, RunRequest, SlowPlace, TestRun } from '../../src/cli/test/engine/types';
 import * as analysis from '../../src/cli/test/explain/analyze';
@@ -55,10 +55,12 @@ const slowIn = ({ delays }: RunRequest): SlowPlace | undefined => (delays === 'n
 
 let behavior: (request: RunRequest) => TestRun;
 let requests: RunRequest[];
+let tests: string[];
 
 beforeEach(() => {
   behavior = () => PASSED;
   requests = [];
+  tests = [...TESTS];
   write({
     'raft/raft.go': RAFT,
     'raft/a_test.go': TESTS.map((name) => `func ${name}(t *testing.T) {}\n`).join(''),
@@ -84,7 +86,7 @@ beforeEach(() => {
   const binary = {
     folder,
     importPath: 'lab/raft',
-    tests: TESTS,
+    tests,
     goVersion: 'go1',
     platform: 'fake',
     debugSwitches: [],
@@ -231,6 +233,66 @@ test('a lead is printed once and is no failure, but a broken rule in a passing r
   ]);
 });
 
+test('the next check records the run that has broken a rule, until that run is clean', async () => {
+  await recordingsShow('reports');
+  expect(await stagesOf('check raft --minutes 1')).toMatchObject({ rules: 'failed' });
+  expect(await stagesOf('check raft')).toMatchObject({ 'last-failure': 'failed', seeds: 'not-checked' });
+
+  await recordingsShow('leads');
+  expect(await stagesOf('check raft --minutes 1')).toMatchObject({ 'last-failure': 'passed' });
+  expect(await stagesOf('check raft --minutes 1')).not.toHaveProperty('last-failure');
+});
+
+test('a stage that breaks down takes no verdict from the others', async () => {
+  await recordingsShow('leads');
+  vi.mocked(analysis.analyze).mockRejectedValue(new Error('the disk is full'));
+  vi.mocked(search.buildRaft).mockRejectedValue(new CompileError('undefined: tester.Extra'));
+  const { stdout, status } = await run('check raft --minutes 1');
+
+  expect(status).toBe(0);
+  expect(stdout).toMatch(
+    /\? +keeps the rules.*disk is full.*\? +survives.*the tests compile.*tester\.Extra/s,
+  );
+  expect(stdout).toContain('the stages marked with ? have no verdict');
+});
+
+test('a run that reaches a limit is not passed over', async () => {
+  await recordingsShow('leads');
+  const limited: TestRun = { ...PASSED, outcome: { kind: 'limit reached', limit: 'memory', goroutines: [] } };
+  behavior = ({ test: name, recording }) => (name === 'TestAgree3B' || recording ? limited : PASSED);
+  const { stdout } = await run('check raft --minutes 1');
+
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(
+    /keeps the rules.*recorded runs did not pass.*its memory limit/,
+  );
+  expect(stdout).toMatch(/add its option to this command:\n.* test raft --run TestAgree3B --seed 1\n/);
+});
+
+test('a failing optional challenge is reported last, and hides no rare bug', async () => {
+  tests.unshift('TestChallenge1Delete');
+  behavior = ({ test: name }) => (name === 'TestChallenge1Delete' ? failed('too big') : PASSED);
+  expect(await stagesOf('check raft --minutes 1')).toMatchObject({
+    challenges: 'failed',
+    'slow-places': 'passed',
+  });
+});
+
+test('check asks for one package, and finds the lab around the current folder', async () => {
+  const lab = {
+    'server.go': 'package kv\nimport "lab/labrpc"\n',
+    'a_test.go': 'func TestShards(t *testing.T) {}\n',
+  };
+  for (const [name, text] of Object.entries(lab))
+    write({ [`shardkv/${name}`]: text, [`copy/${name}`]: text });
+  write({ 'shardkv/group/group.go': 'package group\n' });
+
+  const { status, stderr } = await run('check . --run Shards');
+  expect([status, stderr]).toEqual([2, '. has several packages with tests. Name one:\n  copy\n  shardkv\n']);
+
+  process.chdir('shardkv/group');
+  expect((await run('check --minutes 1')).stdout).toMatch(/^Checking .*\n {2}ok/);
+});
+
 test('a check in which no stage can run is not a pass', async () => {
   behavior = () => ({ ...PASSED, outcome: { kind: 'not tried', reason: 'it sends a signal' } });
   const { stdout, status } = await run('check raft');
@@ -248,6 +310,8 @@ test.each([
     'func (rf *Raft) Start(c interface{}) (int, int, bool) {\n\tif x {\n\t}\n\treturn rf.add(c)\n}',
     true,
   ],
+  ['3C', 'func (rf *Raft) persist() {\n\t// Your code here.\n}', false],
+  ['3C', 'func (rf *Raft) persist() {\n\tstorage.Write(rf.persister, rf.log)\n}', true],
   ['3D', 'func (rf *Raft) Snapshot(index int, data []byte) {}\nfunc f() {\n\tindex := 1\n}', false],
   ['3D', 'func (rf *Raft) Snapshot(index int, data []byte) { rf.cut(index) }', true],
 ])('part %s with %j is begun: %s', async (name, code, isBegun) => {

@@ -4,6 +4,7 @@ import { nextChange } from '../changes';
 import { command } from '../command';
 import { loadCore } from '../core';
 import { reading } from '../files';
+import { labTestsHere } from '../lab/check/checker';
 import { flag, value } from '../options';
 import { print, warn } from '../output';
 import type { Checker, CheckOption } from '../protocol';
@@ -19,7 +20,7 @@ export const check = command({
   summary: 'Start here: find the next thing to fix in your Raft',
   usage: '[PATH] [options]',
   description:
-    "Stops at the first failure, and says what to fix and where. The next check tries that failure first. Your code runs without a sandbox.\n\nIn an MIT lab, it runs your tests part by part. While they pass, it looks for rare failures: with more seeds, with one slow place per seed, by checking Raft's rules in passing runs, and with a search. For etcd and TinyKV, it only searches.\n\nFor CS 3700, it checks nine milestones, from starting up to repairing a log, then runs the course's tests and a short search.",
+    "Stops at the first failure, and says what to fix and where. The next check tries that failure again. Your code runs without a sandbox.\n\nIn an MIT lab, it runs your tests part by part. While they pass, it looks for rare failures: with more seeds, with one slow place per seed, by checking Raft's rules in passing runs, and with a search. For etcd and TinyKV, it only searches.\n\nFor CS 3700, it checks nine milestones, from starting up to repairing a log, then runs the course's tests and a short search.",
   operands: {
     PATH: 'a folder of Go, or a Python or JavaScript program as a file, folder or zip (default: the current folder)',
   },
@@ -35,13 +36,13 @@ export const check = command({
     ['Check after every save', 'check replica.py --watch'],
   ],
   exitStatus:
-    '0 if nothing failed, 1 if there is something to fix, 2 if the program does not compile or was not tried, 130 after Ctrl+C.',
+    '0 if no bug was found (a lab may still have parts to write), 1 if there is something to fix, 2 if the program does not compile or was not tried, 130 after Ctrl+C.',
   async run({ values, positionals }) {
     if (positionals.length > 1) throw new Failure('check takes one file or folder. For several, use search');
     const isJson = values.json === true;
 
     try {
-      const path = positionals[0] ?? (await raftHere());
+      const path = positionals[0] ?? (await raftHere()) ?? (await labTestsHere());
       if (path === undefined)
         throw new Failure(
           'This folder has no Raft that check recognizes. Name its folder or file: check PATH',

@@ -44,6 +44,9 @@ async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boo
   const printing = { terminal, isVerbose: false, pathOf };
   const printRows = rowPrinter(printing);
   const onChange = (state: CheckState): void => {
+    // After a save, the stages that it has cut short have nothing to say.
+    call.signal.throwIfAborted();
+
     if (!isJson) printRows(state);
     call.tell(state.activity);
   };

@@ -4,6 +4,7 @@ import type { CheckState, Part, PartResult } from '../../grading/check/check';
 import { searchPart } from '../../grading/check/search';
 import { headingOf } from '../../grading/report';
 import type { Program } from '../../guests/guest';
+import { reasonOf } from '../../workers/serve';
 import { harmless } from '../output';
 import type { CheckCall } from '../protocol';
 import type { Printing } from '../search/bug-text';
@@ -25,10 +26,12 @@ export interface GoSearch {
   budget: Budget;
   /** The last part to search, as `--part` takes it. Called after the earlier stages. */
   lastPart?: () => string | undefined;
+  /** Set if the tests have compiled. A compiler's error is then about the search's build, which differs from theirs. */
+  hasCompiled?: boolean;
 }
 
 /** Builds the program only when it is needed, since a failing test usually ends the check before. */
-export function goSearchPart({ kind, path, call, budget, lastPart }: GoSearch): Part {
+export function goSearchPart({ kind, path, call, budget, lastPart, hasCompiled }: GoSearch): Part {
   const why = `one run took more than ${kind.secondsPerRun} seconds. There may be an infinite loop`;
   const limit = { ms: kind.secondsPerRun * 1000, why };
   const seeds = SCHEDULES_PER_MINUTE * budget.minutes;
@@ -52,17 +55,25 @@ export function goSearchPart({ kind, path, call, budget, lastPart }: GoSearch): 
     );
   }
 
-  return {
+  function rowOf(stage: CheckStage): CheckStage {
+    const part = lastPart?.();
+    if (stage.status !== 'passed' || part === undefined) return { ...stage, ...STAGE };
+
+    const notes = [`only up to part ${part}`, stage.note ?? []].flat();
+    return { ...stage, ...STAGE, note: notes.join('; ') };
+  }
+
+  return goingOnAfterErrors(call.signal, {
     stages: [{ ...STAGE, status: 'not-checked' }],
     isSlow: true,
 
     async run(tell) {
       tell('building for the search');
       const program = await build();
-      if (program instanceof Failure) return notSearched(program);
+      if (program instanceof Failure) return notSearched(program, hasCompiled === true);
 
       const result = await (stillFailing ?? partFor(program)).run(tell);
-      return { ...result, stages: result.stages.map((stage) => ({ ...stage, ...STAGE })) };
+      return { ...result, stages: result.stages.map(rowOf) };
     },
 
     async retry(earlier) {
@@ -74,17 +85,36 @@ export function goSearchPart({ kind, path, call, budget, lastPart }: GoSearch): 
       if (retry?.verdict === 'still fails') stillFailing = part;
       return retry;
     },
-  };
+  });
 }
+
+/** If the part breaks down, its rows say why. The results of the other parts still stand. */
+export const goingOnAfterErrors = (signal: AbortSignal, part: Part): Part => ({
+  ...part,
+
+  run: (tell) =>
+    part.run(tell).catch((thrown: unknown) => {
+      signal.throwIfAborted();
+      return { stages: part.stages.flatMap((stage) => cannotRun(stage, reasonOf(thrown)).stages) };
+    }),
+
+  // `run` then starts afresh, and reports the error if it happens again.
+  retry: (earlier) =>
+    part.retry(earlier).catch(() => {
+      signal.throwIfAborted();
+      return undefined;
+    }),
+});
 
 function failureOrThrow(thrown: unknown): Failure {
   if (thrown instanceof Failure) return thrown;
   throw thrown;
 }
 
-function notSearched(failure: Failure): PartResult {
-  if (failure instanceof CompileError) return doesNotCompile(failure.message);
-  return cannotRun(STAGE, failure.message);
+function notSearched(failure: Failure, hasCompiled: boolean): PartResult {
+  if (!(failure instanceof CompileError)) return cannotRun(STAGE, failure.message);
+  if (!hasCompiled) return doesNotCompile(failure.message);
+  return cannotRun(STAGE, `the tests compile, but the search's own build does not: ${failure.message}`);
 }
 
 export const doesNotCompile = (output: string): PartResult => ({
@@ -133,14 +163,24 @@ export function goProblemText({ result, problem }: CheckState, printing: Printin
 }
 
 /** The command is not wrapped, so that it can be copied. */
-export function goOnText(path: string, { run, minutes }: CheckCall, terminal: Terminal): string {
+export function goOnText(
+  { stages }: CheckState,
+  path: string,
+  { run, minutes }: CheckCall,
+  terminal: Terminal,
+): string {
   const options = [
     ...(run === undefined ? [] : ['--run', quoted(run)]),
     '--minutes',
     Math.min(5 * minutes, 10_000),
   ];
+
+  const hasGaps = stages.some(({ status }) => status === 'unknown');
+  const verdict = hasGaps
+    ? 'No bug was found, but the stages marked with ? have no verdict.'
+    : 'No bug was found. That is no proof.';
   return (
-    terminal.paragraph('No bug was found. That is no proof. To look longer, run:', { colour: 'green' }) +
+    terminal.paragraph(`${verdict} To look longer, run:`, { colour: hasGaps ? 'yellow' : 'green' }) +
     `  ${terminal.paint('bold', [callOn('check', path), ...options].join(' '))}\n`
   );
 }

@@ -19,7 +19,9 @@ export const RAW_NODE_CHECK: Checker = {
       pathOf: (file) => pathOf(file, [folder]),
       parts: needingOneVerdict([search]),
       outcomeText: (state, printing) =>
-        spaced([state.problem ? goProblemText(state, printing) : goOnText(path, call, printing.terminal)]),
+        spaced([
+          state.problem ? goProblemText(state, printing) : goOnText(state, path, call, printing.terminal),
+        ]),
     });
   },
 };

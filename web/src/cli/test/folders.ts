@@ -29,11 +29,22 @@ const MOST_FOLDERS = 5000;
 
 export async function targetsOf(path: string, select: Selector): Promise<Target[]> {
   try {
-    const folders = await reading(path, () => foldersOf(path, select));
+    const folders = await foldersAt(path, select);
+    if (folders.length > 1 && !ALL_BELOW.test(path))
+      throw severalPackages(path, folders, `, or run all with ${path.replace(/[/\\]$/, '')}/...`);
     return folders.map((folder) => ({ folder }));
   } catch (failure) {
     return [{ folder: path, error: (failure as Failure).message }];
   }
+}
+
+/** The packages that the path may mean. Throws a `Failure` if there is none. */
+export const foldersAt = (path: string, select: Selector): Promise<string[]> =>
+  reading(path, () => foldersOf(path, select));
+
+export function severalPackages(path: string, folders: readonly string[], otherWay = ''): Failure {
+  const list = folders.map((folder) => `  ${folder}`).join('\n');
+  return new Failure(`${path} has several packages with tests. Name one${otherWay}\n${list}`);
 }
 
 async function foldersOf(path: string, select: Selector): Promise<string[]> {
@@ -54,10 +65,7 @@ async function foldersOf(path: string, select: Selector): Promise<string[]> {
   if (matching.length === 0) throw new Failure(`no test below ${top} matches --run`);
   if (wantsAll || matching.length === 1) return matching;
   const rafts = matching.filter((folder) => RAFT_OF_LAB.test(basename(folder)));
-  if (rafts.length === 1) return rafts;
-  throw new Failure(
-    `${top} has several packages with tests. Name one, or run all with ${top.replace(/[/\\]$/, '')}/...\n${matching.map((folder) => `  ${folder}`).join('\n')}`,
-  );
+  return rafts.length === 1 ? rafts : matching;
 }
 
 /** Goes level by level, and like Go it follows no links. */

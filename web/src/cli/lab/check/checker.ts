@@ -10,10 +10,11 @@ import {
   goSearchPart,
   needingOneVerdict,
   noRetry,
+  type GoSearch,
 } from '../../go/check';
 import { readFolder } from '../../go/sources';
 import { Workspace } from '../../go/workspace';
-import { holdsService, serviceBeside } from '../../kv/folder';
+import { codeIn, holdsService, serviceBeside } from '../../kv/folder';
 import { KV_SEARCH } from '../../kv/search';
 import type { CheckCall, Checker, PreparedCheck } from '../../protocol';
 import { pathOf, shortPath } from '../../search/paths';
@@ -21,15 +22,16 @@ import { callOn } from '../../shell';
 import { Failure } from '../../status';
 import type { Terminal } from '../../terminal';
 import { prepareWork, type Untested } from '../../test/folder';
-import { targetsOf } from '../../test/folders';
+import { foldersAt, severalPackages, type Target } from '../../test/folders';
 import { settingsOf } from '../../test/options';
+import type { Selector } from '../../test/pattern';
 import { raftNear, readLab } from '../folder';
 import { LAB_SEARCH } from '../search';
 import { isRaft, ownCodeIn } from './lab-parts';
-import { passingRunsPart } from './passing-runs';
+import { lastBrokenRuleParts, passingRunsPart } from './passing-runs';
 import { lastFailureParts, moreSeedsPart, slowPlacesPart } from './rare-failures';
 import type { Findings } from './session';
-import { testParts } from './tests';
+import { failedChallengePart, testParts } from './tests';
 import { labOutcomeText } from './text';
 
 export const LAB_CHECK: Checker = {
@@ -39,9 +41,20 @@ export const LAB_CHECK: Checker = {
     Workspace.with(async (workspace) => use(await prepare(path, call, workspace))),
 };
 
+/** The lab that a student is working in, such as the sharded one. Only the Raft and kvraft are known to `search`. */
+export async function labTestsHere(): Promise<string | undefined> {
+  for (const folder of ['.', '..']) {
+    const { sources, otherFiles } = await readFolder(folder);
+    const hasTests = otherFiles.some((file) => file.endsWith('_test.go'));
+    const usesNetwork = /"([^"\n]*\/)?(labrpc|tester1)"/.test(codeIn(sources));
+    if (hasTests && usesNetwork) return folder;
+  }
+  return undefined;
+}
+
 async function prepare(path: string, call: CheckCall, workspace: Workspace): Promise<PreparedCheck> {
   const settings = settingsOf(call.run === undefined ? {} : { run: call.run });
-  const { folder, error } = (await targetsOf(path, settings.select))[0]!;
+  const { folder, error } = await targetOf(path, settings.select);
 
   call.tell('building the tests (the first build can take a minute)');
   const work =
@@ -54,13 +67,17 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
   const budget = new Budget(call.minutes);
   const findings: Findings = { passed: [], leads: [] };
   const parts: Part[] = [];
-  if ('error' in work) parts.push(untestedPart(work));
+  const search = await labSearchPart(
+    { path: folder, call, budget, hasCompiled: !('error' in work) },
+    findings,
+  );
+  if ('error' in work) parts.push(untestedPart(work), search);
   else {
     const session = { work, workspace, budget, findings };
-    parts.push(...testParts(session), ...lastFailureParts(session));
+    parts.push(...testParts(session), ...lastFailureParts(session), ...lastBrokenRuleParts(session));
     parts.push(moreSeedsPart(session), slowPlacesPart(session), passingRunsPart(session));
+    parts.push(search, failedChallengePart(session));
   }
-  parts.push(await labSearchPart(folder, call, budget, findings));
 
   const lab = await readLab(folder).catch(() => undefined);
   const service = lab && (await serviceBeside(folder));
@@ -74,11 +91,25 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
 
     outcomeText(state, printing) {
       const { terminal } = printing;
-      const outcome = labOutcomeText(state, findings, goOnText(path, call, terminal), printing);
-      return outcome + serviceText(service, terminal);
+      const outcome = labOutcomeText(state, findings, goOnText(state, path, call, terminal), printing);
+      const hasWorkLeft = state.problem !== undefined || findings.nextStep !== undefined;
+      return hasWorkLeft ? outcome : outcome + serviceText(service, terminal);
     },
     json: () => ({ run: findings.badRun ?? null, leads: findings.leads, next: findings.nextStep ?? null }),
   };
+}
+
+/** A folder without tests can still be searched. */
+async function targetOf(path: string, select: Selector): Promise<Target> {
+  let folders: string[];
+  try {
+    folders = await foldersAt(path, select);
+  } catch (failure) {
+    return { folder: path, error: (failure as Failure).message };
+  }
+
+  if (folders.length > 1) throw severalPackages(path, folders, ':');
+  return { folder: folders[0]! };
 }
 
 function untestedPart({ result, error }: Untested): Part {
@@ -93,27 +124,16 @@ function untestedPart({ result, error }: Untested): Part {
 }
 
 /** Searches only the parts that are finished. */
-async function labSearchPart(
-  folder: string,
-  call: CheckCall,
-  budget: Budget,
-  findings: Findings,
-): Promise<Part> {
-  const isService = await holdsService(folder);
-  const isRaftItself = isRaft(await ownCodeIn(folder).catch(() => ''));
+async function labSearchPart(search: Omit<GoSearch, 'kind'>, findings: Findings): Promise<Part> {
+  const isService = await holdsService(search.path);
+  const isRaftItself = isRaft(await ownCodeIn(search.path).catch(() => ''));
   const lastPart = (): string | undefined => {
     const letter = findings.lastPart?.at(-1);
     // Without a part, the search finds out for itself how far the Raft is.
     return isRaftItself && letter !== 'D' ? letter : undefined;
   };
 
-  const part = goSearchPart({
-    kind: isService ? KV_SEARCH : LAB_SEARCH,
-    path: folder,
-    call,
-    budget,
-    lastPart,
-  });
+  const part = goSearchPart({ ...search, kind: isService ? KV_SEARCH : LAB_SEARCH, lastPart });
   const hasNothingFinished = (): boolean => findings.nextStep !== undefined && findings.passed.length === 0;
   return {
     ...part,

@@ -8,16 +8,21 @@ export interface LabPart {
   /** Such as "3B". Undefined for the tests that name no part. */
   name: string | undefined;
   tests: SelectedTest[];
+  /** The sharded lab's challenges, which a finished solution need not pass. */
+  isOptional?: boolean;
 }
 
 const partOf = (test: string): string | undefined => /\d[A-D]$/.exec(test)?.[0];
 
 export function labPartsOf(tests: readonly SelectedTest[]): LabPart[] {
   const names = [...new Set(tests.flatMap(({ name }) => partOf(name) ?? []))].sort();
-  const parts = [...names, undefined].map((name) => ({
+  const challenges = tests.filter(({ name }) => /^TestChallenge\d/.test(name));
+
+  const parts: LabPart[] = [...names, undefined].map((name) => ({
     name,
-    tests: tests.filter((test) => partOf(test.name) === name),
+    tests: tests.filter((test) => partOf(test.name) === name && !challenges.includes(test)),
   }));
+  parts.push({ name: undefined, tests: challenges, isOptional: true });
   return parts.filter((part) => part.tests.length > 0);
 }
 
@@ -62,7 +67,8 @@ function missingInRaft(letter: string | undefined, code: string): string | undef
   if (letter === 'A' && !/\.(Call|sendRequestVote)\b|RequestVoteArgs\s*\{/.test(sends))
     return 'your Raft never sends a RequestVote';
   if (letter === 'B' && ignoresArgument(code, 'Start')) return 'Start does not use its command';
-  if (letter === 'C' && !savesState(code)) return 'your Raft never saves its state';
+  if (letter === 'C' && isEmpty(code, 'persist') && !savesState(code))
+    return 'your Raft never saves its state';
   if (letter === 'D' && ignoresArgument(code, 'Snapshot')) return 'Snapshot does not use its index';
   return undefined;
 }
@@ -72,14 +78,16 @@ const savesState = (code: string): boolean => /\.Save\w*\(|Encode\(|Marshal\(/.t
 function missingInController(letter: string | undefined, code: string): string | undefined {
   if (letter === 'A' && ignoresArgument(code, 'InitConfig'))
     return 'InitConfig does not use its configuration';
-  if (letter === 'B' && methodPattern('InitController').exec(code)?.[2]?.trim() === '')
-    return 'InitController is empty';
+  if (letter === 'B' && isEmpty(code, 'InitController')) return 'InitController is empty';
   return undefined;
 }
 
 /** Captures the name of the first parameter, and the body. That ends on the same line, or at a brace in the first column. */
 const methodPattern = (name: string): RegExp =>
   new RegExp(`^func \\([^)]*\\) ${name}\\((\\w*).*?\\s\\{(.*(?=\\}\\s*$)|[^]*?(?=^\\}))`, 'm');
+
+const isEmpty = (code: string, method: string): boolean =>
+  methodPattern(method).exec(code)?.[2]?.trim() === '';
 
 function ignoresArgument(code: string, method: string): boolean {
   const [, parameter, body] = methodPattern(method).exec(code) ?? [];

@@ -3,16 +3,23 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { removeSync } from '../../remove';
 import { replaceFile } from '../../replace-file';
-import { isFlag, isText, objectOf, wholeNumber } from '../../test/shape';
+import { isFlag, isText, objectOf, optional, wholeNumber } from '../../test/shape';
 import { cacheOf } from '../../test/store';
 
 export interface RareFailure {
   test: string;
   seed: number;
   isSlow: boolean;
+  /** The test has passed, but its recording has broken a rule. */
+  breaksRule?: boolean;
 }
 
-const isRareFailure = objectOf({ test: isText, seed: wholeNumber(0, 1e9), isSlow: isFlag });
+const isRareFailure = objectOf({
+  test: isText,
+  seed: wholeNumber(0, 1e9),
+  isSlow: isFlag,
+  breaksRule: optional(isFlag),
+});
 
 const fileOf = (folder: string): string => join(cacheOf(folder), 'check.json');
 

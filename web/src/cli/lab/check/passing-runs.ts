@@ -1,23 +1,30 @@
 /** The stage that records runs which have passed, and checks the rules in them. */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { TestExplanation, TestReport } from '../../../engine/pkg/raft_playground.js';
+import type { CheckStage, TestExplanation, TestReport } from '../../../engine/pkg/raft_playground.js';
 import type { Part, PartResult } from '../../../grading/check/check';
-import { cannotRun, noRetry } from '../../go/check';
+import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
 import { Terminal } from '../../terminal';
 import { analyze } from '../../test/explain/analyze';
 import { printingFor, recordingRequest, textsOf } from '../../test/explain/explain';
 import { explanationText } from '../../test/explain/text';
-import { buildRecorded } from '../../test/record';
+import { problemOf } from '../../test/problem';
+import { buildRecorded, type BuiltForRecording } from '../../test/record';
 import { replayOf, requestOf } from '../../test/runs';
 import { counted } from '../../test/text';
 import type { Job } from './first-failure';
+import { forgetRareFailure, keepRareFailure, lastRareFailure } from './last-failure';
 import type { PassedTest, Session } from './session';
 
-const STAGE = { id: 'rules', title: 'keeps the rules in passing runs' };
+type Stage = Pick<CheckStage, 'id' | 'title'>;
 
-/** Of the processor time that is left. */
-const SHARE = 0.35;
+/** Of the processor time that is left when each stage begins. */
+const SHARES = { lastFailure: 0.15, rules: 0.35 };
+
+const RETRIES = 30;
+
+/** Both stages of a check use one build. */
+const builds = new WeakMap<Session, Promise<BuiltForRecording>>();
 
 /** Each test's first run comes before any second one, and cheap tests come first. */
 function jobsOf(passed: readonly PassedTest[], rounds: number): Job[] {
@@ -28,51 +35,101 @@ function jobsOf(passed: readonly PassedTest[], rounds: number): Job[] {
   return jobs;
 }
 
-export function passingRunsPart(session: Session): Part {
-  return {
-    stages: [{ ...STAGE, status: 'not-checked' }],
+const partOf = ({ work }: Session, stage: Stage, run: Part['run']): Part =>
+  goingOnAfterErrors(work.interrupt, {
+    stages: [{ ...stage, status: 'not-checked' }],
     isSlow: true,
     retry: noRetry,
-    run: (tell) =>
-      session.findings.passed.length > 0 ? checkRuns(session, tell) : Promise.resolve({ stages: [] }),
-  };
+    run,
+  });
+
+export function passingRunsPart(session: Session): Part {
+  const { findings, budget } = session;
+  const stage = { id: 'rules', title: 'keeps the rules in passing runs' };
+
+  return partOf(session, stage, (tell) =>
+    checkRuns(session, stage, jobsOf(findings.passed, budget.minutes), SHARES.rules, tell),
+  );
 }
 
-async function checkRuns(session: Session, tell: (activity: string) => void): Promise<PartResult> {
+/** The usual stage may have no time for the run in which an earlier check has seen a broken rule. */
+export function lastBrokenRuleParts(session: Session): Part[] {
+  const { work, findings } = session;
+  const last = lastRareFailure(work.folder);
+  const test = work.tests.find(({ name }) => name === last?.test);
+  if (!last?.breaksRule || !test) return [];
+
+  const stage = {
+    id: 'last-failure',
+    title: `keeps the rules in ${test.name}, which broke one in an earlier check`,
+  };
+  const run: Part['run'] = async (tell) => {
+    if (!findings.passed.some((one) => one.test === test)) return { stages: [] };
+
+    // Odd seeds stay odd, and so have none of our delays.
+    const jobs = Array.from({ length: RETRIES }, (_, nth) => ({ test, seed: last.seed + 2 * nth }));
+    const result = await checkRuns(session, stage, jobs, SHARES.lastFailure, tell);
+    if (result.stages[0]?.status === 'passed') forgetRareFailure(work.folder);
+    return result;
+  };
+  return [partOf(session, stage, run)];
+}
+
+async function checkRuns(
+  session: Session,
+  stage: Stage,
+  jobs: readonly Job[],
+  share: number,
+  tell: (activity: string) => void,
+): Promise<PartResult> {
   const { work, workspace, budget, findings } = session;
+  if (jobs.length === 0) return { stages: [] };
+
   tell('building the recorder');
-  const built = await buildRecorded(work.folder, workspace);
-  if (built.kind !== 'built') return cannotRun(STAGE, built.reason);
+  if (!builds.has(session)) builds.set(session, buildRecorded(work.folder, workspace));
+  const built = await builds.get(session)!;
+  if (built.kind !== 'built') return cannotRun(stage, built.reason);
 
   const files = textsOf(built.files);
   const recording = join(workspace.folder, 'passing.jsonl');
-  const isOutOfTime = budget.allow(SHARE);
+  const isOutOfTime = budget.allow(share);
   const gaps: string[][] = [];
+  const unchecked: string[] = [];
 
-  for (const job of jobsOf(findings.passed, budget.minutes)) {
+  for (const job of jobs) {
     if (isOutOfTime()) break;
     tell(`checking the rules in ${job.test.name}, seed ${job.seed}`);
 
     await rm(recording, { force: true });
     const run = await built.binary.run(recordingRequest(requestOf(work, job.test, job.seed), recording));
     budget.charge(run.processorMs);
-    if (run.outcome.kind !== 'passed') continue;
+    if (run.outcome.kind !== 'passed') {
+      const message = problemOf(run, work.code, work.settings.limits)?.message ?? 'it was skipped';
+      const reason =
+        run.outcome.kind === 'limit reached' ? `it reached its ${run.outcome.limit} limit` : message;
+      unchecked.push(`${job.test.name}, seed ${job.seed}: ${reason}`);
+      continue;
+    }
 
     const asked = { recording, failure: undefined, files, wantsPlayback: false, signal: work.interrupt };
     const { explanation } = await analyze(asked);
-    if (explanation.reports.length > 0) return brokenRule(session, job, explanation, built.files);
+    if (explanation.reports.length > 0) return brokenRule(session, stage, job, explanation, built.files);
 
     if (explanation.groups.length > 0) gaps.push(explanation.notChecked);
     for (const lead of explanation.leads ?? []) addLead(session, job, lead);
   }
-  if (gaps.length === 0) return cannotRun(STAGE, 'no Raft was recorded in these tests');
+
+  const uncheckedNote = `${counted(unchecked.length, 'recorded run')} did not pass, such as ${unchecked[0]}`;
+  if (gaps.length === 0)
+    return cannotRun(stage, unchecked.length > 0 ? uncheckedNote : 'no Raft was recorded in these tests');
 
   const notes = [counted(gaps.length, 'run')];
   if (findings.leads.length > 0) notes.push(counted(findings.leads.length, 'lead'));
+  if (unchecked.length > 0) notes.push(uncheckedNote);
   // What one run could not show, another may have.
   const neverChecked = gaps[0]!.filter((gap) => gaps.every((ofRun) => ofRun.includes(gap)));
   if (neverChecked.length > 0) notes.push(`not checked: ${neverChecked.join(' ')}`);
-  return { stages: [{ ...STAGE, status: 'passed', note: notes.join('; ') }] };
+  return { stages: [{ ...stage, status: 'passed', note: notes.join('; ') }] };
 }
 
 function addLead({ work, findings }: Session, { test, seed }: Job, lead: TestReport): void {
@@ -87,10 +144,13 @@ function addLead({ work, findings }: Session, { test, seed }: Job, lead: TestRep
 
 function brokenRule(
   { work, findings }: Session,
+  stage: Stage,
   { test, seed }: Job,
   explanation: TestExplanation,
   paths: Record<string, string>,
 ): PartResult {
+  keepRareFailure(work.folder, { test: test.name, seed, isSlow: false, breaksRule: true });
+
   const terminal = new Terminal();
   const replay = `${replayOf(work, test, seed)} --open`;
   const heading = `${test.name} passes with seed ${seed}, but that run breaks a rule`;
@@ -108,7 +168,7 @@ function brokenRule(
 
   const { at, report } = explanation.reports[0]!;
   return {
-    stages: [{ ...STAGE, status: 'failed', note: report.title }],
+    stages: [{ ...stage, status: 'failed', note: report.title }],
     problem: { at, text: `${heading}: ${report.headline}`, details: [] },
   };
 }

@@ -88,9 +88,9 @@ async function runStage(
 export function lastFailureParts(session: Session): Part[] {
   const last = lastRareFailure(session.work.folder);
   const test = session.work.tests.find(({ name }) => name === last?.test);
-  if (!last || !test) return [];
+  if (!last || !test || last.breaksRule) return [];
 
-  const stage = { id: 'last-failure', title: `passes ${test.name}, which failed last time` };
+  const stage = { id: 'last-failure', title: `passes ${test.name}, which failed in an earlier check` };
   const run: Part['run'] = async (tell) => {
     const passed = session.findings.passed.find((one) => one.test === test);
     if (!passed) return { stages: [] };

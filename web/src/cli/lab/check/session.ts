@@ -1,5 +1,6 @@
 /** What the stages of one check of a lab share. */
 import type { TestReport } from '../../../engine/pkg/raft_playground.js';
+import type { Part } from '../../../grading/check/check';
 import type { Budget } from '../../go/budget';
 import type { Workspace } from '../../go/workspace';
 import type { ExplanationJson } from '../../test/explain/explain';
@@ -46,6 +47,10 @@ export interface Findings {
   /** The last part of which all selected tests have passed. */
   lastPart?: string;
   nextStep?: NextStep;
+  /** The command for the first test that has reached a limit. Only `test` has options to raise those. */
+  limitedRun?: string;
+  /** Reports the failure of an optional challenge, once the other stages have passed. */
+  failedChallenge?: Part['run'];
   badRun?: BadRun;
   /** The report on `badRun`, for the terminal. */
   report?: string;

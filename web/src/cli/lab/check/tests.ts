@@ -1,6 +1,7 @@
 /** The first stages of a lab's check: each test once, part by part. */
 import type { Part } from '../../../grading/check/check';
 import { cannotRun, noRetry } from '../../go/check';
+import { replayOf } from '../../test/runs';
 import { SURVEY_SEED } from '../../test/slow-places';
 import { counted } from '../../test/text';
 import { failedStage, firstFailure } from './first-failure';
@@ -9,20 +10,33 @@ import type { Session } from './session';
 
 export function testParts(session: Session): Part[] {
   const parts = labPartsOf(session.work.tests);
-  return parts.map((part) => testPart(session, part, parts.length === 1));
+  return parts.map((part) => testPart(session, part, parts));
 }
 
-function titleOf({ name, tests }: LabPart, isOnlyPart: boolean): string {
+/** The code cannot tell whether a challenge was attempted. So its failure comes last, where it hides no other bug. */
+export const failedChallengePart = ({ findings }: Session): Part => ({
+  stages: [],
+  isSlow: false,
+  retry: noRetry,
+  run: (tell) => findings.failedChallenge?.(tell) ?? Promise.resolve({ stages: [] }),
+});
+
+function idOf({ name, isOptional }: LabPart): string {
+  if (isOptional) return 'challenges';
+  return name === undefined ? 'tests' : `tests-${name}`;
+}
+
+function titleOf({ name, tests, isOptional }: LabPart, all: readonly LabPart[]): string {
+  if (isOptional) return `passes ${counted(tests.length, 'test')} of the optional challenges`;
   if (name !== undefined) return `passes ${counted(tests.length, 'test')} of part ${name}`;
-  return `passes ${counted(tests.length, isOnlyPart ? 'test' : 'other test')}`;
+
+  const hasNamedParts = all.some((part) => part.name !== undefined);
+  return `passes ${counted(tests.length, hasNamedParts ? 'other test' : 'test')}`;
 }
 
-function testPart(session: Session, part: LabPart, isOnlyPart: boolean): Part {
+function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Part {
   const { work, findings } = session;
-  const stage = {
-    id: part.name === undefined ? 'tests' : `tests-${part.name}`,
-    title: titleOf(part, isOnlyPart),
-  };
+  const stage = { id: idOf(part), title: titleOf(part, all) };
 
   return {
     stages: [{ ...stage, status: 'not-checked' }],
@@ -42,10 +56,17 @@ function testPart(session: Session, part: LabPart, isOnlyPart: boolean): Part {
 
       const undecided: string[] = [];
       const failed = await firstFailure(session, work, jobs(), ({ test, seed, run, problem }) => {
+        if (problem?.kind === 'no verdict') findings.limitedRun ??= replayOf(work, test, seed);
+
         if (problem) undecided.push(`${test.name}: ${problem.message}`);
         else if (run.outcome.kind === 'skipped') undecided.push(`${test.name} was skipped`);
         else findings.passed.push({ test, processorMs: run.processorMs, seeds: [seed] });
       });
+
+      if (failed && part.isOptional && all.length > 1) {
+        findings.failedChallenge = (tellLater) => failedStage(session, work, stage, failed, tellLater);
+        return { stages: [] };
+      }
 
       if (failed) {
         const reason = await whyNotBegun(part, work.binary.folder, work.binary.tests);

@@ -17,12 +17,18 @@ export function labOutcomeText(
   printing: Printing,
 ): string {
   const { terminal } = printing;
-  const { report, leads, nextStep, passed } = findings;
+  const { report, leads, nextStep, passed, limitedRun } = findings;
 
   const blocks = [report ?? goProblemText(state, printing)];
   for (const [nth, lead] of leads.slice(0, MOST_LEADS).entries())
     blocks.push(`${leadText(lead, nth, printing)}  ${terminal.paint(undefined, `Replay: ${lead.replay}`)}\n`);
   if (leads.length > MOST_LEADS) blocks.push(terminal.paragraph(`--json lists all ${leads.length} leads.`));
+
+  if (!state.problem && limitedRun !== undefined)
+    blocks.push(
+      terminal.paragraph('A test reached a limit. To raise the limit, add its option to this command:') +
+        `  ${terminal.paint('bold', limitedRun)}\n`,
+    );
 
   const hasNothingFinished = nextStep !== undefined && passed.length === 0;
   if (!state.problem && !hasNothingFinished) blocks.push(closing);
