@@ -3,7 +3,7 @@ import { escaped } from '../manual/markdown.ts';
 import { withPage } from '../src/site/activity.ts';
 import { activityAfter } from '../src/site/catalog.ts';
 import { ESSAY_LINK } from '../src/state/essay.ts';
-import { KEPT_THEME } from '../src/state/kept.ts';
+import { THEME_KEY } from '../src/state/storage.ts';
 import { CHINESE, type Language } from '../src/state/language.ts';
 import { linkIn, translationNote } from '../translations/pages.ts';
 import {
@@ -24,7 +24,7 @@ const GLOSSARY_LINK = 'glossary.html';
 
 /** A classic script runs before the first paint, so a page never shows in the wrong theme. */
 const APPLY_THEME = `try {
-  const theme = localStorage.getItem('${KEPT_THEME}');
+  const theme = localStorage.getItem('${THEME_KEY}');
   if (theme !== null) document.documentElement.dataset.theme = theme;
 } catch {}
 `;

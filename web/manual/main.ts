@@ -1,5 +1,5 @@
 /** The script of every page of the manual. The text and its links work without it. */
-import { kept, KEPT_THEME } from '../src/state/kept.ts';
+import { readStorage, THEME_KEY } from '../src/state/storage.ts';
 import { redirectToTranslation, startLanguageSwitch } from '../src/state/language.ts';
 import { completeCommands } from './commands.ts';
 import { startSearch } from '../src/site/search-box.ts';
@@ -9,7 +9,7 @@ import '../src/site/header.css';
 
 redirectToTranslation();
 
-const theme = kept(KEPT_THEME);
+const theme = readStorage(THEME_KEY);
 if (theme !== null) document.documentElement.dataset['theme'] = theme;
 
 function followMovedSection(): void {

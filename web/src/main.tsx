@@ -10,7 +10,7 @@ import './zoomed.css';
 import './ui/notices.css';
 import { setSubmissionLoader } from './panels/own-submission';
 import { setProgramLoader } from './panels/programs';
-import { embedded } from './state/kept';
+import { embedded } from './state/storage';
 import { setActivityLoader } from './state/learning';
 import { fetched } from './state/parts';
 import { watchForTranslation } from './ui/translation/watch';

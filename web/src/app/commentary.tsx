@@ -1,7 +1,7 @@
 /** The line below the stage: a broken invariant, how to cut, the scenario's captions, or else the latest event. */
 import { useEffect } from 'preact/hooks';
 import { hasLeftStory } from '../state/story';
-import { captions, keepTour } from '../state/tour';
+import { captions, syncTour } from '../state/tour';
 import type { Violation } from '../engine/protocol';
 import { adopt } from '../adopt';
 import { ms, withoutMicroseconds } from '../ui/format';
@@ -20,7 +20,7 @@ const Tour = onDemand(() => import('./tour').then((m) => m.Tour));
 const OwnRun = onDemand(() => import('./own-run').then((m) => m.OwnRun));
 
 export function Commentary() {
-  useEffect(keepTour, []);
+  useEffect(syncTour, []);
   const Note = runNote.value;
   return (
     <>

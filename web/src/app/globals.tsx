@@ -5,10 +5,10 @@ import { Announcer } from '../panels/announcer';
 import { openDialog, openPlace, PLACES } from '../ui/dialogs';
 import { DropArea } from '../panels/drop-area';
 import { onDemand } from '../ui/on-demand';
-import { keepPanels, presenting, workbench } from '../panels/view';
+import { syncPanelsToStorage, presenting, workbench } from '../panels/view';
 import { Legend } from '../scene/legend';
-import { isKeptByNewer } from '../state/kept';
-import { tell } from '../state/notices';
+import { isStoredByNewerVersion } from '../state/storage';
+import { notify } from '../state/notices';
 import { activityOnStage, learning } from '../state/learning';
 import { narration } from '../state/run';
 import { highlightLinked } from '../panels/highlight';
@@ -24,7 +24,7 @@ const Lessons = onDemand(() => import('../lessons/lessons-on-page').then((m) => 
 const BundledTour = onDemand(() => import('./tour').then((m) => m.BundledTour));
 const Presenter = onDemand(() => import('../panels/presenter/presenter').then((m) => m.PresenterBar));
 
-const KEPT_BY_NEWER =
+const STORED_BY_NEWER_VERSION =
   'A newer version of this page has saved your progress, assignments and salts in this browser. To keep them intact, this version saves nothing. Reload to update.';
 
 function showTitle(): void {
@@ -49,10 +49,10 @@ export function Globals() {
   }, []);
   useEffect(keepFocus, []);
   useEffect(speakSteps, []);
-  useEffect(keepPanels, []);
+  useEffect(syncPanelsToStorage, []);
   useEffect(highlightLinked, []);
   useEffect(() => {
-    if (isKeptByNewer()) tell(KEPT_BY_NEWER);
+    if (isStoredByNewerVersion()) notify(STORED_BY_NEWER_VERSION);
   }, []);
   useSignalEffect(() => {
     // Teachers preview their exercises in the students' UI.

@@ -11,7 +11,7 @@ import { clamp, laneBetween, type Layout, type Point } from '../scene/geometry';
 import { stageLayout } from '../scene/stage-view';
 import { openMenu, tool } from '../scene/tool';
 import { alongLane, fractionGone, slotOf } from '../scene/lane-position';
-import { embedded } from '../state/kept';
+import { embedded } from '../state/storage';
 import { messageOffers, replicaOffers } from '../state/offers';
 import { changedFrame } from '../state/paced-frame';
 import { selected, type Pick } from '../state/selection';

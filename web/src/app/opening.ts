@@ -1,6 +1,6 @@
 /** Chooses what a visit opens with: a link's run, the story, or the first scenario. */
 import { signal } from '@preact/signals';
-import { embedded, kept, KEPT_PANELS } from '../state/kept';
+import { embedded, readStorage, PANELS_KEY } from '../state/storage';
 import { fetched } from '../state/parts';
 import { ask, onceRunning, open, start, transport } from '../state/run';
 import { FIRST_SCENARIO } from '../state/scenarios';
@@ -34,7 +34,7 @@ export function openPage(): void {
   const isLink = /^#\d/.test(location.hash);
   void start(null);
   void (isLink ? fetched : onceRunning)(() => import('./settled')).then((part) => part?.settled());
-  if (!embedded && kept(KEPT_PANELS) === null && location.hash === '') {
+  if (!embedded && readStorage(PANELS_KEY) === null && location.hash === '') {
     void playStory();
     // The first paint already has the story's layout.
     inStory.value = true;

@@ -2,7 +2,7 @@
 import { adopt } from '../adopt';
 import { original, switchedOff, switchRule } from '../panels/settings/switch-rule';
 import { DEFENCE_NAMES, DEFENCES } from '../state/defences';
-import { embedded } from '../state/kept';
+import { embedded } from '../state/storage';
 import { forbids } from '../state/offers';
 import { ruleSentence } from '../state/rules';
 import { can, hidesRules } from '../state/run';

@@ -1,10 +1,10 @@
 /** Start-up work that waits until the cluster runs. */
-import { keepOffline } from '../panels/offline';
-import { keepAddress } from '../panels/share/address';
+import { cacheForOffline } from '../panels/offline';
+import { syncAddress } from '../panels/share/address';
 import { isActivityAddress } from '../panels/share/routes';
 import { workbench } from '../panels/view';
-import { keepSpeed } from '../state/preferences';
-import { embedded, keep, keptOnReload } from '../state/kept';
+import { syncSpeedToStorage } from '../state/preferences';
+import { embedded, writeStorage, readStorageOnReload } from '../state/storage';
 import { activities, openLessonBefore } from '../state/learning';
 import { fetched } from '../state/parts';
 import { frame, open } from '../state/run';
@@ -30,7 +30,7 @@ const WORKBENCHES = new Map([
 export async function settled(): Promise<void> {
   // The address of a lesson or exercise would open it without the work that the tab has saved.
   const restoresFirst = !embedded && isActivityAddress(location.hash);
-  await keepAddress(restoresFirst ? restoreActivity : undefined);
+  await syncAddress(restoresFirst ? restoreActivity : undefined);
   if (frame.peek() === null) {
     // The link was refused. Opening a run clears errors, but this one explains why it is another run.
     const told = notices.peek();
@@ -38,11 +38,11 @@ export async function settled(): Promise<void> {
     notices.value = told;
   }
   if (embedded) return;
-  keepSpeed();
-  void WORKBENCHES.get(keptOnReload(OPEN_WORKBENCH) ?? '')?.();
-  workbench.subscribe((shown) => keep(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));
+  syncSpeedToStorage();
+  void WORKBENCHES.get(readStorageOnReload(OPEN_WORKBENCH) ?? '')?.();
+  workbench.subscribe((shown) => writeStorage(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));
   // Wait, so that fetching the remaining files does not slow down the start.
-  setTimeout(() => void keepOffline(), OFFLINE_DELAY);
+  setTimeout(() => void cacheForOffline(), OFFLINE_DELAY);
   if (!restoresFirst) await restoreActivity();
 }
 

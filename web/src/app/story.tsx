@@ -9,7 +9,7 @@ import { read, replicaCount, replicaName } from '../panels/packed';
 import { bottomPanels, room, shown, view, workbench, settingsOpen } from '../panels/view';
 import { stageLayout } from '../scene/stage-view';
 import { fetched } from '../state/parts';
-import { act, actions, frame, play, playing, runsSeen, tellOfRun, transport } from '../state/run';
+import { act, actions, frame, play, playing, runsSeen, notifyAboutRun, transport } from '../state/run';
 import { beatOf, CHAPTERS, followsStory, type Beat } from './beats';
 import { Near, NearSelection } from './near';
 import { inStory, playStory } from './opening';
@@ -51,7 +51,7 @@ function direct(): () => void {
     actions.subscribe((taken) => {
       if (!inStory.peek() || followsStory(taken, frame.peek()!)) return;
       leave();
-      tellOfRun('This is your run now.', { text: 'Back to the story', press: () => void playStory() });
+      notifyAboutRun('This is your run now.', { text: 'Back to the story', press: () => void playStory() });
     }),
   ];
   return () => {
@@ -67,7 +67,7 @@ async function finish(then?: () => unknown): Promise<void> {
   for (let row = 0; row < replicaCount(now); row++) {
     if (read(now, row, REPLICA.UP) === 0) await act({ do: 'restart', replica: replicaName(row) });
   }
-  tellOfRun('The crashed replicas have restarted. They will elect a leader and catch up.');
+  notifyAboutRun('The crashed replicas have restarted. They will elect a leader and catch up.');
   then?.();
 }
 

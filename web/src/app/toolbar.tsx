@@ -8,7 +8,7 @@ import { ask, room } from '../panels/view';
 import { tool } from '../scene/tool';
 import { changedFrame, clients } from '../state/paced-frame';
 import { lostQuorum, clusterStatus } from '../panels/cluster-status';
-import { act, can, playback, tellOfMoment } from '../state/run';
+import { act, can, playback, notifyAboutMoment } from '../state/run';
 import { question } from '../state/selection';
 import { forbids } from '../state/offers';
 import { nextGet, nextPut, sendRequest } from '../panels/quick-request';
@@ -58,7 +58,7 @@ export function Toolbar() {
         <button
           aria-disabled={noPut !== undefined}
           title={noPut ?? (startsCommands ? `${verb} a command (P)` : 'Store or read a value (P)')}
-          onClick={() => (noPut ? tellOfMoment(noPut) : ask({ op: 'put' }))}
+          onClick={() => (noPut ? notifyAboutMoment(noPut) : ask({ op: 'put' }))}
         >
           <Icon name="key" />
           {startsCommands ? `${verb}…` : 'Put a key…'}
@@ -83,7 +83,7 @@ function QuickRequests({ refusal }: { refusal: string | undefined }) {
   const button = (title: string, press: () => unknown) => ({
     'aria-disabled': reason !== undefined,
     title: reason ?? title,
-    onClick: () => (reason ? tellOfMoment(reason) : void press()),
+    onClick: () => (reason ? notifyAboutMoment(reason) : void press()),
   });
 
   return (

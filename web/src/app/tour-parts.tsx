@@ -4,7 +4,7 @@ import type { Ref } from 'preact';
 import type { Passage, RealStory } from '../panels/gallery/real-bugs';
 import { title } from '../panels/open-text';
 import { hasTask, presenting, room, settingsOpen, shown, workbench } from '../panels/view';
-import { embedded } from '../state/kept';
+import { embedded } from '../state/storage';
 import { runsSeen, scenarioText } from '../state/run';
 import { isBundledText, scenarios } from '../state/scenario-list';
 import { FIRST_SCENARIO } from '../state/scenarios';

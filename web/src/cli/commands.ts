@@ -43,7 +43,11 @@ export async function main(args: string[]): Promise<number> {
     return OK;
   } catch (failure) {
     // Any other exception is our bug, and must not get the exit status of a finding.
-    warn(failure instanceof Failure || failure instanceof Unreadable ? failure.message : told(failure));
+    warn(
+      failure instanceof Failure || failure instanceof Unreadable
+        ? failure.message
+        : describeFailure(failure),
+    );
     return WRONG;
   }
 }
@@ -79,7 +83,7 @@ function listOfCommands(): string {
   return `${lines.join('\n')}\n`;
 }
 
-function told(failure: unknown): string {
+function describeFailure(failure: unknown): string {
   if (failure instanceof RangeError && failure.message.includes('allocate Wasm memory')) {
     return 'there is not enough address space (ulimit -v): WebAssembly reserves 10 GB for each thread. Raise the limit, or run node --disable-wasm-trap-handler, which needs 2.5 GB in total';
   }

@@ -3,7 +3,7 @@ import { effect, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { ARROW, SPAN, WAIT } from '../engine/diagram-protocol';
 import { flightOf } from '../engine/protocol';
-import { keepStretch } from '../state/diagram';
+import { syncStretch } from '../state/diagram';
 import { goTo } from '../state/moment';
 import { frame, playback, playing, shownName } from '../state/run';
 import { pointedMessage } from '../scene/hit';
@@ -62,7 +62,7 @@ export function Chart() {
   useEffect(() => {
     const ends = [
       watchPalette(),
-      keepStretch(wanted),
+      syncStretch(wanted),
       measures(field.current!),
       paints(box.current!, axis.current!, canvas.current!),
       handles(box.current!, canvas.current!),

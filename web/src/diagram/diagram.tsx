@@ -30,7 +30,7 @@ export function Diagram() {
       </header>
       <Chart />
       <p class="diagram-told" role="status">
-        {told()}
+        {describeDiagram()}
       </p>
     </section>
   );
@@ -48,7 +48,7 @@ function Controls() {
   );
 }
 
-function told(): string {
+function describeDiagram(): string {
   if (goingTo.value !== null) return `Going to ${ms(goingTo.value)} ms.`;
   const now = stretch.value;
   if (!now) return 'Reading the run…';

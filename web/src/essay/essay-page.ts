@@ -1,6 +1,6 @@
 /** The essay's page: figures, questions, and which chapters were read. */
 import { chaptersRead, markChapterRead } from '../state/essay';
-import { isOpenedAnew } from '../state/kept';
+import { isOpenedAnew } from '../state/storage';
 import { watchChallenge } from './challenges';
 import { loadEngine } from './engine';
 import { mountFigure, mountQuestion } from './mount';

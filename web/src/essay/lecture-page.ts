@@ -3,7 +3,7 @@ import { loadEngine } from './engine';
 import { prepare } from './figure-view';
 import { isAnswerShown, mountFigure, mountQuestion, showAnswer } from './mount';
 import type { Player } from './player';
-import { kept, KEPT_NO_SINGLE_KEYS } from '../state/kept';
+import { readStorage, SHORTCUTS_OFF_KEY } from '../state/storage';
 
 /** Each method returns false if the slide has nothing more to show, or to take back. */
 interface Clicks {
@@ -125,7 +125,7 @@ export function startLecture(): void {
     const key = event.key.toLowerCase();
     const run = keys[key];
     if (!run || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (/^[a-z]$/.test(key) && kept(KEPT_NO_SINGLE_KEYS) !== null) return;
+    if (/^[a-z]$/.test(key) && readStorage(SHORTCUTS_OFF_KEY) !== null) return;
     // A focused button keeps Space, and the slider keeps the arrows.
     if (key === ' ' && event.target instanceof HTMLButtonElement) return;
     if (key.startsWith('arrow') && event.target instanceof HTMLInputElement) return;

@@ -97,14 +97,14 @@ export async function searchOurs<Worker extends SearchWorker>(
     const small = answerOf(
       await pool.run((worker) => worker.call('shrinkSchedule', [scenario, varies, seed, faults], options)),
     );
-    if (small) return told(small, varies);
+    if (small) return describeFound(small, varies);
     from = seed + 1;
   }
   return null;
 }
 
 /** The sentences become captions, so that a link or a file holds the report too. */
-function told({ text, fault, setting, lines }: ShrunkScenario, varies: boolean): FoundScenario {
+function describeFound({ text, fault, setting, lines }: ShrunkScenario, varies: boolean): FoundScenario {
   const file = JSON.parse(text) as Written;
   const actions = (file.actions ?? []).map(({ at_ms, ...action }) => ({
     at: Math.round(at_ms * 1000),

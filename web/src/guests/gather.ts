@@ -167,7 +167,7 @@ export function gather(
 const MOST_NAMED = 5;
 
 /** A sentence for the person, or none. */
-export function toldOfLeftOut(leftOut: readonly string[]): string | null {
+export function describeLeftOut(leftOut: readonly string[]): string | null {
   if (leftOut.length === 0) return null;
   const more = leftOut.length > MOST_NAMED ? `, and ${leftOut.length - MOST_NAMED} more` : '';
   return `Left out: ${leftOut.slice(0, MOST_NAMED).join(', ')}${more}.`;

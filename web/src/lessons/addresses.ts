@@ -7,7 +7,7 @@ import { addressOf } from '../site/activity';
 import { findActivity } from '../site/catalog';
 import { tasksOf } from '../site/next-target';
 import { activityOnStage } from '../state/learning';
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 import { openDialog } from '../ui/dialogs';
 import { awaitsLanguage, openCodeStep } from './code-steps';
 import { resolveExercise } from './course-exercise';
@@ -31,15 +31,15 @@ function currentAddress(): string | null {
 
 effect(() => void (activityOnStage.value = currentAddress()));
 
-function tellUnknown(what: string): void {
-  tell(`This link points to ${what} that this page does not have.`);
+function notifyUnknown(what: string): void {
+  notify(`This link points to ${what} that this page does not have.`);
 }
 
 /** `target` is a lesson's ID, and may end in a dot and the number of a step. */
 export async function openLesson(target: string): Promise<void> {
   const [id = '', stepNumber] = target.split('.');
   if (!findActivity(`lesson ${id}`)) {
-    tellUnknown('a lesson');
+    notifyUnknown('a lesson');
     return;
   }
   await goToLesson(id);
@@ -56,7 +56,7 @@ export async function openExercise(id: string): Promise<void> {
   const isAssigned = assignment !== null && tasksOf(assignment).some(({ link }) => link?.address === address);
 
   if (isAssigned || findActivity(key)) await goToExercise(resolveExercise(id));
-  else tellUnknown('an exercise');
+  else notifyUnknown('an exercise');
 }
 
 /** The coding step that the dialog asks a language for. */
@@ -71,7 +71,7 @@ export async function openStep(id: string): Promise<void> {
   }
 
   if (!findActivity(`code ${id}`)) {
-    tellUnknown('a coding step');
+    notifyUnknown('a coding step');
     return;
   }
   leave();

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { STEPS } from '../grading/steps';
 import type { Language } from '../guests/guest';
 import { programs } from '../panels/programs';
-import { keepCodingLanguage, keptCodingLanguage } from '../state/coding-language';
+import { storeCodingLanguage, storedCodingLanguage } from '../state/coding-language';
 import { readWork, writeWork } from '../state/saved-work';
 import { openDialog } from '../ui/dialogs';
 
@@ -20,10 +20,10 @@ export function solveCodeStep(id: string): void {
 export const awaitsLanguage = signal<string | null>(null);
 
 export async function openCodeStep(id: string, chosen?: Language): Promise<void> {
-  const language = chosen ?? keptCodingLanguage();
+  const language = chosen ?? storedCodingLanguage();
   awaitsLanguage.value = language ? null : id;
   if (!language) return;
-  keepCodingLanguage(language);
+  storeCodingLanguage(language);
   const workbench = await programs();
   if (workbench === null) return;
   openDialog.value = null;

@@ -6,18 +6,18 @@ import { idOfStep, type Course, type CourseStep } from '../share/course';
 import { isCode } from '../share/hand-in-files';
 import { readCodeHandIn } from '../share/shared-program';
 import { whatIfResponseIn } from '../share/single-question';
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 import { fetched } from '../state/parts';
 import { rereadWork } from '../state/saved-work';
 import { openDialog } from '../ui/dialogs';
 import { plural } from '../ui/format';
 import { codeOf, codeTaskOf, digestOfCode } from './answers/code';
-import { draftIn, keepDraft, storedDraft, submittedDraft, workIn } from './answers/exercise-draft';
+import { draftIn, storeDraft, storedDraft, submittedDraft, workIn } from './answers/exercise-draft';
 import { migrate } from './answers/migrate';
 import { puzzleAnswersIn, withPuzzleAnswers } from './answers/puzzles';
 import { isSameJson } from './answers/same-json';
 import { judgeAnswer, scored } from './answers/score';
-import { answerOf, keepIfBetter, updateRecord, type Answer } from './answers/store';
+import { answerOf, storeIfBetter, updateRecord, type Answer } from './answers/store';
 import { hidesRule, isSameTag, type Answerable } from './answers/task';
 import { showResponse, submittedResponse } from './answers/what-if';
 import { bundledExercises } from './bundled-exercises';
@@ -57,7 +57,7 @@ export async function continueFrom(texts: readonly string[]): Promise<boolean> {
     outcomes.push(await (isCode(text) ? loadCode(text, assignment) : loadAnswer(text, tasks)));
   const rejected = outcomes.filter((outcome) => outcome === 'rejected').length;
   if (rejected === texts.length) {
-    tell(
+    notify(
       `This submission is damaged, or is not for “${assignment.title}”. Open its assignment’s link, and drop it again.`,
       'bad',
     );
@@ -79,9 +79,12 @@ export async function continueFrom(texts: readonly string[]): Promise<boolean> {
     sentences.push(
       `This browser has different code for ${plural(offered.length, 'step')}, and that code stays.`,
     );
-    tell(sentences.join(' '), 'info', { text: 'Use the file’s code', press: () => void acceptCode(offered) });
+    notify(sentences.join(' '), 'info', {
+      text: 'Use the file’s code',
+      press: () => void acceptCode(offered),
+    });
   } else {
-    tell(sentences.join(' '), sentences.length > 1 ? 'info' : 'good');
+    notify(sentences.join(' '), sentences.length > 1 ? 'info' : 'good');
   }
   return true;
 }
@@ -92,7 +95,7 @@ async function acceptCode(offered: readonly OfferedCode[]): Promise<void> {
 
   for (const { step, code } of offered) await editor.storeCodeOfStep(step, code);
   rereadWork();
-  tell(`The file’s code is now your draft. ${EARLIER_CODE}`);
+  notify(`The file’s code is now your draft. ${EARLIER_CODE}`);
 }
 
 async function loadAnswer(text: string, tasks: readonly CourseTask[]): Promise<Outcome> {
@@ -114,20 +117,20 @@ function loadExercise(task: Answerable, answer: Answer): Outcome {
 
   const draft = storedDraft(task);
   const hasOwnWork = draft !== null && !draft.blank && workIn(draft) !== workIn(submittedDraft(task));
-  if (!keepIfBetter(task, answer)) {
+  if (!storeIfBetter(task, answer)) {
     const isSame = workIn(draftIn(answer.text)) === workIn(draftIn(answerOf(task)?.text));
     return isSame ? 'loaded' : 'kept';
   }
 
   // The task opens with the loaded answer, unless that would discard work that exists nowhere else.
   const loaded = submittedDraft(task);
-  if (loaded !== null && !hasOwnWork) keepDraft(task, loaded);
+  if (loaded !== null && !hasOwnWork) storeDraft(task, loaded);
   return 'loaded';
 }
 
 function loadWhatIf(task: Answerable, answer: Answer): Outcome {
   const dropped = whatIfResponseIn(answer.text);
-  if (keepIfBetter(task, answer)) showResponse(task, dropped);
+  if (storeIfBetter(task, answer)) showResponse(task, dropped);
   return isSameJson(submittedResponse(task), dropped) ? 'loaded' : 'kept';
 }
 

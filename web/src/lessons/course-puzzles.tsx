@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { GeneratedPuzzle } from '../engine/pkg/raft_playground';
 import { PuzzleQuestionView } from '../puzzles/question';
 import { Segments } from '../ui/fields';
-import { answerPuzzle, keepShownPuzzle, lastShownPuzzle, puzzleAnswersIn } from './answers/puzzles';
+import { answerPuzzle, storeShownPuzzle, lastShownPuzzle, puzzleAnswersIn } from './answers/puzzles';
 import { answerOf } from './answers/store';
 import { CourseTaskCard, type CourseTaskProps } from './course-task-card';
 import { examine } from './examiner';
@@ -32,7 +32,7 @@ export function CoursePuzzles(props: CourseTaskProps) {
 
   function show(nth: number): void {
     shown.value = nth;
-    keepShownPuzzle(task, nth);
+    storeShownPuzzle(task, nth);
   }
 
   /** The button comes after the puzzle, so the focus goes back to its start, once the heading has its new text. */

@@ -15,15 +15,23 @@ import { openText } from '../panels/open-text';
 import { guard, keepSecret, type Guard } from '../state/limits';
 import { actions, changes, frame, play, playing, runsSeen, transport } from '../state/run';
 import { OPENING_SPEED } from '../state/transport';
-import { resetView, exercise, holdBack, lesson, tag, tellOfExercise, type CurrentExercise } from './current';
+import {
+  resetView,
+  exercise,
+  holdBack,
+  lesson,
+  tag,
+  notifyAboutExercise,
+  type CurrentExercise,
+} from './current';
 import { playOutViolation } from './after-violation';
 import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from './answers/exercise-draft';
 import { migrate } from './answers/migrate';
 import { isSameJson } from './answers/same-json';
 import { HUNT_SCORES, judgeAnswer, scored } from './answers/score';
-import { answerOf, keepChecked } from './answers/store';
+import { answerOf, storeChecked } from './answers/store';
 import { hidesRule, normalizeTag, type Answerable } from './answers/task';
-import { keepIfSolved } from './answers/unchecked';
+import { storeIfSolved } from './answers/unchecked';
 import { isInCourse } from './course-exercise';
 import { examine, inquire } from './examiner';
 import { watchProgress, isRunOf, timed } from './watch-progress';
@@ -264,7 +272,7 @@ export async function setName(name: string, sure = false): Promise<void> {
     answers.value = {};
     return openExercise(at.of, { draftOf: latestDraft, back: at.back, said: () => answers.peek() });
   });
-  if (name !== '') tellOfExercise(`“${name}” gets a different run, which is now on the stage.`);
+  if (name !== '') notifyAboutExercise(`“${name}” gets a different run, which is now on the stage.`);
 }
 
 /** The tag that the run depends on. Empty if all students get the same run. */
@@ -392,7 +400,7 @@ export async function judge(at: CurrentExercise, handIn: string): Promise<Judgem
   await migrate(task);
 
   const answer = scored(task, handIn, judged);
-  if (answer) keepChecked(task, answer);
+  if (answer) storeChecked(task, answer);
   if (judged?.verdict === 'solved' && canJudgeLocally(at)) solve(task);
   return judged;
 }
@@ -401,7 +409,7 @@ export async function judge(at: CurrentExercise, handIn: string): Promise<Judgem
 export async function handInOf(at: CurrentExercise): Promise<string | null> {
   if (actsOnRun(at) && isOnStage.peek()) await playOutViolation(at.of, { endMs: at.budget?.timeMs });
   if (actsOnRun(at) && !isOnStage.peek()) {
-    tellOfExercise(`Another run is on the stage. Return to the run for “${at.title}” first.`, 'bad');
+    notifyAboutExercise(`Another run is on the stage. Return to the run for “${at.title}” first.`, 'bad');
     return null;
   }
   return examine({ ask: 'hand_in', ...at.of, ...(isPersonal(at) ? {} : { tag: tag.peek() }), ...workOf(at) });
@@ -488,14 +496,14 @@ const watchRun = (at: CurrentExercise) =>
     of: () => at.of,
     stage,
     done: (own) => own,
-    tell: (progress) => setProgress(at, progress),
+    onProgress: (progress) => setProgress(at, progress),
   });
 
 /** Holds the run at its start until the student has typed a name. */
 const holdUntilNamed = (at: CurrentExercise) =>
   frame.subscribe((shown) => {
     if (!shown?.now || !isOnStage.peek() || !awaitsName(at)) return;
-    tellOfExercise(nameFirst(at));
+    notifyAboutExercise(nameFirst(at));
     void openStage();
   });
 
@@ -536,7 +544,7 @@ async function noticeGoal(at: CurrentExercise): Promise<void> {
 
   const rule = namedRule.peek();
   const isWholeAnswer = at.kind === 'schedule' || (rule !== '' && judgesRuleAtOnce(at));
-  await (isWholeAnswer ? markSolved(at) : keepRunOfBug(at));
+  await (isWholeAnswer ? markSolved(at) : storeRunOfBug(at));
 
   // The student may have chosen another rule in the meantime.
   if (namedRule.peek() !== rule) await noticeGoal(at);
@@ -570,11 +578,11 @@ async function markSolved(at: CurrentExercise): Promise<void> {
 
 function announceSolved(at: CurrentExercise): void {
   announced = at;
-  tellOfExercise(`You solved “${at.title}”.`, 'good');
+  notifyAboutExercise(`You solved “${at.title}”.`, 'good');
 }
 
 /** Keeps a run that shows the bug, so that starting over cannot lose it. The rule may still be a guess. */
-async function keepRunOfBug(at: CurrentExercise): Promise<void> {
+async function storeRunOfBug(at: CurrentExercise): Promise<void> {
   if ((answerOf(taskOf(at))?.score ?? 0) >= HUNT_SCORES.showsBug) return;
 
   autoChecking = at;
@@ -605,7 +613,7 @@ function judgeEachEdit(at: CurrentExercise): () => void {
     const edit = checkId;
     const showsVerdict = () => exercise.peek() === at && checkId === edit && !isInAssignment(at);
 
-    void keepIfSolved(taskOf(at), workOf(at), showsVerdict).then((judged) => {
+    void storeIfSolved(taskOf(at), workOf(at), showsVerdict).then((judged) => {
       if (judged === null || !showsVerdict()) return;
 
       judgement.value = judged;
@@ -628,7 +636,7 @@ const guardOf =
   async (action, does) => {
     const refused = await refusalOf(at, action);
     if (refused === null) return does();
-    tellOfExercise(refused, 'bad');
+    notifyAboutExercise(refused, 'bad');
     return { type: 'refused', why: { place: 'action', message: refused } };
   };
 

@@ -6,11 +6,11 @@ import { openText } from '../panels/open-text';
 import { openDialog } from '../ui/dialogs';
 import { closeAllPanels, view, workbench, settingsOpen } from '../panels/view';
 import { fetched } from '../state/parts';
-import { ask, frame, pause, playing, settings, tellOfRun, transport } from '../state/run';
+import { ask, frame, pause, playing, settings, notifyAboutRun, transport } from '../state/run';
 import { loadLesson, type Lesson } from './lesson';
 import { startOver } from './progress';
 import { sharedText } from '../state/saved-work';
-import { ScopedNotices, type tell } from '../state/notices';
+import { ScopedNotices, type notify } from '../state/notices';
 import type { Frame, Hold } from '../engine/protocol';
 import { held } from '../state/limits';
 
@@ -70,7 +70,8 @@ const exerciseNotices = new ScopedNotices();
 exercise.subscribe(() => exerciseNotices.end());
 
 /** Shows a notice that closes with the current exercise, since it would be wrong for any other. */
-export const tellOfExercise = (...what: Parameters<typeof tell>): void => exerciseNotices.tell(...what);
+export const notifyAboutExercise = (...what: Parameters<typeof notify>): void =>
+  exerciseNotices.notify(...what);
 
 // A run stops at the end of its visible part until the student has made a prediction.
 
@@ -92,5 +93,5 @@ frame.subscribe((now) => {
   lastFrame = now;
   if (!isStill || !playing.peek() || settings.peek()?.seed !== held.peek()?.seed) return;
   pause();
-  tellOfRun(unlockTask);
+  notifyAboutRun(unlockTask);
 });

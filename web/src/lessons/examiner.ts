@@ -1,7 +1,7 @@
 /** Asks the core about exercises. Permission checks block the stage, so they get their own worker. */
 import type { ExerciseAnswers, ExerciseQuestion } from '../engine/exercise-protocol';
 import { CoreWorker, type Told } from '../engine/core-client';
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 
 const workers: Record<'permits' | 'others', CoreWorker | null> = { permits: null, others: null };
 
@@ -17,7 +17,7 @@ export async function inquire<A extends ExerciseQuestion['ask']>(
     // All pending questions fail together, so report only once. The next question starts a new worker.
     if (workers[which] === asked) {
       workers[which] = null;
-      tell(
+      notify(
         `The exercise checker failed: ${failure instanceof Error ? failure.message : String(failure)}`,
         'bad',
       );
@@ -31,6 +31,6 @@ export async function examine<A extends ExerciseQuestion['ask']>(
   question: ExerciseQuestion<A>,
 ): Promise<ExerciseAnswers[A] | null> {
   const told = await inquire<A>(question);
-  if (told && 'refused' in told) tell(`${told.refused.place}: ${told.refused.message}`, 'bad');
+  if (told && 'refused' in told) notify(`${told.refused.place}: ${told.refused.message}`, 'bad');
   return told && 'answer' in told ? told.answer : null;
 }

@@ -20,7 +20,7 @@ export function watchTasks(lesson: Lesson): () => void {
     of: () => ({ exercise: exerciseOf(lesson, actions.peek()) }),
     stage: signal(lesson.scenario),
     done: (taken) => taken,
-    tell: (progress) => {
+    onProgress: (progress) => {
       doneInRun.value = progress && places.filter((_, nth) => progress.met[nth]);
       doneInRun.value?.forEach((place) => finish(lesson.id, place));
     },

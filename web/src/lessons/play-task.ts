@@ -9,7 +9,7 @@ import {
   stepThroughRepair,
 } from '../scene/repair-steps';
 import { goTo } from '../state/moment';
-import { actions, changes, frame, pause, play, playing, runsSeen, tellOfMoment } from '../state/run';
+import { actions, changes, frame, pause, play, playing, runsSeen, notifyAboutMoment } from '../state/run';
 import { playTo } from '../state/tour';
 import { lesson as openLesson, step } from './current';
 import { demonstrate, demonstrateAnew, isDoneAt, stopOf, tasksDoneAt, type Position } from './demonstration';
@@ -71,7 +71,7 @@ export async function playTask(lesson: Lesson, place: number): Promise<boolean> 
     (canGoOn && (await demonstrate(lesson, place, from))) || (await demonstrateAnew(lesson, place));
   if (!isMine()) return false;
   if (shown === null) {
-    tellOfMoment('This step could not be played. Try “Start over”.');
+    notifyAboutMoment('This step could not be played. Try “Start over”.');
     return false;
   }
   if (await openText(lesson.scenario, null, { actions: shown.actions, to: shown.now })) return false;

@@ -3,7 +3,7 @@ import { computed, effect, signal, untracked } from '@preact/signals';
 import { openText } from '../panels/open-text';
 import { showGuide, turnLesson, wantsGuide } from '../panels/presenter/guide';
 import { presenting } from '../panels/view';
-import { tellOfMoment } from '../state/run';
+import { notifyAboutMoment } from '../state/run';
 import { beginLesson, lesson, step } from './current';
 import { isDoneAt, type Position } from './demonstration';
 import { LESSONS, type Lesson } from './lesson';
@@ -69,7 +69,7 @@ async function toNext(at: Lesson, place: number): Promise<void> {
   const next = LESSONS[LESSONS.findIndex(({ id }) => id === at.id) + 1];
   if (place + 1 < at.steps.length) await goToStep(at, place + 1);
   else if (next) await beginLesson(next.id);
-  else tellOfMoment('This is the end of the last lesson.');
+  else notifyAboutMoment('This is the end of the last lesson.');
 }
 
 async function show(at: Lesson, place: number): Promise<void> {

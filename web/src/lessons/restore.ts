@@ -4,8 +4,8 @@ import type { ForWhom } from '../engine/exercise-protocol';
 import { openText } from '../panels/open-text';
 import { alignWith } from '../panels/share/opening';
 import type { SharedMoment } from '../share/shared-run';
-import { keepOpenLesson } from '../state/learning';
-import { tell } from '../state/notices';
+import { storeOpenLesson } from '../state/learning';
+import { notify } from '../state/notices';
 import { fetched } from '../state/parts';
 import { actions, ask, frame, scenarioText, settings, transport, type At } from '../state/run';
 import { currentWork, restoreExercise, type ExerciseWork } from './resume';
@@ -47,7 +47,7 @@ export function saveOnPageHide(): () => void {
   const keep = (): void => {
     const of = currentTask();
     const kept: Saved | null = of && { version: VERSION, of, run: runOf(stageNow()) };
-    keepOpenLesson(kept && JSON.stringify(kept));
+    storeOpenLesson(kept && JSON.stringify(kept));
   };
   addEventListener('pagehide', keep);
   return () => removeEventListener('pagehide', keep);
@@ -96,7 +96,7 @@ async function restoreRun(run: SavedRun): Promise<void> {
   if (stageNow() !== text) return;
   if (JSON.stringify(runOf(text)?.at) === JSON.stringify(run.at)) return;
   if ((await openText(text, null, run.at)) !== null || (await alignWith(run.moment))) return;
-  tell('Your run has changed because the page was updated.');
+  notify('Your run has changed because the page was updated.');
 }
 
 async function reopenLesson({ lesson: id, step: at }: SavedLesson): Promise<boolean> {

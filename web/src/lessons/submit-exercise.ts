@@ -10,7 +10,7 @@ import { scored } from './answers/score';
 import { answerOf, isWorse, restorePrevious, type Answer } from './answers/store';
 import { answerKey, draftKey } from './answers/task';
 import { UPLOAD_RULE } from './answers/upload-rule';
-import { tag, tellOfExercise, type CurrentExercise } from './current';
+import { tag, notifyAboutExercise, type CurrentExercise } from './current';
 import {
   actsOnRun,
   hasBegun,
@@ -37,7 +37,7 @@ async function judgeAttempt(exercise: CurrentExercise): Promise<Answer | null> {
 
   const judged = await judge(exercise, text);
   const answer = scored(taskOf(exercise), text, judged);
-  if (judged && !answer) tellOfExercise(`This answer cannot be graded: ${judged.reason}`, 'bad');
+  if (judged && !answer) notifyAboutExercise(`This answer cannot be graded: ${judged.reason}`, 'bad');
   return answer;
 }
 
@@ -58,11 +58,11 @@ export async function addToSubmission(exercise: CurrentExercise): Promise<void> 
   const open = countUnmet(exercise, answer.text);
   const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
   const remedy = lowersScore ? { text: 'Undo', press: () => restorePrevious(task) } : SHOW_TASKS;
-  tellOfExercise(`This answer is now in your submission.${rest}`, open > 0 ? 'info' : 'good', remedy);
+  notifyAboutExercise(`This answer is now in your submission.${rest}`, open > 0 ? 'info' : 'good', remedy);
 }
 
 /** Adds the attempt on the stage, unless the submission has a better one. False if that failed. */
-async function keepAttempt(exercise: CurrentExercise): Promise<boolean> {
+async function storeAttempt(exercise: CurrentExercise): Promise<boolean> {
   const task = taskOf(exercise);
   if (actsOnRun(exercise) && !isOnStage.peek() && answerOf(task) !== null) return true;
   if (isUnlocked(exercise) || (!canJudgeLocally(exercise) && !hasBegun(exercise))) return true;
@@ -74,11 +74,11 @@ async function keepAttempt(exercise: CurrentExercise): Promise<boolean> {
 
 async function saveAssignment(exercise: CurrentExercise): Promise<void> {
   const assignment = course.peek();
-  if (assignment === null || !(await keepAttempt(exercise))) return;
+  if (assignment === null || !(await storeAttempt(exercise))) return;
   const saved = await fetched(async () => (await import('./course-submission')).saveSubmission(assignment));
   if (saved === null) return;
   dismissBad();
-  tellOfExercise(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info', SHOW_TASKS);
+  notifyAboutExercise(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info', SHOW_TASKS);
 }
 
 export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Promise<void> {
@@ -88,13 +88,13 @@ export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Pr
     return;
   }
   if (tag.peek() === '') {
-    tellOfExercise('Enter your name or ID to save a submission.', 'bad');
+    notifyAboutExercise('Enter your name or ID to save a submission.', 'bad');
     document.getElementById('tag')?.focus();
     return;
   }
   if (isAssigned) return saveAssignment(exercise);
   if (isUnlocked(exercise)) {
-    tellOfExercise('Answer the questions and continue the run first.');
+    notifyAboutExercise('Answer the questions and continue the run first.');
     return;
   }
 
@@ -105,7 +105,7 @@ export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Pr
   dismissBad();
   const open = countUnmet(exercise, text);
   const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
-  tellOfExercise(`Saved as ${name}. Submit this file.${rest}`, open > 0 ? 'info' : 'good');
+  notifyAboutExercise(`Saved as ${name}. Submit this file.${rest}`, open > 0 ? 'info' : 'good');
   if (canJudgeLocally(exercise)) await judge(exercise, text);
   markDownloaded([answerKey(taskOf(exercise)), draftKey(taskOf(exercise))]);
 }

@@ -21,7 +21,7 @@ interface WatchOptions {
   /** Selects the actions that count, from those taken so far. */
   done(upToNow: TimedAction[]): TimedAction[];
   /** Called after each check, and with null while another run is on the stage. */
-  tell(progress: AttemptProgress | null): void;
+  onProgress(progress: AttemptProgress | null): void;
 }
 
 /** Whether this scenario's run is on the stage. The same scenario with another seed is another run. */
@@ -29,7 +29,7 @@ export const isRunOf = (text: string): boolean =>
   scenarioText.value === text && settings.value?.seed === ownSeed(text);
 
 /** Returns a function that stops following. */
-export function watchProgress({ of, stage, done, tell }: WatchOptions): () => void {
+export function watchProgress({ of, stage, done, onProgress }: WatchOptions): () => void {
   const isOnStage = computed(() => isRunOf(stage.value));
   let seen = '';
   return poll({
@@ -38,7 +38,7 @@ export function watchProgress({ of, stage, done, tell }: WatchOptions): () => vo
       const [now, all, isThere] = [frame.value, actions.value, isOnStage.value];
       if (!isThere) {
         seen = '';
-        tell(null);
+        onProgress(null);
       }
       if (now === null || now.now > MAX_TIME_US || !isThere) return null;
       const here = `${runsSeen.value} ${now.hash} ${now.now}`;
@@ -56,7 +56,7 @@ export function watchProgress({ of, stage, done, tell }: WatchOptions): () => vo
       if (ended()) return false;
       seen = here;
       // Drop the answer if the run has restarted in the meantime.
-      if (runsSeen.value === run && isOnStage.value) tell(answer);
+      if (runsSeen.value === run && isOnStage.value) onProgress(answer);
       return answer !== null;
     },
   });

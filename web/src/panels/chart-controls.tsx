@@ -1,6 +1,6 @@
 /** The buttons of a chart below the stage: zoom, fit, save and close. */
 import type { ComponentChildren } from 'preact';
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 import { settings } from '../state/run';
 import { adopt } from '../adopt';
 import css from './chart-controls.css?inline';
@@ -38,7 +38,7 @@ export function ChartControls({ of, opens, zoom, pan, fit, picture, children }: 
     try {
       download(name, 'image/png', await renderPng(drawn));
     } catch {
-      tell('This browser cannot draw the picture as a PNG. Save it as SVG instead.', 'bad');
+      notify('This browser cannot draw the picture as a PNG. Save it as SVG instead.', 'bad');
     }
   };
   const step = 1.5;

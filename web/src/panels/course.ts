@@ -4,8 +4,8 @@ import type { BadInput } from '../engine/protocol';
 import { nameOf, nameOfStep, type Course } from '../share/course';
 import { readCourseFile, readCourseLink } from '../share/course-link';
 import { readProgramFile } from '../share/shared-program';
-import { course, COURSE_KEY, keptCourse } from '../site/assignment';
-import { tell, tellWrong } from '../state/notices';
+import { course, COURSE_KEY, storedCourse } from '../site/assignment';
+import { notify, notifyError } from '../state/notices';
 import { writeWork } from '../state/saved-work';
 import { rememberStep } from '../state/step-titles';
 import { openDialog } from '../ui/dialogs';
@@ -37,14 +37,14 @@ export function openExerciseFile(text: string, from?: string): boolean {
 
 export function leaveCourse(): void {
   // Another tab may have joined a different assignment since.
-  if (JSON.stringify(keptCourse()) === JSON.stringify(course.peek())) writeWork(COURSE_KEY, null);
+  if (JSON.stringify(storedCourse()) === JSON.stringify(course.peek())) writeWork(COURSE_KEY, null);
   course.value = null;
 }
 
 /** Joins the course and shows its tasks, or reports why it was refused. */
 function take(read: Course | BadInput, from?: string): boolean {
   if ('place' in read) {
-    tellWrong(read, from);
+    notifyError(read, from);
     return false;
   }
   const before = course.peek();
@@ -54,7 +54,7 @@ function take(read: Course | BadInput, from?: string): boolean {
   });
   if (before !== null && JSON.stringify(before) !== JSON.stringify(read)) {
     const back = { text: 'Undo', press: () => void take(before) };
-    tell(`“${read.title}” replaces “${before.title}”.`, 'info', back);
+    notify(`“${read.title}” replaces “${before.title}”.`, 'info', back);
   }
   writeWork(COURSE_KEY, JSON.stringify(read), { asksBeforeClosing: false });
   return true;

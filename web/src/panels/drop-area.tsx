@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { isEnvironment, isOfTool } from '../guests/program-files';
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 import { fetched } from '../state/parts';
 import { adopt } from '../adopt';
 import { filesOfDrop, MOST_FILES } from './dropped';
@@ -28,8 +28,8 @@ export const openDropped = async (transfer: DataTransfer) => {
   const dropped = found.files.flatMap(({ name, file }) => (file ? new File([file], name) : []));
   await (await files())?.openFiles(dropped, environments);
   if (found.files.length > MOST_FILES)
-    tell(`Only the first ${MOST_FILES.toLocaleString('en')} files were read.`, 'bad');
-  if (found.unread.length > 0) tell(`${found.unread[0]}: some of its files could not be read.`, 'bad');
+    notify(`Only the first ${MOST_FILES.toLocaleString('en')} files were read.`, 'bad');
+  if (found.unread.length > 0) notify(`${found.unread[0]}: some of its files could not be read.`, 'bad');
 };
 const openPasted = async (text: string) => (await files())?.openPasted(text);
 

@@ -6,8 +6,8 @@ import { kindOf, LARGEST_PROGRAM_FILE } from '../share/format';
 import { isJsonFile, MAX_READ_BYTES } from '../share/hand-in-files';
 import { readRunFile, RUN_FILE } from '../share/shared-run';
 import { isTestFile } from '../engine/test-file';
-import { dismiss, dismissBad, notices, tell } from '../state/notices';
-import { keepTest, nameOfPasted } from '../state/own-tests';
+import { dismiss, dismissBad, notices, notify } from '../state/notices';
+import { storeTest, nameOfPasted } from '../state/own-tests';
 import { fetched } from '../state/parts';
 import { course, openCourseFile, openExerciseFile } from './course';
 import { LARGEST, openText } from './open-text';
@@ -20,7 +20,7 @@ const MAX_ERRORS_SHOWN = 5;
 
 /** The last file stays on the stage. Errors come at the end, since each opened file dismisses notices. */
 export async function openFiles(given: readonly File[], environments: readonly string[] = []): Promise<void> {
-  if (given.length === 0) tell('No files were found.', 'bad');
+  if (given.length === 0) notify('No files were found.', 'bad');
   // A program's folder often holds the zip in which it was handed in.
   if (await tookProgram(given, environments)) return;
   const hasZip = given.some(({ name }) => isZipName(name));
@@ -31,7 +31,7 @@ export async function openFiles(given: readonly File[], environments: readonly s
     (hasZip && (await tookProgram(files, environments))) ||
     (await tookFromElsewhere(files))
   ) {
-    tellAll(wrong);
+    notifyErrors(wrong);
     return;
   }
   let opened: string | null = null;
@@ -40,10 +40,10 @@ export async function openFiles(given: readonly File[], environments: readonly s
     if (await openFile(file)) opened = file.name;
     for (const { text, tone } of notices.peek()) if (tone === 'bad') wrong.push(text);
   }
-  if (opened !== null) tell(`Opened ${opened}.`, 'good');
+  if (opened !== null) notify(`Opened ${opened}.`, 'good');
   if ((files.length < 2 && !hasZip) || wrong.length === 0) return;
   dismissBad();
-  tellAll(wrong);
+  notifyErrors(wrong);
 }
 
 async function withZipsOpened(files: readonly File[], wrong: string[]): Promise<readonly File[]> {
@@ -55,13 +55,13 @@ export async function openAsLogs(given: readonly File[]): Promise<void> {
   const wrong: string[] = [];
   const files = await withZipsOpened(given, wrong);
   if (files.length > 0) await (await fetched(() => import('./sources/open')))?.openElsewhere(files);
-  tellAll(wrong);
+  notifyErrors(wrong);
 }
 
-function tellAll(wrong: readonly string[]): void {
+function notifyErrors(wrong: readonly string[]): void {
   if (wrong.length === 0) return;
   const more = wrong.length > MAX_ERRORS_SHOWN ? `; and ${wrong.length - MAX_ERRORS_SHOWN} more` : '';
-  tell(wrong.slice(0, MAX_ERRORS_SHOWN).join('; ') + more, 'bad');
+  notify(wrong.slice(0, MAX_ERRORS_SHOWN).join('; ') + more, 'bad');
 }
 
 async function openFile(file: File): Promise<boolean> {
@@ -71,7 +71,7 @@ async function openFile(file: File): Promise<boolean> {
       (await startOf(file)).includes('"raft_playground_program"') || file.name.endsWith('.program.json');
     text = await textOf(file, isProgram ? LARGEST_PROGRAM_FILE : RUN_FILE.largest);
   } catch (failure) {
-    tell(`${file.name}: ${(failure as Error).message}`, 'bad');
+    notify(`${file.name}: ${(failure as Error).message}`, 'bad');
     return false;
   }
   return openByContent(text, file);
@@ -179,7 +179,7 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
     case 'hand-in':
       // Show one notice for a whole folder of hand-ins.
       dismiss(handIn);
-      handIn = tell(
+      handIn = notify(
         `${file?.name ?? 'This'} is a submission: grade it under “Teach”, “Submissions”. To continue your own work, open the assignment’s link first, and then drop your submission.`,
       );
       return false;
@@ -190,7 +190,7 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
 
 async function openScenario(text: string, file?: File): Promise<boolean> {
   if (file !== undefined && file.size > LARGEST) {
-    tell(`${file.name}: ${tooLarge(LARGEST)}`, 'bad');
+    notify(`${file.name}: ${tooLarge(LARGEST)}`, 'bad');
     return false;
   }
   return (await openOwn(text, file)) === null;
@@ -200,6 +200,6 @@ async function openScenario(text: string, file?: File): Promise<boolean> {
 export async function openOwn(text: string, file?: File): Promise<BadInput | null> {
   const name = file?.name.replace(/\.json$/, '') ?? nameOfPasted(text);
   const why = await openText(text, name, file && { from: file.name });
-  if (why === null && isTestFile(text)) keepTest(name, text);
+  if (why === null && isTestFile(text)) storeTest(name, text);
   return why;
 }

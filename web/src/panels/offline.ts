@@ -1,10 +1,10 @@
 /** Offline support: caches the page's files on the first visit. A new version is offered, never forced. */
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 
 /** Next to the page, so that its scope covers all the page's files. */
 const WORKER = 'service-worker.js';
 
-export async function keepOffline(): Promise<void> {
+export async function cacheForOffline(): Promise<void> {
   // Service workers need a secure context, and the dev server has none.
   if (!('serviceWorker' in navigator) || import.meta.env.DEV) return;
   try {
@@ -34,7 +34,7 @@ function offerOnceInstalled(fresh: ServiceWorker | null): void {
 }
 
 function offer(fresh: ServiceWorker): void {
-  tell('A new version of this page is available.', 'info', {
+  notify('A new version of this page is available.', 'info', {
     text: 'Reload',
     press: () => {
       // Another tab may have switched to this version already, or a newer one may have replaced it.

@@ -1,6 +1,6 @@
 /** Opens a scenario from its text, and names the run. */
 import type { BadInput } from '../engine/protocol';
-import { tellWrong } from '../state/notices';
+import { notifyError } from '../state/notices';
 import { open, settings, type At, playback } from '../state/run';
 import { computed, signal } from '@preact/signals';
 
@@ -22,7 +22,7 @@ export async function openText(
     return why;
   }
   const why = { place: 'file', message: 'is larger than the 1 MB limit' };
-  tellWrong(why, at.from);
+  notifyError(why, at.from);
   return why;
 }
 

@@ -1,12 +1,12 @@
 /** Saves the run as a file: its scenario, seed and actions. */
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 import { exportRun, SECRET_RUN_ERROR, isSecret } from '../state/export-run';
 import { download, fileName } from '../ui/download';
 import { title } from './open-text';
 
 export async function saveRun(): Promise<void> {
   const came = await runSaved();
-  if ('why' in came) tell(came.why, 'bad');
+  if ('why' in came) notify(came.why, 'bad');
 }
 
 /** Returns the name of the saved file, or why it was not saved. */

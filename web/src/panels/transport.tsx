@@ -1,12 +1,12 @@
 /** The bottom bar: play, pause, step, clock, speed and time line. */
 import { useComputed, type ReadonlySignal } from '@preact/signals';
 import { frame, playing, restart, speed, step, still, toggle, transport, wallClock } from '../state/run';
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 import { SPEEDS, speedName } from '../state/transport';
 import { count, ms } from '../ui/format';
 import { Icon } from '../ui/icons';
 import { changedFrame, slowFrame } from '../state/paced-frame';
-import { embedded } from '../state/kept';
+import { embedded } from '../state/storage';
 import { stepBack } from '../state/moment';
 import { Select } from '../ui/select';
 import { TimeLine, TimeTools } from './timeline/line';
@@ -148,9 +148,9 @@ function Hash() {
     const hash = frame.peek()?.hash ?? '';
     try {
       await navigator.clipboard.writeText(hash);
-      tell(`Run hash ${hash} copied.`, 'good');
+      notify(`Run hash ${hash} copied.`, 'good');
     } catch {
-      tell(`Run hash: ${hash}`);
+      notify(`Run hash: ${hash}`);
     }
   };
   return (

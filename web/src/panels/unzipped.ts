@@ -2,7 +2,7 @@
 import { isZipName } from '../engine/decoded';
 import { BadZip, Budget, entriesOf, unpack } from '../engine/zip';
 import { isOfTool } from '../guests/program-files';
-import { dismiss, tell } from '../state/notices';
+import { dismiss, notify } from '../state/notices';
 
 /** Replaces each zip with its files, named by their paths. Appends errors to `wrong`. */
 export async function unzipped(given: readonly File[], wrong: string[]): Promise<File[]> {
@@ -13,7 +13,7 @@ export async function unzipped(given: readonly File[], wrong: string[]): Promise
       files.push(zip);
       continue;
     }
-    const busy = tell(`Unpacking ${zip.name}…`);
+    const busy = notify(`Unpacking ${zip.name}…`);
     try {
       const entries = (await entriesOf(zip)).filter(({ path, isLink }) => !isLink && !isOfTool(path));
       if (entries.length === 0) wrong.push(`${zip.name}: it contains no files`);

@@ -2,12 +2,12 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import type { Origin } from '../engine/playback/origins';
-import { embedded, keep, kept, KEPT_PANELS } from '../state/kept';
+import { embedded, writeStorage, readStorage, PANELS_KEY } from '../state/storage';
 import { question, selected } from '../state/selection';
 
 export type View = 'inspector' | 'events' | 'client' | 'logs';
 
-const remembered = embedded ? '' : kept(KEPT_PANELS);
+const remembered = embedded ? '' : readStorage(PANELS_KEY);
 const wasOpen = <Name extends string>(...names: Name[]): Name[] =>
   (remembered ?? '').split(' ').filter((name): name is Name => names.includes(name as Name));
 
@@ -53,7 +53,7 @@ const initialBottomPanels = bottomPanels.peek();
 /** Whether the bottom panels were restored from the last visit. Restored panels must not take the focus. */
 export const areBottomPanelsRestored = (): boolean => bottomPanels.peek() === initialBottomPanels;
 
-export const keepPanels = (): (() => void) =>
+export const syncPanelsToStorage = (): (() => void) =>
   effect(() => {
     const open = [
       ...opened.value,
@@ -61,7 +61,7 @@ export const keepPanels = (): (() => void) =>
       timeTools.value && 'time',
       settingsOpen.value && 'settings',
     ];
-    keep(KEPT_PANELS, open.filter(Boolean).join(' '));
+    writeStorage(PANELS_KEY, open.filter(Boolean).join(' '));
   });
 
 /** With two panels open, replaces the second. A phone shows only one. */

@@ -3,7 +3,7 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import type { Place } from '../engine/playback/events';
 import type { Program } from '../guests/guest';
 import { UNPLAYED, type SharedProgram } from '../share/shared-program';
-import { keep, kept } from '../state/kept';
+import { writeStorage, readStorage } from '../state/storage';
 import { download, fileName } from '../ui/download';
 import type { Work } from './storage/work';
 import { add, backUp, edit, load, openWork, refusal, sync, works } from './storage/works';
@@ -45,13 +45,17 @@ export const loaded: Promise<void> = load().then((ofOldRelease) => {
   const readable = works.peek().filter((work) => work.program.peek() !== null);
   const withId = (id: string | null) => readable.find((work) => work.id === id);
   openWork.value =
-    withId(kept(OPEN, 'sessionStorage')) ?? ofOldRelease ?? withId(kept(OPEN)) ?? readable[0] ?? null;
+    withId(readStorage(OPEN, 'sessionStorage')) ??
+    ofOldRelease ??
+    withId(readStorage(OPEN)) ??
+    readable[0] ??
+    null;
   isLoaded.value = true;
   // A conflict gives the open work a new id, and changes the list.
   const openId = computed(() => works.value.find((work) => work === openWork.value)?.id ?? null);
   effect(() => {
-    keep(OPEN, openId.value, 'sessionStorage');
-    keep(OPEN, openId.value);
+    writeStorage(OPEN, openId.value, 'sessionStorage');
+    writeStorage(OPEN, openId.value);
   });
 });
 

@@ -2,7 +2,7 @@
 import { computed, effect } from '@preact/signals';
 import type { BadInput } from '../engine/protocol';
 import { readStep, type Step } from '../grading/steps';
-import { gatherFolder, toldOfLeftOut, type Gathered } from '../guests/gather';
+import { gatherFolder, describeLeftOut, type Gathered } from '../guests/gather';
 import type { Language, Program } from '../guests/guest';
 import { programIn, withFiles } from '../guests/program-files';
 import { onDemand } from '../ui/on-demand';
@@ -10,7 +10,7 @@ import { isGuided, placeLink, runNote, workbench } from '../panels/view';
 import type { CourseStep } from '../share/course';
 import { readProgramFile, readProgramLink, UNPLAYED, type SharedProgram } from '../share/shared-program';
 import { DESTINATIONS } from '../site/destinations';
-import { tell, tellWrong } from '../state/notices';
+import { notify, notifyError } from '../state/notices';
 import { rememberStep } from '../state/step-titles';
 import {
   bringsGo,
@@ -90,7 +90,7 @@ export function explainGo(): void {
   path.value = 'own';
   tab.value = 'Overview';
   openProgram();
-  tell('The page cannot compile Go. One command on your machine builds your Raft and opens it here.');
+  notify('The page cannot compile Go. One command on your machine builds your Raft and opens it here.');
 }
 
 /** Opens the program among these files, each named by its path. `environments` are folders that were not read. */
@@ -98,7 +98,7 @@ export async function openSources(files: readonly File[], environments: readonly
   const all = files.map((file) => ({ path: file.name, content: file }));
   const gathered = await gatherFolder(all, environments);
   if ('place' in gathered) {
-    tellWrong(gathered);
+    notifyError(gathered);
     return;
   }
   await switchTo(() => openGathered(gathered));
@@ -109,16 +109,16 @@ function openGathered({ main, texts, leftOut }: Gathered): void {
   const updated = before && !before.go ? withFiles(before, texts) : null;
   const program = updated ?? programIn(texts, main);
   if ('place' in program) {
-    tellWrong(program);
+    notifyError(program);
     return;
   }
   if (!updated) forgetRun();
   replace(program, true);
   openProgram();
   if (Object.keys(program.files).length > texts.size)
-    tell(`Opened ${[...texts.keys()].join(', ')}. The program’s other files are unchanged.`);
-  const told = toldOfLeftOut(leftOut);
-  if (told !== null) tell(told);
+    notify(`Opened ${[...texts.keys()].join(', ')}. The program’s other files are unchanged.`);
+  const told = describeLeftOut(leftOut);
+  if (told !== null) notify(told);
 }
 
 export const openProgramFile = (text: string, name?: string): Promise<boolean> =>
@@ -129,7 +129,7 @@ export const openProgramLink = async (fragment: string): Promise<boolean> =>
 
 async function openShared(shared: SharedProgram | BadInput, name?: string): Promise<boolean> {
   if (!('files' in shared)) {
-    tellWrong(shared, name);
+    notifyError(shared, name);
     return false;
   }
   // A saved version must not pass for the folder that `open` follows.
@@ -174,7 +174,7 @@ function continueStep(own: Work, starter: SharedProgram): void {
   // The teacher may have corrected the text or the check.
   change({ step: starter.step });
   openProgram();
-  tell('You have worked on this step before, so we opened your code.', 'info', {
+  notify('You have worked on this step before, so we opened your code.', 'info', {
     text: 'Open the original',
     press: () => void openExactly(starter),
   });

@@ -12,7 +12,7 @@ import { download, fileName } from '../ui/download';
 import { MAX_LINK_LENGTH } from '../share/link';
 import { programFile, programFragment, type SharedProgram } from '../share/shared-program';
 import { goingTo, goTo } from '../state/moment';
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 import { showPlayback } from '../state/playback';
 import { actions, ask, changes, frame, pause, playback } from '../state/run';
 import { watched } from '../state/selection';
@@ -252,10 +252,10 @@ export async function share(): Promise<void> {
     fragment.length <= MAX_LINK_LENGTH ? location.href.split('#')[0]! + fragment : null,
   );
   const [isCopied, text] = await Promise.all([copied(link), link]);
-  if (isCopied) tell('Link copied. It includes your code, the test, the seed and this moment.', 'good');
+  if (isCopied) notify('Link copied. It includes your code, the test, the seed and this moment.', 'good');
   else if (text !== null) copyByHand('The link to your program', text);
   else
-    tell('This program is too long for a link. Share it as a file instead.', 'info', {
+    notify('This program is too long for a link. Share it as a file instead.', 'info', {
       text: 'Save the file',
       press: save,
     });

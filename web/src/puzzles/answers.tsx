@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useId } from 'preact/hooks';
 import type { Topic } from '../share/puzzle-link';
-import { tellWrong } from '../state/notices';
+import { notifyError } from '../state/notices';
 import { colours } from '../ui/format';
 import { Icon } from '../ui/icons';
 import { drawn, solve, solved, stopSolving, topic, unanswered, type Solved } from './board';
@@ -220,7 +220,7 @@ function Safety({ puzzle, answers }: Solved) {
     );
     if (found === null) return;
     isSearching.value = false;
-    if ('refused' in found) tellWrong(found.refused);
+    if ('refused' in found) notifyError(found.refused);
     else await showRun(puzzle, found.answer, 'from the logs');
   };
   const unsafe = entriesExcept(puzzle, safety.marks);

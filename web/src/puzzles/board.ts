@@ -4,7 +4,7 @@ import type { BadInput } from '../engine/protocol';
 import type { Topic } from '../share/puzzle-link';
 import { FIRST_EXAMPLE, type Example } from './examples';
 import { readLogs, readNotes, refusalText, Searcher, writeLogs } from './solver';
-import { keepDrawing, lastDrawing } from './stored-logs';
+import { storeDrawing, lastDrawing } from './stored-logs';
 import type { Puzzle, PuzzleAnswers } from './types';
 
 const MAX_UNDO_STEPS = 200;
@@ -101,7 +101,7 @@ function show(puzzle: Puzzle, isTyped = false): void {
   void solve();
   void writeLogs(puzzle).then((written) => {
     if ('refused' in written) return;
-    keepDrawing(written.answer);
+    storeDrawing(written.answer);
     if (!isTyped && change === changes) typed.value = { text: written.answer.trimEnd(), error: null };
   });
 }

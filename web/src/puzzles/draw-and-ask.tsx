@@ -1,6 +1,6 @@
 /** "Draw and ask": the editor of logs beside the answers about them. */
 import { useEffect, useId, useRef } from 'preact/hooks';
-import { tellWrong } from '../state/notices';
+import { notifyError } from '../state/notices';
 import { Menu } from '../ui/menu';
 import { Answers } from './answers';
 import {
@@ -30,7 +30,7 @@ import type { Puzzle, PuzzleLimits } from './types';
 
 export async function drawStage(limits: PuzzleLimits): Promise<void> {
   const taken = await logsOnStage(limits);
-  if ('refused' in taken) tellWrong(taken.refused);
+  if ('refused' in taken) notifyError(taken.refused);
   else draw(taken.answer);
 }
 
@@ -42,7 +42,7 @@ function pasteLogs(event: ClipboardEvent): void {
   const text = event.clipboardData?.getData('text/plain') ?? '';
   if (isInField(event) || text.trim() === '' || game.peek()) return;
   event.preventDefault();
-  void drawText(text).then((why) => why && tellWrong(why, 'Pasted text'));
+  void drawText(text).then((why) => why && notifyError(why, 'Pasted text'));
 }
 
 function undoByKey(event: KeyboardEvent): void {

@@ -3,8 +3,8 @@ import { signal, useSignal } from '@preact/signals';
 import { render } from 'preact';
 import { useEffect, useId, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
-import { keep, kept } from '../state/kept';
-import { tell, tellWrong } from '../state/notices';
+import { writeStorage, readStorage } from '../state/storage';
+import { notify, notifyError } from '../state/notices';
 import { NumberField, Segments } from '../ui/fields';
 import { plural } from '../ui/format';
 import { Icon } from '../ui/icons';
@@ -33,7 +33,7 @@ const title = signal('Raft log puzzles');
 const STORAGE_KEY = 'raft-playground.exam';
 
 const plan = signal<ExamPlan>(
-  readPlan(kept(STORAGE_KEY) ?? '') ?? {
+  readPlan(readStorage(STORAGE_KEY) ?? '') ?? {
     seed: newestSeed(randomSeed()),
     variants: 4,
     questions: QUESTIONS.map(([question]) => ({ question, difficulty: 'medium', points: 5 })),
@@ -57,7 +57,7 @@ function removePages(): void {
 /** The pages stay until the form closes: on phones, `print` returns before the browser has read them. */
 function printPages(pages: Pages, head: SheetHead, variants: Variant[]): void {
   removePages();
-  keep(STORAGE_KEY, JSON.stringify(head.plan));
+  writeStorage(STORAGE_KEY, JSON.stringify(head.plan));
   printed = document.body.appendChild(document.createElement('div'));
   printed.className = 'exam-print';
   const Sheet = pages === 'exams' ? ExamSheet : KeySheet;
@@ -93,7 +93,7 @@ export function ExamPrinter() {
   useEffect(() => {
     void makeExam({ ...now, variants: 1 }, { generate, pose }, () => plan.peek() === now).then((made) => {
       if (made === null) return;
-      if ('refused' in made) tellWrong(made.refused);
+      if ('refused' in made) notifyError(made.refused);
       else preview.value = { plan: now, variant: made.answer.variants[0]! };
     });
     return () => {
@@ -113,12 +113,12 @@ export function ExamPrinter() {
     if (made === null) return;
     done.value = null;
     if ('refused' in made) {
-      tellWrong(made.refused);
+      notifyError(made.refused);
       return;
     }
     const { variants, repeats } = made.answer;
     if (repeats > 0)
-      tell(`${plural(repeats, 'puzzle')} had to be repeated. Harder questions have more variety.`);
+      notify(`${plural(repeats, 'puzzle')} had to be repeated. Harder questions have more variety.`);
     printPages(pages, { ...head, plan: now }, variants);
   };
   const Preview = previewed.value === 'exams' ? ExamSheet : KeySheet;

@@ -1,6 +1,6 @@
 /** A game of "Play the leader or the follower". The page keeps the moves, and the core judges them. */
 import { signal } from '@preact/signals';
-import { tell, tellWrong } from '../state/notices';
+import { notify, notifyError } from '../state/notices';
 import { highestTerm } from './edits';
 import { playMoves, Searcher } from './solver';
 import type { Puzzle, PuzzleGame, PuzzleLimits, PuzzleMove } from './types';
@@ -54,7 +54,7 @@ async function turnAfter(start: Puzzle, role: Role, moves: PuzzleMove[]): Promis
 async function stateAfter(start: Puzzle, moves: PuzzleMove[]): Promise<PuzzleGame | null> {
   const played = await playMoves(start, moves);
   if ('answer' in played) return played.answer;
-  tellWrong(played.refused);
+  notifyError(played.refused);
   return null;
 }
 
@@ -73,12 +73,12 @@ export async function withNewLeader(
     const found = await leaderSearcher.search((worker) => worker.call('solvePuzzle', [led]));
     if (found === null) return null;
     if ('refused' in found) {
-      tellWrong(found.refused);
+      notifyError(found.refused);
       return null;
     }
     if (found.answer.occurrence.possible !== false) return led;
   }
   const { name } = puzzle.replicas[replica]!;
-  tell(`${name} cannot lead a new term up to term ${last}.`, 'bad');
+  notify(`${name} cannot lead a new term up to term ${last}.`, 'bad');
   return null;
 }

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { ActivityFrame } from '../site/frame';
-import { tellWrong } from '../state/notices';
+import { notifyError } from '../state/notices';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { isPracticed, PRACTICE_GOAL, recordAttempt, solvedCount, tallyOf } from './progress';
@@ -28,7 +28,7 @@ export const practicedPuzzle = (): PuzzleSpec | undefined => round.value?.spec;
 /** Returns whether the puzzle could be generated. */
 export async function practice(spec: PuzzleSpec): Promise<boolean> {
   const made = await generate(spec);
-  if ('refused' in made) tellWrong(made.refused);
+  if ('refused' in made) notifyError(made.refused);
   else round.value = { spec, generated: made.answer, answer: null, result: null };
   return 'answer' in made;
 }
@@ -56,7 +56,7 @@ function finish(now: Round, result: PuzzleGrade | 'gave up'): void {
 async function check(now: Round): Promise<void> {
   if (now.answer === null) return;
   const graded = await grade(now.spec, now.answer);
-  if ('refused' in graded) tellWrong(graded.refused);
+  if ('refused' in graded) notifyError(graded.refused);
   else finish(now, graded.answer);
 }
 

@@ -1,6 +1,6 @@
 /** How many practice puzzles the learner has tried and solved. It is stored only in the browser. */
 import { signal } from '@preact/signals';
-import { keep, kept } from '../state/kept';
+import { writeStorage, readStorage } from '../state/storage';
 import { DIFFICULTIES, type DifficultyId, type QuestionId } from '../site/puzzle-questions';
 
 /** Holds an object such as `{"winners easy": {"tried": 4, "solved": 3}}`. */
@@ -33,7 +33,7 @@ export function recordAttempt(question: QuestionId, difficulty: DifficultyId, is
   const key = `${question} ${difficulty}`;
   const { tried, solved } = tallyIn(all[key]);
   stored.value = { ...all, [key]: { tried: tried + 1, solved: isSolved ? solved + 1 : solved } };
-  keep(STORAGE_KEY, JSON.stringify(stored.peek()));
+  writeStorage(STORAGE_KEY, JSON.stringify(stored.peek()));
 }
 
 function tallyIn(value: unknown): Tally {
@@ -45,7 +45,7 @@ const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
 
 function readStored(): Record<string, unknown> {
   try {
-    const found: unknown = JSON.parse(kept(STORAGE_KEY) ?? '{}');
+    const found: unknown = JSON.parse(readStorage(STORAGE_KEY) ?? '{}');
     return typeof found === 'object' && !Array.isArray(found) ? { ...found } : {};
   } catch {
     return {};

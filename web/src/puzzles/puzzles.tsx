@@ -3,7 +3,7 @@ import { effect, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { puzzleFragment, readPuzzleLink } from '../share/puzzle-link';
-import { tellWrong } from '../state/notices';
+import { notifyError } from '../state/notices';
 import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../state/puzzles';
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
@@ -75,7 +75,7 @@ async function show(request: PuzzleRequest | null): Promise<void> {
 async function openLink(fragment: string): Promise<void> {
   const shared = await readPuzzleLink(fragment);
   if ('place' in shared) {
-    tellWrong(shared);
+    notifyError(shared);
     return;
   }
   if ('practice' in shared) {
@@ -84,7 +84,7 @@ async function openLink(fragment: string): Promise<void> {
   }
   const why = await drawText(unambiguous(shared.logs), shared.topic);
   if (why) {
-    tellWrong(why, 'link');
+    notifyError(why, 'link');
     return;
   }
   game.value = null;

@@ -2,7 +2,7 @@
 import { svgFile } from '../scene/draw/svg';
 import { currentTheme, PRINT_THEME } from '../scene/draw/theme';
 import { puzzleFragment, type SharedPuzzle } from '../share/puzzle-link';
-import { tell } from '../state/notices';
+import { notify } from '../state/notices';
 import { copied, copyByHand } from '../ui/clipboard';
 import { download } from '../ui/download';
 import { drawPuzzle, forPaper, type Mark } from './picture';
@@ -13,7 +13,7 @@ export async function copyPuzzleLink(shared: Promise<SharedPuzzle | null>): Prom
   const page = location.href.split('#')[0]!;
   const link = shared.then(async (puzzle) => puzzle && page + (await puzzleFragment(puzzle)));
   if (await copied(link)) {
-    tell('The link to this puzzle was copied.', 'good');
+    notify('The link to this puzzle was copied.', 'good');
     return;
   }
   const text = await link;

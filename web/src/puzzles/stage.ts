@@ -6,7 +6,7 @@ import { openText } from '../panels/open-text';
 import { room, showBottomPanel } from '../panels/view';
 import { entry } from '../state/moment';
 import { leaderRow, memberOf } from '../state/roles';
-import { ask, frame, pause, play, runsSeen, shownName, tellOfRun } from '../state/run';
+import { ask, frame, pause, play, runsSeen, shownName, notifyAboutRun } from '../state/run';
 import { goesOn, toNextCaption } from '../state/tour';
 import { close } from '../ui/dialog';
 import { openPuzzles } from './open';
@@ -77,5 +77,8 @@ export async function showRun(puzzle: Puzzle, run: PuzzleRun, start: Start): Pro
     name === `S${replica + 1}` ? [] : `${name} is S${replica + 1}`,
   );
   const names = renamed.length > 0 ? ` Here, ${renamed.join(', ')}.` : '';
-  tellOfRun(`This run comes from your logs.${names}`, { text: 'Back to the puzzle', press: openPuzzles });
+  notifyAboutRun(`This run comes from your logs.${names}`, {
+    text: 'Back to the puzzle',
+    press: openPuzzles,
+  });
 }

@@ -1,12 +1,12 @@
 /** Logs as the core has written them, in the browser's storage or in a link. */
-import { keep, kept } from '../state/kept';
+import { writeStorage, readStorage } from '../state/storage';
 
 const STORAGE_KEY = 'raft-playground.drawn-logs';
 
-export const keepDrawing = (logs: string): void => keep(STORAGE_KEY, logs);
+export const storeDrawing = (logs: string): void => writeStorage(STORAGE_KEY, logs);
 
 export function lastDrawing(): string | null {
-  const logs = kept(STORAGE_KEY);
+  const logs = readStorage(STORAGE_KEY);
   return logs === null ? null : unambiguous(logs);
 }
 

@@ -7,7 +7,7 @@ import type { MessageLayer } from './messages';
 import type { PainterUpdate } from './picture';
 
 export interface Painter {
-  tell(update: PainterUpdate): void;
+  send(update: PainterUpdate): void;
   end(): void;
 }
 
@@ -16,7 +16,7 @@ export function painterFor(canvas: HTMLCanvasElement): Painter {
   const worker = new Worker(new URL('./painter-worker.ts', import.meta.url), { type: 'module' });
   const offscreen = canvas.transferControlToOffscreen();
   worker.postMessage(offscreen, [offscreen]);
-  return { tell: (update) => worker.postMessage(update), end: () => worker.terminate() };
+  return { send: (update) => worker.postMessage(update), end: () => worker.terminate() };
 }
 
 /** Few browsers need this, so the code is loaded only for them. Updates queue until it has loaded. */
@@ -24,7 +24,7 @@ function paintHere(canvas: HTMLCanvasElement): Painter {
   const layer = import('./messages').then(({ MessageLayer: Layer }) => new Layer(canvas));
   const then = (use: (layer: MessageLayer) => void) => void layer.then(use);
   return {
-    tell: (update) => then((ready) => ready.take(update)),
+    send: (update) => then((ready) => ready.take(update)),
     end: () => then((ready) => ready.end()),
   };
 }

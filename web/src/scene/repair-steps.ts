@@ -7,7 +7,7 @@ import { computed, effect, signal } from '@preact/signals';
 import type { Repair } from '../engine/mechanisms';
 import { FLIGHT, type Frame } from '../engine/protocol';
 import { goTo } from '../state/moment';
-import { ask, changes, frame, pause, playing, runsSeen, tellOfMoment } from '../state/run';
+import { ask, changes, frame, pause, playing, runsSeen, notifyAboutMoment } from '../state/run';
 import { hovered, selected } from '../state/selection';
 import type { RepairPart } from './draw/facts';
 import { replicaName } from './geometry';
@@ -153,7 +153,7 @@ async function runToNextStep(follower: number): Promise<boolean> {
     if (after.now === before.now && after.counters.processed === before.counters.processed) break;
   }
   await returnTo(start);
-  tellOfMoment(
+  notifyAboutMoment(
     'The repair cannot continue. The follower must be up, and the leader must be able to reach it.',
   );
   return false;

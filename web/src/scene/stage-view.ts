@@ -85,7 +85,7 @@ export class StageView {
     });
     const ends = [
       watchPalette(),
-      typefaceFile.subscribe((typeface) => typeface && this.#painter.tell({ typeface })),
+      typefaceFile.subscribe((typeface) => typeface && this.#painter.send({ typeface })),
       // Another playback has other names.
       playback.subscribe(() => this.#place()),
       effect(() => this.#take(frame.value)),
@@ -96,7 +96,7 @@ export class StageView {
       }),
       effect(() => {
         if (!palette.value) return;
-        this.#painter.tell({ palette: palette.value });
+        this.#painter.send({ palette: palette.value });
         this.#ask();
       }),
       () => sizes.disconnect(),
@@ -124,7 +124,7 @@ export class StageView {
     const { clientWidth: width, clientHeight: height } = this.#root;
     if (width === 0 || height === 0) return;
     this.#size = { width, height };
-    this.#painter.tell({
+    this.#painter.send({
       size: { width, height, ratio: Math.min(3, (devicePixelRatio || 1) * zoomOf(this.#root)) },
     });
     this.#place();
@@ -137,7 +137,7 @@ export class StageView {
     if (!now || width === 0) return;
     const order = this.#cuts?.ringOrder(now.cuts);
     this.#layout = layOut(width, height, now.replicas.length / REPLICA.STRIDE, now.clients, order);
-    this.#painter.tell({ layout: this.#layout });
+    this.#painter.send({ layout: this.#layout });
     this.#links.place(this.#layout);
     this.#nodes.place(this.#layout);
     stageLayout.value = this.#layout;
@@ -161,7 +161,7 @@ export class StageView {
     this.#nodes.show(now);
     const pick = selected.peek();
     const chosen = pick?.kind === 'message' ? pick.id : null;
-    this.#painter.tell({
+    this.#painter.send({
       picture: {
         now: now.now,
         replicas: now.replicas,

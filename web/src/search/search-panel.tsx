@@ -7,7 +7,7 @@ import type { Recheck, RuleOff } from '../engine/pkg/raft_playground.js';
 import type { Place } from '../engine/playback/events';
 import { count, plural } from '../ui/format';
 import { Icon, type IconName } from '../ui/icons';
-import { keep, kept } from '../state/kept';
+import { writeStorage, readStorage } from '../state/storage';
 import { goTo } from '../state/moment';
 import { pauseFor } from '../state/run';
 import { Pool, type Closable } from '../workers/pool';
@@ -86,7 +86,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
 
   #stored(): Found[] {
     try {
-      return (JSON.parse(kept(this.#key) ?? '') as Found[]).filter(
+      return (JSON.parse(readStorage(this.#key) ?? '') as Found[]).filter(
         (one) => typeof one.fault.text === 'string' && Array.isArray(one.actions),
       );
     } catch {
@@ -100,7 +100,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
 
   keep(tests: Found[]): void {
     this.tests.value = tests;
-    keep(this.#key, JSON.stringify(tests));
+    writeStorage(this.#key, JSON.stringify(tests));
   }
 
   /** A search that is canceled says how far it got. */

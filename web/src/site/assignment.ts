@@ -5,9 +5,9 @@ import { readWork } from '../state/saved-work';
 
 export const COURSE_KEY = 'raft-playground.course';
 
-export const course = signal<Course | null>(keptCourse());
+export const course = signal<Course | null>(storedCourse());
 
-export function keptCourse(): Course | null {
+export function storedCourse(): Course | null {
   const read = readCourse(readWork(COURSE_KEY) ?? '', 'course');
   return 'place' in read ? null : read;
 }

@@ -1,13 +1,13 @@
 /** Where the learner is on the path, and which "What if?" questions and games they have finished. */
-import { keep, kept } from '../state/kept';
+import { writeStorage, readStorage } from '../state/storage';
 import type { ActivityKey } from './activity';
 
 const LAST_ACTIVITY = 'raft-playground.last-activity';
 
 /** The key of the main path's activity that was opened last. */
-export const lastActivity = (): string | null => kept(LAST_ACTIVITY);
+export const lastActivity = (): string | null => readStorage(LAST_ACTIVITY);
 
-export const setLastActivity = (key: ActivityKey): void => keep(LAST_ACTIVITY, key);
+export const setLastActivity = (key: ActivityKey): void => writeStorage(LAST_ACTIVITY, key);
 
 const PROGRESS_KEYS = [
   LAST_ACTIVITY,
@@ -17,11 +17,11 @@ const PROGRESS_KEYS = [
 ];
 
 /** A cheap check, so that a visitor who only plays never loads the catalog. */
-export const mayHaveProgress = (): boolean => PROGRESS_KEYS.some((key) => kept(key) !== null);
+export const mayHaveProgress = (): boolean => PROGRESS_KEYS.some((key) => readStorage(key) !== null);
 
 // One key for each question, so that two tabs cannot overwrite each other.
 const answeredKey = (id: string): string => `raft-playground.what-if-answered ${id}`;
 
-export const wasAnswered = (id: string): boolean => kept(answeredKey(id)) !== null;
+export const wasAnswered = (id: string): boolean => readStorage(answeredKey(id)) !== null;
 
-export const markAnswered = (id: string): void => keep(answeredKey(id), 'yes');
+export const markAnswered = (id: string): void => writeStorage(answeredKey(id), 'yes');

@@ -1,6 +1,6 @@
 /** The language that the student writes Raft in. Learn and the workbench both ask for it. */
 import type { Language } from '../guests/guest';
-import { keep, kept, KEPT_CODING_LANGUAGE } from './kept';
+import { writeStorage, readStorage, CODING_LANGUAGE_KEY } from './storage';
 import { movePageLanguage } from './language';
 
 export const LANGUAGES: [Language, string][] = [
@@ -8,12 +8,12 @@ export const LANGUAGES: [Language, string][] = [
   ['javascript', 'JavaScript'],
 ];
 
-export function keptCodingLanguage(): Language | undefined {
-  const stored = kept(KEPT_CODING_LANGUAGE);
+export function storedCodingLanguage(): Language | undefined {
+  const stored = readStorage(CODING_LANGUAGE_KEY);
   return LANGUAGES.find(([language]) => language === stored)?.[0];
 }
 
-export function keepCodingLanguage(language: Language): void {
+export function storeCodingLanguage(language: Language): void {
   movePageLanguage();
-  keep(KEPT_CODING_LANGUAGE, language);
+  writeStorage(CODING_LANGUAGE_KEY, language);
 }

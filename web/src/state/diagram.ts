@@ -19,7 +19,7 @@ export const opening = signal<{ player: Player; from: number; to: number } | nul
 const PACE = 90;
 
 /** Fetches the wanted stretch, one request at a time, skipping to the newest. Returns a function that stops it. */
-export function keepStretch(wanted: ReadonlySignal<Wanted | null>): () => void {
+export function syncStretch(wanted: ReadonlySignal<Wanted | null>): () => void {
   let of = '';
   return poll({
     pace: PACE,

@@ -1,5 +1,5 @@
 /** The essay "Raft from scratch" as the playground knows it: its addresses, its chapters, and which were read. */
-import { keep, kept } from './kept';
+import { writeStorage, readStorage } from './storage';
 
 export const ESSAY_LINK = 'raft.html';
 export const LECTURE_LINK = 'lecture.html';
@@ -34,12 +34,12 @@ export function chaptersRead(): string[] {
 export function markChapterRead(id: string): void {
   const read = chaptersRead();
   // Fields that a later version has stored are preserved.
-  if (!read.includes(id)) keep(STORAGE_KEY, JSON.stringify({ ...stored(), read: [...read, id] }));
+  if (!read.includes(id)) writeStorage(STORAGE_KEY, JSON.stringify({ ...stored(), read: [...read, id] }));
 }
 
 function stored(): { read?: unknown } {
   try {
-    const found: unknown = JSON.parse(kept(STORAGE_KEY) ?? '{}');
+    const found: unknown = JSON.parse(readStorage(STORAGE_KEY) ?? '{}');
     return typeof found === 'object' && found !== null && !Array.isArray(found) ? found : {};
   } catch {
     return {};

@@ -3,7 +3,7 @@ import { batch, computed, signal } from '@preact/signals';
 import type { Found, Inquiry, InquiryAnswer } from '../engine/find-protocol';
 import type { BadInput } from '../engine/protocol';
 import { FAR, goTo } from './moment';
-import { tell } from './notices';
+import { notify } from './notices';
 import { ask, frame, pause, settings } from './run';
 
 /** The kind of search: a predicate, or words in events. */
@@ -47,7 +47,7 @@ export async function inquire(inquiry: Inquiry): Promise<InquiryAnswer | null> {
     if (answer.answer.ask !== 'loading') return answer.answer;
     await new Promise((next) => setTimeout(next, 20));
   }
-  tell('Part of the page could not be loaded. Try again.', 'bad');
+  notify('Part of the page could not be loaded. Try again.', 'bad');
   return null;
 }
 

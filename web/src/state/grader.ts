@@ -5,7 +5,7 @@ import type { Profile } from '../engine/grading';
 import { ownSeed } from '../engine/test-file';
 import type { BadInput } from '../engine/protocol';
 import { Pool } from '../workers/pool';
-import { keepTest, ownTests } from './own-tests';
+import { storeTest, ownTests } from './own-tests';
 import type { Bundled } from './scenario-list';
 import { pauseFor } from './run';
 import { NOTHING, withReport, type Tally } from '../grading/tally';
@@ -176,7 +176,7 @@ export async function add(name: string, text: string): Promise<BadInput | null> 
   const answer = await asScenario(text, 1);
   if (!answer) return { place: 'file', message: 'no worker could read it' };
   if ('refused' in answer) return answer.refused;
-  keepTest(name, text);
+  storeTest(name, text);
   return null;
 }
 

@@ -1,5 +1,5 @@
 /** Chooses between the English and the Chinese version of a page. The playground itself is only in English. */
-import { keep, kept, KEPT_CODING_LANGUAGE } from './kept.ts';
+import { writeStorage, readStorage, CODING_LANGUAGE_KEY } from './storage.ts';
 
 export const CHINESE = 'zh-Hans';
 export type Language = 'en' | typeof CHINESE;
@@ -7,21 +7,21 @@ export type Language = 'en' | typeof CHINESE;
 /** With this query, a page stays in English. The switch needs it in a browser that stores nothing. */
 export const IN_ENGLISH = '?lang=en';
 
-const KEPT_PAGE_LANGUAGE = 'raft-playground.page-language';
+const PAGE_LANGUAGE_KEY = 'raft-playground.page-language';
 
 const isLanguage = (text: string | null): text is Language => text === 'en' || text === CHINESE;
 
 /** The reader's choice, if there is one. Earlier versions stored it under the coding language's key. */
-export function keptPageLanguage(): Language | undefined {
-  return [kept(KEPT_PAGE_LANGUAGE), kept(KEPT_CODING_LANGUAGE)].find(isLanguage);
+export function storedPageLanguage(): Language | undefined {
+  return [readStorage(PAGE_LANGUAGE_KEY), readStorage(CODING_LANGUAGE_KEY)].find(isLanguage);
 }
 
-export const keepPageLanguage = (language: Language): void => keep(KEPT_PAGE_LANGUAGE, language);
+export const storePageLanguage = (language: Language): void => writeStorage(PAGE_LANGUAGE_KEY, language);
 
 /** Saves a choice that is still under the old key, before a coding language replaces it. */
 export function movePageLanguage(): void {
-  const language = keptPageLanguage();
-  if (language) keepPageLanguage(language);
+  const language = storedPageLanguage();
+  if (language) storePageLanguage(language);
 }
 
 /** The first of the browser's languages that we have. Readers of Traditional Chinese get only the switch. */
@@ -35,7 +35,7 @@ export function redirectToTranslation(): boolean {
   const translation = document.querySelector<HTMLLinkElement>(`link[hreflang="${CHINESE}"]`);
   if (!translation || document.documentElement.lang === CHINESE || location.search === IN_ENGLISH)
     return false;
-  if ((keptPageLanguage() ?? preferredLanguage(navigator.languages)) !== CHINESE) return false;
+  if ((storedPageLanguage() ?? preferredLanguage(navigator.languages)) !== CHINESE) return false;
   location.replace(translation.href + location.hash);
   return true;
 }
@@ -44,7 +44,7 @@ export function redirectToTranslation(): boolean {
 export function startLanguageSwitch(): void {
   const link = document.querySelector<HTMLAnchorElement>('a.language');
   link?.addEventListener('click', () => {
-    if (isLanguage(link.hreflang)) keepPageLanguage(link.hreflang);
+    if (isLanguage(link.hreflang)) storePageLanguage(link.hreflang);
     link.hash = location.hash;
   });
 }

@@ -3,10 +3,10 @@
  * The tab remembers which one until it is closed.
  */
 import { signal } from '@preact/signals';
-import { keep, keptOnReload } from './kept';
+import { writeStorage, readStorageOnReload } from './storage';
 import { fetched } from './parts';
 
-const KEPT = 'raft-playground.at-hand';
+const STORAGE_KEY = 'raft-playground.at-hand';
 
 export const learning = signal(false);
 
@@ -37,7 +37,8 @@ export async function leaveActivity(): Promise<void> {
 }
 
 /** Stores which lesson or exercise is open; null for none. */
-export const keepOpenLesson = (text: string | null): void => keep(KEPT, text, 'sessionStorage');
+export const storeOpenLesson = (text: string | null): void =>
+  writeStorage(STORAGE_KEY, text, 'sessionStorage');
 
 /** What was open before the page was reloaded. */
-export const openLessonBefore = (): string | null => keptOnReload(KEPT);
+export const openLessonBefore = (): string | null => readStorageOnReload(STORAGE_KEY);

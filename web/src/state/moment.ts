@@ -1,7 +1,7 @@
 /** Goes to other moments of the run on screen, and to its other branches. */
 import { signal } from '@preact/signals';
 import type { Landmark, EntryView } from '../engine/protocol';
-import { ask, changes, frame, pause, settings, tellOfMoment } from './run';
+import { ask, changes, frame, pause, settings, notifyAboutMoment } from './run';
 
 /** The target of the current seek, in µs of virtual time; null if there is none. */
 export const goingTo = signal<number | null>(null);
@@ -60,7 +60,7 @@ export const redo = (): Promise<void> => change('redo', 'There is nothing to red
 async function change(type: 'undo' | 'redo', otherwise: string): Promise<void> {
   pause();
   const answer = await ask({ type });
-  if (answer?.type === 'frame' && answer.reached === false) tellOfMoment(otherwise);
+  if (answer?.type === 'frame' && answer.reached === false) notifyAboutMoment(otherwise);
 }
 
 const now = (): number => frame.value?.now ?? Infinity;
@@ -82,7 +82,7 @@ export const LANDMARKS: Record<Landmark, { title: string; name: string }> = {
 export async function jumpTo(back: boolean): Promise<void> {
   const to = landmark.value;
   if (await jump(to, back)) return;
-  tellOfMoment(`There is no ${LANDMARKS[to].name} ${back ? 'before' : 'after'} this moment.`);
+  notifyAboutMoment(`There is no ${LANDMARKS[to].name} ${back ? 'before' : 'after'} this moment.`);
 }
 
 export async function entry(replica: string, index: number): Promise<EntryView | null> {

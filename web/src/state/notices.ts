@@ -25,7 +25,7 @@ export const notices = signal<Notice[]>([]);
 let lastId = 0;
 
 /** Shows a notice and returns its id. If the same text is already on screen, it is renewed and not repeated. */
-export function tell(text: string, tone: Tone = 'info', remedy?: Remedy): number {
+export function notify(text: string, tone: Tone = 'info', remedy?: Remedy): number {
   lastId += 1;
   const others = notices.value.filter((notice) => notice.text !== text);
   notices.value = [...others, { id: lastId, text, tone, remedy }].slice(-MOST);
@@ -33,8 +33,8 @@ export function tell(text: string, tone: Tone = 'info', remedy?: Remedy): number
 }
 
 /** Shows an input error with its place, and the file's name if there is one. */
-export function tellWrong({ place, message }: BadInput, from?: string): void {
-  tell(`${from ? `${from}: ` : ''}${place}: ${message}`, 'bad');
+export function notifyError({ place, message }: BadInput, from?: string): void {
+  notify(`${from ? `${from}: ` : ''}${place}: ${message}`, 'bad');
 }
 
 /** Removes errors that are out of date, because something else has been done since. */
@@ -46,8 +46,8 @@ export function dismissBad(): void {
 export class ScopedNotices {
   #said: number[] = [];
 
-  tell(...what: Parameters<typeof tell>): void {
-    this.#said.push(tell(...what));
+  notify(...what: Parameters<typeof notify>): void {
+    this.#said.push(notify(...what));
   }
 
   end(): void {

@@ -4,7 +4,7 @@
  */
 import { REPLICA, type Action, type Frame, type Question, type Tuning } from '../engine/protocol';
 import { isLeader } from './roles';
-import { act, can, tellOfMoment } from './run';
+import { act, can, notifyAboutMoment } from './run';
 import { question } from './selection';
 import { signal } from '@preact/signals';
 
@@ -31,7 +31,7 @@ export const whyNot = ({ does, not }: Offer): string | undefined =>
 
 /** A disabled offer gives its reason, since touch screens have no tooltips. `act` does so for an exercise's limits. */
 export function take({ does, not }: Offer): void {
-  if (not) tellOfMoment(not);
+  if (not) notifyAboutMoment(not);
   else if ('do' in does) void act(does);
   else question.value = does;
 }

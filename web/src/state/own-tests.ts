@@ -5,7 +5,7 @@
  */
 import { signal } from '@preact/signals';
 import { isTestFile } from '../engine/test-file';
-import { embedded, keep, kept } from './kept';
+import { embedded, writeStorage, readStorage } from './storage';
 
 export interface OwnTest {
   /** A new text gets a new id, even if the name is the same. */
@@ -14,7 +14,7 @@ export interface OwnTest {
   text: string;
 }
 
-const KEPT = 'raft-playground.own-tests';
+const STORAGE_KEY = 'raft-playground.own-tests';
 
 /** Max characters of all tests together, as JSON. Browsers allow about 5 million for the whole site. */
 const MOST = 2_000_000;
@@ -28,7 +28,7 @@ let seen = look();
 export const ownTests = signal<readonly OwnTest[]>(read(seen, []));
 
 /** Adds a test, which replaces one of the same name. Adding the same test again does nothing. */
-export function keepTest(name: string, text: string): void {
+export function storeTest(name: string, text: string): void {
   const before = present();
   if (before.some((test) => test.name === name && test.text === text)) return;
   set([...before.filter((test) => test.name !== name), numberedTest({ name, text })]);
@@ -42,9 +42,9 @@ export function removeTest(id: string): void {
  * Adds a test that came with a link. It never replaces one of the person's own tests: if the
  * name is taken, it gets another.
  */
-export function keepShared(name: string, text: string): void {
+export function storeSharedTest(name: string, text: string): void {
   if (!isTestFile(text)) return;
-  keepTest(
+  storeTest(
     name === '' ? nameOfPasted(text) : nameOf(text, (nth) => (nth === 1 ? name : `${name}-${nth}`)),
     text,
   );
@@ -84,13 +84,13 @@ function set(tests: readonly OwnTest[]): void {
     room -= written[first]!.length + 1;
   }
   ownTests.value = tests.slice(first);
-  if (!embedded) keep(KEPT, `[${written.slice(first).join()}]`);
+  if (!embedded) writeStorage(STORAGE_KEY, `[${written.slice(first).join()}]`);
   // Storage may have refused it.
   seen = look();
 }
 
 function look(): string | null {
-  return embedded ? null : kept(KEPT);
+  return embedded ? null : readStorage(STORAGE_KEY);
 }
 
 /** Parses the stored text, which another version or the user may have written. Known tests keep their ids. */

@@ -1,17 +1,17 @@
 /** Choices that the browser remembers: the speed, and single-key shortcuts. */
 import { signal } from '@preact/signals';
-import { keep, kept, KEPT_NO_SINGLE_KEYS, keptOnReload } from './kept';
+import { writeStorage, readStorage, SHORTCUTS_OFF_KEY, readStorageOnReload } from './storage';
 import { transport } from './run';
 import { SPEEDS } from './transport';
 
-const KEPT_SPEED = 'raft-playground.speed';
+const SPEED_KEY = 'raft-playground.speed';
 
 /** The speed that a person has chosen. The tab keeps it for when the page is reloaded. */
-export function keepSpeed(): void {
-  const before = Number(keptOnReload(KEPT_SPEED));
+export function syncSpeedToStorage(): void {
+  const before = Number(readStorageOnReload(SPEED_KEY));
   if (SPEEDS.includes(before)) transport.choose(before);
   addEventListener('pagehide', () =>
-    keep(KEPT_SPEED, transport.chosen?.toString() ?? null, 'sessionStorage'),
+    writeStorage(SPEED_KEY, transport.chosen?.toString() ?? null, 'sessionStorage'),
   );
 }
 
@@ -27,9 +27,9 @@ export function neighbouringSpeed(speed: number, direction: 1 | -1): number {
 // Whether single letters, digits and signs are shortcuts. People who use speech input, or often hit keys by mistake,
 // can switch that off (WCAG 2.1.4).
 
-export const singleKeys = signal(kept(KEPT_NO_SINGLE_KEYS) === null);
+export const singleKeys = signal(readStorage(SHORTCUTS_OFF_KEY) === null);
 
 export function setSingleKeys(on: boolean): void {
   singleKeys.value = on;
-  keep(KEPT_NO_SINGLE_KEYS, on ? null : 'true');
+  writeStorage(SHORTCUTS_OFF_KEY, on ? null : 'true');
 }

@@ -16,7 +16,7 @@ interface Kept {
 }
 
 /** Fetches the data when the run has gone beyond it, or has become another one. Returns a function that stops it. */
-export function keepUp({ pace, known, wanted, fetch }: Kept): () => void {
+export function syncWithRun({ pace, known, wanted, fetch }: Kept): () => void {
   return poll({
     pace,
     query: () => {
@@ -41,8 +41,8 @@ playback.subscribe(() => (past.value = null));
 /** The recording that `past` belongs to. */
 let of = -1;
 
-export function keepPast(): () => void {
-  return keepUp({
+export function syncPast(): () => void {
+  return syncWithRun({
     pace: 700,
     known: () => ({ run: of, upTo: past.peek()?.at ?? -1 }),
     wanted: ({ now }) => now,

@@ -4,7 +4,7 @@ import type { Action, BadInput, Frame, Reply, Request, Settings, Stamped } from 
 import type { Player } from '../engine/playback/player';
 import { guard, secrets } from './limits';
 import { prefersStill } from './motion';
-import { dismissBad, ScopedNotices, tell, tellWrong, type Remedy } from './notices';
+import { dismissBad, ScopedNotices, notify, notifyError, type Remedy } from './notices';
 import { fetched } from './parts';
 import { FIRST_SCENARIO } from './scenarios';
 import { question, selected, watched } from './selection';
@@ -262,7 +262,7 @@ async function answerTo(body: Request): Promise<Reply | null> {
     return player === playback.peek() ? reply : null;
   } catch (failure) {
     pause();
-    tell(failure instanceof Error ? failure.message : String(failure), 'bad');
+    notify(failure instanceof Error ? failure.message : String(failure), 'bad');
     return null;
   }
 }
@@ -288,13 +288,13 @@ function show(answer: Reply, asked: Request): void {
       break;
     case 'restored':
       pause();
-      tell(answer.text, 'bad');
+      notify(answer.text, 'bad');
       changes.value += 1;
       settings.value = answer.settings;
       showFrame(answer.frame);
       break;
     case 'refused':
-      tellWrong(answer.why, asked.type === 'open' ? asked.from : undefined);
+      notifyError(answer.why, asked.type === 'open' ? asked.from : undefined);
       break;
     case 'ask':
     case 'entry':
@@ -311,15 +311,15 @@ function show(answer: Reply, asked: Request): void {
 const ofRun = new ScopedNotices();
 
 /** Shows a notice about the run on screen. It goes with the run. */
-export function tellOfRun(text: string, remedy?: Remedy): void {
-  ofRun.tell(text, 'info', remedy);
+export function notifyAboutRun(text: string, remedy?: Remedy): void {
+  ofRun.notify(text, 'info', remedy);
 }
 
 const ofMoment = new ScopedNotices();
 
 /** Shows a notice about the current moment. It goes when the user seeks or acts. */
-export function tellOfMoment(text: string): void {
-  ofMoment.tell(text);
+export function notifyAboutMoment(text: string): void {
+  ofMoment.notify(text);
 }
 
 /** Requests that seek or act, and so dismiss the notices about the moment. */
@@ -352,7 +352,7 @@ function begin(opened: Extract<Reply, { type: 'opened' }>, text: string | null, 
     frame.value = opened.frame;
   });
   runs();
-  for (const warning of opened.settings.warnings) tellOfRun(warning);
+  for (const warning of opened.settings.warnings) notifyAboutRun(warning);
   void ask({ type: 'watch', watch: watched.value });
   if (prefersStill()) pause();
   else play();

@@ -3,7 +3,7 @@
  * tab has replaced, and components render again when any tab writes. What the browser refuses stays in memory.
  */
 import { batch, computed, effect, signal, untracked, type Signal } from '@preact/signals';
-import { keep, kept } from './kept';
+import { writeStorage, readStorage } from './storage';
 
 interface RefusedWrite {
   text: string | null;
@@ -53,7 +53,7 @@ export function readWork(key: string): string | null {
 
 function latestText(key: string): string | null {
   const unstored = refused.peek().get(key);
-  return unstored ? unstored.text : kept(key);
+  return unstored ? unstored.text : readStorage(key);
 }
 
 /** The JSON object in a stored text, or an empty one if the text is missing or damaged. */
@@ -70,7 +70,7 @@ export function objectIn(text: string | null | undefined): Record<string, unknow
 export function writeWork(key: string, text: string | null, { asksBeforeClosing = true } = {}): boolean {
   const all = new Map(refused.peek());
   const before = all.get(key);
-  const base = before ? before.base : kept(key);
+  const base = before ? before.base : readStorage(key);
   const isAtRisk = text !== null && (asksBeforeClosing || before?.isAtRisk === true);
   all.set(key, { text, base, isAtRisk });
 
@@ -86,8 +86,8 @@ function flush(writes: ReadonlyMap<string, RefusedWrite>): void {
   const left = new Map(writes);
   for (const [key, { text, base }] of writes) {
     // If another tab has stored something since, this tab has not seen it and must not replace it.
-    if (kept(key) === base) keep(key, text);
-    if (kept(key) === text) left.delete(key);
+    if (readStorage(key) === base) writeStorage(key, text);
+    if (readStorage(key) === text) left.delete(key);
   }
   refused.value = left;
 }

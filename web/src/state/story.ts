@@ -6,13 +6,13 @@ import { computed } from '@preact/signals';
 import { guard } from './limits';
 import { goTo } from './moment';
 import { actions, narration, open, restart, scenarioText, settings } from './run';
-import { keepVariation, storyOf } from './variations';
+import { storeVariation, storyOf } from './variations';
 
 /** Call this when `text` is about to replace the scenario on screen as a variation of it. */
 export function noteVariation(text: string): void {
   const shown = scenarioText.peek();
   const original = narration.peek() ? shown : storyOf(shown);
-  if (original) keepVariation(text, original);
+  if (original) storeVariation(text, original);
 }
 
 const hasOtherSeed = (): boolean => narration.value?.seed !== settings.value?.seed;

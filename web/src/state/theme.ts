@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
-import { embedded, keep, kept, KEPT_THEME } from './kept';
+import { embedded, writeStorage, readStorage, THEME_KEY } from './storage';
 
 export type Theme = 'light' | 'dark' | 'system';
 
 export const theme = signal<Theme>(remembered());
 
 theme.subscribe((value) => {
-  if (!embedded) keep(KEPT_THEME, value === 'system' ? null : value);
+  if (!embedded) writeStorage(THEME_KEY, value === 'system' ? null : value);
 });
 
 export function applyTheme(): void {
@@ -16,6 +16,6 @@ export function applyTheme(): void {
 }
 
 function remembered(): Theme {
-  const value = embedded ? null : kept(KEPT_THEME);
+  const value = embedded ? null : readStorage(THEME_KEY);
   return value === 'light' || value === 'dark' ? value : 'system';
 }

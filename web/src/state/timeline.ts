@@ -1,7 +1,7 @@
 /** The branches of the current run and their landmarks, kept up to date while they are on screen. */
 import { signal } from '@preact/signals';
 import type { Request, TimelineView } from '../engine/protocol';
-import { keepUp } from './recording';
+import { syncWithRun } from './recording';
 import { ask, changes } from './run';
 
 export const timeline = signal<TimelineView | null>(null);
@@ -9,8 +9,8 @@ export const timeline = signal<TimelineView | null>(null);
 /** The recording that `timeline` belongs to, and how far it reached. */
 let known = { run: -1, upTo: -1 };
 
-export function keepTimeline(): () => void {
-  return keepUp({
+export function syncTimeline(): () => void {
+  return syncWithRun({
     pace: 400,
     known: () => known,
     wanted: ({ end }) => end,

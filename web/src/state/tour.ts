@@ -55,7 +55,7 @@ export const goesOn = computed(() => {
 /**
  * Keeps the captions up to date until the returned function is called. Call it once, from the view that shows them.
  */
-export function keepTour(): () => void {
+export function syncTour(): () => void {
   let look = 0;
   let text: string | null = null;
   const refresh = effect(() => {

@@ -3,9 +3,9 @@ import { effect, signal, type ReadonlySignal } from '@preact/signals';
 import type { Valued } from '../engine/find-protocol';
 import type { Frame } from '../engine/protocol';
 import { inquire } from './find';
-import { keep, kept } from './kept';
+import { writeStorage, readStorage } from './storage';
 
-const KEPT = 'raft-playground.watched';
+const STORAGE_KEY = 'raft-playground.watched';
 const MOST = 20;
 
 /** The expressions, as they were typed. */
@@ -24,12 +24,12 @@ export function unwatch(text: string): void {
 
 function set(texts: readonly string[]): void {
   expressions.value = texts;
-  keep(KEPT, JSON.stringify(texts));
+  writeStorage(STORAGE_KEY, JSON.stringify(texts));
 }
 
 function before(): string[] {
   try {
-    const read = JSON.parse(kept(KEPT) ?? '[]') as unknown;
+    const read = JSON.parse(readStorage(STORAGE_KEY) ?? '[]') as unknown;
     return Array.isArray(read) ? read.filter((text) => typeof text === 'string').slice(0, MOST) : [];
   } catch {
     return [];
@@ -37,7 +37,7 @@ function before(): string[] {
 }
 
 /** Asks for the values at each frame, one question at a time. Returns a function that stops it. */
-export function keepValues(frames: ReadonlySignal<Frame | null>): () => void {
+export function syncValues(frames: ReadonlySignal<Frame | null>): () => void {
   let asking = false;
   let again = false;
   /** The expressions that crashed the core. Asking again after the run is restored would crash it again. */

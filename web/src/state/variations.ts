@@ -1,5 +1,5 @@
 /** Remembers which story a scenario with other rules, another cluster or another seed was made from. */
-import { embedded, keep, kept } from './kept';
+import { embedded, writeStorage, readStorage } from './storage';
 
 /** The sessionStorage keys of the latest variation and its story, for after a reload. */
 const VARIATION = 'raft-playground.variation';
@@ -7,16 +7,16 @@ const STORY = 'raft-playground.variation-of';
 
 const stories = new Map<string | null, string>();
 
-export function keepVariation(text: string, story: string): void {
+export function storeVariation(text: string, story: string): void {
   stories.set(text, story);
   if (embedded) return;
-  keep(VARIATION, text, 'sessionStorage');
-  keep(STORY, story, 'sessionStorage');
+  writeStorage(VARIATION, text, 'sessionStorage');
+  writeStorage(STORY, story, 'sessionStorage');
 }
 
 /** The text of the story that this scenario varies, or null. */
 export function storyOf(text: string | null): string | null {
   const known = stories.get(text);
   if (known !== undefined) return known;
-  return text === kept(VARIATION, 'sessionStorage') ? kept(STORY, 'sessionStorage') : null;
+  return text === readStorage(VARIATION, 'sessionStorage') ? readStorage(STORY, 'sessionStorage') : null;
 }

@@ -8,7 +8,7 @@ import { COURSE_LIMITS } from '../share/course';
 import { questionIn, textOfQuestion, whatIfTaskIn, type SingleQuestion } from '../share/single-question';
 import { KIND_NAMES, type Activity } from '../site/activity';
 import { findActivity } from '../site/catalog';
-import { tellWrong } from '../state/notices';
+import { notifyError } from '../state/notices';
 import { fetched } from '../state/parts';
 import { onDemand } from '../ui/on-demand';
 import { own, ownOf, removeOwn, type OwnExercise } from './course-form';
@@ -53,7 +53,7 @@ async function addOwnChange(task: WhatIfTask): Promise<void> {
   const described = await model?.describeTask(task);
   if (!described) return;
 
-  if ('refused' in described) tellWrong(described.refused);
+  if ('refused' in described) notifyError(described.refused);
   else addWhatIf(task, described.answer.title);
 }
 

@@ -40,7 +40,7 @@ export interface PublishedSalt {
 export const publishedSalts = computed(read);
 
 /** Rereads storage first: other tabs may have added or cleared salts. */
-export function keepSalt(title: string, key: string, salt: string): void {
+export function storeSalt(title: string, key: string, salt: string): void {
   const each = new Map(read().map((one) => [one.key, one]));
   // Preserve fields that a later version has added.
   const its = { ...each.get(key), title, key, salt };

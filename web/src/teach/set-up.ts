@@ -42,7 +42,7 @@ import {
 } from './course-form';
 import { courseIn, parseExercise } from './course-files';
 import { addStep, stepsInOrder } from './course-steps';
-import { isBlank, keepSalt, markSaltDownloaded, salt, saltOf, spellingKept } from './salts';
+import { isBlank, storeSalt, markSaltDownloaded, salt, saltOf, spellingKept } from './salts';
 import { rememberShared, sharedVersion } from './shared-version';
 
 export interface FeedbackMessage {
@@ -203,7 +203,7 @@ export async function courseSetUp(): Promise<Course | null> {
   if (all === null) return null;
   const key = isBlank(its) ? undefined : await examine({ ask: 'key', salt: its });
   if (key === null) return null;
-  if (key !== undefined) keepSalt(title.value.trim(), key, its);
+  if (key !== undefined) storeSalt(title.value.trim(), key, its);
   return {
     ...added.value?.[''],
     title: title.value.trim(),

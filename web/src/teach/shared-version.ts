@@ -2,12 +2,12 @@
 import { signal } from '@preact/signals';
 import type { Course } from '../share/course';
 import { courseFileOf, readCourseFile } from '../share/course-link';
-import { keep, kept } from '../state/kept';
+import { writeStorage, readStorage } from '../state/storage';
 
 const STORAGE_KEY = 'raft-playground.shared-assignment';
 
 function readStored(): Course | null {
-  const course = readCourseFile(kept(STORAGE_KEY) ?? '');
+  const course = readCourseFile(readStorage(STORAGE_KEY) ?? '');
   return 'place' in course ? null : course;
 }
 
@@ -15,7 +15,7 @@ export const sharedVersion = signal(readStored());
 
 export function rememberShared(course: Course | null): void {
   sharedVersion.value = course;
-  keep(STORAGE_KEY, course && courseFileOf(course));
+  writeStorage(STORAGE_KEY, course && courseFileOf(course));
 }
 
 if (typeof addEventListener === 'function') {

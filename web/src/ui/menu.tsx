@@ -4,7 +4,7 @@ import { useId, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { Icon, type IconName } from './icons';
 import css from './menu.css?inline';
-import { tellOfMoment } from '../state/run';
+import { notifyAboutMoment } from '../state/run';
 
 adopt(css);
 
@@ -73,7 +73,7 @@ export function Menu({ name, groups, look = 'quiet', icon, children }: MenuProps
                 autofocus={group + nth === 0}
                 onClick={() => {
                   box.current!.hidePopover();
-                  if (not) tellOfMoment(not);
+                  if (not) notifyAboutMoment(not);
                   else run();
                 }}
               >

@@ -2,7 +2,7 @@
 import type { WhatIfGame } from '../engine/pkg/raft_playground';
 import { readPlayback } from '../engine/playback/format';
 import { closeAllPanels } from '../panels/view';
-import { tellWrong } from '../state/notices';
+import { notifyError } from '../state/notices';
 import { setSpeedOfRun, showPlayback } from '../state/playback';
 import { close } from '../ui/dialog';
 import { writePlayback } from './model';
@@ -14,7 +14,7 @@ export async function showOnStage(game: WhatIfGame): Promise<void> {
   const written = await writePlayback(game);
   const playback = 'answer' in written ? readPlayback(written.answer) : written.refused;
   if ('message' in playback) {
-    tellWrong(playback);
+    notifyError(playback);
     return;
   }
   close();

@@ -1,7 +1,7 @@
 /** Which view "What if?" shows, kept in step with its address. */
 import { signal } from '@preact/signals';
 import { readWhatIfLink, whatIfFragment, type WhatIfPlace } from '../share/what-if-link';
-import { tell, tellWrong } from '../state/notices';
+import { notify, notifyError } from '../state/notices';
 import { whatIfAddress } from '../state/what-if';
 import { copied, copyByHand } from '../ui/clipboard';
 
@@ -23,7 +23,7 @@ async function follow(address: string): Promise<void> {
     place.value = read;
     return;
   }
-  tellWrong(read);
+  notifyError(read);
   replacePlace(place.peek() ?? { view: 'gallery' });
 }
 
@@ -60,6 +60,6 @@ export function goTo(next: WhatIfPlace): void {
 
 export async function copyLink(to: WhatIfPlace): Promise<void> {
   const link = whatIfFragment(to).then((fragment) => location.href.split('#')[0]! + fragment);
-  if (await copied(link)) tell('The link was copied.', 'good');
+  if (await copied(link)) notify('The link was copied.', 'good');
   else copyByHand('The link', await link);
 }

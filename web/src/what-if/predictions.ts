@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { WhatIfVerdict } from '../engine/pkg/raft_playground';
 import { markAnswered } from '../site/position';
-import { keep, kept } from '../state/kept';
+import { writeStorage, readStorage } from '../state/storage';
 import { CHOICES } from './verdicts';
 
 export type Prediction = WhatIfVerdict | 'skipped';
@@ -10,7 +10,7 @@ export type Prediction = WhatIfVerdict | 'skipped';
 /** Holds `ID=PREDICTION` for each question, as in a query string. */
 const STORAGE_KEY = 'raft-playground.predictions';
 
-const stored = signal(kept(STORAGE_KEY, 'sessionStorage') ?? '');
+const stored = signal(readStorage(STORAGE_KEY, 'sessionStorage') ?? '');
 
 export function predictionOf(id: string): Prediction | undefined {
   const found = new URLSearchParams(stored.value).get(id);
@@ -23,6 +23,6 @@ export function predict(id: string, prediction: Prediction | null): void {
   if (prediction === null) all.delete(id);
   else all.set(id, prediction);
   stored.value = all.toString();
-  keep(STORAGE_KEY, stored.peek(), 'sessionStorage');
+  writeStorage(STORAGE_KEY, stored.peek(), 'sessionStorage');
   if (prediction !== null) markAnswered(id);
 }

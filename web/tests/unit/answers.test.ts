@@ -112,7 +112,7 @@ test('code that passed stays in the submission, also on another computer', async
   const home = await new StudentBrowser().open();
   const editor = withEditor(home, code('early'));
   const early = (await home.save())!;
-  home.keepPassedCode(STEP, code('right'));
+  home.storePassedCode(STEP, code('right'));
   editor.code = code('experiment');
   const zip = (await home.save())!;
 
@@ -145,7 +145,7 @@ test('code that passed an earlier version of a step stays, but is not listed as 
   }
 
   const home = await openHarder();
-  home.keepPassedCode(home.codeTaskOf(first), code('early'));
+  home.storePassedCode(home.codeTaskOf(first), code('early'));
   expect((await home.statusOfStep(ownStep(1, 'Reworded.'))).label).toBe('Solved');
   expect((await home.statusOfStep(harder)).label).toBe('Step changed: check again');
 
@@ -153,7 +153,7 @@ test('code that passed an earlier version of a step stays, but is not listed as 
   const { version } = home.codeTaskOf(first);
   expect(readCodeHandIn(textsIn(early)[0]!)).toMatchObject({ ...code('early'), version });
 
-  home.keepPassedCode(home.codeTaskOf(harder), code('late'));
+  home.storePassedCode(home.codeTaskOf(harder), code('late'));
   const late = (await home.save())!;
 
   const school = await openHarder();
@@ -177,7 +177,7 @@ test('a retitled step keeps its code, and another step with the same ID gets non
   }
 
   const first = await join('Votes', 'vote() {}');
-  first.tab.keepPassedCode(first.tab.codeTaskOf(first.file), code('right'));
+  first.tab.storePassedCode(first.tab.codeTaskOf(first.file), code('right'));
 
   const other = await join('Logs', 'append() {}');
   expect(await other.tab.save()).toBeNull();

@@ -23,7 +23,7 @@ test('progress does not carry over when a run starts over', async () => {
     of: () => ({ exercise: 'x' }),
     stage: signal(text),
     done: (actions) => actions,
-    tell: (progress) => told.push(progress),
+    onProgress: (progress) => told.push(progress),
   });
   await run.open(text);
   run.pause();

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { openLessonBefore, keepOpenLesson } from '../../src/state/learning';
+import { openLessonBefore, storeOpenLesson } from '../../src/state/learning';
 import { stubStorage } from './stored';
 
 beforeEach(() => {
@@ -11,7 +11,7 @@ const comesBy = (type: string) =>
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as unknown as PerformanceEntry]);
 
 test('the open lesson returns after a reload, and after going back to the page', () => {
-  keepOpenLesson('a lesson');
+  storeOpenLesson('a lesson');
   for (const type of ['reload', 'back_forward']) {
     comesBy(type);
     expect(openLessonBefore()).toBe('a lesson');
@@ -19,7 +19,7 @@ test('the open lesson returns after a reload, and after going back to the page',
 });
 
 test('opening a link starts without a lesson, even after a reload', () => {
-  keepOpenLesson('a lesson');
+  storeOpenLesson('a lesson');
   for (const type of ['navigate', 'reload']) {
     comesBy(type);
     expect(openLessonBefore()).toBeNull();

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { keepOffline } from '../../src/panels/offline';
+import { cacheForOffline } from '../../src/panels/offline';
 
 test.each([
   { visit: 'first', active: null, checks: 0 },
@@ -13,7 +13,7 @@ test.each([
     vi.stubGlobal('document', Object.assign(new EventTarget(), { baseURI: 'http://localhost/' }));
     vi.stubEnv('DEV', false);
 
-    await keepOffline();
+    await cacheForOffline();
     vi.unstubAllEnvs();
 
     expect(update).toHaveBeenCalledTimes(checks);

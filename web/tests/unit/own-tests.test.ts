@@ -19,37 +19,37 @@ beforeEach(async () => {
 const names = () => list.tests.value.map(({ name }) => name);
 
 test('a test opened on the stage appears in the list once', () => {
-  for (const name of ['mine', 'other', 'mine']) own.keepTest(name, '{"lifetime":5}');
+  for (const name of ['mine', 'other', 'mine']) own.storeTest(name, '{"lifetime":5}');
   expect(names()).toEqual(['mine', 'other']);
   expect(list.groups.value.map(({ name }) => name)).toEqual(['own files']);
 });
 
 test('a file replaces an earlier one of the same name, and its results', () => {
-  own.keepTest('mine', '{"lifetime":5}');
+  own.storeTest('mine', '{"lifetime":5}');
   const [first] = list.tests.value;
   list.tallies.value = new Map([[first!.id, NOTHING]]);
-  own.keepTest('mine', '{"lifetime":5}');
+  own.storeTest('mine', '{"lifetime":5}');
   expect(list.tallies.value.size, 'it is the same one').toBe(1);
-  own.keepTest('mine', '{"lifetime":6}');
+  own.storeTest('mine', '{"lifetime":6}');
   expect(list.tests.value.map(({ text }) => text)).toEqual(['{"lifetime":6}']);
   expect(list.tallies.value.size).toBe(0);
 });
 
 test('a pasted test gets a name, and is recognised when pasted again', () => {
   const texts = ['{"lifetime":5}', '{"lifetime":6}', '{"lifetime":5}'];
-  for (const text of texts) own.keepTest(own.nameOfPasted(text), text);
+  for (const text of texts) own.storeTest(own.nameOfPasted(text), text);
   expect(names()).toEqual(['pasted-1', 'pasted-2']);
 });
 
 test('a removed test can be restored until the list closes, and replaces no other', async () => {
   const { remove, dismissUndo } = await import('../../src/panels/grader/own-files');
   const { notices } = await import('../../src/state/notices');
-  own.keepTest('mine', '{"lifetime":5}');
+  own.storeTest('mine', '{"lifetime":5}');
   remove(list.tests.value[0]!);
   expect(names()).toEqual([]);
   const [notice] = notices.value;
   expect([notice!.text, notice!.remedy!.text]).toEqual(['“mine” was removed from the list.', 'Undo']);
-  own.keepTest('mine', '{"lifetime":6}');
+  own.storeTest('mine', '{"lifetime":6}');
   notice!.remedy!.press();
   expect(list.tests.value.map(({ name, text }) => [name, text])).toEqual([
     ['mine', '{"lifetime":6}'],
@@ -60,12 +60,12 @@ test('a removed test can be restored until the list closes, and replaces no othe
 });
 
 describe('in the browser', () => {
-  const KEPT = 'raft-playground.own-tests';
+  const STORAGE_KEY = 'raft-playground.own-tests';
   let stored: Map<string, string>;
 
   /** Reloads the page in a browser that has stored this text. */
   async function loads(text?: string): Promise<void> {
-    if (text !== undefined) stored.set(KEPT, text);
+    if (text !== undefined) stored.set(STORAGE_KEY, text);
     vi.resetModules();
     own = await import('../../src/state/own-tests');
   }
@@ -79,8 +79,8 @@ describe('in the browser', () => {
 
   test('files stay until they are removed', async () => {
     await loads();
-    own.keepTest('mine', '{"lifetime":5}');
-    own.keepTest('other', '{"lifetime":6}');
+    own.storeTest('mine', '{"lifetime":5}');
+    own.storeTest('other', '{"lifetime":6}');
     await loads();
     expect(kept()).toEqual([
       ['mine', '{"lifetime":5}'],
@@ -113,7 +113,7 @@ describe('in the browser', () => {
   test('the oldest tests are evicted when storage is full', async () => {
     await loads();
     const long = (name: string) => `{"lifetime":5,"about":"${name.repeat(900_000)}"}`;
-    for (const name of ['a', 'b', 'c']) own.keepTest(name, long(name));
+    for (const name of ['a', 'b', 'c']) own.storeTest(name, long(name));
     expect(own.ownTests.value.map(({ name }) => name)).toEqual(['b', 'c']);
     await loads();
     expect(own.ownTests.value.map(({ name }) => name)).toEqual(['b', 'c']);
@@ -121,25 +121,25 @@ describe('in the browser', () => {
 
   test('the newest stays, however long it is', async () => {
     await loads();
-    own.keepTest('short', '{"lifetime":5}');
-    own.keepTest('long', `{"lifetime":5,"about":"${'\\n'.repeat(900_000)}"}`);
+    own.storeTest('short', '{"lifetime":5}');
+    own.storeTest('long', `{"lifetime":5,"about":"${'\\n'.repeat(900_000)}"}`);
     expect(own.ownTests.value.map(({ name }) => name)).toEqual(['long']);
   });
 
   test('changes from another tab are respected', async () => {
     await loads('[{"name":"a","text":"{\\"lifetime\\":5}"}]');
-    stored.set(KEPT, '[{"name":"b","text":"{\\"lifetime\\":5}"}]');
-    own.keepTest('c', '{"lifetime":6}');
+    stored.set(STORAGE_KEY, '[{"name":"b","text":"{\\"lifetime\\":5}"}]');
+    own.storeTest('c', '{"lifetime":6}');
     expect(own.ownTests.value.map(({ name }) => name)).toEqual(['b', 'c']);
   });
 
   test('a test that comes with a link replaces no other', async () => {
     await loads();
-    own.keepTest('mine', '{"lifetime":5}');
-    own.keepShared('mine', '{"lifetime":6}');
-    own.keepShared('mine', '{"lifetime":6}');
-    own.keepShared('', '{"lifetime":7}');
-    own.keepShared('scenario', '{"replicas":7}');
+    own.storeTest('mine', '{"lifetime":5}');
+    own.storeSharedTest('mine', '{"lifetime":6}');
+    own.storeSharedTest('mine', '{"lifetime":6}');
+    own.storeSharedTest('', '{"lifetime":7}');
+    own.storeSharedTest('scenario', '{"replicas":7}');
     expect(own.ownTests.value.map(({ name }) => name)).toEqual(['mine', 'mine-2', 'pasted-1']);
   });
 });

@@ -4,7 +4,7 @@ import type { ExerciseKind } from '../../src/engine/exercise-protocol';
 import type { Solvable } from '../../src/lessons/progress';
 import { stubStorage } from './stored';
 
-const KEPT = 'raft-playground.lessons';
+const STORAGE_KEY = 'raft-playground.lessons';
 let kept: Map<string, string>;
 
 beforeEach(() => {
@@ -60,7 +60,7 @@ describe('lesson progress', () => {
   });
 
   it('is read from an earlier version’s storage', async () => {
-    kept.set(KEPT, '{"exercise 5e5c2559":[0]}');
+    kept.set(STORAGE_KEY, '{"exercise 5e5c2559":[0]}');
     const { isSolved } = await loaded();
     expect(isSolved({ exercise: 'two-leaders', kind: 'schedule', key: 'a' })).toBe(true);
   });
@@ -87,7 +87,7 @@ describe('lesson progress', () => {
   it.each(['{', '[1]', 'null', '{"02-first-election":"all"}', '{"02-first-election":[0.5]}'])(
     'is empty if the storage holds %s',
     async (text) => {
-      kept.set(KEPT, text);
+      kept.set(STORAGE_KEY, text);
       expect((await loaded()).doneIn('02-first-election')).toEqual([]);
     },
   );

@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { goesFurther, keepSearch, lastSearch, searchKey } from '../../src/cli/search/last-search';
+import { goesFurther, storeSearch, lastSearch, searchKey } from '../../src/cli/search/last-search';
 import { commandForBug, summaryText } from '../../src/cli/search/summary';
 import { programCall } from '../../src/cli/shell';
 import { Terminal } from '../../src/cli/terminal';
@@ -51,7 +51,7 @@ test.skipIf(process.platform !== 'linux')('a kept result is only used for the sa
     searchKey({ main: 'a.py', files: { 'a.py': code } }, { plan: { seeds } as SearchPlan, kept: undefined });
   const result = { tried: 5, notes: ['two\nlines'] } as ProgramResult;
   expect(lastSearch(keyOf('pass', 5))).toBeUndefined();
-  expect(keepSearch(keyOf('pass', 5), result)).toBe(true);
+  expect(storeSearch(keyOf('pass', 5), result)).toBe(true);
   expect(lastSearch(keyOf('pass', 5))).toEqual(result);
   expect(lastSearch(keyOf('pass ', 5))).toBeUndefined();
   expect(lastSearch(keyOf('pass', 6))).toBeUndefined();
@@ -59,7 +59,7 @@ test.skipIf(process.platform !== 'linux')('a kept result is only used for the sa
   appendFileSync(file, ' ');
   expect(lastSearch(keyOf('pass', 5))).toBeUndefined();
   vi.stubEnv('XDG_CACHE_HOME', file);
-  expect(keepSearch(keyOf('pass', 5), result)).toBe(false);
+  expect(storeSearch(keyOf('pass', 5), result)).toBe(false);
 });
 
 test('--all uses the result of a search without it, unless that ended early', () => {

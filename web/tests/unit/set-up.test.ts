@@ -88,7 +88,7 @@ test('forgotten salts leave the browser, and no other tab brings them back', asy
   salts.forgetSalts();
   expect(salts.keepsAny()).toBe(false);
   expect([...kept.values()].join()).not.toContain('between us');
-  other.salts.keepSalt('Week 6', 'another key', 'next week');
+  other.salts.storeSalt('Week 6', 'another key', 'next week');
   expect([...kept.values()].join()).not.toContain('between us');
   const again = await loaded();
   expect(again.salts.salt.value).toBe('');

@@ -114,7 +114,7 @@ describe('the past', () => {
   const fetches = () => page.requests.filter((type) => type === 'past').length;
 
   test('is fetched when the run has come beyond it, and kept when it goes back', async () => {
-    const end = page.past.keepPast();
+    const end = page.past.syncPast();
     await page.moment.goTo(500);
     await settled();
     expect(page.past.past.value?.at).toBe(500);
@@ -127,7 +127,7 @@ describe('the past', () => {
   });
 
   test('is refetched after an action, and for another run', async () => {
-    const end = page.past.keepPast();
+    const end = page.past.syncPast();
     await page.moment.goTo(500);
     await page.moment.goTo(200);
     await page.run.act({ do: 'crash', replica: 'S2' });
@@ -140,7 +140,7 @@ describe('the past', () => {
   });
 
   test('is not fetched while it is not on screen', async () => {
-    page.past.keepPast()();
+    page.past.syncPast()();
     await settled();
     const before = fetches();
     await page.moment.goTo(500);

@@ -149,18 +149,18 @@ describe('watches', () => {
 
 describe('notices', () => {
   test('are renewed instead of repeated, and the oldest is evicted', () => {
-    const first = page.notices.tell('a');
-    for (const text of ['b', 'a', 'c']) page.notices.tell(text);
+    const first = page.notices.notify('a');
+    for (const text of ['b', 'a', 'c']) page.notices.notify(text);
     expect(texts()).toEqual(['b', 'a', 'c']);
-    page.notices.tell('d');
+    page.notices.notify('d');
     expect(texts()).toEqual(['a', 'c', 'd']);
     page.notices.dismiss(first);
     expect(texts().length).toBe(3);
   });
 
   test('of errors are dismissed by the next action', () => {
-    page.notices.tell('good', 'good');
-    page.notices.tell('bad', 'bad');
+    page.notices.notify('good', 'good');
+    page.notices.notify('bad', 'bad');
     page.notices.dismissBad();
     expect(texts()).toContain('good');
     expect(texts()).not.toContain('bad');

@@ -1,7 +1,7 @@
 /** The page's language and the coding language once shared a key. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { keepCodingLanguage, keptCodingLanguage } from '../../src/state/coding-language';
-import { CHINESE, keepPageLanguage, keptPageLanguage } from '../../src/state/language';
+import { storeCodingLanguage, storedCodingLanguage } from '../../src/state/coding-language';
+import { CHINESE, storePageLanguage, storedPageLanguage } from '../../src/state/language';
 
 const OLD_KEY = 'raft-playground.language';
 const stored = new Map<string, string>();
@@ -16,16 +16,16 @@ beforeEach(() => {
 
 afterEach(() => void vi.unstubAllGlobals());
 
-const choices = () => [keptPageLanguage(), keptCodingLanguage()];
+const choices = () => [storedPageLanguage(), storedCodingLanguage()];
 
 test('neither choice replaces the other', () => {
-  keepCodingLanguage('python');
+  storeCodingLanguage('python');
   expect(choices()).toEqual([undefined, 'python']);
 
-  keepPageLanguage(CHINESE);
+  storePageLanguage(CHINESE);
   expect(choices()).toEqual([CHINESE, 'python']);
 
-  keepCodingLanguage('javascript');
+  storeCodingLanguage('javascript');
   expect(choices()).toEqual([CHINESE, 'javascript']);
   expect(stored.get('raft-playground.page-language')).toBe(CHINESE);
   expect(stored.get(OLD_KEY)).toBe('javascript');
@@ -37,14 +37,14 @@ test.for(['en', CHINESE])(
     stored.set(OLD_KEY, language);
     expect(choices()).toEqual([language, undefined]);
 
-    keepCodingLanguage('python');
+    storeCodingLanguage('python');
     expect(choices()).toEqual([language, 'python']);
   },
 );
 
 test('a new choice of the page language beats the old one', () => {
   stored.set(OLD_KEY, CHINESE);
-  keepPageLanguage('en');
-  keepCodingLanguage('python');
+  storePageLanguage('en');
+  storeCodingLanguage('python');
   expect(choices()).toEqual(['en', 'python']);
 });

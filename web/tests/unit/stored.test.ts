@@ -232,15 +232,18 @@ describe('browser storage', () => {
 
   test('keeps fields from a later version', async () => {
     comesBack('student');
-    const KEPT = 'raft-playground.lessons';
-    browser.set(KEPT, JSON.stringify({ ...(JSON.parse(browser.get(KEPT)!) as object), later: { at: 5 } }));
+    const STORAGE_KEY = 'raft-playground.lessons';
+    browser.set(
+      STORAGE_KEY,
+      JSON.stringify({ ...(JSON.parse(browser.get(STORAGE_KEY)!) as object), later: { at: 5 } }),
+    );
     const salts = [{ title: 'Week 5', key: 'k', salt: 'between us', later: 1 }];
     browser.set('raft-playground.salts', JSON.stringify(salts));
     const { finish } = await import('../../src/lessons/progress');
     finish('01-one-server', 0);
-    expect(JSON.parse(browser.get(KEPT)!)).toMatchObject({ later: { at: 5 }, '01-one-server': [0] });
-    const { keepSalt } = await import('../../src/teach/salts');
-    keepSalt('Week 6', 'k', 'between us');
+    expect(JSON.parse(browser.get(STORAGE_KEY)!)).toMatchObject({ later: { at: 5 }, '01-one-server': [0] });
+    const { storeSalt } = await import('../../src/teach/salts');
+    storeSalt('Week 6', 'k', 'between us');
     expect(JSON.parse(browser.get('raft-playground.salts')!)).toEqual([{ ...salts[0], title: 'Week 6' }]);
   });
 
@@ -248,13 +251,13 @@ describe('browser storage', () => {
     comesBack('student');
     browser.set('raft-playground.version', '2');
     const before = new Map(browser);
-    const { isKeptByNewer, keep } = await import('../../src/state/kept');
+    const { isStoredByNewerVersion, writeStorage } = await import('../../src/state/storage');
     const { doneIn, finish } = await import('../../src/lessons/progress');
     const { tag } = await import('../../src/lessons/current');
-    expect([isKeptByNewer(), tag.value]).toEqual([true, '']);
+    expect([isStoredByNewerVersion(), tag.value]).toEqual([true, '']);
     finish('01-one-server', 0);
     tag.value = 'ada';
-    keep('raft-playground.salts', null);
+    writeStorage('raft-playground.salts', null);
     expect(doneIn('01-one-server'), 'it is known as long as the page is open').toEqual([0]);
     expect(browser).toEqual(before);
   });

@@ -15,7 +15,7 @@ const { followsStory } = await import('../../src/app/beats');
 const { exportRun } = await import('../../src/state/export-run');
 const { scenarioWith, withRules } = await import('../../src/panels/settings/rewrite-scenario');
 
-beforeAll(tour.keepTour);
+beforeAll(tour.syncTour);
 afterAll(run.pause);
 
 interface Written {

@@ -104,7 +104,7 @@ describe('hand-ins are judged', () => {
 
   test('with the salt stored with their course, whatever was typed since', async () => {
     const key = askExercise({ ask: 'key', salt: 'between us' });
-    salts.keepSalt('Week 5', key, 'between us');
+    salts.storeSalt('Week 5', key, 'between us');
     handIns.typeSalt('last week');
     salts.salt.value = 'next week';
     await take({ 'week-5.course.json': course(read('exercise.json')) });

@@ -45,7 +45,7 @@ async function plays(): Promise<void> {
 beforeEach(async () => {
   page = await realPage();
   tour = await import('../../src/state/tour');
-  stop = tour.keepTour();
+  stop = tour.syncTour();
 });
 
 // There is one core instance at a time, so no request may be pending when the next page replaces it.

@@ -18,7 +18,7 @@ export async function lastFailure(path: string): Promise<SharedProgram | undefin
 }
 
 /** Returns the file, unless it cannot be written. A check works without a cache. */
-export async function keepFailure(path: string, replay: SharedProgram): Promise<string | undefined> {
+export async function storeFailure(path: string, replay: SharedProgram): Promise<string | undefined> {
   const file = fileOf(path);
   try {
     // The file holds a student's code, and the machine may be shared.

@@ -7,7 +7,7 @@ import { warningsText } from '../search/problem-text';
 import { STATUS } from '../search/table';
 import { Terminal } from '../terminal';
 import { asFailure, MOST_THREADS, startThreads } from '../threads';
-import { forgetFailure, keepFailure, lastFailure } from './last-failure';
+import { forgetFailure, storeFailure, lastFailure } from './last-failure';
 import { footerText, outcomeText, stageText } from './text';
 
 export interface CheckSettings extends Pick<CheckCall, 'run' | 'minutes'> {
@@ -57,7 +57,7 @@ async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boo
   call.signal.throwIfAborted();
 
   // After a typo, the earlier failure is still the one to try next.
-  const replay = state.replay && (await keepFailure(main, state.replay));
+  const replay = state.replay && (await storeFailure(main, state.replay));
   if (state.result === 'nothing broke') await forgetFailure(main);
 
   if (isJson) {

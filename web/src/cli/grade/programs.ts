@@ -138,7 +138,7 @@ export async function examine(
   const remarks = saidHello ? verdict.remarks : [NO_HELLO];
   return {
     report: { ...exam.report(), figures: verdict.report.figures },
-    remarks: [...complaints.told(), ...ends, ...remarks.map(plain)],
+    remarks: [...complaints.describe(), ...ends, ...remarks.map(plain)],
     playback: { header: { title: basename(args.at(-1) ?? program), ...names, seed }, events },
   };
 }
@@ -179,7 +179,7 @@ class Complaints {
     }
   }
 
-  told(): string[] {
+  describe(): string[] {
     // Incorrect ones first, since they affect the grade.
     const kinds = [...this.#kinds.values()].sort((one, other) => one.what.localeCompare(other.what));
     const told = kinds

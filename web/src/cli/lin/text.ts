@@ -47,16 +47,16 @@ export function unexplained(
 
 /** The end of the longest valid order, and the operations that fit neither in it nor after it. */
 function misplaced(key: KeyReport, operations: readonly HistoryOperation[], all: boolean): string[] {
-  const tell = (number: number) => `    ${told(number, operations[number]!, all)}`;
+  const operationLine = (number: number) => `    ${describeOperation(number, operations[number]!, all)}`;
   const prefix = all ? key.prefix : key.prefix.slice(-LINES);
   const left = key.prefix.length - prefix.length;
   const placeless = all ? key.misplaced : key.misplaced.slice(0, MOST_MISPLACED);
   const others = key.misplaced.length - placeless.length;
   return [
     `${named(key)}: ${left > 0 ? `${left} earlier ones, then ` : ''}in this order`,
-    ...prefix.map(tell),
+    ...prefix.map(operationLine),
     '  and then there is no place for',
-    ...placeless.map(tell),
+    ...placeless.map(operationLine),
     ...(others > 0 ? [`    and ${count(others, 'other')}: --json lists them all`] : []),
   ];
 }
@@ -72,7 +72,9 @@ function explained(
   const most = all ? Infinity : Math.ceil(MOST_ORDERED / shown.length);
   const lines = shown.flatMap((key) => [
     `${named(key)}: in this order`,
-    ...key.points.slice(0, most).map(({ operation: at }) => `    ${told(at, operations[at]!, all)}`),
+    ...key.points
+      .slice(0, most)
+      .map(({ operation: at }) => `    ${describeOperation(at, operations[at]!, all)}`),
     ...(key.points.length > most ? [`    and ${count(key.points.length - most, 'other')}`] : []),
   ]);
   const left = ordered.length - shown.length;
@@ -85,7 +87,7 @@ function explained(
 }
 
 /** #7 C1 at 12–19: get: "3". */
-function told(number: number, operation: HistoryOperation, all: boolean): string {
+function describeOperation(number: number, operation: HistoryOperation, all: boolean): string {
   const { client, op, value, expected, result, invoked, returned } = operation;
   const written = value === undefined ? '' : ` ${quoted(value, all)}`;
   const before = expected === undefined ? '' : ` ${quoted(expected, all)} →`;

@@ -5,7 +5,7 @@ import { setFlagsFromString } from 'node:v8';
 import { isZipName } from '../../engine/decoded';
 import type { BadInput } from '../../engine/protocol';
 import { Budget, entriesOf, unpack } from '../../engine/zip';
-import { gather, gatherFolder, toldOfLeftOut, type Gathered, type NoProgram } from '../../guests/gather';
+import { gather, gatherFolder, describeLeftOut, type Gathered, type NoProgram } from '../../guests/gather';
 import { canSuspend, languageOf, type Program } from '../../guests/guest';
 import { isSource, MOST_CHARACTERS, programIn, programOf, withoutTools } from '../../guests/program-files';
 import { languageOfFile, startsPrograms } from '../../guests/other-language';
@@ -56,7 +56,7 @@ export async function programAt(
   if ('place' in program) throw refusal(program);
   const notes = [
     isWhole ? `Starting ${program.main} in ${path === '.' ? 'the current folder' : path}.` : null,
-    toldOfLeftOut(leftOut),
+    describeLeftOut(leftOut),
   ];
   return { program, notes: notes.filter((note) => note !== null) };
 }

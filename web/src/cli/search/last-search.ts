@@ -36,7 +36,7 @@ export function lastSearch(key: string): ProgramResult | undefined {
 }
 
 /** Returns whether the result could be kept. Another search may end at the same time, so the file appears whole. */
-export function keepSearch(key: string, result: ProgramResult): boolean {
+export function storeSearch(key: string, result: ProgramResult): boolean {
   try {
     const [file, json] = [fileOfLast(), JSON.stringify(result)];
     const partial = `${file}.${process.pid}`;

@@ -20,7 +20,7 @@ import { shardOf } from '../teach/hand-ins';
 import { Terminal, type Colour } from '../terminal';
 import { asFailure, MOST_THREADS, startThreads, type Thread } from '../threads';
 import { warnOfUnfinished } from './unfinished';
-import { goesFurther, keepSearch, lastSearch, searchKey } from './last-search';
+import { goesFurther, storeSearch, lastSearch, searchKey } from './last-search';
 import type { SearchValues } from './options';
 import { foldersAround, pathKey, pathOf, placesOf, shortPath } from './paths';
 import { plansFor, type Planned } from './plans';
@@ -179,7 +179,7 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
   const isRepeatable = !result.wasStopped && path !== '-';
   const leavesBugsOut = process.stdout.isTTY && !hasRows && !json && result.bugs.length > 1;
   const isKept =
-    last !== undefined || (leavesBugsOut && isRepeatable && keepSearch(searchKey(program, search), result));
+    last !== undefined || (leavesBugsOut && isRepeatable && storeSearch(searchKey(program, search), result));
 
   if (!result.obstacle) result.notes.push(...((await kind.notes?.(result, plan, path)) ?? []));
   const saved = result.bugs[bugToSave - 1];

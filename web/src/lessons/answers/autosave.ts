@@ -13,7 +13,7 @@ import {
   seenWork,
   taskOf,
 } from '../current-exercise';
-import { keepDraft, storedDraft, workIn, type ExerciseDraft } from './exercise-draft';
+import { storeDraft, storedDraft, workIn, type ExerciseDraft } from './exercise-draft';
 
 /** An author's preview has no draft. */
 const tracked = computed(() => (isOpening.value || exercise.value?.back ? null : exercise.value));
@@ -35,7 +35,7 @@ function save(): void {
 
   written = text;
   seenWork.set(at, workIn(draft));
-  batch(() => keepDraft(taskOf(at), draft));
+  batch(() => storeDraft(taskOf(at), draft));
 }
 
 /** The stage reports a new action before its frame. A tab that stopped short of it would undo it with its next one. */

@@ -10,7 +10,7 @@ import { codeHandInFile, readCodeHandIn, type CodeHandIn } from '../../share/sha
 import { readWork, writeWork } from '../../state/saved-work';
 import { digest } from '../progress';
 import type { Status } from './status';
-import { answerOf, keepUnlessWorse, recordOf, updateRecord, type Answer } from './store';
+import { answerOf, storeUnlessWorse, recordOf, updateRecord, type Answer } from './store';
 import type { CodeTask } from './task';
 
 export function codeTaskOf(step: CourseStep): CodeTask {
@@ -34,8 +34,8 @@ export function codeAnswer({ id, version }: CodeTask, { main, files }: Program, 
   return { text, score: hasPassed ? 1 : 0 };
 }
 
-export function keepPassedCode(task: CodeTask, code: Program): void {
-  keepUnlessWorse(task, codeAnswer(task, code, true));
+export function storePassedCode(task: CodeTask, code: Program): void {
+  storeUnlessWorse(task, codeAnswer(task, code, true));
   updateRecord(task, { migrated: digestOfCode(code) });
   writeWork(passedKey(task), digestOfCode(code), { asksBeforeClosing: false });
 }
@@ -44,7 +44,7 @@ export function keepPassedCode(task: CodeTask, code: Program): void {
 export function migrateCode(task: CodeTask, code: Program): void {
   const passed = readWork(passedKey(task));
   if (passed === null || passed === recordOf(task).migrated) return;
-  if (passed === digestOfCode(code)) keepPassedCode(task, code);
+  if (passed === digestOfCode(code)) storePassedCode(task, code);
 }
 
 export interface StepCode {

@@ -3,7 +3,7 @@
  * It never holds the scenario, which names the missing rule of a bug hunt.
  */
 import type { TimedAction, Tuned } from '../../engine/exercise-protocol';
-import { kept } from '../../state/kept';
+import { readStorage } from '../../state/storage';
 import { objectIn, readWork, writeWork } from '../../state/saved-work';
 import { canonicalJson } from './same-json';
 import { answerOf } from './store';
@@ -68,9 +68,9 @@ export function workIn(draft: ExerciseDraft | null): string {
 }
 
 /** The work that a reload will find, which is older if the storage is full. */
-export const workOnDisk = (task: Answerable): string => workIn(draftIn(kept(draftKey(task))));
+export const workOnDisk = (task: Answerable): string => workIn(draftIn(readStorage(draftKey(task))));
 
-export function keepDraft(task: Answerable, draft: ExerciseDraft): void {
+export function storeDraft(task: Answerable, draft: ExerciseDraft): void {
   const key = draftKey(task);
   const text = JSON.stringify(draft);
   const isKnown = [storedDraft(task), submittedDraft(task)].map(workIn).includes(workIn(draft));

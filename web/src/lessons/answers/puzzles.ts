@@ -26,6 +26,6 @@ export function lastShownPuzzle(task: Answerable): number {
   return typeof shown === 'number' ? shown : 0;
 }
 
-export function keepShownPuzzle(task: Answerable, shown: number): void {
+export function storeShownPuzzle(task: Answerable, shown: number): void {
   writeWork(draftKey(task), JSON.stringify({ shown }), { asksBeforeClosing: false });
 }

@@ -1,5 +1,5 @@
 /** Says where a learner's progress is kept, or that it is not. */
-import { canStore } from '../../state/kept';
+import { canStore } from '../../state/storage';
 import { isStorageRefusing } from '../../state/saved-work';
 
 export function StorageNote() {

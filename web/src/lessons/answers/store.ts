@@ -57,25 +57,25 @@ export function answerOf(task: Task): Answer | null {
 export const isWorse = (task: Task, answer: Answer): boolean => answer.score < (answerOf(task)?.score ?? 0);
 
 /** For an answer that the student has only tried, or loaded from a file. Returns whether it was taken. */
-export function keepIfBetter(task: Task, answer: Answer): boolean {
+export function storeIfBetter(task: Task, answer: Answer): boolean {
   const before = answerOf(task);
   const isBetter = before === null || answer.score > before.score;
   if (isBetter) updateRecord(task, { answer });
   return isBetter;
 }
 
-export function keepUnchecked(task: Task, answer: Answer): void {
-  keepIfBetter(task, { ...answer, unchecked: true });
+export function storeUnchecked(task: Task, answer: Answer): void {
+  storeIfBetter(task, { ...answer, unchecked: true });
 }
 
 /** Settings that the student only passed through may do worse on secret seeds than those that they check. */
-export function keepChecked(task: Task, answer: Answer): void {
-  if (answerOf(task)?.unchecked) keepUnlessWorse(task, answer);
-  else keepIfBetter(task, answer);
+export function storeChecked(task: Task, answer: Answer): void {
+  if (answerOf(task)?.unchecked) storeUnlessWorse(task, answer);
+  else storeIfBetter(task, answer);
 }
 
 /** For a task whose latest answer counts, except that an experiment never replaces a solution. */
-export function keepUnlessWorse(task: Task, answer: Answer): void {
+export function storeUnlessWorse(task: Task, answer: Answer): void {
   if (!isWorse(task, answer)) updateRecord(task, { answer });
 }
 

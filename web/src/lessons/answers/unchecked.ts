@@ -3,7 +3,7 @@ import type { Done, Judgement } from '../../engine/exercise-protocol';
 import { inquire } from '../examiner';
 import { solve } from '../progress';
 import { judgeAnswer, scored } from './score';
-import { answerOf, keepUnchecked } from './store';
+import { answerOf, storeUnchecked } from './store';
 import type { Answerable } from './task';
 
 let queue: Promise<unknown> = Promise.resolve();
@@ -12,7 +12,7 @@ let queue: Promise<unknown> = Promise.resolve();
  * Judges one attempt at a time, so that a press of "Check" never waits behind many. Returns the verdict of a solution.
  * Once a solution is stored, an attempt is judged only if `wantsVerdict` still holds when its turn comes.
  */
-export function keepIfSolved(
+export function storeIfSolved(
   task: Answerable,
   work: Done,
   wantsVerdict: () => boolean,
@@ -34,7 +34,7 @@ async function judgeAttempt(task: Answerable, work: Done): Promise<Judgement | n
   const answer = scored(task, handIn.answer, judged);
   if (answer?.score !== 1) return null;
 
-  keepUnchecked(task, answer);
+  storeUnchecked(task, answer);
   solve(task);
   return judged;
 }

@@ -7,7 +7,7 @@ import { examine } from '../examiner';
 import { migrate } from './migrate';
 import { isSameJson } from './same-json';
 import { judgeAnswer, scored } from './score';
-import { answerOf, keepIfBetter, keepUnlessWorse, type Answer } from './store';
+import { answerOf, storeIfBetter, storeUnlessWorse, type Answer } from './store';
 import { draftKey, type Answerable } from './task';
 
 const DEFAULT_REPLICAS = 3;
@@ -41,19 +41,19 @@ export async function changeResponse(task: Answerable, given: WhatIfResponse): P
   const response = isResized ? { ...given, moves: runs[size] ?? [] } : given;
   showResponse(task, response);
 
-  const judging = keepResponse(task, response);
+  const judging = storeResponse(task, response);
   pendingResponses.value = [...pendingResponses.peek(), judging];
   await judging;
   pendingResponses.value = pendingResponses.peek().filter((other) => other !== judging);
 }
 
-async function keepResponse(task: Answerable, response: WhatIfResponse): Promise<void> {
+async function storeResponse(task: Answerable, response: WhatIfResponse): Promise<void> {
   const answer = await answerFor(task, response);
   if (answer === null) return;
 
   // Another tab may have changed the draft while the core judged this response.
-  if (isSameJson(whatIfDraftOf(task).response, response)) keepUnlessWorse(task, answer);
-  else keepIfBetter(task, answer);
+  if (isSameJson(whatIfDraftOf(task).response, response)) storeUnlessWorse(task, answer);
+  else storeIfBetter(task, answer);
 }
 
 export async function answerFor(task: Answerable, response: WhatIfResponse): Promise<Answer | null> {

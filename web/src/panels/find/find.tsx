@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { cancel, found, goOn, looking, runUntil, typed, way, wrong, inquire } from '../../state/find';
-import { keepValues, watchExpression } from '../../state/values';
+import { syncValues, watchExpression } from '../../state/values';
 import { adopt } from '../../adopt';
 import { Builder } from '../expression/builder';
 import { closeBottomPanel, areBottomPanelsRestored } from '../view';
@@ -24,7 +24,7 @@ type Feedback = string | null;
 
 export function Find() {
   const said = useSignal<Feedback>(null);
-  useEffect(() => keepValues(slowFrame), []);
+  useEffect(() => syncValues(slowFrame), []);
   useEffect(() => cancel, []);
   return (
     <section class="logs-panel find" aria-label="Find" data-region tabIndex={-1}>

@@ -25,7 +25,7 @@ const LISTED = 100;
 const isOfField = computed(() => lookedFor.value !== '' && lookedFor.value === predicate.value);
 
 /** Extends the search as the run continues. */
-function keepUp(): () => void {
+function syncWithRun(): () => void {
   let known = '';
   return effect(() => {
     const now = slowFrame.value;
@@ -38,7 +38,7 @@ function keepUp(): () => void {
 }
 
 export function Moments({ said }: { said: string | null }) {
-  useEffect(keepUp, []);
+  useEffect(syncWithRun, []);
   const all = isOfField.value ? found.value : [];
   const before = useComputed(
     () => found.value.filter(({ processed }) => processed <= present.value).length,

@@ -15,7 +15,7 @@ import {
   took,
   trouble,
 } from '../../state/grader';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { bundledScenarios } from '../../state/scenarios';
 import { adopt } from '../../adopt';
 import { DropHere } from '../../ui/drop-here';
@@ -34,7 +34,7 @@ adopt(css);
 
 export function Grader() {
   useEffect(() => {
-    prepare(bundledScenarios).catch(() => tell('The course tests could not be loaded. Try again.', 'bad'));
+    prepare(bundledScenarios).catch(() => notify('The course tests could not be loaded. Try again.', 'bad'));
     return dismissUndo;
   }, []);
   return (

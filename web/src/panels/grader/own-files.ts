@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { textOf } from '../../engine/decoded';
 import { add, type CourseTest } from '../../state/grader';
 import { ScopedNotices } from '../../state/notices';
-import { keepShared, removeTest } from '../../state/own-tests';
+import { storeSharedTest, removeTest } from '../../state/own-tests';
 import { LARGEST } from '../open-text';
 
 export const refused = signal<string | null>(null);
@@ -28,8 +28,8 @@ const removed = new ScopedNotices();
 /** Removes a file from the list. Undo restores it without overwriting a newer file of the same name. */
 export function remove({ id, name, text }: CourseTest): void {
   removeTest(id);
-  const back = { text: 'Undo', press: () => keepShared(name, text) };
-  removed.tell(`“${name}” was removed from the list.`, 'info', back);
+  const back = { text: 'Undo', press: () => storeSharedTest(name, text) };
+  removed.notify(`“${name}” was removed from the list.`, 'info', back);
 }
 
 /** Closing the list ends the chance to undo. */

@@ -1,7 +1,7 @@
 /** Opens a test's seed on the stage, shortly before its failure. */
 import { scenarioOf, type CourseTest } from '../../state/grader';
 import { goTo, jump } from '../../state/moment';
-import { frame, tellOfRun, transport } from '../../state/run';
+import { frame, notifyAboutRun, transport } from '../../state/run';
 import type { Finding } from '../../grading/tally';
 import { GRADER_SPEED } from '../../state/transport';
 import { openDialog } from '../../ui/dialogs';
@@ -17,7 +17,7 @@ export async function openFinding(test: CourseTest, { seed, at, reasons }: Findi
   const when = at === null ? '' : `, at ${ms(at)} ms`;
   // A notice with a button stays open while the user looks for the cause.
   const back = { text: 'Back to the tests', press: () => (openDialog.value = 'grader') };
-  tellOfRun(`${test.name}, seed ${seed}${when}: ${reasons.join('; ')}`, back);
+  notifyAboutRun(`${test.name}, seed ${seed}${when}: ${reasons.join('; ')}`, back);
 }
 
 /** Opens a seed paused at `to`. Without it, plays from shortly before the first request commits. */

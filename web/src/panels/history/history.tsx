@@ -1,7 +1,7 @@
 /** The history panel: client operations over time, whether they are linearizable, and if not, why. */
 import { useEffect, useRef } from 'preact/hooks';
 import { goingTo, goTo } from '../../state/moment';
-import { keepPast, past } from '../../state/recording';
+import { syncPast, past } from '../../state/recording';
 import { adopt } from '../../adopt';
 import { ChartControls } from '../chart-controls';
 import { count, ms } from '../../ui/format';
@@ -26,7 +26,7 @@ const MAX_BUTTONS = 4;
 export function History() {
   const axis = useRef<SVGSVGElement>(null);
   const rows = useRef<SVGSVGElement>(null);
-  useEffect(keepPast, []);
+  useEffect(syncPast, []);
   return (
     <section
       class="logs-panel history"

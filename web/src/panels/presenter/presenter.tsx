@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { presenting, ask, closePanel, shown, view } from '../view';
-import { act, speed, tellOfMoment, transport } from '../../state/run';
+import { act, speed, notifyAboutMoment, transport } from '../../state/run';
 import { jumpTo } from '../../state/moment';
 import { speedName } from '../../state/transport';
 import { hasLeftStory } from '../../state/story';
@@ -47,7 +47,7 @@ function onFullScreen(): void {
 /** Goes on in the lesson, or plays to the scenario's next action or caption. */
 export async function nextStep(): Promise<void> {
   if (turnLesson.value) await turnLesson.value(1);
-  else if (!(await toNextStep())) tellOfMoment('Nothing more is scripted after this moment.');
+  else if (!(await toNextStep())) notifyAboutMoment('Nothing more is scripted after this moment.');
 }
 
 /** Clickers send PageDown and PageUp. This listens first, since the logs would scroll with them. */

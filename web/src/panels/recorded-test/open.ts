@@ -2,7 +2,7 @@
 import { batch } from '@preact/signals';
 import type { Playback } from '../../engine/playback/events';
 import { readRecordedTest } from '../../share/recorded-test';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { room, showBottomPanel, workbench } from '../view';
 import { showGroup } from './groups';
 import { TestPanel } from './panel';
@@ -16,7 +16,7 @@ const openPanel = (): void => void (workbench.value = BENCH);
 export async function openRecordedTest(file: Playback): Promise<boolean> {
   const read = readRecordedTest(file);
   if (typeof read === 'string') {
-    tell(`The explanation in this file is damaged (${read}), so only the run is shown.`, 'bad');
+    notify(`The explanation in this file is damaged (${read}), so only the run is shown.`, 'bad');
     return false;
   }
   const { reports, firstGroup, message, end } = read.test;

@@ -1,11 +1,11 @@
 /** Fetches the run that `raft-playground test --open` serves. `cli/test/explain/open.ts` is the other side. */
 import { TEST_RUNS } from '../../share/recorded-test';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { openElsewhere } from '../sources/open';
 
 export async function openServedTest(secret: string): Promise<void> {
   const response = await fetch(TEST_RUNS + encodeURIComponent(secret)).catch(() => null);
   const file = response?.ok ? await response.blob().catch(() => null) : null;
   if (file) await openElsewhere([new File([file], 'test.playback.jsonl')]);
-  else tell('This address is out of date. Run “raft-playground test” with --open again.', 'bad');
+  else notify('This address is out of date. Run “raft-playground test” with --open again.', 'bad');
 }

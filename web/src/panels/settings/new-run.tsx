@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { Settings } from '../../engine/protocol';
 import { keepSecret } from '../../state/limits';
 import { ask, beganAsStory, hidesRules, open, restart, scenarioText, settings } from '../../state/run';
-import { dismiss, notices, tell } from '../../state/notices';
+import { dismiss, notices, notify } from '../../state/notices';
 import { readNumber } from '../../ui/format';
 import { scenarioWith, withoutScript } from './rewrite-scenario';
 
@@ -47,7 +47,7 @@ export function NewRun({ run }: { run: Settings }) {
     if (why?.place.startsWith('scenario.actions')) {
       why = await opens(withoutScript(text));
       if (!why)
-        tell(
+        notify(
           'The new run skips the scenario’s actions, because they refer to replicas or clients that it does not have.',
         );
     }

@@ -6,7 +6,7 @@
  */
 import { effect } from '@preact/signals';
 import { fragmentOf, isLink, MAX_LINK_LENGTH, readLink } from '../../share/link';
-import { embedded, isOpenedAnew, keep, keptOnReload } from '../../state/kept';
+import { embedded, isOpenedAnew, writeStorage, readStorageOnReload } from '../../state/storage';
 import { activityOnStage, leaveActivity } from '../../state/learning';
 import { goingTo } from '../../state/moment';
 import { changes, frame, playing, runsSeen } from '../../state/run';
@@ -46,10 +46,10 @@ let viewOfEntry: DialogName | undefined;
 let following = 0;
 
 /** Starts syncing the URL. In an embed that is the frame's URL, which is not visible. `restore` runs before the URL opens. */
-export async function keepAddress(restore?: () => Promise<void>): Promise<void> {
+export async function syncAddress(restore?: () => Promise<void>): Promise<void> {
   addEventListener('hashchange', () => void openAddress());
   if (!embedded) document.body.addEventListener('click', followLink);
-  const coveredRun = embedded ? null : keptOnReload(COVERED_RUN);
+  const coveredRun = embedded ? null : readStorageOnReload(COVERED_RUN);
   if (coveredRun && routeOf(location.hash)) await openRun(coveredRun, false);
   await restore?.();
   await openAddress(isOpenedAnew());
@@ -161,7 +161,7 @@ function showAddress(): void {
   if (following > 0 || hasUnopenedLink()) return;
   const shown = embedded ? null : openView.peek();
   const cover = shown?.address ?? activityOnStage.peek() ?? workbench.peek()?.address ?? null;
-  if (!embedded) keep(COVERED_RUN, cover && runFragment, 'sessionStorage');
+  if (!embedded) writeStorage(COVERED_RUN, cover && runFragment, 'sessionStorage');
   const fragment = cover ?? runFragment;
   const next = location.href.split('#')[0]! + fragment;
   if (shown?.name !== viewOfEntry) history.pushState(stateOf(fragment), '', next);

@@ -1,12 +1,12 @@
 /** Opens `#scenario.ID`, with which the catalog and the manual link to a bundled scenario. */
 import { leaveActivity } from '../../state/learning';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { scenario } from '../../state/scenario-list';
 import { openAtStart } from '../gallery/open-at-start';
 
 export async function openBundled(id: string): Promise<void> {
   const found = scenario(id);
-  if (found === undefined) return void tell('This link points to a scenario that this page does not have.');
+  if (found === undefined) return void notify('This link points to a scenario that this page does not have.');
 
   await leaveActivity();
   await openAtStart(found);

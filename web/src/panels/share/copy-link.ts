@@ -1,7 +1,7 @@
 /** Shares the current run as a link, or as a file if it is too long for one. */
 import { fragmentOf, MAX_LINK_LENGTH, snippetOf } from '../../share/link';
 import { RUN_FILE, runFileOf, type SharedRun } from '../../share/shared-run';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { pause } from '../../state/run';
 import { copied, copyByHand } from '../../ui/clipboard';
 import { download, fileName } from '../../ui/download';
@@ -13,7 +13,7 @@ async function shareable(): Promise<SharedRun | null> {
   pause();
   const run = await runOnScreen();
   const why = run === null ? 'The run cannot be shared now. Try again.' : whyNotShareable(run);
-  if (why !== null) tell(why, 'bad');
+  if (why !== null) notify(why, 'bad');
   return why === null ? run : null;
 }
 
@@ -29,7 +29,7 @@ export const copyEmbedding = (): Promise<void> =>
 async function copy(what: string, textWith: (fragment: string) => string): Promise<void> {
   const made = fragmentToShare().then((fragment) => (fragment === null ? null : textWith(fragment)));
   if (await copied(made)) {
-    tell(`${what} was copied.`, 'good');
+    notify(`${what} was copied.`, 'good');
     return;
   }
   const text = await made;
@@ -43,7 +43,7 @@ async function fragmentToShare(): Promise<string | null> {
   const fragment = await fragmentOf(run);
   if (fragment.length <= MAX_LINK_LENGTH) return fragment;
   const length = fragment.length.toLocaleString('en');
-  tell(
+  notify(
     `The run is too long for a link: ${length} characters. Many sites truncate links at ${MAX_LINK_LENGTH.toLocaleString('en')}.`,
     'info',
     {

@@ -4,8 +4,8 @@ import type { BadInput } from '../../engine/protocol';
 import type { SharedMoment, SharedRun, SharedView } from '../../share/shared-run';
 import { withGrader } from '../../engine/test-file';
 import { goingTo, goTo } from '../../state/moment';
-import { dismiss, tell, tellWrong } from '../../state/notices';
-import { keepShared } from '../../state/own-tests';
+import { dismiss, notify, notifyError } from '../../state/notices';
+import { storeSharedTest } from '../../state/own-tests';
 import { fetched } from '../../state/parts';
 import { ask, changes, frame, settings, transport } from '../../state/run';
 import { bundledScenarios } from '../../state/scenarios';
@@ -15,7 +15,7 @@ import { openText } from '../open-text';
 import { replicaIndex } from '../cluster-status';
 import { areBottomPanelsRestored, bottomPanels, opened, room, view } from '../view';
 import { inheritFields } from './on-screen';
-import { isOpenedAnew } from '../../state/kept';
+import { isOpenedAnew } from '../../state/storage';
 
 /** Events that the replay may overshoot by: an advance stops at a time, not at an event count. */
 const MAX_EXTRA_EVENTS = 50_000;
@@ -26,7 +26,7 @@ const SLOW_REPLAY_MS = 400;
 /** `from` names the source file, if there is one. `isNew` is false when a reload reopens the run. */
 export async function openShared(read: SharedRun | BadInput, from?: string, isNew = true): Promise<boolean> {
   if ('place' in read) {
-    tellWrong(read, from);
+    notifyError(read, from);
     return false;
   }
   const { scenario } = read;
@@ -36,7 +36,7 @@ export async function openShared(read: SharedRun | BadInput, from?: string, isNe
   // The sender selected it to show its state.
   if (isNew && read.view.selected && !opened.peek().includes('inspector'))
     opened.value = [...opened.peek(), 'inspector'];
-  if (isNew && typeof scenario !== 'string') keepShared(scenario.name, scenario.text);
+  if (isNew && typeof scenario !== 'string') storeSharedTest(scenario.name, scenario.text);
   if ((await arrive(read.moment)) !== 'another') return true;
   // A bundled scenario may have changed since the link was made.
   const earlier = typeof scenario === 'string' ? await earlierOf(scenario) : [];
@@ -46,7 +46,7 @@ export async function openShared(read: SharedRun | BadInput, from?: string, isNe
   }
   // No version matches, so show the latest.
   if (earlier.length > 0 && (await openWith(found, read, from))) await arrive(read.moment);
-  tell(
+  notify(
     'This run differs from the one that was shared. The link was changed, or made by another version of the page.',
   );
   return true;
@@ -77,7 +77,7 @@ async function bundled(id: string): Promise<Named | null> {
   const found = all.find((one) => one.id === id);
   const text = found ? await fetched(found.load) : (await earlierOf(id))[0];
   if (text) return { text, name: found?.title ?? id };
-  if (!found) tell(`link.scenario: this page has no scenario called ${JSON.stringify(id)}`, 'bad');
+  if (!found) notify(`link.scenario: this page has no scenario called ${JSON.stringify(id)}`, 'bad');
   return null;
 }
 
@@ -117,13 +117,13 @@ async function goBounded(to: number, processed: number): Promise<boolean> {
     if (goingTo.peek() === to) goingTo.value = null;
   };
   const late = setTimeout(() => {
-    notice = tell('Replaying the run up to the shared moment.', 'info', { text: 'Stop here', press: stop });
+    notice = notify('Replaying the run up to the shared moment.', 'info', { text: 'Stop here', press: stop });
   }, SLOW_REPLAY_MS);
   const off = effect(() => {
     const seen = frame.value?.counters.processed ?? 0;
     if (goingTo.value !== to || seen <= processed + MAX_EXTRA_EVENTS) return;
     stop();
-    tell('link.moment: reaching it takes more events than the link says; the run stops here.', 'bad');
+    notify('link.moment: reaching it takes more events than the link says; the run stops here.', 'bad');
   });
   await goTo(to);
   off();

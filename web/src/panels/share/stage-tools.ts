@@ -1,6 +1,6 @@
 /** Opens `#play.TOOL`, with which the search links to a tool of the current run. */
 import type { StageTool } from '../../site/destinations';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { can } from '../../state/run';
 import { openDialog } from '../../ui/dialogs';
 import { ask, settingsOpen, showBottomPanel, view } from '../view';
@@ -26,11 +26,11 @@ const OPENERS: Record<StageTool, Opener> = {
 
 export function openStageTool(name: string): void {
   if (!Object.hasOwn(OPENERS, name)) {
-    tell('This link points to a tool that this page does not have.');
+    notify('This link points to a tool that this page does not have.');
     return;
   }
 
   const opener = OPENERS[name as StageTool];
-  if (opener.needs && !can(opener.needs)) tell('The run on the stage does not have this tool.');
+  if (opener.needs && !can(opener.needs)) notify('The run on the stage does not have this tool.');
   else opener.open();
 }

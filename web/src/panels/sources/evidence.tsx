@@ -3,7 +3,7 @@ import { messageIn } from '../../sources/logs/errors';
 import type { Quote } from '../../sources/logs/line-index';
 import type { DocLink } from '../../sources/logs/vendor-docs';
 import type { Report } from '../../sources/logs/why';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { copied, copyByHand } from '../../ui/clipboard';
 import { splitWhy } from './heading';
 import { showAt } from './open';
@@ -81,7 +81,7 @@ export function Advice({
 export function Copy({ lines }: { lines: () => string[] }) {
   const copy = async (): Promise<void> => {
     const text = lines().join('\n');
-    if (await copied(Promise.resolve(text))) tell('Copied the answer and its log lines.', 'good');
+    if (await copied(Promise.resolve(text))) notify('Copied the answer and its log lines.', 'good');
     else copyByHand('answer', text);
   };
   return <button onClick={() => void copy()}>Copy</button>;

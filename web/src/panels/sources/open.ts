@@ -8,10 +8,10 @@ import type { Loss, Report } from '../../sources/logs/why';
 import type { Opened } from '../../sources/sources';
 import type { Job, Outcome, SourceCalls } from '../../sources/worker';
 import { goTo } from '../../state/moment';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { fetched } from '../../state/parts';
 import { setSpeedOfRun, showPlayback } from '../../state/playback';
-import { playback, tellOfMoment, tellOfRun, transport } from '../../state/run';
+import { playback, notifyAboutMoment, notifyAboutRun, transport } from '../../state/run';
 import { onDemand } from '../../ui/on-demand';
 import { inWorker, Remote } from '../../workers/remote';
 import { openText } from '../open-text';
@@ -50,7 +50,7 @@ async function work(job: Job): Promise<Outcome | null> {
     .catch(() => ({ refused: 'Part of the page could not be loaded. Try again.' }));
   if (working.peek()?.cancel !== cancel) return null;
   cancel();
-  if ('refused' in outcome) tell(outcome.refused, 'bad');
+  if ('refused' in outcome) notify(outcome.refused, 'bad');
   return outcome;
 }
 
@@ -97,7 +97,7 @@ export async function showOther(read: Playback, notes: string[] = []): Promise<v
   const recorded =
     read.header.test === undefined ? null : await fetched(() => import('../recorded-test/open'));
   if (!(await recorded?.openRecordedTest(read))) await showPlayback(read);
-  if (notes.length > 0) tellOfRun(notes.join(' '));
+  if (notes.length > 0) notifyAboutRun(notes.join(' '));
   if (read.header.members.length > 0) return;
   showBottomPanel('history');
   await goTo(read.events.at(-1)?.at ?? 0);
@@ -130,7 +130,7 @@ export async function showAt(wall: number): Promise<void> {
   }
   await goTo(Math.min(timeOfWall(read.header, wall), read.header.end!));
   if (wall < read.header.epoch!)
-    tellOfMoment('This happened too early to show: the logs are long, so the stage only has their end.');
+    notifyAboutMoment('This happened too early to show: the logs are long, so the stage only has their end.');
 }
 
 export async function watch({ at, fault }: Loss): Promise<void> {

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { BranchView, TimelineView } from '../../engine/protocol';
 import { goTo } from '../../state/moment';
 import { frame, settings } from '../../state/run';
-import { deleteBranch, keepTimeline, nameBranch, timeline } from '../../state/timeline';
+import { deleteBranch, syncTimeline, nameBranch, timeline } from '../../state/timeline';
 import { adopt } from '../../adopt';
 import { closeBottomPanel } from '../view';
 import { ms, plural } from '../../ui/format';
@@ -26,7 +26,7 @@ const compared = signal<number | null>(null);
 const ROW = 26;
 
 export function Branches() {
-  useEffect(keepTimeline, []);
+  useEffect(syncTimeline, []);
   const now = timeline.value;
   const other = now?.branches.find(({ number }) => number === compared.value && number !== now.current);
   return (

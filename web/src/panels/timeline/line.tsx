@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { BranchView, Landmark } from '../../engine/protocol';
 import { goTo, redo, undo, jumpTo, landmark, LANDMARKS } from '../../state/moment';
 import { frame, settings } from '../../state/run';
-import { keepTimeline, timeline } from '../../state/timeline';
+import { syncTimeline, timeline } from '../../state/timeline';
 import { captions } from '../../state/tour';
 import { adopt } from '../../adopt';
 import { Select } from '../../ui/select';
@@ -20,7 +20,7 @@ import css from './timeline.css?inline';
 adopt(css);
 
 export function TimeLine() {
-  useEffect(keepTimeline, []);
+  useEffect(syncTimeline, []);
   return (
     <div class="time-line">
       <Track />

@@ -26,7 +26,7 @@ export function follow(at: number): void {
 }
 
 /** Returns a function that stops asking. */
-export function keepAnswered(question: Question): () => void {
+export function syncAnswer(question: Question): () => void {
   let told = '';
   answer.value = null;
   wanted.value = true;

@@ -7,10 +7,10 @@ import { question, selected } from '../../state/selection';
 import { adopt } from '../../adopt';
 import { count, exactMs } from '../../ui/format';
 import { room, view } from '../view';
-import { answer, follow, held, keepAnswered, wanted } from './answer';
+import { answer, follow, held, syncAnswer, wanted } from './answer';
 import css from './why.css?inline';
 import { ruleSentence } from '../../state/rules';
-import { embedded } from '../../state/kept';
+import { embedded } from '../../state/storage';
 
 adopt(css);
 
@@ -18,7 +18,7 @@ export function Why({ of }: { of: Question }) {
   const head = useRef<HTMLElement>(null);
   useEffect(() => {
     head.current?.focus();
-    return keepAnswered(of);
+    return syncAnswer(of);
   }, [of]);
   closeWithAnotherChoice();
   useEffect(() => closeWithAnotherBranch(of), [of]);

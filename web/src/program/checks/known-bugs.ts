@@ -4,7 +4,7 @@ import { loadCoreOnPage } from '../../engine/core-on-page';
 import type { Recheck } from '../../engine/pkg/raft_playground.js';
 import { foundIn, isFoundSchedule, type FoundSchedule } from '../../grading/found-schedule';
 import { actionLinesOf, type ProgramBug } from '../../grading/search-program';
-import { keep, kept } from '../../state/kept';
+import { writeStorage, readStorage } from '../../state/storage';
 import { draft } from '../draft';
 import { openWork } from '../storage/works';
 import { codeOf, isOfThisCode, searchPanel, version } from './panel';
@@ -75,7 +75,7 @@ async function refuseIfDamaged(found: FoundSchedule, files: unknown): Promise<vo
   searchPanel.say(`Its schedule cannot run. ${mistake.place}: ${mistake.message}.`, false, files);
 }
 
-const KEPT = 'raft-playground.known-bugs';
+const STORAGE_KEY = 'raft-playground.known-bugs';
 
 interface Stored {
   work: string;
@@ -84,7 +84,7 @@ interface Stored {
 
 function stored(): Stored | null {
   try {
-    const { work, bugs } = JSON.parse(kept(KEPT) ?? '') as Stored;
+    const { work, bugs } = JSON.parse(readStorage(STORAGE_KEY) ?? '') as Stored;
     return { work, bugs: bugs.filter(({ found, later }) => isFoundSchedule(found) && Array.isArray(later)) };
   } catch {
     return null;
@@ -106,7 +106,7 @@ export function loadBugs(): void {
 }
 
 export function forgetBugs(): void {
-  if (stored()?.work === openWork.peek()?.id) keep(KEPT, null);
+  if (stored()?.work === openWork.peek()?.id) writeStorage(STORAGE_KEY, null);
   batch(() => {
     knownBugs.value = [];
     searchPanel.found.value = null;
@@ -116,5 +116,6 @@ export function forgetBugs(): void {
 effect(() => {
   const bugs = knownBugs.value.map((bug) => ({ ...bug, foundIn: codeOf.get(bug.found)?.version }));
   const work = openWork.peek()?.id;
-  if (work !== undefined && bugs.length > 0) keep(KEPT, JSON.stringify({ work, bugs } satisfies Stored));
+  if (work !== undefined && bugs.length > 0)
+    writeStorage(STORAGE_KEY, JSON.stringify({ work, bugs } satisfies Stored));
 });

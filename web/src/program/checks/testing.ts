@@ -6,7 +6,7 @@ import { Sandbox } from '../../guests/sandbox/sandbox';
 import type { ShownFinding } from '../../guests/service';
 import type { SharedProgram } from '../../share/shared-program';
 import { bundledTests, runsOf, type CourseTest } from '../../state/grader';
-import { keep, kept } from '../../state/kept';
+import { writeStorage, readStorage } from '../../state/storage';
 import { pauseFor } from '../../state/run';
 import { headingOf } from '../../grading/report';
 import { NOTHING, withReport, type Finding, type Tally } from '../../grading/tally';
@@ -31,7 +31,7 @@ interface Results {
   byTest: [name: string, result: Result][];
 }
 
-const KEPT = 'raft-playground.program-results';
+const STORAGE_KEY = 'raft-playground.program-results';
 
 /** Each sandbox holds an interpreter of some 100 MB. */
 const MOST_SANDBOXES = 16;
@@ -69,7 +69,7 @@ export const progress = signal<{ done: number; all: number } | null>(null);
 
 function stored(): Results | null {
   try {
-    const read = JSON.parse(kept(KEPT) ?? '') as Partial<Results>;
+    const read = JSON.parse(readStorage(STORAGE_KEY) ?? '') as Partial<Results>;
     const isWhole =
       read.version === 1 && read.byTest?.every(([, { tally }]) => Array.isArray(tally.findings));
     return isWhole ? (read as Results) : null;
@@ -95,7 +95,7 @@ export async function runTests(tests: readonly CourseTest[], seeds: number): Pro
   const count = { done: 0, all: tests.length * seeds };
   const show = (): void => {
     all.value = { version: 1, code: codeOf(program), byTest: [...byTest] };
-    keep(KEPT, JSON.stringify(all.peek()));
+    writeStorage(STORAGE_KEY, JSON.stringify(all.peek()));
     progress.value = { ...count };
   };
   const mine = (sandboxes = new Pool(() => new Sandbox(), Math.min(MOST_SANDBOXES, count.all)));

@@ -3,15 +3,15 @@ import { computed, signal } from '@preact/signals';
 import { codeIn } from '../../guests/guest';
 import { BUILDS, type BuildNews } from '../../share/builds';
 import { readProgramFile, type SharedProgram } from '../../share/shared-program';
-import { keep, kept } from '../../state/kept';
-import { tell, tellWrong } from '../../state/notices';
+import { writeStorage, readStorage } from '../../state/storage';
+import { notify, notifyError } from '../../state/notices';
 import { draft, isSameCode, loaded, reopen, replace } from '../draft';
 import { forgetRun, isOutdated, run, started } from '../running';
 import type { Work } from '../storage/work';
 import { edit, openWork, works } from '../storage/works';
 
 /** The secret of the address, for a reload. */
-const KEPT = 'raft-playground.builds';
+const STORAGE_KEY = 'raft-playground.builds';
 
 const origin = signal<string | undefined>(undefined);
 const last = signal<Exclude<BuildNews, { state: 'built' }> | { state: 'built' } | null>(null);
@@ -24,14 +24,14 @@ let source: EventSource | undefined;
 /** `show` gets a function that opens and runs the first build. Without it, builds only update her work. */
 export function followBuilds(secret: string, show?: (open: () => void) => void): void {
   source?.close();
-  keep(KEPT, secret, 'sessionStorage');
+  writeStorage(STORAGE_KEY, secret, 'sessionStorage');
   source = new EventSource(BUILDS + encodeURIComponent(secret));
   source.onmessage = ({ data }: MessageEvent<string>) => {
     const news = JSON.parse(data) as BuildNews;
     last.value = news.state === 'built' ? { state: 'built' } : news;
     if (news.state !== 'built') return;
     const program = readProgramFile(news.file);
-    if (!('files' in program)) tellWrong(program);
+    if (!('files' in program)) notifyError(program);
     else if (show) show(() => openFirst(program));
     else void loaded.then(() => update(program));
     show = undefined;
@@ -40,12 +40,12 @@ export function followBuilds(secret: string, show?: (open: () => void) => void):
     last.value = null;
     // The browser connects again by itself, unless the server has refused the secret. A reload is an error too.
     if (show && source?.readyState === EventSource.CLOSED)
-      tell('This address is out of date. Run “raft-playground open FOLDER” again.', 'bad');
+      notify('This address is out of date. Run “raft-playground open FOLDER” again.', 'bad');
   };
 }
 
 export function followAgain(): void {
-  const secret = kept(KEPT, 'sessionStorage');
+  const secret = readStorage(STORAGE_KEY, 'sessionStorage');
   if (secret !== null && !location.hash.startsWith('#go.')) followBuilds(secret);
 }
 

@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import { fileOfStep, planOf, readStep, starterOf, stepVersionOf, type Step } from '../../grading/steps';
 import type { Language } from '../../guests/guest';
-import { keepPassedCode, migrateCode } from '../../lessons/answers/code';
+import { storePassedCode, migrateCode } from '../../lessons/answers/code';
 import type { CodeTask } from '../../lessons/answers/task';
 import { solveCodeStep, solvedCodeSteps } from '../../lessons/code-steps';
 import { room } from '../../panels/view';
@@ -71,7 +71,7 @@ export async function check(step: Step): Promise<void> {
     files,
   );
   passed.value = files;
-  keepPassedCode(taskOf(named), { main, files });
+  storePassedCode(taskOf(named), { main, files });
   solveCodeStep(step.id);
   // Show her code at work. The course's tests take minutes, and she may be watching something else by then.
   if (draft.peek()?.files === files && !step.courseTests) await openSchedule({ actions: [], now: 0 }, null);

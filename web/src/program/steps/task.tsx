@@ -10,16 +10,16 @@ import { course } from '../../panels/course';
 import { idOfStep, type Course } from '../../share/course';
 import { codeHandInFile } from '../../share/shared-program';
 import { ActivityFrame } from '../../site/frame';
-import { keepCodingLanguage } from '../../state/coding-language';
+import { storeCodingLanguage } from '../../state/coding-language';
 import { NextLink } from '../../site/next';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { fetched } from '../../state/parts';
 import { download, fileName } from '../../ui/download';
 import { draft, focusAsked, showLine } from '../draft';
 import { solved } from './stepping';
 
 /** The next step opens in the same language. */
-const keepDraftsLanguage = (): void => keepCodingLanguage(languageOf(draft.peek()!));
+const storeDraftsLanguage = (): void => storeCodingLanguage(languageOf(draft.peek()!));
 
 export const assignmentOf = ({ id }: Step): Course | null =>
   course.value?.steps?.some((one) => idOfStep(one) === id) ? course.value : null;
@@ -45,7 +45,7 @@ export function Task({ step, isDone }: TaskProps) {
       isDone={isDone}
       // The workbench moves the focus, since this card may be hidden.
       focusKey={null}
-      onNext={keepDraftsLanguage}
+      onNext={storeDraftsLanguage}
     >
       <Prose of={step.text} />
       <Methods title="Write" names={missing} />
@@ -57,7 +57,7 @@ export function Task({ step, isDone }: TaskProps) {
 /** The card's button, for when the card is hidden. */
 export function NextAfterSolved({ step, isDone }: TaskProps) {
   if (!solved.value.includes(step.id)) return null;
-  return <NextLink key={step.id} after={`code ${step.id}`} isDone={isDone} onClick={keepDraftsLanguage} />;
+  return <NextLink key={step.id} after={`code ${step.id}`} isDone={isDone} onClick={storeDraftsLanguage} />;
 }
 
 /** Each name leads to the head of its method. */
@@ -67,7 +67,7 @@ function Methods({ title, names }: { title: string; names: string[] }) {
     const head = new RegExp(`^\\s+(def ${name}\\(|${name} ?\\(.*\\{)`);
     const line = files[main]!.split('\n').findIndex((text) => head.test(text)) + 1;
     if (line === 0) {
-      tell(`${main} no longer has a method ${name}.`);
+      notify(`${main} no longer has a method ${name}.`);
       return;
     }
 
@@ -96,7 +96,7 @@ async function saveAssignment(assignment: Course, step: Step): Promise<void> {
   const saved = await fetched(async () =>
     (await import('../../lessons/course-submission')).saveSubmission(assignment, inEditor),
   );
-  if (saved) tell(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info');
+  if (saved) notify(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info');
 }
 
 export function HandIn({ step, close }: { step: Step; close(): void }) {
@@ -106,7 +106,7 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
   const save = (event: Event): void => {
     event.preventDefault();
     const [name, { main, files }] = [tag.peek().trim(), draft.peek()!];
-    if (name === '') tell('Enter your name or ID to save a submission.', 'bad');
+    if (name === '') notify('Enter your name or ID to save a submission.', 'bad');
     else if (assignment) void saveAssignment(assignment, step);
     else
       download(

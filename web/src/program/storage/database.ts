@@ -1,6 +1,6 @@
 /** The IndexedDB database of programs. Every function rejects if the browser refuses. */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import { embedded, isKeptByNewer } from '../../state/kept';
+import { embedded, isStoredByNewerVersion } from '../../state/storage';
 
 /** One piece of work. Later versions may add fields, which a write keeps. */
 export interface WorkRecord {
@@ -51,7 +51,7 @@ function connect(): Promise<Database> {
 }
 
 async function withDatabase<T>(use: (database: Database) => Promise<T>): Promise<T> {
-  if (embedded || isKeptByNewer()) throw new Error('this page stores nothing');
+  if (embedded || isStoredByNewerVersion()) throw new Error('this page stores nothing');
   if (isOverdue) throw new Error('IndexedDB is not responding');
   if (connection) {
     try {

@@ -1,5 +1,5 @@
 /** Programs in `localStorage`: those that release 0.1 kept there, and backups of edits that a closing tab had not stored. */
-import { keep, kept } from '../../state/kept';
+import { writeStorage, readStorage } from '../../state/storage';
 import { isRecord, type WorkRecord } from './database';
 
 const OLD_OPEN = 'raft-playground.program';
@@ -7,7 +7,7 @@ const OLD_EARLIER = 'raft-playground.earlier-programs';
 const OLD_STEP = 'raft-playground.step.';
 const BACKUP = 'raft-playground.unsaved.';
 
-function keptNames(prefix: string): string[] {
+function storedNames(prefix: string): string[] {
   try {
     const names = Array.from({ length: localStorage.length }, (_, nth) => localStorage.key(nth) ?? '');
     return names.filter((name) => name.startsWith(prefix)).sort();
@@ -27,8 +27,8 @@ export interface OldProgram {
 
 /** The programs of release 0.1, the latest first, and a function to call once the database has them all. */
 export function oldPrograms(): { programs: OldProgram[]; remove(): void } {
-  const texts = [...keptNames(OLD_STEP), OLD_OPEN, OLD_EARLIER].flatMap((name) => {
-    const text = kept(name);
+  const texts = [...storedNames(OLD_STEP), OLD_OPEN, OLD_EARLIER].flatMap((name) => {
+    const text = readStorage(name);
     return text === null ? [] : [{ name, text }];
   });
   return {
@@ -46,7 +46,7 @@ export function oldPrograms(): { programs: OldProgram[]; remove(): void } {
     ),
     remove() {
       // A tab that still runs the old release may have written since. The next load takes that over.
-      for (const { name, text } of texts) if (kept(name) === text) keep(name, null);
+      for (const { name, text } of texts) if (readStorage(name) === text) writeStorage(name, null);
     },
   };
 }
@@ -57,17 +57,17 @@ export interface Backup extends WorkRecord {
 }
 
 /** Returns the name that it is kept under, or null if the browser refuses. */
-export function keepBackup(backup: Backup): string | null {
+export function storeBackup(backup: Backup): string | null {
   const name = `${BACKUP}${backup.writer}.${backup.id}`;
   const text = JSON.stringify(backup);
-  keep(name, text);
-  return kept(name) === text ? name : null;
+  writeStorage(name, text);
+  return readStorage(name) === text ? name : null;
 }
 
 export function backups(): { name: string; backup: Backup }[] {
-  return keptNames(BACKUP).flatMap((name) => {
+  return storedNames(BACKUP).flatMap((name) => {
     try {
-      const read = JSON.parse(kept(name) ?? '') as Partial<Backup>;
+      const read = JSON.parse(readStorage(name) ?? '') as Partial<Backup>;
       const base = typeof read.base === 'string' ? read.base : null;
       return isRecord(read) ? [{ name, backup: { ...read, base } }] : [];
     } catch {

@@ -4,10 +4,10 @@
  */
 import { batch, signal } from '@preact/signals';
 import type { SharedProgram } from '../../share/shared-program';
-import { keep } from '../../state/kept';
-import { tell } from '../../state/notices';
+import { writeStorage } from '../../state/storage';
+import { notify } from '../../state/notices';
 import { readAll, update, type WorkRecord } from './database';
-import { backups, keepBackup, oldPrograms } from './local-programs';
+import { backups, storeBackup, oldPrograms } from './local-programs';
 import { haveSameCode, isSameCode, isSameWork, newId, programIn, stepKey, Work } from './work';
 
 const THIS_PAGE = newId();
@@ -92,7 +92,7 @@ async function write(work: Work): Promise<void> {
   if (written && written.id !== work.id) {
     work.id = written.id;
     list();
-    tell(
+    notify(
       `Another tab changed ${program?.main ?? 'this program'} too. Both versions are under “Steps and programs”.`,
     );
     await read();
@@ -100,7 +100,7 @@ async function write(work: Work): Promise<void> {
 }
 
 function dropBackups(work: Work): void {
-  for (const name of work.backups) keep(name, null);
+  for (const name of work.backups) writeStorage(name, null);
   work.backups.clear();
 }
 
@@ -235,7 +235,7 @@ export async function remove(work: Work): Promise<void> {
       stored && !haveSameCode(stored.file, work.base) ? undefined : null;
     if (work.base !== null && (await update(work.id, unlessChanged)) !== null) {
       await read();
-      tell('Another tab has just changed this program, so it was not deleted.');
+      notify('Another tab has just changed this program, so it was not deleted.');
       return;
     }
     dropBackups(work);
@@ -244,7 +244,7 @@ export async function remove(work: Work): Promise<void> {
       list(works.peek().filter((other) => other !== work));
     });
   });
-  if (!isAnswered) tell('The browser could not delete this program.', 'bad');
+  if (!isAnswered) notify('The browser could not delete this program.', 'bad');
   // Now there may be room for what was refused.
   await flush();
 }
@@ -258,7 +258,7 @@ export function backUp(): boolean {
     .peek()
     .filter((work) => work.isOnlyCopy.peek())
     .map((work) => {
-      const name = keepBackup({ ...work.record, base: work.base });
+      const name = storeBackup({ ...work.record, base: work.base });
       if (name !== null) work.backups.add(name);
       return name;
     });

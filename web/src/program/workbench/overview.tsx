@@ -5,7 +5,7 @@ import { STEPS } from '../../grading/steps';
 import { languageOf, type Language } from '../../guests/guest';
 import { starter, STARTERS, type Starter } from '../../guests/starters';
 import { pickFile } from '../../panels/scenario-list';
-import { keepCodingLanguage, keptCodingLanguage, LANGUAGES } from '../../state/coding-language';
+import { storeCodingLanguage, storedCodingLanguage, LANGUAGES } from '../../state/coding-language';
 import { Segments } from '../../ui/fields';
 import { Icon } from '../../ui/icons';
 import { bringsGo, draft, path, postponed, replace, whenStored, type Path } from '../draft';
@@ -25,7 +25,7 @@ const OWN_LANGUAGES: [Language | 'go', string][] = [...LANGUAGES, ['go', 'Go']];
 function choose(language: Language | 'go'): void {
   bringsGo.value = language === 'go';
   if (language === 'go') return;
-  keepCodingLanguage(language);
+  storeCodingLanguage(language);
   chosen.value = language;
 }
 
@@ -33,7 +33,7 @@ function choose(language: Language | 'go'): void {
 export function language(): Language | null {
   const fallback = chosen.value ?? (draft.value && !draft.value.go ? languageOf(draft.value) : null);
   // Another tab, or the list of a course, may have asked her.
-  return keptCodingLanguage() ?? fallback;
+  return storedCodingLanguage() ?? fallback;
 }
 
 const PATHS: [Path, string, string][] = [

@@ -1,9 +1,9 @@
 /** The border between the editor and the stage. It can be dragged, clicked, or moved with the arrow keys. */
 import { effect, signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { keep, kept } from '../../state/kept';
+import { writeStorage, readStorage } from '../../state/storage';
 
-const KEPT = 'raft-playground.bench-width';
+const STORAGE_KEY = 'raft-playground.bench-width';
 
 /** In CSS pixels. The style sheet also keeps room for the stage. */
 const NARROWEST = 400;
@@ -13,13 +13,13 @@ const CLICK_STEP = 120;
 const SLACK = 4;
 
 /** The editor's width as she chose it. Zero leaves it to the style sheet. */
-const chosen = signal(Math.max(0, Number(kept(KEPT)) || 0));
+const chosen = signal(Math.max(0, Number(readStorage(STORAGE_KEY)) || 0));
 
 effect(() => {
   const { style } = document.documentElement;
   if (chosen.value === 0) style.removeProperty('--chosen-width');
   else style.setProperty('--chosen-width', `${Math.max(NARROWEST, chosen.value)}px`);
-  keep(KEPT, chosen.value === 0 ? null : String(chosen.value));
+  writeStorage(STORAGE_KEY, chosen.value === 0 ? null : String(chosen.value));
 });
 
 export function Splitter() {

@@ -5,7 +5,7 @@ import { ACTION_NAMES } from '../../lessons/actions';
 import { timed } from '../../lessons/watch-progress';
 import { inquire } from '../../lessons/examiner';
 import { title } from '../../panels/open-text';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { actions, frame, scenarioText, settings } from '../../state/run';
 import { at, draft, validation, replace, textOf, write, written } from './draft';
 import { objectIn, valueAt, type Json, type JsonObject } from './json';
@@ -40,7 +40,7 @@ const DROPPED_FIELDS = ['title', 'about', 'section', 'shows', 'captions', 'end_m
 
 async function captureRun(): Promise<CapturedRun | null> {
   if (isSecret.peek()) {
-    tell(SECRET_RUN_ERROR, 'bad');
+    notify(SECRET_RUN_ERROR, 'bad');
     return null;
   }
   const now = frame.peek()?.now ?? 0;

@@ -22,8 +22,8 @@ import {
   readProgramFile,
   type SharedProgram,
 } from '../../share/shared-program';
-import { keep, kept } from '../../state/kept';
-import { tell } from '../../state/notices';
+import { writeStorage, readStorage } from '../../state/storage';
+import { notify } from '../../state/notices';
 import { methodsOf, MOST_SCHEDULES, readStep, STEPS, withBodies, type Step } from '../../grading/steps';
 import { addStep } from '../course-steps';
 
@@ -49,7 +49,7 @@ function draftIn(text: string): Draft | null {
 }
 
 const form = signal<Draft>(
-  draftIn(kept(STORAGE_KEY) ?? '') ?? {
+  draftIn(readStorage(STORAGE_KEY) ?? '') ?? {
     program: starter('python', 'complete'),
     step: { ...STEPS[0]!, id: 'my-step' },
     methods: ['on_request_vote'],
@@ -61,7 +61,7 @@ const feedback = signal('');
 const isKept = signal(true);
 
 /** The stored draft as this tab last saw it. */
-let seen = kept(STORAGE_KEY);
+let seen = readStorage(STORAGE_KEY);
 
 const fileOf = ({ program, step, methods }: Draft): string =>
   programFile({ ...RUN, ...program, step, ofFile: { methods } });
@@ -70,11 +70,11 @@ function edit(parts: Partial<Draft>): void {
   form.value = { ...form.peek(), ...parts };
   feedback.value = '';
   if ('place' in readStep(form.peek().step)) return;
-  const stored = kept(STORAGE_KEY);
+  const stored = readStorage(STORAGE_KEY);
   if (stored !== null && stored !== seen) void setAside(stored, 'The step from another tab', () => undefined);
   const file = fileOf(form.peek());
-  keep(STORAGE_KEY, file);
-  seen = kept(STORAGE_KEY);
+  writeStorage(STORAGE_KEY, file);
+  seen = readStorage(STORAGE_KEY);
   isKept.value = seen === file;
 }
 
@@ -85,7 +85,7 @@ async function setAside(file: string, name: string, replace: () => void): Promis
   const work = 'files' in program ? add({ ...program, typed: true }, true) : null;
   await flush();
   if (work?.isDirty.peek()) {
-    tell(`${name} cannot be stored in this browser.`, 'bad', {
+    notify(`${name} cannot be stored in this browser.`, 'bad', {
       text: 'Save it as a file and continue',
       press() {
         saveAsFile(work);
@@ -94,7 +94,7 @@ async function setAside(file: string, name: string, replace: () => void): Promis
     });
     return;
   }
-  if (work) tell(`${name} is kept with its solution under Debug, “Write Raft”, “Steps and programs”.`);
+  if (work) notify(`${name} is kept with its solution under Debug, “Write Raft”, “Steps and programs”.`);
   replace();
 }
 

@@ -14,7 +14,7 @@ import { onDemand } from '../../ui/on-demand';
 import { DropHere } from '../../ui/drop-here';
 import { StorageWarning } from '../../ui/storage-warning';
 import { Feedback, FilePicker } from '../parts';
-import { tell } from '../../state/notices';
+import { notify } from '../../state/notices';
 import { addOwn, type FeedbackMessage } from '../set-up';
 import {
   copyDraft,
@@ -65,7 +65,7 @@ export function WritePart() {
       if (kindOf(text) === 'program' && (await import('./step-form')).openStepFile(text)) view.value = 'step';
       else replace(text);
     } catch (failure) {
-      tell(`${file.name}: ${(failure as Error).message}`, 'bad');
+      notify(`${file.name}: ${(failure as Error).message}`, 'bad');
     }
   };
   const take = useRef(({ files }: DataTransfer): void => void open(files));

@@ -13,7 +13,7 @@ const VERSION = 1;
 const VERSION_OF_ALL = 'raft-playground.version';
 
 /** Whether a newer version of the page has stored things here. Then this one neither reads nor writes them. */
-export function isKeptByNewer(): boolean {
+export function isStoredByNewerVersion(): boolean {
   try {
     return Number(localStorage.getItem(VERSION_OF_ALL)) > VERSION;
   } catch {
@@ -22,9 +22,9 @@ export function isKeptByNewer(): boolean {
 }
 
 /** Stores a text under a name; null removes it. */
-export function keep(name: string, text: string | null, where: Storage = 'localStorage'): void {
+export function writeStorage(name: string, text: string | null, where: Storage = 'localStorage'): void {
   const outlasts = where === 'localStorage';
-  if (outlasts && isKeptByNewer()) return;
+  if (outlasts && isStoredByNewerVersion()) return;
   try {
     if (text === null) globalThis[where].removeItem(name);
     else globalThis[where].setItem(name, text);
@@ -35,13 +35,13 @@ export function keep(name: string, text: string | null, where: Storage = 'localS
 }
 
 export function canStore(): boolean {
-  keep(VERSION_OF_ALL, String(VERSION));
-  return kept(VERSION_OF_ALL) !== null;
+  writeStorage(VERSION_OF_ALL, String(VERSION));
+  return readStorage(VERSION_OF_ALL) !== null;
 }
 
 /** The text stored under a name. Do not trust it: another version or the user may have written it. */
-export function kept(name: string, where: Storage = 'localStorage'): string | null {
-  if (where === 'localStorage' && isKeptByNewer()) return null;
+export function readStorage(name: string, where: Storage = 'localStorage'): string | null {
+  if (where === 'localStorage' && isStoredByNewerVersion()) return null;
   try {
     return globalThis[where].getItem(name);
   } catch {
@@ -56,9 +56,9 @@ export function isOpenedAnew(): boolean {
 }
 
 /** Reads the tab's stored text after a reload. Opening a link starts afresh, so that removes the text. */
-export function keptOnReload(name: string): string | null {
-  if (isOpenedAnew()) keep(name, null, 'sessionStorage');
-  return kept(name, 'sessionStorage');
+export function readStorageOnReload(name: string): string | null {
+  if (isOpenedAnew()) writeStorage(name, null, 'sessionStorage');
+  return readStorage(name, 'sessionStorage');
 }
 
 /**
@@ -68,13 +68,13 @@ export function keptOnReload(name: string): string | null {
 export const embedded = typeof location !== 'undefined' && new URLSearchParams(location.search).has('embed');
 
 /** The open panels, as words. Every visit stores them, so a browser without them is on its first visit. */
-export const KEPT_PANELS = 'raft-playground.panels';
+export const PANELS_KEY = 'raft-playground.panels';
 
 /** The theme, unless it is the system's. The manual reads it too. */
-export const KEPT_THEME = 'raft-playground-theme';
+export const THEME_KEY = 'raft-playground-theme';
 
 /** The language of the student's code. Earlier versions also stored the page's language here. */
-export const KEPT_CODING_LANGUAGE = 'raft-playground.language';
+export const CODING_LANGUAGE_KEY = 'raft-playground.language';
 
 /** Set if single-key shortcuts are switched off. */
-export const KEPT_NO_SINGLE_KEYS = 'raft-playground.no-single-keys';
+export const SHORTCUTS_OFF_KEY = 'raft-playground.no-single-keys';
