@@ -186,9 +186,9 @@ const marks = computed<Marks>(() => {
         (a) => addressName(a) === pick.name,
       );
       if (!client) return false;
-      const place = arrows[at + ARROW.INDEX]!;
-      let of = operations.get(place);
-      if (of === undefined) operations.set(place, (of = operationOf(now, at)?.asked === pick.asked));
+      const index = arrows[at + ARROW.INDEX]!;
+      let of = operations.get(index);
+      if (of === undefined) operations.set(index, (of = operationOf(now, at)?.asked === pick.asked));
       return of;
     };
   }

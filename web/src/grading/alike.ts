@@ -16,10 +16,10 @@ const TOO_LONG = 100;
 
 /** For each hand-in, the index of the first one in its group of similar ones, which may be its own. */
 export function firstAlike(all: readonly Deeds[]): number[] {
-  const firsts = all.map((_, place) => place);
-  const firstOf = (place: number): number => {
-    while (firsts[place] !== place) place = firsts[place] = firsts[firsts[place]!]!;
-    return place;
+  const firsts = all.map((_, index) => index);
+  const firstOf = (index: number): number => {
+    while (firsts[index] !== index) index = firsts[index] = firsts[firsts[index]!]!;
+    return index;
   };
   const seen = new Map<string, number>();
   for (const [place, deeds] of all.entries()) {

@@ -103,10 +103,10 @@ export function placed(results: readonly Result[]): Placed[] {
     const who = uploaders[place]![0]?.key ?? `${folderOf(file)} ${keyOfName(tag)}`;
     doers.set(first, (doers.get(first) ?? new Set()).add(who));
   }
-  return results.map((result, place) => {
-    const first = firsts[place]!;
+  return results.map((result, index) => {
+    const first = firsts[index]!;
     const alike = doers.get(first)!.size - 1;
-    return { ...result, rank: ranks.get(result) ?? null, alike, first, uploaders: uploaders[place]! };
+    return { ...result, rank: ranks.get(result) ?? null, alike, first, uploaders: uploaders[index]! };
   });
 }
 

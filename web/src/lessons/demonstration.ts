@@ -21,8 +21,8 @@ const LONGEST_WAIT = 4_500_000;
 
 const MS = 1000;
 
-export const isDoneAt = async (lesson: Lesson, place: number, at: Position): Promise<boolean> =>
-  (await tasksDoneAt(lesson, at)).includes(place);
+export const isDoneAt = async (lesson: Lesson, index: number, at: Position): Promise<boolean> =>
+  (await tasksDoneAt(lesson, at)).includes(index);
 
 export async function tasksDoneAt(lesson: Lesson, { actions, now }: Position): Promise<number[]> {
   const told = await inquire({
@@ -38,20 +38,20 @@ export async function tasksDoneAt(lesson: Lesson, { actions, now }: Position): P
 /** Does a task from this position. Null if its actions do not get it done from there. */
 export async function demonstrate(
   lesson: Lesson,
-  place: number,
+  index: number,
   from: Position,
 ): Promise<Demonstration | null> {
-  const { by = [] } = lesson.steps[place]!.task;
+  const { by = [] } = lesson.steps[index]!.task;
   // The next whole millisecond, so that the actions come after every event that is on the stage.
   const now = (Math.floor(from.now / MS) + 1) * MS;
-  for (const leader of candidatesFor(lesson, place)) {
+  for (const leader of candidatesFor(lesson, index)) {
     let at = now;
     const added = by.map(({ after_ms = 0, ...action }) => ({
       at: (at += after_ms * MS),
       action: (action.to === NEWEST_LEADER ? { ...action, to: leader } : action) as Action,
     }));
     const actions = [...from.actions, ...added];
-    const stop = await stopOf(lesson, place, actions, at);
+    const stop = await stopOf(lesson, index, actions, at);
     if (stop !== null) return { actions, now, stop };
   }
   return null;
@@ -60,19 +60,19 @@ export async function demonstrate(
 /** The moment that shows a task's result, if these actions get it done at `earliest` or soon after. */
 export async function stopOf(
   lesson: Lesson,
-  place: number,
+  index: number,
   actions: Stamped[],
   earliest: number,
 ): Promise<number | null> {
   const start = Math.ceil(earliest / MS) * MS;
-  const done = await firstMoment(start, (now) => isDoneAt(lesson, place, { actions, now }));
-  return done === null ? null : done + (lesson.steps[place]!.task.watch_ms ?? 0) * MS;
+  const done = await firstMoment(start, (now) => isDoneAt(lesson, index, { actions, now }));
+  return done === null ? null : done + (lesson.steps[index]!.task.watch_ms ?? 0) * MS;
 }
 
 /** Does all tasks up to this one in a new run, for when the run on the stage has gone another way. */
-export async function demonstrateAnew(lesson: Lesson, place: number): Promise<Demonstration | null> {
+export async function demonstrateAnew(lesson: Lesson, index: number): Promise<Demonstration | null> {
   let last: Demonstration | null = { actions: [], now: lesson.start, stop: lesson.start };
-  for (const task of taskIndices(lesson).filter((other) => other <= place))
+  for (const task of taskIndices(lesson).filter((other) => other <= index))
     last &&= await demonstrate(lesson, task, { actions: last.actions, now: last.stop });
   return last;
 }
@@ -80,8 +80,8 @@ export async function demonstrateAnew(lesson: Lesson, place: number): Promise<De
 const NEWEST_LEADER = 'newest leader';
 
 /** The replicas to try as the newest leader. Only the right one gets the task done. */
-function candidatesFor({ scenario, steps }: Lesson, place: number): string[] {
-  const isAsked = steps[place]!.task.by?.some(({ to }) => to === NEWEST_LEADER);
+function candidatesFor({ scenario, steps }: Lesson, index: number): string[] {
+  const isAsked = steps[index]!.task.by?.some(({ to }) => to === NEWEST_LEADER);
   const { replicas } = JSON.parse(scenario) as { replicas: number };
   return Array.from({ length: isAsked ? replicas : 1 }, (_, nth) => `S${nth + 1}`);
 }

@@ -35,8 +35,8 @@ export function LessonCard({ lesson }: { lesson: Lesson }) {
   useEffect(() => (isOnStage ? offerTaskRequests(lesson) : undefined), [lesson, isOnStage]);
 
   const count = useComputed(() => actions.value.filter((one) => one.at <= frame.value!.now).length);
-  const place = at.value;
-  const { title } = lesson.steps[place]!;
+  const index = at.value;
+  const { title } = lesson.steps[index]!;
   const { lead, body, secondary, stepButton } = isOnStage ? currentStep(lesson, count.value) : away(lesson);
 
   const startOver = (
@@ -60,11 +60,11 @@ export function LessonCard({ lesson }: { lesson: Lesson }) {
       label={`Lesson ${numberOf(lesson)} of ${LESSONS.length}: ${lesson.title}`}
       title={title}
       isDone={stepButton === null}
-      focusKey={isOnStage ? `${place} ${visitCount.value}` : null}
+      focusKey={isOnStage ? `${index} ${visitCount.value}` : null}
       tools={startOver}
       progress={<Steps lesson={lesson} />}
       {...{ lead, secondary, stepButton }}
-      onNext={() => finish(lesson.id, place)}
+      onNext={() => finish(lesson.id, index)}
       onClose={leaveLesson}
     >
       {body}
@@ -103,30 +103,30 @@ function away(lesson: Lesson): StepParts {
 }
 
 /** An audience sees what was done in front of it, not the presenter's stored progress. */
-function isDone(lesson: Lesson, place: number): boolean {
-  if (!presenting.value) return doneIn(lesson.id).includes(place);
-  return answered.value.includes(place) || doneInRun.value?.includes(place) === true;
+function isDone(lesson: Lesson, index: number): boolean {
+  if (!presenting.value) return doneIn(lesson.id).includes(index);
+  return answered.value.includes(index) || doneInRun.value?.includes(index) === true;
 }
 
 /** `actionCount` is the number of the student's actions up to the moment on the stage. */
 function currentStep(lesson: Lesson, actionCount: number): StepParts {
-  const place = at.value;
-  const step = lesson.steps[place]!;
+  const index = at.value;
+  const step = lesson.steps[index]!;
   // The explanation describes the result, so it waits until that is on the stage.
-  const done = isDone(lesson, place) && playingTask.value !== place;
-  const last = Math.max(place, playingTask.value ?? 0, ...(doneInRun.value ?? []));
+  const done = isDone(lesson, index) && playingTask.value !== index;
+  const last = Math.max(index, playingTask.value ?? 0, ...(doneInRun.value ?? []));
   const departure = departureOf(lesson, last, actions.value.slice(0, actionCount));
-  const back = () => void backToLessonRun(lesson, place, done);
+  const back = () => void backToLessonRun(lesson, index, done);
 
   // Any way to a task's goal counts. But a question needs the lesson's run, and so does a scripted task's text.
   const hasStoppedScript = actions.value.some(({ endsScript }) => endsScript);
-  const fitsAnyRun = 'do' in step.task && (!hasStoppedScript || doneInRun.value?.includes(place) === true);
+  const fitsAnyRun = 'do' in step.task && (!hasStoppedScript || doneInRun.value?.includes(index) === true);
   if (departure === 'actions' && !fitsAnyRun) return ownRun(back);
 
   let difference = departure && 'The text names other keys, values or clients than you used.';
   if (departure === 'actions')
     difference = 'Any way to the goal counts, but the text describes other moves than yours.';
-  if (doneInRun.value && playingTask.value !== place && isAtOtherStep(lesson, place, doneInRun.value)) {
+  if (doneInRun.value && playingTask.value !== index && isAtOtherStep(lesson, index, doneInRun.value)) {
     difference = 'The text describes another moment of this run.';
   }
 
@@ -140,7 +140,7 @@ function currentStep(lesson: Lesson, actionCount: number): StepParts {
           </button>
         </p>
       )}
-      {place === 0 ? (
+      {index === 0 ? (
         <div key={lesson.id} class="lesson-intro">
           <LessonProse of={lesson.caption} />
         </div>
@@ -150,22 +150,22 @@ function currentStep(lesson: Lesson, actionCount: number): StepParts {
 
   const secondary = (
     <>
-      <button class="quiet" disabled={place === 0} onClick={() => void goToStep(lesson, place - 1)}>
+      <button class="quiet" disabled={index === 0} onClick={() => void goToStep(lesson, index - 1)}>
         Back
       </button>
       {done && 'do' in step.task ? (
-        <button class="quiet" onClick={() => void playTask(lesson, place)}>
+        <button class="quiet" onClick={() => void playTask(lesson, index)}>
           Replay
         </button>
       ) : null}
     </>
   );
 
-  const task = { lesson, step, place, done };
-  const isAtEnd = place + 1 === lesson.steps.length && (done || 'read' in step.task);
+  const task = { lesson, step, place: index, done };
+  const isAtEnd = index + 1 === lesson.steps.length && (done || 'read' in step.task);
   return {
     lead,
-    body: <StepBody key={`${lesson.id} ${place}`} {...task} />,
+    body: <StepBody key={`${lesson.id} ${index}`} {...task} />,
     secondary,
     stepButton: isAtEnd ? null : <StepButton {...task} />,
   };

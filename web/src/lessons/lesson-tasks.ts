@@ -22,7 +22,7 @@ export function watchTasks(lesson: Lesson): () => void {
     done: (taken) => taken,
     onProgress: (progress) => {
       doneInRun.value = progress && places.filter((_, nth) => progress.met[nth]);
-      doneInRun.value?.forEach((place) => finish(lesson.id, place));
+      doneInRun.value?.forEach((index) => finish(lesson.id, index));
     },
   });
 }

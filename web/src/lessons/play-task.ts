@@ -62,25 +62,25 @@ function claimStage(lesson: Lesson): () => boolean {
 }
 
 /** Does a task from the moment on the stage or, if it cannot be done from there, in a new run. */
-export async function playTask(lesson: Lesson, place: number): Promise<boolean> {
+export async function playTask(lesson: Lesson, index: number): Promise<boolean> {
   pause();
   const isMine = claimStage(lesson);
   const from = position();
-  const canGoOn = !(await isDoneAt(lesson, place, from)) && (await isReadyFor(lesson, place, from));
+  const canGoOn = !(await isDoneAt(lesson, index, from)) && (await isReadyFor(lesson, index, from));
   const shown =
-    (canGoOn && (await demonstrate(lesson, place, from))) || (await demonstrateAnew(lesson, place));
+    (canGoOn && (await demonstrate(lesson, index, from))) || (await demonstrateAnew(lesson, index));
   if (!isMine()) return false;
   if (shown === null) {
     notifyAboutMoment('This step could not be played. Try “Start over”.');
     return false;
   }
   if (await openText(lesson.scenario, null, { actions: shown.actions, to: shown.now })) return false;
-  const follower = lesson.steps[place]!.task.repair;
+  const follower = lesson.steps[index]!.task.repair;
   const repair = follower
     ? { follower: Number(follower.slice(1)) - 1, from: shown.actions.at(-1)!.at }
     : undefined;
   begin({
-    place,
+    place: index,
     start: shown.now,
     stop: shown.stop,
     speed: lesson.speed,
@@ -133,36 +133,36 @@ function speedAt({ start, stop, speed }: Playing, now: number): number {
   return isShort || isNearAnEnd ? speed : WAITING_SPEED;
 }
 
-const taskBefore = (lesson: Lesson, place: number): number | undefined =>
-  taskIndices(lesson).findLast((other) => other < place);
+const taskBefore = (lesson: Lesson, index: number): number | undefined =>
+  taskIndices(lesson).findLast((other) => other < index);
 
-async function isReadyFor(lesson: Lesson, place: number, from: Position): Promise<boolean> {
-  if (departureOf(lesson, place - 1, from.actions) === 'actions') return false;
-  const before = taskBefore(lesson, place);
+async function isReadyFor(lesson: Lesson, index: number, from: Position): Promise<boolean> {
+  if (departureOf(lesson, index - 1, from.actions) === 'actions') return false;
+  const before = taskBefore(lesson, index);
   return before === undefined || isDoneAt(lesson, before, from);
 }
 
 /** Whether a run with these tasks done is before a step, or already past the next task. */
-export function isAtOtherStep(lesson: Lesson, place: number, done: readonly number[]): boolean {
-  const before = taskBefore(lesson, place);
-  return (before !== undefined && !done.includes(before)) || done.some((task) => task > place);
+export function isAtOtherStep(lesson: Lesson, index: number, done: readonly number[]): boolean {
+  const before = taskBefore(lesson, index);
+  return (before !== undefined && !done.includes(before)) || done.some((task) => task > index);
 }
 
 /** Goes to a step. Its text describes the run after the earlier tasks, so any other run gives way to that one. */
-export async function goToStep(lesson: Lesson, place: number): Promise<void> {
-  step.value = place;
+export async function goToStep(lesson: Lesson, index: number): Promise<void> {
+  step.value = index;
   if (!isRunOf(lesson.scenario)) return;
   const isMine = claimStage(lesson);
   const from = position();
   const done = await tasksDoneAt(lesson, from);
-  const fits = !isAtOtherStep(lesson, place, done) && departureOf(lesson, place, from.actions) !== 'actions';
-  if (!fits && isMine()) await backToLessonRun(lesson, place, done.includes(place));
+  const fits = !isAtOtherStep(lesson, index, done) && departureOf(lesson, index, from.actions) !== 'actions';
+  if (!fits && isMine()) await backToLessonRun(lesson, index, done.includes(index));
 }
 
 /** Puts the lesson's own run on the stage, as it is before this step or, with `isDone`, after it. */
-export async function backToLessonRun(lesson: Lesson, place: number, isDone: boolean): Promise<void> {
+export async function backToLessonRun(lesson: Lesson, index: number, isDone: boolean): Promise<void> {
   const isMine = claimStage(lesson);
-  const ready = await demonstrateAnew(lesson, isDone ? place : place - 1);
+  const ready = await demonstrateAnew(lesson, isDone ? index : index - 1);
   if (ready && isMine()) await openText(lesson.scenario, null, { actions: ready.actions, to: ready.stop });
 }
 
@@ -177,23 +177,23 @@ export function followOwnActions(lesson: Lesson): () => void {
       if (isNew && all.at(-1)?.action.do === 'request' && isRunOf(lesson.scenario)) play();
     }),
     doneInRun.subscribe((done) => {
-      const place = step.peek();
-      const isJustDone = wasDone?.includes(place) === false && done?.includes(place) === true;
+      const index = step.peek();
+      const isJustDone = wasDone?.includes(index) === false && done?.includes(index) === true;
       wasDone = done;
-      const isByButton = latest.peek()?.recording === changes.peek() && latest.peek()?.place === place;
-      if (isJustDone && playing.peek() && !isByButton) void stopAtResult(lesson, place);
+      const isByButton = latest.peek()?.recording === changes.peek() && latest.peek()?.place === index;
+      if (isJustDone && playing.peek() && !isByButton) void stopAtResult(lesson, index);
     }),
   ];
   return () => ends.forEach((end) => end());
 }
 
 /** Tasks are checked only a few times per second, so the run may already be past the result. */
-async function stopAtResult(lesson: Lesson, place: number): Promise<void> {
+async function stopAtResult(lesson: Lesson, index: number): Promise<void> {
   pause();
   const isMine = claimStage(lesson);
   const { actions: taken, now } = position();
-  const stop = await stopOf(lesson, place, taken, taken.at(-1)?.at ?? lesson.start);
+  const stop = await stopOf(lesson, index, taken, taken.at(-1)?.at ?? lesson.start);
   if (stop === null || !isMine() || playing.peek()) return;
   if (stop < now) await goTo(stop);
-  else begin({ place, start: now, stop, speed: lesson.speed, recording: changes.peek() });
+  else begin({ place: index, start: now, stop, speed: lesson.speed, recording: changes.peek() });
 }

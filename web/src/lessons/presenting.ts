@@ -14,9 +14,9 @@ import { isRunOf } from './watch-progress';
 /** The questions answered since the lesson was opened. Stored progress would give the answers away to the audience. */
 export const answered = signal<readonly number[]>([]);
 
-export function answer({ id }: Lesson, place: number): void {
-  answered.value = [...answered.value, place];
-  finish(id, place);
+export function answer({ id }: Lesson, index: number): void {
+  answered.value = [...answered.value, index];
+  finish(id, index);
 }
 
 /** Where the run stood before the clicker did each task. */
@@ -56,33 +56,33 @@ function turn(direction: 1 | -1): Promise<void> {
 }
 
 /** First gives a step's answer or does its task, then goes to the next step. */
-async function forward(at: Lesson, place: number): Promise<void> {
-  const { task } = at.steps[place]!;
-  if ('predict' in task && !answered.value.includes(place)) answer(at, place);
-  else if ('do' in task && (playingTask.value === place || !(await isDoneAt(at, place, position()))))
-    await show(at, place);
-  else await toNext(at, place);
+async function forward(at: Lesson, index: number): Promise<void> {
+  const { task } = at.steps[index]!;
+  if ('predict' in task && !answered.value.includes(index)) answer(at, index);
+  else if ('do' in task && (playingTask.value === index || !(await isDoneAt(at, index, position()))))
+    await show(at, index);
+  else await toNext(at, index);
 }
 
-async function toNext(at: Lesson, place: number): Promise<void> {
-  finish(at.id, place);
+async function toNext(at: Lesson, index: number): Promise<void> {
+  finish(at.id, index);
   const next = LESSONS[LESSONS.findIndex(({ id }) => id === at.id) + 1];
-  if (place + 1 < at.steps.length) await goToStep(at, place + 1);
+  if (index + 1 < at.steps.length) await goToStep(at, index + 1);
   else if (next) await beginLesson(next.id);
   else notifyAboutMoment('This is the end of the last lesson.');
 }
 
-async function show(at: Lesson, place: number): Promise<void> {
+async function show(at: Lesson, index: number): Promise<void> {
   const from = position();
-  if (playingTask.value === place) await nextMove().press();
-  else if (await playTask(at, place)) starts.set(place, from);
+  if (playingTask.value === index) await nextMove().press();
+  else if (await playTask(at, index)) starts.set(index, from);
 }
 
 /** First takes back a step's answer or task, then goes to the step before. */
-async function back(at: Lesson, place: number): Promise<void> {
-  const start = starts.get(place);
-  starts.delete(place);
+async function back(at: Lesson, index: number): Promise<void> {
+  const start = starts.get(index);
+  starts.delete(index);
   if (start) await openText(at.scenario, null, { actions: start.actions, to: start.now });
-  else if (answered.value.includes(place)) answered.value = answered.value.filter((other) => other !== place);
-  else step.value = Math.max(place - 1, 0);
+  else if (answered.value.includes(index)) answered.value = answered.value.filter((other) => other !== index);
+  else step.value = Math.max(index - 1, 0);
 }

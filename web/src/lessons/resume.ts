@@ -102,7 +102,7 @@ async function continueLesson(id: string): Promise<void> {
   await beginLesson(id);
   const begun = lesson.peek();
   if (begun?.id !== id) return;
-  const firstOpen = begun.steps.findIndex((_, place) => !doneIn(id).includes(place));
+  const firstOpen = begun.steps.findIndex((_, index) => !doneIn(id).includes(index));
   if (firstOpen > 0 && !presenting.peek()) await goToStep(begun, firstOpen);
 }
 

@@ -185,10 +185,10 @@ export async function judge(): Promise<void> {
     salts: spellingsOf(salt.value, spelling),
     own: texts,
     cancel,
-    judged: (place: number, result: Result) => {
+    judged: (index: number, result: Result) => {
       const gradescope = submissionAt(result.file, submitters);
       if (gradescope) result.gradescope = gradescope;
-      judged[place] = why !== null && dependsOnSalt(result.kind) ? unsalted(result) : result;
+      judged[index] = why !== null && dependsOnSalt(result.kind) ? unsalted(result) : result;
       done += 1;
       if (performance.now() - last < Math.max(TABLE_UPDATE_MS, done)) {
         if (done % PROGRESS_STEP === 0) progress.value = { done, all: handIns.size };

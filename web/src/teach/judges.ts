@@ -19,7 +19,7 @@ export interface Judging {
   salts: Spellings;
   /** The texts of custom exercises. They override bundled ones with the same id. */
   own: readonly string[];
-  judged(place: number, result: Result): void;
+  judged(index: number, result: Result): void;
   cancel: AbortSignal;
 }
 

@@ -183,7 +183,7 @@ test('reports are JSON lines in the order of tests and seeds, whichever thread f
   const lines = stdout.trim().split('\n');
   const reports = lines.map((line) => JSON.parse(line) as { test: string; seed: number; passed: boolean });
   const expected = ['simple-1', 'crash-1'].flatMap((name) =>
-    Array.from({ length: 9 }, (_, place) => `${name} ${place + 4}`),
+    Array.from({ length: 9 }, (_, index) => `${name} ${index + 4}`),
   );
   expect(reports.map(({ test: name, seed }) => `${name} ${seed}`)).toEqual(expected);
   expect(reports.every(({ passed }) => passed)).toBe(true);

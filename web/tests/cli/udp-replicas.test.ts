@@ -224,7 +224,7 @@ test('the state file has one write per line, and a torn last line is dropped', a
   course.kill(follower);
   const file = course.stateOf(follower);
   const lines = (await readFile(file, 'utf8')).trimEnd().split('\n');
-  expect(lines.map((line) => (JSON.parse(line) as Write).write)).toEqual(lines.map((_, place) => place + 1));
+  expect(lines.map((line) => (JSON.parse(line) as Write).write)).toEqual(lines.map((_, index) => index + 1));
   openState(file).keep([{ write: 99 }]);
   await truncate(file, (await readFile(file)).length - 3);
   await course.start(follower);

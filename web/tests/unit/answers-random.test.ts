@@ -130,11 +130,11 @@ class Student {
   }
 
   #puzzle(tab: Tab): void {
-    const place = this.#below(2);
-    const { answer } = askExercise({ ask: 'puzzles', ...tab.task(PUZZLES) })[place]!;
+    const index = this.#below(2);
+    const { answer } = askExercise({ ask: 'puzzles', ...tab.task(PUZZLES) })[index]!;
     const winners = 'winners' in answer && this.maybe() ? answer.winners : [this.#below(3)];
-    tab.pickWinners(place, winners);
-    this.winners[place] = winners;
+    tab.pickWinners(index, winners);
+    this.winners[index] = winners;
     this.changed = PUZZLES;
   }
 

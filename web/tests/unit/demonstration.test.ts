@@ -15,10 +15,10 @@ test.for(LESSONS)('the button can do every task of “$title”', async ({ id })
   const { taskIndices } = await import('../../src/lessons/lesson-tasks');
   const lesson = await loadLesson(id);
   let from: Parameters<typeof demonstrate>[2] = { actions: [], now: lesson.start };
-  for (const place of taskIndices(lesson)) {
-    const wasDone = await isDoneAt(lesson, place, from);
-    const shown = await demonstrate(lesson, place, from);
-    expect([wasDone, shown !== null], `step ${place + 1}`).toEqual([false, true]);
+  for (const index of taskIndices(lesson)) {
+    const wasDone = await isDoneAt(lesson, index, from);
+    const shown = await demonstrate(lesson, index, from);
+    expect([wasDone, shown !== null], `step ${index + 1}`).toEqual([false, true]);
     from = { actions: shown!.actions, now: shown!.stop };
   }
 });

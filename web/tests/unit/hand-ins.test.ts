@@ -146,8 +146,8 @@ async function judged(all: HandIn[], spawn: SpawnJudge, workers: number, cancel 
       salts: ['s'],
       own: [],
       cancel: cancel.signal,
-      judged: (place, { verdict, tag, reason }) => {
-        found[place] = `${verdict} ${tag || reason}`;
+      judged: (index, { verdict, tag, reason }) => {
+        found[index] = `${verdict} ${tag || reason}`;
         if (found.filter(Boolean).length === 2 && all.length > 50) cancel.abort();
       },
     },

@@ -157,9 +157,9 @@ async function loadTab() {
       await page.moment.goTo(until_ms * 1000);
     },
 
-    pickWinners(place: number, winners: number[]): void {
+    pickWinners(index: number, winners: number[]): void {
       const blank = askExercise({ ask: 'hand_in', ...task(PUZZLES), answers: [null, null] });
-      modules.answerPuzzle(task(PUZZLES), blank, place, { question: 'winners', winners });
+      modules.answerPuzzle(task(PUZZLES), blank, index, { question: 'winners', winners });
     },
 
     /** Null if there is nothing to submit. */

@@ -153,8 +153,8 @@ async function graded(
     program && !virtual ? inPrograms(program, runs, progress, records) : inThreads(virtual, runs, records);
   let done = 0;
   for await (const outcome of all) {
-    const place = Math.floor(done++ / seeds);
-    const { name, text } = tests[place]!;
+    const index = Math.floor(done++ / seeds);
+    const { name, text } = tests[index]!;
     if ('refused' in outcome) {
       progress.clear();
       throw new Failure(`${name}: ${outcome.refused.place}: ${outcome.refused.message}`);
@@ -165,15 +165,15 @@ async function graded(
       playback.header.title += ` · ${name}`;
       await writeText(record, [...linesOf(playback)].join(''));
     }
-    rows[place]!.add(report, hasBrokenRule);
-    rows[place]!.isTried &&= isTried;
+    rows[index]!.add(report, hasBrokenRule);
+    rows[index]!.isTried &&= isTried;
     // Our replicas run on thousands of seeds, and their remark is the same for each.
-    if (program || rows[place]!.remarks.length === 0) rows[place]!.remarks.push(...remarks);
+    if (program || rows[index]!.remarks.length === 0) rows[index]!.remarks.push(...remarks);
     const more = { ...(program && { remarks }), ...(!isTried && { result: 'not tried' }) };
     if (json) await print(`${JSON.stringify({ test: name, ...report, ...more })}\n`);
     else if (!markdown && done % seeds === 0) {
       progress.clear();
-      await print(`${place > 0 ? '\n' : ''}${inWords(rows[place]!)}`);
+      await print(`${index > 0 ? '\n' : ''}${inWords(rows[index]!)}`);
     }
     progress.show(`${done} of ${tests.length * seeds} runs`);
   }

@@ -74,12 +74,12 @@ export function inMarkdown(all: readonly Row[], tests: readonly CourseTest[]): s
   const names = all[0]?.tally.figures.map(({ name }) => name) ?? [];
   const told = names.map((name) => (name === LATENCY ? `${name} (model)` : name));
   const head = ['test', 'passed', ...told, 'second opinion', 'below bonus, because'];
-  const rows = all.map((row, place) => [
+  const rows = all.map((row, index) => [
     row.name,
     `${row.tally.passed} of ${seeds}`,
     ...row.tally.figures.map((figure) => figureInMarkdown(figure, row)),
     opinion(row),
-    whyBelowBonus(row.tally, tests[place]!.text),
+    whyBelowBonus(row.tally, tests[index]!.text),
   ]);
   return [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`).join('');
 }

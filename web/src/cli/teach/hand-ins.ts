@@ -149,5 +149,5 @@ export function shardOf(files: readonly string[], shard: string | undefined): st
   if (!(nth >= 1 && nth <= count)) {
     throw new Failure(`--shard is "${shard}": expected i/n, with i from 1 to n, such as 1/4`);
   }
-  return files.filter((_, place) => place % count === nth - 1);
+  return files.filter((_, index) => index % count === nth - 1);
 }

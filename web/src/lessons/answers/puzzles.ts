@@ -15,9 +15,9 @@ export function withPuzzleAnswers(file: string, answers: readonly (PuzzleAnswer 
 }
 
 /** `blank` is the set's file without answers. Waiting for the core here would let another tab write in between. */
-export function answerPuzzle(task: Answerable, blank: string, place: number, answer: PuzzleAnswer): void {
+export function answerPuzzle(task: Answerable, blank: string, index: number, answer: PuzzleAnswer): void {
   const stored = puzzleAnswersIn(answerOf(task)?.text);
-  const answers = puzzleAnswersIn(blank).map((_, nth) => (nth === place ? answer : (stored[nth] ?? null)));
+  const answers = puzzleAnswersIn(blank).map((_, nth) => (nth === index ? answer : (stored[nth] ?? null)));
   updateRecord(task, { answer: withPuzzleAnswers(blank, answers) });
 }
 

@@ -29,11 +29,11 @@ const keepFromLine = (event: Event): void => event.stopPropagation();
 
 export function HoverCard({ branch, captions, at, all, width, close, spoken = false }: Props) {
   const heard = spoken ? ({ 'aria-live': 'polite' } as const) : { 'aria-hidden': true };
-  const place = Math.min(Math.max((at / all) * width, HALF), width - HALF);
+  const index = Math.min(Math.max((at / all) * width, HALF), width - HALF);
   return (
     <div
       class="pointed"
-      style={{ left: `${place}px` }}
+      style={{ left: `${index}px` }}
       onPointerMove={keepFromLine}
       onPointerDown={keepFromLine}
       onClick={(event) => {

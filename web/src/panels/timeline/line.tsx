@@ -184,8 +184,8 @@ function Elapsed(along: LineScale) {
 
 /** The playhead. It stops at the end of the line until the line grows. */
 function Playhead(along: LineScale) {
-  const place = Math.min(placeOf(slowFrame.value?.now ?? 0, along), along.width);
-  return <i class="head" style={{ left: `${place}px` }} />;
+  const index = Math.min(placeOf(slowFrame.value?.now ?? 0, along), along.width);
+  return <i class="head" style={{ left: `${index}px` }} />;
 }
 
 function Jump() {

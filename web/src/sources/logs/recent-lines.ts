@@ -20,9 +20,9 @@ export class RecentLines {
   #count = 0;
 
   add(text: string, number: number): void {
-    const place = this.#count++ % KEPT;
-    this.#texts[place] = text;
-    this.#numbers[place] = number;
+    const index = this.#count++ % KEPT;
+    this.#texts[index] = text;
+    this.#numbers[index] = number;
   }
 
   /** The lines of one host or pod that have a time, newest first. */

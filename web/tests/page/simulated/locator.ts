@@ -74,11 +74,11 @@ export class Locator {
     );
   }
 
-  nth = (place: number): Locator =>
-    new Locator(this.#tab, `${this.#said} #${place}`, (root) => [this.#find(root).at(place) ?? []].flat());
+  nth = (index: number): Locator =>
+    new Locator(this.#tab, `${this.#said} #${index}`, (root) => [this.#find(root).at(index) ?? []].flat());
   first = () => this.nth(0);
   last = () => this.nth(-1);
-  all = async () => (await this.#all()).map((_, place) => this.nth(place));
+  all = async () => (await this.#all()).map((_, index) => this.nth(index));
 
   #within(said: string, find: (scope: Element) => Element[]): Locator {
     return new Locator(this.#tab, `${this.#said} › ${said}`, (root) => [
