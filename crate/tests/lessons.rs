@@ -1,5 +1,5 @@
 //! Checks every lesson in `web/src/lessons`: text, scenario and steps match, and a student who follows the
-//! text finishes it, whether she is quick or takes ten minutes per step.
+//! text finishes it, at any pace up to ten minutes per step.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,8 +10,8 @@ use raft_playground::raft::Micros;
 use raft_playground::sim::{Cluster, ExtendedScenario, Record, Run, Watcher};
 use serde_json::{Value, json};
 
-/// How long a student reads and thinks before she does a step, in ms of virtual time. The run waits for her, unless
-/// she lets it play: at the usual speed of 1/20 for four seconds, twenty, or ten minutes.
+/// How long a student reads and thinks before doing a step, in ms of virtual time. The run waits meanwhile, unless
+/// the student lets it play: at the usual speed of 1/20 for four seconds, twenty, or ten minutes.
 const PACES: [u64; 4] = [1, 200, 1_000, 30_000];
 
 /// Max wait in a step, in ms of virtual time: a minute and a half on screen.
@@ -110,7 +110,7 @@ impl Lesson {
         done
     }
 
-    /// A student's action at this time. She can see who leads.
+    /// A student's action at this time. The student can see who leads.
     fn at(&self, at: u64, action: &Value, before: &[Value]) -> Value {
         let mut action = action.clone();
         let fields = action.as_object_mut().expect("an action");

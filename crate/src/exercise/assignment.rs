@@ -1,7 +1,7 @@
 //! What each kind of exercise asks of a student.
 //!
-//! Every kind implements [`Assignment`] in its own file. The student's page asks it while she works, and the judge asks
-//! it about her hand-in, so the two always agree.
+//! Every kind implements [`Assignment`] in its own file. The student's page asks it during the work, and the judge asks
+//! it about the hand-in, so the two always agree.
 
 use crate::sim::Timed;
 
@@ -22,28 +22,28 @@ pub(super) struct Course<'a> {
     pub salt: Option<&'a Salt>,
 }
 
-/// An exercise as assigned to one student. The seed or the missing rule may depend on her and on the course.
+/// An exercise as assigned to one student. The seed or the missing rule may depend on the student and the course.
 pub(super) trait Assignment {
-    /// The parts of the goal, as her page lists them.
+    /// The parts of the goal, as the page lists them.
     fn goal(&self) -> Vec<String>;
 
-    /// The run that she acts on, if the kind has one.
+    /// The run that the student acts on, if the kind has one.
     fn run(&self) -> Option<&Schedule> {
         None
     }
 
-    /// That run with her actions so far.
+    /// That run with the student's actions so far.
     fn played<'a>(&self, run: &'a Schedule, actions: Vec<Timed>) -> Played<'a> {
         Played::new(run, actions)
     }
 
-    /// Runs her work from the start to see which parts of the goal it meets. Adds the events of all runs to `events`.
+    /// Runs the student's work from the start to see which parts of the goal it meets. Adds the events of all runs to `events`.
     ///
     /// # Errors
     /// Why the work cannot be scored.
     fn judge(&self, work: &Work, events: &mut u64) -> Result<Judged, Stop>;
 
-    /// The claim that her page writes into the hand-in, limited to what a page may know.
+    /// The claim that the student's page writes into the hand-in, limited to what a page may know.
     ///
     /// # Errors
     /// Why the work cannot be handed in.
@@ -52,7 +52,7 @@ pub(super) trait Assignment {
         Ok((trace, Some(parts.iter().map(|part| part.met).collect())))
     }
 
-    /// Which parts would be met if she had done nothing; those earn no points. Adds the events of its run to `events`.
+    /// Which parts would be met if the student had done nothing; those earn no points. Adds the events of its run to `events`.
     fn idle(&self, _work: &Work, _events: &mut u64) -> Vec<bool> {
         Vec::new()
     }

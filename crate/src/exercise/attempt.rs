@@ -1,4 +1,4 @@
-//! A student's run: what she did so far, and which parts of the goal are met.
+//! A student's run: the actions so far, and which parts of the goal are met.
 
 use crate::check::Checker;
 use crate::raft::Micros;

@@ -80,7 +80,7 @@ impl Bug {
 /// The search for the rule that a student's Raft lacks.
 pub(super) struct Hunt<'a> {
     bug: &'a Bug,
-    /// Her run, on the broken Raft.
+    /// The student's run, on the broken Raft.
     run: Schedule,
     missing: Option<Rule>,
 }

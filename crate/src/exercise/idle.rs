@@ -57,7 +57,7 @@ mod tests {
 
     #[test]
     fn partial_credit_ignores_parts_that_doing_nothing_meets() {
-        // Two leaders at once. "The old leader commits nothing" also holds without her actions; "one leader"
+        // Two leaders at once. "The old leader commits nothing" also holds without the student's actions; "one leader"
         // no longer holds.
         let parted = r#"{ "until_ms": 450, "actions": [
             { "at_ms": 300, "do": "partition", "groups": [["S1", "S2"], ["S3", "S4", "S5"]] },

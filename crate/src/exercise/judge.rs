@@ -52,7 +52,7 @@ pub fn judge(known: &dyn Fn(&str) -> Option<Exercise>, text: &str, salt: &Salt) 
 }
 
 /// Judges a hand-in on a student's page, which has the course key but not the salt. Settings are tried on the
-/// practice seeds. Predictions reveal the right answers, which she can see in the run anyway.
+/// practice seeds. Predictions reveal the right answers, which the student can see in the run anyway.
 #[must_use]
 pub fn judge_with_key(known: &dyn Fn(&str) -> Option<Exercise>, text: &str, key: CourseKey) -> Judgement {
     Judgement::of(known, &[], text, Course { key, salt: None })

@@ -2,12 +2,12 @@
 //!
 //! An [`Exercise`] is read from a JSON file (`read.rs`; [web/docs/exercises.md](../../../../web/docs/exercises.md) is its
 //! reference). Its [`Task`] is one of five kinds. A goal (`goal.rs`) is a list of parts, each a predicate over the run;
-//! an [`Attempt`] runs the student's actions and knows at each moment which parts are met; [`Permits`] say what she may do.
+//! an [`Attempt`] runs the student's actions and knows at each moment which parts are met; [`Permits`] say what is allowed.
 //! Each kind has a file that judges it (`schedule.rs`, `predict.rs`, `tune.rs`, `bug.rs`, `shrink.rs`), for the student's
 //! page and for the judge alike (`assignment.rs`). A set of generated puzzles has no file and no run (`puzzle_set.rs`).
 //! A single question, such as one about a teacher's drawing, has a file but no run (`question.rs`).
 //!
-//! Her hand-in (`hand_in.rs`) claims a result. [`judge()`] does not trust the claim and replays everything.
+//! The student's hand-in (`hand_in.rs`) claims a result. [`judge()`] does not trust the claim and replays everything.
 //!
 //! Nothing here depends on a clock: work is bounded by events, so that a verdict is the same on every machine.
 

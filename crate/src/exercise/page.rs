@@ -33,7 +33,7 @@ pub struct Kept {
     actions: Vec<Scripted>,
     at: Micros,
     attempt: Attempt,
-    /// The same run without the student's actions, forked at her first one.
+    /// The same run without the student's actions, forked at the first one.
     idle: Option<Attempt>,
 }
 
@@ -54,7 +54,7 @@ pub struct ForWhom {
     draw: String,
 }
 
-/// A student's actions so far, and the position of her run.
+/// A student's actions so far, and the position of the run.
 #[derive(Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct Attempted {
@@ -370,7 +370,7 @@ impl Asked {
         Ok(progress)
     }
 
-    /// The run that the student acts on, and what she does to it.
+    /// The run that the student acts on, and the actions.
     fn acted<'a, A>(
         &self,
         assignment: &'a dyn Assignment,

@@ -71,7 +71,7 @@ fn agrees(answer: &str, right: &str) -> bool {
     answer.trim().eq_ignore_ascii_case(right.trim())
 }
 
-/// One student's prediction, about a run unique to her.
+/// One student's prediction, about a run that nobody else gets.
 pub(super) struct Prediction<'a> {
     pub predict: &'a Predict,
     pub seed: u64,
@@ -81,7 +81,7 @@ pub(super) struct Prediction<'a> {
 }
 
 impl Assignment for Prediction<'_> {
-    /// Her page shows the questions instead.
+    /// The student's page shows the questions instead.
     fn goal(&self) -> Vec<String> {
         Vec::new()
     }

@@ -36,13 +36,13 @@ impl Salt {
     }
 }
 
-/// Identifies a student and one of her runs.
+/// Identifies a student and one of that student's runs.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Student {
-    /// Her name or tag. Case and surrounding whitespace are ignored.
+    /// The student's name or tag. Case and surrounding whitespace are ignored.
     pub tag: String,
-    /// A random word that her page draws each time it opens a prediction, so she never gets a run whose end
-    /// she has seen.
+    /// A random word that the page draws each time it opens a prediction, so a student never gets a run whose end
+    /// they have seen.
     pub draw: String,
 }
 

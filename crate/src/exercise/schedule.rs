@@ -18,11 +18,11 @@ use super::verdict::{HandInVerdict, PartJudged};
 pub struct Schedule {
     /// The starting scenario.
     pub scenario: Scenario,
-    /// What she may do.
+    /// What the student may do.
     pub permits: Permits,
     /// How much of it.
     pub budget: Budget,
-    /// What she must achieve.
+    /// What the student must achieve.
     pub goal: Goal,
 }
 
@@ -79,11 +79,11 @@ impl Assignment for Extended<'_> {
     }
 }
 
-/// A run and a student's actions. Her page follows it step by step; the judge checks only its end.
+/// A run and a student's actions. The page follows it step by step; the judge checks only its end.
 pub(super) struct Played<'a> {
     pub run: Cow<'a, Schedule>,
     pub actions: Vec<Timed>,
-    /// Why her actions are refused, if they are.
+    /// Why the student's actions are refused, if they are.
     pub refused: Option<Stop>,
     /// For shrinking: whether the run still has all its actions, and so meets the goal without any work.
     pub whole: Option<bool>,

@@ -74,7 +74,7 @@ impl Assignment for Shrink<'_> {
         Some(self.0)
     }
 
-    /// The scenario has the actions that she keeps, and she adds none.
+    /// The scenario has the actions that the student keeps. None can be added.
     fn played<'a>(&self, run: &'a Schedule, kept: Vec<Timed>) -> Played<'a> {
         let refused = run.not_its_own(&kept).map(|place| {
             Stop(HandInVerdict::NotAllowed, format!("action {place} is not among the run's actions"))

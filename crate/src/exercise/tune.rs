@@ -85,7 +85,7 @@ pub struct Chosen {
     pub election_timeout: (Micros, Micros),
     /// Heartbeat interval.
     pub heartbeat: Micros,
-    /// The features that she switched on or off. The others keep the scenario's values.
+    /// The features that the student switched on or off. The others keep the scenario's values.
     pub switches: Vec<(Switch, bool)>,
 }
 
@@ -192,7 +192,7 @@ impl Tune {
     }
 }
 
-/// The settings of one student, tried on the hidden seeds of her course.
+/// The settings of one student, tried on the hidden seeds of the course.
 pub(super) struct Trial<'a> {
     pub tune: &'a Tune,
     /// The id of the exercise.

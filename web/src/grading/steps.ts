@@ -40,7 +40,7 @@ const PARTS: Record<string, [title: string, methods: string]> = {
 function checksOf(name: string): Check[] {
   // In Figure 8 a leader has entries that it never sends, which the check of AppendEntries cannot follow.
   if (name === 'figure-8') return ['commits', 'clients'];
-  // In "All of it" a student may also change the code between her methods.
+  // In "All of it" a student may also change the code between the methods.
   return CHECKS.filter((check) => name !== 'all' || check !== 'conventions');
 }
 

@@ -1,4 +1,4 @@
-/** Makes a program of the files that a student has: in a folder, beside her tests, her README and the grader. */
+/** Makes a program of the files that a student has: in a folder, beside tests, a README and the grader. */
 import type { BadInput } from '../engine/protocol';
 import type { Program } from './guest';
 

@@ -19,11 +19,11 @@ export const draft = computed(() => openWork.value?.program.value ?? null);
 export type Tab = 'Code' | 'Progress' | 'Variables' | 'Tests' | 'Bugs' | 'Compare' | 'Overview';
 export const tab = signal<Tab>('Code');
 
-/** What the overview shows: the steps, or the ways to bring a program. Null until she has chosen. */
+/** What the overview shows: the steps, or the ways to bring a program. Null until the user has chosen. */
 export type Path = 'learn' | 'own';
 export const path = signal<Path | null>(null);
 
-/** Whether she has chosen Go under "Bring your own". Go has no steps and no starters. */
+/** Whether the user has chosen Go under "Bring your own". Go has no steps and no starters. */
 export const bringsGo = signal(false);
 
 /** The file in the editor, and a line to go to. */
@@ -86,7 +86,7 @@ export const atRisk = computed(() =>
   refusal.value === null ? [] : works.value.filter((work) => work.isOnlyCopy.value),
 );
 
-/** Opens the next program. Set while it waits for her to decide about code that the browser has refused. */
+/** Opens the next program. Set while it waits for the user to decide about code that the browser has refused. */
 export const postponed = signal<(() => void) | null>(null);
 
 export function saveAsFile(work: Work): void {
@@ -97,7 +97,7 @@ export function saveAsFile(work: Work): void {
 
 /**
  * Calls `open`, which may call `replace` or `reopen`, once the draft is stored and other tabs' work is known. If the
- * browser refuses the draft, the workbench asks her first.
+ * browser refuses the draft, the workbench asks the user first.
  */
 export async function whenStored(open: () => void): Promise<void> {
   await loaded;
@@ -119,7 +119,7 @@ export function reopen(work: Work, isNewVersion = false): void {
   });
 }
 
-/** Opens a program as a piece of work of its own. `isOwn`: it comes from her files, not from a starter or a link. */
+/** Opens a program as a piece of work of its own. `isOwn`: it comes from the user's files, not from a starter or a link. */
 export function replace(next: Program & Partial<SharedProgram>, isOwn = false): void {
   const before = draft.peek();
   // People who edit elsewhere drop the same file again and again.

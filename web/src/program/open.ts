@@ -63,7 +63,7 @@ export function openSteps(): void {
   openProgram();
 }
 
-/** Opens the bugs of her own program, or else asks for one. */
+/** Opens the bugs of the user's own program, or else asks for one. */
 export async function openOwn(): Promise<void> {
   await loaded;
   const program = draft.peek();
@@ -148,7 +148,7 @@ async function openShared(shared: SharedProgram | BadInput, name?: string): Prom
   return true;
 }
 
-/** Opens this very program, even if she has code of her own for its step. */
+/** Opens this very program, even if the user has their own code for its step. */
 export const openExactly = (program: SharedProgram): Promise<void> => switchTo(() => show(program));
 
 async function switchTo(open: () => void): Promise<void> {

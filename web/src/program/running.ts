@@ -89,7 +89,7 @@ export function draftOnStage(): SharedProgram {
   };
 }
 
-/** Takes her run off the stage, where it would pass for a result of the code in the editor. */
+/** Takes the user's run off the stage, where it would pass for a result of the code in the editor. */
 export function leaveStage(): void {
   const stage = onStage.peek();
   if (stage)

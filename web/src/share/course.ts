@@ -40,7 +40,7 @@ export const isValidPoints = (value: unknown): value is number =>
 /** A bundled exercise by id, or the full text of one that the teacher wrote or whose budget was changed. */
 export type CourseExercise = { id: string } | { text: string };
 
-/** A bundled step of code by id, or the text of a teacher's `.program.json`, which holds her step and its starter. */
+/** A bundled step of code by id, or the text of a teacher's `.program.json`, which holds the teacher's step and its starter. */
 export type CourseStep = { id: string } | { text: string };
 
 export const COURSE_LIMITS = {

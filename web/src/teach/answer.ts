@@ -1,4 +1,4 @@
-/** What a student answered, read from her hand-in for display. The file may hold anything. */
+/** What a student answered, read from the hand-in for display. The file may hold anything. */
 import type { Program } from '../guests/guest';
 import { isCode } from '../share/hand-in-files';
 import { readCodeHandIn } from '../share/shared-program';

@@ -14,7 +14,7 @@ export function toggleStep(id: string): void {
   else steps.value = [...steps.value, { id }];
 }
 
-/** Bundled steps in their order, then the teacher's own as she added them. */
+/** Bundled steps in their order, then the teacher's own in the order of adding. */
 export function stepsInOrder(): CourseStep[] {
   const place = (step: CourseStep): number => {
     const nth = STEPS.findIndex(({ id }) => id === idOfStep(step));
@@ -51,7 +51,7 @@ export function addStep(file: string, text: string): FeedbackMessage {
   return { text: `“${title}” is now in your assignment${instead}.`, good: true };
 }
 
-/** What students may get. A teacher's draft holds her solution, and names the methods to cut out. */
+/** What students may get. A teacher's draft holds the solution, and names the methods to cut out. */
 function starterIn({ ofFile, typed, ...program }: SharedProgram, id: string): SharedProgram | null {
   const methods = ofFile?.['methods'];
   if (!Array.isArray(methods)) return typed === true ? null : { ...program, ...(ofFile && { ofFile }) };

@@ -19,7 +19,7 @@ export interface FirstFailure {
 }
 
 /**
- * The judge does not shrink, so its finding can differ from what the student saw. So this repeats her Check. If the judge
+ * The judge does not shrink, so its finding can differ from what the student saw. So this repeats the student's Check. If the judge
  * failed the program later, such as in a hidden schedule, this repeats that run instead.
  */
 export async function firstFailure(

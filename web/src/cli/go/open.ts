@@ -38,7 +38,7 @@ export const open = command({
     warnOfUnknown(variables, project);
     progress.show(`building ${plain(path)}`);
     const builds = new Builds(project, read, await fileOf(project).finally(() => progress.clear()));
-    // Other users of this machine, and other sites in her browser, must not get her solution.
+    // Other users of this machine, and other sites in the browser, must not get the student's solution.
     const secret = randomBytes(16).toString('hex');
     const files = filesIn(new URL('.', import.meta.url));
     const site = await serveSite(
@@ -104,9 +104,9 @@ class Builds {
     this.#pages.add(page.on('close', () => this.#pages.delete(page)));
   }
 
-  /** Only ends if something fails that is no fault of her code. */
+  /** Only ends if something fails that is no fault of the user's code. */
   async follow(): Promise<never> {
-    // No state is known at first, because she may have saved during the first build.
+    // No state is known at first, because the user may have saved during the first build.
     for (let seen: string | null = null; ;) {
       seen = await nextSave(this.#project.watched, seen);
       await this.#build();

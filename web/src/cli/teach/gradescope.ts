@@ -125,7 +125,7 @@ const SPARE_MINUTES = 1;
 async function grade(source: string, submission: string, out: string): Promise<number> {
   const settings = JSON.parse(await readText(join(source, SETTINGS_FILE))) as AutograderSettings;
   const found = await filesIn([submission]);
-  // Treat every file as a hand-in: a student must not be able to supply her own exercise.
+  // Treat every file as a hand-in: a student must not be able to supply their own exercise.
   const read: Read[] = [];
   for (const file of found.files) read.push({ file, text: await textOf(file, found.unzipped.get(file)) });
   const left = (settings.minutes - SPARE_MINUTES) * 60_000 - performance.now();

@@ -252,7 +252,7 @@ function OpenBug({ found }: { found: FoundSchedule }) {
   );
 }
 
-/** The verdicts in one row, for the other tabs: the person reads them while she edits. */
+/** The verdicts in one row, for the other tabs: people read them while editing. */
 export function BugStrip() {
   const [bugs, hindrance] = [knownBugs.value, currentObstacle()];
   // Until the first edit, a step's status line says all of this, and the editor needs the room.

@@ -64,7 +64,7 @@ const look = EditorView.theme({
 /** In effect, until the next key. CodeMirror itself allows two seconds from Escape to Tab. */
 const LEAVING_TIME = 3_600_000;
 
-/** Tab leaves the editor after Escape, and when she has only just arrived: tabbing through must not indent her code. */
+/** Tab leaves the editor after Escape, and when the focus has only just arrived: tabbing through must not indent the code. */
 const tabLeaves = EditorView.domEventObservers({
   keyup({ key }, view) {
     if (key === 'Escape') view.setTabFocusMode(LEAVING_TIME);

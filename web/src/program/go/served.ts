@@ -21,7 +21,7 @@ export const build = computed(() => (draft.value?.go?.origin === origin.value ? 
 
 let source: EventSource | undefined;
 
-/** `show` gets a function that opens and runs the first build. Without it, builds only update her work. */
+/** `show` gets a function that opens and runs the first build. Without it, builds only update the user's work. */
 export function followBuilds(secret: string, show?: (open: () => void) => void): void {
   source?.close();
   writeStorage(STORAGE_KEY, secret, 'sessionStorage');
@@ -50,8 +50,8 @@ export function followAgain(): void {
 }
 
 /**
- * Gives the build to the work of its folder, if there is one, and keeps that work's schedule and seed. Her code is on her
- * disk, so nothing is lost.
+ * Updates the saved program for this folder, if there is one, and keeps its schedule and seed. The source stays on the
+ * user's disk, so nothing is lost.
  */
 function store(program: SharedProgram): Work | undefined {
   origin.value = program.go?.origin;

@@ -73,7 +73,7 @@ export async function check(step: Step): Promise<void> {
   passed.value = files;
   storePassedCode(taskOf(named), { main, files });
   solveCodeStep(step.id);
-  // Show her code at work. The course's tests take minutes, and she may be watching something else by then.
+  // Show the code at work. The course's tests take minutes, and the user may be watching something else by then.
   if (draft.peek()?.files === files && !step.courseTests) await openSchedule({ actions: [], now: 0 }, null);
 }
 

@@ -7,7 +7,7 @@ export interface WorkRecord {
   id: string;
   /** The text of its `.program.json`, so the readers of that format migrate it too. */
   file: string;
-  /** Whether she changed its code here. A friend's link is not her own, even if the friend typed it. */
+  /** Whether the user changed its code here. A friend's link does not count, even if the friend typed it. */
   isOwn: boolean;
   /** When its code last changed, in ms since 1970. */
   changedAt: number;

@@ -1,4 +1,4 @@
-/** What the workbench shows of storage: the list of her programs, and a warning if the browser refuses them. */
+/** What the workbench shows of storage: the list of the user's programs, and a warning if the browser refuses them. */
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { readProgramFile } from '../../share/shared-program';
@@ -15,7 +15,7 @@ const DATE = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'sh
 /** A long list would push the starters and the steps out of sight. */
 const ROWS_AT_FIRST = 4;
 
-/** The work, or all unedited ones, that she is asked about before they are deleted. */
+/** The work, or all unedited ones, that the user is asked about before they are deleted. */
 const deleting = signal<Work | 'unedited' | null>(null);
 
 const isEdited = ({ isOwn, program }: Work): boolean =>

@@ -176,7 +176,7 @@ const find = (program: SharedProgram): Work | undefined =>
     return stored !== null && isSameWork(stored, program);
   });
 
-/** Her latest code for a step, in the language of `main`. */
+/** The user's latest code for a step, in the language of `main`. */
 export const workOnStep = (step: unknown, main: string): Work | undefined =>
   works.peek().find((work) => {
     const program = work.program.peek();

@@ -1,4 +1,4 @@
-/** Below the editor: the step that she walks through with its values, and the steps in which a line ran. */
+/** Below the editor: the step that the user walks through with its values, and the steps in which a line ran. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';

@@ -15,7 +15,7 @@ import { Replay, type Found } from './replay';
 import { onStage, setupOf } from '../running';
 import { holds, positionOf, type Position } from './walk-values';
 
-/** All steps of one process at one time, and the line at which she is. */
+/** All steps of one process at one time, and the current line. */
 export const walk = signal<(Position & { steps: ProbedStep[] }) | null>(null);
 
 /** The steps in which a line ran. `isAll` is false if there were too many to reach the end of the run. */

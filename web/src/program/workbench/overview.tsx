@@ -17,7 +17,7 @@ import { WorkList } from '../storage/work-list';
 
 adopt(css);
 
-/** Her last choice in this tab. It also serves a browser that stores nothing. */
+/** The user's last choice in this tab. It also serves a browser that stores nothing. */
 const chosen = signal<Language | null>(null);
 
 const OWN_LANGUAGES: [Language | 'go', string][] = [...LANGUAGES, ['go', 'Go']];
@@ -29,10 +29,10 @@ function choose(language: Language | 'go'): void {
   chosen.value = language;
 }
 
-/** Null until she has said it or opened a program. */
+/** Null until the user has said it or opened a program. */
 export function language(): Language | null {
   const fallback = chosen.value ?? (draft.value && !draft.value.go ? languageOf(draft.value) : null);
-  // Another tab, or the list of a course, may have asked her.
+  // Another tab, or the list of a course, may have asked already.
   return storedCodingLanguage() ?? fallback;
 }
 

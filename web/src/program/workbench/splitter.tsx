@@ -12,7 +12,7 @@ const CLICK_STEP = 120;
 /** A press that moves less than this is a click. */
 const SLACK = 4;
 
-/** The editor's width as she chose it. Zero leaves it to the style sheet. */
+/** The editor's width as the user chose it. Zero leaves it to the style sheet. */
 const chosen = signal(Math.max(0, Number(readStorage(STORAGE_KEY)) || 0));
 
 effect(() => {

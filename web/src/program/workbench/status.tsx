@@ -1,4 +1,4 @@
-/** The workbench's last row: what the check found, and how the run on the stage relates to her code. */
+/** The workbench's last row: what the check found, and how the run on the stage relates to the user's code. */
 import { computed } from '@preact/signals';
 import { languageOf } from '../../guests/guest';
 import type { ShownFinding } from '../../guests/service';

@@ -1,4 +1,4 @@
-/** The column beside the stage in which a person writes, runs and tests her own program. */
+/** The column beside the stage in which a person writes, runs and tests their own program. */
 import { signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
@@ -62,7 +62,7 @@ const pagesOf = (program: SharedProgram | null) =>
 /** A narrower stage has no room for the names of messages, in CSS pixels. */
 const NARROW_STAGE = 560;
 
-/** The task makes way for a run that she asks for. It stays after a check, when she needs it most. */
+/** The task makes way for a run that the user asks for. It stays after a check, when it is needed most. */
 function runAndWatch(): void {
   if ((stageLayout.peek()?.width ?? 0) < NARROW_STAGE) showsTask.value = false;
   void run();

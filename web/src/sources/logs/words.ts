@@ -33,7 +33,7 @@ export const capitalized = (text: string): string =>
 export const counted = (count: number, noun: string): string =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 
-/** As the logs have it, not in the reader's zone: she will look for this time in them. */
+/** As the logs have it, not in the reader's zone: they will look for this time in them. */
 export function wallTime(at: number, { zone, hasYear }: Cluster['clock']): string {
   const date = new Date(at + (zone ?? 0) * 60_000);
   const [day, time] = date.toISOString().slice(0, -5).split('T') as [string, string];
