@@ -30,7 +30,10 @@ export const whatIf = command({
   options: {
     json: flag('print the answer as JSON'),
     out: output('playback', 'save the run as a playback'),
-    replicas: value('N', 'answer only for 3, 4 or 5 replicas (default: the worst of them)'),
+    replicas: value(
+      'N',
+      'try only this cluster size: 3, 4 or 5 (default: try all, and report the worst result)',
+    ),
     seed: value('N', 'the seed of the search (default 1)'),
     effort: value('N', `try N times as many runs, up to ${HIGHEST_EFFORT}`),
     rules: flag("print Raft's rules as a file to edit"),

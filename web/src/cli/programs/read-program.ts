@@ -129,7 +129,7 @@ const VARIABLES = ['term', 'role', 'votedFor', 'log', 'commitIndex'];
 
 export const VARIABLES_OPTION = value(
   'LIST',
-  `name Raft's state variables if detection fails, as in term=epoch,log=entries. The keys are ${VARIABLES.join(', ')}`,
+  `say which of your variables hold Raft's state, if we guess wrong, as in term=epoch,log=entries. The keys are ${VARIABLES.join(', ')}`,
 );
 
 /** Reads `--variables term=state.epoch,log=entries`. An empty name says that there is no such variable. */

@@ -45,7 +45,10 @@ export const explore = command({
       'no-op': value('yes|no', 'whether a new leader appends a no-op'),
       'stale-requests': value('yes|no', 'whether requests may arrive in a later term'),
       repeats: value('yes|no', 'whether a message may arrive any number of times'),
-      'harm-only': value('yes|no', "whether only stale reads and Figure 3's properties count"),
+      'harm-only': value(
+        'yes|no',
+        "whether to report only stale reads and violations of the paper's Figure 3",
+      ),
     }),
   },
   examples: [

@@ -11,7 +11,7 @@ const COMMON = {
     'N',
     `try N schedules (default: ${DEFAULT_SCHEDULES}; ${BUILT_IN_SCHEDULES} for the built-in Raft)`,
   ),
-  out: output('bug', 'save the top bug, to open on the page'),
+  out: output('bug', 'save the first bug in the list, to open on the page or to rerun with --again'),
   faults: value(
     'LIST',
     `for Python and JavaScript, choose from ${OFFERED_FAULTS.join(', ')}. For the built-in Raft, add ${HOST_FAULTS.join(', ')}`,
@@ -26,25 +26,28 @@ const FOR_PROGRAMS = {
       'use the cluster, faults and load of one test, such as crash-3 or TestFigure8Unreliable3C',
     ),
     ignore: list('WORD', 'skip bugs with this rule, title or function'),
-    bug: value('N', 'print bug N in full, and make --out write it'),
-    all: flag('print every bug in full; go on without a leader'),
+    bug: value('N', 'print bug N in full, and make --out save that bug'),
+    all: flag('print every bug in full, and keep searching even if no leader is ever elected'),
     again: input('rerun the bug that --out saved, to check a fix'),
     variables: VARIABLES_OPTION,
     verbose: flag('print all notes on variables and rules'),
     json: flag('print one JSON object per program'),
   }),
   ...grouped('For Go', {
-    part: value('PART', "stop at this part: A, B, C or D of MIT's lab, or 2A, 2C or 3A of TinyKV"),
+    part: value('PART', "test only up to this part: A, B, C or D of MIT's lab, or 2A, 2C or 3A of TinyKV"),
     network: value('in-order|any', 'for etcd and TinyKV: whether messages may be reordered and duplicated'),
   }),
   ...grouped('For Python and JavaScript', {
-    'among-ours': flag('run one of your replicas among built-in ones'),
-    'unput-keys': flag('also get keys that were never written'),
+    'among-ours': flag('run your program as one replica, and built-in replicas as the others'),
+    'unput-keys': flag('let clients also get keys that were never put'),
   }),
   ...grouped('For a class', {
     csv: flag('print the table as CSV'),
     'csv-file': output('table', 'also write the table as CSV for Excel'),
-    shard: value('I/N', 'search part I of N of the programs; merge combines the parts'),
+    shard: value(
+      'I/N',
+      'split the programs into N shards, and search only shard I; merge combines the results',
+    ),
   }),
 };
 

@@ -28,8 +28,10 @@ export const gradeOptions = {
   grades: output('table', 'write a row per student, with the total; - prints it instead'),
   roster: input('a gradebook or class list as CSV, which --grades writes back filled in'),
   column: value('NAME', "the roster's column to fill in or add (default: the assignment's)"),
-  latest: flag('of conflicting answers, count the latest upload instead of the worst'),
-  'accept-other-versions': flag('give totals to submissions for another version of the assignment'),
+  latest: flag("if a student's uploads have conflicting answers, count the latest instead of the worst"),
+  'accept-other-versions': flag(
+    'also give a total to submissions that were made for another version of the assignment',
+  ),
 };
 
 export interface GradeOutput {

@@ -16,7 +16,7 @@ import { Failure, FOUND, OK } from '../status';
 /** The output options that `verify` and `merge` share. */
 export const resultOptions = {
   ...gradeOptions,
-  csv: output('table', 'write a table; - prints it instead'),
+  csv: output('table', 'write the results as a CSV table; - prints it instead'),
   gradescope: output('grades', 'write a results.json for Gradescope; - prints it instead'),
   json: flag('print one JSON object per line, which merge reads'),
 };

@@ -25,7 +25,7 @@ export const verify = command({
   options: {
     ...saltOptions,
     exercise: inputs('your own exercise or step, or an assignment containing them'),
-    shard: value('I/N', 'grade only part I of N'),
+    shard: value('I/N', 'split the submissions into N shards, and grade only shard I'),
     ...resultOptions,
   },
   examples: [
@@ -33,7 +33,7 @@ export const verify = command({
     ['Fill in a gradebook', 'verify all.zip --exercise a.course.json --roster in.csv --grades out.csv'],
     ['Grade a quarter of the class', 'verify submissions --shard 1/4 --json > shard-1.jsonl'],
   ],
-  exitStatus: '0 if all are solved, 1 if not.',
+  exitStatus: '0 if all submissions solve their tasks, 1 if not.',
   async run({ values, positionals }) {
     if (positionals.length === 0) throw new Failure('verify needs files or folders of submissions');
     await checkFiles(values);

@@ -24,14 +24,14 @@ export const TEST_OPTIONS = {
   count: value('N', `run each test with N seeds (default: ${DEFAULT_COUNT}, or 1 with --seed)`),
   seed: value('N', 'start with this seed (default: 1); without --count, replay just this seed'),
   race: flag("use Go's race detector, which needs a C compiler"),
-  'slow-places': flag('for each seed, pause one of your locks, sends or goroutine starts by up to 60 ms'),
+  'slow-places': flag('in each run, delay one of your locks, channel sends or go statements by up to 60 ms'),
   tags: value('LIST', 'build with these tags (default: those in GOFLAGS)'),
   debug: flag('turn on constants such as Debug = false; a replay then prints its output'),
   verbose: flag('print the output of a replay, and every kind of failure'),
   against: input('compare the failure rates with those that --json saved earlier'),
   ...grouped('For MIT 6.5840', {
-    open: flag('show the top failure, or the run of --seed, on the page'),
-    out: output('playback', 'write that run to a file that you can drop on the page'),
+    open: flag('show the most frequent failure, or the run of --seed, on the page'),
+    out: output('playback', 'save the run that --open would show, as a file for the page'),
     ...SITE_OPTIONS,
     variables: VARIABLES_OPTION,
     'no-explain': flag('do not look for the cause of a failure'),
@@ -40,7 +40,7 @@ export const TEST_OPTIONS = {
     jobs: value('N', 'run N tests at once (default: one per core)'),
     timeout: value(
       'TIME',
-      'report a hang after this much virtual time, such as 90s (default: 10m, or 2m in a clerk)',
+      'report a hang after this much virtual time, such as 90s (default: 10m, or 2m in which no call of a clerk returns)',
     ),
     'cpu-limit': value(
       'SECONDS',
@@ -56,7 +56,10 @@ export const TEST_OPTIONS = {
     junit: output('other', 'also write the results as JUnit XML'),
     'csv-file': output('table', 'also write a row per folder and test as CSV for Excel'),
     logs: value('FOLDER', 'save failure logs here (default: your cache folder)'),
-    shard: value('I/N', 'run shard I of N, split by folder (or by seed for one folder); merge joins them'),
+    shard: value(
+      'I/N',
+      "split the folders, or one folder's seeds, into N shards, and run only shard I; merge combines the results",
+    ),
   }),
 };
 
