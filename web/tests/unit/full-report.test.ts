@@ -1,5 +1,5 @@
 /** The parts of a report that need no run: the source, the terminal, and the manual's page of rules. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { pageOf } from '../../manual/markdown';
 import { bugText } from '../../src/cli/search/bug-text';
@@ -128,23 +128,41 @@ test('a terminal gets wrapped lines and colour, a pipe neither, and a program ca
   expect(pipe).toContain(`  ${facts[0]!}\n`);
 });
 
+const GUEST = '../../../crate/programs/src/guest/';
+const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
+
 test('the manual has a section for the title of every rule, and its runs exist', () => {
-  const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
   const { sections } = pageOf('rules.md', read('../../docs/rules.md'));
   const titles = new Map(
-    [...read('../../../crate/programs/src/guest/report/title.rs').matchAll(/(\w+) = "(.*)",/g)].map(
-      ([, name, text]) => [name!, text!],
-    ),
+    [...read(`${GUEST}report/title.rs`).matchAll(/(\w+) = "(.*)",/g)].map(([, name, text]) => [name!, text!]),
   );
-  // Only the course's own tests give these, and they have no report.
-  const ofTests = ['Overlapping put', 'Test failed'];
-  const used = [...read('../../../crate/programs/src/guest/report/findings.rs').matchAll(/\(Title::(\w+),/g)];
+  const sentences = ['findings', 'key_value', 'ready']
+    .map((name) => read(`${GUEST}report/${name}.rs`))
+    .join('\n');
+  const used = [...sentences.matchAll(/\(Title::(\w+),/g)];
   expect(used.length).toBeGreaterThan(30);
-  const headings = [...sections.map(({ heading }) => heading), ...ofTests];
+  const headings = sections.map(({ heading }) => heading);
   expect(used.map(([, name]) => titles.get(name!)!).filter((title) => !headings.includes(title))).toEqual([]);
   const runs = sections.flatMap(({ links }) =>
     links.flatMap((link) => /#scenario\.(.*)/.exec(link)?.[1] ?? []),
   );
   expect(runs.length).toBeGreaterThan(30);
   expect(runs.filter((id) => scenario(id) === undefined)).toEqual([]);
+});
+
+test('the manual has a section for every title that only a recorded test can have', () => {
+  const sourcesIn = (folder: string): string[] =>
+    readdirSync(new URL(GUEST + folder, import.meta.url), { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.rs') && !name.endsWith('tests.rs'))
+      .map((name) => read(GUEST + folder + name));
+  const code = [...sourcesIn('service/'), ...sourcesIn('protocols/recorded/')].join('\n');
+
+  // These titles are plain strings, written in place or as a constant.
+  const uses = code.matchAll(/(?:Diagnosis::new\(|title: |let title = .* else \{ )(?:"([^"]+)"|([A-Z_]+),)/g);
+  const valueOf = (constant: string) => new RegExp(`const ${constant}: &str = "(.*)"`).exec(code)![1]!;
+  const titles = [...uses].map(([, text, constant]) => text ?? valueOf(constant!));
+  expect(titles).toEqual(expect.arrayContaining(['Shard overwritten', 'Stuck call', 'Lock held too long']));
+
+  const headings = pageOf('rules.md', read('../../docs/rules.md')).sections.map(({ heading }) => heading);
+  expect(titles.filter((title) => !headings.includes(title))).toEqual([]);
 });
