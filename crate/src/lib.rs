@@ -36,9 +36,15 @@
 //! - [`explain`]: answers to "Why?", from the cluster and its trace.
 //! - [`diagram`]: the space–time diagram of a run.
 //! - [`course`]: the tests of the networks course, and their verdict.
-//! - [`exercise`]: exercises, and judging hand-ins.
+//! - [`exercise`]: exercises, and grading students' submissions.
 //! - [`search`]: finds a schedule of faults that breaks a cluster, and shrinks it.
 //! - `wasm`: what JavaScript sees, built for wasm32 only.
+//!
+//! Three more modules are private. Each is a crate of its own:
+//!
+//! - `guest` (in `playground-programs`): runs students' programs, checks Raft's rules on them, and reports their bugs.
+//! - `puzzle` (`playground-puzzle`): log puzzles: can these logs occur, who can win, and which entries are safe?
+//! - `what_if` (`playground-what-if`): a model of the paper's Figure 2 whose rules can be changed.
 //!
 //! A program that needs only [`raft`] and [`kv`] can depend on the crate `playground-raft` instead. Items that this
 //! documentation does not show are unstable.

@@ -3,7 +3,7 @@
 //! Anything that happens to a run beyond its scenario and seed is an [`Action`] with a time, so scenario,
 //! seed and actions determine the run.
 //!
-//! **To add an action**, see `ARCHITECTURE.md`: [`Action`] is released and gets no new variant, so new actions
+//! **To add an action**, see `CONTRIBUTING.md`: [`Action`] is released and gets no new variant, so new actions
 //! are declared in `faults/declared.rs`. A declaration here reads:
 //!
 //! ```text

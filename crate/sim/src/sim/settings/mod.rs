@@ -1,7 +1,7 @@
 //! Every setting of a run, declared once.
 //!
 //! Scenario files, changes during a run and their descriptions, the settings panel, the TypeScript types, the JSON Schema
-//! and the table in `web/docs/scenarios.md` are derived from the rows below. **To add a setting**, see `ARCHITECTURE.md`: the
+//! and the table in `web/docs/scenarios.md` are derived from the rows below. **To add a setting**, see `CONTRIBUTING.md`: the
 //! released structs get no new field, so a new setting goes into `ExtendedScenario`. A row reads:
 //!
 //! ```text
