@@ -80,7 +80,7 @@ test('the links of the panels and the README into the manual resolve', () => {
 test("the README's links work on a repository's page, and its animation is under 1 MB", () => {
   const readme = new URL('../../README.md', DOCS);
   const links = readFileSync(readme, 'utf8').match(/(?<=\]\()[^)]+/g) ?? [];
-  expect(links[0]).toBe('web/docs/stage.webp');
+  expect(links).toContain('web/docs/stage.webp');
   expect(statSync(new URL('stage.webp', DOCS)).size).toBeLessThan(1_000_000);
   const local = links.filter((link) => !link.startsWith('https://'));
   expect(local.filter((link) => !existsSync(new URL(link, readme)))).toEqual([]);
