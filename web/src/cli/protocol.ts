@@ -26,13 +26,15 @@ export interface Checker {
   prepare<T>(path: string, call: CheckCall, use: (prepared: PreparedCheck) => Promise<T>): Promise<T>;
 }
 
-export type CheckOption = 'run' | 'minutes';
+export type CheckOption = 'run' | 'minutes' | 'variables';
 
 export interface CheckCall {
   /** The pattern of `--run`. */
   run: string | undefined;
   /** Of processor time. */
   minutes: number;
+  /** The text of `--variables`. */
+  variables: string | undefined;
   pool: Pool<Thread>;
   /** Aborted by a save during `--watch`. */
   signal: AbortSignal;

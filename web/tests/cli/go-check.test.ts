@@ -184,6 +184,11 @@ test('a part that is not begun is the next step, and stages that cannot run say 
   expect(requests.filter(({ test: name }) => /3[CD]$/.test(name))).toHaveLength(1);
 });
 
+test('the next step is the first missing part, even if --run leaves that out', async () => {
+  behavior = () => failed('no agreement');
+  expect((await run('check raft --run 3D')).stdout).toMatch(/Next step: part 3C.*never saves/s);
+});
+
 test('such a part hides no rare bug, and the next check tries that bug first', async () => {
   behavior = (request) => {
     if (request.test === 'TestPersist13C') return failed('no agreement');
@@ -291,6 +296,18 @@ test('check asks for one package, and finds the lab around the current folder', 
 
   process.chdir('shardkv/group');
   expect((await run('check --minutes 1')).stdout).toMatch(/^Checking .*\n {2}ok/);
+});
+
+test('--variables, which the reports suggest, reaches the recorder, the search and the Replay line', async () => {
+  const variables = { log: 'entries' };
+  await run('check raft --minutes 1 --variables log=entries');
+  expect(recorder.buildRecorded).toHaveBeenCalledWith('raft', expect.anything(), { variables });
+  expect(search.buildRaft).toHaveBeenCalledWith(expect.anything(), variables);
+
+  behavior = () => failed('no leader');
+  const { stdout } = await run('check raft --variables log=entries');
+  expect(stdout).toMatch(/Replay: .* --variables log=entries\n/);
+  expect(explain.explainFailure).toHaveBeenCalledWith(expect.objectContaining({ variables }));
 });
 
 test('a check in which no stage can run is not a pass', async () => {

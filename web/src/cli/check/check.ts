@@ -27,6 +27,7 @@ export const check = command({
   options: {
     run: value('PATTERN', 'in an MIT lab, use only the tests that match, as go test -run does'),
     minutes: value('N', `for Go, spend about N minutes of processor time (default: ${DEFAULT_MINUTES})`),
+    variables: value('LIST', "in an MIT lab, name your Raft's fields, such as term=curTerm,log=entries"),
     watch: flag('check again whenever the code changes'),
     json: flag('print one JSON object per check'),
   },
@@ -49,7 +50,7 @@ export const check = command({
         );
 
       const minutes = whole('minutes', values.minutes ?? String(DEFAULT_MINUTES), 1, MOST_MINUTES);
-      const settings = { isJson, run: values.run, minutes };
+      const settings = { isJson, run: values.run, minutes, variables: values.variables };
       const checker = await checkerAt(path, values);
       await loadCore();
       return await (values.watch ? watch(path, checker, settings) : checkOnce(path, checker, settings));
@@ -66,7 +67,7 @@ async function checkerAt(
   await reading(path, () => stat(path));
   const { check: checker, search } = await protocolAt(path);
 
-  for (const option of ['run', 'minutes'] as const)
+  for (const option of ['run', 'minutes', 'variables'] as const)
     if (given[option] !== undefined && !checker.options.includes(option))
       throw new Failure(`--${option} does not apply to this kind of program (${search.title})`);
   return checker;

@@ -1,7 +1,7 @@
 /** One check of one program: its progress, its output and its exit status. */
 import { retryText, runCheck, type CheckState } from '../../grading/check/check';
 import { print, printColored, Progress } from '../output';
-import type { CheckCall, Checker, PreparedCheck } from '../protocol';
+import type { CheckCall, Checker, CheckOption, PreparedCheck } from '../protocol';
 import type { Printing } from '../search/bug-text';
 import { warningsText } from '../search/problem-text';
 import { STATUS } from '../search/table';
@@ -10,7 +10,7 @@ import { asFailure, MOST_THREADS, startThreads } from '../threads';
 import { forgetFailure, storeFailure, lastFailure } from './last-failure';
 import { footerText, outcomeText, stageText } from './text';
 
-export interface CheckSettings extends Pick<CheckCall, 'run' | 'minutes'> {
+export interface CheckSettings extends Pick<CheckCall, CheckOption> {
   isJson: boolean;
 }
 

@@ -28,25 +28,28 @@ export interface GoSearch {
   lastPart?: () => string | undefined;
   /** Set if the tests have compiled. A compiler's error is then about the search's build, which differs from theirs. */
   hasCompiled?: boolean;
+  /** The fields of `Raft` that the user has named, by their meaning. */
+  variables?: Record<string, string>;
 }
 
 /** Builds the program only when it is needed, since a failing test usually ends the check before. */
-export function goSearchPart({ kind, path, call, budget, lastPart, hasCompiled }: GoSearch): Part {
+export function goSearchPart(search: GoSearch): Part {
+  const { kind, path, call, budget, lastPart, hasCompiled, variables = {} } = search;
   const why = `one run took more than ${kind.secondsPerRun} seconds. There may be an infinite loop`;
   const limit = { ms: kind.secondsPerRun * 1000, why };
   const seeds = SCHEDULES_PER_MINUTE * budget.minutes;
 
   let built: Promise<Program | Failure> | undefined;
-  const build = () => (built ??= kind.read(path, {}).catch(failureOrThrow));
+  const build = () => (built ??= kind.read(path, variables).catch(failureOrThrow));
   let stillFailing: Part | undefined;
 
   function partFor(program: Program): Part {
     const part = lastPart?.();
-    const plan = kind.plan(part === undefined ? {} : { part }, seeds, undefined, {});
+    const plan = kind.plan(part === undefined ? {} : { part }, seeds, undefined, variables);
     return searchPart(
       {
         program,
-        variables: {},
+        variables,
         pool: call.pool,
         trial: (thread, job) => thread.call('trial', [program, job], { limit }),
         isOutOfTime: budget.allow(1),
@@ -166,11 +169,12 @@ export function goProblemText({ result, problem }: CheckState, printing: Printin
 export function goOnText(
   { stages }: CheckState,
   path: string,
-  { run, minutes }: CheckCall,
+  { run, minutes, variables }: CheckCall,
   terminal: Terminal,
 ): string {
   const options = [
     ...(run === undefined ? [] : ['--run', quoted(run)]),
+    ...(variables === undefined ? [] : ['--variables', quoted(variables)]),
     '--minutes',
     Math.min(5 * minutes, 10_000),
   ];

@@ -123,12 +123,15 @@ async function noRaft(path: string, all: Folder[]): Promise<Failure> {
   const raft = all[0] && (await raftNear(all[0].path));
   const user = all[0] && textsOf(all[0]).find((text) => /"([^"\n]*\/)?(raft1?|raftapi|rsm)"/.test(text));
   const service = user && /^package\s+(\w+)/m.exec(user)?.[1];
+  if (raft && /shard/i.test((service ?? '') + basename(resolve(all[0]!.path))))
+    return new Failure(
+      `${path} belongs to the sharded lab, which the search does not support yet. It supports the key-value service in kvraft or kvraft1, and the Raft in ${raft}`,
+    );
   if (raft && service)
     return new Failure(
-      /shard/i.test(service + basename(all[0]!.path))
-        ? `${path} belongs to the sharded lab, which the search does not support yet. It supports the key-value service in kvraft or kvraft1, and the Raft in ${raft}`
-        : `${path} contains the service ${service}, but no StartKVServer, so the search can only test the Raft below it. That Raft is in ${raft}`,
+      `${path} contains the service ${service}, but no StartKVServer, so the search can only test the Raft below it. That Raft is in ${raft}`,
     );
+
   const hint = raft ? `\nThere is a supported Raft in ${raft}` : otherConstructor(all);
   return new Failure(`${path} has no Raft that the search can run. ${LOOKED_FOR}${hint}`);
 }

@@ -35,7 +35,7 @@ import { failedChallengePart, testParts } from './tests';
 import { labOutcomeText } from './text';
 
 export const LAB_CHECK: Checker = {
-  options: ['run', 'minutes'],
+  options: ['run', 'minutes', 'variables'],
   stateOf: (path) => stateOf(path).catch(String),
   prepare: (path, call, use) =>
     Workspace.with(async (workspace) => use(await prepare(path, call, workspace))),
@@ -53,7 +53,11 @@ export async function labTestsHere(): Promise<string | undefined> {
 }
 
 async function prepare(path: string, call: CheckCall, workspace: Workspace): Promise<PreparedCheck> {
-  const settings = settingsOf(call.run === undefined ? {} : { run: call.run });
+  const { run, variables } = call;
+  const settings = settingsOf({
+    ...(run !== undefined && { run }),
+    ...(variables !== undefined && { variables }),
+  });
   const { folder, error } = await targetOf(path, settings.select);
 
   call.tell('building the tests (the first build can take a minute)');
@@ -62,13 +66,13 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
       ? await prepareWork(folder, workspace, settings, call.signal)
       : ({ result: 'not tried', error } satisfies Untested);
   // A pattern asks for tests, and is probably mistyped.
-  if ('error' in work && work.result === 'not tried' && call.run !== undefined) throw new Failure(work.error);
+  if ('error' in work && work.result === 'not tried' && run !== undefined) throw new Failure(work.error);
 
   const budget = new Budget(call.minutes);
   const findings: Findings = { passed: [], leads: [] };
   const parts: Part[] = [];
   const search = await labSearchPart(
-    { path: folder, call, budget, hasCompiled: !('error' in work) },
+    { path: folder, call, budget, hasCompiled: !('error' in work), variables: settings.variables },
     findings,
   );
   if ('error' in work) parts.push(untestedPart(work), search);
@@ -135,9 +139,18 @@ async function labSearchPart(search: Omit<GoSearch, 'kind'>, findings: Findings)
 
   const part = goSearchPart({ ...search, kind: isService ? KV_SEARCH : LAB_SEARCH, lastPart });
   const hasNothingFinished = (): boolean => findings.nextStep !== undefined && findings.passed.length === 0;
+  let stillFails = false;
+
   return {
     ...part,
-    run: (tell) => (hasNothingFinished() ? Promise.resolve({ stages: [] }) : part.run(tell)),
+    // Once the check has said that a bug is still there, it must report that bug.
+    run: (tell) => (hasNothingFinished() && !stillFails ? Promise.resolve({ stages: [] }) : part.run(tell)),
+
+    async retry(earlier) {
+      const retry = await part.retry(earlier);
+      stillFails = retry?.verdict === 'still fails';
+      return retry;
+    },
   };
 }
 

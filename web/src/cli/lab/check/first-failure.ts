@@ -89,6 +89,7 @@ export async function failedStage(
       folder: work.folder,
       workspace,
       build: {},
+      variables: work.settings.variables,
       request,
       run,
       message,

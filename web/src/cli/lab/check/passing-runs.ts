@@ -86,7 +86,8 @@ async function checkRuns(
   if (jobs.length === 0) return { stages: [] };
 
   tell('building the recorder');
-  if (!builds.has(session)) builds.set(session, buildRecorded(work.folder, workspace));
+  const { variables } = work.settings;
+  if (!builds.has(session)) builds.set(session, buildRecorded(work.folder, workspace, { variables }));
   const built = await builds.get(session)!;
   if (built.kind !== 'built') return cannotRun(stage, built.reason);
 

@@ -80,7 +80,9 @@ async function runStage(
 
   const notes = [counted(passed.length, 'run'), ...(await notesOn(passed))];
   if (excused.length > 0)
-    notes.push(`${excused.length} more failed only with our pause and do not count, such as ${excused[0]!}`);
+    notes.push(
+      `not counted: ${counted(excused.length, 'run')} that failed only with our pause, such as ${excused[0]!}`,
+    );
   if (undecided.length > 0) notes.push(`${undecided.length} more had no verdict`);
   return { stages: [{ ...stage, status: 'passed', note: notes.join('; ') }] };
 }

@@ -6,7 +6,7 @@ import { SURVEY_SEED } from '../../test/slow-places';
 import { counted } from '../../test/text';
 import { failedStage, firstFailure } from './first-failure';
 import { labPartsOf, whyNotBegun, type LabPart } from './lab-parts';
-import type { Session } from './session';
+import type { NextStep, Session } from './session';
 
 export function testParts(session: Session): Part[] {
   const parts = labPartsOf(session.work.tests);
@@ -32,6 +32,24 @@ function titleOf({ name, tests, isOptional }: LabPart, all: readonly LabPart[]):
 
   const hasNamedParts = all.some((part) => part.name !== undefined);
   return `passes ${counted(tests.length, hasNamedParts ? 'other test' : 'test')}`;
+}
+
+/** `--run` may have left out an earlier part that is not begun either. */
+async function missingBefore(
+  { name }: LabPart,
+  { work }: Session,
+): Promise<Pick<NextStep, 'part' | 'reason'> | undefined> {
+  const { folder, tests } = work.binary;
+  const selected = labPartsOf(work.tests).map((part) => part.name);
+
+  for (const earlier of labPartsOf(tests.map((test) => ({ name: test })))) {
+    if (earlier.name === undefined || earlier.name === name) break;
+    if (selected.includes(earlier.name)) continue;
+
+    const reason = await whyNotBegun(earlier, folder, tests);
+    if (reason !== undefined) return { part: earlier.name, reason };
+  }
+  return undefined;
 }
 
 function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Part {
@@ -73,7 +91,8 @@ function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Par
         if (reason === undefined) return failedStage(session, work, stage, failed, tell);
 
         const { test, problem } = failed;
-        findings.nextStep = { part: part.name ?? null, reason, test: test.name, message: problem.message };
+        const next = (await missingBefore(part, session)) ?? { part: part.name ?? null, reason };
+        findings.nextStep = { ...next, test: test.name, message: problem.message };
         // Some of its tests may pass by luck, and would then fail with another seed.
         findings.passed = findings.passed.filter((one) => !part.tests.includes(one.test));
         return { stages: [{ ...stage, status: 'not-checked', note: 'not begun' }] };
