@@ -48,7 +48,7 @@ rules! {
     /// A request from an earlier term is refused with the current term; an answer from an earlier term is ignored.
     RefuseStaleTerm, "§5.1", "A deposed leader must learn that its term is over, and change nothing.";
     /// Term, vote and log are durable before any message that depends on them is sent.
-    PersistBeforeReply, "Figure 2", "A promise that a crash can forget is not a promise.";
+    PersistBeforeReply, "Figure 2", "A crash must not erase a vote or an entry that others rely on.";
     /// Each replica grants at most one vote per term.
     VoteOncePerTerm, "§5.2", "Two candidates with a majority each would both lead the term.";
     /// A candidate counts each voter once, and only votes of its own term.
@@ -64,11 +64,11 @@ rules! {
     /// A follower removes entries only where one conflicts with the leader's.
     TruncateOnlyOnConflict, "§5.3", "A late, shorter append must not remove entries acknowledged since.";
     /// A follower commits at most up to the last entry that the leader's message covers.
-    CommitToLastNewEntry, "Figure 2", "Entries after that point may be stale.";
+    CommitToLastNewEntry, "Figure 2", "A follower's entries beyond the leader's message may be stale.";
     /// A follower acknowledges the last entry that the message covers, not the end of its log.
     AcknowledgeWhatMatches, "§5.3", "A longer stale tail would be counted as replicated.";
     /// A follower's matchIndex never decreases while the same leader leads.
-    MatchNeverFalls, "Figure 2", "Answers may arrive out of order.";
+    MatchNeverFalls, "Figure 2", "A late answer must not lower a follower's matchIndex.";
     /// A leader counts itself for an entry only once its own copy is durable.
     LeaderCountsItselfWhenDurable, "dissertation §10.2.1", "A copy that a crash can lose must not count.";
     /// A vote goes only to a candidate whose log is at least as up to date as the voter's.
@@ -91,7 +91,7 @@ rules! {
     /// A leader that the newest configuration removes does not count itself.
     RemovedLeaderDoesNotCount, "dissertation §4.2.2", "Only voters count toward a majority.";
     /// A new leader serves reads only after it has committed an entry of its own term.
-    ReadAfterOwnCommit, "dissertation §6.4", "Until then, it holds all committed entries but does not know which they are.";
+    ReadAfterOwnCommit, "dissertation §6.4", "A new leader holds all committed entries, but does not yet know which they are.";
     /// An answer confirms a leader only for reads that arrived before the answer's round began.
     ConfirmationBoundToRead, "dissertation §6.4", "An older answer does not rule out a newer leader.";
     /// A leader's lease ends before any follower that granted it may vote again.

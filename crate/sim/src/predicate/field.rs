@@ -108,7 +108,7 @@ words! {
     /// A field of a client: `C1.open`.
     OfClient {
         Open, "open", Number, "how many of its requests are not answered";
-        WaitsFor, "waitsFor", Text, "the first of them, such as \"put x=3\"";
+        WaitsFor, "waitsFor", Text, "its first unanswered request, such as \"put x=3\"";
         Asked, "asked", Text, "its last answered request, such as \"get x\"";
         Answer, "answer", Text, "that request's result: \"ok\", \"fail\", \"redirect\" or \"expired\"";
         Value, "value", Text, "the value in that answer, for a get";

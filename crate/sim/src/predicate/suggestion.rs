@@ -124,9 +124,9 @@ impl Lasting {
 
     pub(super) const fn about(self) -> &'static str {
         match self {
-            Self::Ever => "it holds, or has held before",
-            Self::Never => "it has not held so far",
-            Self::Always => "it has held at every moment so far",
+            Self::Ever => "the condition holds now, or has held before",
+            Self::Never => "the condition has never held so far",
+            Self::Always => "the condition has held at every moment so far",
         }
     }
 }

@@ -26,7 +26,7 @@ const BEFORE_SETTINGS: [[&str; 4]; 14] = [
     [
         "shows",
         "",
-        "what it claims: a [predicate](predicates.md) that becomes true in its run",
+        "a [predicate](predicates.md) for what the scenario shows, which becomes true during its run",
         r#"{ "type": "string" }"#,
     ],
     [
@@ -106,7 +106,7 @@ const COURSE: [[&str; 4]; 7] = [
     [
         "workload.course",
         "none",
-        "instead of both, the workload of the [course's tests](course-tests.md), with all of its keys:",
+        "the workload of the [CS 3700 tests](course-tests.md), instead of `rate` and `gets`. It has these keys:",
         "",
     ],
     [
@@ -142,8 +142,8 @@ const COURSE: [[&str; 4]; 7] = [
     [
         "workload.course.version",
         "1",
-        "how closely the course's grader is followed: 2, as [described](course-tests.md), in all new runs; 1 in those \
-         that were stored before there was a 2",
+        "which version of our [imitation of the grader](course-tests.md) runs. Use 2, which is more exact. \
+         Version 1 keeps older saved runs the same",
         r#"{ "enum": [1, 2] }"#,
     ],
 ];

@@ -163,8 +163,8 @@ pub enum CourseEvent {
 declare! {
     |cluster, action|
 
-    /// the replica stops and loses everything that is not durable; with `"torn": true` in the middle of a write, part
-    /// of which may remain
+    /// the replica stops and loses everything that is not durable. With `"torn": true`, it stops in the middle of a
+    /// disk write, and part of that write may remain
     crash { replica: Replica; torn: Flag }
         for PerReplica(1, "Crash a replica");
         (id, false) = Crash(id) => cluster.with_replica(*id, Replica::crash);
@@ -244,14 +244,14 @@ declare! {
         for PerReplica(7, "Compact a log");
         (id,) = Compact(id) => cluster.with_replica(*id, Replica::compact);
 
-    /// the leader hands over to the replica (dissertation §3.10)
+    /// the leader transfers leadership to the replica (dissertation §3.10)
     transfer { replica: Replica; ask: Replica }
         for PerReplica(6, "Transfer leadership");
         (id, None) = Transfer(id) => cluster.order(action);
         (id, Some(whom)) = Ask { whom, order: Order::HandOver(id) } => cluster.order(action);
 
-    /// the replica joins as a learner, and votes as soon as it has caught up; with `"as": "learner"` it stays a
-    /// learner, and a voter becomes one
+    /// the replica joins as a learner, and becomes a voter as soon as it has caught up. With `"as": "learner"`, it
+    /// stays a learner, or becomes one if it was a voter
     add { replica: Replica; as: Member, ask: Replica }
         for Anyone(17, "Add a replica");
         (id, Voter, None) = Change(AddVoter(id)) => cluster.order(action);
@@ -290,12 +290,12 @@ declare! {
         for Grader;
         () = Course(CourseEvent::KillLeader) => cluster.course_event(CourseEvent::KillLeader);
 
-    /// another replica crashes
+    /// a replica crashes that the course's grader does not believe to be the leader
     kill_non_leader {}
         for Grader;
         () = Course(CourseEvent::KillNonLeader) => cluster.course_event(CourseEvent::KillNonLeader);
 
-    /// a majority with that leader is cut off from the rest
+    /// a majority that includes the leader, as the course's grader knows it, is cut off from the rest
     part_easy {}
         for Grader;
         () = Course(CourseEvent::PartEasy) => cluster.course_event(CourseEvent::PartEasy);

@@ -95,8 +95,8 @@ declare! {
     /// a paused process resumes. It reads the waiting requests of clients first, then the messages of replicas
     resume => Resume;
 
-    /// the replica's clock runs at `rate` from now on, where 1 is right; its wall clock jumps by `jump_ms`, back if
-    /// that is negative
+    /// the replica's clock runs at `rate` from now on, where 1 is normal speed. Its wall clock jumps ahead by
+    /// `jump_ms`, or back if that is negative
     clock => Clock {
         /// The new speed of the clock.
         rate: Rate = "rate" from 0.1 to 10.0,

@@ -62,8 +62,8 @@ declare! {
         window Always Whole(1, 1_000) at (raft.window)
             => window: usize, "Max in-flight AppendEntries per follower", TIMERS;
 
-        /// how long a leader waits for an answer before it sends entries again, and a candidate before it repeats its
-        /// requests; 0: until the next heartbeat or election
+        /// how long a leader waits for an answer before it resends entries, and a candidate before it resends its
+        /// requests. With 0, they wait for the next heartbeat or election
         resend_ms Always Time(ms(0), ms(600_000)) at (raft.resend)
             => resend: Micros, "Resend unanswered messages after", TIMERS.zero("a heartbeat");
 
@@ -71,8 +71,8 @@ declare! {
         /// `resend_ms`
         resend_adapts IfChanged Flag at (raft.resend_adapts);
 
-        /// whether a leader sends new entries at once to only as many followers as a quorum needs; the others get
-        /// them with heartbeats, or with `commit_at_once` once they are committed
+        /// whether a leader first sends new entries to only enough followers for a quorum. The others get them with
+        /// the next heartbeat or, if `commit_at_once` is on, once they commit
         thrifty Always Flag at (raft.thrifty)
             => thrifty: bool, "Send new entries to a quorum first", TIMERS;
 
@@ -95,7 +95,7 @@ declare! {
                 "A leader that hears from no quorum for an election timeout steps down (dissertation §6.2)."
             );
 
-        /// the number of applied entries after which a replica compacts its log (§7); 0: never
+        /// the number of applied entries after which a replica compacts its log (§7). With 0, it never does
         snapshot_threshold Always Whole(0, 1_000_000) at (raft.snapshot_threshold)
             => snapshot_threshold: u64, "Entries between snapshots", SNAPSHOTS.zero("none");
 
@@ -126,7 +126,7 @@ declare! {
         /// how long a write takes to become durable
         sync_ms Always Time(ms(0), ms(10_000)) at (sync) => sync: Micros, "A write is durable after", DISK;
 
-        /// the same for single replicas: `{ "S3": 40 }`
+        /// a different `sync_ms` for individual replicas: `{ "S3": 40 }`
         sync_ms_of Always Disks at ();
 
         /// whether a replica does nothing else while it writes
@@ -138,8 +138,8 @@ declare! {
 
     /// How clients send requests.
     asking AskingSettings {
-        /// how long a client waits for an answer before it asks again; the time doubles with each try; 0: it never
-        /// asks again
+        /// how long a client waits for an answer before it retries. The time doubles with each try. With 0, it never
+        /// retries
         retry_ms Always Time(ms(0), ms(600_000)) at (asking.retry)
             => retry: Micros, "Clients retry after", READS.zero("never");
 
@@ -158,7 +158,7 @@ declare! {
         /// the number of requests per second from all clients together
         rate Always Rate(10_000) at (rate) => rate: f64, "Requests", WORKLOAD.unit("per second");
 
-        /// the share of gets among them, 0 to 1; the others are puts
+        /// the share of the requests that are gets, 0 to 1. The others are puts
         gets Always Share at (gets) => gets: f64, "Share of gets", WORKLOAD;
     }
 }
