@@ -31,17 +31,17 @@ test('the page and the manual show the command for Go with the address of their 
       tab.route('**/*.tgz', (route) => route.fulfill({ contentType: 'application/gzip', body: '' })),
   });
   const address = new URL(PACKAGE_FILE, page.url()).href;
-  const copies = async (): Promise<void> => {
+  const copies = async (command: string): Promise<void> => {
     await page.evaluate(() => navigator.clipboard.writeText(''));
     await page.getByRole('button', { name: 'Copy', exact: true }).first().click();
     await expect
       .poll(() => page.evaluate(() => navigator.clipboard.readText()))
-      .toBe(`npx --yes --allow-remote=all ${address} open .`);
+      .toBe(`npx --yes --allow-remote=all ${address} ${command}`);
     await expect.poll(() => page.locator('a[download]').getAttribute('href')).toBe(address);
     await expect.poll(() => violations(page, true)).toEqual([]);
   };
   for (const name of ['Bring your own', 'Go']) await page.getByRole('button', { name, exact: true }).click();
-  await copies();
+  await copies('open .');
   await page.goto(new URL('manual/install.html', page.url()).href);
-  await copies();
+  await copies('check');
 });
