@@ -13,9 +13,11 @@ const CORRECT = starter('python', 'complete').files['replica.py']!;
 const WRONG = CORRECT.replace(`            ${CHECK}\n`, '');
 
 const [WIDTH, HEIGHT] = [1366, 900];
+/** Where the workbench ends, and the width of the handle that resizes it. */
+const [SPLIT, SPLITTER] = [744, 6];
 /** The workbench and the stage, each about as wide as the manual's text. */
-const BENCH = { x: 0, y: 48, width: 744, height: HEIGHT - 48 - 56 };
-const STAGE = { ...BENCH, x: BENCH.width, width: WIDTH - BENCH.width };
+const BENCH = { x: 0, y: 48, width: SPLIT - SPLITTER, height: HEIGHT - 48 - 56 };
+const STAGE = { ...BENCH, x: SPLIT, width: WIDTH - SPLIT };
 
 /** Chromium encodes the WebP. At twice the screen's resolution, its loss does not show. */
 async function save(page: Page, name: string, clip: typeof BENCH): Promise<void> {
