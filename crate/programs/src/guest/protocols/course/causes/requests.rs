@@ -229,7 +229,7 @@ fn whereabouts(view: &View<'_>, answer: &MessageRecord, value: &str) -> Problem 
     match view.transcript.receipt(answer.from, value).filter(|&at| at <= answer.at) {
         Some(at) => {
             let text = format!(
-                "{replica} received that value at {}. Check that it stores the entry, and applies it before it answers gets.",
+                "{replica} received that value at {}. So it did not store the entry, removed it later, or answered before applying it.",
                 seconds(at)
             );
             Problem::new(at, text)
