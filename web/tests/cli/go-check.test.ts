@@ -248,6 +248,11 @@ test('the next check records the run that has broken a rule, until that run is c
   expect(await stagesOf('check raft --minutes 1')).not.toHaveProperty('last-failure');
 });
 
+test('a check of one test looks at the rules in more than one run', async () => {
+  await recordingsShow('leads');
+  expect((await run('check raft --run Agree --minutes 1')).stdout).toContain('passing runs (10 runs');
+});
+
 test('a stage that breaks down takes no verdict from the others', async () => {
   await recordingsShow('leads');
   vi.mocked(analysis.analyze).mockRejectedValue(new Error('the disk is full'));

@@ -23,11 +23,15 @@ const SHARES = { lastFailure: 0.15, rules: 0.35 };
 
 const RETRIES = 30;
 
+/** If there are more tests than this, each still gets one run per minute of the budget. */
+const RUNS_PER_MINUTE = 10;
+
 /** Both stages of a check use one build. */
 const builds = new WeakMap<Session, Promise<BuiltForRecording>>();
 
 /** Each test's first run comes before any second one, and cheap tests come first. */
-function jobsOf(passed: readonly PassedTest[], rounds: number): Job[] {
+function jobsOf(passed: readonly PassedTest[], minutes: number): Job[] {
+  const rounds = minutes * Math.ceil(RUNS_PER_MINUTE / Math.max(1, passed.length));
   const byCost = passed.toSorted((one, other) => one.processorMs - other.processorMs);
   const jobs: Job[] = [];
   for (let round = 0; round < rounds; round++)
