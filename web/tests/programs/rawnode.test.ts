@@ -9,6 +9,7 @@ import { buildRawNode } from '../../src/cli/rawnode/build';
 import { readRawNode } from '../../src/cli/rawnode/folder';
 import { lacksConsequence } from '../../src/grading/report';
 import { RAW_NODE } from '../../src/protocols/rawnode/descriptor';
+import { freshCache } from '../fresh-cache';
 import { BUGS, writeRawNode, type Edit, type Library } from './rawnode-folders';
 import { goTo, searched, staged, testFile } from './run';
 
@@ -77,6 +78,18 @@ test('a bug comes with its line, and its schedule runs again after the fix', () 
   expect(found.notes.join()).toContain('Your kv/raftstore was not');
   write('vote', 'tinykv');
   expect(search('--again found.json -- vote').stdout).toMatch(/^Fixed\./);
+});
+
+test('check only searches, and the next check begins with the bug that it has found', () => {
+  write('checked', 'tinykv', BUGS.voteNotLoaded.edit);
+  const env = { ...process.env, ...freshCache(join(cwd, 'cache')), GOPROXY: 'off' };
+  const check = () =>
+    spawnSync(process.execPath, [script, 'check', 'checked'], { cwd, env, encoding: 'utf8' });
+
+  const { status, stdout } = check();
+  expect(status, stdout).toBe(1);
+  expect(stdout).toMatch(/^Checking .*\n {2}FAIL +survives a search.*Vote forgotten/);
+  expect(check().stdout).toContain('Still fails: the bug “Vote forgotten”.');
 });
 
 test.each(['endlessTransfer', 'unconfirmedRead'] as const)('%s is found in its function', async (name) => {
