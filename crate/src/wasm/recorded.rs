@@ -1,13 +1,21 @@
-//! Explains a recorded `go test`. `web/src/cli/test/explain` reads the file.
+//! Judges and explains a run of `go test`. `web/src/cli/test/explain` reads the recording.
 
 use std::collections::BTreeMap;
 
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use crate::guest::protocols::recorded::{Explainer, TestExplanation, TestFailure};
+use crate::guest::protocols::recorded::{
+    Explainer, SlowPlaceRuns, SlowPlaceStep, TestExplanation, TestFailure,
+};
 
 use super::convert::{bad, internal, shown};
+
+/// Says which run to make next for a seed with a slow place, or which one counts.
+#[wasm_bindgen]
+pub fn slow_place_step(runs: Ts<SlowPlaceRuns>) -> Result<Ts<SlowPlaceStep>, JsValue> {
+    shown(&internal(&runs)?.next_step())
+}
 
 /// Takes a recording in pieces, in several passes.
 #[wasm_bindgen]

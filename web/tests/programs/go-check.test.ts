@@ -78,11 +78,15 @@ func TestTimeout(t *testing.T) {
 }
 `;
 
+function writePlaces(folder: string, tests: string): void {
+  mkdirSync(join(top, folder));
+  writeFileSync(join(top, folder, 'go.mod'), 'module places\n\ngo 1.24\n');
+  writeFileSync(join(top, folder, 'places.go'), PLACES);
+  writeFileSync(join(top, folder, 'places_test.go'), tests);
+}
+
 test('each kind of place can be slow, and no pause fails a deadline or the timeout', () => {
-  mkdirSync(join(top, 'places'));
-  writeFileSync(join(top, 'places', 'go.mod'), 'module places\n\ngo 1.24\n');
-  writeFileSync(join(top, 'places', 'places.go'), PLACES);
-  writeFileSync(join(top, 'places', 'places_test.go'), DEADLINES);
+  writePlaces('places', DEADLINES);
 
   const { status, stdout } = cli(
     'test',
@@ -99,4 +103,74 @@ test('each kind of place can be slow, and no pause fails a deadline or the timeo
   expect(status, stdout).toBe(0);
   expect(ownDeadline!.excused).toEqual({ count: 4, seed: 1, message: 'late' });
   expect(timeout!.excused?.count).toBe(4);
+});
+
+const LAB_DEADLINES = `package places
+
+import (
+	"runtime"
+	"testing"
+	"time"
+)
+
+// isLate is true after our pauses. As in a lab, even seeds also have short delays.
+func isLate() bool {
+	runtime.SimStartLab()
+	start := time.Now()
+	Work()
+	return time.Since(start) > 1500*time.Millisecond
+}
+
+func TestSpeed3A(t *testing.T) {
+	if isLate() {
+		t.Fatal("Operations completed too slowly")
+	}
+}
+
+func TestRenamed(t *testing.T) {
+	if isLate() {
+		t.Fatal("Operations completed too slowly")
+	}
+}
+
+func TestTesterPanics(t *testing.T) {
+	if isLate() {
+		panic("the tester has a race of its own")
+	}
+}
+
+type config struct{}
+
+func (cfg *config) ShutdownGroup() {}
+func (cfg *config) StartGroup()    {}
+
+func TestShardLeftBehind(t *testing.T) {
+	if isLate() {
+		new(config).ShutdownGroup()
+		select {}
+	}
+}
+
+func TestHangsAfterRestart(t *testing.T) {
+	if isLate() {
+		new(config).ShutdownGroup()
+		new(config).StartGroup()
+		select {}
+	}
+}
+`;
+
+test("in a lab, a missed deadline is excused whatever the test's name, also if it ends in a panic or a hang", () => {
+  writePlaces('deadlines', LAB_DEADLINES);
+
+  const { stdout } = cli('test', 'deadlines', '--slow-places', '--count', '4', '--no-explain', '--json');
+  const { tests } = JSON.parse(stdout) as FolderResult;
+
+  expect(tests.map(({ name, runs, excused }) => [name, runs.failed, excused?.count ?? 0])).toEqual([
+    ['TestSpeed3A', 0, 4],
+    ['TestRenamed', 0, 4],
+    ['TestTesterPanics', 0, 4],
+    ['TestShardLeftBehind', 0, 4],
+    ['TestHangsAfterRestart', 4, 0],
+  ]);
 });

@@ -203,6 +203,11 @@ test("in a lab, some seeds delay the student's code, a long log slows the client
     const { outcome, virtualMs } = await built.run({ test: name, seed });
     expect([outcome.kind, virtualMs > 30], `${name}, seed ${seed}`).toEqual(['passed', isDelayed]);
   }
+
+  // The short delays end with the pauses of a slow place.
+  const delays = { kind: 'send', file: 'unreached.go', line: 1, untilMs: 1 } as const;
+  expect((await built.run({ test: 'TestStudent', seed: 4, delays })).virtualMs).toBeLessThan(30);
+
   const [passed, failed] = [{ outcome: { kind: 'passed' } }, { outcome: { kind: 'failed' } }];
   expect(await built.run({ test: 'TestPromptReceiver', seed: 1 })).toMatchObject(passed);
   expect(await built.run({ test: 'TestPromptReceiver', seed: 2 })).toMatchObject(failed);

@@ -159,11 +159,13 @@ async function runSeed(work: Work, test: SelectedTest, seed: number): Promise<Ju
   if (!settings.plan.slowPlaces) return binary.run(request);
 
   const place = placeOfSeed(turnsOf(await surveyOf(work, test), binary.folder), seed);
-  if (!place) return binary.run(request);
+  // Our short delays must not cause a failure either.
+  if (!place) return binary.run({ ...request, delays: 'none' });
 
   return runWithSlowPlace(place, {
     run: (delays) => binary.run({ ...request, delays }),
     problemOf: (run) => problemOf(run, code, settings.limits),
+    code,
   });
 }
 

@@ -1,7 +1,15 @@
-/** `--slow-places`: which place a seed makes slow, and which failures of such a run count. */
+/** `--slow-places`: which place a seed makes slow. `recorded/slow_place.rs` in the core decides which failures count. */
 import { dirname, resolve, sep } from 'node:path';
+import {
+  slow_place_step,
+  type SlowPlaceRun,
+  type SlowPlaceRuns,
+  type TestEnding,
+} from '../../engine/pkg/raft_playground.js';
 import { shortPath } from '../search/paths';
+import type { Code } from './code';
 import type { CodePlace, Delays, SlowPlace, TestRun } from './engine/types';
+import { failureOf } from './explain/failure';
 import { isFailure, type Problem } from './results';
 
 /** The places of a test are those that it reaches with this seed, so that a seed means the same in every call. */
@@ -29,36 +37,10 @@ export function turnsOf({ places = [] }: TestRun, folder: string): CodePlace[] {
 export const placeOfSeed = (turns: readonly CodePlace[], seed: number): CodePlace | undefined =>
   turns[seed % turns.length];
 
-/** The messages of MIT's testers that no delay can excuse. */
-const WRONG_RESULTS = [
-  /apply error|apply out of order|commit index=|committed values do not match/,
-  /\(>1\) leaders|committed but no majority|(Put|Get) in minority completed/,
-  /snapshot doesn't match|snapshot decode|nil snapshot/i,
-  /not linearizable|get wrong value|^Get\(.*\): expected|in Append result/,
-  /puts on server|Unreliable: Wrong number of puts/,
-];
-
-/** The messages that say that a cluster is stuck, each with nearly all the time for which the tester has waited. */
-const STALLS = [
-  { message: /failed to reach agreement/, waitMs: 9500 },
-  { message: /expected one leader, got none/, waitMs: 4500 },
-];
-
-const IN_TESTER = /^(.*_test|test|config|kvtest)\.go:/;
-
-const hasTimedOut = ({ outcome }: TestRun): boolean => outcome.kind === 'hang' && outcome.cause === 'timeout';
-
-/** Any message that we do not know may be about a deadline. */
-function isBeyondDoubt(run: TestRun, { kind, message, place = '' }: Problem): boolean {
-  if (kind === 'race') return true;
-  if (kind === 'hang') return !hasTimedOut(run);
-  if (kind === 'panic' && !IN_TESTER.test(place)) return true;
-  return WRONG_RESULTS.some((pattern) => pattern.test(message));
-}
-
 export interface Seeded {
   run(delays: Delays): Promise<TestRun>;
   problemOf(run: TestRun): Problem | undefined;
+  code: Code;
 }
 
 export interface JudgedRun extends TestRun {
@@ -66,47 +48,40 @@ export interface JudgedRun extends TestRun {
   excused?: Problem;
 }
 
-/** Returns the run that counts for a seed. If the pause may have caused a failure, that is a run without any delay. */
+/** Makes the runs that the core asks for, and returns the one that counts. The core must be loaded. */
 export async function runWithSlowPlace(place: CodePlace, seeded: Seeded): Promise<JudgedRun> {
-  const slow = await seeded.run(place);
-  const problem = seeded.problemOf(slow);
-  if (!problem || !isFailure(problem) || isBeyondDoubt(slow, problem)) return slow;
+  const paused = await seeded.run(place);
+  const runs: Partial<Record<SlowPlaceRun, TestRun>> = { paused };
+  const endings: SlowPlaceRuns = { paused: endingOf(paused, seeded) };
+  let processorMs = paused.processorMs;
 
-  const lasting = await lastingStall(place, slow, problem, seeded);
-  if (lasting) return lasting;
-
-  const plain = await seeded.run('none');
-  const ownProblem = seeded.problemOf(plain);
-  const failsAnyway = ownProblem !== undefined && isFailure(ownProblem);
-  return {
-    ...plain,
-    processorMs: slow.processorMs + plain.processorMs,
-    ...(!failsAnyway && { excused: problem }),
-  };
-}
-
-/** A cluster that stays stuck long after the last pause is not just slow. */
-async function lastingStall(
-  place: CodePlace,
-  slow: TestRun,
-  problem: Problem,
-  seeded: Seeded,
-): Promise<TestRun | undefined> {
-  if (problem.kind === 'hang') {
-    const longer = await seeded.run({ ...place, untilMs: Math.ceil(slow.virtualMs) });
-    return hasTimedOut(longer) ? longer : undefined;
+  let step = slow_place_step(endings);
+  while (step.do !== 'count') {
+    const name = step.do === 'run-shortened' ? 'shortened' : 'undelayed';
+    const run = await seeded.run(step.do === 'run-shortened' ? { ...place, untilMs: step.untilMs } : 'none');
+    runs[name] = run;
+    endings[name] = endingOf(run, seeded);
+    processorMs += run.processorMs;
+    step = slow_place_step(endings);
   }
 
-  const stall = STALLS.find(({ message }) => message.test(problem.message));
-  if (!stall || slow.failedAtMs === undefined) return undefined;
+  const excused = step.isExcused ? seeded.problemOf(paused) : undefined;
+  return { ...runs[step.run]!, processorMs, ...(excused && { excused }) };
+}
 
-  const untilMs = slow.failedAtMs - stall.waitMs;
-  if (untilMs <= 0) return undefined;
+function endingOf(run: TestRun, seeded: Seeded): TestEnding {
+  const problem = seeded.problemOf(run);
+  if (!problem || !isFailure(problem)) return { kind: 'no-failure' };
 
-  const again = await seeded.run({ ...place, untilMs });
-  const isSameStall = stall.message.test(seeded.problemOf(again)?.message ?? '');
-  const isLateEnough = again.failedAtMs !== undefined && again.failedAtMs >= slow.failedAtMs - 100;
-  return isSameStall && isLateEnough ? again : undefined;
+  const { kind, message: text } = problem;
+  if (kind === 'race') return { kind };
+  if (kind === 'hang' && run.outcome.kind === 'hang')
+    return { kind, cause: run.outcome.cause, atMs: run.virtualMs, isGroupDown: run.isGroupDown ?? false };
+
+  const failure = failureOf(run, text, (path) => (seeded.code.has(path) ? path : undefined));
+  if (kind === 'panic') return { kind, text, file: failure?.place?.file };
+  // A problem's message may be shortened.
+  return { kind: 'message', text: failure?.message ?? text, atMs: run.failedAtMs };
 }
 
 const PAUSES: Record<CodePlace['kind'], (where: string) => string> = {

@@ -11,7 +11,10 @@ export interface Report {
   output: string;
   /** Set if the simulation ended the run. */
   outcome: Outcome | null;
-  notes: Pick<TestRun, 'linesBeforeError' | 'lagMs' | 'repeats' | 'wasRepeating' | 'places' | 'failedAtMs'>;
+  notes: Pick<
+    TestRun,
+    'linesBeforeError' | 'lagMs' | 'repeats' | 'wasRepeating' | 'places' | 'failedAtMs' | 'isGroupDown'
+  >;
   /** Missing if the process was killed or Go's runtime crashed. */
   summary: { virtualMs: number; processorMs: number; traceHash: string } | null;
 }
@@ -31,6 +34,7 @@ export function readReport(printed: string): Report {
     output += part.slice(lineEnd + 1);
     if (kind === 'lag') notes.lagMs = Number(one);
     if (kind === 'failed') notes.failedAtMs = Number(one);
+    if (kind === 'group down') notes.isGroupDown = true;
     if (kind === 'place') {
       const placeKind = PLACE_KINDS.find((known) => known === one);
       if (placeKind) (notes.places ??= []).push({ kind: placeKind, line: Number(two), file: three });

@@ -93,7 +93,7 @@ export interface CodePlace {
 
 /** `guests/go/sim/runtime/sim_slow_place.go` pauses half of the passes through it. */
 export interface SlowPlace extends CodePlace {
-  /** No pause begins after this virtual time, and the timeout only starts then. */
+  /** No pause or short delay begins after this virtual time, and the timeout only starts then. */
   untilMs?: number;
 }
 
@@ -179,6 +179,8 @@ export interface TestRun {
   wasRepeating?: boolean;
   /** Set if this is a second run, without those delays. */
   isFullRun?: boolean;
+  /** Set if the test hangs while it keeps a group of the sharded lab shut down. */
+  isGroupDown?: boolean;
   /** Those of the request. */
   delays?: Delays;
   /** The places that the run has reached, some of them several times. */

@@ -172,6 +172,9 @@ func (f *file) addSimulationCalls() {
 			if strings.HasPrefix(node.Name.Name, "TestSpeed") && node.Body != nil {
 				f.callAtStart(node.Body, "SimStartSpeedTest()")
 			}
+			if call, isKnown := groupCalls[node.Name.Name]; isKnown && receiverType(node) == "config" && node.Body != nil {
+				f.callAtStart(node.Body, call)
+			}
 			if node.Name.Name == "Kill" && receiverType(node) == "Raft" && node.Body != nil {
 				f.insert(node.Body.Lbrace+1, " defer "+simRuntime+".SimAfterKill();")
 			}
@@ -181,6 +184,9 @@ func (f *file) addSimulationCalls() {
 		f.slowDownLabRPC()
 	}
 }
+
+// groupCalls has the methods with which the sharded lab's tester, up to 2024, stops and starts a whole group.
+var groupCalls = map[string]string{"ShutdownGroup": "SimGroupStops()", "StartGroup": "SimGroupStarts()"}
 
 // countsToLimit matches loops such as `for i := 0; i < n; i++`.
 func countsToLimit(loop *ast.ForStmt) bool {

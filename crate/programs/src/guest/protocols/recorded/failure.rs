@@ -1,8 +1,10 @@
-//! What a failed test has said, in Raft's terms. The testers of 2020 to 2026 use the same messages.
+//! What a failed test has said, in Raft's terms.
 
 use serde::Deserialize;
 
 use crate::guest::engine::process::Place;
+
+use super::messages::{Complaint, complaint_in};
 
 #[derive(Clone, Debug, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -116,46 +118,25 @@ impl TestFailure {
 }
 
 fn symptom_in(text: &str) -> Option<Symptom> {
-    let has = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
-    Some(if has(&["(>1) leaders"]) {
-        Symptom::TwoLeaders { term: number_after(text, "term ")? }
-    } else if has(&["apply out of order"]) {
-        let index = number_after(text, ", got ").or_else(|| number_after(text, "out of order "))?;
-        Symptom::OutOfOrder { server: number_after(text, "server ")?, index }
-    } else if has(&["commit index=", "committed values"]) {
-        Symptom::CommandsDiffer {
-            index: number_after(text, "index=").or_else(|| number_after(text, "index "))?,
+    Some(match complaint_in(text)? {
+        Complaint::TwoLeaders => Symptom::TwoLeaders { term: number_after(text, "term ")? },
+        Complaint::OutOfOrder => {
+            let index = number_after(text, ", got ").or_else(|| number_after(text, "out of order "))?;
+            Symptom::OutOfOrder { server: number_after(text, "server ")?, index }
         }
-    } else if has(&[
-        "snapshot doesn't match",
-        "snapshot decode error",
-        "snapshot Decode() error",
-        "nil snapshot",
-    ]) {
-        Symptom::BadSnapshot
-    } else if has(&["committed but no majority"]) {
-        Symptom::CommitWithoutMajority
-    } else if has(&["failed to reach agreement", " decided for index "]) {
-        Symptom::NoAgreement { command: between(text, "one(", ") failed").map(String::from) }
-    } else if has(&["expected one leader", "servers disagree on term", "term changed too often"]) {
-        Symptom::NoLeader
-    } else if has(&["too many RPC"]) {
-        Symptom::TooManyRpcs
-    } else if has(&["Log size too large", "logs were not trimmed", "RaftStateSize()"]) {
-        Symptom::StateTooLarge
-    } else if has(&["took longer than", "too slowly"]) {
-        Symptom::TooSlow
-    } else if has(&[
-        "did not complete",
-        "didn't complete",
-        "didn't finish",
-        "didn't return",
-        "didn't stop",
-        "took too long",
-        " completions; got",
-    ]) {
-        Symptom::Unfinished
-    } else {
-        return None;
+        Complaint::CommandsDiffer => Symptom::CommandsDiffer {
+            index: number_after(text, "index=").or_else(|| number_after(text, "index "))?,
+        },
+        Complaint::BadSnapshot => Symptom::BadSnapshot,
+        Complaint::CommitWithoutMajority => Symptom::CommitWithoutMajority,
+        Complaint::NoAgreement => {
+            Symptom::NoAgreement { command: between(text, "one(", ") failed").map(String::from) }
+        }
+        Complaint::NoLeader | Complaint::UnstableTerm => Symptom::NoLeader,
+        Complaint::TooManyRpcs => Symptom::TooManyRpcs,
+        Complaint::StateTooLarge => Symptom::StateTooLarge,
+        Complaint::TooSlow => Symptom::TooSlow,
+        Complaint::Unfinished => Symptom::Unfinished,
+        Complaint::ApplyError | Complaint::WrongAnswer => Symptom::Other,
     })
 }

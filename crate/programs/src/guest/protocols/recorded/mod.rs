@@ -4,7 +4,8 @@
 //! and each Raft group gets its own inspector and monitor.
 //!
 //! - [`entries`]: the recording's format, read in pieces.
-//! - [`failure`]: what the test's message says.
+//! - [`messages`], [`failure`]: what the test's message says.
+//! - [`slow_place`]: whether a failure counts if we have paused the code. It needs no recording.
 //! - [`replay`], [`group`], [`network`]: one pass over the recording.
 //! - [`findings`]: the rules that broke, and which of them led to the test's message.
 //! - [`waiting`], [`locks`]: what the peers did while the test waited, and the locks that were never released.
@@ -22,6 +23,7 @@ mod failure;
 mod findings;
 mod group;
 mod locks;
+mod messages;
 mod network;
 mod origins;
 mod replay;
@@ -29,6 +31,7 @@ mod service;
 mod service_calls;
 
 mod service_report;
+mod slow_place;
 #[cfg(test)]
 mod tests;
 mod waiting;
@@ -37,3 +40,4 @@ mod window;
 pub use explainer::Explainer;
 pub use explanation::TestExplanation;
 pub use failure::TestFailure;
+pub use slow_place::{SlowPlaceRuns, SlowPlaceStep};

@@ -76,7 +76,8 @@ var simDelays struct {
 
 // simDelay stands for the time in which a goroutine has no core.
 func simDelay(nanoseconds int64) {
-	if !simDelays.areOff && simClock.now >= simDelays.resumeAt && !(simIsLab && simIsSpeedTest) {
+	areOff := simDelays.areOff || simPausesAreOver() || simIsLab && simIsSpeedTest
+	if !areOff && simClock.now >= simDelays.resumeAt {
 		simDelays.end = max(simDelays.end, simClock.now+nanoseconds+simLongestOvershoot)
 		simPause(nanoseconds)
 	}

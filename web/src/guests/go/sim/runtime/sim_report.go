@@ -32,6 +32,10 @@ func SimBeforeError() {
 func simAwaitHang() {
 	simEnding.reporter.set(getg())
 	gopark(nil, nil, waitReasonZero, traceBlockForever, 1)
+	if simGroupsDown > 0 {
+		print(simReportMark, "group down\n")
+	}
+
 	switch {
 	case simEnding.isDeadlock:
 		simEnd("hang", "deadlock")

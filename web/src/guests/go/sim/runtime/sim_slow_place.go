@@ -24,7 +24,7 @@ var simSlow struct {
 	listsPlaces bool
 	kind, file  string
 	line        int64
-	// No pause begins after the time until, unless that is 0. The test's timeout only starts then.
+	// No pause or short delay begins after the time until, unless that is 0. The test's timeout only starts then.
 	until  int64
 	random simStream
 
@@ -54,6 +54,14 @@ func simStartSlowPlace(seed uint64) {
 }
 
 func SimHasSlowPlace() bool { return simSlow.line != 0 }
+
+func simPausesAreOver() bool { return simSlow.until != 0 && simElapsed() > simSlow.until }
+
+// simGroupsDown counts the groups that the sharded lab's tester has shut down. A pause may have kept a shard there.
+var simGroupsDown int
+
+func SimGroupStops()  { simGroupsDown++ }
+func SimGroupStarts() { simGroupsDown-- }
 
 // simIsSlowPlace takes the address after a call.
 func simIsSlowPlace(kind string, pc uintptr) bool {
@@ -87,10 +95,9 @@ func simDrawPause(kind string, pc uintptr) int64 {
 	if !simIsSlowPlace(kind, pc) || now < simDelays.resumeAt {
 		return 0
 	}
-	isOver := s.until != 0 && simElapsed() > s.until
 	// If the test's call never returns, that must not be because we keep pausing it.
 	isStuck := len(simStuck.callers) > 0 && now-simStuck.since > simUntilRepeating
-	if isOver || isStuck || s.total > simSlowAllowance+simElapsed()/2 || !s.random.chance(simSlowChance) {
+	if simPausesAreOver() || isStuck || s.total > simSlowAllowance+simElapsed()/2 || !s.random.chance(simSlowChance) {
 		return 0
 	}
 

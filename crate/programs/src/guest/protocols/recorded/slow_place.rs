@@ -1,0 +1,209 @@
+//! Decides which run counts for a seed with a slow place. A deadline that is missed only because of our pause is no failure.
+//!
+//! The decision never sees the test's name. It goes by how the runs ended, and a failure that it does not know may be
+//! about a deadline. `web/src/cli/test/slow-places.ts` makes the runs that it asks for.
+
+use serde::{Deserialize, Serialize};
+
+use super::messages::{Complaint, complaint_in};
+
+/// The tester waits at least 10 s for agreement. The pauses of the first half second stay, since they may start the stall.
+const WAIT_FOR_AGREEMENT_MS: f64 = 9500.0;
+/// The tester looks for a leader ten times, at least 450 ms apart.
+const WAIT_FOR_LEADER_MS: f64 = 4500.0;
+/// Without the last pauses, the tester gives up a little earlier.
+const TOLERANCE_MS: f64 = 100.0;
+
+/// A late goroutine can make these panic. In 2025, `raft1/server.go` calls `Snapshot` on a Raft that it has set to nil.
+const TESTER_FILES: [&str; 7] =
+    ["_test.go", "/test.go", "/config.go", "/kvtest.go", "/proxy.go", "/raft1/server.go", "/rsm/server.go"];
+
+/// A panic with one of these words may come from the program's own watchdog.
+const DEADLINE_WORDS: [&str; 5] = ["timeout", "timed out", "deadline", "too long", "too slow"];
+
+/// How a run of a test ended. The times are virtual.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum TestEnding {
+    /// The test passed, was skipped, or has no verdict.
+    NoFailure,
+    Message {
+        text: String,
+        /// Unknown if the process exited without marking the test as failed.
+        at_ms: Option<f64>,
+    },
+    Panic {
+        text: String,
+        /// The innermost file of the stack that is not part of Go's library.
+        file: Option<String>,
+    },
+    Race,
+    Hang {
+        cause: TestHang,
+        at_ms: f64,
+        /// Whether the test has shut down a group of the sharded lab, and has not started it again.
+        is_group_down: bool,
+    },
+}
+
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum TestHang {
+    #[serde(rename = "deadlock")]
+    Deadlock,
+    #[serde(rename = "stuck call")]
+    StuckCall,
+    #[serde(rename = "timeout")]
+    Timeout,
+    /// A timeout during which some goroutine was always running.
+    #[serde(rename = "busy loop")]
+    BusyLoop,
+}
+
+/// The runs of one seed so far.
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct SlowPlaceRuns {
+    paused: TestEnding,
+    /// The same pauses up to some time, and no delays after it.
+    #[serde(default)]
+    #[cfg_attr(target_arch = "wasm32", tsify(optional))]
+    shortened: Option<TestEnding>,
+    #[serde(default)]
+    #[cfg_attr(target_arch = "wasm32", tsify(optional))]
+    undelayed: Option<TestEnding>,
+}
+
+/// A field of [`SlowPlaceRuns`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum SlowPlaceRun {
+    Paused,
+    Shortened,
+    Undelayed,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[serde(tag = "do", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum SlowPlaceStep {
+    RunShortened {
+        until_ms: f64,
+    },
+    RunUndelayed,
+    Count {
+        run: SlowPlaceRun,
+        /// Whether the seed has failed only with the pause.
+        is_excused: bool,
+    },
+}
+
+impl SlowPlaceRuns {
+    pub fn next_step(&self) -> SlowPlaceStep {
+        let count = |run| SlowPlaceStep::Count { run, is_excused: false };
+        if !self.paused.is_failure() || self.paused.is_beyond_doubt() {
+            return count(SlowPlaceRun::Paused);
+        }
+
+        if let Some(until_ms) = self.paused.end_of_pauses() {
+            let Some(shortened) = &self.shortened else { return SlowPlaceStep::RunShortened { until_ms } };
+            if shortened.is_beyond_doubt() || shortened.repeats_stall(&self.paused) {
+                return count(SlowPlaceRun::Shortened);
+            }
+        }
+
+        let Some(undelayed) = &self.undelayed else { return SlowPlaceStep::RunUndelayed };
+        SlowPlaceStep::Count { run: SlowPlaceRun::Undelayed, is_excused: !undelayed.is_failure() }
+    }
+}
+
+/// What a delay has to do with a message.
+enum Delay {
+    CannotCause,
+    /// The tester has waited for at least this long, so a cluster that was only slow recovers without pauses.
+    Stall {
+        wait_ms: f64,
+    },
+    MayCause,
+}
+
+fn delay_in(text: &str) -> Delay {
+    let Some(complaint) = complaint_in(text) else { return Delay::MayCause };
+    match complaint {
+        Complaint::TwoLeaders
+        | Complaint::OutOfOrder
+        | Complaint::CommandsDiffer
+        | Complaint::BadSnapshot
+        | Complaint::ApplyError
+        | Complaint::CommitWithoutMajority
+        | Complaint::WrongAnswer => Delay::CannotCause,
+        Complaint::NoAgreement => Delay::Stall { wait_ms: WAIT_FOR_AGREEMENT_MS },
+        Complaint::NoLeader => Delay::Stall { wait_ms: WAIT_FOR_LEADER_MS },
+        Complaint::UnstableTerm
+        | Complaint::TooManyRpcs
+        | Complaint::StateTooLarge
+        | Complaint::TooSlow
+        | Complaint::Unfinished => Delay::MayCause,
+    }
+}
+
+impl TestEnding {
+    fn is_failure(&self) -> bool {
+        !matches!(self, Self::NoFailure)
+    }
+
+    /// Whether this is a failure that no delay can excuse.
+    fn is_beyond_doubt(&self) -> bool {
+        match self {
+            Self::NoFailure => false,
+            Self::Race => true,
+            Self::Message { text, .. } => matches!(delay_in(text), Delay::CannotCause),
+            Self::Panic { text, file } => {
+                let text = text.to_lowercase();
+                let is_deadline = DEADLINE_WORDS.iter().any(|word| text.contains(word));
+                !is_deadline && file.as_deref().is_some_and(|file| !is_tester_file(file))
+            }
+            // The sharded tests give a shard one second to move, and then shut its old group down for good.
+            Self::Hang { is_group_down: true, .. } => false,
+            // The runtime stops pausing long before it calls a call stuck.
+            Self::Hang { cause: TestHang::Deadlock | TestHang::StuckCall, .. } => true,
+            Self::Hang { cause: TestHang::Timeout | TestHang::BusyLoop, .. } => false,
+        }
+    }
+
+    /// When the pauses must end for a rerun to show whether this stall outlasts them. The timeout only starts then.
+    fn end_of_pauses(&self) -> Option<f64> {
+        let until_ms = match self {
+            Self::Hang { at_ms, is_group_down: false, .. } => at_ms.ceil(),
+            Self::Message { text, at_ms } => {
+                let Delay::Stall { wait_ms } = delay_in(text) else { return None };
+                ((*at_ms)? - wait_ms).floor()
+            }
+            _ => return None,
+        };
+        (until_ms > 0.0).then_some(until_ms)
+    }
+
+    /// Whether this shortened run has the stall of the paused one, after the whole wait without pauses.
+    fn repeats_stall(&self, paused: &Self) -> bool {
+        match (self, paused) {
+            (Self::Hang { is_group_down: false, .. }, Self::Hang { .. }) => true,
+            (
+                Self::Message { text, at_ms: Some(at_ms) },
+                Self::Message { text: first_text, at_ms: Some(first_at_ms) },
+            ) => complaint_in(text) == complaint_in(first_text) && *at_ms >= first_at_ms - TOLERANCE_MS,
+            _ => false,
+        }
+    }
+}
+
+fn is_tester_file(path: &str) -> bool {
+    let path = path.replace('\\', "/");
+    let is_in_tester1 = path.rsplit('/').nth(1) == Some("tester1");
+    is_in_tester1 || TESTER_FILES.iter().any(|end| path.ends_with(end))
+}
+
+#[cfg(test)]
+mod tests;
