@@ -1,5 +1,5 @@
 /** How `test` explains a service, on our small sharded lab. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -11,7 +11,7 @@ import { analyze } from '../../src/cli/test/explain/analyze';
 import { buildRecorded } from '../../src/cli/test/record';
 import { realCore } from '../unit/real-core';
 import { expectConsistentExplanation } from './contradictions';
-import { writeTestedLab } from './tested-lab';
+import { writeShardedLab } from './sharded-lab';
 
 /** Each bug with the start of its report, and a line that the report must mark. */
 const BUGS = [
@@ -61,15 +61,6 @@ const BUGS = [
   ['SubmitIgnoresTerm', /^Stuck call: Submit.* accepts a command as the leader/, '<-make(chan'],
 ] as const;
 
-/** A method of the student's own, which a handler calls and which assigns to a field of Raft. */
-const OWN_METHOD: [string, string][] = [
-  ['\tdeadline  ', '\trequests int\n$&'],
-  [
-    'func (rf *Raft) persist(',
-    'func (rf *Raft) CountRequest() {\n\trf.mu.Lock()\n\trf.requests++\n\trf.mu.Unlock()\n}\n\n$&',
-  ],
-];
-
 const top = mkdtempSync(join(tmpdir(), 'raft-service-'));
 const runs = new Map<string, TestRun>();
 const files: Record<string, string> = {};
@@ -77,8 +68,7 @@ afterAll(() => rmSync(top, { recursive: true }));
 
 beforeAll(async () => {
   (await realCore())();
-  const folder = join(writeTestedLab(top, ...OWN_METHOD), '..', 'shardkv');
-  cpSync(new URL('services/sharded', import.meta.url), folder, { recursive: true });
+  const folder = writeShardedLab(top);
   await Workspace.with(async (workspace) => {
     const plain = await buildTests(folder, workspace);
     const recorded = await buildRecorded(folder, workspace);

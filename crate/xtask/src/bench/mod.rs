@@ -13,6 +13,7 @@ mod puzzles;
 mod quick;
 mod samples;
 mod search;
+mod slow_places;
 mod what_if;
 mod work;
 
@@ -32,7 +33,7 @@ struct Options {
 
 type Bench = (&'static str, fn(&Options) -> Outcome);
 
-const BENCHES: [Bench; 14] = [
+const BENCHES: [Bench; 15] = [
     ("work", work::run),
     ("length", length::run),
     ("page", page::run),
@@ -41,6 +42,7 @@ const BENCHES: [Bench; 14] = [
     ("mistakes", mistakes::run),
     ("check", check::run),
     ("go-test", go_test::run),
+    ("slow-places", slow_places::run),
     ("explore", explore::run),
     ("puzzles", puzzles::run),
     ("what-if", what_if::run),
