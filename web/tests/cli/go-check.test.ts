@@ -234,7 +234,7 @@ test('a lead is printed once and is no failure, but a broken rule in a passing r
   const withBug = await run('check raft --minutes 1');
   expect([withBug.status, withBug.stdout]).toEqual([
     1,
-    expect.stringMatching(/FAIL +keeps the rules.*Peer 0 errs/s),
+    expect.stringMatching(/FAIL +keeps the rules.*\n\nFinding 1, Some title: Peer 0 errs/s),
   ]);
 });
 

@@ -168,8 +168,8 @@ function brokenRule(
   };
   findings.report =
     terminal.paragraph(heading, { colour: 'bold' }) +
-    `    ${terminal.paint(undefined, `Replay: ${replay}`)}\n` +
-    explanationText(explanation, seed, printingFor(paths, terminal));
+    `    ${terminal.paint(undefined, `Replay: ${replay}`)}\n\n` +
+    explanationText(explanation, { seed, hasFailed: false }, printingFor(paths, terminal));
 
   const { at, report } = explanation.reports[0]!;
   return {

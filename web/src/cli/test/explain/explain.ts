@@ -99,7 +99,7 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
     );
   const heading = failure ? `Why ${test} failed with seed ${seed}` : `${test} did not fail with seed ${seed}`;
   const explained: Explained = {
-    text: `${terminal.paragraph(heading, { colour: 'bold' })}${explanationText(analysis.explanation, seed, printingFor(built.files, terminal))}`,
+    text: `${terminal.paragraph(heading, { colour: 'bold' })}${explanationText(analysis.explanation, { seed, hasFailed: failure !== undefined }, printingFor(built.files, terminal))}`,
     json: { test, seed, result: 'explained', ...analysis.explanation },
   };
   if (!wantsPlayback) return explained;

@@ -13,15 +13,22 @@ import { bugText, excerptText, type Printing } from '../../search/bug-text';
 
 const INDENTED = { lead: '  ' };
 
-export function explanationText(explanation: TestExplanation, seed: number, printing: Printing): string {
+export function explanationText(
+  explanation: TestExplanation,
+  { seed, hasFailed }: { seed: number; hasFailed: boolean },
+  printing: Printing,
+): string {
   const { terminal } = printing;
   const { reports, summary, groups, serviceCalls, notChecked } = explanation;
   const timed = (at: number, text: string): string =>
     terminal.paragraph(text, { lead: `${(at / 1000).toFixed(3).padStart(11)} ms  `, leadColour: 'dim' });
 
   const parts = [terminal.paragraphs(summary, INDENTED)];
-  for (const [nth, one] of reports.entries())
-    parts.push(bugText(labelOf(one, nth), shownReport(one, explanation, seed), [], printing));
+  for (const [nth, one] of reports.entries()) {
+    // A run that has passed has no failure to which a finding could be unrelated.
+    const label = hasFailed ? labelOf(one, nth) : `Finding ${nth + 1}`;
+    parts.push(bugText(label, shownReport(one, explanation, seed), [], printing));
+  }
   if (serviceCalls && !hasStory(explanation)) {
     const calls = serviceCalls.calls.map((call) => timed(call.at, callText(call)));
     parts.push(terminal.paragraph(headingOfCalls(serviceCalls), INDENTED) + calls.join(''));
