@@ -22,8 +22,11 @@ pub enum Complaint {
 
 /// The first row that matches counts. "…" stands for any text.
 ///
-/// Two messages look like wrong answers, and are left out on purpose. A correct service gets "Reliable: Wrong number of
-/// puts" if a retry ends in `ErrMaybe`, and "Dec's in minority completed" if `Submit` gives up early.
+/// These look like wrong answers, but a correct service that is slow can get them, so they have no row:
+///
+/// - "Reliable: Wrong number of puts" and "Get(1) returns (1, 2) != (1, 1)", if a retry ends in `ErrMaybe`.
+/// - "Dec's in minority completed" if `Submit` gives up early, and "Submit 7 in minority completed" if it only calls
+///   `Start` after the partition has healed.
 const MESSAGES: [(Complaint, &[&str]); 14] = [
     (Complaint::TwoLeaders, &["(>1) leaders"]),
     (Complaint::OutOfOrder, &["apply out of order"]),
@@ -40,11 +43,9 @@ const MESSAGES: [(Complaint, &[&str]); 14] = [
             "history is not linearizable",
             "get wrong value",
             "Get(…): expected",
-            "Get(…) returns (…) != (",
             " in Append result",
             "Put in minority completed",
             "Get in minority completed",
-            "Submit … in minority completed",
             "Unreliable: Wrong number of puts",
             " puts on server",
             "skipped puts … on server",
