@@ -30,22 +30,55 @@ export interface Changes {
   /** Each goes to the files of the service that have its text. */
   service?: Edit[];
   raft?: Edit[];
+  /** With other names for its fields and errors, and with fields that it does not use. */
+  isDisguised?: boolean;
+}
+
+/** The unused fields have the names of real IDs, and the real IDs do not. From 2025, the lab fixes the clerk's results. */
+const DISGUISES: Record<Design, [from: RegExp, to: string][]> = {
+  appends: [
+    [/Clerk, Seq +int64/g, 'Who, TraceID, SeqNum, ClientId int64'],
+    [/op\.Clerk/g, 'op.Who'],
+    [/op\.Seq\b/g, 'op.TraceID'],
+    [/ck\.id, ck\.seq}/g, 'ck.id, ck.seq, atomic.AddInt64(&attempts, 1), 7}'],
+    [/var clerks int64/g, 'var clerks, attempts int64'],
+    [/Err, Value string/g, 'ErrorText, Outcome, Value string'],
+    [/reply\.Err\b/g, 'reply.Outcome'],
+    [/"ErrWrongLeader"/g, '"elsewhere"'],
+    [/"OK"/g, '"fine"'],
+  ],
+  versions: [
+    [/\tIsPut +bool/g, '\tSeqNum, ClientId int\n$&'],
+    [/\t+var reply rpc.Reply/g, '\t\targs.SeqNum, args.ClientId = tries, 7\n$&'],
+    [/\tErr     Err/g, '\tOutcome Err\n\tErrorText string'],
+    [/reply\.Err\b/g, 'reply.Outcome'],
+    [/\bErr: /g, 'Outcome: '],
+    [/ErrWrongLeader/g, 'Elsewhere'],
+    [/type item struct {/g, '$&\n\tOwner string'],
+    [/item{args/g, 'item{"nobody", args'],
+  ],
+};
+
+/** The service's files by their paths below `src`. */
+export function serviceFiles(design: Design, edits: Edit[], isDisguised: boolean): Record<string, string> {
+  const files = { ...SOURCES[design] };
+  for (const [from, to] of [...edits, ...(isDisguised ? DISGUISES[design] : [])]) {
+    const paths = Object.keys(files).filter((path) => files[path]!.replace(from, to) !== files[path]);
+    if (paths.length === 0) throw new Error(`the service has no ${from}`);
+    for (const path of paths) files[path] = files[path]!.replace(from, to);
+  }
+  return files;
 }
 
 /** Writes a repository, and returns the service's folder. */
 export function writeService(
   folder: string,
   design: Design,
-  { year, service = [], raft = [] }: Changes = {},
+  { year, service = [], raft = [], isDisguised = false }: Changes = {},
 ): string {
   const ofYear = year ?? (design === 'appends' ? 2022 : 2025);
   const prefix = /"([^"]*)labrpc"/.exec(writeLab(folder, ofYear, ...raft))![1]!;
-  const files = { ...SOURCES[design] };
-  for (const [from, to] of service) {
-    const paths = Object.keys(files).filter((path) => files[path]!.includes(from));
-    if (paths.length === 0) throw new Error(`the service has no ${from}`);
-    for (const path of paths) files[path] = files[path]!.replace(from, to);
-  }
+  const files = serviceFiles(design, service, isDisguised);
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, 'src', path)), { recursive: true });
     writeFileSync(join(folder, 'src', path), text.replaceAll('"lab/', `"${prefix}`));

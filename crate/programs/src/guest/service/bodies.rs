@@ -116,12 +116,22 @@ pub fn go_text(json: &Json) -> String {
     }
 }
 
-/// The number of the lab's `Config` in a reply, and the group of each shard.
-pub fn configuration_in(reply: &Json) -> Option<(u64, &Json)> {
+/// The lab's `Config`, up to 2024.
+#[derive(Clone, Copy)]
+pub struct Configuration<'a> {
+    pub number: u64,
+    /// The group of each shard.
+    pub shards: &'a Json,
+    /// The servers of each group.
+    pub groups: &'a Json,
+}
+
+pub fn configuration_in(reply: &Json) -> Option<Configuration<'_>> {
     let is_config =
         |_: &str, value: &Json| ["Num", "Shards", "Groups"].iter().all(|name| value.get(name).is_some());
     let config = find_field(reply, &is_config)?;
-    Some((number_of(config.get("Num")?).filter(|&number| number > 0)?, config.get("Shards")?))
+    let number = number_of(config.get("Num")?).filter(|&number| number > 0)?;
+    Some(Configuration { number, shards: config.get("Shards")?, groups: config.get("Groups")? })
 }
 
 #[cfg(test)]

@@ -87,6 +87,9 @@ pub struct Wait {
     pub waited: u64,
     /// Whether it reads `applyCh`.
     pub is_applier: bool,
+    /// Whether Raft waits to send it another message. A recording does not say.
+    #[serde(skip)]
+    pub has_unread: Option<bool>,
     /// If it waits for a lock, the goroutine that holds the lock and the line that took it.
     pub holder: Option<u64>,
     pub taken_at: Option<Place>,

@@ -170,6 +170,9 @@ pub struct Server {
     pub deliveries: Vec<Delivery>,
     /// When `Start` accepted a command, and its index.
     pub accepted: Vec<(When, i64)>,
+    /// The term of the last one, and the index of its last call of `Snapshot`. Only a recording has these.
+    pub start_term: Option<i64>,
+    pub snapshot_called: Option<i64>,
     /// At the failure, if it was still running.
     pub state: Option<String>,
     /// Its maps as they were last seen, by their names.
@@ -206,6 +209,8 @@ pub struct ServiceLog {
     pub waits: Vec<(Option<u32>, Wait)>,
     /// The service's line that calls `Snapshot`.
     pub snapshot_place: Option<Place>,
+    /// Whether a Raft has saved a snapshot, whichever method the service has called for that.
+    pub has_saved_snapshot: bool,
     pub now: When,
     pub is_cut: bool,
     /// The name of each group.

@@ -8,8 +8,8 @@
 //! - [`names`]: every guess from a name that the student has chosen.
 //! - [`replies`], [`identity`]: what a reply means, and which fields identify a request.
 //! - [`linearizable`], [`answer`], [`key`]: the first impossible answer, and all that happened to its key.
-//! - [`mistakes`], [`moves`], [`story`]: why that answer is wrong, and the lines that tell it.
-//! - [`waits`]: why a call does not return.
+//! - [`mistakes`], [`story`]: why that answer is wrong, and the lines that tell it.
+//! - [`waits`], [`trimming`]: why a call does not return, and why a log is not trimmed.
 //! - [`leads`]: what a service does wrong before any answer shows it.
 //! - [`diagnosis`]: the result of each of these.
 
@@ -23,10 +23,10 @@ pub mod leads;
 pub mod linearizable;
 pub mod log;
 mod mistakes;
-mod moves;
 pub mod names;
 pub mod replies;
 pub mod story;
+pub mod trimming;
 pub mod waits;
 
 use crate::guest::rules::key_value::ClerkOp;

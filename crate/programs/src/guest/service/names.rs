@@ -2,6 +2,7 @@
 //!
 //! A name decides nothing alone. [`super::replies`] weighs it against what the clerks and servers have done. Elsewhere it
 //! only chooses the words of a report, or which line comes first. The fields that identify a request are never guessed.
+//! The recorder's `names.go` has the few guesses that need Go's types.
 
 use crate::scenario::Json;
 
@@ -22,11 +23,6 @@ pub fn says_not_leader(error: &str) -> bool {
 
 pub fn says_wrong_group(error: &str) -> bool {
     says(error, &["group"])
-}
-
-/// Whether a handler seems to have stopped waiting for its command.
-pub fn says_gave_up(error: &str) -> bool {
-    says(error, &["leader", "time"])
 }
 
 pub fn says_retry(error: &str) -> bool {
@@ -81,10 +77,9 @@ mod tests {
     #[test]
     fn each_guess_takes_the_usual_names_and_no_others() {
         type Guess = fn(&str) -> bool;
-        let table: [(Guess, &[&str], &[&str]); 9] = [
+        let table: [(Guess, &[&str], &[&str]); 8] = [
             (says_not_leader, &["ErrWrongLeader", "NOT_LEADER", "not leader"], &["LeaderId", "OK"]),
             (says_wrong_group, &["ErrWrongGroup"], &["ErrWrongLeader"]),
-            (says_gave_up, &["ErrTimeOut", "ErrLeaderChanged"], &["ErrNoKey"]),
             (says_retry, &["ErrWrongGroup", "ErrTimeout", "ErrNotReady"], &["ErrDuplicate", "ErrVersion"]),
             (says_refusal, &["ErrNoKey", "ErrVersion"], &["OK", "ErrMaybe"]),
             (is_of_controller, &["ShardCtrler.Query", "ShardMaster.Join"], &["ShardKV.Get"]),

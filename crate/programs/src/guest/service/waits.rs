@@ -8,10 +8,14 @@ use crate::raft::{Micros, NodeId, NodeSet};
 
 use super::bodies::go_text;
 use super::diagnosis::Blame;
-use super::log::{Delivery, Operation, Outcome, Proposal, Rpc, ServiceLog};
+use super::events::Wait;
+use super::log::{Delivery, Operation, Outcome, Proposal, Rpc, Server, ServiceLog};
 
 /// What has lasted this long counts as lasting for ever. In the lab's network, a call can take 7 s to fail.
 pub const LONG: Micros = Micros(10_000_000);
+
+/// The recording of a test that hangs ends 8 s after the last new reply, since the rest only repeats.
+pub const LONG_IN_HANG: Micros = Micros(5_000_000);
 
 /// A leader has to turn an operation down this often before that counts as always.
 const LEAST_REPLIES: usize = 3;
@@ -21,15 +25,50 @@ const LEAST_REPLIES: usize = 3;
 pub struct Calm {
     pub now: Micros,
     pub faults_end: Micros,
-
+    /// Whether the test has gone on waiting until it timed out.
+    pub has_hung: bool,
     pub peers: usize,
     /// The only leader, and since when it has been that.
     pub leader: Option<(NodeId, Micros)>,
+    /// That leader's term. Only a recording gives it.
+    pub term: Option<i64>,
 }
 
 impl Calm {
     fn is_old(self, at: Micros) -> bool {
-        at.after(LONG) <= self.now
+        at.after(if self.has_hung { LONG_IN_HANG } else { LONG }) <= self.now
+    }
+
+    /// The leader's term, if it is later than that of the server's last `Start`.
+    pub fn later_term(self, server: &Server) -> Option<i64> {
+        let started_in = server.start_term?;
+        self.term.filter(|&term| term > started_in)
+    }
+}
+
+/// A goroutine that has stopped reading `applyCh`. It holds up every call on its server.
+pub struct BlockedApplier<'a> {
+    pub server: &'a Server,
+    pub wait: &'a Wait,
+}
+
+/// Takes an instance of a server, and how long its applier must have waited.
+pub fn blocked_applier(log: &ServiceLog, instance: u32, shortest: Micros) -> Option<BlockedApplier<'_>> {
+    let server = log.servers.get(&instance)?;
+    let (_, wait) = log.waits.iter().find(|(id, wait)| *id == Some(instance) && wait.is_applier)?;
+
+    // An applier that is idle waits in a receive or a select.
+    let is_blocked =
+        wait.has_unread.unwrap_or_else(|| wait.state.contains("Mutex") || wait.state.contains("chan send"));
+    (is_blocked && wait.waited >= shortest.0).then_some(BlockedApplier { server, wait })
+}
+
+impl BlockedApplier<'_> {
+    /// `last` is the last index that it has received.
+    pub fn blame(&self, last: i64) -> Blame {
+        let state = Some(self.wait.state.clone()).filter(|state| !state.is_empty());
+        let place = self.wait.place.clone().map(Rc::new);
+        Blame::new(Wrong::StopsReading { last, state }, NodeId(self.server.peer), place)
     }
 }
 
@@ -61,7 +100,7 @@ pub fn blame(log: &ServiceLog, operation: &Operation, calm: Calm) -> Option<Blam
     if recent.is_empty()
         && let Some(rpc) = attempts.iter().find(is_unanswered)
     {
-        return never_answers(log, op, rpc);
+        return never_answers(log, op, rpc, calm);
     }
 
     let (leader, since) = calm.leader.filter(|&(_, since)| calm.is_old(since))?;
@@ -71,7 +110,8 @@ pub fn blame(log: &ServiceLog, operation: &Operation, calm: Calm) -> Option<Blam
     let is_to_leader = |rpc: &Rpc| rpc.request.peer == Some(leader.0);
     if !recent.iter().any(|rpc| is_to_leader(rpc)) {
         // A clerk may pause for long, or wait for a slow handler, between its attempts at the leader.
-        let is_certain = recent.len() > 2 * calm.peers || recent.is_empty();
+        let is_silent = attempts.last().is_none_or(|last| last.sent.at.after(LONG) <= calm.now);
+        let is_certain = recent.len() > 2 * calm.peers || is_silent;
         let peers = recent.iter().filter_map(|rpc| rpc.request.peer);
         let asked = NodeSet::from_iter(peers.filter(|&peer| usize::from(peer) < calm.peers).map(NodeId));
         let wrong = Wrong::NeverFindsLeader { op: op.clone(), leader, since, asked: asked.iter().collect() };
@@ -85,13 +125,14 @@ pub fn blame(log: &ServiceLog, operation: &Operation, calm: Calm) -> Option<Blam
     never_served(log, op, leader, &answered)
 }
 
-fn never_answers(log: &ServiceLog, op: &ClerkOp, rpc: &Rpc) -> Option<Blame> {
+fn never_answers(log: &ServiceLog, op: &ClerkOp, rpc: &Rpc, calm: Calm) -> Option<Blame> {
     let server = log.handler_of(rpc)?;
     let index = rpc.proposal.as_ref().map(|proposal| proposal.index);
 
-    // The lab lets a handler wait until another command takes its index.
+    // The lab lets a handler wait until another command takes its index. In a test that hangs, none will.
+    let waits_in_vain = calm.has_hung && index.is_some() && calm.later_term(server).is_some();
     let highest_start = server.accepted.iter().map(|&(_, index)| index).max().unwrap_or_default();
-    if index.unwrap_or(highest_start) >= server.index_at(log.now)? {
+    if index.unwrap_or(highest_start) >= server.index_at(log.now)? && !waits_in_vain {
         return None;
     }
 

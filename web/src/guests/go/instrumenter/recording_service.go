@@ -22,6 +22,8 @@ func isServiceCall(method *ast.FuncDecl) bool {
 		// Up to 2024, this type is a server, whose Query is a handler.
 		isQuery := name == "Query" && method.Type.Params.NumFields() == 0
 		return isQuery || slices.Contains([]string{"InitConfig", "InitController", "ChangeConfigTo"}, name)
+	case "Lock":
+		return name == "Acquire" || name == "Release"
 	case "RSM":
 		return name == "Submit"
 	}
@@ -32,7 +34,7 @@ func isServiceCall(method *ast.FuncDecl) bool {
 func (f *file) timeServiceCalls() {
 	// The limit on a call is the lab's, so other programs with a Clerk do not get it.
 	isOfLab := slices.ContainsFunc(f.tree.Imports, func(spec *ast.ImportSpec) bool {
-		return slices.Contains([]string{"labrpc", "tester1"}, path.Base(importPath(spec)))
+		return slices.Contains([]string{"labrpc", "tester1", "kvtest1"}, path.Base(importPath(spec)))
 	})
 	for _, method := range f.functions() {
 		if isOfLab && isServiceCall(method) {

@@ -24,6 +24,8 @@ type operations struct {
 	// The keys that the test has used, up to mostKeys.
 	keys  []string
 	isKey map[string]bool
+	// The starts of the first values that the test has written.
+	isWritten map[string]bool
 	// The keys that were written by other code than the test's.
 	isForeign map[string]bool
 	// A test may set up one service after another, each with its own network.
@@ -40,6 +42,7 @@ func newOperations() operations {
 	return operations{
 		clerks:       map[unsafe.Pointer]int{},
 		isKey:        map[string]bool{},
+		isWritten:    map[string]bool{},
 		isForeign:    map[string]bool{},
 		networks:     map[any]bool{},
 		isOrdinary:   map[string]bool{},
@@ -57,6 +60,8 @@ type task struct {
 	isOver          bool
 	lastError       chosenError
 	returnsAt       *place
+	// A lock sends its RPCs through a clerk, so its own line is among the callers.
+	isOfLock bool
 }
 
 const taskShift = 32
@@ -144,15 +149,25 @@ func invoke(clerk reflect.Value, method string, args []any, callers []uintptr) *
 	if hasKey && !rec.isKey[key] && len(rec.keys) < mostKeys {
 		rec.isKey[key], rec.keys = true, append(rec.keys, key)
 	}
+	if len(args) > 1 && len(rec.isWritten) < mostKeys {
+		if value, isText := args[1].(string); isText && value != "" {
+			rec.isWritten[strings.Clone(startOf(value))] = true
+		}
+	}
+
 	address := addressOf(clerk)
 	if rec.clerks[address] == 0 {
 		rec.clerks[address] = len(rec.clerks) + 1
 	}
 	open := beginTask(len(rec.tasks)+1, 0)
+	open.isOfLock = method == "Acquire" || method == "Release"
 	tellService(nil, "invoked", nil, "operation", open.operation, "clerk", rec.clerks[address], "method", method,
 		"args", wholeValues(args), "from", from, "isMain", isMain, "network", len(rec.networks))
 	return open
 }
+
+// startOf is enough of a value to recognize it. Some tests measure the memory that large values take.
+func startOf(value string) string { return value[:min(len(value), longestText)] }
 
 // lineInTest is "" unless the first caller is the tester. isMain says that this is the goroutine of the Test function.
 func lineInTest(callers []uintptr) (line string, isMain bool) {
@@ -226,7 +241,7 @@ func (t *task) errorIn(reply reflect.Value, l *life) (found chosenError) {
 	}
 	for nth, name := range observe.ExportedNames(reply.Type()) {
 		field := reply.Field(nth)
-		isCode := strings.Contains(name, "err") || strings.Contains(name, "status") || strings.Contains(name, "code")
+		isCode := mayHoldErrorCode(name)
 		for _, one := range candidates {
 			isText := field.Kind() == reflect.String && one.value != ""
 			if one.name != "" && one.when >= max(t.began, found.when) && (isCode || isText) && observe.TextOf(field) == one.value {

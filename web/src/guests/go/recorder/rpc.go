@@ -138,10 +138,13 @@ func (c *call) tellRequest(args reflect.Value) {
 	if target.group != nil {
 		fields = append(fields, "group", target.group.id, "peer", target.peer)
 	}
-	if at := here(); at != nil {
+	t := ownTask()
+	if at := here(); at != nil && t != nil && t.isOfLock {
+		fields = append(fields, "line", at.WithCallers())
+	} else if at != nil {
 		fields = append(fields, "line", host.Raw(at.Lines[0]))
 	}
-	if t := ownTask(); t != nil {
+	if t != nil {
 		fields = append(fields, "operation", t.operation)
 	}
 	if keys := carriedKeys(args); len(keys) > 0 {

@@ -4,7 +4,6 @@ package recorder
 
 import (
 	"reflect"
-	"slices"
 	"strings"
 	"unsafe"
 
@@ -116,10 +115,4 @@ func shardState(root reflect.Value) string {
 		shown = append(shown, strings.TrimPrefix(field, ".")+"="+shortened(text))
 	}
 	return strings.Join(shown[:min(len(shown), 6)], ", ")
-}
-
-func isAboutShards(field string) bool {
-	name := observe.PlainName(field[strings.LastIndexByte(field, '.')+1:])
-	has := func(part string) bool { return strings.Contains(name, part) }
-	return slices.ContainsFunc([]string{"num", "stat", "shard", "own"}, has) && !has("raft") && !has("seq")
 }

@@ -126,7 +126,7 @@ func eachStored(value reflect.Value, field string, number, depth int, visit func
 		}
 	case reflect.Map:
 		if value.Type().Key().Kind() == reflect.String {
-			eachKeyIn(value, func(key string, item reflect.Value) { visit(storedKey{field, key}, number, textIn(item)) })
+			eachKeyIn(value, func(key string, item reflect.Value) { visit(storedKey{field, key}, number, textIn(item, key)) })
 		} else if value.Len() <= mostKeys {
 			for each := value.MapRange(); each.Next(); {
 				inner := number
@@ -193,17 +193,39 @@ func eachKeyIn(store reflect.Value, visit func(key string, item reflect.Value)) 
 	}
 }
 
-// textIn returns the value in an item of a store, which may also have a version and its own key.
-func textIn(item reflect.Value) string {
-	switch item = observe.Dereferenced(item); item.Kind() {
-	case reflect.String:
+// valueFields has the field in which each type of item holds its value, once a written value has shown that.
+var valueFields = map[reflect.Type]int{}
+
+// textIn returns the value in an item of a store, which may also have a version, its own key and other texts.
+func textIn(item reflect.Value, key string) string {
+	if item = observe.Dereferenced(item); item.Kind() == reflect.String {
 		return item.String()
-	case reflect.Struct:
-		for nth, name := range observe.FieldNames(item.Type()) {
-			if item.Field(nth).Kind() == reflect.String && !strings.EqualFold(name, "key") {
-				return item.Field(nth).String()
-			}
+	} else if item.Kind() != reflect.Struct {
+		return ""
+	}
+	if nth, isKnown := valueFields[item.Type()]; isKnown {
+		return item.Field(nth).String()
+	}
+
+	var texts []string
+	for nth := 0; nth < item.NumField(); nth++ {
+		field := item.Field(nth)
+		if field.Kind() != reflect.String {
+			continue
 		}
+		if text := field.String(); text != key && rec.isWritten[startOf(text)] {
+			valueFields[item.Type()] = nth
+			return text
+		}
+		texts = append(texts, field.String())
+	}
+
+	// Until then, only an item's own key can be told from its value.
+	if nth := slices.Index(texts, key); nth >= 0 && len(texts) > 1 {
+		texts = slices.Delete(texts, nth, nth+1)
+	}
+	if len(texts) == 1 {
+		return texts[0]
 	}
 	return ""
 }
@@ -296,7 +318,7 @@ func (l *life) tellDelivery(message reflect.Value, isCommand bool, sentAt *place
 	isSnapshot, index := false, 0
 	eachBytes(message, 0, func([]byte) { isSnapshot = true })
 	for nth, name := range observe.FieldNames(message.Type()) {
-		if strings.Contains(observe.PlainName(name), "index") && observe.IsInteger(message.Field(nth)) {
+		if mayHoldSnapshotIndex(name) && observe.IsInteger(message.Field(nth)) {
 			index = max(index, observe.Integer(message.Field(nth)))
 		}
 	}

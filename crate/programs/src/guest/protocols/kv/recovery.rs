@@ -12,6 +12,7 @@ use crate::guest::run::recovery::{Progress, RecoveryPlan, Round};
 use crate::guest::schedules::schedule::SCHEDULE_HOP;
 use crate::guest::service::diagnosis::Blame;
 use crate::guest::service::replies;
+use crate::guest::service::trimming::has_recent_snapshot;
 use crate::raft::{Micros, NodeId};
 use crate::sim::ClientId;
 
@@ -130,7 +131,7 @@ impl Goals {
         servers: &Servers,
         observer: &mut Observer,
     ) {
-        server_log::note_waits(&mut clerks.log, servers);
+        server_log::note_waits(&mut clerks.log, servers, round.now);
         replies::decode(&mut clerks.log);
 
         let stall = Stall {
@@ -177,9 +178,7 @@ impl Goals {
         observer.names.all().iter().find_map(|id| {
             let process = &servers.processes[id.index()];
             let (bytes, last, snapshot) = (process.bytes, process.last, process.snapshot_called);
-            // After a recent call of `Snapshot`, it is Raft that has kept the entries.
-            let layer =
-                if snapshot.is_some_and(|index| index + 10 >= last) { Layer::Raft } else { Layer::Service };
+            let layer = if has_recent_snapshot(snapshot, last) { Layer::Raft } else { Layer::Service };
             let blame = || {
                 Blame::new(Wrong::NotTrimmed { bytes, max, last, snapshot }, id, servers.snapshot_line())
                     .in_layer(layer)

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::Line;
 use crate::guest::service::events::{Stored, Wait};
 use crate::guest::service::log::{Delivery, Proposal, Server, ServiceLog};
-use crate::raft::NodeId;
+use crate::raft::{Micros, NodeId};
 
 use super::report::{CallId, values_in};
 use super::servers::Servers;
@@ -76,14 +76,27 @@ pub fn store(log: &mut ServiceLog, id: NodeId, key: String, text: &str, place: L
     log.store(instance, stored);
 }
 
-/// Notes where each open handler waits.
-pub fn note_waits(log: &mut ServiceLog, servers: &Servers) {
+/// Notes where each open handler waits, and each reader of `applyCh`.
+pub fn note_waits(log: &mut ServiceLog, servers: &Servers, now: Micros) {
     log.waits.clear();
-    for waits in servers.processes.iter().filter_map(|process| process.waits.as_ref()) {
+    for (peer, process) in (0..).zip(&servers.processes) {
+        let Some(waits) = &process.waits else { continue };
+        let instance = log.instance_of(peer);
+        let wait_of = |goroutine: u64| {
+            let (state, place) = waits.goroutines.get(&goroutine).cloned().unzip();
+            let place = place.map(Rc::unwrap_or_clone);
+            Wait { goroutine, state: state.unwrap_or_default(), place, ..Wait::default() }
+        };
+
         for &(call, goroutine) in &waits.handlers {
-            let Some((state, place)) = waits.goroutines.get(&goroutine) else { continue };
-            let place = Some(Place::clone(place));
-            log.waits.push((None, Wait { goroutine, call, state: state.clone(), place, ..Wait::default() }));
+            log.waits.push((instance, Wait { call, ..wait_of(goroutine) }));
         }
+        let applier = Wait {
+            is_applier: true,
+            has_unread: Some(waits.has_unread),
+            waited: now.0.saturating_sub(process.last_at.0),
+            ..wait_of(waits.applier)
+        };
+        log.waits.push((instance, applier));
     }
 }

@@ -90,14 +90,17 @@ impl Stall<'_> {
                 return Some(Finding { kind: Kind::ServiceDeadlock { goroutines, holds }, ..by_lock? });
             }
         }
-        let (state, place) = waits.goroutines.get(&waits.applier).cloned().unzip();
-        let layer = if place.as_ref().is_some_and(|place| self.servers.is_in_raft(place)) {
-            Layer::Raft
-        } else {
-            Layer::Service
-        };
-        let blame = Blame::new(Wrong::StopsReading { last: process.last, state }, id, place).in_layer(layer);
-        waits.has_unread.then(|| finding(blame, self.round.now, self.servers, None, None))
+
+        let log = &self.clerks.log;
+        let blame = waits::blocked_applier(log, log.instance_of(id.0)?, LONG)?.blame(process.last);
+        Some(finding(self.with_raft_layer(blame), self.round.now, self.servers, None, None))
+    }
+
+    /// A goroutine of the service that waits inside Raft is Raft's fault.
+    fn with_raft_layer(&self, blame: Blame) -> Blame {
+        let waits_in_raft = matches!(blame.wrong, Wrong::NeverAnswers { .. } | Wrong::StopsReading { .. })
+            && blame.place.as_ref().is_some_and(|place| self.servers.is_in_raft(place));
+        if waits_in_raft { blame.in_layer(Layer::Raft) } else { blame }
     }
 
     /// A Raft need not deliver anything after a restart until it gets a new command.
@@ -120,14 +123,12 @@ impl Stall<'_> {
         let calm = Calm {
             now: self.round.now,
             faults_end: self.round.faults_end,
-
+            has_hung: false,
             peers: self.servers.processes.len(),
             leader: self.leader,
+            term: None,
         };
         let blame = waits::blame(log, log.operations.get(&number_in_log(nth))?, calm)?;
-
-        let waits_in_raft = matches!(blame.wrong, Wrong::NeverAnswers { .. })
-            && blame.place.as_ref().is_some_and(|place| self.servers.is_in_raft(place));
-        Some(if waits_in_raft { blame.in_layer(Layer::Raft) } else { blame })
+        Some(self.with_raft_layer(blame))
     }
 }

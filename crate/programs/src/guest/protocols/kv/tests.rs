@@ -214,7 +214,8 @@ fn never_served(success: &str, reply: &str) -> Option<Layer> {
     let log = &mut service.adapter.clerks.log;
     replies::decode(log);
     let leader = Some((NodeId(0), Micros::ZERO));
-    let calm = Calm { now: service.now, faults_end: Micros::ZERO, peers: 3, leader };
+    let calm =
+        Calm { now: service.now, faults_end: Micros::ZERO, has_hung: false, peers: 3, leader, term: None };
     waits::blame(log, &log.operations[&2], calm).map(|blame| blame.layer)
 }
 

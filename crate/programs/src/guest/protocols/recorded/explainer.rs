@@ -13,7 +13,7 @@ use crate::guest::service::waits::Calm;
 use super::culprits::{self, Culprit};
 use super::entries::EntryReader;
 use super::explanation::TestExplanation;
-use super::failure::{Symptom, TestFailure};
+use super::failure::{FailureKind, Symptom, TestFailure};
 use super::group::{Group, GroupSurvey, Wanted};
 use super::replay::{Plan, Replay};
 use super::service::{ServiceReader, ServiceResult, diagnose};
@@ -70,18 +70,20 @@ fn best_profile(replay: &Replay) -> Profile {
 }
 
 /// How long the only group has been left alone, and who has led it.
-fn calm_of(replay: &Replay) -> Option<Calm> {
+fn calm_of(replay: &Replay, failure: Option<&TestFailure>) -> Option<Calm> {
     let [group] = Vec::from_iter(replay.groups.values())[..] else { return None };
     if !replay.has_failed || 2 * group.connected.len() <= group.servers.len() {
         return None;
     }
     let since = group.waiting.period?.quiet_from.max(group.waiting.last_election);
+    let leader = group.waiting.leader(group.connected);
     Some(Calm {
         now: replay.now,
         faults_end: group.disturbed,
-
+        has_hung: failure.is_some_and(|failure| failure.kind == FailureKind::Hang),
         peers: group.servers.len(),
-        leader: group.waiting.leader(group.connected).map(|(_, leader)| (leader, since)),
+        leader: leader.map(|(_, leader)| (leader, since)),
+        term: leader.map(|(term, _)| term),
     })
 }
 
@@ -169,7 +171,7 @@ impl Explainer {
         for place in self.replay.groups.values().filter_map(|group| group.saves_snapshot_at.as_ref()) {
             self.service_reader.note_snapshot(place);
         }
-        let calm = calm_of(&self.replay);
+        let calm = calm_of(&self.replay, self.failure.as_ref());
         self.service = diagnose(&mut self.service_reader.log, self.failure.as_ref(), calm);
     }
 

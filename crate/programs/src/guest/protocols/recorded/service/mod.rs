@@ -3,13 +3,19 @@
 //!
 //! - [`reader`]: fills the service's log.
 //! - [`stuck`]: tells about the call that the test waits in.
-//! - [`results`]: errors that a clerk must not return, configurations that differ, unwanted snapshots and slow operations.
+//! - [`results`]: errors that a clerk must not return, unwanted snapshots and slow operations.
+//! - [`configurations`], [`large_state`], [`lock`]: the shard controller, a log that is not trimmed, and the lock.
 
+mod configurations;
+mod large_state;
+mod lock;
 mod reader;
 mod results;
 mod stuck;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod tests_without_raft;
 
 pub use reader::ServiceReader;
 pub use results::where_time_goes;
@@ -52,12 +58,16 @@ fn explain(log: &mut ServiceLog, failure: &TestFailure, calm: Option<Calm>) -> S
 
     let is_linked = failure.symptom() == Symptom::Other;
     let wrong_value = answers.wrong.map(|wrong| Diagnosis { is_linked, ..wrong.diagnosis });
-    let wrong_result = wrong_value.or_else(|| results::rejected_error(log, failure));
+    // The test of the lock gets an error from its own Put when two clients hold the lock.
+    let of_lock = lock::find(log, failure);
+    let explains_wait = of_lock.is_some();
+    let wrong_result = wrong_value.or(of_lock).or_else(|| results::rejected_error(log, failure));
     let all = [
-        results::differing_configurations(log, failure),
+        configurations::find(log, failure),
+        large_state::find(log, failure),
         results::unwanted_snapshot(log, failure),
         wrong_result,
-        stuck::find(log, failure, calm),
+        if explains_wait { None } else { stuck::find(log, failure, calm) },
     ];
 
     let mut diagnoses = Vec::from_iter(all.into_iter().flatten());

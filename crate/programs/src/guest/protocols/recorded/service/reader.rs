@@ -84,6 +84,7 @@ impl ServiceReader {
 
     /// Takes a line at which Raft has saved a snapshot.
     pub fn note_snapshot(&mut self, saved_at: &Place) {
+        self.log.has_saved_snapshot = true;
         if let Some(place) = caller_of("Snapshot", saved_at) {
             self.log.snapshot_place = Some(place);
         }
@@ -99,7 +100,11 @@ impl ServiceReader {
         let Some(server) = self.log.servers.get_mut(&life) else { return };
         match &entry.report {
             Some(Report::Boots { snapshot }) => server.boot_index = *snapshot,
-            Some(Report::Started { index, leads: true, .. }) => server.accepted.push((now, *index)),
+            Some(Report::Snapshot { index, .. }) => server.snapshot_called = Some(*index),
+            Some(Report::Started { index, term, leads: true, .. }) => {
+                server.accepted.push((now, *index));
+                server.start_term = *term;
+            }
             Some(Report::Applied { index, command, .. }) => {
                 let text = self.commands.get(&(server.group, command.clone()));
                 server.deliveries.push(Delivery {

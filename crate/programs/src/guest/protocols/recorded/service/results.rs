@@ -1,15 +1,11 @@
-//! Failures without an impossible value: an error that the test does not accept, configurations that differ, an
-//! unwanted snapshot, and slowness.
-
-use std::collections::BTreeMap;
+//! Failures without an impossible value: an error that the test does not accept, an unwanted snapshot, and slowness.
 
 use crate::guest::protocols::recorded::failure::{FailureKind, Symptom, TestFailure};
 use crate::guest::report::evidence::EventKind;
 use crate::guest::rules::key_value::Layer;
-use crate::guest::service::bodies::{configuration_in, go_text, has_text};
+use crate::guest::service::bodies::has_text;
 use crate::guest::service::diagnosis::{Diagnosis, Story};
 use crate::guest::service::log::{Operation, Rpc, ServiceLog};
-use crate::guest::service::names;
 use crate::guest::service::story::outcome_of;
 use crate::raft::Micros;
 
@@ -39,6 +35,10 @@ pub fn rejected_error(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnos
         let advice = "A clerk must retry after this error: with another server, or with a new configuration.";
         diagnosis = diagnosis.blaming(Layer::Clerk, advice);
     }
+    if let Some(reply) = last_reply.filter(|_| is_passed_on) {
+        diagnosis.add_line(format!("replies {}", returned.err), reply.place.as_ref());
+    }
+
     let line = |(nth, rpc): (usize, &&Rpc)| {
         let text = format!("Attempt {}, to {}, {}.", nth + 1, log.receiver_name(rpc), outcome_of(rpc));
         log.line(rpc.sent, rpc.request.group, EventKind::Message, &text)
@@ -55,47 +55,6 @@ pub fn rejected_error(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnos
         is_linked: true,
         link: "The test failed right after this call, and its message names this error.".into(),
         ..diagnosis
-    })
-}
-
-/// The shard controller of the labs up to 2024 has given out two configurations with the same number.
-pub fn differing_configurations(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnosis> {
-    let mut firsts = BTreeMap::new();
-    let is_of_controller =
-        |rpc: &&Rpc| rpc.is_heard && !rpc.is_rejected() && names::is_of_controller(&rpc.request.method);
-    log.rpcs.values().filter(is_of_controller).find_map(|rpc| {
-        let reply = rpc.reply.as_ref()?;
-        let (number, shards) = configuration_in(&reply.body)?;
-        let (first, when, first_shards) =
-            *firsts.entry((rpc.request.group, number)).or_insert((rpc, reply.when, shards));
-        if shards == first_shards {
-            return None;
-        }
-        let line = |rpc: &Rpc, when, shards, kind| {
-            let text = format!("{} replies with the shards {}.", log.receiver_name(rpc), go_text(shards));
-            log.line(when, rpc.request.group, kind, &text)
-        };
-        let mut lines = vec![
-            line(first, when, first_shards, EventKind::Message),
-            line(rpc, reply.when, shards, EventKind::Bug),
-        ];
-        lines.sort_by_cached_key(|line| line.at);
-        let advice = if rpc.handler == first.handler {
-            "A configuration must never change once it has its number. Copy it before you build the next one."
-        } else {
-            "Every server must compute the same configuration from the same log. Go iterates over a map \
-                in random order, so sort its keys before you rebalance."
-        };
-        let headline =
-            format!("The shard controller gives out two different configurations with the number {number}.");
-        Some(Diagnosis {
-            story: Story { heading: format!("What happened to configuration {number}"), lines },
-            at: reply.when.at,
-            group: rpc.request.group,
-            is_linked: failure.message.contains("Shards wrong"),
-            link: "The test compares two answers for the same configuration.".into(),
-            ..Diagnosis::new("Configurations differ", headline).blaming(Layer::Service, advice)
-        })
     })
 }
 

@@ -8,13 +8,13 @@ use crate::guest::report::evidence::EventKind;
 use crate::guest::report::key_value::{cut, fate_of_index};
 use crate::guest::report::words::{list, seconds};
 use crate::guest::rules::key_value::Fate;
-use crate::guest::service::bodies::{configuration_in, go_text};
+use crate::guest::service::bodies::{Configuration, configuration_in, go_text};
 use crate::guest::service::diagnosis::{Diagnosis, STUCK_CALL};
 use crate::guest::service::events::Wait;
 use crate::guest::service::key::arrivals;
 use crate::guest::service::log::{Operation, Proposal, Rpc, Server, ServiceLog, When};
 use crate::guest::service::names;
-use crate::guest::service::waits::{self, Calm};
+use crate::guest::service::waits::{self, BlockedApplier, Calm};
 use crate::raft::Micros;
 use crate::scenario::Json;
 
@@ -64,10 +64,16 @@ pub fn find(log: &ServiceLog, failure: &TestFailure, calm: Option<Calm>) -> Opti
     };
     // The first half of the wait may still have elections and moves that did finish.
     let since = Micros(operation.began.at.0.midpoint(log.now.at.0));
-    let mut stuck = Stuck { log, operation, since, diagnosis };
+    let mut stuck = Stuck { log, operation, calm, since, diagnosis };
     stuck.explain();
 
-    Some(match calm.and_then(|calm| waits::blame(log, operation, calm)) {
+    // A blocked applier is also the reason why its server's handlers wait.
+    let of_applier = stuck.blocked_applier_for(if is_hang { waits::LONG_IN_HANG } else { waits::LONG });
+    let blame = match of_applier {
+        Some(applier) => Some(applier.blame(applier.server.index_at(log.now).unwrap_or_default())),
+        None => calm.and_then(|calm| waits::blame(log, operation, calm)),
+    };
+    Some(match blame {
         Some(blame) => stuck.diagnosis.of_kind(blame),
         None => stuck.diagnosis,
     })
@@ -96,6 +102,7 @@ impl Repeat<'_> {
 struct Stuck<'a> {
     log: &'a ServiceLog,
     operation: &'a Operation,
+    calm: Option<Calm>,
     since: Micros,
     diagnosis: Diagnosis,
 }
@@ -213,7 +220,7 @@ impl<'a> Stuck<'a> {
                 if last.is_from_follower() {
                     let asked = list(peers.iter().map(|peer| format!("Peer {peer}")));
                     self.diagnosis.facts.push(format!("That reply comes from {asked}."));
-                } else if let Some(proposal) = last.proposal.as_ref().filter(|_| names::says_gave_up(error)) {
+                } else if let Some(proposal) = &last.proposal {
                     self.fate(proposal, false);
                 }
                 format!("its {method} RPC {gets} {error} from {to}")
@@ -315,6 +322,9 @@ impl<'a> Stuck<'a> {
                 .push(format!("The service on {name} has not received index {index} from applyCh.{why}"));
             if is_awaited && server.state.is_some() {
                 self.new_leader(server);
+            } else if is_awaited && !self.log.is_cut && self.operation.proposal.is_some() {
+                self.diagnosis.advice = "When Raft is killed, it has to close applyCh. Submit must then return, also \
+                    if it is still waiting for its command.";
             }
             return;
         };
@@ -334,6 +344,15 @@ impl<'a> Stuck<'a> {
 
     /// A former leader's entry may be dropped, and then nothing need ever arrive at its index.
     fn new_leader(&mut self, former: &Server) {
+        const ADVICE: &str = "After a change of leader, applyCh may never deliver that index. So whatever waits for it \
+            must also return when the term changes, or after a timeout.";
+        if let Some(term) = self.calm.and_then(|calm| calm.later_term(former)) {
+            self.diagnosis
+                .facts
+                .push(format!("Since that Start, a leader has been elected for term {term}."));
+            self.diagnosis.advice = ADVICE;
+        }
+
         let last_start = |server: &Server| server.accepted.last().map(|&(when, _)| when);
         let of_group = self.log.servers.values().filter(|one| one.group == former.group);
         let Some(leader) = of_group.max_by_key(|one| last_start(one)).filter(|one| one.peer != former.peer)
@@ -346,23 +365,21 @@ impl<'a> Stuck<'a> {
         };
         let text = format!("{} accepts a command as the leader.", self.log.server_name(leader));
         self.tell(when, Some(former.group), EventKind::Cause, &text);
-        self.diagnosis.advice = "After a change of leader, applyCh may never deliver that index. So whatever waits for \
-            it must also return when the term changes.";
+        self.diagnosis.advice = ADVICE;
     }
 
-    /// A goroutine that has stopped reading `applyCh` holds up every call on its server.
+    /// Only in the group that the call waits for.
+    fn blocked_applier_for(&self, shortest: Micros) -> Option<BlockedApplier<'a>> {
+        let log = self.log;
+        let is_concerned =
+            |server: &Server| server.state.is_some() && Some(server.group) == self.diagnosis.group;
+        let mut concerned = log.servers.iter().filter(|(_, server)| is_concerned(server));
+        concerned.find_map(|(&id, _)| waits::blocked_applier(log, id, shortest))
+    }
+
     fn blocked_applier(&mut self) {
         let log = self.log;
-        let blocked = log.waits.iter().find_map(|(id, wait)| {
-            let server = log
-                .servers
-                .get(&(*id)?)
-                .filter(|one| one.state.is_some() && Some(one.group) == self.diagnosis.group)?;
-            let is_blocked = wait.waited >= LONG_WAIT.0
-                && (wait.state.contains("Mutex") || wait.state.contains("chan send"));
-            (wait.is_applier && is_blocked).then_some((server, wait))
-        });
-        let Some((server, wait)) = blocked else { return };
+        let Some(BlockedApplier { server, wait }) = self.blocked_applier_for(LONG_WAIT) else { return };
         let when = When { at: Micros(log.now.at.0.saturating_sub(wait.waited)), ..log.now };
         let text = format!(
             "{} stops reading applyCh: that goroutine blocks in {}.",
@@ -407,7 +424,8 @@ impl<'a> Stuck<'a> {
     /// Up to 2024, the lab's `key2shard` takes a key's first byte.
     fn owner(&mut self, rpcs: &[&Rpc]) {
         let configuration = rpcs.iter().rev().find_map(|rpc| configuration_in(&rpc.reply.as_ref()?.body));
-        if let (Some(op), Some((number, Json::List(shards)))) = (&self.operation.op, configuration)
+        if let (Some(op), Some(Configuration { number, shards: Json::List(shards), .. })) =
+            (&self.operation.op, configuration)
             && shards.len() == 10
         {
             let shard = usize::from(op.key.bytes().next().unwrap_or_default()) % shards.len();

@@ -2,24 +2,22 @@
 
 use crate::guest::report::key_value::quoted;
 use crate::guest::rules::key_value::Layer;
+use crate::guest::service::answer::Access;
+use crate::guest::service::diagnosis::Diagnosis;
+use crate::guest::service::key::{Arrival, Change, Departure, KeyTrace};
+use crate::guest::service::log::{When, capitalized};
+use crate::guest::service::story::{Mistake, holding};
 
-use super::answer::Access;
-use super::diagnosis::Diagnosis;
-use super::key::{Arrival, Change, Departure, KeyTrace};
-use super::log::{Server, When, capitalized};
-use super::story::{Mistake, holding};
+use super::Answering;
 
 const LOST_IN_MOVE: &str = "Data lost in a move";
 
-/// The server that gave the impossible answer, and when.
-#[derive(Clone, Copy)]
-pub struct Answering<'a> {
-    pub server: &'a Server,
-    pub when: When,
-}
-
 /// None if no move lies between the write and the answer.
-pub fn find<'a>(trace: &KeyTrace<'a>, write: Access<'a>, answering: Answering<'_>) -> Option<Mistake<'a>> {
+pub(super) fn find<'a>(
+    trace: &KeyTrace<'a>,
+    write: Access<'a>,
+    answering: Answering<'_>,
+) -> Option<Mistake<'a>> {
     let (written, writer) = if let Some(effect) = trace.effects(write).first() {
         (effect.when, effect.server.group)
     } else {

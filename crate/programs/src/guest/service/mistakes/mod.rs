@@ -1,0 +1,71 @@
+//! Names the mistake behind an impossible answer. [`find`] has the order of the detectors, and each file one kind.
+
+mod clerks;
+mod duplicates;
+mod early_replies;
+mod lost_writes;
+mod moves;
+mod stale_reads;
+mod undone_writes;
+mod wrong_values;
+
+use std::rc::Rc;
+
+use crate::guest::engine::message::Names;
+use crate::guest::engine::process::{Line, Place};
+use crate::guest::report::key_value::parts;
+use crate::guest::rules::key_value::ClerkOp;
+use crate::guest::service::answer::Access;
+use crate::guest::service::diagnosis::{Blame, Diagnosis};
+use crate::guest::service::key::KeyTrace;
+use crate::guest::service::log::{Rpc, Server, When};
+use crate::guest::service::story::Mistake;
+
+use clerks::{not_from_reply, rejected_but_applied};
+use duplicates::applied_twice;
+use early_replies::premature_reply;
+use lost_writes::missing_write;
+use undone_writes::old_snapshot;
+use wrong_values::{not_from_store, unknown, wrong_version_check};
+
+/// The sentences of wrong answers name no replica but the one that they are about.
+const NO_NAMES: &Names = &Names { replicas: Vec::new(), clients: Vec::new() };
+
+/// The server that gave the impossible answer, and when.
+#[derive(Clone, Copy)]
+struct Answering<'a> {
+    server: &'a Server,
+    when: When,
+}
+
+pub fn find<'a>(trace: &KeyTrace<'a>) -> Mistake<'a> {
+    let answering = trace.accepted(trace.answer).and_then(|rpc| {
+        Some(Answering { server: trace.log.handler_of(rpc)?, when: rpc.reply.as_ref()?.when })
+    });
+    not_from_reply(trace, trace.answer)
+        .or_else(|| old_snapshot(trace, answering?))
+        .or_else(|| rejected_but_applied(trace))
+        .or_else(|| applied_twice(trace, answering))
+        .or_else(|| missing_write(trace, trace.missed_write()?, answering?))
+        .or_else(|| premature_reply(trace, trace.answer))
+        .or_else(|| not_from_store(trace, answering?))
+        .or_else(|| wrong_version_check(trace))
+        .unwrap_or_else(|| unknown(trace, answering))
+}
+
+fn line(place: Option<&Place>) -> Line {
+    place.cloned().map(Rc::new)
+}
+
+fn reply_line(rpc: &Rpc) -> Option<&Place> {
+    rpc.reply.as_ref()?.place.as_ref()
+}
+
+/// Takes the words of the blame's kind. `accesses` are the operations that those words name.
+fn worded(blame: Blame, who: &str, accesses: &[Access<'_>]) -> Diagnosis {
+    let clerk_of = |op: &ClerkOp| {
+        accesses.iter().find(|one| one.op == op).map(|one| one.operation.clerk()).unwrap_or_default()
+    };
+    let (title, headline, advice) = parts(&blame.wrong, who, NO_NAMES, &clerk_of);
+    Diagnosis { advice, ..Diagnosis::new(title.text(), headline) }.of_kind(blame)
+}
