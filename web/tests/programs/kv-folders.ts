@@ -50,7 +50,7 @@ const DISGUISES: Record<Design, [from: RegExp, to: string][]> = {
   versions: [
     [/\tIsPut +bool/g, '\tSeqNum, ClientId int\n$&'],
     [/\t+var reply rpc.Reply/g, '\t\targs.SeqNum, args.ClientId = tries, 7\n$&'],
-    [/\tErr     Err/g, '\tOutcome Err\n\tErrorText string'],
+    [/\tErr +Err/g, '\tOutcome Err\n\tErrorText string'],
     [/reply\.Err\b/g, 'reply.Outcome'],
     [/\bErr: /g, 'Outcome: '],
     [/ErrWrongLeader/g, 'Elsewhere'],
