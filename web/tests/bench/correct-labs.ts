@@ -1,6 +1,7 @@
 /** Our correct Go programs that have tests, and how many of the 1,000 runs with slow places each test gets. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeTestedService } from '../programs/kv-tested';
 import { writeShardedLab } from '../programs/sharded-lab';
 import { writeTestedLab } from '../programs/tested-lab';
 
@@ -45,6 +46,12 @@ export const CORRECT_LABS: CorrectLab[] = [
       TestBusyClients3D: 20,
       TestFaults: 160,
     },
+  },
+  { name: 'appends', write: (top) => writeTestedService(top, 'appends', false), runs: { Test_correct: 150 } },
+  {
+    name: 'versions',
+    write: (top) => writeTestedService(top, 'versions', false),
+    runs: { Test_correct: 150 },
   },
   {
     name: 'sharded',

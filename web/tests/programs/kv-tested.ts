@@ -26,7 +26,7 @@ function testsOf(bugs: string[]): string {
 }
 
 /** Returns the folder of the tests. */
-function writeTestedService(top: string, design: Design, isDisguised: boolean): string {
+export function writeTestedService(top: string, design: Design, isDisguised: boolean): string {
   writeTestedLab(top);
   const folder = design === 'appends' ? 'kvraft' : 'kvraft1';
   const variantIn = (name: string) =>
