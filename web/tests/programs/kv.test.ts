@@ -19,7 +19,7 @@ import { KV } from '../../src/protocols/kv/descriptor';
 import { readProgramFile, type SharedProgram } from '../../src/share/shared-program';
 import { Pool } from '../../src/workers/pool';
 import { expectConsistentBug } from './contradictions';
-import { SERVICE_BUGS, writeService, type Design } from './kv-folders';
+import { SERVICE_BUGS, writeService, type Design, type ServiceBug } from './kv-folders';
 import type { Edit } from './lab-folders';
 import { asVariants, inVariant, VARIANT } from './lab-variants';
 import { goTo, searched, service, staged } from './run';
@@ -204,6 +204,30 @@ describe.each(['appends', 'versions'] as Design[])('a service with %s', (design)
       );
     });
 });
+
+// `kv-tested.test.ts` does the same for `test`.
+test.runIf(process.env['EVERY_BUG']).each(['appends', 'versions'] as Design[])(
+  'other names and unused fields move the blame for no bug of the service with %s',
+  async (design) => {
+    const bugs: Record<string, ServiceBug> = SERVICE_BUGS[design];
+    const folder = writeService(join(cwd, `disguised-${design}`), design, {
+      service: [
+        ...asVariants(bugs),
+        variantIn('KVServer'),
+        ...(design === 'versions' ? [variantIn('RSM')] : []),
+      ],
+      isDisguised: true,
+    });
+    const program = await buildRaft(await readService(folder));
+
+    for (const [bug, { found }] of Object.entries(bugs)) {
+      const fault = (await firstBug(inVariant(program, bug)))?.fault;
+      expect
+        .soft({ name: fault?.name, layer: fault?.layer, function: fault?.place?.function }, bug)
+        .toEqual(found);
+    }
+  },
+);
 
 test('the command line names the layer and the line, and runs the schedule again after the fix', () => {
   const folder = writeService(join(cwd, 'own'), 'versions', {
