@@ -221,9 +221,9 @@ test.runIf(process.env['EVERY_BUG']).each(['appends', 'versions'] as Design[])(
     const program = await buildRaft(await readService(folder));
 
     for (const [bug, { found }] of Object.entries(bugs)) {
-      const fault = (await firstBug(inVariant(program, bug)))?.fault;
+      const { fault } = await firstBug(inVariant(program, bug));
       expect
-        .soft({ name: fault?.name, layer: fault?.layer, function: fault?.place?.function }, bug)
+        .soft({ name: fault.name, layer: fault.layer, function: fault.place?.function }, bug)
         .toEqual(found);
     }
   },

@@ -97,7 +97,7 @@ fn flaw_in(configuration: Configuration<'_>) -> Option<String> {
     let (Json::List(shards), Json::Object(groups)) = (configuration.shards, configuration.groups) else {
         return None;
     };
-    let mut counts = BTreeMap::from_iter(groups.iter().map(|(group, _)| (group.to_string(), 0)));
+    let mut counts = BTreeMap::from_iter(groups.iter().map(|(group, _)| (group.clone(), 0)));
 
     // The recorder shortens a large map.
     if counts.is_empty() || counts.contains_key("…") {
