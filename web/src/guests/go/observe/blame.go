@@ -42,7 +42,7 @@ func (p *Peer[C]) Assigned(selectors string, breaks int) {
 			changed = append(changed, nth)
 		}
 	}
-	if p.Log.IsAmong(selectors) || p.Commands.IsAmong(selectors) {
+	if p.isLogAmong(selectors) {
 		length := len(p.Entries)
 		hasCut, hasAdded := p.refreshLog()
 		// After a cut, many Rafts fill in their dummy entry. That line removes nothing.
@@ -75,7 +75,7 @@ func (p *Peer[C]) Tracks(selectors string) bool {
 			return true
 		}
 	}
-	return p.Log.IsAmong(selectors) || p.Commands.IsAmong(selectors)
+	return p.isLogAmong(selectors)
 }
 
 func (p *Peer[C]) blame(changed []int, at *Place) {

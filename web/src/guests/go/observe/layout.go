@@ -13,7 +13,10 @@ import (
 var (
 	scalarMeanings = [Scalars]string{"term", "role", "votedFor", "commitIndex"}
 	// Some solutions never shorten the slice, and keep the end of the log in a field.
-	endNames       = []string{"lastlogindex", "lastlogidx", "loglength", "loglen", "logsize", "nextindex", "nextlogindex", "lastindex"}
+	endNames = []string{"lastlogindex", "lastlogidx", "loglength", "loglen", "logsize", "nextindex", "nextlogindex", "lastindex"}
+	// In a preallocated slice, such a field has the last slot in use, or the number of slots in use.
+	lastSlotNames  = []string{"lastlogindex", "lastlogidx", "lastindex", "lastidx", "lastentry", "lastentryindex", "last"}
+	slotCountNames = []string{"loglength", "loglen", "logsize", "nextlogindex", "length", "size", "count"}
 	entryTermNames = []string{"term", "logterm", "entryterm", "commandterm", "termreceived"}
 )
 
@@ -33,6 +36,9 @@ type Layout struct {
 	Log, End Field
 	// Only found if the log is kept in two slices of the same length. Then Log is the slice of terms.
 	Commands Field
+	// Only found if the log is preallocated. Its value plus usedOffset is the number of slots in use.
+	Used       Field
+	usedOffset int
 	// The number of the field that holds the term in an entry.
 	EntryTerm int
 	// Whether the log's items are pointers to entries.
@@ -82,7 +88,7 @@ func layoutAmong(root reflect.Value, all []Field, chosen map[string]string) Layo
 			return IsScalar(value) && (nth == Role || value.Kind() != reflect.Bool)
 		})
 	}
-	l.End = findEnd(l.Root, all)
+	l.End = findInteger(l.Root, all, endNames)
 	l.findLog(all, chosen)
 	if l.EntryTerm = termIn(l.Log.In(l.Root)); l.EntryTerm >= 0 {
 		l.HasPointers = l.Log.kind.Elem().Kind() == reflect.Pointer
@@ -146,6 +152,34 @@ func (l *Layout) findLog(all []Field, chosen map[string]string) {
 	if !l.Log.IsFound() && !isChosen && firstLog >= 0 {
 		l.Log = all[firstLog]
 	}
+	if !l.Log.IsFound() {
+		l.findPreallocatedLog(all, chosen)
+	}
+}
+
+// findPreallocatedLog needs a field beside the slice that says where the log ends. The slots cannot show that, since a
+// Raft that removes entries only lowers that field.
+func (l *Layout) findPreallocatedLog(all []Field, chosen map[string]string) {
+	name, isChosen := chosen["log"]
+	for _, log := range all {
+		isMeant := isChosen && log.hasName(name) || !isChosen && FitOf("log", log.Selector) >= Possible
+		if !isMeant || termIn(log.In(l.Root)) < 0 {
+			continue
+		}
+
+		beside := slices.DeleteFunc(slices.Clone(all), func(one Field) bool {
+			return !slices.Equal(one.outerSelectors, log.outerSelectors)
+		})
+		used, offset := findInteger(l.Root, beside, lastSlotNames), 1
+		if !used.IsFound() {
+			used, offset = findInteger(l.Root, beside, slotCountNames), 0
+		}
+		if used.IsFound() {
+			l.Log, l.Used, l.usedOffset = log, used, offset
+			l.Missing = slices.DeleteFunc(l.Missing, func(one Choice) bool { return one.Meaning == "log" })
+			return
+		}
+	}
 }
 
 // findSplitLog returns two fields of the same struct, or two empty fields.
@@ -187,8 +221,8 @@ func (l *Layout) find(all []Field, chosen map[string]string, meaning string, fit
 	return Field{}
 }
 
-func findEnd(root reflect.Value, all []Field) Field {
-	for _, name := range endNames {
+func findInteger(root reflect.Value, all []Field, names []string) Field {
+	for _, name := range names {
 		for _, one := range all {
 			if PlainName(strings.Trim(one.Selector, ".")) == name && IsInteger(one.In(root)) {
 				return one
@@ -248,8 +282,8 @@ func termBesideCommand(entry reflect.Type) int {
 	return numbers[0]
 }
 
-// isPreallocated recognizes a slice such as make([]Entry, 10000). Its length is not that of the log, and reading it after
-// each assignment would take as much work as a busy loop.
+// isPreallocated recognizes a slice such as make([]Entry, 10000). Its length is not that of the log, and reading all of
+// it after each assignment would take as much work as a busy loop.
 func isPreallocated(log reflect.Value) bool {
 	return log.Len() > 2 && log.Index(log.Len()-1).IsZero() && log.Index(log.Len()-2).IsZero()
 }

@@ -98,3 +98,36 @@ func TestLayoutFindsALogAtAnyDepthDespiteACycle(t *testing.T) {
 		t.Errorf("got %v", layout.Names())
 	}
 }
+
+type roomyRaft struct {
+	size  int
+	store struct {
+		entries   []testEntry
+		lastEntry int
+	}
+}
+
+// quietDriver only lets a Peer read its log.
+type quietDriver struct{ Driver[bool] }
+
+func (quietDriver) CommandIn(_, held reflect.Value) bool { return held.IsValid() }
+func (quietDriver) CountWork(int)                        {}
+
+func TestPreallocatedLogEndsWhereItsFieldSays(t *testing.T) {
+	raft := &roomyRaft{}
+	raft.store.entries, raft.store.lastEntry = make([]testEntry, 100), -1
+	peer := NewPeer[bool](quietDriver{})
+	peer.Layout = FindLayout(reflect.ValueOf(raft), nil)
+	copy(raft.store.entries, []testEntry{{1, "a"}, {1, "b"}})
+
+	for _, want := range []struct {
+		last, entries int
+		isMisread     bool
+	}{{-1, 0, false}, {1, 2, false}, {0, 1, false}, {2, 3, true}, {100, 100, true}} {
+		raft.store.lastEntry = want.last
+		peer.refreshLog()
+		if len(peer.Entries) != want.entries || peer.log.isMisread != want.isMisread {
+			t.Errorf("got %d entries and %v, want %+v", len(peer.Entries), peer.log.isMisread, want)
+		}
+	}
+}

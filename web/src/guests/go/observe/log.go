@@ -21,8 +21,9 @@ type logCopy[C comparable] struct {
 	items, commands memory
 	// The address of each command, so that the collector does not reuse it.
 	pinned []unsafe.Pointer
-	// Whether the log is kept in two slices whose lengths differ. Then we cannot tell which term goes with which command.
-	isUneven bool
+	// Whether our reading cannot be right: the log is kept in two slices whose lengths differ, or it is preallocated and
+	// seems to end with an unused slot.
+	isMisread bool
 	// The log before it lost its tail, as long as that is all that has happened to it since.
 	uncut []Entry[C]
 }
@@ -30,6 +31,11 @@ type logCopy[C comparable] struct {
 // IsOnlyCut says that the log may be about to get its tail back. A log with a lock of its own is cut in one critical
 // section, and refilled in the next ones.
 func (p *Peer[C]) IsOnlyCut() bool { return p.log.uncut != nil }
+
+// isLogAmong says whether an assignment may have changed the log. See Field.IsAmong.
+func (p *Peer[C]) isLogAmong(selectors string) bool {
+	return p.Log.IsAmong(selectors) || p.Commands.IsAmong(selectors) || p.Used.IsAmong(selectors)
+}
 
 func (p *Peer[C]) refreshLog() (hasCut, hasAdded bool) {
 	items := p.Log.In(p.Root)
@@ -80,10 +86,16 @@ func (l *logCopy[C]) noteChange(before, after []Entry[C]) {
 // compareSlots returns the log's length, and how many slots at its start need not be read again.
 func (p *Peer[C]) compareSlots(items reflect.Value) (length, unchanged int) {
 	length = items.Len()
+	if p.Used.IsFound() {
+		used := p.Used.IntegerIn(p.Root) + p.usedOffset
+		// The first slot may be a dummy entry.
+		p.log.isMisread = used < 0 || used > length || used > 1 && items.Index(used-1).IsZero()
+		length = max(0, min(used, length))
+	}
 	unchanged = length
 	if p.Commands.IsFound() {
 		commands := p.Commands.In(p.Root)
-		p.log.isUneven = !commands.IsValid() || commands.Len() != length
+		p.log.isMisread = !commands.IsValid() || commands.Len() != length
 		if !commands.IsValid() {
 			return len(p.Entries), len(p.Entries)
 		}

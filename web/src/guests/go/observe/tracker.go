@@ -130,7 +130,7 @@ func (p *Peer[C]) Saved(hasNewSnapshot bool) (isUnreported bool) {
 // ReportState reports the variables as they were last read. It takes the Number of a place.
 func (p *Peer[C]) ReportState(place int) {
 	p.reportObeying()
-	if p.log.isUneven {
+	if p.log.isMisread {
 		p.report("misread")
 	}
 	added := []byte{'['}

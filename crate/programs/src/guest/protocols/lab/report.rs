@@ -57,7 +57,7 @@ pub enum Report {
     Made {
         assignments: Vec<(Meaning, PlaceId)>,
     },
-    /// The next `State` has a log that is kept in two slices, and their lengths differ.
+    /// The next `State` has a log that we read wrongly: two slices of different lengths, or an unused slot at its end.
     Misread {},
     /// The name and the new value of each simple field of `Raft` that has changed. Only runs that are shown get it.
     Fields {
