@@ -173,7 +173,7 @@ describe.each(['course', 'lab', 'kv', 'rawNode'] as const)('in the protocol %s',
 describe.each(['course', 'lab', 'kv', 'rawNode'] as const)('the search for %s', (protocol) => {
   test('forces a split vote, which a candidate that never retries does not survive', async () => {
     const { text } = (await findingsIn(await planted(protocol, 'never retries'), SPLIT_VOTE))[0]!;
-    expect(text).toContain('every replica is still a candidate');
+    expect(text).toContain('every connected replica is still a candidate');
     expect(await findingsIn(await planted(protocol, 'correct'), SPLIT_VOTE)).toEqual([]);
   });
 });

@@ -69,6 +69,11 @@ pub enum Observation {
     Accepts(Acceptance),
     Requests(SentRequest),
     Replies(SentReply),
+    /// The replica's call of AppendEntries or InstallSnapshot has returned with a reply.
+    GetsReply {
+        from: NodeId,
+        request_term: i64,
+    },
     /// The replica has changed its matchIndex or nextIndex. A guess is enough, since it accuses nobody.
     Tracks(Tracked),
     Hands(Handed),

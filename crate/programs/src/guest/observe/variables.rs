@@ -38,6 +38,13 @@ pub enum PeerIndex {
 }
 
 impl PeerIndex {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Match => "matchIndex",
+            Self::Next => "nextIndex",
+        }
+    }
+
     pub fn fits(self, name: &str) -> bool {
         let word = letters(name.rsplit('.').next().unwrap_or_default());
         let has = |parts: &[&str]| parts.iter().any(|part| word.contains(part));

@@ -213,6 +213,8 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         Explanation::VoteCleared => "its vote was cleared, although its term stayed the same".into(),
         Explanation::SentWithoutWinning => "a replica that had not won the message's term sent it entries".into(),
         Explanation::WrongLastTerm => "the log slot that represents its snapshot got the wrong term".into(),
+        Explanation::OverstatedLog { candidate, index, term } =>
+            format!("{} asked for votes with lastLogIndex {index} and lastLogTerm {term}, which is newer than its log and would deserve the vote", names.of(candidate)),
         Explanation::SentSnapshot => "it sent a snapshot".into(),
         Explanation::TookLock => "this goroutine took the lock".into(),
         Explanation::Replied => "the handler filled in its reply".into(),
@@ -267,7 +269,7 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::VoteWithoutTerm { candidate, term, own } =>
             (Title::TermNotAdopted, format!("{who} votes for {} in term {term}, but stays in term {own}. It will still obey the leader of an older term. A replica must adopt a higher term before it votes (§5.1).", names.of(*candidate))),
         Kind::NoStepDown { leader, term } =>
-            (Title::NoStepDown, format!("{who} has accepted a message from {}, the leader of term {term}, but is still a leader itself. A replica that adopts a higher term must become a follower (§5.1).", names.of(*leader))),
+            (Title::NoStepDown, format!("{who} has accepted a message from {}, the leader of term {term}, but is still a leader itself. A replica that accepts a leader must become a follower (§5.1, §5.2).", names.of(*leader))),
         Kind::FalseAcknowledgement { leader, entry } =>
             (Title::FalseAcknowledgement, format!("{who} tells {} that it has accepted entry {entry}, which is not in its log. The leader counts that reply as a copy (§5.3).", names.of(*leader))),
         Kind::AppliedWithoutMajority { index, holders } =>
@@ -316,6 +318,10 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
             (Title::MatchNotAcknowledged, format!("{who} sets matchIndex to {value} for {}, which has never held that entry. Raise matchIndex only to the last entry of the request that the follower has accepted (Figure 2).", names.of(*follower))),
         Kind::Lead(Departure::MatchFalls { follower, from, to }) =>
             (Title::MatchNotAcknowledged, format!("{who} lowers its matchIndex for {} from {from} to {to} within one term. Replies can arrive out of order, but matchIndex only increases (Figure 2).", names.of(*follower))),
+        Kind::Lead(Departure::NextSkips { follower, value }) =>
+            (Title::NextNotAcknowledged, format!("{who} raises its nextIndex for {} to {value} and continues from there, although it has never sent the entry before that index. The log may grow while a request is on its way, so compute nextIndex from the request that the follower has accepted (Figure 2).", names.of(*follower))),
+        Kind::Lead(Departure::ObeysStaleReply { index, follower, value, request_term, own }) =>
+            (Title::StaleReply, format!("{who} leads term {own}, and sets its {} for {} to {value} when the reply to its request of term {request_term} arrives. Both logs may have changed since that term, so ignore a reply unless its request was sent in your current term (§5.3).", index.name(), names.of(*follower))),
         Kind::Lead(Departure::DenialPostpones { waited, otherwise }) =>
             (Title::DenialPostpones, format!("{who} denies a vote, and goes {} ms without a leader's message or a granted vote before it starts an election. Without a denial in between, no replica waits longer than {} ms. Reset the election timer only when you hear from the leader, grant a vote or start an election (Figure 2).", waited.0 / 1_000, otherwise.0 / 1_000)),
         Kind::TwoLeaders { other, term, message: None } =>

@@ -74,7 +74,7 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
         }
         Pattern::NobodyStands { losers, reset } => without_election(*losers, reset.as_ref(), names),
         Pattern::NoRetry => {
-            "every replica is still a candidate, and nobody starts an election. After a split vote, \
+            "every connected replica is still a candidate, and nobody starts an election. After a split vote, \
              a candidate must time out and start another election in a new term (§5.2)."
                 .into()
         }
@@ -86,13 +86,22 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
             "a majority seems to vote for one candidate in {elections} elections in a row, but nobody sends AppendEntries. \
              Check that a candidate handles and counts those votes, and then starts to lead (§5.2)."
         ),
-        &Pattern::DeniedVotes { voter, candidate } => format!(
-            "no election has a winner. {} and {} deny each other their votes, even in terms in which they vote for nobody \
-             else, although one of their logs must be at least as up to date as the other. Adopt a higher term and clear \
-             the vote before you decide, and grant the vote to an equal log too (§5.1, §5.4.1).",
-            names.of(voter),
-            names.of(candidate)
-        ),
+        &Pattern::DeniedVotes { voter, candidate } => {
+            // A voter only sees what the request says, and we cannot rule out that its index is off by one.
+            let advice = if cause.line_of == Some(LineOf::KeptVote) {
+                "Adopt a higher term and clear the vote before you decide (§5.1)."
+            } else {
+                "The mistake may be in the request or in the voter. A candidate must send the index and the term of its \
+                 last entry. A voter must adopt a higher term and clear its vote before it decides, and grant the vote to \
+                 an equal log too (§5.1, §5.4.1)."
+            };
+            format!(
+                "no election has a winner. {} and {} deny each other their votes, even in terms in which they vote for \
+                 nobody else, although one of their logs must be at least as up to date as the other. {advice}",
+                names.of(voter),
+                names.of(candidate)
+            )
+        }
         &Pattern::MisstatedLog { candidate, wrong } => format!(
             "no election has a winner, and {}. A voter must deny its vote to a log that looks older than its own (§5.4.1).",
             misstated_last_entry(names.of(candidate), wrong)
@@ -252,7 +261,9 @@ fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
         LineOf::Elected => "made the last winner the leader",
         LineOf::VoteRequest => "last asked for votes",
         LineOf::StartsElection => "started the last election",
-        LineOf::DeniedVote => "denies those votes, which must not reset the election timer (Figure 2)",
+        LineOf::DeniedVote => {
+            "denies those votes, which must not reset the election timer, not even where the voter adopts the higher term (Figure 2)"
+        }
         LineOf::DeniedFreeVote => "answers one of those requests",
         LineOf::KeptVote => "adopts the new term, while what seems to be votedFor keeps the old term's vote",
         LineOf::CountsVote => "seems to count a vote",

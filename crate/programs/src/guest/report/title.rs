@@ -110,6 +110,8 @@ titles! {
     MisstatedLog = "Request misstates the log",
     ReplyWithoutTerm = "Reply without the term",
     MatchNotAcknowledged = "matchIndex not as acknowledged",
+    NextNotAcknowledged = "nextIndex not as acknowledged",
+    StaleReply = "Reply from an earlier term",
     DenialPostpones = "Denied vote postpones the election",
 }
 

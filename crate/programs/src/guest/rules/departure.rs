@@ -1,8 +1,9 @@
 //! The ways in which one step can depart from Figure 2 without breaking a rule, as values.
 
+use crate::guest::observe::variables::PeerIndex;
 use crate::raft::{Micros, NodeId};
 
-/// Entries count from 1, but what a message `said` and the values of matchIndex count as the program counts.
+/// Entries count from 1, but what a message `said` and the values of matchIndex and nextIndex count as the program counts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Departure {
     WrongLastEntry(Misstatement),
@@ -21,11 +22,37 @@ pub enum Departure {
         from: i64,
         to: i64,
     },
+    /// A leader has raised nextIndex past entries that it never sent, and its next request leaves them out.
+    NextSkips {
+        follower: NodeId,
+        value: i64,
+    },
+    /// The leader of the term `own` has set an index when the reply to its request of an earlier term arrived.
+    ObeysStaleReply {
+        index: PeerIndex,
+        follower: NodeId,
+        value: i64,
+        request_term: i64,
+        own: i64,
+    },
     /// After it denied a vote, a replica started its election this long after it last had to reset its timer.
     DenialPostpones {
         waited: Micros,
         otherwise: Micros,
     },
+}
+
+impl Departure {
+    /// The follower whose matchIndex or nextIndex this is about.
+    pub const fn follower(&self) -> Option<NodeId> {
+        match *self {
+            Self::MatchNotHeld { follower, .. }
+            | Self::MatchFalls { follower, .. }
+            | Self::NextSkips { follower, .. }
+            | Self::ObeysStaleReply { follower, .. } => Some(follower),
+            _ => None,
+        }
+    }
 }
 
 /// A request names an index and a term, but its sender's log has `entry` with `term` there.

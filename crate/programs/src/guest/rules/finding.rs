@@ -38,6 +38,12 @@ pub enum Explanation {
     VoteCleared,
     SentWithoutWinning,
     WrongLastTerm,
+    /// The candidate's request names this last entry, which is newer than its real one.
+    OverstatedLog {
+        candidate: NodeId,
+        index: i64,
+        term: i64,
+    },
     SentSnapshot,
     AnsweredRepeat,
     TookLock,
@@ -111,6 +117,7 @@ impl Explanation {
             Self::VoteCleared
                 | Self::SentWithoutWinning
                 | Self::WrongLastTerm
+                | Self::OverstatedLog { .. }
                 | Self::WentOnAfterRejecting
                 | Self::TimerNotReset
                 | Self::MisspelledType

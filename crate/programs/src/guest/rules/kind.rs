@@ -169,7 +169,8 @@ impl Kind {
             Self::VoteWithoutTerm { term, .. } =>
                 Is::cause(Rule::AdoptHigherTerm, Part::Terms, Affects::Election(term)).advice(ADOPT_HIGHER_TERM),
             Self::NoStepDown { term, .. } =>
-                Is::cause(Rule::AdoptHigherTerm, Part::Elections, Affects::Terms(term..=term)).advice(ADOPT_HIGHER_TERM),
+                Is::cause(Rule::AdoptHigherTerm, Part::Elections, Affects::Terms(term..=term))
+                    .advice("Become a follower whenever you accept a leader's message, whether its term is higher than yours or the same (§5.1, §5.2)."),
             Self::SecondVote { term, .. } =>
                 Is::cause(Rule::VoteOncePerTerm, Part::Elections, Affects::Election(term)).leaving_state_intact()
                     .advice("Vote for one candidate per term: record every vote, including your own, and clear it only when the term increases (§5.2)."),

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
+use crate::guest::engine::process::Line;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::observation::{Observation, SentReply, SentRequest, Tracked};
 use crate::guest::observe::sight::Need;
@@ -16,6 +17,7 @@ use crate::raft::{NodeId, NodeSet};
 use super::departure::{Departure, Misstatement};
 use super::finding::{Finding, Kind};
 use super::logs::Logs;
+use super::next_index::NextIndexes;
 use super::timers::Timers;
 use super::transition::Transition;
 
@@ -29,6 +31,7 @@ pub struct Leads {
     /// The last term in which each candidate has misstated its log, and how.
     pub wrong_requests: BTreeMap<NodeId, (i64, Misstatement)>,
     timers: Timers,
+    next_indexes: NextIndexes,
     terms: BTreeMap<NodeId, i64>,
     /// The term in which each replica's log last changed.
     log_changed_in: BTreeMap<NodeId, Option<i64>>,
@@ -51,6 +54,10 @@ impl Leads {
         if self.false_matches >= self.true_matches {
             all.retain(|one| !matches!(one.kind, Kind::Lead(Departure::MatchNotHeld { .. })));
         }
+        all.retain(|one| {
+            let skips = matches!(one.kind, Kind::Lead(Departure::NextSkips { .. }));
+            !skips || self.next_indexes.follows_replies(&one.place)
+        });
         all.extend(self.timers.lead());
         all.sort_by_cached_key(|one| one.at);
         all
@@ -65,6 +72,7 @@ impl Leads {
         self.stale_calls.retain(|&(_, callee, _), _| callee != replica);
         self.matches.retain(|&(leader, _), _| leader != replica);
         self.timers.crashed(replica);
+        self.next_indexes.crashed(replica);
     }
 
     pub(super) fn check(&mut self, step: &Transition<'_>, logs: &Logs) {
@@ -74,20 +82,28 @@ impl Leads {
         self.timers.take(step);
 
         for observation in step.observations {
+            if let Some((departure, place)) = self.next_indexes.check(step, observation) {
+                self.add(step, departure, &place);
+            }
+
             let (departure, place) = match observation {
                 Observation::Requests(request) => (self.check_request(step, request), &request.place),
                 Observation::Replies(reply) => (self.check_reply(step, reply), &reply.place),
                 Observation::Tracks(tracked) => (self.check_match(step, tracked, logs), &tracked.place),
                 _ => continue,
             };
-            let Some(departure) = departure else { continue };
-
-            let is_known = self.firsts.iter().any(|first| {
-                matches!(&first.kind, Kind::Lead(known) if discriminant(known) == discriminant(&departure))
-            });
-            if !is_known {
-                self.firsts.push(step.finding(Kind::Lead(departure), place.clone()));
+            if let Some(departure) = departure {
+                self.add(step, departure, place);
             }
+        }
+    }
+
+    fn add(&mut self, step: &Transition<'_>, departure: Departure, place: &Line) {
+        let is_known = self.firsts.iter().any(
+            |first| matches!(&first.kind, Kind::Lead(known) if discriminant(known) == discriminant(&departure)),
+        );
+        if !is_known {
+            self.firsts.push(step.finding(Kind::Lead(departure), place.clone()));
         }
     }
 

@@ -22,6 +22,7 @@ pub mod leads;
 pub mod list;
 pub mod logs;
 pub mod monitor;
+mod next_index;
 pub mod origins;
 mod ready;
 pub mod ready_bug;

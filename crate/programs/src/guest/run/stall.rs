@@ -76,6 +76,9 @@ impl Observer {
             resets: facts.resets,
         };
         let stall = Stall { window: &window, monitor: &self.monitor, leader: facts.leader, late: facts.late };
-        stall.diagnose().or_else(|| window.needless_election(only_taker?))
+
+        let mut found = stall.diagnose().or_else(|| window.needless_election(only_taker?))?;
+        found.cause.disconnected = disconnected;
+        Some(found)
     }
 }

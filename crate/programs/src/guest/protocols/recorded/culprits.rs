@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::guest::report::title::Title;
 use crate::guest::report::words::seconds;
 use crate::guest::rules::finding::{Finding, Kind};
+use crate::guest::rules::stalls::{Pattern, StallCause};
 use crate::raft::Micros;
 use crate::sim::Address;
 
@@ -64,7 +65,7 @@ pub fn choose(replay: &Replay, failure: Option<&TestFailure>) -> Vec<Culprit> {
 
 /// The departures from Figure 2. After a broken rule or beside a known cause, they could be its effects.
 pub fn leads(replay: &Replay, culprits: &[Culprit]) -> Vec<Culprit> {
-    if culprits.iter().any(|culprit| culprit.is_linked) {
+    if culprits.iter().any(is_known_cause) {
         return Vec::new();
     }
     let mut all: Vec<Culprit> = Vec::new();
@@ -83,6 +84,14 @@ pub fn leads(replay: &Replay, culprits: &[Culprit]) -> Vec<Culprit> {
     }
     all.truncate(MOST_LEADS);
     all
+}
+
+/// Most stalls only say where the cluster is stuck, and a departure may be the reason.
+fn is_known_cause(culprit: &Culprit) -> bool {
+    let Kind::NoProgress { why, .. } = &culprit.finding.kind else { return culprit.is_linked };
+    let names_mistake =
+        |why: &StallCause| matches!(why.pattern, Pattern::MisstatedLog { .. } | Pattern::Unsent { .. });
+    culprit.is_linked && why.as_ref().is_some_and(names_mistake)
 }
 
 /// Whether a broken rule without a proven link is still the better place to start.

@@ -48,6 +48,10 @@ pub enum Symptom {
     },
     BadSnapshot,
     CommitWithoutMajority,
+    /// A server that is cut off from the majority says that it leads.
+    LeaderWithoutMajority {
+        server: i64,
+    },
     /// With the command, if the message names it.
     NoAgreement {
         command: Option<String>,
@@ -133,6 +137,7 @@ fn symptom_in(text: &str) -> Option<Symptom> {
             Symptom::NoAgreement { command: between(text, "one(", ") failed").map(String::from) }
         }
         Complaint::NoLeader | Complaint::UnstableTerm => Symptom::NoLeader,
+        Complaint::UnexpectedLeader => Symptom::LeaderWithoutMajority { server: number_after(text, "but ")? },
         Complaint::TooManyRpcs => Symptom::TooManyRpcs,
         Complaint::StateTooLarge => Symptom::StateTooLarge,
         Complaint::TooSlow => Symptom::TooSlow,

@@ -151,6 +151,12 @@ impl Seen {
                 index == own
                     && matches!(self.finding.process, Some(Address::Replica(peer)) if is_server(peer))
             }
+            (
+                Symptom::LeaderWithoutMajority { server },
+                Kind::NoMajority { .. } | Kind::StaysLeader { .. },
+            ) => {
+                matches!(self.finding.process, Some(Address::Replica(peer)) if i64::from(peer.0) == *server)
+            }
             (Symptom::NoAgreement { command }, Kind::AppliesOtherCommand { given, .. }) => {
                 command.as_ref().is_none_or(|awaited| awaited == given)
             }

@@ -310,8 +310,9 @@ impl Group {
             if own.is_loaded { self.observer.monitor.state(peer).log.len() } else { own.length_at_crash };
         let known_leads = self.observer.monitor.leads.firsts().len();
         let (mut findings, message) = self.lab.take(now.at, peer, report, "", &mut self.observer);
-        if let Some(lead) = self.observer.monitor.leads.firsts().get(known_leads).cloned() {
-            self.mark_in_journal(&lead);
+        let new_leads = self.observer.monitor.leads.firsts()[known_leads..].to_vec();
+        for lead in &new_leads {
+            self.mark_in_journal(lead);
         }
 
         if let Some(message) = message {
@@ -602,6 +603,11 @@ impl Group {
         }
         if let (Address::Replica(caller), Some(reply), true) = (open.caller, open.reply, is_caller_alive) {
             self.begin_step(at, caller, Some(&reply));
+            if let Some(request_term) = open.request.rpc.term.filter(|_| open.request.rpc.is_from_leader()) {
+                // No rule looks at this, so it gives no finding.
+                let observation = Observation::GetsReply { from: open.callee, request_term };
+                self.observer.monitor.observe(at, caller, vec![observation]);
+            }
         }
     }
 

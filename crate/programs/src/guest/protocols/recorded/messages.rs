@@ -13,6 +13,7 @@ pub enum Complaint {
     WrongAnswer,
     NoAgreement,
     NoLeader,
+    UnexpectedLeader,
     UnstableTerm,
     TooManyRpcs,
     StateTooLarge,
@@ -27,7 +28,7 @@ pub enum Complaint {
 /// - "Reliable: Wrong number of puts" and "Get(1) returns (1, 2) != (1, 1)", if a retry ends in `ErrMaybe`.
 /// - "Dec's in minority completed" if `Submit` gives up early, and "Submit 7 in minority completed" if it only calls
 ///   `Start` after the partition has healed.
-const MESSAGES: [(Complaint, &[&str]); 14] = [
+const MESSAGES: [(Complaint, &[&str]); 15] = [
     (Complaint::TwoLeaders, &["(>1) leaders"]),
     (Complaint::OutOfOrder, &["apply out of order"]),
     (Complaint::CommandsDiffer, &["commit index=", "committed values"]),
@@ -53,6 +54,7 @@ const MESSAGES: [(Complaint, &[&str]); 14] = [
     ),
     (Complaint::NoAgreement, &["failed to reach agreement", " decided for index "]),
     (Complaint::NoLeader, &["expected one leader"]),
+    (Complaint::UnexpectedLeader, &["expected no leader"]),
     (Complaint::UnstableTerm, &["servers disagree on term", "term changed too often"]),
     (Complaint::TooManyRpcs, &["too many RPC"]),
     (Complaint::StateTooLarge, &["Log size too large", "logs were not trimmed", "RaftStateSize()"]),

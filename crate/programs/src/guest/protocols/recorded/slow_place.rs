@@ -141,7 +141,8 @@ fn delay_in(text: &str) -> Delay {
         | Complaint::WrongAnswer => Delay::CannotCause,
         Complaint::NoAgreement => Delay::Stall { wait_ms: WAIT_FOR_AGREEMENT_MS },
         Complaint::NoLeader => Delay::Stall { wait_ms: WAIT_FOR_LEADER_MS },
-        Complaint::UnstableTerm
+        Complaint::UnexpectedLeader
+        | Complaint::UnstableTerm
         | Complaint::TooManyRpcs
         | Complaint::StateTooLarge
         | Complaint::TooSlow

@@ -99,10 +99,13 @@ impl Tape {
         let names = json!({"term": "term", "role": "role", "votedFor": "vote", "log": "log", "commitIndex": "commit"});
         self.report(peer, json!({"variables": names}));
         for line in (ELECTS..=LOCKS).step_by(10) {
-            self.report(
-                peer,
-                json!({"place": {"id": line, "lines": [{"file": "raft/raft.go", "line": line}]}}),
-            );
+            let function = match line {
+                VOTES => Some("RequestVote"),
+                STORES => Some("AppendEntries"),
+                _ => None,
+            };
+            let place = json!({"file": "raft/raft.go", "line": line, "function": function});
+            self.report(peer, json!({"place": {"id": line, "lines": [place]}}));
         }
         self.state(peer, -1);
     }
@@ -494,6 +497,81 @@ fn a_wrong_request_is_shown_at_its_sender_and_not_at_the_voter() {
     assert!(report.headline.contains("Peer 1 asks for votes with lastLogIndex 1 and lastLogTerm 0"));
     assert!(report.excerpts[0].facts.concat().contains("State of Peer 1"), "{report:?}");
     assert!(explanation.leads.is_empty());
+}
+
+#[test]
+fn a_vote_for_an_older_log_is_shown_at_the_request_if_that_deserves_it() {
+    for (last_term, first_line) in [(1, VOTES), (2, ELECTS)] {
+        let mut tape = Tape::new();
+        tape.append(0, "102");
+        tape.replicate(0, 2);
+        tape.wait(500);
+
+        tape.peers[1] = Peer { term: 2, vote: 1, ..tape.peers[1].clone() };
+        tape.state(1, LOCKS);
+        let args = json!({"numbers": {"term": 2, "lastlogindex": 1, "lastlogterm": last_term}, "flags": {}});
+        tape.call([1, 2], "RequestVote", &args, &json!({"votegranted": true}), |tape| {
+            tape.peers[2] = Peer { term: 2, vote: 1, ..tape.peers[2].clone() };
+            tape.state(2, VOTES);
+        });
+
+        assert_eq!(reports(&tape.fail("something else")), [("Vote for an older log", false, first_line)]);
+    }
+}
+
+#[test]
+fn a_follower_that_obeys_an_old_leader_is_told_to_reject_it() {
+    let mut tape = Tape::new();
+    tape.append(0, "102");
+    tape.elect(1, &[2]);
+    tape.append(1, "103");
+    tape.replicate(1, 2);
+    tape.commit(1, 2);
+    tape.commit(2, 2);
+    tape.wait(500);
+
+    let args = json!({"numbers": {"term": 1, "prevlogindex": 1}, "flags": {}});
+    tape.call([0, 2], "AppendEntries", &args, &json!({"success": false}), |tape| {
+        tape.peers[2].log = tape.peers[0].log.clone();
+        tape.state(2, STORES);
+    });
+    let explanation = tape.fail("something else");
+
+    let report = &explanation.reports[0].report;
+    let intro = report.excerpts[0].intro.as_deref().unwrap_or_default();
+    assert!(intro.contains("from term 1, and Peer 2 was already in term 2"), "{report:?}");
+    assert!(report.rule.as_ref().is_some_and(|rule| rule.contains("reject it and return")), "{report:?}");
+}
+
+#[test]
+fn a_leader_that_the_test_does_not_expect_is_linked_to_its_election() {
+    let mut tape = Tape::new();
+    tape.connect(1, false);
+    tape.wait(500);
+    tape.elect(1, &[]);
+
+    let message =
+        |server| format!("expected no leader among connected servers, but {server} claims to be leader");
+    assert_eq!(reports(&tape.clone().fail(&message(1))), [("No majority", true, ELECTS)]);
+    assert_eq!(reports(&tape.fail(&message(2))), [("No majority", false, ELECTS)]);
+}
+
+#[test]
+fn a_stall_does_not_show_the_state_of_a_disconnected_leader() {
+    let mut tape = Tape::new();
+    tape.connect(0, false);
+    for (candidate, voter) in [(1, 2), (2, 1)] {
+        tape.peers[candidate] = Peer { term: 2, vote: candidate as i64, ..tape.peers[candidate].clone() };
+        tape.state(candidate, ELECTS);
+        let args = json!({"numbers": {"term": 2}, "flags": {}});
+        tape.call([candidate, voter], "RequestVote", &args, &json!({"votegranted": false}), |_| {});
+    }
+    tape.wait(10_000);
+    let explanation = tape.fail("expected one leader, got none");
+
+    let report = &explanation.reports[0].report;
+    assert!(report.headline.contains("every connected replica is still a candidate"), "{report:?}");
+    assert!(!format!("{report:?}").contains("State of Peer 0"), "{report:?}");
 }
 
 #[test]

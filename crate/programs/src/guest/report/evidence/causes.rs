@@ -6,7 +6,7 @@ use crate::guest::engine::process::Place;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::journal::{Happening, Record};
 use crate::guest::observe::naming::{deciding_line, letters};
-use crate::guest::observe::state::common_prefix;
+use crate::guest::observe::state::{LogEnd, common_prefix};
 use crate::guest::observe::variables::PeerIndex;
 use crate::guest::rules::finding::{Earlier, Explanation, Finding, Kind};
 use crate::guest::rules::origins::is_out_of_range;
@@ -15,7 +15,7 @@ use crate::sim::Address;
 
 use super::past::Past;
 use super::subject::Subject;
-use super::{messages, moment};
+use super::{doubts, messages, moment};
 
 /// The line that holds the mistake, and the position at which it ran.
 pub struct Cause {
@@ -44,6 +44,9 @@ pub fn of(
         (Some(what), _) if what.is_cause() => None,
         _ if subject.is_rejection => unchecked_request(past, subject.leader?.into(), subject.follower?, end),
         (_, &Kind::WrongSnapshot { index, holds }) => snapshot_at_other_index(past, index, holds, end),
+        (_, &Kind::VoteForOlderLog { candidate, theirs, own }) => {
+            overstated_log(past, finding, moment?, candidate, [theirs, own])
+        }
         (_, Kind::NeedlessElections) => last_acceptance(past, finding.process?, end),
         (_, Kind::ApplyOutOfOrder { .. } | Kind::LogForgotten { .. }) => {
             lost_snapshot_index(past, finding.process?, end)
@@ -60,6 +63,31 @@ pub fn of(
         ) => rejection_without_return(past, finding.place.as_deref()?, moment?),
         _ => None,
     }
+}
+
+/// The voter has compared correctly, since the request describes a newer log than the candidate has.
+fn overstated_log(
+    past: &Past<'_>,
+    finding: &Finding,
+    moment: usize,
+    candidate: NodeId,
+    [theirs, own]: [LogEnd; 2],
+) -> Option<Cause> {
+    let (receipt, request) = doubts::handled(past, finding, moment, RpcKind::RequestVote)?;
+    let (index, term) = request.rpc.numbers.last_entry()?;
+
+    let deserves_vote = (Some(term), index) >= (own.term, own.length as i64);
+    // Some programs send the length of a log that begins with a dummy entry.
+    let overstates = term > theirs.term.unwrap_or_default() || index > theirs.length as i64 + 1;
+    if !deserves_vote || !overstates {
+        return None;
+    }
+
+    let what = Explanation::OverstatedLog { candidate, index, term };
+    Some(Cause {
+        earlier: Earlier { what, place: deciding_line(request)? },
+        moment: past.sending_of(receipt),
+    })
 }
 
 /// A leader's matchIndex is too high because the follower has accepted a prevLogIndex at which the logs differ.

@@ -5,9 +5,9 @@ use crate::guest::engine::message::Message;
 use crate::guest::engine::rpc::{Command, RpcKind};
 use crate::guest::observe::journal::Happening;
 use crate::guest::observe::sight::Need;
-use crate::guest::observe::state::LogEnd;
 
 use crate::guest::rules::bugs::KeptConflict;
+use crate::guest::rules::description::Part;
 use crate::guest::rules::finding::{Finding, Kind, MissedPut};
 use crate::guest::rules::kind::CHECK_AND_REPLACE;
 use crate::raft::NodeId;
@@ -29,11 +29,14 @@ pub const SURFACED: &str = "The bug only surfaced at this line, which may well b
 pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usize) -> Option<Doubt> {
     finding.place.as_ref()?;
     let has_cause = finding.earlier.as_ref().is_some_and(|earlier| earlier.what.is_cause());
+    let of_old_leader = moment.and_then(|moment| obeys_old_leader(past, finding, moment));
+
     match finding.kind {
         Kind::TermForgotten { .. } | Kind::VoteForgotten { .. } | Kind::LogForgotten { .. } => {
             saved_but_forgotten(past, finding, moment?, end, has_cause)
         }
         _ if has_cause => None,
+        _ if of_old_leader.is_some() => of_old_leader,
         Kind::RemovedWithoutConflict { .. } | Kind::LeaderOverwrites { .. } if is_compacting(finding) => {
             Some(Doubt {
                 why: None,
@@ -53,9 +56,6 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
         }
         Kind::StaleRead(MissedPut { by, .. }) => misses_own_put(past, finding, by, end),
         Kind::CommitPastMatch { entry, .. } => commit_within_request(past, finding, moment?, entry),
-        Kind::VoteForOlderLog { candidate, theirs, own } => {
-            misleading_request(past, finding, moment?, candidate, [theirs, own])
-        }
         Kind::CommitWithoutMajority { .. } if is_follower(past, finding, end) => Some(Doubt {
             why: None,
             advice: Some(
@@ -110,6 +110,27 @@ pub fn kept_conflict(
 
 fn surfaced(reason: &str) -> Doubt {
     Doubt { why: Some(format!("{SURFACED} {reason}")), advice: None }
+}
+
+/// The line has changed the log or the commit index for a request that its handler had to reject.
+fn obeys_old_leader(past: &Past<'_>, finding: &Finding, moment: usize) -> Option<Doubt> {
+    let is_about_log = finding.kind.describe().part == Some(Part::Logs);
+    if !is_about_log || !matches!(past.records[moment].what, Happening::Changes(_)) {
+        return None;
+    }
+
+    // The term must have been higher when the request arrived, since it may rise while a handler runs.
+    let (receipt, request) = handled(past, finding, moment, RpcKind::AppendEntries)?;
+    let (term, own) = request.rpc.term.zip(past.state(finding.process?, receipt).term)?;
+    (term < own).then(|| Doubt {
+        why: Some(format!(
+            "This line should not have run: the request is from term {term}, and {} was already in term {own}.",
+            past.who(receipt)
+        )),
+        advice: Some(
+            "If a request's term is lower than your own, reject it and return. None of the later steps may run (Figure 2).",
+        ),
+    })
 }
 
 /// Whether the line ran because the service called `Snapshot`.
@@ -171,7 +192,7 @@ fn first_apply_after_restart(past: &Past<'_>, finding: &Finding, moment: usize, 
 }
 
 /// The request that the replica was certainly handling, with the position of its receipt.
-fn handled<'a>(
+pub fn handled<'a>(
     past: &Past<'a>,
     finding: &Finding,
     moment: usize,
@@ -238,29 +259,5 @@ fn commit_within_request(past: &Past<'_>, finding: &Finding, moment: usize, entr
             past.who(receipt)
         )),
         advice: Some(CHECK_AND_REPLACE),
-    })
-}
-
-/// The voter may have compared correctly, if the request describes a newer log than the candidate has.
-fn misleading_request(
-    past: &Past<'_>,
-    finding: &Finding,
-    moment: usize,
-    candidate: NodeId,
-    [theirs, own]: [LogEnd; 2],
-) -> Option<Doubt> {
-    let (_, request) = handled(past, finding, moment, RpcKind::RequestVote)?;
-    let (index, term) = request.rpc.numbers.last_entry()?;
-    let deserves_vote = (Some(term), index) >= (own.term, own.length as i64);
-    // Some programs send the length of a log that begins with a dummy entry.
-    let overstates = term > theirs.term.unwrap_or_default() || index > theirs.length as i64 + 1;
-    (deserves_vote && overstates).then(|| Doubt {
-        why: Some(format!(
-            "{SURFACED} The request says that {}'s log ends at index {index} with term {term}, which would deserve the vote. That is not the log that its variables show.",
-            past.names.of(candidate)
-        )),
-        advice: Some(
-            "A candidate sends the index and the term of its last log entry, or those of its snapshot if no entry follows it (§5.4.1).",
-        ),
     })
 }

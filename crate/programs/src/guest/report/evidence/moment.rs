@@ -67,6 +67,7 @@ fn ran_at(past: &Past<'_>, position: usize, place: &Place, subject: &Subject) ->
         Happening::Tracks(one) if subject.is_stall => {
             passes(&one.place, place) && subject.follower.is_none_or(|id| id == one.follower)
         }
+        Happening::Tracks(one) => passes(&one.place, place) && subject.tracked == Some(one.follower),
         Happening::Applies { place: line, .. }
         | Happening::Installs { place: line, .. }
         | Happening::Saves { place: line, .. } => passes(line, place),
@@ -79,8 +80,9 @@ pub fn of_finding(past: &Past<'_>, finding: &Finding, subject: &Subject, end: us
     let ran = |&nth: &usize| finding.place.as_ref().is_some_and(|place| ran_at(past, nth, place, subject));
     if subject.is_stall {
         let by_leader = |&nth: &usize| subject.leader.is_none_or(|id| past.records[nth].process == id.into());
+        let takes_part = |&nth: &usize| !matches!(past.records[nth].process, Address::Replica(id) if subject.disconnected.contains(id));
         let last_of_leader = || past.back_in(subject.leader?.into(), end).next().map(|(nth, _)| nth);
-        return (0..end).rev().filter(by_leader).find(ran).or_else(last_of_leader);
+        return (0..end).rev().filter(by_leader).filter(takes_part).find(ran).or_else(last_of_leader);
     }
     // These are found seconds after their line ran, and their text tells what it did.
     if matches!(finding.kind, Kind::LateApply(_) | Kind::RequestDropped(_)) {
@@ -248,12 +250,7 @@ fn label(past: &Past<'_>, moment: usize, place: &Place, subject: &Subject) -> Op
         Happening::Tracks(one) if passes(&one.place, place) => {
             let was = tracked(past, *process, moment).get(&(one.index, one.follower)).copied();
             let was = was.map_or_else(String::new, |was| format!("was {was}, "));
-            Some(format!(
-                "{} for {} {was}is {}",
-                index_name(one.index),
-                past.names.of(one.follower),
-                one.value
-            ))
+            Some(format!("{} for {} {was}is {}", one.index.name(), past.names.of(one.follower), one.value))
         }
         Happening::SkipsSnapshot { index, has_saved_state: true, .. } => {
             Some(format!("saves the state without the snapshot with index {index}"))
@@ -286,13 +283,6 @@ const fn name_of(part: Part) -> &'static str {
         Part::Vote => "votedFor",
         Part::Log => "log",
         Part::Commit => "commitIndex",
-    }
-}
-
-const fn index_name(index: PeerIndex) -> &'static str {
-    match index {
-        PeerIndex::Match => "matchIndex",
-        PeerIndex::Next => "nextIndex",
     }
 }
 
@@ -379,7 +369,7 @@ pub(super) fn fields(past: &Past<'_>, process: Address, end: usize) -> BTreeMap<
     }
     if all.is_empty() && past.leads(process, end) {
         for ((index, follower), value) in tracked(past, process, end) {
-            let items: &mut String = all.entry(index_name(index).into()).or_default();
+            let items: &mut String = all.entry(index.name().into()).or_default();
             let open = items.strip_suffix('}').map_or_else(|| "{".into(), |open| format!("{open}, "));
             *items = format!("{open}{}: {value}}}", past.names.of(follower));
         }
@@ -425,7 +415,7 @@ pub fn last_tracked(past: &Past<'_>, subject: &Subject, end: usize) -> Vec<Strin
         });
         let (nth, last) = changes.next()?;
         let at = last.place.as_ref().map(|place| format!(", on line {} of {}", place.line, place.file));
-        let (name, whom, when) = (index_name(index), past.names.of(follower), past.ms(nth));
+        let (name, whom, when) = (index.name(), past.names.of(follower), past.ms(nth));
         Some(format!(
             "Its {name} for {whom} was last set at {when}, to {}{}.",
             last.value,

@@ -5,7 +5,7 @@ use crate::guest::rules::description::Affects;
 use crate::guest::rules::finding::{Finding, Kind, MissedPut};
 use crate::guest::rules::ready_bug::ReadyBug;
 use crate::guest::rules::stalls::{Pattern, Sample, StallCause};
-use crate::raft::NodeId;
+use crate::raft::{NodeId, NodeSet};
 
 use super::past::Past;
 
@@ -20,8 +20,12 @@ pub struct Subject {
     /// The replicas between which a request repeats.
     pub leader: Option<NodeId>,
     pub follower: Option<NodeId>,
+    /// The follower whose matchIndex or nextIndex a lead is about.
+    pub tracked: Option<NodeId>,
     /// The messages that the cause of a stall names. If there are any, no other message stands for the stall.
     pub samples: Vec<Sample>,
+    /// The replicas that have no part in a stall.
+    pub disconnected: NodeSet,
     /// Whether the finding's line ran in an earlier step than the one that showed the finding.
     pub shows_later: bool,
     pub is_restart: bool,
@@ -77,7 +81,12 @@ impl Subject {
             }
             Kind::NeverPut { read, .. } | Kind::NotLinearizable { read, .. } => answer(read, Self::default()),
             Kind::NeverServed { why, .. } | Kind::NoProgress { why, .. } | Kind::NotCommitted { why } => {
-                Self::of_stall(why.as_ref(), past.names.all().iter().find(|&id| past.leads(id, end)))
+                let disconnected = why.as_ref().map(|why| why.disconnected).unwrap_or_default();
+                let connected = past.names.all().without(disconnected);
+                Self::of_stall(why.as_ref(), connected.iter().find(|&id| past.leads(id, end)))
+            }
+            Kind::Lead(departure) if departure.follower().is_some() => {
+                Self { tracked: departure.follower(), shows_later: true, ..affected }
             }
             Kind::LateApply(late) => service(late.index as i64),
             Kind::Service(bug) => {
@@ -92,6 +101,7 @@ impl Subject {
     }
 
     fn of_stall(why: Option<&StallCause>, leader: Option<NodeId>) -> Self {
+        let disconnected = why.map(|why| why.disconnected).unwrap_or_default();
         let (leader, follower) = match why.map(|why| &why.pattern) {
             Some(&Pattern::Repeats { leader, follower, .. }) => (Some(leader), Some(follower)),
             Some(&Pattern::Stuck { leader, peer, .. }) => (Some(leader), (peer != leader).then_some(peer)),
@@ -109,13 +119,23 @@ impl Subject {
         let samples = why.map(|why| why.samples.clone()).unwrap_or_default();
         let is_rejection = why.is_some_and(|why| why.rejection.is_some());
         let entries = Vec::from_iter(why.and_then(|why| why.held).map(|held| held.entry));
-        Self { entries, leader, follower, samples, is_rejection, is_stall: true, ..Self::default() }
+        Self {
+            entries,
+            leader,
+            follower,
+            samples,
+            disconnected,
+            is_rejection,
+            is_stall: true,
+            ..Self::default()
+        }
     }
 
     /// The follower that a stall is about, or else the one that is furthest behind.
     pub fn slowest(&self, past: &Past<'_>, end: usize) -> Option<NodeId> {
         let progress = |&id: &NodeId| (past.state(id, end).commit, past.state(id, end).log.len());
-        let others = past.names.all().iter().filter(|&id| Some(id) != self.leader && !past.is_down(id, end));
+        let connected = past.names.all().without(self.disconnected);
+        let others = connected.iter().filter(|&id| Some(id) != self.leader && !past.is_down(id, end));
         self.follower.or_else(|| others.min_by_key(progress))
     }
 

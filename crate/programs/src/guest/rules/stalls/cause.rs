@@ -29,11 +29,22 @@ pub struct StallCause {
     pub line_of: Option<LineOf>,
     /// The request and the response that the report must show. Their lines also send messages that are not stuck.
     pub samples: Vec<Sample>,
+    /// These replicas have no part in the stall, so the report must not show their state beside its line.
+    pub disconnected: NodeSet,
 }
 
 impl StallCause {
-    pub const fn new(from: Micros, to: Micros, pattern: Pattern) -> Self {
-        Self { from, to, pattern, rejection: None, held: None, line_of: None, samples: Vec::new() }
+    pub fn new(from: Micros, to: Micros, pattern: Pattern) -> Self {
+        Self {
+            from,
+            to,
+            pattern,
+            rejection: None,
+            held: None,
+            line_of: None,
+            samples: Vec::new(),
+            disconnected: NodeSet::default(),
+        }
     }
 }
 

@@ -24,6 +24,12 @@ fn refusal(kind: RpcKind, request_term: i64, term: i64) -> Observation {
     })
 }
 
+/// The leader A sets an index for B, always at the same line.
+fn sets(index: PeerIndex, value: i64) -> (NodeId, Observation) {
+    let tracked = Tracked { index, follower: B, value, entry: value, unseen_entries: 0, place: line(7) };
+    (A, Observation::Tracks(tracked))
+}
+
 impl Cluster {
     /// No step may give a finding.
     fn leads_after(mut self, steps: Vec<(NodeId, Observation)>) -> Vec<Departure> {
@@ -90,22 +96,94 @@ fn match_index_only_rises_and_only_to_what_the_follower_holds() {
         (&[3], None),
     ] {
         let cluster = Cluster::of(3).given([(A, leader(1, "1a 1b 1c")), (B, follower(1, "1a 1b"))]);
-        let tracks = |&value: &i64| {
-            let tracked = Tracked {
-                index: PeerIndex::Match,
-                follower: B,
-                value,
-                entry: value,
-                unseen_entries: 0,
-                place: None,
-            };
-            (A, Observation::Tracks(tracked))
-        };
         assert_eq!(
-            cluster.leads_after(values.iter().map(tracks).collect()),
+            cluster.leads_after(values.iter().map(|&value| sets(PeerIndex::Match, value)).collect()),
             Vec::from_iter(lead),
             "{values:?}"
         );
+    }
+}
+
+/// What the leader A does for B in term 3.
+#[derive(Clone, Copy)]
+enum Replicates {
+    Appends,
+    SendsAfter(i64),
+    GetsReplyOfTerm(i64),
+    SetsNext(i64),
+    SetsMatch(i64),
+    Waits,
+}
+
+use Replicates::{Appends, GetsReplyOfTerm, SendsAfter, SetsMatch, SetsNext, Waits};
+
+/// Both replicas begin with two entries. All steps up to a wait happen at the same time.
+fn leads_of_replication(steps: &[Replicates]) -> Vec<Departure> {
+    let mut log = String::from("3a 3b");
+    let mut cluster = Cluster::of(3).given([(A, leader(3, &log)), (B, follower(3, &log))]);
+    let mut commands = 'c'..='z';
+
+    for &step in [SetsNext(3)].iter().chain(steps) {
+        let observation = match step {
+            Appends => {
+                log.extend([' ', '3'].into_iter().chain(commands.next()));
+                Observation::StateChanged { state: leader(3, &log), lines: Lines::default() }
+            }
+            SendsAfter(previous) => request(RpcKind::AppendEntries, 3, (previous, 3)),
+            GetsReplyOfTerm(request_term) => Observation::GetsReply { from: B, request_term },
+            SetsNext(value) => sets(PeerIndex::Next, value).1,
+            SetsMatch(value) => sets(PeerIndex::Match, value).1,
+            Waits => {
+                cluster.now += 1;
+                continue;
+            }
+        };
+        assert_eq!(cluster.monitor.observe(Micros(cluster.now.into()), A, vec![observation]), []);
+    }
+    cluster.leads_after(Vec::new())
+}
+
+#[test]
+fn next_index_is_not_taken_from_a_log_that_has_grown_since_the_request() {
+    let usual = [Appends, SendsAfter(2), GetsReplyOfTerm(3), SetsNext(4)];
+    let again = [Appends, SendsAfter(3), GetsReplyOfTerm(3), SetsNext(5)];
+    let grows = [SendsAfter(4), Appends, GetsReplyOfTerm(3)];
+
+    let skips = [&usual[..], &again, &grows, &[SetsNext(6), SendsAfter(5)]].concat();
+    assert_eq!(leads_of_replication(&skips), [Departure::NextSkips { follower: B, value: 6 }]);
+
+    let sends_it = [&usual[..], &again, &grows, &[SetsNext(6), SendsAfter(4)]].concat();
+    assert_eq!(leads_of_replication(&sends_it), []);
+}
+
+#[test]
+fn a_leader_that_pipelines_gets_no_lead_even_if_a_heartbeat_overtakes_its_entries() {
+    let start = [SendsAfter(2), GetsReplyOfTerm(3)];
+    let pipelines = [Appends, SetsNext(4), SendsAfter(2)];
+    let retries = [SetsNext(3), SetsNext(4), SendsAfter(2)];
+    let is_overtaken = [Appends, SetsNext(5), SendsAfter(4), SendsAfter(3)];
+
+    assert_eq!(
+        leads_of_replication(&[&start[..], &pipelines, &retries, &retries, &is_overtaken].concat()),
+        []
+    );
+}
+
+#[test]
+fn a_reply_of_an_earlier_term_moves_no_index() {
+    let obeys = |index, value| {
+        vec![Departure::ObeysStaleReply { index, follower: B, value, request_term: 1, own: 3 }]
+    };
+
+    for (steps, leads) in [
+        (&[SendsAfter(2), GetsReplyOfTerm(1), SetsNext(2)][..], obeys(PeerIndex::Next, 2)),
+        (&[SendsAfter(2), GetsReplyOfTerm(1), SetsMatch(2)], obeys(PeerIndex::Match, 2)),
+        // These may come from the setup of a new leader, from a call that failed, and from a reply of this term.
+        (&[GetsReplyOfTerm(1), SetsNext(2)], vec![]),
+        (&[SendsAfter(2), GetsReplyOfTerm(1), Waits, SetsNext(2)], vec![]),
+        (&[SendsAfter(2), GetsReplyOfTerm(3), GetsReplyOfTerm(1), SetsNext(2)], vec![]),
+    ] {
+        assert_eq!(leads_of_replication(steps), leads);
     }
 }
 
