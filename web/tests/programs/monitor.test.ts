@@ -109,6 +109,20 @@ test('rules are off while a variable is not found or misbehaves, and on once a p
   expect(found?.fault.rule).toBe('CommitOnMajority');
 });
 
+test('a count of applied entries does not stand in for a commitIndex that misbehaves', async () => {
+  const plan = planForCourse({ seeds: 1, faults: ['cuts'] });
+  const unusual = renamed(complete, /commitIndex/g, 'mostRecentCommit');
+  expect((await searched(unusual, plan)).variables).toMatchObject({ commitIndex: 'mostRecentCommit' });
+
+  const withBoth = renamed(unusual, /store = new Map\(\);/, '$& commitIndex = 0;');
+  const countsResponses = renamed(withBoth, /if \(msg.success\) \{/, '$& this.commitIndex += 1;');
+  const { variables, rulesOff } = await searched(countsResponses, plan);
+  expect(variables).not.toHaveProperty('commitIndex');
+  expect(rulesOff.find(({ rule }) => rule === 'CommitOnMajority')?.why).toContain(
+    'commitIndex does not track',
+  );
+});
+
 test('a stored story replays on the stage, and is only fixed if its case is reached anew', async () => {
   const { found } = await searched(minority, PLAN);
   expect(found).toMatchObject({ aim: 'leader-cut-off', harm: { name: 'Committed entry lost' } });

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::guest::engine::message::Message;
-use crate::guest::observe::variables::{Fit, Meaning};
+use crate::guest::observe::variables::{self, Fit, Meaning};
 use crate::guest::protocols::course::entry::{Field, Parts};
 use crate::guest::protocols::course::reader::update_items;
 use crate::raft::NodeId;
@@ -107,9 +107,15 @@ impl<'a> Finder<'a> {
         first.numbers.iter().map(|(field, _)| field).find(is_term).cloned()
     }
 
-    pub(super) fn is_commit_index(&mut self, name: &'a str, _: Fit) -> Option<()> {
+    pub(super) fn is_commit_index(&mut self, name: &'a str, fit: Fit) -> Option<()> {
         let (record, leader) = (self.record, self.puts.first()?.lead.leader);
         self.variable(Meaning::Log)?;
+
+        // A count of applied entries passes this test too, even where a bug makes the real commit index fail it.
+        if fit == Fit::Possible && self.has_usual_commit_index(leader) {
+            return None;
+        }
+
         let changes = record.changes(leader, name);
         let no_commit = changes.first()?.1.text.as_ref()?.parse().ok()?;
         let ends = changes.iter().skip(2).map(|&(step, _)| step - 1).chain([record.steps.len()]);
@@ -129,6 +135,19 @@ impl<'a> Finder<'a> {
         let offset = *usual_value(offsets.iter().map(Option::as_ref)).unwrap_or_else(lowest)?;
         (self.layout.commit_offset, self.layout.no_commit) = (offset, no_commit);
         Some(())
+    }
+
+    /// Whether a variable has a commit index's usual name, and keeps rising in the leader.
+    fn has_usual_commit_index(&self, leader: NodeId) -> bool {
+        let is_usual =
+            |name: &&str| variables::fit(Meaning::CommitIndex, name, std::iter::empty()) == Some(Fit::Usual);
+
+        self.record.variables().filter(is_usual).any(|name| {
+            let changes = self.record.changes(leader, name).iter();
+            let numbers: Vec<i64> =
+                changes.filter_map(|(_, change)| change.text.as_ref()?.parse().ok()).collect();
+            numbers.len() > 2 && numbers.is_sorted()
+        })
     }
 
     /// How many entries the leader means by a commit index that it has from `step` to `end`. None if the log ends with
