@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import type { ProblemReport } from '../../src/engine/pkg/raft_playground.js';
+import { milestone_test, type ProblemReport } from '../../src/engine/pkg/raft_playground.js';
 import { runCheck, type CheckState, type Part } from '../../src/grading/check/check';
 import { courseParts, milestoneParts, type CourseCheck } from '../../src/grading/check/course';
 import { searchPart } from '../../src/grading/check/search';
@@ -174,6 +174,25 @@ test.each([
   expect(idsWith(status, state)).toEqual(['replicates']);
 });
 
+test('responses without a Boolean field are not taken for rejections', async () => {
+  const state = await milestonesOf(
+    withEdits(['{ success, matchIndex', '{ code: Number(success), matchIndex'], ['msg.success', 'msg.code']),
+  );
+  expect(idsWith('passed', state)).toContain('repairs-log');
+});
+
+test('a value that is missing between older and newer ones is not blamed on the repair', async () => {
+  const program = edited(
+    'javascript',
+    'first + BATCH)',
+    '$&.map((entry, nth) => (nth > 10 ? { term: entry.term } : entry))',
+  );
+  const withPartition = 2;
+  const setup = setupOf(program, { test: milestone_test(withPartition)!.text });
+  const { warnings } = await service.milestones(setup, withPartition);
+  expect(warnings[0]?.text).toMatch(/no message has brought it.*received older and newer values/);
+});
+
 test('an error in a new leader does not count against its election', async () => {
   const state = await milestonesOf(
     withEdits(
@@ -186,9 +205,15 @@ test('an error in a new leader does not count against its election', async () =>
   expect(markedLine(state.problem)).toContain('this.missing()');
 });
 
-test('a silent winner is marked where the deciding vote is handled', async () => {
+test.each([
+  ['a majority', 'this.isMajority(this.votes.size)'],
+  ['too few votes', 'this.votes.size > 1'],
+])('a silent winner with %s is marked where its deciding vote is handled', async (_, hasWon) => {
   const { problem } = await milestonesOf(
-    withEdits(['this.becomeLeader();', "{\nthis.role = 'follower';\n}"]),
+    withEdits(
+      ['this.isMajority(this.votes.size)', hasWon],
+      ['this.becomeLeader();', "{\nthis.role = 'follower';\n}"],
+    ),
   );
   expect(problem?.text).toContain('does not announce itself');
   expect(markedLine(problem).trim()).toBe("this.role = 'follower';");

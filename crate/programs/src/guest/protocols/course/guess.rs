@@ -14,7 +14,9 @@ const WORDS_OF_RESPONSE: [&str; 15] = [
     "resp", "result", "reply", "ack", "answer", "ok", "success", "accept", "confirm", "grant", "fail",
     "reject", "deny", "deni", "refus",
 ];
-const WORDS_OF_REFUSAL: [&str; 5] = ["fail", "reject", "den", "refus", "nack"];
+
+/// These are looked for anywhere in a name, so "den" alone would also match AppendEntries.
+const WORDS_OF_REFUSAL: [&str; 5] = ["fail", "reject", "deny", "deni", "refus"];
 
 /// `votes` are the messages of an election, if the baseline run has found them.
 pub fn guess_rpc(message: &Message, votes: Option<&Votes>, values: &Values) -> Rpc {
@@ -53,7 +55,11 @@ fn by_names(message: &Message) -> Rpc {
     let is_vote = matches!(rest.unwrap_or(&name), "vote" | "voted");
     let outcome = outcome(&message.fields);
     let is_response = outcome.is_some() || is_vote || name.ends_with("res") || has(&WORDS_OF_RESPONSE);
-    let accepted = outcome.or_else(|| (has(&WORDS_OF_REFUSAL) || name == "novote").then_some(false));
+
+    // "ElectionAck" has the letters of a nack too.
+    let is_nack = has(&["nack"]) && !has(&["ionack"]);
+    let is_refusal = has(&WORDS_OF_REFUSAL) || is_nack || name == "novote";
+    let accepted = outcome.or_else(|| is_refusal.then_some(false));
     Rpc { kind, is_response, accepted, ..Rpc::default() }
 }
 
@@ -74,8 +80,10 @@ fn correct_by_votes(rpc: &mut Rpc, message: &Message, votes: &Votes) {
 /// The field of a response that says yes or no.
 fn outcome(fields: &Json) -> Option<bool> {
     let Json::Object(fields) = fields else { return None };
-    fields.iter().find_map(|(name, value)| match *value {
-        Json::Flag(flag) if names_outcome(name) => Some(flag),
+    fields.iter().find_map(|(name, value)| match value {
+        Json::Flag(flag) if names_outcome(name) => Some(*flag),
+        // The value of a put may be any text.
+        Json::Text(text) if names_outcome(name) && name != "value" => text.to_ascii_lowercase().parse().ok(),
         _ => None,
     })
 }
@@ -118,6 +126,22 @@ mod tests {
             ..Rpc::default()
         };
         assert_eq!(guess_rpc(&message("append_rpc", text), None, &values), expected);
+    }
+
+    #[test]
+    fn only_a_field_or_a_word_of_refusal_makes_a_message_a_refusal() {
+        for (name, text, accepted) in [
+            ("AppendEntries", "{}", None),
+            ("append_entry_response", "{}", None),
+            ("election_ack", "{}", None),
+            ("append_nack", "{}", Some(false)),
+            ("vote_denied", "{}", Some(false)),
+            ("AppendEntriesResponse", r#"{"success": "true"}"#, Some(true)),
+            ("AppendEntriesResponse", r#"{"success": "False"}"#, Some(false)),
+            ("append", r#"{"key": "x", "value": "false"}"#, None),
+        ] {
+            assert_eq!(by_names(&message(name, text)).accepted, accepted, "{name} {text}");
+        }
     }
 
     #[test]

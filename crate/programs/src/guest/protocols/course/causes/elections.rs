@@ -154,8 +154,8 @@ struct Election<'a> {
     request: &'a MessageRecord,
     /// The replicas that responded without a refusal that we recognize.
     supporters: NodeSet,
-    /// The step in which the response arrived that completes a majority.
-    deciding_step: Option<usize>,
+    /// The steps in which their responses arrived, up to the one that completes a majority.
+    vote_steps: Vec<usize>,
     refusal: Option<&'a MessageRecord>,
 }
 
@@ -163,7 +163,7 @@ impl<'a> Election<'a> {
     fn of(view: &View<'a>, request: &'a MessageRecord) -> Self {
         let steps = &view.transcript.steps;
         let mut election =
-            Self { request, supporters: NodeSet::default(), deciding_step: None, refusal: None };
+            Self { request, supporters: NodeSet::default(), vote_steps: Vec::new(), refusal: None };
 
         let later = view.steps_of(request.from, request.step + 1);
         for step in later.take_while(|&step| steps[step].at <= request.at.after(ROUND)) {
@@ -172,26 +172,33 @@ impl<'a> Election<'a> {
             if response.refuses {
                 election.refusal = Some(response);
             } else if response.name != request.name {
-                election.supporters.insert(response.from);
-                if election.supporters.len() + 1 >= view.majority() {
-                    election.deciding_step.get_or_insert(step);
+                if !election.supporters.contains(response.from) && !election.has_majority(view) {
+                    election.vote_steps.push(step);
                 }
+                election.supporters.insert(response.from);
             }
         }
         election
+    }
+
+    fn has_majority(&self, view: &View<'_>) -> bool {
+        self.supporters.len() + 1 >= view.majority()
     }
 
     fn problem(&self, view: &View<'_>) -> Problem {
         let Self { request, supporters, .. } = self;
         let asks = format!("{} sends {}", view.name(request.from), request.name);
 
-        if let Some(step) = self.deciding_step {
+        if let Some(&step) = self.vote_steps.last().filter(|_| self.has_majority(view)) {
             let text = format!(
                 "{asks} and gets a response ({}) from {}, but does not announce itself as the leader.",
                 view.input_name(step).unwrap_or_default(),
                 counted(supporters.len(), "replica"),
             );
-            return Problem::new(request.at, text).marking(view.handling(step));
+
+            // A candidate that miscounts may take an earlier vote for the deciding one, and ignore the rest.
+            let votes = self.vote_steps.iter().map(|&step| (step, view.handling(step)));
+            return Problem::new(request.at, text).marking([Lookup::Furthest(votes.collect())]);
         }
 
         if let Some(refusal) = self.refusal {

@@ -1,6 +1,6 @@
 //! Picks the line to mark, from the lines that ran in a few steps.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use serde::Deserialize;
@@ -54,6 +54,8 @@ pub enum Lookup {
         name: String,
         unrelated: Vec<usize>,
     },
+    /// The lookups of whichever step ran the most lines. In a tie, those of the last one.
+    Furthest(Vec<(usize, Vec<Lookup>)>),
     /// The last condition on the way to `success` that the `failed` steps also reached.
     Divergence {
         success: Sending,
@@ -81,6 +83,9 @@ impl Lookup {
             | Self::Timeout(step)
             | Self::Storage(step) => vec![*step],
             Self::Blocked(steps) => steps.clone(),
+            Self::Furthest(choices) => {
+                choices.iter().flat_map(|(_, lookups)| lookups).flat_map(Self::steps).collect()
+            }
             Self::HandlingEnd { step, unrelated: others, .. }
             | Self::Divergence { success: Sending { step, .. }, failed: others, .. } => {
                 [&[*step], &others[..]].concat()
@@ -123,6 +128,10 @@ impl Lookup {
                 mark(&last.place, "the last line that stores something before the wait")
             }
             Self::HandlingEnd { step, name, unrelated } => paths.handling_end(*step, name, unrelated),
+            Self::Furthest(choices) => {
+                let (_, lookups) = choices.iter().max_by_key(|(step, _)| paths.distinct_lines(*step))?;
+                lookups.iter().find_map(|lookup| lookup.find(paths))
+            }
             Self::Divergence { success, failed, label } => {
                 let (sender, before) = paths.up_to(*success)?.split_last()?;
                 if paths.has_run(&sender.place, failed) {
@@ -152,6 +161,11 @@ impl Lookup {
 impl Paths {
     fn of(&self, step: usize) -> &[PathLine] {
         self.by_step.get(&step).map_or(&[], Vec::as_slice)
+    }
+
+    fn distinct_lines(&self, step: usize) -> usize {
+        let lines = self.of(step).iter().map(|line| (&line.place.file, line.place.line));
+        BTreeSet::from_iter(lines).len()
     }
 
     fn up_to(&self, Sending { step, nth }: Sending) -> Option<&[PathLine]> {

@@ -203,6 +203,15 @@ fn keeps_rejecting(
     Some(Problem::new(later[0].at, text).marking(view.sender(later[0])))
 }
 
+/// Whether a replica has received the oldest value that it missed, and most of those from after the partition.
+fn has_only_gap(view: &View<'_>, replica: NodeId, missed: &[&str]) -> bool {
+    let has = |value: &&str| view.transcript.receipt(replica, value).is_some();
+    let later = lasting_values(view, SETTLED, view.run.now);
+
+    // A client may have sent it some of the later values itself.
+    missed.first().is_some_and(has) && 2 * later.iter().filter(|value| has(value)).count() > later.len()
+}
+
 fn catches_up(view: &View<'_>, replica: NodeId, missed: &[&str]) -> Outcome {
     let transcript = view.transcript;
     let received = missed.iter().filter(|value| transcript.receipt(replica, value).is_some()).count();
@@ -238,8 +247,18 @@ fn catches_up(view: &View<'_>, replica: NodeId, missed: &[&str]) -> Outcome {
         seconds(view.run.now),
     );
     let mut problem = Problem::new(HEAL, text);
-    let settled = || responses.iter().filter(|one| one.at >= SETTLED);
-    if let Some(&arrival) = settled().filter(|one| one.refuses).find_map(|one| one.arrivals.first()) {
+
+    // A replica that leads for a while, or denies a vote, says nothing about its log with that.
+    let settled = || responses.iter().filter(|one| one.at >= SETTLED && !one.is_claim);
+    let rejects_leader =
+        |one: &&&MessageRecord| one.refuses && view.received(one.step).is_none_or(|cause| cause.is_claim);
+
+    if has_only_gap(view, replica, missed) {
+        problem.text.push_str(
+            " It has received older and newer values, so the leader's own log may lack an entry. Check that followers \
+             keep the entries that they have acknowledged, and that only an up-to-date log gets a vote.",
+        );
+    } else if let Some(&arrival) = settled().filter(rejects_leader).find_map(|one| one.arrivals.first()) {
         problem.text.push_str(" It sends rejections, but the leader does not go back to those entries.");
         problem.lookups = view.handling(arrival);
     } else if let Some(response) = settled().next() {
