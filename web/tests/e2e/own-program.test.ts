@@ -1,3 +1,4 @@
+import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { opensWrite } from '../parts/site';
 import { starter } from '../../src/guests/starters';
@@ -90,6 +91,47 @@ test('Check names the next thing to fix, shows its run, and notices the fix', as
   await reads(she, '.check-page', /You changed the code/);
   await presses(she, 'Check');
   await reads(she, '.check-page', /Next to fix: elects again.*Fixed: replicates before answering/s);
+});
+
+/** Moves all but the first of the course's tests to another group, since running them takes most of a check. */
+const keepsOneTest = (page: Page) =>
+  page.route(/\/scenarios-[^/]*\.js$/, async (route) => {
+    const response = await route.fetch();
+    const body = (await response.text()).replaceAll(/(?<!"simple-1","group":)"Course tests"/g, '"Scenarios"');
+    await route.fulfill({ response, body });
+  });
+
+test('Check goes on after a warning, and opens the report of a bug that its search finds', async ({
+  visit,
+}) => {
+  const she = await visit({ before: keepsOneTest });
+  const complete = starter('javascript', 'complete').files['replica.js']!;
+  const namesNoLeader = complete.replace("type: 'redirect', MID", "$&, leader: 'FFFF'");
+  await she.drops('replica.js', namesNoLeader.replace(' && isFree', ''));
+  await presses(she, 'Check');
+
+  await reads(she, '.check-stages [data-status="warning"]', /sends clients.*Warning.*name no leader/s);
+  await reads(she, '.check-page p', /and names no leader.*replica\.js:\d+/s);
+
+  await reads(she, '.check-page h3', /Next to fix: survives 60 schedules/);
+  await reads(she, '.check-stages [data-status="passed"]', /passes the course’s 1 test/);
+  await reads(she, '.check-stages [data-status="failed"]', /survives.*Fails.*Two votes/s);
+  await reads(she, '.check-page mark', /this\.votedFor = msg\.src/);
+
+  await presses(she, 'Watch this run');
+  await reads(she, '.bench-page:not(.check-page) mark', /this\.votedFor = msg\.src/);
+});
+
+test('a search that stalls marks the line of the milestone to fix first', async ({ visit }) => {
+  const she = await visit();
+  const complete = starter('javascript', 'complete').files['replica.js']!;
+  await she.drops('replica.js', complete.replace('this.votes.size', 'this.votes.length'));
+  await presses(she, 'Bugs');
+  await presses(she, 'Search options');
+  await she.page.getByLabel('Schedules').fill('1');
+  await presses(she, 'Find bugs');
+  await reads(she, '.bench-page', /the milestone “elects a leader” fails even in a run without faults/i);
+  await reads(she, '.bench-page mark', /this\.votes\.length/);
 });
 
 test('a program in a link waits for Run, and reaches neither storage nor the network', async ({
