@@ -53,6 +53,15 @@ test.each([
   expect(report.figures.map(({ tier }) => tier)).toEqual(['none', 'none', 'none', 'none']);
 });
 
+test('a null byte is a syntax error with a line, and an empty file is called empty', async () => {
+  const withNull = await judged(programOf('a.py', 'first = 1\n# second\0\n'), testFile());
+  expect(withNull.fault).toMatchObject({ cause: 'syntax', place: { file: 'a.py', line: 2 } });
+  expect(withNull.fault?.text).toContain('null bytes');
+
+  const empty = await judged(programOf('a.py', '\n'), testFile());
+  expect(empty.fault?.text).toContain('the file is empty');
+});
+
 const defaultFaults = async (program: Program, amongOurs: boolean) =>
   (
     await searched(program, {

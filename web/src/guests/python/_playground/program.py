@@ -111,6 +111,12 @@ class Program:
         self._processes[own].question = question
 
     def _main(self, module: ModuleType) -> None:
+        # `compile` gives neither the file nor the line for this error.
+        before, null, _ = self._source.partition(b"\0")
+        if null:
+            line = before.count(b"\n") + 1
+            raise SyntaxError("source code cannot contain null bytes", (self._path, line, None, None))
+
         code: Any = _compile(self._source, self._path, "exec")
         modules.run(code, module)
 
@@ -165,7 +171,8 @@ def _explain(failure: BaseException | None) -> tuple[object, ...]:
 
 def _describe(failure: BaseException | None) -> tuple[str, object]:
     if failure is None:
-        return "reaches the end of its program", None
+        is_empty = not Program.sources[0].strip()
+        return "reaches the end of its program" + (" (the file is empty)" if is_empty else ""), None
     if isinstance(failure, SyntaxError) and (failure.filename or "").startswith(PROGRAM):
         return f"raises {type(failure).__name__}: {failure.msg}", place(failure.filename or "", failure.lineno)
     lines = [(frame.f_code, line) for frame, line in walk_tb(failure.__traceback__)]
