@@ -24,6 +24,7 @@ import { Service } from '../../src/guests/service';
 import { COURSE } from '../../src/protocols/course/descriptor';
 import { LAB } from '../../src/protocols/lab/descriptor';
 import { Pool } from '../../src/workers/pool';
+import { expectConsistent } from '../programs/contradictions';
 import type * as KnownMistakes from '../programs/known-mistakes';
 import type * as LabFolders from '../programs/lab-folders';
 
@@ -61,6 +62,7 @@ async function outcomeOf(language: 'go' | 'python', name: string, planted: strin
   const { found, tried } = await firstReport(program, plan);
   const report = found && fullReportOf(found, program.files);
   if (!report) return `missed-${language}-${name} ${tried}`;
+  expectConsistent(report);
   if (reports) writeFileSync(join(reports, `${language}-${name}.json`), JSON.stringify({ report, found }));
   const shown = known.firstFunctions(report);
   const outcome = shown.some((one) => planted.includes(one)) ? 'right' : 'wrong';

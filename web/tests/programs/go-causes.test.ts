@@ -8,7 +8,6 @@ import { readLab } from '../../src/cli/lab/folder';
 import { replayOf } from '../../src/grading/found-schedule';
 import { fullReportOf } from '../../src/grading/full-report';
 import type { Program } from '../../src/guests/guest';
-import { expectConsistentBug } from './contradictions';
 import { BUGS, writeLab, type Edit } from './lab-folders';
 import { inVariant, VARIANT } from './lab-variants';
 import { planForLab, searched } from './run';
@@ -105,11 +104,8 @@ beforeAll(async () => {
   ]);
 }, 600_000);
 
-async function search(variant: string, seeds = 100, ignore: string[] = []) {
-  const result = await searched(inVariant(program, variant), { ...planForLab(seeds), ignore });
-  expectConsistentBug(program, result.found);
-  return result;
-}
+const search = (variant: string, seeds = 100, ignore: string[] = []) =>
+  searched(inVariant(program, variant), { ...planForLab(seeds), ignore });
 
 const lineOf = (variant: string): number =>
   program.files[program.main]!.split('\n').findIndex((line) => line.endsWith(`// ${variant}`)) + 1;

@@ -12,7 +12,6 @@ import { planFor } from '../../src/grading/search-program';
 import type { Program } from '../../src/guests/guest';
 import { testOf } from '../../src/protocols/descriptor';
 import { readProgramFile } from '../../src/share/shared-program';
-import { expectConsistentBug } from './contradictions';
 import { bug as planted, BUGS, writeLab } from './lab-folders';
 import { asVariants, inVariant, VARIANT } from './lab-variants';
 import { CORRECT, reported, reportsOfTest, type Reported } from './recorded-bugs';
@@ -82,6 +81,17 @@ const DEPARTURES = {
     '\tif args.Term < rf.term {\n\t\treturn false\n\t}\n$&',
   ),
   matchFalls: planted('replicate', 'success && end > rf.match[to]', 'success'),
+  // Our Raft sends each entry at once, so its log only grows past what it has sent if it leaves out some calls.
+  nextFromLength: planted(
+    'replicate',
+    'go rf.send(to, method, args, func(success bool) {',
+    'if rand.Intn(2) == 0 { return }\n$&\nif success { defer func() { rf.next[to] = rf.last() + 1 }() }',
+  ),
+  oldReplies: planted(
+    'send',
+    'rf.term == args.Term',
+    '$& || method != "RequestVote" && rf.role == leader && reply.Term < rf.term',
+  ),
 };
 
 describe('a planted bug', () => {
@@ -122,7 +132,7 @@ describe('a planted bug', () => {
     '%s has its title and function, and the same line wherever `test` reaches it',
     async (name) => {
       const found = (await searched(inVariant(program, name), planForLab(100))).found!;
-      const { fault } = expectConsistentBug(program, found);
+      const { fault } = found;
       expect([fault.name, fault.place?.function]).toEqual(REPORTS[name]);
       const places = [fault.place, fault.also?.[1]].flatMap((place) => [place, ...(place?.callers ?? [])]);
       expect(places.map((place) => place?.function)).toContain(BUGS[name].inFunction);
@@ -134,6 +144,8 @@ describe('a planted bug', () => {
   test.each([
     ['replyWithoutTerm', 'Reply without the term', 'AppendEntries'],
     ['matchFalls', 'matchIndex not as acknowledged', 'replicate.func1'],
+    ['nextFromLength', 'nextIndex not as acknowledged', 'replicate.func2.1'],
+    ['oldReplies', 'Reply from an earlier term', 'replicate.func3'],
   ])('a recording of %s has a lead', (name, title, inFunction) => {
     expect(ofTest.get(name)).toMatchObject({ title, inFunction });
   });

@@ -25,6 +25,7 @@ const FIRST_SEEDS: Record<string, number> = {
   longerLogWins: 14,
   snapshotDropsTail: 17,
   noCheckOfPrevLogTerm: 6,
+  oldReplies: 5,
 };
 
 /** The two commands build different files, so a line goes by its text. */

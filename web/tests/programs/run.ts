@@ -17,6 +17,7 @@ import { LAB } from '../../src/protocols/lab/descriptor';
 import { protocolOf } from '../../src/protocols/protocols';
 import { Pool } from '../../src/workers/pool';
 import { realCore } from '../unit/real-core';
+import { expectConsistentBug } from './contradictions';
 
 const path = (name: string): string => fileURLToPath(new URL(`../../${name}`, import.meta.url));
 
@@ -96,14 +97,17 @@ export async function judged(program: Program, test: string, more: Flat = {}) {
   return service.verdict();
 }
 
-/** The whole search, with one worker. */
-export const searched = (program: Program, plan: SearchPlan, again?: Schedule) =>
-  searchProgram(
+/** The whole search, with one worker. No report of it may contradict its own evidence. */
+export async function searched(program: Program, plan: SearchPlan, again?: Schedule) {
+  const result = await searchProgram(
     new Pool(() => ({ isOpen: true, close() {} }), 1),
     (_, job) => service.trial(program, job),
     plan,
     again && { again },
   );
+  for (const { found } of result.bugs) expectConsistentBug(program, found);
+  return result;
+}
 
 /** Runs a schedule once. It must need no baseline run. */
 export function outcomeOf(program: Program, schedule: StoredSchedule) {

@@ -12,7 +12,6 @@ import { FAULTS, type Schedule } from '../../src/grading/found-schedule';
 import { planFor } from '../../src/grading/search-program';
 import type { Program } from '../../src/guests/guest';
 import { protocolOf } from '../../src/protocols/protocols';
-import { expectConsistentBug } from './contradictions';
 import { writeService } from './kv-folders';
 import { writeLab, type Edit } from './lab-folders';
 import { inVariant, VARIANT } from './lab-variants';
@@ -143,7 +142,7 @@ function scheduleOf(protocol: Protocol, actions: Actions, lab: object): Schedule
 export async function foundIn(protocol: Protocol, program: Program, actions: Actions = [], lab = {}) {
   const schedule = scheduleOf(protocol, actions, lab);
   const { found } = await searched(program, planFor(schedule, {}), schedule);
-  return expectConsistentBug(program, found);
+  return found;
 }
 
 /** Traces only the schedules at these positions of a search. */
