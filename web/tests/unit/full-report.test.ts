@@ -153,7 +153,7 @@ test('the manual has a section for the title of every rule, and its runs exist',
 test('the manual has a section for every title that only a recorded test can have', () => {
   const sourcesIn = (folder: string): string[] =>
     readdirSync(new URL(GUEST + folder, import.meta.url), { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.rs') && !name.endsWith('tests.rs'))
+      .filter((name) => name.endsWith('.rs') && !name.includes('tests'))
       .map((name) => read(GUEST + folder + name));
   const code = [...sourcesIn('service/'), ...sourcesIn('protocols/recorded/')].join('\n');
 
