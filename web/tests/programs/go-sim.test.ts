@@ -168,6 +168,16 @@ func TestNothingAppliesAfterKill(t *testing.T) {
 	new(Raft).Kill()
 	if len(c) < cap(c) { t.Fatal("still sending") }
 }
+func TestNoPauseOutlastsKill(t *testing.T) {
+	runtime.SimStartLab()
+	for range 1000 {
+		c := make(chan int, 1)
+		go send(c)
+		time.Sleep(45 * time.Millisecond)
+		new(Raft).Kill()
+		if len(c) == 0 { t.Fatal("still paused") }
+	}
+}
 func TestSlowCode(t *testing.T) {
 	start, used := time.Now(), runtime.SimSystem.ProcessorTime
 	end := used() + 100e6
@@ -209,6 +219,10 @@ test("in a lab, some seeds delay the student's code, a long log slows the client
   expect((await built.run({ test: 'TestStudent', seed: 4, delays })).virtualMs).toBeLessThan(30);
 
   const [passed, failed] = [{ outcome: { kind: 'passed' } }, { outcome: { kind: 'failed' } }];
+  const { places } = await built.run({ test: 'TestStudent', seed: 1, listsPlaces: true });
+  const withSlowSend = { test: 'TestNoPauseOutlastsKill', seed: 1, delays: places![0]! };
+  expect(await built.run(withSlowSend)).toMatchObject(passed);
+
   expect(await built.run({ test: 'TestPromptReceiver', seed: 1 })).toMatchObject(passed);
   expect(await built.run({ test: 'TestPromptReceiver', seed: 2 })).toMatchObject(failed);
   expect(computesHeavily(await built.run({ test: 'TestSlowCode', seed: 1 }))).toBe(true);

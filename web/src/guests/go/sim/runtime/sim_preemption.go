@@ -94,6 +94,10 @@ func SimAfterKill() {
 	simDelays.resumeAt = deadline
 	simTellPause(true)
 	timeSleep(simDelays.end - simClock.now)
+	// A timer is late in proportion to its length, so a long pause can outlast that sleep.
+	for simSlow.sleepers > 0 && simClock.now < deadline {
+		timeSleep(simLongestOvershoot)
+	}
 	for simOthersCanRun() && simClock.now < deadline {
 		simGosched()
 	}

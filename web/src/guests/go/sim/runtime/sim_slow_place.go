@@ -30,6 +30,8 @@ var simSlow struct {
 
 	// end is when the last pause ends, and total is for how long any goroutine has been paused.
 	end, total int64
+	// sleepers counts the goroutines that are paused before a lock or a send.
+	sleepers int
 
 	seen      [2048]simSeenPlace
 	seenCount int
@@ -116,7 +118,9 @@ func simMayBeSlow(kind string, pc uintptr) {
 		return
 	}
 	if pause := simDrawPause(kind, pc); pause > 0 {
+		simSlow.sleepers++
 		simPause(pause)
+		simSlow.sleepers--
 	}
 }
 
