@@ -158,7 +158,8 @@ impl TestEnding {
     /// Whether this is a failure that no delay can excuse.
     fn is_beyond_doubt(&self) -> bool {
         match self {
-            Self::NoFailure => false,
+            // The sharded tests give a shard one second to move, and then shut its old group down for good.
+            Self::NoFailure | Self::Hang { is_group_down: true, .. } => false,
             Self::Race => true,
             Self::Message { text, .. } => matches!(delay_in(text), Delay::CannotCause),
             Self::Panic { text, file } => {
@@ -166,11 +167,8 @@ impl TestEnding {
                 let is_deadline = DEADLINE_WORDS.iter().any(|word| text.contains(word));
                 !is_deadline && file.as_deref().is_some_and(|file| !is_tester_file(file))
             }
-            // The sharded tests give a shard one second to move, and then shut its old group down for good.
-            Self::Hang { is_group_down: true, .. } => false,
             // The runtime stops pausing long before it calls a call stuck.
-            Self::Hang { cause: TestHang::Deadlock | TestHang::StuckCall, .. } => true,
-            Self::Hang { cause: TestHang::Timeout | TestHang::BusyLoop, .. } => false,
+            Self::Hang { cause, .. } => matches!(cause, TestHang::Deadlock | TestHang::StuckCall),
         }
     }
 
