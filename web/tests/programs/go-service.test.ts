@@ -37,6 +37,7 @@ const BUGS = [
   ['RepliesEarly', /replies to Get.* before applyCh has delivered its index 3/, 'rf.Start('],
   ['TrustsIndex', /answers Append\("a", "\[2\]"\).* but that index holds .*\[3\]/, 'rf.Start('],
   ['GetHasNoValue', /^Answer differs from the store: .* stores "\[1\]\[2\]"/, ') Do('],
+  ['DuplicateGetHasNoValue', /^Answer differs from the store: .* stores "\[1\]"/, '+= op.Value'],
   ['AddsText', /^Impossible answer: .* not known/, '+= "?"'],
   ['OnlyLeaderApplies', /^Servers apply a command differently: .* index 2/, '+= op.Value'],
   ['DeletesShard', /deletes key "a" after it received \{Kind:Delete/, '// the shard'],

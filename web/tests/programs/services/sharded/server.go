@@ -98,7 +98,11 @@ func (kv *ShardKV) execute(op Args) Reply {
 	case op.Kind == "Delete":
 		delete(kv.data, "a") // the shard
 	case op.Kind == "Get" && bug == "GetHasNoValue":
+	case op.Kind == "Get" && bug == "DuplicateGetHasNoValue" && op.Serial <= kv.seen[op.ClerkID]:
 	case op.Kind == "Get":
+		if bug == "DuplicateGetHasNoValue" {
+			kv.seen[op.ClerkID] = op.Serial
+		}
 		return Reply{Err: "OK", Value: kv.data[op.Key]}
 	case op.Kind == "Create" && kv.data[op.Key] != "":
 		return Reply{Err: "ErrVersion"}

@@ -92,6 +92,13 @@ func TestStaleRead(t *testing.T) {
 	expect(t, ck, "[1][2]")
 }
 
+func TestDuplicateGetHasNoValue(t *testing.T) {
+	_, ck := start(t)
+	ck.Append("a", "[1]")
+	ck.losesReply = func() {}
+	expect(t, ck, "[1]")
+}
+
 func appendAndGet(t *testing.T) {
 	_, ck := start(t)
 	ck.Append("a", "[1]")

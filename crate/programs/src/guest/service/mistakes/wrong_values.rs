@@ -41,7 +41,22 @@ pub(super) fn not_from_store<'a>(
     let diagnosis = Diagnosis { advice, ..Diagnosis::new("Answer differs from the store", headline) };
     let wrong = Wrong::Unexplained { stored: Some(at_end.into()) };
     let diagnosis = diagnosis.of_kind(Blame::new(wrong, NodeId(server.peer), line(reply.place.as_ref())));
-    Some(Mistake::new(diagnosis.with_line("answers", reply.place.as_ref())))
+    let mut diagnosis = diagnosis.with_line("answers", reply.place.as_ref());
+
+    // The code that applies commands decides what a duplicate gets, and the run shows that code by its stores.
+    if let [first, second, ..] = trace.indexes(get, server.group)[..] {
+        diagnosis
+            .facts
+            .push(format!("The clerk retried this Get, so the log has it at indexes {first} and {second}."));
+
+        let is_applied_here =
+            |one: &&Change<'_>| one.is_on(server) && one.when <= when && one.is_by_command();
+        let last_change = trace.changes.iter().rfind(is_applied_here);
+        let label = "last stored the key; check what the code around it does for a duplicate Get";
+        diagnosis.add_line(label, last_change.and_then(|one| one.place));
+    }
+
+    Some(Mistake::new(diagnosis))
 }
 
 /// A server's only reply breaks the lab's rules for versions, while nothing else was happening to the key.
