@@ -7,13 +7,13 @@ use crate::scenario::BadInput;
 use super::logs::{self, Log};
 use super::words;
 
-pub const LEAST_REPLICAS: usize = 3;
-pub const MOST_REPLICAS: usize = 7;
-pub const MOST_ENTRIES: usize = 12;
+pub const MIN_REPLICAS: usize = 3;
+pub const MAX_REPLICAS: usize = 7;
+pub const MAX_ENTRIES: usize = 12;
 /// Searches add up to 15 terms, and the sum must fit a byte.
 pub const HIGHEST_TERM: u8 = 200;
 /// How many different terms a puzzle may show.
-pub const MOST_TERMS: u8 = 12;
+pub const MAX_TERMS: u8 = 12;
 pub const LONGEST_NAME: usize = 16;
 
 /// The logs of a cluster at one moment.
@@ -93,8 +93,8 @@ impl Puzzle {
     pub fn check(&self) -> Result<(), BadInput> {
         let refuse = |place: &str, message: String| Err(BadInput::new(place.into(), message));
         let count = self.size();
-        if !(LEAST_REPLICAS..=MOST_REPLICAS).contains(&count) {
-            let message = format!("a puzzle has {LEAST_REPLICAS} to {MOST_REPLICAS} replicas, not {count}");
+        if !(MIN_REPLICAS..=MAX_REPLICAS).contains(&count) {
+            let message = format!("a puzzle has {MIN_REPLICAS} to {MAX_REPLICAS} replicas, not {count}");
             return refuse("puzzle.replicas", message);
         }
         for (nth, replica) in self.replicas.iter().enumerate() {
@@ -103,10 +103,10 @@ impl Puzzle {
             }
         }
         let terms = self.terms().len();
-        if terms > MOST_TERMS.into() {
+        if terms > MAX_TERMS.into() {
             return refuse(
                 "logs",
-                format!("there are {terms} different terms, and the limit is {MOST_TERMS}"),
+                format!("there are {terms} different terms, and the limit is {MAX_TERMS}"),
             );
         }
         match self.leader {
@@ -179,7 +179,7 @@ impl Puzzle {
     pub fn is_searched(&self, term: u8) -> bool {
         let highest = self.highest_term();
         let drawn_before = self.terms().into_iter().rfind(|&drawn| drawn <= term).unwrap_or(0);
-        highest <= MOST_TERMS || term > highest || usize::from(term - drawn_before) < self.size()
+        highest <= MAX_TERMS || term > highest || usize::from(term - drawn_before) < self.size()
     }
 
     /// The log that the leader of `term` had when it was elected, and a replica whose log shows this. A leader only
@@ -215,8 +215,8 @@ impl PuzzleReplica {
             return Err(format!("two replicas are named {}", self.name));
         }
         let log = self.log.as_deref().unwrap_or_default();
-        if log.len() > MOST_ENTRIES {
-            return Err(format!("{} has {} entries, and the limit is {MOST_ENTRIES}", self.name, log.len()));
+        if log.len() > MAX_ENTRIES {
+            return Err(format!("{} has {} entries, and the limit is {MAX_ENTRIES}", self.name, log.len()));
         }
         log.iter().try_for_each(|&term| check_term(term.into()).map(drop))
     }

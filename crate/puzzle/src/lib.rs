@@ -74,9 +74,9 @@ pub struct PuzzleLimits {
 }
 
 pub const LIMITS: PuzzleLimits = PuzzleLimits {
-    least_replicas: drawing::LEAST_REPLICAS,
-    most_replicas: drawing::MOST_REPLICAS,
-    most_entries: drawing::MOST_ENTRIES,
+    least_replicas: drawing::MIN_REPLICAS,
+    most_replicas: drawing::MAX_REPLICAS,
+    most_entries: drawing::MAX_ENTRIES,
     highest_term: drawing::HIGHEST_TERM,
     longest_name: drawing::LONGEST_NAME,
     generator: generate::NEWEST_VERSION,

@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::scenario::BadInput;
 
-use super::drawing::{MOST_ENTRIES, Puzzle, PuzzleLeader, PuzzleNote};
+use super::drawing::{MAX_ENTRIES, Puzzle, PuzzleLeader, PuzzleNote};
 use super::logs::{Log, grants, last_term, shared};
 use super::rules::{self, PuzzleReason};
 use super::words;
 
-const MOST_MOVES: usize = 500;
+const MAX_MOVES: usize = 500;
 
 /// How many entries the computer sends at once. Several messages per follower leave room for a delayed one.
 const BATCH: usize = 2;
@@ -67,8 +67,8 @@ pub struct PuzzleGame {
 /// Plays the moves from the puzzle's logs on.
 pub fn play(puzzle: &Puzzle, moves: &[PuzzleMove]) -> Result<PuzzleGame, BadInput> {
     puzzle.check()?;
-    if moves.len() > MOST_MOVES {
-        return Err(BadInput::new("moves".into(), format!("a game has at most {MOST_MOVES} moves")));
+    if moves.len() > MAX_MOVES {
+        return Err(BadInput::new("moves".into(), format!("a game has at most {MAX_MOVES} moves")));
     }
     let mut judge = Judge::new(puzzle).map_err(|message| BadInput::new("puzzle".into(), message))?;
     for one in moves {
@@ -175,7 +175,7 @@ impl Judge {
     /// Whether the leader has no entry of its own term yet, without which it can commit nothing.
     fn needs_entry(&self) -> bool {
         let own = self.log(self.leader);
-        last_term(own) != self.term && own.len() < MOST_ENTRIES
+        last_term(own) != self.term && own.len() < MAX_ENTRIES
     }
 
     fn needs_message(&self, follower: usize) -> bool {
@@ -280,8 +280,8 @@ impl Judge {
 
     fn append(&mut self) -> Verdict {
         let index = self.log(self.leader).len() + 1;
-        if index > MOST_ENTRIES {
-            return Err(Refusal::Unavailable(format!("A puzzle's log has at most {MOST_ENTRIES} entries.")));
+        if index > MAX_ENTRIES {
+            return Err(Refusal::Unavailable(format!("A puzzle's log has at most {MAX_ENTRIES} entries.")));
         }
         self.game.puzzle.replicas[self.leader].log.get_or_insert_default().push(self.term);
         self.game.match_index[self.leader] = index;

@@ -24,7 +24,7 @@ const TICK: Micros = Micros::from_millis(5);
 const NO_TIMEOUT: Micros = Micros::from_millis(60_000);
 
 /// A scenario has at most 50 captions. With more terms than this, each term gets one caption instead of two.
-const MOST_TERMS_WITH_TWO_CAPTIONS: usize = 22;
+const MAX_TERMS_WITH_TWO_CAPTIONS: usize = 22;
 
 /// A run that has been replayed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -156,7 +156,7 @@ impl Writer {
             scenario,
             now: Micros::ZERO,
             is_partitioned: false,
-            has_two_captions: history.past.len() + history.future.len() <= MOST_TERMS_WITH_TWO_CAPTIONS,
+            has_two_captions: history.past.len() + history.future.len() <= MAX_TERMS_WITH_TWO_CAPTIONS,
             puts: 0,
         };
         if !renamed.is_empty() {

@@ -10,7 +10,7 @@ pub const SHADES: usize = LOST + 1;
 pub const LOST: usize = Kind::SnapshotAnswer as usize + 1;
 
 /// Max cells for a run. When the run outgrows them, their width doubles.
-const MOST_CELLS: usize = 4096;
+const MAX_CELLS: usize = 4096;
 
 type Counts = [u32; SHADES];
 
@@ -56,7 +56,7 @@ impl Density {
     }
 
     fn count(&mut self, row: usize, shade: usize, at: Micros) {
-        while at.0 / self.width >= MOST_CELLS as u64 {
+        while at.0 / self.width >= MAX_CELLS as u64 {
             self.widen();
         }
         let place = (at.0 / self.width) as usize * self.rows + row;

@@ -9,9 +9,9 @@ use super::extension::Extension;
 use super::goal::{Goal, GoalWatcher, On, Part};
 
 /// The event limit of one run.
-const MOST_EVENTS: u64 = 100_000;
+const MAX_EVENTS: u64 = 100_000;
 /// Max values that goals may read in one run. Expensive goals lower the event limit.
-const MOST_LOOKS: u64 = 50_000_000;
+const MAX_LOOKS: u64 = 50_000_000;
 
 /// A run with the student's actions and the state of its goal. If the goal needs it, the same actions also
 /// run on a correct Raft. A clone is a checkpoint.
@@ -129,7 +129,7 @@ impl Play {
     fn new(scenario: &ExtendedScenario, parts: Vec<Part>) -> Self {
         let watcher = GoalWatcher::new(parts, &Cluster::extended(scenario));
         let looks = watcher.cost(scenario.base.replicas.into()).max(1);
-        Self { run: Run::extended(scenario, watcher), events: 0, most: MOST_EVENTS.min(MOST_LOOKS / looks) }
+        Self { run: Run::extended(scenario, watcher), events: 0, most: MAX_EVENTS.min(MAX_LOOKS / looks) }
     }
 
     fn run_up_to(&mut self, time: Micros, events: u64) -> bool {

@@ -9,7 +9,7 @@
 pub(super) type Parts = Vec<Vec<usize>>;
 
 /// Max choices tried for a list of actions. A person's actions need only a few.
-const MOST_CHOICES: usize = 2_000;
+const MAX_CHOICES: usize = 2_000;
 
 /// The first action that exceeds the permits, and the permits that are used up by then. `most` is the limit
 /// of each permit.
@@ -53,7 +53,7 @@ struct Search<'a> {
 
 impl<'a> Search<'a> {
     const fn new(most: &'a [usize], actions: &'a [Parts]) -> Self {
-        Self { most, actions, choices: MOST_CHOICES, full: None }
+        Self { most, actions, choices: MAX_CHOICES, full: None }
     }
 
     /// The used-up permits, if the actions cannot all be counted.

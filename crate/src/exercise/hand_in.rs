@@ -20,9 +20,9 @@ pub(super) const FORMAT: u64 = 1;
 /// Max file size, in bytes.
 pub const LONGEST_HAND_IN: usize = 200_000;
 /// Max actions read. No exercise allows this many.
-const MOST_ACTIONS: usize = 2_000;
+const MAX_ACTIONS: usize = 2_000;
 /// Further answers are ignored.
-const MOST_ANSWERS: usize = 100;
+const MAX_ANSWERS: usize = 100;
 pub(super) const LATEST: Micros = Micros(600_000_000);
 
 /// The fields common to all hand-ins.
@@ -148,10 +148,8 @@ impl Work {
 fn actions(object: &mut Object<'_>, cast: Cast) -> Result<Vec<Timed>, BadInput> {
     let list = object.need("actions")?;
     let items = list.items()?;
-    if items.len() > MOST_ACTIONS {
-        return Err(
-            list.complaint(format!("{} actions are not allowed: at most {MOST_ACTIONS}", items.len()))
-        );
+    if items.len() > MAX_ACTIONS {
+        return Err(list.complaint(format!("{} actions are not allowed: at most {MAX_ACTIONS}", items.len())));
     }
     let actions: Vec<Timed> = items.map(|item| read_timed(item, cast)).collect::<Result<_, _>>()?;
     Ok(crate::scenario::in_order(actions))
@@ -159,7 +157,7 @@ fn actions(object: &mut Object<'_>, cast: Cast) -> Result<Vec<Timed>, BadInput> 
 
 fn answers(object: &mut Object<'_>) -> Result<Vec<(String, String)>, BadInput> {
     let answers: Vec<Prediction> = object.need("answers")?.derived()?;
-    Ok(answers.into_iter().take(MOST_ANSWERS).map(|one| (one.question, one.answer)).collect())
+    Ok(answers.into_iter().take(MAX_ANSWERS).map(|one| (one.question, one.answer)).collect())
 }
 
 fn settings(item: Item<'_>) -> Result<Chosen, BadInput> {

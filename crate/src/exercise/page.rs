@@ -24,7 +24,7 @@ use super::{BUNDLED, Bug, Exercise, Predict, Schedule, Task, Tune, bundled};
 pub(crate) const ROOT: &str = "question";
 
 /// Max custom exercises in one question.
-const MOST_OWN: usize = 200;
+const MAX_OWN: usize = 200;
 
 /// Caches the last attempt and its progress, because the next question usually continues from there.
 #[derive(Debug)]
@@ -224,7 +224,7 @@ pub(crate) fn hand_in(whom: ForWhom, done: &Json) -> Result<String, BadInput> {
 pub(crate) fn judged(ToJudge { hand_in, salt, key, own }: &ToJudge) -> Result<Judgement, BadInput> {
     let key = key.as_deref().map(CourseKey::read).transpose()?;
     let (mut exercises, mut questions) = (Vec::new(), Vec::new());
-    for text in own.iter().take(MOST_OWN) {
+    for text in own.iter().take(MAX_OWN) {
         match SingleQuestion::read(text)? {
             Some(question) => questions.push(question),
             None => exercises.push(Exercise::read(text)?),

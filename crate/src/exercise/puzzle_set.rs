@@ -18,10 +18,10 @@ use super::verdict::{HandInVerdict, PartJudged};
 /// The kind of such an exercise in a `Judgement`.
 pub(super) const KIND: &str = "puzzles";
 
-const MOST_PUZZLES: usize = 10;
+const MAX_PUZZLES: usize = 10;
 
 /// Two seeds can give the same puzzle. After this many seeds, a set accepts a repeated one.
-const MOST_SKIPPED: usize = 30;
+const MAX_SKIPPED: usize = 30;
 
 /// The puzzles that an id stands for.
 pub(super) struct PuzzleSet {
@@ -58,7 +58,7 @@ impl PuzzleSet {
             "hard" => PuzzleDifficulty::Hard,
             _ => return None,
         };
-        let count = (1..=MOST_PUZZLES).find(|number| number.to_string() == count)?;
+        let count = (1..=MAX_PUZZLES).find(|number| number.to_string() == count)?;
         let version = (1..100).find(|number: &u32| number.to_string() == version)?;
         Some(Self { id: id.into(), version, question, difficulty, count })
     }
@@ -80,7 +80,7 @@ impl PuzzleSet {
             };
             let generated = puzzle::generate(&spec)?;
             let is_repeated = chosen.iter().any(|(_, earlier)| earlier.puzzle == generated.puzzle);
-            if !is_repeated || draw >= MOST_SKIPPED {
+            if !is_repeated || draw >= MAX_SKIPPED {
                 chosen.push((spec, generated));
             }
             draw += 1;

@@ -18,12 +18,12 @@ use super::{Budget, Bug, Exercise, Schedule, Task, bug};
 pub(super) const LONGEST: usize = 200_000;
 const LONGEST_TEXT: usize = 20_000;
 const LONGEST_SENTENCE: usize = 500;
-const MOST_HINTS: usize = 10;
-const MOST_PARTS: usize = 12;
-const MOST_QUESTIONS: usize = 12;
-const MOST_PERMITS: usize = 40;
-const MOST_ACTIONS: u64 = 500;
-const MOST_SEEDS: u64 = 100;
+const MAX_HINTS: usize = 10;
+const MAX_PARTS: usize = 12;
+const MAX_QUESTIONS: usize = 12;
+const MAX_PERMITS: usize = 40;
+const MAX_ACTIONS: u64 = 500;
+const MAX_SEEDS: u64 = 100;
 /// The longest run.
 const LONGEST_RUN: Micros = Micros(600_000_000);
 
@@ -41,7 +41,7 @@ impl Exercise {
         let title = words(object.need("title")?, 100)?;
         let section = prose(object.need("section")?, 100)?;
         let text = markdown(object.need("text")?)?;
-        let hints = list(&mut object, "hints", MOST_HINTS, |item| prose(item, 1_000))?;
+        let hints = list(&mut object, "hints", MAX_HINTS, |item| prose(item, 1_000))?;
         let (task, extension) = task(&mut object, &json)?;
         object.finish()?;
         let mut versions = Versions::of(&json);
@@ -125,9 +125,9 @@ fn schedule(
     goal: impl FnOnce(&mut Object<'_>, Cast) -> Result<Goal, BadInput>,
 ) -> Result<Schedule, BadInput> {
     let cast = scenario.cast();
-    let permits = Permits(list(object, "allowed", MOST_PERMITS, |item| permit(item, cast))?);
+    let permits = Permits(list(object, "allowed", MAX_PERMITS, |item| permit(item, cast))?);
     let mut budget = object.need("budget")?.object()?;
-    let actions = budget.need("actions")?.whole(0, MOST_ACTIONS)? as usize;
+    let actions = budget.need("actions")?.whole(0, MAX_ACTIONS)? as usize;
     let time = duration(budget.need("time_ms")?)?;
     budget.finish()?;
     let goal = goal(object, cast)?;
@@ -138,9 +138,8 @@ fn schedule(
 fn shrink(object: &mut Object<'_>, scenario: Scenario) -> Result<Schedule, BadInput> {
     let place = object.need("scenario")?;
     let actions = scenario.script.len();
-    if actions == 0 || actions as u64 > MOST_ACTIONS {
-        let message =
-            format!("a run to shrink needs 1 to {MOST_ACTIONS} actions, but this one has {actions}");
+    if actions == 0 || actions as u64 > MAX_ACTIONS {
+        let message = format!("a run to shrink needs 1 to {MAX_ACTIONS} actions, but this one has {actions}");
         return Err(place.complaint(message));
     }
     let Some(time) = scenario.end.filter(|&end| end <= LONGEST_RUN) else {
@@ -162,7 +161,7 @@ fn permit(item: Item<'_>, cast: Cast) -> Result<Permit, BadInput> {
         let names: Vec<_> = permissible().map(|known| known.name).collect();
         word.refused(&names.join(", "))
     })?;
-    let most = object.read("most", |item| item.whole(1, MOST_ACTIONS))?.map(|most| most as usize);
+    let most = object.read("most", |item| item.whole(1, MAX_ACTIONS))?.map(|most| most as usize);
     let replicas = match object.get("replicas") {
         Some(item) if !action.names_replicas() => {
             return Err(item.complaint(format!("\"{}\" does not target a replica", action.name)));
@@ -176,7 +175,7 @@ fn permit(item: Item<'_>, cast: Cast) -> Result<Permit, BadInput> {
 
 fn goal(object: &mut Object<'_>, cast: Cast) -> Result<Goal, BadInput> {
     let place = object.need("goal")?;
-    let parts = list(object, "goal", MOST_PARTS, |item| part(item, cast))?;
+    let parts = list(object, "goal", MAX_PARTS, |item| part(item, cast))?;
     if parts.is_empty() {
         return Err(place.complaint("a goal needs at least one part".into()));
     }
@@ -235,7 +234,7 @@ fn predict(object: &mut Object<'_>, scenario: Scenario) -> Result<Predict, BadIn
     let shown_until = object.need("shown_until_ms")?.time(Unit::MS, Micros::ZERO, LONGEST_RUN)?;
     let place = object.need("questions")?;
     let read = |item| question(item, cast, shown_until);
-    let mut questions: Vec<Question> = list(object, "questions", MOST_QUESTIONS, read)?;
+    let mut questions: Vec<Question> = list(object, "questions", MAX_QUESTIONS, read)?;
     let ids = questions.iter().map(|question| question.id.as_str());
     let ids: std::collections::BTreeSet<_> = ids.collect();
     if ids.is_empty() || ids.len() < questions.len() {
@@ -272,7 +271,7 @@ fn tune(object: &mut Object<'_>, scenario: Scenario) -> Result<Tune, BadInput> {
     let beats = (heartbeat(least)?, heartbeat(most)?);
     let switches = list(&mut ranges, "switches", Switch::ALL.len(), switch)?;
     ranges.finish()?;
-    let seeds = object.need("seeds")?.whole(1, MOST_SEEDS)? as usize;
+    let seeds = object.need("seeds")?.whole(1, MAX_SEEDS)? as usize;
     let mut limits = object.need("limits")?.object()?;
     let read = Limits {
         failover_p95: duration(limits.need("failover_p95_ms")?)?,

@@ -12,7 +12,7 @@ use super::schedule::Played;
 use super::verdict::{HandInVerdict, PartJudged};
 
 /// The total event limit of the runs that each omit one action.
-const MOST_EVENTS: u64 = 500_000;
+const MAX_EVENTS: u64 = 500_000;
 
 /// The extra goal part: minimality.
 const MINIMAL: &str = "Every remaining action is needed.";
@@ -42,7 +42,7 @@ impl Schedule {
     /// # Errors If that takes more events than any honest hand-in needs.
     fn superfluous(&self, kept: &[Timed], events: &mut u64) -> Result<Option<usize>, Stop> {
         for place in 0..kept.len() {
-            if *events > MOST_EVENTS {
+            if *events > MAX_EVENTS {
                 let message =
                     format!("{events} events were not enough to tell whether action {} is needed", place + 1);
                 return Err(Stop(HandInVerdict::TooMuchWork, message));

@@ -10,7 +10,7 @@ use super::salt::Salt;
 use super::verdict::{HandInVerdict, PartJudged};
 
 /// The total event limit over all seeds.
-const MOST_EVENTS: u64 = 300_000;
+const MAX_EVENTS: u64 = 300_000;
 
 /// The duration of a failover that never ends. It exceeds every limit.
 const NEVER: Micros = Micros(u64::MAX);
@@ -248,7 +248,7 @@ impl Tally {
         let mut complete = true;
         while run.step() {
             self.events += 1;
-            if self.events >= MOST_EVENTS {
+            if self.events >= MAX_EVENTS {
                 complete = false;
                 break;
             }

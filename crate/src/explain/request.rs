@@ -9,7 +9,7 @@ use super::found::found;
 use super::{Answer, Reason, entry, leader, replica};
 
 /// Max attempts described for one operation.
-const MOST_STEPS: usize = 12;
+const MAX_STEPS: usize = 12;
 
 pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -> Answer {
     let history = case.cluster.clients().history();
@@ -36,7 +36,7 @@ pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -
 pub(super) fn place_of(case: Case<'_>, client: ClientId, mut id: RequestId) -> Option<usize> {
     let who = Some(Address::Client(client));
     let history = case.cluster.clients().history();
-    for _ in 0..MOST_STEPS {
+    for _ in 0..MAX_STEPS {
         let is_last = |exchange: &Exchange| exchange.last_request().is_some_and(|(last, _)| last == id);
         if let Some(place) = (0..history.len()).rev().find(|&place| history.get(place).is_some_and(is_last)) {
             return Some(place);
@@ -64,7 +64,7 @@ fn route(case: Case<'_>, exchange: &Exchange) -> Vec<usize> {
     let mut steps = Vec::new();
     let mut wanted = exchange.last_request().map(|(id, _)| id);
     while let Some(id) = wanted.take()
-        && steps.len() < MOST_STEPS
+        && steps.len() < MAX_STEPS
     {
         let asks = |record: &Record| {
             record.subject == who && matches!(record.what, What::Asked { id: asked, .. } if asked == id)

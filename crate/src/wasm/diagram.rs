@@ -17,9 +17,9 @@ use super::packed::time;
 use super::simulation::Simulation;
 
 /// More parts than any screen can show.
-const MOST_PARTS: u64 = 10_000;
+const MAX_PARTS: u64 = 10_000;
 /// More arrows than anyone can tell apart.
-const MOST_ARROWS: usize = 100_000;
+const MAX_ARROWS: usize = 100_000;
 
 /// What the diagram shows of a stretch of time.
 #[derive(Serialize, Tsify)]
@@ -82,8 +82,8 @@ impl Simulation {
         let wanted = Wanted {
             from: Micros(from as u64),
             to: Micros(to as u64),
-            most_arrows: (most_arrows as usize).min(MOST_ARROWS),
-            parts: (parts as u64).min(MOST_PARTS),
+            most_arrows: (most_arrows as usize).min(MAX_ARROWS),
+            parts: (parts as u64).min(MAX_PARTS),
         };
         let window = diagram.window(&self.moment.cluster, wanted);
         shown(&DiagramView {

@@ -5,7 +5,7 @@ use serde::{Serialize, Serializer};
 use tsify::Tsify;
 
 use crate::raft::{Micros, NodeSet, Rule, Rules};
-use crate::scenario::{MOST_CLIENTS, MOST_REPLICAS};
+use crate::scenario::{MAX_CLIENTS, MAX_REPLICAS};
 use crate::sim::settings::{COUNT, Kind, ROWS, Value, WORDS};
 use crate::sim::{Cluster, Scenario};
 
@@ -85,7 +85,7 @@ impl SettingsView {
             replicas: scenario.replicas,
             voters: scenario.voters.map(NodeSet::names),
             clients: scenario.clients,
-            most: MostView { replicas: MOST_REPLICAS, clients: MOST_CLIENTS },
+            most: MostView { replicas: MAX_REPLICAS, clients: MAX_CLIENTS },
             seed: scenario.seed as f64,
             raft: section("raft"),
             network: section("network"),

@@ -5,7 +5,7 @@ use raft_playground::sim::{Cluster, Replica, Scenario};
 use serde::Serialize;
 
 /// Max log entries on a card.
-const MOST_ENTRIES: u64 = 12;
+const MAX_ENTRIES: u64 = 12;
 
 /// A scenario of the gallery.
 #[derive(Serialize)]
@@ -47,7 +47,7 @@ impl<'a> Card<'a> {
 impl Picture {
     pub(crate) fn of(cluster: &Cluster) -> Self {
         let longest = cluster.replicas().iter().map(|replica| replica.log().last_index().0).max();
-        let first = longest.unwrap_or_default().saturating_sub(MOST_ENTRIES) + 1;
+        let first = longest.unwrap_or_default().saturating_sub(MAX_ENTRIES) + 1;
         let replicas = cluster.replicas();
         let cut = |one: &Replica, other: &Replica| {
             let network = &cluster.post().network;

@@ -7,8 +7,8 @@ use super::node_rig::{Rig, Setup, cluster_of};
 use super::reads::settled;
 
 const HEARTBEAT: Micros = Micros::from_millis(50);
-const TIMEOUT_LEAST: Micros = Micros::from_millis(150);
-const TIMEOUT_MOST: Micros = Micros::from_millis(300);
+const TIMEOUT_MIN: Micros = Micros::from_millis(150);
+const TIMEOUT_MAX: Micros = Micros::from_millis(300);
 
 pub(crate) fn with_leases(setup: Setup) -> Setup {
     setup.settings(|settings| settings.reads = ReadWay::Lease)
@@ -38,7 +38,7 @@ fn a_lease_counts_from_the_sending_of_its_round_and_not_from_the_answer() {
     rig.idles(Micros::from_millis(100));
     rig.hears(2, of_round(1, matched(1, 1)));
     let until = rig.lease_until().expect("it has a lease");
-    assert!(until < sent.after(TIMEOUT_LEAST), "{until} ms");
+    assert!(until < sent.after(TIMEOUT_MIN), "{until} ms");
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn every_heartbeat_prolongs_the_lease() {
         let begun = sent.iter().find_map(|(to, message)| round(message).filter(|_| *to == s(2)));
         assert_eq!(begun, Some(beat), "each interval has its round");
         rig.hears(2, of_round(beat, matched(1, 1)));
-        assert_eq!(rig.lease_until(), Some(rig.now().after(Micros(TIMEOUT_LEAST.0 * 9 / 10))));
+        assert_eq!(rig.lease_until(), Some(rig.now().after(Micros(TIMEOUT_MIN.0 * 9 / 10))));
         rig.reads(beat, ReadWay::Lease);
         assert_eq!(rig.answered(), [(beat, 1)]);
     }
@@ -62,7 +62,7 @@ fn the_answer_to_a_round_prolongs_the_lease_though_the_next_one_has_begun() {
     let second = rig.now();
     rig.waits(HEARTBEAT);
     rig.hears(2, of_round(2, matched(1, 1)));
-    assert_eq!(rig.lease_until(), Some(second.after(Micros(TIMEOUT_LEAST.0 * 9 / 10))));
+    assert_eq!(rig.lease_until(), Some(second.after(Micros(TIMEOUT_MIN.0 * 9 / 10))));
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn a_leader_whose_lease_is_over_asks_whether_it_still_leads() {
     // LeaseShorterThanTimeout, dissertation §6.4.1.
     let mut rig = leasing(cluster_of(3));
     rig.events();
-    rig.idles(Micros(TIMEOUT_LEAST.0 * 9 / 10));
+    rig.idles(Micros(TIMEOUT_MIN.0 * 9 / 10));
     let sent = rig.reads(1, ReadWay::Lease);
     assert_eq!((sent.len(), rig.answered()), (2, vec![]));
     assert_eq!(rig.cited(), [Rule::LeaseShorterThanTimeout]);
@@ -101,7 +101,7 @@ fn an_expired_lease_is_reported_only_if_there_was_one_and_the_read_uses_it() {
     assert_eq!(rig.cited(), [], "there was none yet");
     let mut rig = leasing(cluster_of(3));
     rig.events();
-    rig.idles(TIMEOUT_LEAST);
+    rig.idles(TIMEOUT_MIN);
     rig.reads(1, ReadWay::ReadIndex);
     assert_eq!(rig.cited(), [], "this read does not rest on it");
 }
@@ -109,7 +109,7 @@ fn an_expired_lease_is_reported_only_if_there_was_one_and_the_read_uses_it() {
 #[test]
 fn without_lease_shorter_than_timeout_a_lease_outlasts_the_promise_it_rests_on() {
     let mut rig = leasing(cluster_of(3).without(Rule::LeaseShorterThanTimeout));
-    rig.idles(TIMEOUT_MOST);
+    rig.idles(TIMEOUT_MAX);
     rig.reads(1, ReadWay::Lease);
     assert_eq!(rig.answered(), [(1, 1)], "by now every follower may have elected another leader");
 }
@@ -141,7 +141,7 @@ fn a_lease_ends_with_the_leadership() {
 fn a_settings_change_ends_the_lease_and_older_rounds_grant_none() {
     let mut rig = leasing(cluster_of(3));
     rig.waits(HEARTBEAT);
-    rig.changes(|settings| settings.election_timeout_least = TIMEOUT_MOST);
+    rig.changes(|settings| settings.election_timeout_least = TIMEOUT_MAX);
     assert_eq!(rig.lease_until(), None);
     rig.hears(2, of_round(2, matched(1, 1)));
     assert_eq!(rig.lease_until(), None, "followers heard that round under the shorter timeout");
@@ -157,7 +157,7 @@ fn a_follower_stays_with_its_leader_as_long_as_a_lease_may_last() {
     let mut rig = with_leases(cluster_of(3)).term(1).follower();
     rig.hears(2, append(1, (0, 0), &[], 0));
     rig.events();
-    rig.idles(Micros(TIMEOUT_LEAST.0 - 1));
+    rig.idles(Micros(TIMEOUT_MIN.0 - 1));
     assert_eq!(rig.hears(3, vote_request(2, 9, 1)), [(s(3), refused(1))]);
     assert_eq!((rig.term(), rig.leader(), rig.cited()), (1, Some(s(2)), vec![Rule::LeaseShorterThanTimeout]));
     rig.idles(Micros(1));
@@ -171,7 +171,7 @@ fn a_follower_keeps_its_promise_also_in_a_term_that_it_entered_since() {
     rig.hears(4, refused(2));
     assert_eq!(rig.term(), 2);
     assert_eq!(rig.hears(3, vote_request(2, 9, 1)), [(s(3), refused(2))]);
-    rig.idles(TIMEOUT_LEAST);
+    rig.idles(TIMEOUT_MIN);
     assert_eq!(rig.hears(3, vote_request(2, 9, 1)), [(s(3), granted(2))]);
 }
 
@@ -189,7 +189,7 @@ fn a_replica_that_restarts_has_forgotten_whom_it_heard_and_waits_before_it_votes
     rig.hears(2, append(1, (0, 0), &[], 0));
     rig.idles(Micros::from_millis(20));
     rig.crashes_and_restarts();
-    rig.idles(Micros(TIMEOUT_LEAST.0 - 1));
+    rig.idles(Micros(TIMEOUT_MIN.0 - 1));
     assert_eq!(rig.hears(3, vote_request(2, 9, 1)), [(s(3), refused(1))]);
     rig.idles(Micros(1));
     assert_eq!(rig.hears(3, vote_request(2, 9, 1)), [(s(3), granted(2))]);
@@ -208,7 +208,7 @@ fn a_forced_timeout_does_not_break_the_promise() {
     rig.events();
     assert_eq!(rig.times_out(), []);
     assert_eq!((rig.role(), rig.cited()), (Role::Follower, vec![Rule::LeaseShorterThanTimeout]));
-    rig.idles(TIMEOUT_LEAST);
+    rig.idles(TIMEOUT_MIN);
     assert_eq!(rig.times_out().len(), 2, "it stands now");
 }
 

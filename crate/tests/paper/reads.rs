@@ -6,7 +6,7 @@ use super::messages::{append, conflict, granted, matched, of_round, refused, rou
 use super::node_rig::{Rig, Setup, cluster_of};
 
 const HEARTBEAT: Micros = Micros::from_millis(50);
-const TIMEOUT_MOST: Micros = Micros::from_millis(300);
+const TIMEOUT_MAX: Micros = Micros::from_millis(300);
 
 /// The leader of term 1, with its first entry committed and all answers in.
 pub(crate) fn settled(setup: Setup, replicas: u8) -> Rig {
@@ -48,7 +48,7 @@ fn a_leader_confirms_by_a_round_of_heartbeats_that_it_still_leads_before_it_read
 fn without_read_after_confirmation_a_leader_reads_without_asking_whether_it_still_leads() {
     // §8: it may have been deposed long ago.
     let mut rig = settled(cluster_of(5).without(Rule::ReadAfterConfirmation), 5);
-    rig.idles(Micros(3 * TIMEOUT_MOST.0));
+    rig.idles(Micros(3 * TIMEOUT_MAX.0));
     for way in [ReadWay::ReadIndex, ReadWay::Lease] {
         assert_eq!(rig.reads(1, way), [], "{way:?}");
         assert_eq!(rig.answered(), [(1, 1)], "{way:?}");
@@ -289,7 +289,7 @@ fn a_leader_without_a_quorum_redirects_waiting_reads() {
     // CheckQuorum, dissertation §6.2.
     let mut rig = settled(cluster_of(3).settings(|settings| settings.check_quorum = true), 3);
     rig.reads(1, ReadWay::ReadIndex);
-    rig.waits(Micros(3 * TIMEOUT_MOST.0));
+    rig.waits(Micros(3 * TIMEOUT_MAX.0));
     assert_ne!(rig.role(), Role::Leader);
     assert_eq!((rig.answered(), rig.lost()), (vec![], vec![1]));
 }

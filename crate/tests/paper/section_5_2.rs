@@ -7,8 +7,8 @@ use super::messages::{append, carried, conflict, granted, matched, refused, s, s
 use super::node_rig::{Rig, Setup, cluster_of};
 use super::small_network::SmallNetwork;
 
-const TIMEOUT_LEAST: Micros = Micros::from_millis(150);
-const TIMEOUT_MOST: Micros = Micros::from_millis(300);
+const TIMEOUT_MIN: Micros = Micros::from_millis(150);
+const TIMEOUT_MAX: Micros = Micros::from_millis(300);
 const HEARTBEAT: Micros = Micros::from_millis(50);
 
 #[test]
@@ -68,7 +68,7 @@ fn an_election_timeout_starts_a_new_term_and_requests_all_votes() {
     let setup = cluster_of(3).log(&[1, 2, 2]);
     for mut rig in [setup.clone().follower(), setup.candidate()] {
         let (was, term) = (rig.role(), rig.term() + 1);
-        assert_eq!(rig.waits(Micros(TIMEOUT_LEAST.0 - 1)), [], "a {was:?} waits at least that long");
+        assert_eq!(rig.waits(Micros(TIMEOUT_MIN.0 - 1)), [], "a {was:?} waits at least that long");
         let sent = rig.waits(Micros(rig.deadline().0 - rig.now().0));
         let request = vote_request(term, 3, 2);
         assert_eq!(sent, [(s(2), request.clone()), (s(3), request)], "a {was:?} stands for term {term}");
@@ -319,7 +319,7 @@ fn granting_a_vote_resets_the_timer_and_refusing_does_not() {
     rig.hears(2, vote_request(2, 0, 0));
     assert_eq!(rig.deadline(), deadline, "the candidate cannot win, so it deserves no time");
     rig.hears(3, vote_request(2, 1, 1));
-    assert!(rig.deadline().0 - rig.now().0 >= TIMEOUT_LEAST.0, "S3 may be about to lead");
+    assert!(rig.deadline().0 - rig.now().0 >= TIMEOUT_MIN.0, "S3 may be about to lead");
 }
 
 /// The timeouts that one follower draws, one after the other.
@@ -337,10 +337,10 @@ fn election_timeouts_are_drawn_anew_and_from_the_whole_range() {
     for setup in [cluster_of(3), cluster_of(3).seed(9)] {
         let drawn = timeouts(&mut setup.follower(), 3_000);
         let (least, most) = (drawn.iter().min().expect("drawn"), drawn.iter().max().expect("drawn"));
-        assert!(*least >= TIMEOUT_LEAST.0 && *most <= TIMEOUT_MOST.0, "{least} to {most} µs");
+        assert!(*least >= TIMEOUT_MIN.0 && *most <= TIMEOUT_MAX.0, "{least} to {most} µs");
         let mut tenths = [0; 10];
         for timeout in drawn {
-            tenths[((timeout - TIMEOUT_LEAST.0) / 15_001) as usize] += 1;
+            tenths[((timeout - TIMEOUT_MIN.0) / 15_001) as usize] += 1;
         }
         assert!(tenths.iter().all(|count| (200..400).contains(count)), "of 3,000 a tenth each: {tenths:?}");
     }
@@ -407,7 +407,7 @@ fn without_random_timeouts_votes_are_split_for_ever() {
 #[test]
 fn a_single_replica_elects_itself_and_commits_alone() {
     let mut rig = cluster_of(1).log(&[1]).follower();
-    let sent = rig.waits(TIMEOUT_MOST);
+    let sent = rig.waits(TIMEOUT_MAX);
     assert_eq!((rig.role(), rig.term(), sent), (Role::Leader, 2, vec![]));
     assert_eq!((rig.terms(), rig.commit()), (vec![1, 2], 2), "its no-op commits what it found");
     rig.is_asked(7);

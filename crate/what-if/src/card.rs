@@ -2,12 +2,12 @@
 
 use serde::Serialize;
 
-use super::model::moves::{MOST_MOVES, VERSION};
+use super::model::moves::{MAX_MOVES, VERSION};
 use super::model::state::{HIGHEST_VALUE, LONGEST_LOG};
 use super::rules::LONGEST_CHANGE;
 use super::rules::expression::{CONSTANTS, FUNCTIONS, KEYWORDS, Type, Variable};
 use super::rules::lines::{Definition, LINES};
-use super::rules::parse::{DEEPEST_NESTING, LARGEST_NUMBER, LONGEST_EXPRESSION};
+use super::rules::parse::{LARGEST_NUMBER, LONGEST_EXPRESSION, MAX_NESTING};
 
 pub const ASSUMPTIONS: [&str; 6] = [
     "This is the paper's Figure 2 on 3, 4 and 5 replicas, without no-op entries, pre-votes, reads, \
@@ -103,9 +103,9 @@ pub fn card() -> WhatIfCard {
         assumptions: ASSUMPTIONS.into(),
         limits: format!(
             "A change has at most {LONGEST_CHANGE} characters. An expression has at most \
-             {LONGEST_EXPRESSION}, nests {DEEPEST_NESTING} levels deep, and uses whole numbers up to \
+             {LONGEST_EXPRESSION}, nests {MAX_NESTING} levels deep, and uses whole numbers up to \
              {LARGEST_NUMBER}. Division drops the remainder, and dividing by zero gives 0. Results are kept \
-             between 0 and {HIGHEST_VALUE}. A log holds {LONGEST_LOG} entries, and a run {MOST_MOVES} moves."
+             between 0 and {HIGHEST_VALUE}. A log holds {LONGEST_LOG} entries, and a run {MAX_MOVES} moves."
         ),
     }
 }

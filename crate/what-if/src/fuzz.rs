@@ -1,6 +1,6 @@
 //! The fuzz target, which the tests also call.
 
-use super::model::moves::{MOST_MOVES, WhatIfGame};
+use super::model::moves::{MAX_MOVES, WhatIfGame};
 use super::model::state::Cluster;
 use super::playback::playback;
 use super::rules::lines::LINES;
@@ -27,7 +27,7 @@ pub fn fuzz(text: &str) {
         let replicas = 3 + seed % 3;
         let mut walk = Walk::new(&Cluster::new(replicas));
         walk.extend(&rules, &mut Random::new(seed as u64, 0), 6);
-        walk.moves.truncate(MOST_MOVES);
+        walk.moves.truncate(MAX_MOVES);
         playback(&WhatIfGame { change: checked.change, replicas, moves: walk.moves })
             .expect("the game is valid");
     }

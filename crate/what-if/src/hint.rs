@@ -6,7 +6,7 @@ use crate::scenario::BadInput;
 
 use super::gallery::{WhatIfChallenge, gallery};
 use super::goal::WhatIfObstacle;
-use super::model::moves::{MOST_MOVES, WhatIfFate, WhatIfGame, WhatIfMove};
+use super::model::moves::{MAX_MOVES, WhatIfFate, WhatIfGame, WhatIfMove};
 use super::model::state::Cluster;
 use super::replay::options::option;
 use super::replay::words::{count, name};
@@ -160,7 +160,7 @@ impl Hinter<'_> {
         }
 
         let rest = shortest_loss(&self.rules, &position, runs, is_wanted)?;
-        (kept + rest.len() <= MOST_MOVES).then(|| [&self.game.moves[..kept], &rest].concat())
+        (kept + rest.len() <= MAX_MOVES).then(|| [&self.game.moves[..kept], &rest].concat())
     }
 
     /// A whole run that gets stuck. If possible, it only adds crashes to the player's moves.
@@ -168,7 +168,7 @@ impl Hinter<'_> {
         let size = self.game.replicas;
         let stalls = |moves: &[WhatIfMove]| {
             let verdict = WhatIfVerdict::of_run(&self.rules, size, moves);
-            moves.len() <= MOST_MOVES && matches!(verdict, WhatIfVerdict::Stalls | WhatIfVerdict::Fragile)
+            moves.len() <= MAX_MOVES && matches!(verdict, WhatIfVerdict::Stalls | WhatIfVerdict::Fragile)
         };
 
         let crash = |replica| WhatIfMove::Crash { replica };

@@ -10,7 +10,7 @@ use crate::{Outcome, project, setup};
 const SURVIVORS: &str = ".cargo/mutants-survivors.txt";
 
 /// The share of mutants that the tests must notice, in per cent.
-const LEAST: usize = 95;
+const MIN_PERCENT: usize = 95;
 
 /// Rounds of tests, the quickest first. Each round tries only the mutants that the one before missed. `--cargo-arg`
 /// also limits what is built, which takes most of the time.
@@ -44,7 +44,7 @@ pub fn try_mutants(arguments: &[&str]) -> Outcome {
 }
 
 /// The share of the rules' mutants that their unit tests must notice, in per cent.
-const LEAST_OF_RULES: usize = 90;
+const MIN_OF_RULES: usize = 90;
 
 /// Tries the mutants of the rules that judge programs, or those of them that the arguments select.
 pub fn try_mutants_of_rules(arguments: &[&str]) -> Outcome {
@@ -55,7 +55,7 @@ pub fn try_mutants_of_rules(arguments: &[&str]) -> Outcome {
     run_cargo_mutants(&[arguments, &places, &tests].concat())?;
     let found = Found::read()?;
     found.print_totals();
-    found.require(LEAST_OF_RULES)
+    found.require(MIN_OF_RULES)
 }
 
 fn run_cargo_mutants(arguments: &[&str]) -> Outcome {
@@ -147,7 +147,7 @@ impl Found {
         if !wrong.is_empty() {
             return Err(format!("{SURVIVORS} is out of date:\n{}", wrong.join("\n")));
         }
-        self.require(LEAST)
+        self.require(MIN_PERCENT)
     }
 }
 

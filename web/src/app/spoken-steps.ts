@@ -10,7 +10,7 @@ import { lastMove, playing, shownName, wallClock, type Move } from '../state/run
 import { ms } from '../ui/format';
 
 /** A step seldom has more. The event list has them all. */
-const MOST_EVENTS = 6;
+const MAX_EVENTS = 6;
 
 /** Speaks until the returned function is called. */
 export function speakSteps(): () => void {
@@ -34,7 +34,7 @@ const timeOf = ({ now }: Frame): string => wallClock(now) ?? `${ms(now)} ms`;
 const whereNow = (now: Frame): string => `Now at ${timeOf(now)}. ${clusterStatus(now.replicas)}`;
 
 async function whatHappened({ by, before, after }: Move): Promise<string> {
-  const count = Math.min(after.events - before.events, MOST_EVENTS);
+  const count = Math.min(after.events - before.events, MAX_EVENTS);
   const events = count > 0 ? await eventsBefore(after.events, count) : [];
   const sentences = [...arrivals(before, after), ...events.map(({ text }) => withPeriod(text))];
 

@@ -7,7 +7,7 @@ import { replaceFile } from './replace-file';
 import { Failure } from './status';
 
 /** Max bytes of any file: about V8's limit for a string. */
-const MOST = 500_000_000;
+const MAX_FILE_BYTES = 500_000_000;
 
 /** Opens a file for reading on demand. Throws a `NoText` with the reason if it cannot. */
 export async function blobOf(name: string): Promise<Blob> {
@@ -35,7 +35,7 @@ export async function reading<T>(name: string, work: () => Promise<T>): Promise<
 }
 
 /** The text of a file, or of standard input for "-". Refuses more than `most` bytes. */
-export const readText = (name: string, most = MOST, decode = decoded): Promise<string> =>
+export const readText = (name: string, most = MAX_FILE_BYTES, decode = decoded): Promise<string> =>
   reading(name, async () => decode(await bytesOf(name, most)));
 
 async function bytesOf(name: string, most: number): Promise<Uint8Array<ArrayBuffer>> {

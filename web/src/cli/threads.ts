@@ -12,7 +12,7 @@ import type { ThreadCalls } from './thread-calls';
 /** The time limits are set for a machine with two cores. */
 export const TWO_THREADS = 2;
 /** Each thread that runs programs holds an interpreter of some 100 MB. */
-export const MOST_THREADS = 16;
+export const MAX_THREADS = 16;
 
 export type Thread = Remote<ThreadCalls, null>;
 

@@ -107,7 +107,7 @@ const STATES: Record<number, string> = {
   [STATE.SEVERAL]: 'in several roles or terms',
 };
 
-const MOST_INCIDENTS = 4;
+const MAX_INCIDENTS = 4;
 
 /** Describes the span at offset `at` and, if given, the hovered disk wait in it. */
 export function describeSpan({ spans, waits, incidents, upTo }: Stretch, at: number, wait = -1): Description {
@@ -124,7 +124,7 @@ export function describeSpan({ spans, waits, incidents, upTo }: Stretch, at: num
   const own = incidents.filter(
     (one) => one.replica === spans[at + SPAN.REPLICA] && from <= one.from && one.from < to,
   );
-  lines.push(...own.slice(-MOST_INCIDENTS).map((one) => `${ms(one.from)} ms: ${one.text}`));
+  lines.push(...own.slice(-MAX_INCIDENTS).map((one) => `${ms(one.from)} ms: ${one.text}`));
   return { title: `${name} ${STATES[spans[at + SPAN.STATE]!]}, term ${spans[at + SPAN.TERM]}`, lines };
 }
 

@@ -19,8 +19,8 @@ export interface Rows {
   height: number;
 }
 
-const LEAST = 26;
-const MOST = 58;
+const MIN_ROW_HEIGHT = 26;
+const MAX_ROW_HEIGHT = 58;
 
 const upTo = (length: number): number[] => Array.from({ length }, (_, i) => i);
 
@@ -36,7 +36,7 @@ export function rowsOf(
     ...upTo(clients).flatMap((k) => (isShown(k) ? [CLIENT_BASE + k] : [])),
   ];
   const count = addresses.length;
-  const pitch = Math.min(Math.max(height / Math.max(count, 1), LEAST), MOST);
+  const pitch = Math.min(Math.max(height / Math.max(count, 1), MIN_ROW_HEIGHT), MAX_ROW_HEIGHT);
   const rows = addresses.map((address, i) => ({ address, name: addressName(address), y: (i + 0.5) * pitch }));
   return { rows, replicas, clients, pitch, height: Math.max(count * pitch, height) };
 }

@@ -35,9 +35,9 @@ export const rows = computed(() =>
 );
 
 /** Min length of the time axis, in µs. */
-const LEAST = 1000;
+const MIN_SPAN = 1000;
 
-export const limits = computed<Span>(() => whole(Math.max(slowFrame.value?.end ?? 0, LEAST)));
+export const limits = computed<Span>(() => whole(Math.max(slowFrame.value?.end ?? 0, MIN_SPAN)));
 
 /** The range that the user chose; null to follow the run. */
 const chosen = signal<Span | null>(null);

@@ -3,7 +3,7 @@ import type { Found, Inquiry, InquiryAnswer } from './find-protocol';
 import { SecondRun, type Subject } from './second-run';
 
 /** More matches than anyone can use. */
-const MOST = 10_000;
+const MAX_MATCHES = 10_000;
 
 /** Searches one branch of a run for a predicate. It keeps its matches: when the run goes on, so does the search. */
 export class Search extends SecondRun {
@@ -26,14 +26,14 @@ export class Search extends SecondRun {
   answer({ search, known, beyond = 0 }: Inquiry & { ask: 'find' }, more: () => boolean): InquiryAnswer {
     const all = this.#found;
     const first = search === this.#number ? known : 0;
-    const isBehind = (): boolean => this.isBehind && all.length < MOST;
+    const isBehind = (): boolean => this.isBehind && all.length < MAX_MATCHES;
     this.follow();
     this.watch(isBehind, more, () => this.#note());
     // Beyond the end of the branch, only the next match counts.
     const { length } = all;
     const looksOn = (): boolean => all.length === length && this.queue.nextTime() <= beyond;
     if (length <= first && !isBehind()) this.watch(looksOn, more, () => this.#note());
-    const [found, full] = [all.slice(first), all.length >= MOST];
+    const [found, full] = [all.slice(first), all.length >= MAX_MATCHES];
     const done = full || (!isBehind() && (found.length > 0 || this.queue.nextTime() > beyond));
     return { ask: 'find', search: this.#number, found, upTo: this.queue.now, done, full };
   }

@@ -5,7 +5,7 @@ import { Tickets } from './tickets';
 import { DROPPED_FLIGHT, OUTCOME } from './outcomes';
 
 /** Max dropped messages to keep for the next frame, newest first: already more than anyone can see. */
-const MOST_DROPPED = 512;
+const MAX_DROPPED = 512;
 
 /** How far a duplicate is drawn behind its original, as a fraction of the path. */
 const BEHIND = 0.05;
@@ -55,7 +55,7 @@ export class Queue {
   #lastEvent = -1;
 
   /** A ring buffer of the newest dropped messages. */
-  readonly #dropped = new Float64Array(MOST_DROPPED * DROPPED_FLIGHT.STRIDE);
+  readonly #dropped = new Float64Array(MAX_DROPPED * DROPPED_FLIGHT.STRIDE);
   #droppedCount = 0;
 
   constructor(core: Core, memory: Memory) {
@@ -214,12 +214,12 @@ export class Queue {
     return copy;
   }
 
-  /** The messages dropped since the last call, oldest first; at most the newest `MOST_DROPPED`. */
+  /** The messages dropped since the last call, oldest first; at most the newest `MAX_DROPPED`. */
   takeDropped(): Float64Array<ArrayBuffer> {
-    const count = Math.min(this.#droppedCount, MOST_DROPPED);
+    const count = Math.min(this.#droppedCount, MAX_DROPPED);
     const copy = new Float64Array(count * DROPPED_FLIGHT.STRIDE);
     for (let i = 0; i < count; i++) {
-      const from = ((this.#droppedCount - count + i) % MOST_DROPPED) * DROPPED_FLIGHT.STRIDE;
+      const from = ((this.#droppedCount - count + i) % MAX_DROPPED) * DROPPED_FLIGHT.STRIDE;
       copy.set(this.#dropped.subarray(from, from + DROPPED_FLIGHT.STRIDE), i * DROPPED_FLIGHT.STRIDE);
     }
     this.#droppedCount = 0;
@@ -312,7 +312,7 @@ export class Queue {
   }
 
   #recordDrop(slot: number, outcome: number): void {
-    const to = (this.#droppedCount++ % MOST_DROPPED) * DROPPED_FLIGHT.STRIDE;
+    const to = (this.#droppedCount++ % MAX_DROPPED) * DROPPED_FLIGHT.STRIDE;
     this.#dropped.set(this.#written(slot), to);
     this.#dropped[to + DROPPED_FLIGHT.AT] = this.now;
     this.#dropped[to + DROPPED_FLIGHT.OUTCOME] = outcome;

@@ -5,7 +5,7 @@ import { isBadInput, type Core, type Instance } from './core';
 import type { InquiryAnswer } from './find-protocol';
 import {
   FLIGHT,
-  MOST_NAMED,
+  MAX_NAMED,
   REPLICA,
   restoredText,
   type Frame,
@@ -28,7 +28,7 @@ const TIME_SLICE = 10;
 const BATCH = 512;
 
 /** The most that a frame carries, whatever the page asks for. */
-const MOST = { events: 500, entries: 4096, answers: 20 } as const;
+const MAX_PER_FRAME = { events: 500, entries: 4096, answers: 20 } as const;
 
 /** An open scenario, and everything that was done to it since. */
 interface Run {
@@ -312,7 +312,7 @@ export class Session {
       counters: core.counters(),
       violation: core.violation() ?? null,
       over: queue.over,
-      answers: core.answers(MOST.answers),
+      answers: core.answers(MAX_PER_FRAME.answers),
       caption: core.caption() ?? null,
       ...watched,
     };
@@ -330,12 +330,12 @@ export class Session {
       parts.message = slot === -1 ? null : { ...core.message(slot), due: queue.dueOf(slot) };
     }
     if (logs !== undefined) {
-      const count = Math.min(logs.count, MOST.entries);
+      const count = Math.min(logs.count, MAX_PER_FRAME.entries);
       const first = logs.newest ? Math.max(1, greatest(core, REPLICA.LAST) - count + 1) : logs.first;
       parts.logs = { first, count, terms: core.log_terms(first, count) };
     }
     if (events !== undefined) {
-      const count = Math.min(events.count, MOST.events);
+      const count = Math.min(events.count, MAX_PER_FRAME.events);
       parts.eventList = core.events(count, events.before, events.replica, events.kinds);
     }
     return parts;
@@ -380,7 +380,7 @@ export class Session {
 
 /** The content of requests and answers, in the order of `flights`. */
 function namesOf(core: Core, flights: Float64Array): (string | undefined)[] {
-  if (flights.length === 0 || flights.length > MOST_NAMED * FLIGHT.STRIDE) return [];
+  if (flights.length === 0 || flights.length > MAX_NAMED * FLIGHT.STRIDE) return [];
   const labels = core.labels();
   const names = [];
   for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {

@@ -8,7 +8,7 @@ import type { QueueState, Queue } from './queue';
  * more, every other one is dropped.
  */
 const APART = 4096;
-const MOST = 96;
+const MAX_CHECKPOINTS = 96;
 
 /**
  * Going to a moment leaves a checkpoint at most `NEAR` events before it. The last `VISITED` of these are kept.
@@ -219,7 +219,7 @@ export class Timeline {
   #keep(): void {
     const { branch } = this;
     branch.checkpoints.push(this.#save());
-    if (branch.checkpoints.length <= MOST) return;
+    if (branch.checkpoints.length <= MAX_CHECKPOINTS) return;
     const [kept, given]: [Checkpoint[], Checkpoint[]] = [[], []];
     branch.checkpoints.forEach((checkpoint, nth) => (nth % 2 === 0 ? kept : given).push(checkpoint));
     for (const checkpoint of given) this.#forget(checkpoint);

@@ -6,7 +6,7 @@ import { SecondRun, type Subject } from './second-run';
 const FAR = 10_000_000;
 
 /** The most events beyond those of the run in which to search for captions. */
-const MOST = 100_000;
+const MAX_EXTRA_EVENTS = 100_000;
 
 /** Finds out when the captions of a scenario come on one branch. It runs ahead, so the page knows them in advance. */
 export class Tour extends SecondRun {
@@ -26,7 +26,7 @@ export class Tour extends SecondRun {
     const scripted = Math.max(end.now, ...actions, ...captions.map(({ at = 0 }) => at));
     this.#until = (run.settings.end_ms ?? Infinity) * 1000;
     if (this.#until === Infinity) this.#until = scripted + FAR;
-    this.#most = end.processed + MOST;
+    this.#most = end.processed + MAX_EXTRA_EVENTS;
     // Captions may come at the start, before the first event.
     this.core.becomes_true();
     this.#note();

@@ -6,9 +6,9 @@ import { Inflate } from 'fflate';
 import { NoText } from './decoded';
 
 /** In bytes, for all zip files that are opened together. Only the files that are read count. */
-export const MOST_UNPACKED = 500_000_000;
+export const MAX_UNPACKED = 500_000_000;
 
-const MOST_ENTRIES = 50_000;
+const MAX_ENTRIES = 50_000;
 /** The list of entries, in bytes. */
 const LARGEST_DIRECTORY = 20_000_000;
 
@@ -23,7 +23,7 @@ export class Budget {
   readonly #outer: Budget | undefined;
   #spent = 0;
 
-  constructor(most = MOST_UNPACKED, outer?: Budget) {
+  constructor(most = MAX_UNPACKED, outer?: Budget) {
     this.#most = most;
     this.#outer = outer;
   }
@@ -103,10 +103,8 @@ async function directoryOf(zip: Bytes): Promise<{ count: number; directory: Data
     const wide = await read(zip, u64(tail, end - 12), 56);
     [count, size, offset] = [u64(wide, 32), u64(wide, 40), u64(wide, 48)];
   }
-  if (count > MOST_ENTRIES || size > LARGEST_DIRECTORY)
-    throw new BadZip(
-      `it exceeds the limit of ${MOST_ENTRIES.toLocaleString('en')} files. Unpack it yourself`,
-    );
+  if (count > MAX_ENTRIES || size > LARGEST_DIRECTORY)
+    throw new BadZip(`it exceeds the limit of ${MAX_ENTRIES.toLocaleString('en')} files. Unpack it yourself`);
   return { count, directory: await read(zip, offset, size) };
 }
 

@@ -7,7 +7,7 @@ import { fileOf } from './picture';
 import { ExportError, type Pace } from './work';
 
 /** Max characters that the page exports. Longer traces need the command line. */
-const MOST = 200_000_000;
+const MAX_CHARACTERS = 200_000_000;
 
 /** The regular expression that ShiViz parses the log with. `crate/sim/src/trace/shiviz.rs` writes it as line 1. */
 export const SHIVIZ_PATTERN = String.raw`(?<host>\S*) (?<clock>{.*}) (?<ms>\S*)\n(?<event>.*)`;
@@ -21,7 +21,7 @@ const FILES = {
 export async function saveJournal(
   format: JournalFormat,
   pace: Pace,
-  most = MOST,
+  most = MAX_CHARACTERS,
 ): Promise<string | ExportError> {
   pause();
   const parts: string[] = [];

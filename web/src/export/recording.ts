@@ -12,7 +12,7 @@ import { ExportError, type Pace } from './work';
 const WIDTH = 1280;
 
 /** Min time per frame in ms, so that the encoder sees it: Firefox captures only at the next screen refresh. */
-const LEAST = 20;
+const MIN_FRAME_MS = 20;
 
 /** In order of preference. */
 const TYPES = ['video/webm;codecs=vp9', 'video/webm;codecs=vp8', 'video/webm', 'video/mp4'];
@@ -114,7 +114,7 @@ class Film {
     await Promise.all([
       // Firefox starts recording at the first frame, and drops frames that come before it has started.
       this.#begun,
-      new Promise((next) => setTimeout(next, Math.max(LEAST, left))),
+      new Promise((next) => setTimeout(next, Math.max(MIN_FRAME_MS, left))),
     ]);
     recorder.pause();
     this.#length += performance.now() - begun;

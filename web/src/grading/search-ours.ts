@@ -60,7 +60,7 @@ interface Written extends Required<Omit<Tune, 'do'>> {
 }
 
 /** Limits of scenario files. */
-const [MOST_CAPTIONS, LONGEST_CAPTION] = [50, 280];
+const [MAX_CAPTIONS, LONGEST_CAPTION] = [50, 280];
 
 /** The rules and the defences that a scenario switches off. */
 export function rulesOff(scenario: string): string[] {
@@ -116,7 +116,7 @@ function describeFound({ text, fault, setting, lines }: ShrunkScenario, varies: 
     fault: { ...fault, text: fault.text.replace(/\.?$/, '.') },
   };
   const captions = [...lines.filter(({ at }) => at <= fault.at), report.fault]
-    .slice(-MOST_CAPTIONS)
+    .slice(-MAX_CAPTIONS)
     .map(({ at, text }) => ({ at_ms: at / 1000, text: text.slice(0, LONGEST_CAPTION) }));
   const words = { title: `Found: ${withPlainWords(fault.name)}`, about: report.fault.text, captions };
   return { ...report, varies, setting, lines, scenario: JSON.stringify({ ...file, ...words }, null, 2) };

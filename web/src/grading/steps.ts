@@ -22,7 +22,7 @@ export interface Step {
   courseTests: boolean;
 }
 
-export const MOST_SCHEDULES = 500;
+export const MAX_SCHEDULES = 500;
 
 /** The methods to write, by their names in both languages. */
 const PARTS: Record<string, [title: string, methods: string]> = {
@@ -170,7 +170,7 @@ function read(value: unknown): Step {
     text: textAt(all['text'], 'step.text', 10_000),
     checks: some('checks', CHECKS),
     faults: some('faults', FAULTS),
-    schedules: integerAt(all['schedules'], 'step.schedules', MOST_SCHEDULES),
+    schedules: integerAt(all['schedules'], 'step.schedules', MAX_SCHEDULES),
     courseTests: all['courseTests'] === true,
   };
   if (!/^[a-z\d-]+$/.test(step.id))

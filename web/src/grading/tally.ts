@@ -50,7 +50,7 @@ export interface Tally {
 }
 
 /** Further findings are only counted. */
-export const MOST_FINDINGS = 20;
+export const MAX_FINDINGS = 20;
 
 export const NOTHING: Tally = {
   seeds: 0,
@@ -117,7 +117,7 @@ function findingOf({ seed, passed, reasons, figures, opinion, failedAt }: GradeR
 /** Seeds that the course fails come first, then the lowest. They must be sorted, since workers answer in any order. */
 function withFinding(findings: readonly Finding[], finding: Finding): Finding[] {
   const rank = ({ failed, seed }: Finding) => (failed ? 0 : 1e15) + seed;
-  return [...findings, finding].sort((a, b) => rank(a) - rank(b)).slice(0, MOST_FINDINGS);
+  return [...findings, finding].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_FINDINGS);
 }
 
 /** The worst tier that any seed earned, which marks the figure; null if there are no bounds. */

@@ -7,8 +7,8 @@ import {
   LARGEST_DATA,
   mainOf,
   moduleOf,
-  MOST_CHARACTERS,
-  MOST_FILES,
+  MAX_CHARACTERS,
+  MAX_FILES,
   withoutTools,
 } from './program-files';
 import { isLauncher, languageOfFile, otherLanguageOf, startsPrograms, type Sample } from './other-language';
@@ -48,7 +48,7 @@ const startOf = async (content: Blob | Error): Promise<string> =>
           .catch(() => '')
       ).replace(/[\0\ufffd]/g, '');
 
-export async function load({ path, content }: Candidate, most = MOST_CHARACTERS): Promise<Loaded> {
+export async function load({ path, content }: Candidate, most = MAX_CHARACTERS): Promise<Loaded> {
   try {
     if (content instanceof Error) throw content;
     if (content.size > most) throw new NoText(`it ${tooLarge(most)}`);
@@ -62,7 +62,7 @@ export async function load({ path, content }: Candidate, most = MOST_CHARACTERS)
 }
 
 /** A folder with more source than this is no program's. */
-const MOST_LOADED = 50 * MOST_CHARACTERS;
+const MAX_LOADED = 50 * MAX_CHARACTERS;
 
 /** Why a folder has no program that we can run. */
 export type NoProgram = BadInput & { language?: string };
@@ -86,7 +86,7 @@ export async function gatherFolder(
     if (!isSource(file.path, await startOf(file.content))) continue;
     files.push(await load(file));
     characters += files.at(-1)!.text.length;
-    if (characters > MOST_LOADED) return { place: 'program', message: 'is larger than the 1 MB limit' };
+    if (characters > MAX_LOADED) return { place: 'program', message: 'is larger than the 1 MB limit' };
   }
   const startable = files.filter(({ text }) => !startsPrograms(text));
   const main = mainOf(new Map(startable.map(({ path, text }) => [path, text])));
@@ -152,10 +152,10 @@ export function gather(
   let characters = 0;
   for (const file of files.toSorted((a, b) => urgency(b) - urgency(a) || a.text.length - b.text.length)) {
     const { path, text, wrong } = file;
-    const fits = texts.size < MOST_FILES && characters + text.length <= MOST_CHARACTERS;
+    const fits = texts.size < MAX_FILES && characters + text.length <= MAX_CHARACTERS;
     if (wrong !== undefined) leftOut.push(`${path} (${wrong})`);
     else if (!fits && !needed.has(file))
-      leftOut.push(`${path} (not imported, and a program has at most ${MOST_FILES} files and 1 MB)`);
+      leftOut.push(`${path} (not imported, and a program has at most ${MAX_FILES} files and 1 MB)`);
     else {
       texts.set(path, text);
       characters += text.length;
@@ -164,11 +164,11 @@ export function gather(
   return { main: first.path, texts, leftOut };
 }
 
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
 /** A sentence for the person, or none. */
 export function describeLeftOut(leftOut: readonly string[]): string | null {
   if (leftOut.length === 0) return null;
-  const more = leftOut.length > MOST_NAMED ? `, and ${leftOut.length - MOST_NAMED} more` : '';
-  return `Left out: ${leftOut.slice(0, MOST_NAMED).join(', ')}${more}.`;
+  const more = leftOut.length > MAX_NAMED ? `, and ${leftOut.length - MAX_NAMED} more` : '';
+  return `Left out: ${leftOut.slice(0, MAX_NAMED).join(', ')}${more}.`;
 }

@@ -22,7 +22,7 @@ import type { Guest } from './guest';
 export type Probe = 'lines' | { file: string; line: number };
 
 /** A step records this many statements at most. `python/_playground/lines.py` has the same limit. */
-export const MOST_LINES = 2000;
+export const MAX_LINES = 2000;
 
 /** A statement that ran, with the values after it. One that calls a function comes again if it then changes something. */
 export interface Line {
@@ -42,7 +42,7 @@ export interface Probed {
   before: VariableChange[];
   /** If one line was asked for, only its statement, without values. */
   lines: Line[];
-  /** Whether more than `MOST_LINES` ran. */
+  /** Whether more than `MAX_LINES` ran. */
   isCut: boolean;
 }
 

@@ -2,9 +2,9 @@
 import type { BadInput } from '../engine/protocol';
 import type { Program } from './guest';
 
-export const MOST_FILES = 200;
+export const MAX_FILES = 200;
 /** Of all files together. */
-export const MOST_CHARACTERS = 1_000_000;
+export const MAX_CHARACTERS = 1_000_000;
 
 /** Folders of tools, which can hold thousands of files. */
 export const isOfTool = (path: string): boolean =>
@@ -86,8 +86,8 @@ export function withFiles(
 export function programOf(all: Record<string, string>, main?: string): Program | BadInput {
   const paths = Object.keys(all).sort();
   const wrong = (message: string): BadInput => ({ place: 'program', message });
-  if (paths.length > MOST_FILES) return wrong(`exceeds the limit of ${MOST_FILES} files`);
-  if (Object.values(all).join('').length > MOST_CHARACTERS) return wrong('is larger than the 1 MB limit');
+  if (paths.length > MAX_FILES) return wrong(`exceeds the limit of ${MAX_FILES} files`);
+  if (Object.values(all).join('').length > MAX_CHARACTERS) return wrong('is larger than the 1 MB limit');
   if (paths.some((path) => /(^|\/)\.{0,2}(\/|$)|\0/.test(path)))
     return wrong('has a file with an invalid path');
   const first = main ?? mainOf(new Map(Object.entries(all)));

@@ -51,7 +51,7 @@ const MILESTONE_INTERVAL = 1_000_000;
 const REPLY_INTERVAL = 100;
 
 /** The core ends a hand-in's run at a step with far fewer outputs, so a transcript needs no more of a flood. */
-const MOST_OUTPUTS = 10_000;
+const MAX_OUTPUTS = 10_000;
 
 export class Service {
   readonly #loadPython: () => Promise<Python>;
@@ -227,7 +227,7 @@ export class Service {
   /** The program's steps in a job, for a judge elsewhere. Without a job it only loads the interpreter. */
   async transcribe(program: Program, job: TrialJob | null): Promise<Step[]> {
     const steps: Step[] = [];
-    const add = ({ wake, output }: Step) => steps.push({ wake, output: output.slice(0, MOST_OUTPUTS) });
+    const add = ({ wake, output }: Step) => steps.push({ wake, output: output.slice(0, MAX_OUTPUTS) });
     await (job ? this.#trial(program, job, add) : this.#guestOf(program));
     return steps;
   }

@@ -5,7 +5,7 @@ import { isEnvironment, isOfTool } from '../guests/program-files';
 import { notify } from '../state/notices';
 import { fetched } from '../state/parts';
 import { adopt } from '../adopt';
-import { filesOfDrop, MOST_FILES } from './dropped';
+import { filesOfDrop, MAX_FILES } from './dropped';
 import css from './drop-area.css?inline';
 
 adopt(css);
@@ -27,8 +27,8 @@ export const openDropped = async (transfer: DataTransfer) => {
   // A file in a folder is named by its path.
   const dropped = found.files.flatMap(({ name, file }) => (file ? new File([file], name) : []));
   await (await files())?.openFiles(dropped, environments);
-  if (found.files.length > MOST_FILES)
-    notify(`Only the first ${MOST_FILES.toLocaleString('en')} files were read.`, 'bad');
+  if (found.files.length > MAX_FILES)
+    notify(`Only the first ${MAX_FILES.toLocaleString('en')} files were read.`, 'bad');
   if (found.unread.length > 0) notify(`${found.unread[0]}: some of its files could not be read.`, 'bad');
 };
 const openPasted = async (text: string) => (await files())?.openPasted(text);

@@ -4,10 +4,10 @@ import { isSystemFile, isJsonOrZip, isMetadataFile, MAX_READ_BYTES, textIn } fro
 
 const MAX_DEPTH = 8;
 
-export const MOST_FILES = 5_000;
+export const MAX_FILES = 5_000;
 
 /** A submission has a file for each task, so a class has many more. */
-export const MOST_HAND_INS = 50_000;
+export const MAX_HAND_INS = 50_000;
 
 const isOfExport = (name: string): boolean => isJsonOrZip(name) || isMetadataFile(name);
 
@@ -45,14 +45,14 @@ interface FolderFilter {
 
 export async function filesOfDrop(
   transfer: DataTransfer,
-  choice: FolderFilter = { wants: isOfExport, most: MOST_HAND_INS },
+  choice: FolderFilter = { wants: isOfExport, most: MAX_HAND_INS },
 ): Promise<Found> {
   // The browser empties the list after the event, so read it before any `await`.
   const items = [...transfer.items].map((item) => ({
     entry: item.webkitGetAsEntry(),
     file: item.getAsFile(),
   }));
-  const found: Scan = { files: [], skipped: [], unread: [], most: MOST_FILES, ...choice };
+  const found: Scan = { files: [], skipped: [], unread: [], most: MAX_FILES, ...choice };
   for (const { entry, file } of items) {
     if (entry?.isDirectory) await takeFolder(entry as FileSystemDirectoryEntry, MAX_DEPTH, found);
     else if (file && found.files.length <= found.most)
@@ -69,7 +69,7 @@ export function filesOfInput({ files }: HTMLInputElement): Found {
   const wanted = new Set(lookedAt);
   lookedAt.sort((one, other) => (one.name < other.name ? -1 : 1));
   return {
-    files: lookedAt.slice(0, MOST_HAND_INS + 1),
+    files: lookedAt.slice(0, MAX_HAND_INS + 1),
     skipped: handedIn.filter((one) => !wanted.has(one)).map(({ name }) => name),
     unread: [],
   };

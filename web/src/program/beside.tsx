@@ -14,7 +14,7 @@ import { briefly } from './variables';
 
 adopt(css);
 
-const MOST = 3;
+const MAX_SHOWN = 3;
 /** The height of a line, in CSS pixels. */
 const LINE = 16;
 /** The stage's legend takes this much of its lower edge. */
@@ -83,7 +83,7 @@ function BesideReplicas() {
           x: isLeft ? layout.width - edge - room : edge,
           y: top,
           width: room,
-          height: MOST * LINE,
+          height: MAX_SHOWN * LINE,
         };
         // The store and the votes say more, and the variables also have a tab of their own.
         const isCovered = cards.some((card) => overlap(card, box) > 0);
@@ -97,7 +97,7 @@ function BesideReplicas() {
             }}
           >
             {changed
-              .slice(0, Math.min(MOST, Math.floor((layout.height - LEGEND - top) / LINE)))
+              .slice(0, Math.min(MAX_SHOWN, Math.floor((layout.height - LEGEND - top) / LINE)))
               .map((variable) => (
                 <p key={variable.name}>
                   {variable.name.replace(/.*\./, '')} <b>{briefly(variable, standings[row]?.role)}</b>

@@ -66,12 +66,12 @@ interface EditorProps {
 }
 
 /** On a phone, fewer columns make larger cells. */
-const LEAST_PHONE_COLUMNS = 8;
+const MIN_PHONE_COLUMNS = 8;
 
 export function LogsGrid({ puzzle, limits, marks }: EditorProps & { marks: readonly Mark[] }) {
   const edits = editsWithin(limits);
   const at = cursorIn(puzzle, limits);
-  const wanted = room.value === 'phone' ? Math.max(LEAST_PHONE_COLUMNS, longestLog(puzzle) + 1) : Infinity;
+  const wanted = room.value === 'phone' ? Math.max(MIN_PHONE_COLUMNS, longestLog(puzzle) + 1) : Infinity;
   const look = { puzzle, marks, columns: Math.min(wanted, limits.most_entries) };
   const drawing = drawPuzzle(look);
   const grid = useRef<HTMLDivElement>(null);

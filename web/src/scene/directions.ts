@@ -1,6 +1,6 @@
 /** Arrows for messages that stand still, since their signs alone do not tell where they are going. */
 
-import { FLIGHT, MOST_NAMED } from '../engine/protocol';
+import { FLIGHT, MAX_NAMED } from '../engine/protocol';
 import { between, laneBetween, type Layout } from './geometry';
 import { alongLane, fractionGone, slotOf } from './lane-position';
 import { nameOf, type Named } from './message-names';
@@ -30,7 +30,7 @@ export function directionsOf(layout: Layout, flights: Float64Array, now: number)
       flights[at + FLIGHT.ARRIVES]!,
       flights[at + FLIGHT.DUE]!,
     );
-    const until = count > MOST_NAMED ? Math.min(end, gone + SHORT / length) : end;
+    const until = count > MAX_NAMED ? Math.min(end, gone + SHORT / length) : end;
     const [from, to] = [alongLane(lane, gone), alongLane(lane, until)];
     const control = between(between(lane.a, lane.control, gone), between(lane.control, lane.b, gone), until);
     const before = alongLane(lane, until - 0.01);

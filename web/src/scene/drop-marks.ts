@@ -11,7 +11,7 @@ export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext
 /** How long a cross stays, in ms of real time, since a loss must be visible at every speed of the run. */
 const LINGER = 500;
 /** Max crosses at once; more add no information. */
-const MOST = 160;
+const MAX_MARKS = 160;
 
 interface Drop {
   from: number;
@@ -46,7 +46,7 @@ export class DropMarks {
         shownAt: time,
       });
     }
-    if (this.#drops.length > MOST) this.#drops.splice(0, this.#drops.length - MOST);
+    if (this.#drops.length > MAX_MARKS) this.#drops.splice(0, this.#drops.length - MAX_MARKS);
   }
 
   /** The crosses that are still visible. */

@@ -88,7 +88,7 @@ const BELOW = 14;
 const UNLABELLED_HALF = 34;
 /** The width of such a label beside a circle, and the least share of their size to which circles may shrink for it. */
 const ONE_WORD = 74;
-const LEAST_SHARE = 0.75;
+const MIN_SHARE = 0.75;
 /** Text over links is still readable, so covering them costs at most as much as overflowing by this many pixels. */
 const OVER_LINKS = 14;
 /** The size of each upper corner that the toolbar takes (`.toolbar` in menu.css). */
@@ -217,7 +217,7 @@ function ringOf(room: Room, count: number, narrow: boolean) {
     return { ...ring, replicas, covered: Math.max(0, ...words.map(({ covered }) => covered)) };
   }) as [Ring, Ring];
   // Leave room for a label at both sides if it then covers less and the circles stay large enough.
-  const isBetter = narrower.covered < wide.covered && narrower.radius > LEAST_SHARE * wide.radius;
+  const isBetter = narrower.covered < wide.covered && narrower.radius > MIN_SHARE * wide.radius;
   return { ...(isBetter ? narrower : wide), labelled: false, roomy };
 }
 

@@ -6,11 +6,11 @@ import { commandText } from './draw/frame-logs';
 import { replicaName } from './geometry';
 
 /** The least room for a command in a cell, in characters: "x=1". */
-const LEAST_LETTERS = 3;
+const MIN_LETTERS = 3;
 
 export class EntryTexts {
   /** The longest text of this run so far. It never shrinks, so that cells seldom change their width. */
-  letters = LEAST_LETTERS;
+  letters = MIN_LETTERS;
   /** Incremented on each change, so that the canvas redraws. */
   version = 0;
   #texts = new Map<string, string>();
@@ -33,7 +33,7 @@ export class EntryTexts {
   /** Fetches the missing texts of a frame and forgets those out of sight. Resolves to whether it asked for any. */
   async fetch({ logs, branch }: Frame): Promise<boolean> {
     const run = runsSeen.peek();
-    if (run !== this.#run) this.letters = LEAST_LETTERS;
+    if (run !== this.#run) this.letters = MIN_LETTERS;
     if (run !== this.#run || branch !== this.#branch) this.#texts = new Map();
     [this.#run, this.#branch] = [run, branch];
     if (!logs || this.#busy) return false;

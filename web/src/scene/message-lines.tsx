@@ -13,7 +13,7 @@ import { hovered, samePick, selected } from '../state/selection';
 import { sentenceOf } from './message-names';
 
 /** How many messages are listed, the earliest due first. */
-const MOST = 60;
+const MAX_LISTED = 60;
 const PACE = 250;
 const NONE = 'No messages in flight';
 /** The arrow keys speed up or delay a message by this fraction of its latency. */
@@ -25,7 +25,7 @@ interface Line {
 }
 
 /** The offsets of a frame's messages, in the order in which they are due. */
-export function inDueOrder(now: Frame, most = MOST): number[] {
+export function inDueOrder(now: Frame, most = MAX_LISTED): number[] {
   const { flights } = now;
   const offsets: number[] = [];
   for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) offsets.push(at);

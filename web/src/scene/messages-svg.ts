@@ -1,6 +1,6 @@
 /** The stage's canvas as SVG: messages in flight with their names, timers, and crosses for dropped messages. */
 
-import { FLIGHT, isClients, MOST_NAMED, REPLICA, ROLE, type Frame } from '../engine/protocol';
+import { FLIGHT, isClients, MAX_NAMED, REPLICA, ROLE, type Frame } from '../engine/protocol';
 import { directionsOf } from './directions';
 import type { Cross } from './drop-marks';
 import { laneBetween, linkCurve, type Lane, type Layout, type Point } from './geometry';
@@ -150,7 +150,7 @@ function crossSvg({ x, y, opacity }: Cross, palette: Palette): string {
 
 function names(drawn: Drawn, widthOf: (text: string) => number): string[] {
   const { layout, flights, now, asked, palette, cards = [] } = drawn;
-  if (flights.length > MOST_NAMED * FLIGHT.STRIDE) return [];
+  if (flights.length > MAX_NAMED * FLIGHT.STRIDE) return [];
   const requests: LabelRequest[] = [];
   const taken: Box[] = [];
   const colours = new Map<number, string>();

@@ -5,7 +5,7 @@
  * time. Signs, text widths and lanes are cached, so that a message costs one copy of a small image.
  */
 
-import { FLIGHT, flightOf, isClients, MOST_NAMED } from '../engine/protocol';
+import { FLIGHT, flightOf, isClients, MAX_NAMED } from '../engine/protocol';
 import { directionsOf } from './directions';
 import { DropMarks, type Context } from './drop-marks';
 import { clamp, laneAt, laneBetween, linkCurve, type Layout, type Point } from './geometry';
@@ -292,7 +292,7 @@ export class MessageLayer {
 
   #drawLabels(scene: Scene): void {
     const { layout, flights, now, palette } = scene;
-    const crowded = flights.length > MOST_NAMED * FLIGHT.STRIDE;
+    const crowded = flights.length > MAX_NAMED * FLIGHT.STRIDE;
     const requests: LabelRequest[] = [];
     const signs: Box[] = [];
     const colours = new Map<number, string>();

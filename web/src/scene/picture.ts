@@ -1,6 +1,6 @@
 /** The part of the state that the drawing thread needs for one frame. */
 
-import { FLIGHT, MOST_NAMED, type Frame } from '../engine/protocol';
+import { FLIGHT, MAX_NAMED, type Frame } from '../engine/protocol';
 import { clientName, type Layout } from './geometry';
 import type { Held } from './held';
 import type { Box } from './labels';
@@ -40,7 +40,7 @@ export type PainterUpdate =
 /** The pending operations, for the names of requests. Empty if there are too many messages for names. */
 export function askedIn(frame: Frame): string[] {
   const asked: string[] = [];
-  if (frame.answers.length === 0 || frame.flights.length > MOST_NAMED * FLIGHT.STRIDE) return asked;
+  if (frame.answers.length === 0 || frame.flights.length > MAX_NAMED * FLIGHT.STRIDE) return asked;
   for (let k = 0; k < frame.clients; k++) {
     const name = clientName(k);
     const waiting = frame.answers.filter((answer) => answer.client === name && answer.outcome === '');

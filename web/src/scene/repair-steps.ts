@@ -34,7 +34,7 @@ export const repairFocus = computed(() => {
 export const repairStep = computed(() => walk.value?.stops.length ?? 0);
 
 /** The most events to run in search of the next step. */
-const MOST_EVENTS = 2000;
+const MAX_EVENTS = 2000;
 
 const repairsOf = (now: Frame | null): Repair[] => now?.mechanisms?.repairs ?? [];
 
@@ -143,7 +143,7 @@ async function returnTo({ now, processed }: Stop): Promise<void> {
 /** Runs event by event until the repair takes its next step. If it takes none, comes back and says so. */
 async function runToNextStep(follower: number): Promise<boolean> {
   const [start, step, recording] = [here('match'), stepOf(follower), changes.peek()];
-  for (let events = 0; events < MOST_EVENTS; events++) {
+  for (let events = 0; events < MAX_EVENTS; events++) {
     const before = frame.peek()!;
     await ask({ type: 'step' });
     // The user has moved on.

@@ -5,7 +5,7 @@
  */
 
 import { effect, signal } from '@preact/signals';
-import { carries, FLIGHT, MOST_NAMED, REPLICA, type Frame } from '../engine/protocol';
+import { carries, FLIGHT, MAX_NAMED, REPLICA, type Frame } from '../engine/protocol';
 import { frame, onceRunning, playback, playing } from '../state/run';
 import { hovered, selected, type Hover } from '../state/selection';
 import type * as Cuts from './cuts';
@@ -174,7 +174,7 @@ export class StageView {
         chosenName: now.message?.id === chosen ? now.message.name : null,
         held: this.#held,
         paused: !playing.peek(),
-        cards: now.flights.length > MOST_NAMED * FLIGHT.STRIDE ? [] : cardBoxes.peek(),
+        cards: now.flights.length > MAX_NAMED * FLIGHT.STRIDE ? [] : cardBoxes.peek(),
         reducedMotion: this.#still.matches,
       },
     });

@@ -50,7 +50,7 @@ interface Subject<Worker extends Closable, Found> {
 /** What became of a kept test, and the report of how it fails now. */
 type Result<Found> = Recheck & { found: Found | null };
 
-const MOST_WORKERS = 16;
+const MAX_WORKERS = 16;
 
 export class SearchPanel<Worker extends Closable, Found extends Report> {
   readonly subject: Subject<Worker, Found>;
@@ -125,7 +125,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
   /** Does a job with a worker for each core. Undefined if it failed or was cancelled. */
   async #work<T>(job: (pool: Pool<Worker>) => Promise<T>): Promise<T | undefined> {
     this.#end();
-    const mine = (this.#pool = new Pool(() => this.subject.spawn(), MOST_WORKERS));
+    const mine = (this.#pool = new Pool(() => this.subject.spawn(), MAX_WORKERS));
     const resume = pauseFor();
     this.outcome.value = this.notes.value = null;
     this.progress.value = { text: 'Starting' };

@@ -29,13 +29,13 @@ export interface Course extends FileExtras {
 export type Points = Readonly<Record<string, number>>;
 
 export const DEFAULT_POINTS = 1;
-export const MOST_POINTS = 1_000;
+export const MAX_POINTS = 1_000;
 
 export const pointsOf = (points: Points | undefined, id: string, otherwise = DEFAULT_POINTS): number =>
   points !== undefined && Object.hasOwn(points, id) ? points[id]! : otherwise;
 
 export const isValidPoints = (value: unknown): value is number =>
-  typeof value === 'number' && value >= 0 && value <= MOST_POINTS;
+  typeof value === 'number' && value >= 0 && value <= MAX_POINTS;
 
 /** A bundled exercise by id, or the full text of one that the teacher wrote or whose budget was changed. */
 export type CourseExercise = { id: string } | { text: string };
@@ -97,7 +97,7 @@ function pointsAt(value: unknown, place: string): Points {
   const points = objectAt(value, place);
   for (const [id, worth] of Object.entries(points)) {
     if (!isValidPoints(worth)) {
-      throw new ValidationError(`${place}.${id.slice(0, 60)}`, `is not a number from 0 to ${MOST_POINTS}`);
+      throw new ValidationError(`${place}.${id.slice(0, 60)}`, `is not a number from 0 to ${MAX_POINTS}`);
     }
   }
   return points as Points;

@@ -1,7 +1,7 @@
 /** A program with its test and seed: in a link (`#program.2.…`), in a `.program.json`, and in the browser's storage. */
 import type { BadInput, Stamped } from '../engine/protocol';
 import type { GoBuild, Program, ServiceBuild } from '../guests/guest';
-import { MOST_CHARACTERS, programOf } from '../guests/program-files';
+import { MAX_CHARACTERS, programOf } from '../guests/program-files';
 import type { Meanings } from '../engine/playback/variables';
 import { fileOf, LARGEST_PROGRAM_FILE, readFile, type FileFormat, type FileExtras } from './format';
 import { jsonIn } from './fragment';
@@ -106,7 +106,7 @@ const textsAt = (value: unknown, place: string): Record<string, string> =>
   Object.fromEntries(
     Object.entries(objectAt(value, place)).map(([name, text]) => [
       name,
-      textAt(text, `${place}.${name.slice(0, 40)}`, MOST_CHARACTERS),
+      textAt(text, `${place}.${name.slice(0, 40)}`, MAX_CHARACTERS),
     ]),
   );
 

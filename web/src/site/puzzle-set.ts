@@ -12,7 +12,7 @@ export interface PuzzleSet {
 /** The generator's version in new assignments. Stored assignments keep theirs. */
 export const GENERATOR = 2;
 
-export const MOST_PUZZLES = 10;
+export const MAX_PUZZLES = 10;
 
 export const idOfPuzzleSet = ({ generator, question, difficulty, count }: PuzzleSet): string =>
   `puzzles-v${generator}-${question}-${difficulty}-${count}`;

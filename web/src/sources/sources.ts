@@ -73,7 +73,7 @@ const SOURCES: readonly Source[] = [
 
 /** Characters by which a file is recognised. */
 const START = 65_536;
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
 /** Calls `read` for each file. Returns what was wrong with some, since one stray file must not spoil a folder. */
 async function readEach(inputs: readonly Input[], read: (input: Input) => Promise<void>): Promise<string[]> {
@@ -91,8 +91,8 @@ async function readEach(inputs: readonly Input[], read: (input: Input) => Promis
         );
     }
   }
-  return wrong.length > MOST_NAMED
-    ? [...wrong.slice(0, MOST_NAMED), counted(wrong.length - MOST_NAMED, 'more file')]
+  return wrong.length > MAX_NAMED
+    ? [...wrong.slice(0, MAX_NAMED), counted(wrong.length - MAX_NAMED, 'more file')]
     : wrong;
 }
 
@@ -163,7 +163,7 @@ export async function openSources(inputs: readonly Input[], validate: Validate):
     return { ...rest, playback: playbackOfLogs(cluster, rest.report, rest.notes) };
   }
   notes.push(
-    ...leftOut([...others.slice(0, MOST_NAMED).map(({ name }) => `${name}: open it separately`), ...wrong]),
+    ...leftOut([...others.slice(0, MAX_NAMED).map(({ name }) => `${name}: open it separately`), ...wrong]),
   );
   if (scan.streams.length > 0)
     notes.push('There are server logs too: open them separately to see why a leader was lost.');

@@ -37,11 +37,11 @@ let search = 0;
 let look = 0;
 
 /** Max retries while the worker loads the code for inquiries. */
-const MOST_WAITS = 500;
+const MAX_WAITS = 500;
 
 /** Asks the worker, and retries while it is still loading the code for inquiries. */
 export async function inquire(inquiry: Inquiry): Promise<InquiryAnswer | null> {
-  for (let waits = 0; waits < MOST_WAITS; waits++) {
+  for (let waits = 0; waits < MAX_WAITS; waits++) {
     const answer = await ask({ type: 'ask', inquiry });
     if (answer?.type !== 'ask') return null;
     if (answer.answer.ask !== 'loading') return answer.answer;

@@ -21,10 +21,10 @@ export interface CourseTest {
 /** The group of the user's own tests. */
 export const OWN = 'own files';
 
-export const MOST_SEEDS = 1000;
+export const MAX_SEEDS = 1000;
 
 /** More workers than this take memory and gain little. */
-const MOST_WORKERS = 8;
+const MAX_WORKERS = 8;
 
 /** New results are shown at most this often, in ms: nobody can read a table that changes faster. */
 const PACE = 100;
@@ -70,7 +70,7 @@ export const took = signal<{ ms: number; runs: number } | null>(null);
 export const trouble = signal<string | null>(null);
 
 let pool: Pool<CoreWorker> | undefined;
-const workers = (): Pool<CoreWorker> => (pool ??= new Pool(() => new CoreWorker(), MOST_WORKERS));
+const workers = (): Pool<CoreWorker> => (pool ??= new Pool(() => new CoreWorker(), MAX_WORKERS));
 
 /** Starts the long-lived workers and loads the list of tests. */
 export async function prepare(bundled: () => Promise<readonly Bundled[]>): Promise<void> {

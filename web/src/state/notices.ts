@@ -17,7 +17,7 @@ export interface Notice {
 }
 
 /** More notices at once are noise: the oldest one goes. */
-const MOST = 3;
+const MAX_NOTICES = 3;
 
 /** The notices on screen, oldest first. */
 export const notices = signal<Notice[]>([]);
@@ -28,7 +28,7 @@ let lastId = 0;
 export function notify(text: string, tone: Tone = 'info', remedy?: Remedy): number {
   lastId += 1;
   const others = notices.value.filter((notice) => notice.text !== text);
-  notices.value = [...others, { id: lastId, text, tone, remedy }].slice(-MOST);
+  notices.value = [...others, { id: lastId, text, tone, remedy }].slice(-MAX_NOTICES);
   return lastId;
 }
 

@@ -17,7 +17,7 @@ export interface OwnTest {
 const STORAGE_KEY = 'raft-playground.own-tests';
 
 /** Max characters of all tests together, as JSON. Browsers allow about 5 million for the whole site. */
-const MOST = 2_000_000;
+const MAX_CHARACTERS = 2_000_000;
 const LONGEST_NAME = 200;
 
 let numbered = 0;
@@ -80,7 +80,7 @@ function present(): readonly OwnTest[] {
 function set(tests: readonly OwnTest[]): void {
   const written = tests.map((test) => JSON.stringify({ ...test, id: undefined }));
   let first = 0;
-  for (let room = written.join().length; room > MOST && first < tests.length - 1; first++) {
+  for (let room = written.join().length; room > MAX_CHARACTERS && first < tests.length - 1; first++) {
     room -= written[first]!.length + 1;
   }
   ownTests.value = tests.slice(first);
@@ -97,7 +97,7 @@ function look(): string | null {
 function read(json: string | null, known: readonly OwnTest[]): readonly OwnTest[] {
   let found: unknown;
   try {
-    found = JSON.parse((json ?? '').length <= MOST + 2 ? (json ?? '[]') : '[]');
+    found = JSON.parse((json ?? '').length <= MAX_CHARACTERS + 2 ? (json ?? '[]') : '[]');
   } catch {
     return [];
   }

@@ -6,7 +6,7 @@ import { inquire } from './find';
 import { writeStorage, readStorage } from './storage';
 
 const STORAGE_KEY = 'raft-playground.watched';
-const MOST = 20;
+const MAX_WATCHED = 20;
 
 /** The expressions, as they were typed. */
 export const expressions = signal<readonly string[]>(before());
@@ -15,7 +15,7 @@ export const values = signal<ReadonlyMap<string, Valued>>(new Map());
 
 export function watchExpression(text: string): void {
   const now = expressions.value;
-  if (text !== '' && !now.includes(text) && now.length < MOST) set([...now, text]);
+  if (text !== '' && !now.includes(text) && now.length < MAX_WATCHED) set([...now, text]);
 }
 
 export function unwatch(text: string): void {
@@ -30,7 +30,7 @@ function set(texts: readonly string[]): void {
 function before(): string[] {
   try {
     const read = JSON.parse(readStorage(STORAGE_KEY) ?? '[]') as unknown;
-    return Array.isArray(read) ? read.filter((text) => typeof text === 'string').slice(0, MOST) : [];
+    return Array.isArray(read) ? read.filter((text) => typeof text === 'string').slice(0, MAX_WATCHED) : [];
   } catch {
     return [];
   }

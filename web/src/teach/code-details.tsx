@@ -121,7 +121,7 @@ interface SourceProps {
 }
 
 /** A hand-in may have any number of lines, and each numbered one is an element. */
-const MOST_NUMBERED = 5000;
+const MAX_NUMBERED = 5000;
 
 function Source({ name, code, written, marks }: SourceProps) {
   const marked = marks?.failing ?? [];
@@ -147,7 +147,7 @@ function Source({ name, code, written, marks }: SourceProps) {
         ) : null}
       </p>
       <pre ref={box} class="mono" tabIndex={0} role="group" aria-label={name}>
-        {shown.length > MOST_NUMBERED
+        {shown.length > MAX_NUMBERED
           ? code
           : shown.map((number, nth) => {
               const Line = marked.includes(number) ? 'mark' : 'span';

@@ -11,7 +11,7 @@ import { variesByStudent } from '../lessons/answers/task';
 import { nameOf, nameOfStep, ownTexts } from '../share/course';
 import { isJudged, skippedMessage } from '../share/hand-in-files';
 import { spellingsOf } from '../share/salt-spellings';
-import { beginningOf, isSame, MOST_HAND_INS, type Dropped, type Found } from '../panels/dropped';
+import { beginningOf, isSame, MAX_HAND_INS, type Dropped, type Found } from '../panels/dropped';
 import { courseFilesIn, type DroppedCourse } from './course-files';
 import { countsLatest, forgetAccepted } from './grading-choices';
 import { judgeAll } from './judges';
@@ -98,8 +98,8 @@ async function takeFiles(found: Found): Promise<void> {
     await new Promise((resume) => setTimeout(resume));
   });
   // Grading only some of them would give some students too few points.
-  if (new Set([...handIns.keys(), ...files.map(({ name }) => name)]).size > MOST_HAND_INS) {
-    addError(`More than ${count(MOST_HAND_INS)} files, so none were added. Grade them on the command line.`);
+  if (new Set([...handIns.keys(), ...files.map(({ name }) => name)]).size > MAX_HAND_INS) {
+    addError(`More than ${count(MAX_HAND_INS)} files, so none were added. Grade them on the command line.`);
     return;
   }
   const listed = await readMetadata(metadata);

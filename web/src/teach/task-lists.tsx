@@ -6,7 +6,7 @@ import type { Budget } from '../lessons/bundled-exercises';
 import {
   GENERATOR,
   idOfPuzzleSet,
-  MOST_PUZZLES,
+  MAX_PUZZLES,
   puzzleSetOf,
   titleOfPuzzleSet,
   type PuzzleSet,
@@ -145,7 +145,7 @@ export function PuzzleRow({ activity }: RowProps) {
         label="Puzzles"
         value={set.count}
         min={1}
-        max={MOST_PUZZLES}
+        max={MAX_PUZZLES}
         whole
         set={(count) => change({ count })}
       />

@@ -1,7 +1,7 @@
 /** One task in the course form: what to know about it, its points, and a preview on request. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { DEFAULT_POINTS, MOST_POINTS } from '../share/course';
+import { DEFAULT_POINTS, MAX_POINTS } from '../share/course';
 import { NumberField } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { onDemand } from '../ui/on-demand';
@@ -69,7 +69,7 @@ export function TaskRow({ title, about, facts, previewed, choice, remove, graded
             label="Points"
             value={points.value.get(graded) ?? DEFAULT_POINTS}
             min={0}
-            max={MOST_POINTS}
+            max={MAX_POINTS}
             set={(worth) => void (points.value = new Map(points.value).set(graded, worth))}
           />
           {children}

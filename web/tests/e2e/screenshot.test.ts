@@ -16,7 +16,7 @@ const MOMENT = 474.9;
 const GRID = { width: 60, height: 38 };
 /** A cell counts as changed if its brightness (0 to 255) differs by more than this. */
 const TOLERANCE = 24;
-const MOST_OTHER = 0.05;
+const MAX_OTHER = 0.05;
 
 test("the manual's screenshot is up to date", async ({ visit }) => {
   const she = await visit({ panels: '', colorScheme: 'light', painted: true });
@@ -31,7 +31,7 @@ test("the manual's screenshot is up to date", async ({ visit }) => {
   const [before, after] = [await cells(page, readFileSync(PICTURE)), await cells(page, now)];
   const other = before.filter((light, i) => Math.abs(light - after[i]!) > TOLERANCE).length;
   const share = other / before.length;
-  expect(share, 'UPDATE_SCREENSHOT=1 npm run test:e2e draws it anew').toBeLessThan(MOST_OTHER);
+  expect(share, 'UPDATE_SCREENSHOT=1 npm run test:e2e draws it anew').toBeLessThan(MAX_OTHER);
 });
 
 /** Takes screenshots until two in a row match, so fades have ended and panels have caught up. */

@@ -10,14 +10,14 @@ const LAPTOP = { viewport: { width: 1366, height: 768 }, panels: '' };
 const SLOW = { timeout: 120_000 };
 
 /** More presses than the longest list of the page has entries. */
-const MOST_PRESSES = 50;
+const MAX_PRESSES = 50;
 
 const hasFocus = (target: Locator) => target.evaluate((element) => element.matches(':focus'));
 
 async function reaches(target: Locator, key = 'Tab'): Promise<void> {
   await target.waitFor(SLOW);
   for (let presses = 0; !(await hasFocus(target)); presses++) {
-    expect(presses, `presses of ${key} to reach ${String(target)}`).toBeLessThan(MOST_PRESSES);
+    expect(presses, `presses of ${key} to reach ${String(target)}`).toBeLessThan(MAX_PRESSES);
     await target.page().keyboard.press(key);
   }
 }

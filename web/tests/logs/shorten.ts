@@ -2,7 +2,7 @@
 
 /** Of a warning that repeats, this many are kept at each end. */
 const REPEATS = 8;
-const MOST_LINES = 300;
+const MAX_LINES = 300;
 
 const shapeOf = (line: string) =>
   /"level":"(?:warn|error)"|\[(?:WARN|ERROR)\]/.test(line) ? line.replace(/\b\d+|\d+Z/g, '') : undefined;
@@ -16,5 +16,5 @@ export function shortened(log: string): string {
     const shape = shapes[i];
     return shape === undefined || count(shape, 0, i) < REPEATS || count(shape, i + 1) < REPEATS;
   });
-  return `${kept.slice(0, MOST_LINES).join('\n')}\n`;
+  return `${kept.slice(0, MAX_LINES).join('\n')}\n`;
 }

@@ -5,7 +5,7 @@ import { Tape } from '../../src/engine/playback/tape';
 import { variablesAt } from '../../src/engine/playback/views';
 import type { Stamped } from '../../src/engine/protocol';
 import type { Program } from '../../src/guests/guest';
-import { mistakeInStep, MOST_LINES, type Query } from '../../src/guests/probe';
+import { mistakeInStep, MAX_LINES, type Query } from '../../src/guests/probe';
 import { starter } from '../../src/guests/starters';
 import { Replay } from '../../src/program/walk/replay';
 import { causeOf, effectsOf, positionOf, valuesAfter } from '../../src/program/walk/walk-values';
@@ -146,7 +146,7 @@ describe.each([
     expect(calls).toHaveLength(2);
     const [step] = await find({ member: '0000', at: calls[1]!.at });
     expect(step!.isCut).toBe(true);
-    expect(step!.lines).toHaveLength(MOST_LINES);
+    expect(step!.lines).toHaveLength(MAX_LINES);
   });
 
   test('a log cell knows its lines, and a state between two lines is no event', async () => {

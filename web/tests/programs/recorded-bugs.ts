@@ -13,7 +13,7 @@ import { asVariants } from './lab-variants';
 import { writeTestedLab } from './tested-lab';
 
 const RAFT = 'raft/raft.go';
-const MOST_SEEDS = 150;
+const MAX_SEEDS = 150;
 
 export const CORRECT = 'correct';
 const SEEDS_OF_CORRECT = Number(process.env['SEEDS_OF_CORRECT'] ?? 10);
@@ -80,7 +80,7 @@ async function firstReport(
   source: string,
   takesLeads: boolean,
 ): Promise<Reported | undefined> {
-  const lastSeed = name === CORRECT ? SEEDS_OF_CORRECT : MOST_SEEDS;
+  const lastSeed = name === CORRECT ? SEEDS_OF_CORRECT : MAX_SEEDS;
   for (let seed = FIRST_SEEDS[name] ?? 1; seed <= lastSeed; seed++) {
     const run = await binary.run({ test: `Test_${name}`, seed, recording });
     const message = /(panic: |apply error|one\(\d+\) failed).*/.exec(run.output)?.[0] ?? 'the test hangs';

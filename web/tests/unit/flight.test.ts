@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { carries, FLIGHT, flightOf, KIND, MOST_NAMED } from '../../src/engine/protocol';
+import { carries, FLIGHT, flightOf, KIND, MAX_NAMED } from '../../src/engine/protocol';
 import { between, laneBetween, layOut, linkBetween, type Layout } from '../../src/scene/geometry';
 import { heldAt } from '../../src/scene/held';
 import { linkAt, messageAt, REACH, replicaAt } from '../../src/scene/hit';
@@ -175,7 +175,7 @@ describe('names beside the signs', () => {
   ): Written[] => placeLabels(requests, signs(requests), layout, memory);
 
   it('cover neither each other nor another sign nor a circle', () => {
-    const requests = Array.from({ length: MOST_NAMED }, (_, i) =>
+    const requests = Array.from({ length: MAX_NAMED }, (_, i) =>
       request(i, 420 + (i % 4) * 50, 180 + Math.floor(i / 4) * 30),
     );
     const written = place(requests);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { exitIn } from '../../src/guests/go/exits';
 import { overlayOfGo } from '../../src/guests/go/library-patches';
-import { MOST_MEMORY_MB, withMemoryLimit } from '../../src/guests/go/memory';
+import { MAX_MEMORY_MB, withMemoryLimit } from '../../src/guests/go/memory';
 
 test('a Go whose runtime differs is not patched', () => {
   expect(overlayOfGo(() => 'package runtime')).toBeNull();
@@ -58,7 +58,7 @@ const MODULE = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0, 1, 1, 0, 5, 4, 1, 0, 2
 test('the memory of any build ends at the limit', () => {
   const { exports } = new WebAssembly.Instance(new WebAssembly.Module(withMemoryLimit(MODULE)));
   const memory = exports['m'] as WebAssembly.Memory;
-  expect(memory.grow(MOST_MEMORY_MB * 16 - 200)).toBe(200);
+  expect(memory.grow(MAX_MEMORY_MB * 16 - 200)).toBe(200);
   expect(() => memory.grow(1)).toThrow(RangeError);
 });
 
@@ -73,6 +73,6 @@ test('a damaged module is refused, or still has the limit', () => {
         continue;
       }
       for (const memory of Object.values(new WebAssembly.Instance(module).exports) as WebAssembly.Memory[])
-        expect(() => memory.grow(MOST_MEMORY_MB * 16 + 1), `${byte} at ${at}`).toThrow(RangeError);
+        expect(() => memory.grow(MAX_MEMORY_MB * 16 + 1), `${byte} at ${at}`).toThrow(RangeError);
     }
 });

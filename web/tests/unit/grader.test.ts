@@ -12,7 +12,7 @@ import {
   verdict,
   worst,
 } from '../../src/panels/grader/format';
-import { MOST_FINDINGS, NOTHING, withReport, worstTier, type Tally } from '../../src/grading/tally';
+import { MAX_FINDINGS, NOTHING, withReport, worstTier, type Tally } from '../../src/grading/tally';
 
 /** A report that passes, unless the test overrides it. */
 function report(seed: number, change: Partial<GradeReport> = {}): GradeReport {
@@ -81,7 +81,7 @@ describe('a tally', () => {
     const { findings, found } = tallyOf(...all);
     expect(found).toBe(100);
     expect(findings.map(({ seed }) => seed)).toEqual(
-      Array.from({ length: MOST_FINDINGS }, (_, i) => 2 * i + 2),
+      Array.from({ length: MAX_FINDINGS }, (_, i) => 2 * i + 2),
     );
   });
 });

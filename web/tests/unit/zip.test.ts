@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { Zip, ZipDeflate } from 'fflate';
 import { expect, test } from 'vitest';
-import { BadZip, Budget, entriesOf, MOST_UNPACKED, unpack } from '../../src/engine/zip';
+import { BadZip, Budget, entriesOf, MAX_UNPACKED, unpack } from '../../src/engine/zip';
 import { handInsOfZip } from '../../src/share/zipped-hand-ins';
 import { directoryAt, stating, zipOf } from '../zips';
 import { randomBelow, seeds } from './random';
@@ -88,7 +88,7 @@ test('a file that cannot be unpacked says why, and does not block the others', a
 });
 
 test('the limit applies to the stated sizes, and holds if they are understated', async () => {
-  await expect(texts(stating(MOST_UNPACKED + 1, zipOf({ a: 'x' })))).rejects.toThrow(
+  await expect(texts(stating(MAX_UNPACKED + 1, zipOf({ a: 'x' })))).rejects.toThrow(
     'more than the 500 MB limit',
   );
   const zeros = zipOf({ a: new Uint8Array(1_000_000) });

@@ -35,7 +35,7 @@ const OUTBOX: usize = 3;
 const LATENCY: f64 = 100.0;
 
 /// More messages than are ever in flight, so that buffers never move and JavaScript's views stay valid.
-const MOST_IN_FLIGHT: usize = 4_096;
+const MAX_IN_FLIGHT: usize = 4_096;
 
 /// More than a load needs, because growing memory would cost more than the load itself.
 const MEMORY: usize = 256 << 20;
@@ -65,7 +65,7 @@ pub extern "C" fn begin(in_flight: u32, puts: u32, batch_append: u32) {
         free: Vec::new(),
         sent: 0,
         header: [0.0; 12],
-        outbox: Vec::with_capacity(MOST_IN_FLIGHT),
+        outbox: Vec::with_capacity(MAX_IN_FLIGHT),
     };
     // It has no timers, and nobody acts on it.
     under_way.header[NEXT_DEADLINE] = f64::INFINITY;

@@ -15,7 +15,7 @@ use playground_sim::search::renumber::Gone;
 use playground_sim::search::shrink::{Edit, Pass, Shrinkable, change, round_times, undoes};
 
 /// The solution of a step need not work with fewer.
-const FEWEST_REPLICAS: u8 = 3;
+const MIN_REPLICAS: u8 = 3;
 
 /// Steps of 3 keep the timeouts of our replicas, which go by the seed.
 const SEED_STEP: u64 = 3;
@@ -118,7 +118,7 @@ impl Shrinkable for Candidate {
             Action::Host(id, _) => gone.id(id),
             _ => false,
         });
-        (less.schedule.replicas >= FEWEST_REPLICAS && self.schedule.case.is_none()).then_some(less)
+        (less.schedule.replicas >= MIN_REPLICAS && self.schedule.case.is_none()).then_some(less)
     }
 }
 

@@ -13,7 +13,7 @@ use super::result::SearchFinding;
 use super::sighting::{BugKey, Sighting};
 
 /// Shrinking takes seconds for each bug, and the first few are enough to work on.
-const MOST_BUGS: usize = 8;
+const MAX_BUGS: usize = 8;
 
 #[derive(Default)]
 pub struct Known {
@@ -70,7 +70,7 @@ impl Known {
     pub fn is_full(&self) -> bool {
         let is_first =
             |&(nth, bug): &(usize, &BugReport)| !self.bugs().take(nth).any(|one| are_twins(one, bug));
-        self.bugs().enumerate().filter(is_first).count() >= MOST_BUGS
+        self.bugs().enumerate().filter(is_first).count() >= MAX_BUGS
     }
 
     /// Keeps a bug of a new run from claiming a known bug as its consequence, so that the search looks for its own.

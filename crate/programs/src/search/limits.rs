@@ -18,7 +18,7 @@ use super::sighting::Sighting;
 const RUNS: u64 = 8;
 
 /// A test fails by chance now and then. So a finding takes at least this many runs, and half of those that were measured.
-const FEWEST_OVER: usize = 3;
+const MIN_OVER: usize = 3;
 
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -154,7 +154,7 @@ impl Limits {
                 continue;
             };
             let share = format!("{over} of {} {} over", schedules(of), if over == 1 { "is" } else { "are" });
-            if over < FEWEST_OVER || 2 * over < of {
+            if over < MIN_OVER || 2 * over < of {
                 verdict
                     .notes
                     .push(format!("{test} may fail now and then: {share} its limit of {limit}. {cause}"));

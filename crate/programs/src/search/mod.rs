@@ -39,10 +39,10 @@ use shrinking::Shrinking;
 use sighting::{BugKey, Sighting};
 
 /// A shorter search leaves out the limits of the tests, which take as long as some dozens of schedules.
-const FEWEST_SEEDS_FOR_LIMITS: u32 = 100;
+const MIN_SEEDS_FOR_LIMITS: u32 = 100;
 
 /// Once a bug is known, the search draws no more schedules after this many slow ones.
-const MOST_SLOW_SCHEDULES: usize = 3;
+const MAX_SLOW_SCHEDULES: usize = 3;
 
 const WITHOUT_LEADER: &str = "No replica acts as a leader even without faults, so replication, commits and \
     recovery from faults were not searched. On the command line, --all searches on.";
@@ -266,7 +266,7 @@ impl ProgramSearch {
     }
 
     fn wants_limits(&self) -> bool {
-        let is_long = self.stored.is_none() && self.plan.seeds >= FEWEST_SEEDS_FOR_LIMITS;
+        let is_long = self.stored.is_none() && self.plan.seeds >= MIN_SEEDS_FOR_LIMITS;
         self.limits.is_none() && (self.fails_if_slow() || is_long && !self.scope.baseline_fails)
     }
 
@@ -347,7 +347,7 @@ impl ProgramSearch {
         };
         let slow = self.schedules.iter().filter(|outcome| outcome.is_slow).count();
         let is_full = self.known.is_full();
-        let is_spent = is_full || slow >= MOST_SLOW_SCHEDULES && !self.state.findings.is_empty();
+        let is_spent = is_full || slow >= MAX_SLOW_SCHEDULES && !self.state.findings.is_empty();
         match self.waiting.pop_front().filter(|_| !has_enough && !is_full) {
             Some(sighting) => {
                 let needs_tracing = self.known.needs_tracing(&sighting.bug);

@@ -11,10 +11,10 @@ use super::candidate::Candidate;
 use super::sighting::{BugKey, Sighting};
 
 /// Shrinking ends after this many slow runs.
-const MOST_SLOW_RUNS: u32 = 12;
+const MAX_SLOW_RUNS: u32 = 12;
 
 /// Few edits of a schedule that is not robust still fail, so its shrinking also ends after this many steps: some seconds.
-const MOST_STEPS_OF_FRAGILE: u64 = 400_000;
+const MAX_STEPS_OF_FRAGILE: u64 = 400_000;
 
 pub struct Shrinking {
     /// As the search has drawn it.
@@ -41,8 +41,8 @@ impl Shrinking {
     }
 
     pub fn is_spent(&self) -> bool {
-        self.slow_runs == MOST_SLOW_RUNS
-            || !self.drawn.candidate.protocol.style().is_robust && self.steps > MOST_STEPS_OF_FRAGILE
+        self.slow_runs == MAX_SLOW_RUNS
+            || !self.drawn.candidate.protocol.style().is_robust && self.steps > MAX_STEPS_OF_FRAGILE
     }
 
     /// The bug in a smaller schedule, with its place among that run's bugs.

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::scenario::BadInput;
 
-use super::drawing::{MOST_ENTRIES, Puzzle, PuzzleNote};
+use super::drawing::{MAX_ENTRIES, Puzzle, PuzzleNote};
 use super::rules::PuzzleReason;
 
 pub use own::pose;
@@ -146,8 +146,8 @@ pub fn grade_answer(asked: &GeneratedPuzzle, given: &PuzzleAnswer) -> Result<Puz
             grade_winners(puzzle, winners, picked)
         }
         (PuzzleAnswer::Safe { index }, PuzzleAnswer::Safe { index: said }) => {
-            if *said > MOST_ENTRIES {
-                return refuse(format!("index {said} is not allowed: expected 0 to {MOST_ENTRIES}"));
+            if *said > MAX_ENTRIES {
+                return refuse(format!("index {said} is not allowed: expected 0 to {MAX_ENTRIES}"));
             } else if said == index {
                 (1.0, String::new())
             } else if said > index {

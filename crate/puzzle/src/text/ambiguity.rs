@@ -1,6 +1,6 @@
 //! Refuses rows that each pass for a log, but that together suggest another reading. Brackets settle it.
 
-use crate::drawing::LEAST_REPLICAS;
+use crate::drawing::MIN_REPLICAS;
 use crate::scenario::BadInput;
 
 use super::lines::refusal;
@@ -14,7 +14,7 @@ pub struct ReadLine<'a> {
     pub row: Row,
 }
 
-/// Takes at least `LEAST_REPLICAS` lines. `has_other_column` is as in `Header`.
+/// Takes at least `MIN_REPLICAS` lines. `has_other_column` is as in `Header`.
 pub fn check(lines: &[ReadLine<'_>], has_other_column: bool) -> Result<(), BadInput> {
     if let Some(line) = lines.iter().find(|line| may_be_remark(line, lines)) {
         let text = quote(line.text.trim());
@@ -56,21 +56,21 @@ fn may_be_remark(line: &ReadLine<'_>, all: &[ReadLine<'_>]) -> bool {
     if is_numbered(name) {
         let stem = name.trim_end_matches(|last: char| last.is_ascii_digit());
         let alike = names().filter(|other| other.starts_with(stem)).count();
-        return own.len() == 1 && alike == 1 && all.len() > LEAST_REPLICAS;
+        return own.len() == 1 && alike == 1 && all.len() > MIN_REPLICAS;
     }
     let usual = names().filter(|other| is_numbered(other) || is_letter(other) && !is_letter(name)).count();
     // A leader and an even number of followers make a usual cluster.
     let completes_cluster = (is_one_of(name, LEADER) || name == "L") && usual % 2 == 0;
     let has_only_numbers = !own[1..].iter().any(|token| matches!(token, Token::Word(_) | Token::Bracket));
     let is_unusual_log = line.row.log.len() == 1 || !line.row.log.is_sorted();
-    usual >= LEAST_REPLICAS && !completes_cluster && has_only_numbers && is_unusual_log
+    usual >= MIN_REPLICAS && !completes_cluster && has_only_numbers && is_unusual_log
 }
 
 /// "1 2 3", set apart from the other rows by a border or an empty line.
 fn may_start_with_header(lines: &[ReadLine<'_>]) -> bool {
     let Row { name, log, .. } = &lines[0].row;
     name.is_none()
-        && lines.len() > LEAST_REPLICAS
+        && lines.len() > MIN_REPLICAS
         && log.len() > 1
         && log.iter().zip(1..).all(|(&term, index)| term == index)
         && lines[1].number - lines[0].number > lines[2].number - lines[1].number

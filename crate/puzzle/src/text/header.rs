@@ -1,6 +1,6 @@
 //! Tells titles and rows of indexes from logs.
 
-use crate::drawing::LEAST_REPLICAS;
+use crate::drawing::MIN_REPLICAS;
 
 use super::lines::Line;
 use super::row::Row;
@@ -52,7 +52,7 @@ pub fn header(line: &str, below: &[Line]) -> Result<Option<Header>, String> {
         Token::Word(label)
             if (numbers.starts_with(&[1, 2]) || numbers.len() > 2)
                 && Row::read(&own).is_ok()
-                && below.len() >= LEAST_REPLICAS
+                && below.len() >= MIN_REPLICAS
                 && may_be_header(label, numbers.len(), below) =>
         {
             return Err(format!(
@@ -109,7 +109,7 @@ pub fn may_name_columns(title: &[Token<'_>], below: &[Line]) -> bool {
     let is_name =
         |token: &Token<'_>| matches!(token, Token::Word(word) if !word.starts_with(char::is_lowercase));
     let rows = || below.iter().map(|(_, line)| tokens(line));
-    title.len() >= LEAST_REPLICAS
+    title.len() >= MIN_REPLICAS
         && title.iter().all(is_name)
         && rows().all(|row| matches!(row[..], [Token::Number(_), ..]))
         && rows().map(|row| row.len()).max() == Some(title.len())

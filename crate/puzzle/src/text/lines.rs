@@ -6,7 +6,7 @@ use super::tokens::{Token, has_status, is_blank, quote, tokens};
 use super::vocabulary::is_usual_name;
 
 /// The most lines that say something. A table with a column per replica has 13.
-const MOST_LINES: usize = 100;
+const MAX_LINES: usize = 100;
 
 /// A line's number in the original text, and what it says.
 pub type Line = (usize, String);
@@ -35,8 +35,8 @@ impl Text {
             if !is_decoration(&line) {
                 text.lines.push((number, line));
             }
-            if text.lines.len() > MOST_LINES {
-                return Err(refusal(number, format!("the limit is {MOST_LINES} lines")));
+            if text.lines.len() > MAX_LINES {
+                return Err(refusal(number, format!("the limit is {MAX_LINES} lines")));
             }
         }
         // An object in JSON or Python, with the names as its keys.
@@ -49,7 +49,7 @@ impl Text {
         if let [(number, line)] = &text.lines[..] {
             let end = if line.contains(';') { ';' } else { ']' };
             let parts = line.split_inclusive(end).filter(|part| !tokens(part).is_empty());
-            text.lines = parts.take(MOST_LINES).map(|part| (*number, part.to_owned())).collect();
+            text.lines = parts.take(MAX_LINES).map(|part| (*number, part.to_owned())).collect();
         }
         Ok(text)
     }

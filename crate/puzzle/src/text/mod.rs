@@ -15,7 +15,7 @@ mod vocabulary;
 
 use crate::scenario::BadInput;
 
-use super::drawing::{LEAST_REPLICAS, MOST_REPLICAS, MOST_TERMS, Puzzle};
+use super::drawing::{MAX_REPLICAS, MAX_TERMS, MIN_REPLICAS, Puzzle};
 
 use ambiguity::ReadLine;
 use header::{header, is_title, may_name_columns};
@@ -70,9 +70,9 @@ pub fn read_with_notes(text: &str) -> Result<(Puzzle, Vec<String>), BadInput> {
     table::rewrite(&mut text)?;
     entries::rewrite(&mut text)?;
     let puzzle = read_rows(&mut text)?;
-    if puzzle.size() < LEAST_REPLICAS {
+    if puzzle.size() < MIN_REPLICAS {
         let message = format!(
-            "a puzzle needs {LEAST_REPLICAS} to {MOST_REPLICAS} logs, and this text has {}. Write one log per line, like \
+            "a puzzle needs {MIN_REPLICAS} to {MAX_REPLICAS} logs, and this text has {}. Write one log per line, like \
              \"S1: 1 1 2\", with \"-\" for an empty log and \"?\" for an unknown one",
             puzzle.size(),
         );
@@ -135,7 +135,7 @@ fn read_rows(Text { lines, notes, no_later_term }: &mut Text) -> Result<Puzzle, 
         row.add_to(&mut puzzle).map_err(refusal)?;
         read_lines.push(ReadLine { number: *number, text: line, row });
     }
-    if puzzle.size() >= LEAST_REPLICAS {
+    if puzzle.size() >= MIN_REPLICAS {
         ambiguity::check(&read_lines, has_other_column)?;
     }
     if has_current_terms {
@@ -150,7 +150,7 @@ fn refuse_joined_digits(puzzle: &Puzzle, lines: &[Line]) -> Result<(), BadInput>
     let digits = highest.to_string();
     let has_separate_entries =
         puzzle.longest() > 1 && puzzle.known().all(|(_, log)| log.is_sorted() || log[0] != 111);
-    if has_separate_entries || highest <= MOST_TERMS || digits.contains('0') {
+    if has_separate_entries || highest <= MAX_TERMS || digits.contains('0') {
         return Ok(());
     }
     match lines.iter().find(|(_, line)| tokens(line).contains(&Token::Number(&digits))) {

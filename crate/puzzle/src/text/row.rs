@@ -1,6 +1,6 @@
 //! Reads one replica from one line.
 
-use crate::drawing::{MOST_REPLICAS, Puzzle, PuzzleLeader, PuzzleReplica, check_term, default_name};
+use crate::drawing::{MAX_REPLICAS, Puzzle, PuzzleLeader, PuzzleReplica, check_term, default_name};
 
 use super::tokens::{Token, quote};
 use super::vocabulary::{CURRENT_TERM, DOWN, FILLERS, LEADER, REPLICA};
@@ -137,8 +137,8 @@ impl Row {
 
     pub fn add_to(&self, puzzle: &mut Puzzle) -> Result<(), String> {
         let nth = puzzle.size();
-        if nth == MOST_REPLICAS {
-            return Err(format!("this is log number {}, and the limit is {MOST_REPLICAS} replicas", nth + 1));
+        if nth == MAX_REPLICAS {
+            return Err(format!("this is log number {}, and the limit is {MAX_REPLICAS} replicas", nth + 1));
         }
         let name = self.name.clone().unwrap_or_else(|| default_name(nth));
         let replica =

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::drawing::LEAST_REPLICAS;
+use crate::drawing::MIN_REPLICAS;
 use crate::scenario::BadInput;
 
 use super::lines::{Line, Text, refusal};
@@ -137,9 +137,7 @@ impl Table {
             let first = tokens(text_at(row, 0));
             first.iter().any(|token| matches!(token, Token::Word(_)) && token.as_term().is_none())
         };
-        self.headings.len() >= LEAST_REPLICAS
-            && names.iter().all(is_name)
-            && !starts_with_name(&self.rows[0].1)
+        self.headings.len() >= MIN_REPLICAS && names.iter().all(is_name) && !starts_with_name(&self.rows[0].1)
     }
 
     fn columns_as_logs(&self) -> Result<Vec<Line>, BadInput> {

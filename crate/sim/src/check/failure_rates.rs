@@ -7,10 +7,10 @@
 const SIGNIFICANCE: f64 = 0.01;
 
 /// Even if the test always failed before, a pass or two should not read as a fix.
-const FEWEST_RUNS: u64 = 10;
+const MIN_RUNS: u64 = 10;
 
 /// The most runs that we recommend. The command line allows no more.
-const MOST_RUNS: u64 = 1_000_000;
+const MAX_RUNS: u64 = 1_000_000;
 
 /// The runs of one test on one version of the code.
 #[derive(Clone, Copy, Debug)]
@@ -56,7 +56,7 @@ impl Counts {
 
 /// A verdict holds however the undecided runs would have ended.
 pub fn compare(before: Counts, after: Counts) -> Change {
-    if after.runs() >= FEWEST_RUNS && is_clearly_higher(before.lowest_rate(), after.highest_rate()) {
+    if after.runs() >= MIN_RUNS && is_clearly_higher(before.lowest_rate(), after.highest_rate()) {
         Change::FailsLessOften
     } else if is_clearly_higher(after.lowest_rate(), before.highest_rate()) {
         Change::FailsMoreOften
@@ -69,11 +69,11 @@ pub fn compare(before: Counts, after: Counts) -> Change {
 
 fn passing_runs_needed(before: Rate) -> Option<u32> {
     let is_enough = |runs| is_clearly_higher(before, Rate { failures: 0, runs });
-    if !is_enough(MOST_RUNS) {
+    if !is_enough(MAX_RUNS) {
         return None;
     }
-    let mut too_few = FEWEST_RUNS - 1;
-    let mut enough = MOST_RUNS;
+    let mut too_few = MIN_RUNS - 1;
+    let mut enough = MAX_RUNS;
     while enough - too_few > 1 {
         let middle = too_few + (enough - too_few) / 2;
         if is_enough(middle) {

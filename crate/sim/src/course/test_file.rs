@@ -5,7 +5,7 @@
 
 use crate::raft::Micros;
 use crate::scenario::{
-    self, BadInput, GraderVersion, Item, Json, MOST_PACKETS, NetworkSettings, Object, Scenario, Timed, Unit,
+    self, BadInput, GraderVersion, Item, Json, MAX_PACKETS, NetworkSettings, Object, Scenario, Timed, Unit,
     Workload, course_event, in_order, plain,
 };
 use crate::sim::Action;
@@ -113,8 +113,8 @@ impl TestFile {
 fn read_run(object: &mut Object<'_>) -> Result<Scenario, BadInput> {
     let seconds = object.need("lifetime")?.whole(5, LONGEST)?;
     let lifetime = Micros(seconds * 1_000_000);
-    let replicas = object.need("replicas")?.whole(3, scenario::MOST_REPLICAS.into())? as u8;
-    let requests = object.need("requests")?.whole(0, MOST_PACKETS)?;
+    let replicas = object.need("replicas")?.whole(3, scenario::MAX_REPLICAS.into())? as u8;
+    let requests = object.need("requests")?.whole(0, MAX_PACKETS)?;
     let mut wait = |key, default| match object.get(key) {
         Some(item) => item.time(Unit::S, Micros::ZERO, lifetime),
         None => Ok(Micros::from_millis(default)),
@@ -124,7 +124,7 @@ fn read_run(object: &mut Object<'_>) -> Result<Scenario, BadInput> {
     let mix = object.read("mix", scenario::share)?.unwrap_or(0.8);
     let loss = object.read("drops", scenario::share)?.unwrap_or(0.0);
     let max_packets = match object.get("max_packets") {
-        Some(item) => item.whole(requests, MOST_PACKETS)?,
+        Some(item) => item.whole(requests, MAX_PACKETS)?,
         None => default_max_packets(requests)?,
     };
     let mut scenario = Scenario {
@@ -236,11 +236,11 @@ mod tests {
     use crate::course::read_any;
     use crate::sim::CourseEvent;
 
-    const LEAST: &str = r#""lifetime": 30, "replicas": 5, "requests": 500"#;
+    const REQUIRED_KEYS: &str = r#""lifetime": 30, "replicas": 5, "requests": 500"#;
 
     /// A test file with the required keys, and these.
     fn with(keys: &str) -> String {
-        if keys.is_empty() { format!("{{{LEAST}}}") } else { format!("{{{LEAST}, {keys}}}") }
+        if keys.is_empty() { format!("{{{REQUIRED_KEYS}}}") } else { format!("{{{REQUIRED_KEYS}, {keys}}}") }
     }
 
     fn read(text: &str) -> TestFile {

@@ -10,7 +10,7 @@ const FIELDS: [&str; 6] = ["src", "dst", "leader", "type", "MID", "value"];
 
 /// How deep lists and objects may be nested. Python gives up at its recursion limit of 1,000, and the grader's own
 /// calls use some of that.
-const DEEPEST: usize = 980;
+const MAX_DEPTH: usize = 980;
 
 /// What the grader reads from a datagram.
 #[derive(Debug, PartialEq)]
@@ -136,7 +136,7 @@ impl Scanner<'_> {
                 self.at += 1;
                 self.skip_space();
                 if !self.eats(closing) {
-                    if open.len() >= DEEPEST {
+                    if open.len() >= MAX_DEPTH {
                         return Err("this is nested too deeply for Python");
                     }
                     open.push(closing);

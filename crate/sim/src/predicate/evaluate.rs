@@ -7,7 +7,7 @@ use crate::sim::{Cluster, Record, Replica, What};
 
 use super::expression::{Expr, Order, Quantifier};
 use super::field::{Field, Many, OfHost, Pair, Whole};
-use super::parse::MOST_NAMES;
+use super::parse::MAX_NAMES;
 use super::value::Value;
 use super::wording::Quote;
 
@@ -23,12 +23,12 @@ pub struct Sight<'a> {
 }
 
 /// The replicas bound by quantifiers, outermost first.
-pub(super) type Named = [NodeId; MOST_NAMES];
+pub(super) type Named = [NodeId; MAX_NAMES];
 
 impl Expr {
     /// Its value, given the state of its temporal operators.
     pub(super) fn worth(&self, sight: &Sight<'_>, memory: &[bool]) -> Value {
-        self.value(sight, memory, &mut [NodeId(0); MOST_NAMES], 0)
+        self.value(sight, memory, &mut [NodeId(0); MAX_NAMES], 0)
     }
 
     /// Its value, with these replicas bound to names.

@@ -9,11 +9,11 @@ use crate::scenario::BadInput;
 use super::evaluate::{Named, Sight};
 use super::expression::{Expr, Lasting, Place};
 use super::lexer::wrong;
-use super::parse::{MOST_NAMES, Parser, Read};
+use super::parse::{MAX_NAMES, Parser, Read};
 use super::value::Kind;
 
 /// Max names bound around a temporal operator. It keeps state for each combination of them.
-const MOST_REMEMBERED: usize = 2;
+const MAX_REMEMBERED: usize = 2;
 
 impl Parser {
     /// Parses an expression, optionally followed by `then` and another.
@@ -35,9 +35,9 @@ impl Parser {
 
     /// Reserves `bits` of state for each combination of the replicas bound here.
     fn remember(&mut self, column: usize, bits: usize) -> Result<Place, BadInput> {
-        if self.names.len() > MOST_REMEMBERED {
+        if self.names.len() > MAX_REMEMBERED {
             let message =
-                format!("ever, never, always and then allow at most {MOST_REMEMBERED} names around them");
+                format!("ever, never, always and then allow at most {MAX_REMEMBERED} names around them");
             return Err(wrong(column, message));
         }
         let place = Place(self.memory);
@@ -66,7 +66,7 @@ pub(super) fn looks_back(column: usize) -> BadInput {
 impl Expr {
     /// Updates the state with the current moment.
     pub(super) fn remember(&self, sight: &Sight<'_>, memory: &mut [bool]) {
-        self.take_in(sight, memory, &mut [NodeId(0); MOST_NAMES], 0);
+        self.take_in(sight, memory, &mut [NodeId(0); MAX_NAMES], 0);
     }
 
     fn take_in(&self, sight: &Sight<'_>, memory: &mut [bool], named: &mut Named, names: usize) {

@@ -14,9 +14,9 @@ use super::value::{Kind, Value};
 use super::wording::Quote;
 
 /// Max nesting depth.
-const DEEPEST: usize = 40;
+const MAX_DEPTH: usize = 40;
 /// Max names bound at once. Each multiplies the cost by the number of replicas.
-pub(super) const MOST_NAMES: usize = 3;
+pub(super) const MAX_NAMES: usize = 3;
 
 pub(super) const ROLES: [Role; 4] = [Role::Follower, Role::PreCandidate, Role::Candidate, Role::Leader];
 
@@ -83,8 +83,8 @@ impl Parser {
 
     /// Parses an expression that extends as far right as possible.
     pub(super) fn sentence(&mut self, expected: Option<Kind>) -> Read {
-        if self.depth == DEEPEST {
-            return Err(wrong(self.column(), format!("expressions nest at most {DEEPEST} levels deep")));
+        if self.depth == MAX_DEPTH {
+            return Err(wrong(self.column(), format!("expressions nest at most {MAX_DEPTH} levels deep")));
         }
         self.depth += 1;
         let read = self.sequence(expected);
@@ -127,7 +127,7 @@ impl Parser {
             return self.comparison(expected);
         }
         self.advance();
-        if self.depth == DEEPEST {
+        if self.depth == MAX_DEPTH {
             return self.sentence(None);
         }
         self.depth += 1;
@@ -437,8 +437,8 @@ impl Parser {
                 format!("{name} cannot be a name: use a capitalized one that is not taken, such as S or A"),
             ));
         }
-        if self.names.len() == MOST_NAMES {
-            return Err(wrong(column, format!("at most {MOST_NAMES} names are allowed at once")));
+        if self.names.len() == MAX_NAMES {
+            return Err(wrong(column, format!("at most {MAX_NAMES} names are allowed at once")));
         }
         self.names.push(name.clone());
         Ok(name)

@@ -7,7 +7,7 @@ use super::read_limits as limits;
 use super::read_object::{Item, Object};
 
 /// The maximum number of captions.
-const MOST_CAPTIONS: usize = 50;
+const MAX_CAPTIONS: usize = 50;
 
 /// The maximum length of a caption in characters.
 const LONGEST_CAPTION: usize = 280;
@@ -36,8 +36,8 @@ pub enum Cue {
 /// Reads the captions, in the order in which they appear.
 pub(super) fn captions(list: Item<'_>) -> Result<Vec<Caption>, BadInput> {
     let items = list.items()?;
-    if items.len() > MOST_CAPTIONS {
-        let message = format!("{} captions are not allowed: at most {MOST_CAPTIONS}", items.len());
+    if items.len() > MAX_CAPTIONS {
+        let message = format!("{} captions are not allowed: at most {MAX_CAPTIONS}", items.len());
         return Err(list.complaint(message));
     }
     let mut captions = Vec::new();

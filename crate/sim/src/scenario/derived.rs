@@ -39,9 +39,11 @@ pub fn checked<'de, D: Deserializer<'de>, T, U: From<T>>(
     read(Item::root(&json, "")).map(U::from).map_err(|bad| de::Error::custom(&bad.message))
 }
 
-/// For `deserialize_with`: a string of at most `MOST` characters.
-pub fn prose<'de, D: Deserializer<'de>, T: From<String>, const MOST: usize>(text: D) -> Result<T, D::Error> {
-    checked(text, |item| read_limits::prose(item, MOST))
+/// For `deserialize_with`: a string of at most `MAX_CHARACTERS` characters.
+pub fn prose<'de, D: Deserializer<'de>, T: From<String>, const MAX_CHARACTERS: usize>(
+    text: D,
+) -> Result<T, D::Error> {
+    checked(text, |item| read_limits::prose(item, MAX_CHARACTERS))
 }
 
 /// An error on its way out of a derived reader. The innermost value that it passes becomes its place.

@@ -41,8 +41,14 @@ pub(crate) use read::grader_version;
 pub(crate) use read::sort_by_time;
 pub use read::{in_order, read_raft, read_timed};
 pub use read_action::{course_event, course_event_name, op, read_action};
+/// The name of [`MAX_CLIENTS`] in earlier releases.
+pub use read_limits::MAX_CLIENTS as MOST_CLIENTS;
+/// The name of [`MAX_PACKETS`] in earlier releases.
+pub use read_limits::MAX_PACKETS as MOST_PACKETS;
+/// The name of [`MAX_REPLICAS`] in earlier releases.
+pub use read_limits::MAX_REPLICAS as MOST_REPLICAS;
 pub use read_limits::{
-    Cast, GREATEST_INTEGER, MOST_CLIENTS, MOST_PACKETS, MOST_REPLICAS, clients, election_timeout, heartbeat,
+    Cast, GREATEST_INTEGER, MAX_CLIENTS, MAX_PACKETS, MAX_REPLICAS, clients, election_timeout, heartbeat,
     prose, reads, replicas, rule, seed, sessions_kept, share,
 };
 pub use read_object::{Item, Object, Unit, plain, written};

@@ -7,7 +7,7 @@ use super::bad_input::BadInput;
 use super::captions::{captions, predicate};
 use super::json::Json;
 use super::read_action::action;
-use super::read_limits::{self as limits, Cast, LATEST, MOST_PACKETS};
+use super::read_limits::{self as limits, Cast, LATEST, MAX_PACKETS};
 use super::read_object::{Item, Object, Unit};
 use super::{GraderVersion, Scenario, Timed, Workload};
 
@@ -125,7 +125,7 @@ pub fn read_raft(mut object: Object<'_>, raft: &mut raft::Settings) -> Result<()
 }
 
 fn course_workload(mut object: Object<'_>) -> Result<(Workload, GraderVersion), BadInput> {
-    let max_packets = object.need("max_packets")?.whole(0, MOST_PACKETS)?;
+    let max_packets = object.need("max_packets")?.whole(0, MAX_PACKETS)?;
     let workload = Workload::Course {
         requests: object.need("requests")?.whole(0, max_packets)?,
         mix: limits::share(object.need("mix")?)?,

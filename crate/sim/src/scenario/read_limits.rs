@@ -12,22 +12,22 @@ use super::read_object::{Item, Object, Unit, shown};
 pub(super) const LATEST: Micros = Micros(1_000_000_000_000);
 
 /// The upper limit of `max_packets` in a course workload.
-pub const MOST_PACKETS: u64 = 900_000;
+pub const MAX_PACKETS: u64 = 900_000;
 
 /// The greatest integer that JavaScript and JSON hold exactly.
 pub const GREATEST_INTEGER: u64 = (1 << 53) - 1;
 
 /// Max replicas in a cluster.
-pub const MOST_REPLICAS: u8 = 21;
+pub const MAX_REPLICAS: u8 = 21;
 
 /// Max clients: one per letter of the alphabet.
-pub const MOST_CLIENTS: u8 = 26;
+pub const MAX_CLIENTS: u8 = 26;
 
 /// How many replicas a cluster has.
 ///
 /// # Errors If it is out of range.
 pub fn replicas(item: Item<'_>) -> Result<u8, BadInput> {
-    Ok(item.whole(1, MOST_REPLICAS.into())? as u8)
+    Ok(item.whole(1, MAX_REPLICAS.into())? as u8)
 }
 
 /// Reads a list of replica names, or a count that means the first replicas.
@@ -47,7 +47,7 @@ pub(super) fn voters(item: Item<'_>, replicas: u8) -> Result<NodeSet, BadInput> 
 ///
 /// # Errors If it is out of range.
 pub fn clients(item: Item<'_>) -> Result<u8, BadInput> {
-    Ok(item.whole(0, MOST_CLIENTS.into())? as u8)
+    Ok(item.whole(0, MAX_CLIENTS.into())? as u8)
 }
 
 /// The seed of a run.

@@ -18,7 +18,7 @@ const LONGEST_LIST: usize = 100_000;
 const DECIMALS: f64 = 1e9;
 
 /// The maximum number of warnings. Further ones would say nothing new.
-const MOST_WARNINGS: usize = 20;
+const MAX_WARNINGS: usize = 20;
 
 /// How many characters of a refused value an error message shows.
 const SHOWN: usize = 40;
@@ -337,7 +337,7 @@ impl<'a> Object<'a> {
 
     /// Finishes an object in which unknown keys only cause a warning.
     pub fn finish_with_warning(self, warnings: &mut Vec<String>) {
-        if let Some(key) = self.unknown().next().filter(|_| warnings.len() < MOST_WARNINGS) {
+        if let Some(key) = self.unknown().next().filter(|_| warnings.len() < MAX_WARNINGS) {
             let more = if self.unknown().count() > 1 { ", along with others" } else { "" };
             let place = self.item.place();
             warnings.push(format!("{place}: the unknown key {} is ignored{more}", shown(key)));

@@ -30,10 +30,10 @@ use shrink_scenario::Candidate;
 pub const PATIENCE: Micros = AGREEMENT_TIME_LIMIT;
 
 /// A run that needs more events than this is only judged up to there.
-const MOST_EVENTS: usize = 300_000;
+const MAX_EVENTS: usize = 300_000;
 
 /// The same for the steps of the linearizability check.
-const MOST_STEPS: u64 = 5_000;
+const MAX_STEPS: u64 = 5_000;
 
 /// Which clusters a search tries.
 #[derive(Clone, Copy, Debug)]
@@ -197,7 +197,7 @@ pub fn fault_in_extended(scenario: &ExtendedScenario, must_agree: bool) -> Optio
     let calm = scenario.script.last().map_or(Micros::ZERO, Scripted::at);
     let mut run = Run::extended(scenario, Checker::default());
     let mut has_ended = false;
-    for _ in 0..MOST_EVENTS {
+    for _ in 0..MAX_EVENTS {
         has_ended = !run.step();
         if let Some(violation) = run.watcher.violation() {
             let broken = Broken::Invariant(violation.invariant);
@@ -224,7 +224,7 @@ pub fn fault_in_extended(scenario: &ExtendedScenario, must_agree: bool) -> Optio
 
 fn misplaced_answer(cluster: &Cluster) -> Option<Fault> {
     let history = History::of(cluster.clients());
-    let report = check(&history, Model::Store, MOST_STEPS);
+    let report = check(&history, Model::Store, MAX_STEPS);
     let key = report.keys.iter().find(|key| key.verdict == HistoryVerdict::NotLinearizable)?;
     let operation = &history.operations[*key.misplaced.first()?];
     let (client, call, key) = (operation.client.as_str(), operation.call.name(), operation.key.as_str());

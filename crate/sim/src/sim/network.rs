@@ -7,7 +7,7 @@ use crate::raft::{Micros, NodeId, NodeSet};
 use super::action::{Action, Link};
 use super::address::Address;
 use super::envelope::Outcome;
-use crate::scenario::{MOST_CLIENTS, NetworkSettings};
+use crate::scenario::{MAX_CLIENTS, NetworkSettings};
 
 /// Decides what happens to each message when it is sent. All randomness comes from the seed.
 #[derive(Clone, Debug)]
@@ -21,7 +21,7 @@ pub struct Network {
 }
 
 /// How many addresses have numbers: see [`Address::number`].
-const ADDRESS_COUNT: usize = Address::CLIENT_BASE as usize + MOST_CLIENTS as usize;
+const ADDRESS_COUNT: usize = Address::CLIENT_BASE as usize + MAX_CLIENTS as usize;
 
 /// What happens to a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

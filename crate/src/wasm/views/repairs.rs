@@ -10,7 +10,7 @@ use crate::sim::{Address, Body, Cluster};
 use crate::wasm::packed::{number, time};
 
 /// How many removed entries are kept to be shown.
-const MOST_REMOVED: usize = 24;
+const MAX_REMOVED: usize = 24;
 
 /// What one follower has done in its latest repair.
 #[derive(Clone, Default)]
@@ -64,7 +64,7 @@ impl Repairs {
             } => *repair = Repair { previous, ..next_step },
             Event::Truncated { from, last } => {
                 *repair = Repair { previous: from.previous(), removed: Some((from, last)), ..next_step };
-                for entry in replica.last_removed().take(MOST_REMOVED) {
+                for entry in replica.last_removed().take(MAX_REMOVED) {
                     repair.removed_entries.push(entry.clone());
                 }
             }

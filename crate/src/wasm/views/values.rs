@@ -9,7 +9,7 @@ use crate::sim::{Address, Body, ClientId, Cluster, Envelope, Exchange, Replica, 
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Moment;
 
-const MOST_KEYS: usize = 3;
+const MAX_KEYS: usize = 3;
 
 /// How many of the latest operations are searched for keys.
 const LOOK_BACK: usize = 64;
@@ -20,10 +20,10 @@ pub(super) fn recent_keys(cluster: &Cluster) -> Vec<&Text> {
     let history = cluster.clients().history();
     let mut keys = Vec::new();
     let mut add = |key| {
-        if keys.len() < MOST_KEYS && !keys.contains(&key) {
+        if keys.len() < MAX_KEYS && !keys.contains(&key) {
             keys.push(key);
         }
-        keys.len() == MOST_KEYS
+        keys.len() == MAX_KEYS
     };
     for place in (history.len().saturating_sub(LOOK_BACK)..history.len()).rev() {
         let Some(exchange) = history.get(place) else { continue };
@@ -34,7 +34,7 @@ pub(super) fn recent_keys(cluster: &Cluster) -> Vec<&Text> {
         }
     }
     for replica in cluster.replicas() {
-        for (key, _) in replica.store().iter().take(MOST_KEYS) {
+        for (key, _) in replica.store().iter().take(MAX_KEYS) {
             add(key);
         }
     }

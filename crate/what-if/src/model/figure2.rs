@@ -8,7 +8,7 @@ use crate::rules::lines::Line;
 use super::handler::{Handler, Impossible};
 use super::state::WhatIfRole::{Candidate, Follower, Leader};
 use super::state::WhatIfRpcName::{AppendEntries, RequestVote};
-use super::state::{Entry, HIGHEST_VALUE, LONGEST_LOG, Log, Loss, MOST_REPLICAS, Replica, Reply, Rpc, id};
+use super::state::{Entry, HIGHEST_VALUE, LONGEST_LOG, Log, Loss, MAX_REPLICAS, Replica, Reply, Rpc, id};
 
 /// "State" and "All Servers".
 impl Handler<'_> {
@@ -241,8 +241,8 @@ impl Handler<'_> {
     fn become_leader(&mut self) {
         let next_index = self.number(Line::ElectedNext);
         self.values.set(Variable::NextIndex, next_index);
-        self.own().next_index = [next_index; MOST_REPLICAS];
-        self.own().match_index = [self.number(Line::ElectedMatch); MOST_REPLICAS];
+        self.own().next_index = [next_index; MAX_REPLICAS];
+        self.own().match_index = [self.number(Line::ElectedMatch); MAX_REPLICAS];
         self.own().role = Leader;
         self.advance_commit();
     }

@@ -9,7 +9,7 @@ use super::state::{SIZES, SLOTS};
 
 /// Raise this if a stored change or move would play differently, and keep the old behavior for old ones.
 pub const VERSION: u32 = 1;
-pub const MOST_MOVES: usize = 200;
+pub const MAX_MOVES: usize = 200;
 
 /// Replicas count from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -127,8 +127,8 @@ impl WhatIfGame {
     /// Checks the game against the limits, which the model relies on, and reads its change.
     pub(crate) fn checked_rules(&self) -> Result<Rules, BadInput> {
         check_size(self.replicas)?;
-        if self.moves.len() > MOST_MOVES {
-            return Err(BadInput::new("moves".into(), format!("a run can have at most {MOST_MOVES} moves")));
+        if self.moves.len() > MAX_MOVES {
+            return Err(BadInput::new("moves".into(), format!("a run can have at most {MAX_MOVES} moves")));
         }
         for (nth, one) in self.moves.iter().enumerate() {
             if let Some(message) = one.mistake(self.replicas) {

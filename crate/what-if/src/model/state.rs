@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 use serde::Serialize;
 
-pub const MOST_REPLICAS: usize = 5;
-pub const SIZES: RangeInclusive<usize> = 3..=MOST_REPLICAS;
+pub const MAX_REPLICAS: usize = 5;
+pub const SIZES: RangeInclusive<usize> = 3..=MAX_REPLICAS;
 pub const LONGEST_LOG: i32 = 16;
 /// The number of messages that the network can hold back.
 pub const SLOTS: u8 = 3;
@@ -99,8 +99,8 @@ pub struct Replica {
     pub last_applied: i32,
     /// One bit for each replica whose vote this candidate has counted.
     pub voters: u8,
-    pub next_index: [i32; MOST_REPLICAS],
-    pub match_index: [i32; MOST_REPLICAS],
+    pub next_index: [i32; MAX_REPLICAS],
+    pub match_index: [i32; MAX_REPLICAS],
     pub is_down: bool,
     /// The model has no clock. `search::recovery` has one, and clears this flag.
     pub resets_timer: bool,
@@ -161,7 +161,7 @@ pub struct Loss {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cluster {
     pub size: usize,
-    pub replicas: [Replica; MOST_REPLICAS],
+    pub replicas: [Replica; MAX_REPLICAS],
     pub held: [Option<Rpc>; SLOTS as usize],
     pub writes: u16,
     /// The first entry that any replica applied at each index, and that replica.

@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use crate::scenario::BadInput;
 
-use super::model::moves::{MOST_MOVES, WhatIfGame, WhatIfMove};
+use super::model::moves::{MAX_MOVES, WhatIfGame, WhatIfMove};
 use super::model::state::Cluster;
 use super::rules::Rules;
 
@@ -75,6 +75,6 @@ pub fn replay(rules: &Rules, size: usize, moves: &[WhatIfMove]) -> WhatIfRun {
             state: WhatIfState::new(&cluster, quorums.clone()),
         });
     }
-    let options = if moves.len() < MOST_MOVES { options::options(rules, &cluster) } else { Vec::new() };
+    let options = if moves.len() < MAX_MOVES { options::options(rules, &cluster) } else { Vec::new() };
     WhatIfRun { start, steps, options, loss: WhatIfLoss::of(&cluster) }
 }

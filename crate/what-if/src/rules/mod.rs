@@ -19,7 +19,7 @@ use parse::{Mistake, mistake, parse, suggestion};
 
 /// In characters, including comments.
 pub const LONGEST_CHANGE: usize = 20_000;
-const MOST_ERRORS: usize = 30;
+const MAX_ERRORS: usize = 30;
 
 /// Figure 2 with a change.
 #[derive(Clone)]
@@ -150,7 +150,7 @@ impl Rules {
             return (rules, vec![WhatIfError::new(text, Mistake { span: 0..0, message })]);
         }
         let mistakes = assignments(text).into_iter().filter_map(|span| rules.assign(text, span).err());
-        let errors = mistakes.take(MOST_ERRORS).map(|one| WhatIfError::new(text, one)).collect();
+        let errors = mistakes.take(MAX_ERRORS).map(|one| WhatIfError::new(text, one)).collect();
         (rules, errors)
     }
 

@@ -7,7 +7,7 @@ use super::lines::Definition;
 
 /// In characters. This also bounds the time that an evaluation takes.
 pub const LONGEST_EXPRESSION: usize = 300;
-pub const DEEPEST_NESTING: usize = 32;
+pub const MAX_NESTING: usize = 32;
 pub const LARGEST_NUMBER: i32 = 10_000;
 
 /// Names that people know from the paper or from their own code, and how to write them here.
@@ -193,8 +193,8 @@ impl<'a> Parser<'a> {
     /// Takes an operand, and all operators after it that bind more tightly than `above`.
     fn expression(&mut self, above: Precedence) -> Result<Typed, Mistake> {
         let first = self.peek().1;
-        if self.depth > DEEPEST_NESTING {
-            return mistake(first, format!("An expression can nest at most {DEEPEST_NESTING} levels deep."));
+        if self.depth > MAX_NESTING {
+            return mistake(first, format!("An expression can nest at most {MAX_NESTING} levels deep."));
         }
         self.depth += 1;
         let (expression, kind) = self.operand()?;

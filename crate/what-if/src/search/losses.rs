@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::moves::{MOST_MOVES, WhatIfMove as Move};
+use crate::model::moves::{MAX_MOVES, WhatIfMove as Move};
 use crate::model::state::{Cluster, WhatIfRole as Role, WhatIfRpcName as RpcName};
 use crate::rules::Rules;
 
@@ -54,7 +54,7 @@ impl LossSearch {
             let parent = self.pick();
             walk.copy_from(&self.corpus[parent]);
             walk.extend(rules, &mut self.random, 1 + self.runs % 5);
-            if walk.moves.len() > MOST_MOVES {
+            if walk.moves.len() > MAX_MOVES {
                 continue;
             }
             if walk.cluster.loss.is_none() {

@@ -2,7 +2,7 @@
 
 use crate::model::handler::Impossible;
 use crate::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
-use crate::model::state::{Cluster, LONGEST_LOG, MOST_REPLICAS, WhatIfRole as Role};
+use crate::model::state::{Cluster, LONGEST_LOG, MAX_REPLICAS, WhatIfRole as Role};
 use crate::rules::Rules;
 
 use super::longer_logs::could_help;
@@ -58,7 +58,7 @@ pub fn recover(start: &Cluster, rules: &Rules, seed: u64, moves: &mut Vec<Move>)
     let mut cluster = *start;
     let mut random = Random::new(seed, 0);
     let mut timeout = || SHORTEST_ELECTION_TIMEOUT + random.below(SHORTEST_ELECTION_TIMEOUT);
-    let mut due = [(); MOST_REPLICAS].map(|()| timeout());
+    let mut due = [(); MAX_REPLICAS].map(|()| timeout());
     let running: Vec<usize> = start.running().collect();
     let mut reached_limit = false;
     let mut play = |cluster: &mut Cluster, next| {

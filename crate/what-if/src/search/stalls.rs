@@ -1,6 +1,6 @@
 //! Searches for a position from which the cluster does not recover.
 
-use crate::model::moves::{MOST_MOVES, WhatIfMove as Move};
+use crate::model::moves::{MAX_MOVES, WhatIfMove as Move};
 use crate::model::state::Cluster;
 use crate::rules::Rules;
 
@@ -72,7 +72,7 @@ impl StallSearch {
                 self.recoveries += 1;
                 self.recovery_time += time as u64;
             }
-            Outcome::Stuck if faults < MOST_MOVES && is_stuck(&cluster, rules) => {
+            Outcome::Stuck if faults < MAX_MOVES && is_stuck(&cluster, rules) => {
                 moves.truncate(faults);
                 let Some(unshrunk) = until_stuck(rules, size, &moves) else {
                     self.unjudged += 1;
@@ -83,7 +83,7 @@ impl StallSearch {
                 let moves = renumber(shrink(moves, &fails), &fails);
                 return Some(until_stuck(rules, size, &moves).unwrap_or(unshrunk));
             }
-            Outcome::LostData if moves.len() <= MOST_MOVES => {
+            Outcome::LostData if moves.len() <= MAX_MOVES => {
                 return Some(shrink(moves, &|moves| start.after(rules, moves).loss.is_some()));
             }
             Outcome::LostData | Outcome::ReachedLimit | Outcome::NeedsLongerLog => self.unjudged += 1,

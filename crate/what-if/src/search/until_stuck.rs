@@ -3,7 +3,7 @@
 //! Shrinking leaves only the faults. The election or the write that fails comes later, in the recovery.
 
 use crate::model::handler::Impossible;
-use crate::model::moves::{MOST_MOVES, WhatIfFate as Fate, WhatIfMove as Move};
+use crate::model::moves::{MAX_MOVES, WhatIfFate as Fate, WhatIfMove as Move};
 use crate::model::state::Cluster;
 use crate::rules::Rules;
 
@@ -32,14 +32,14 @@ pub fn until_stuck(rules: &Rules, size: usize, faults: &[Move]) -> Option<Vec<Mo
 
     [plain, recovery].iter().find_map(|moves| {
         let mut steps = steps(rules, &start, moves);
-        steps.truncate(MOST_MOVES.saturating_sub(faults.len()));
+        steps.truncate(MAX_MOVES.saturating_sub(faults.len()));
         let shown = &steps[..shown_length(rules, &steps)?];
         let end = shown.last().map_or(&start, |step| &step.after);
 
         let mut run = faults.to_vec();
         run.extend(shown.iter().map(|step| step.played));
         run.extend(forbidden_elections(rules, end));
-        run.truncate(MOST_MOVES);
+        run.truncate(MAX_MOVES);
         Some(run)
     })
 }

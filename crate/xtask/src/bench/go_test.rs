@@ -7,8 +7,8 @@ use crate::build::Build;
 use crate::{Outcome, setup};
 
 /// The goals for a Raft suite: how many times faster it runs by the clock, and on the processor.
-const LEAST_BY_CLOCK: f64 = 100.0;
-const LEAST_BY_PROCESSOR: f64 = 3.0;
+const MIN_BY_CLOCK: f64 = 100.0;
+const MIN_BY_PROCESSOR: f64 = 3.0;
 
 pub fn run(_: &Options) -> Outcome {
     Build::Full.prepare_site()?;
@@ -34,7 +34,7 @@ pub fn run(_: &Options) -> Outcome {
         );
     }
     println!("    the first seed of the suite, with its build: {:.1} s", figure("first-clock-suite".into()));
-    at_least("the Raft suite, times go test by the clock", ratio("clock-suite"), "×", LEAST_BY_CLOCK);
-    at_least("the same on the processor", ratio("processor-suite"), "×", LEAST_BY_PROCESSOR);
+    at_least("the Raft suite, times go test by the clock", ratio("clock-suite"), "×", MIN_BY_CLOCK);
+    at_least("the same on the processor", ratio("processor-suite"), "×", MIN_BY_PROCESSOR);
     Ok(())
 }

@@ -4,7 +4,7 @@
 use std::path::Path;
 
 use super::samples::{at_most, median};
-use super::{MOST_FOR_CHECKS, Options, native_program};
+use super::{MAX_FOR_CHECKS, Options, native_program};
 use crate::Outcome;
 use crate::process::output;
 
@@ -19,10 +19,10 @@ const KINDS: [(&str, &str); 4] = [
 ];
 
 /// Max ratio of an event's time in the longest run to that in the shortest.
-const MOST_GROWTH: f64 = 1.5;
+const MAX_GROWTH: f64 = 1.5;
 
 /// Max ratio of the longest run's memory to that of a run a tenth as long, when logs are compacted.
-const MOST_HELD: f64 = 1.2;
+const MAX_HELD: f64 = 1.2;
 
 /// Medians.
 struct Figures {
@@ -79,13 +79,13 @@ fn both(program: &Path, rounds: usize, run: &[&str]) -> Outcome<[Figures; 2]> {
 fn print_goals(kind: &str, lengths: &[(Figures, Figures)]) {
     let [shortest, middle, longest] = lengths else { return };
     let growth = longest.1.event / shortest.1.event;
-    at_most("an event of the longest run beside one of the shortest", growth, "×", MOST_GROWTH);
+    at_most("an event of the longest run beside one of the shortest", growth, "×", MAX_GROWTH);
     if kind == "compacting" {
         let held = longest.1.held / middle.1.held;
-        at_most("held by the longest run beside one a tenth as long", held, "×", MOST_HELD);
+        at_most("held by the longest run beside one a tenth as long", held, "×", MAX_HELD);
     }
     if kind == "clients" {
         let share = (longest.1.event / longest.0.event - 1.0) * 100.0;
-        at_most("invariants on, a run with clients", share, "%", MOST_FOR_CHECKS);
+        at_most("invariants on, a run with clients", share, "%", MAX_FOR_CHECKS);
     }
 }

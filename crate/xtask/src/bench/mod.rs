@@ -52,7 +52,7 @@ const BENCHES: [Bench; 15] = [
 ];
 
 /// Max time that the invariants may add to a run, in per cent.
-const MOST_FOR_CHECKS: f64 = 15.0;
+const MAX_FOR_CHECKS: f64 = 15.0;
 
 /// Runs the named benches, or all if none is named.
 pub fn named_benches(arguments: &[&str]) -> Outcome {

@@ -17,16 +17,16 @@ const MEDIAN_IN_GO: f64 = 5.0;
 const MEDIAN_IN_PYTHON: f64 = 10.0;
 
 /// The share of the wrong mutants that the default schedules must find, in per cent.
-const LEAST_OF_MUTANTS: f64 = 90.0;
+const MIN_OF_MUTANTS: f64 = 90.0;
 
 /// Virtual seconds for each processor second, with three replicas in Go.
-const LEAST_GO_SPEED: f64 = 60.0;
+const MIN_GO_SPEED: f64 = 60.0;
 
 /// Schedules for each processor second, on a key-value service.
-const LEAST_SERVICE_SPEED: f64 = 3.0;
+const MIN_SERVICE_SPEED: f64 = 3.0;
 
 /// Steps for each processor second, with a `RawNode`.
-const LEAST_RAW_NODE_SPEED: f64 = 20_000.0;
+const MIN_RAW_NODE_SPEED: f64 = 20_000.0;
 
 pub fn run(options: &Options) -> Outcome {
     Build::Full.prepare_site()?;
@@ -63,7 +63,7 @@ fn raw_node() -> Outcome {
     for library in ["etcd", "tinykv"] {
         let speed =
             of_kind(&lines, "speed-").find(|&(name, _)| name == library).map_or(f64::NAN, |(_, speed)| speed);
-        at_least(&format!("steps a processor second, as {library}"), speed, "", LEAST_RAW_NODE_SPEED);
+        at_least(&format!("steps a processor second, as {library}"), speed, "", MIN_RAW_NODE_SPEED);
     }
     classic_bugs(&lines, PROGRAM_TIME_LIMIT);
     Ok(())
@@ -74,7 +74,7 @@ fn service() -> Outcome {
     let lines = script("tests/bench/kv-bugs.ts", &[])?;
     println!("  MIT 6.5840: key-value service");
     for (design, speed) in of_kind(&lines, "speed-") {
-        at_least(&format!("schedules a processor second, with {design}"), speed, "", LEAST_SERVICE_SPEED);
+        at_least(&format!("schedules a processor second, with {design}"), speed, "", MIN_SERVICE_SPEED);
     }
     classic_bugs(&lines, SEARCH_TIME_LIMIT);
     Ok(())
@@ -87,7 +87,7 @@ fn go() -> Outcome {
     let figure = |kind| of_kind(&lines, kind).next().map_or(f64::NAN, |(_, number)| number);
     println!("  MIT 6.5840: Raft");
     at_most("a build after an edit", figure("build-"), "s", GO_BUILD_TIME_LIMIT);
-    at_least("virtual seconds a processor second, with three replicas", figure("speed-"), "", LEAST_GO_SPEED);
+    at_least("virtual seconds a processor second, with three replicas", figure("speed-"), "", MIN_GO_SPEED);
     classic_bugs(&lines, SEARCH_TIME_LIMIT);
     first_bugs(&lines, "", MEDIAN_IN_GO);
     mutants("go")
@@ -120,7 +120,7 @@ fn mutants(language: &str) -> Outcome {
         &format!("of {} wrong mutants, the default search finds", found + missed),
         share,
         "%",
-        LEAST_OF_MUTANTS,
+        MIN_OF_MUTANTS,
     );
     println!("    {harmless} more are listed as harmless");
     of_kind(&lines, "missed-").for_each(|(name, _)| println!("    not found: {name}"));

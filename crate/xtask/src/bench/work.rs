@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
 use super::samples::{Samples, at_least, at_most};
-use super::{MOST_FOR_CHECKS, Options, build_folder, cargo_build, native_program};
+use super::{MAX_FOR_CHECKS, Options, build_folder, cargo_build, native_program};
 use crate::process::{self, command, output};
 use crate::{Outcome, build, project, setup, wasm_tool};
 
@@ -181,7 +181,7 @@ fn print_goals(samples: &Samples) {
         at_least(&format!("{host}: one at a time, times raft-rs"), ratio("0", "peer"), "×", 3.0);
         for (load, title) in LOADS {
             let share = checks_share(samples, host, load).unwrap_or(f64::NAN);
-            at_most(&format!("{host}: invariants on, {title}"), share, "%", MOST_FOR_CHECKS);
+            at_most(&format!("{host}: invariants on, {title}"), share, "%", MAX_FOR_CHECKS);
         }
     }
     for host in &HOSTS[1..] {

@@ -13,7 +13,7 @@ import { Failure, WRONG } from '../status';
 import { checkOnce, type CheckSettings } from './once';
 
 const DEFAULT_MINUTES = 3;
-const MOST_MINUTES = 10_000;
+const MAX_MINUTES = 10_000;
 
 export const check = command({
   name: 'check',
@@ -49,7 +49,7 @@ export const check = command({
           'This folder has no Raft that check recognizes. Name its folder or file: check PATH',
         );
 
-      const minutes = whole('minutes', values.minutes ?? String(DEFAULT_MINUTES), 1, MOST_MINUTES);
+      const minutes = whole('minutes', values.minutes ?? String(DEFAULT_MINUTES), 1, MAX_MINUTES);
       const settings = { isJson, run: values.run, minutes, variables: values.variables };
       const checker = await checkerAt(path, values);
       await loadCore();

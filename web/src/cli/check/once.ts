@@ -6,7 +6,7 @@ import type { Printing } from '../search/bug-text';
 import { warningsText } from '../search/problem-text';
 import { STATUS } from '../search/table';
 import { Terminal } from '../terminal';
-import { asFailure, MOST_THREADS, startThreads } from '../threads';
+import { asFailure, MAX_THREADS, startThreads } from '../threads';
 import { forgetFailure, storeFailure, lastFailure } from './last-failure';
 import { footerText, outcomeText, stageText } from './text';
 
@@ -23,7 +23,7 @@ export async function checkOnce(
 ): Promise<number> {
   const progress = new Progress();
   const tell = (activity: string): void => progress.tell(`  ...   ${activity}`);
-  const pool = startThreads(MOST_THREADS);
+  const pool = startThreads(MAX_THREADS);
   signal.addEventListener('abort', () => pool.close());
 
   const call = { ...settings, pool, signal, tell };

@@ -6,13 +6,13 @@ import { isSource } from '../../guests/program-files';
 import { beginningOf } from '../files';
 
 const SAMPLE_BYTES = 200_000;
-const MOST_FILES = 200;
+const MAX_FILES = 200;
 
 async function samplesIn(folder: string): Promise<{ name: string; text: string }[]> {
   const names = await readdir(folder).catch(() => []);
   const candidates = names.filter((name) => /^[^.]+$|^[^.].*\.(py|[cm]?js|go)$/.test(name)).sort();
   const samples = [];
-  for (const name of candidates.slice(0, MOST_FILES)) {
+  for (const name of candidates.slice(0, MAX_FILES)) {
     // Reading a pipe would never end.
     if (!(await stat(join(folder, name)).catch(() => null))?.isFile()) continue;
     const bytes = await beginningOf(join(folder, name), SAMPLE_BYTES).catch(() => undefined);

@@ -1,7 +1,7 @@
 /** The processor time of one `check` of Go: that of this process with its threads, and of the tests. Builds are free. */
 
 /** Even after slow tests, each later stage gets this share of the whole. */
-const LEAST_SHARE = 0.1;
+const MIN_SHARE = 0.1;
 
 export class Budget {
   readonly minutes: number;
@@ -20,7 +20,7 @@ export class Budget {
   allow(share: number): () => boolean {
     const wholeMs = this.minutes * 60_000;
     const before = this.#spentMs();
-    const allowedMs = Math.max(share * (wholeMs - before), LEAST_SHARE * wholeMs);
+    const allowedMs = Math.max(share * (wholeMs - before), MIN_SHARE * wholeMs);
     return () => this.#spentMs() - before >= allowedMs;
   }
 

@@ -19,9 +19,9 @@ import { plain, print, Progress, warn } from '../output';
 import { checkIsNoInput } from '../overwrite';
 import { placesOf } from '../search/paths';
 import { Failure, FOUND, OK, WRONG } from '../status';
-import { asFailure, MOST_THREADS, startThreads, TWO_THREADS } from '../threads';
+import { asFailure, MAX_THREADS, startThreads, TWO_THREADS } from '../threads';
 
-const MOST_SEEDS = 100_000;
+const MAX_SEEDS = 100_000;
 
 /** A thread that runs a program reports often. This much silence means an operation that never returns. */
 const SILENCE = { ms: 120_000, why: 'the program was stopped: one operation took more than 120 seconds' };
@@ -71,11 +71,11 @@ export const grade = command({
     if (program && (values.profile !== undefined || values.markdown === true)) {
       throw new Failure('--profile and --markdown are for the built-in Raft, not for a program');
     }
-    const seeds = whole('seeds', values.seeds ?? '1', 1, MOST_SEEDS);
+    const seeds = whole('seeds', values.seeds ?? '1', 1, MAX_SEEDS);
     const first =
       values.first === undefined
         ? null
-        : whole('first', values.first, 0, Number.MAX_SAFE_INTEGER - MOST_SEEDS);
+        : whole('first', values.first, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
     const profile = await profileOf(values.profile ?? 'course');
     const tests = await testsNamed(names);
     const json = values.json === true;
@@ -197,7 +197,7 @@ function inThreads(
   runs: ReturnType<typeof jobs>,
   records: boolean,
 ): AsyncGenerator<Outcome> {
-  return startThreads(program ? MOST_THREADS : TWO_THREADS).inOrder(
+  return startThreads(program ? MAX_THREADS : TWO_THREADS).inOrder(
     runs,
     async (thread, { text, seed, profile }) => {
       const watched = { limit: SILENCE, onProgress: () => undefined };

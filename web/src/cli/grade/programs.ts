@@ -11,7 +11,7 @@ import type { CourseTest } from './course-tests';
 import { plain } from '../output';
 
 /** Max kinds of incorrect and odd datagrams to report. */
-const MOST_KINDS = 10;
+const MAX_KINDS = 10;
 /** Max characters of a datagram to print. */
 const SHOWN = 200;
 
@@ -183,10 +183,10 @@ class Complaints {
     // Incorrect ones first, since they affect the grade.
     const kinds = [...this.#kinds.values()].sort((one, other) => one.what.localeCompare(other.what));
     const told = kinds
-      .slice(0, MOST_KINDS)
+      .slice(0, MAX_KINDS)
       .map(
         ({ what, first, times }) => `${what}${times > 1 ? `, the first of ${times} like it` : ''}: ${first}`,
       );
-    return kinds.length > MOST_KINDS ? [...told, `and ${kinds.length - MOST_KINDS} other kinds`] : told;
+    return kinds.length > MAX_KINDS ? [...told, `and ${kinds.length - MAX_KINDS} other kinds`] : told;
   }
 }

@@ -3,7 +3,7 @@ import type { GradeReport } from '../../engine/grading';
 import { NOTHING, withReport, type FigureName } from '../../grading/tally';
 
 /** Max failed seeds to list. */
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
 type Measure = FigureName | 'without redirects';
 
@@ -38,7 +38,7 @@ export class Row {
       opinion.linearizable === 'not linearizable' ? 'the client history is not linearizable' : null,
       opinion.storm ? 'a message storm' : null,
     ].filter((why) => why !== null);
-    if ((!passed || objections.length > 0) && this.failed.length < MOST_NAMED)
+    if ((!passed || objections.length > 0) && this.failed.length < MAX_NAMED)
       this.failed.push({ seed, why: [...reasons, ...objections].join('; ') });
   }
 

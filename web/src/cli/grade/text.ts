@@ -4,7 +4,7 @@ import { whyBelowBonus } from './reasons';
 import type { Row } from './row';
 
 /** A table shows the tier that a figure earned on this share of the seeds. */
-const MOST_SEEDS = 0.95;
+const MAX_SEEDS = 0.95;
 
 /** For our replicas this comes from the network model, and is not what the course would measure. */
 const LATENCY = 'median_latency';
@@ -85,7 +85,7 @@ export function inMarkdown(all: readonly Row[], tests: readonly CourseTest[]): s
 }
 
 function figureInMarkdown(figure: FigureTally, row: Row): string {
-  const tier = figure.bounds === null ? '' : ` ${tierOf(figure, Math.ceil(row.tally.seeds * MOST_SEEDS))}`;
+  const tier = figure.bounds === null ? '' : ` ${tierOf(figure, Math.ceil(row.tally.seeds * MAX_SEEDS))}`;
   return `${shown(figure, row.median(figure.name))}${tier}`;
 }
 

@@ -53,13 +53,13 @@ async function survey(path: string, mostFolders = Infinity): Promise<Folder[]> {
 export const holdsLab = async (path: string): Promise<boolean> => (await survey(path)).some(hasRaft);
 
 /** The current folder may be a home folder or a whole disk. */
-const MOST_FOLDERS_UNASKED = 1000;
+const MAX_FOLDERS_UNASKED = 1000;
 
 /** Like `holdsLab`, for a folder that nobody named: further down, a stray file with `func Make` is not enough. */
 export async function labInReach(path: string): Promise<boolean> {
   const isLab = (folder: string): boolean =>
     folder === path || USUAL_NAME.test(basename(folder)) || existsSync(join(folder, '..', 'labrpc'));
-  return (await survey(path, MOST_FOLDERS_UNASKED)).some((folder) => hasRaft(folder) && isLab(folder.path));
+  return (await survey(path, MAX_FOLDERS_UNASKED)).some((folder) => hasRaft(folder) && isLab(folder.path));
 }
 
 /** Whether `path` is meant as Go, also if it has no Raft that we can run. Go repositories often hold a few scripts. */

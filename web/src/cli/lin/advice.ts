@@ -2,7 +2,7 @@ import type { LinearizabilityReport } from '../../engine/pkg/raft_playground.js'
 import { plain } from '../output';
 
 /** Max initial values to suggest as flags. */
-const MOST_FLAGS = 10;
+const MAX_FLAGS = 10;
 
 /** Suggests options that may change the verdict. */
 export function advice(report: LinearizabilityReport): string {
@@ -17,7 +17,7 @@ function onUnwritten({ keys, unwritten = {} }: LinearizabilityReport): string[] 
   const wrong = keys.filter(({ verdict }) => verdict === 'not linearizable').length;
   const only = wrong === values.length ? 'Nothing else is wrong. ' : '';
   const flags = values.map(([key, value]) => flagFor(key, value));
-  const isShort = flags.length <= MOST_FLAGS && flags.every((flag) => flag !== undefined);
+  const isShort = flags.length <= MAX_FLAGS && flags.every((flag) => flag !== undefined);
   return [
     `${only}If ${values.length === 1 ? 'this value was' : 'these values were'} there before the first operation, add`,
     isShort ? `  ${flags.join(' ')}` : '  --initial @FILE, where FILE has what --json prints as "unwritten"',

@@ -3,11 +3,11 @@ import { plain } from '../output';
 
 /** Max operations to print before a misplaced one, and max misplaced operations. */
 const LINES = 5;
-const MOST_MISPLACED = 20;
+const MAX_MISPLACED = 20;
 
 /** Max keys and operations to print of a valid order. */
-const MOST_KEYS = 5;
-const MOST_ORDERED = 20;
+const MAX_KEYS = 5;
+const MAX_ORDERED = 20;
 
 /** Characters to print at each end of a long value. */
 const ENDS = 30;
@@ -50,7 +50,7 @@ function misplaced(key: KeyReport, operations: readonly HistoryOperation[], all:
   const operationLine = (number: number) => `    ${describeOperation(number, operations[number]!, all)}`;
   const prefix = all ? key.prefix : key.prefix.slice(-LINES);
   const left = key.prefix.length - prefix.length;
-  const placeless = all ? key.misplaced : key.misplaced.slice(0, MOST_MISPLACED);
+  const placeless = all ? key.misplaced : key.misplaced.slice(0, MAX_MISPLACED);
   const others = key.misplaced.length - placeless.length;
   return [
     `${named(key)}: ${left > 0 ? `${left} earlier ones, then ` : ''}in this order`,
@@ -68,8 +68,8 @@ function explained(
   all: boolean,
 ): string[] {
   const ordered = keys.filter(({ points }) => points.length > 0);
-  const shown = all ? ordered : ordered.slice(0, MOST_KEYS);
-  const most = all ? Infinity : Math.ceil(MOST_ORDERED / shown.length);
+  const shown = all ? ordered : ordered.slice(0, MAX_KEYS);
+  const most = all ? Infinity : Math.ceil(MAX_ORDERED / shown.length);
   const lines = shown.flatMap((key) => [
     `${named(key)}: in this order`,
     ...key.points

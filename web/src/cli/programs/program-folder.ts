@@ -13,9 +13,9 @@ import {
 import { blobOf } from '../files';
 
 /** Max folder depth. This also ends a cycle of links. */
-const DEEPEST = 8;
+const MAX_DEPTH = 8;
 /** The search ends after this many files and folders. */
-const MOST_LISTED = 20_000;
+const MAX_LISTED = 20_000;
 
 interface Listed {
   /** The path within the program. */
@@ -51,7 +51,7 @@ class Tree {
   }
 
   async #read(folder: string): Promise<Listed[]> {
-    if (folder.split('/').length > DEEPEST || this.#listed > MOST_LISTED) return [];
+    if (folder.split('/').length > MAX_DEPTH || this.#listed > MAX_LISTED) return [];
     const found = new Map<string, Listed>();
     for (const root of this.#roots) {
       const entries = await readdir(join(root, folder), { withFileTypes: true }).catch(() => []);

@@ -7,7 +7,7 @@ import type { BadInput } from '../../engine/protocol';
 import { Budget, entriesOf, unpack } from '../../engine/zip';
 import { gather, gatherFolder, describeLeftOut, type Gathered, type NoProgram } from '../../guests/gather';
 import { canSuspend, languageOf, type Program } from '../../guests/guest';
-import { isSource, MOST_CHARACTERS, programIn, programOf, withoutTools } from '../../guests/program-files';
+import { isSource, MAX_CHARACTERS, programIn, programOf, withoutTools } from '../../guests/program-files';
 import { languageOfFile, startsPrograms } from '../../guests/other-language';
 import { decodedSource } from '../../guests/python/source';
 import { beginningOf, blobOf, reading, readText } from '../files';
@@ -69,7 +69,7 @@ async function ofMainFile(path: string, user: User): Promise<Gathered | BadInput
   const isCompiled =
     (await stat(path).catch(() => null))?.isFile() &&
     COMPILED.test(Buffer.from(await beginningOf(path, 4)).toString('hex'));
-  const text = isCompiled ? '' : await readText(path, MOST_CHARACTERS, decodedSource);
+  const text = isCompiled ? '' : await readText(path, MAX_CHARACTERS, decodedSource);
   // The name of a link may not tell the language.
   const target = basename(await realpath(path).catch(() => path));
   const main = { path: isSource(basename(path), text) ? basename(path) : target, text };
@@ -112,7 +112,7 @@ async function ofZip(path: string): Promise<Gathered | NoProgram> {
     .map((entry) => ({ ...entry, path: `${basename(path)}/${entry.path}` }));
   const { kept, environments } = withoutTools(entries, (entry) => entry.path);
   // One more byte shows that a file is too large.
-  return gatherFolder(await unpack(kept, new Budget(), MOST_CHARACTERS + 1), environments);
+  return gatherFolder(await unpack(kept, new Budget(), MAX_CHARACTERS + 1), environments);
 }
 
 /** Some releases of Node 24 have JSPI behind a flag, which takes effect in workers that start later. */

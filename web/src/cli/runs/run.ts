@@ -147,16 +147,16 @@ function inWords(outcome: Outcome): string {
   return rows.map(([name, shown]) => `${name.padEnd(12)}${shown}\n`).join('');
 }
 
-const MOST_STALLS = 5;
+const MAX_STALLS = 5;
 
 /** A row for each of the longest stalls, in the order of time. */
 function stalled({ stalls, until_ms: end }: Outcome): [string, string][] {
-  const longest = new Set(byLength(stalls).slice(0, MOST_STALLS));
+  const longest = new Set(byLength(stalls).slice(0, MAX_STALLS));
   const lines = stalls
     .filter((stall) => longest.has(stall))
     .map((stall) => stallText(stall, Math.round(end * 1000)));
-  if (stalls.length > MOST_STALLS)
-    lines.push(`${stalls.length - MOST_STALLS} shorter ones are omitted; --json lists them all.`);
+  if (stalls.length > MAX_STALLS)
+    lines.push(`${stalls.length - MAX_STALLS} shorter ones are omitted; --json lists them all.`);
   return lines.map((line, i) => [i === 0 ? 'stalled' : '', line]);
 }
 

@@ -7,7 +7,7 @@ import { writeText } from '../files';
 import { print, printColored } from '../output';
 import { opened, readScenario } from '../scenario';
 import { Failure, FOUND, INTERRUPTED, OK } from '../status';
-import { asFailure, MOST_THREADS, startThreads } from '../threads';
+import { asFailure, MAX_THREADS, startThreads } from '../threads';
 import { BUILT_IN_SCHEDULES, type SearchValues } from './options';
 import type { Stage } from './stage';
 import { reportText } from './text';
@@ -40,7 +40,7 @@ export async function inBuiltIn(values: SearchValues, positionals: string[], sta
   const scenario = opened(instance, given).export();
   const varies = !values['keep-cluster'] && (positionals.length === 0 || rulesOff(scenario).length > 0);
   const seeds = whole('seeds', values.seeds ?? String(BUILT_IN_SCHEDULES), 1, 1e9);
-  const pool = startThreads(MOST_THREADS);
+  const pool = startThreads(MAX_THREADS);
   const interrupt = stage.catchInterrupt();
   const stopped = new Promise<'stopped'>((resolve) =>
     interrupt.addEventListener('abort', () => resolve('stopped')),

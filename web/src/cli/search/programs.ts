@@ -18,7 +18,7 @@ import { checkIsNoInput } from '../overwrite';
 import { CompileError, Failure, INTERRUPTED, NoCompiler, OK } from '../status';
 import { shardOf } from '../teach/hand-ins';
 import { Terminal, type Colour } from '../terminal';
-import { asFailure, MOST_THREADS, startThreads, type Thread } from '../threads';
+import { asFailure, MAX_THREADS, startThreads, type Thread } from '../threads';
 import { warnOfUnfinished } from './unfinished';
 import { goesFurther, storeSearch, lastSearch, searchKey } from './last-search';
 import type { SearchValues } from './options';
@@ -202,7 +202,7 @@ async function searched(path: string, program: Program, search: Search): Promise
   const why = `the search was stopped: one run took more than ${kind.secondsPerRun} seconds. There may be an infinite loop`;
   const limit = { ms: kind.secondsPerRun * 1000, why };
   const trial = (thread: Thread, job: TrialJob) => thread.call('trial', [program, job], { limit });
-  const pool = startThreads(MOST_THREADS);
+  const pool = startThreads(MAX_THREADS);
 
   const { basics } = kind;
   const hooks: SearchHooks = {

@@ -9,7 +9,7 @@ export const saltOptions = {
 };
 
 /** A larger file cannot be a salt. */
-const MOST = 10_000;
+const MAX_BYTES = 10_000;
 
 /** The course's salt; "" if none is given. */
 export async function saltOf(values: {
@@ -20,7 +20,7 @@ export async function saltOf(values: {
   if (salt !== undefined && file !== undefined) {
     throw new Failure('--salt and --salt-file cannot be used together');
   }
-  if (file !== undefined) return checked(await readText(file, MOST), `the salt in ${file}`);
+  if (file !== undefined) return checked(await readText(file, MAX_BYTES), `the salt in ${file}`);
   return salt === undefined ? '' : checked(salt, '--salt');
 }
 

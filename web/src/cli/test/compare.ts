@@ -69,7 +69,7 @@ interface Version {
 
 const isHistory = listOf(objectOf({ test: isText, code: isText, runs: isTally, settles: isFlag }));
 
-const MOST_VERSIONS = 2000;
+const MAX_VERSIONS = 2000;
 
 /** Remembers how often each test of a folder failed on each version of its code. */
 export class History {
@@ -111,7 +111,7 @@ export class History {
     const settles = comparison?.verdict === 'fails less often' && runs.failed === 0;
     const fresh = { test: this.#keyOf(test), code: this.#code, runs, settles };
     const kept = known && isMoreTelling(known.runs, runs) ? known : fresh;
-    this.#versions = [kept, ...this.#versions.filter((one) => one !== known)].slice(0, MOST_VERSIONS);
+    this.#versions = [kept, ...this.#versions.filter((one) => one !== known)].slice(0, MAX_VERSIONS);
   }
 
   save(): void {

@@ -3,10 +3,10 @@ import type { TestRun } from './engine/types';
 import { isFailure, withPlace, type Problem } from './results';
 
 /** Few tests have a deadline that is tighter than this, and each check costs another run. */
-const LEAST_LAG_MS = 50;
+const MIN_LAG_MS = 50;
 
 export const computesHeavily = ({ outcome, lagMs = 0 }: TestRun): boolean =>
-  outcome.kind === 'passed' && lagMs >= LEAST_LAG_MS;
+  outcome.kind === 'passed' && lagMs >= MIN_LAG_MS;
 
 /** A timed run also has another schedule, so a single failure could be an unrelated, rare one. */
 export async function slowCodeWarning(

@@ -25,7 +25,7 @@ const RAFT_OF_LAB = /^raft1?$/;
 const ALL_BELOW = /(^|[/\\])\.\.\.$/;
 
 /** The current folder may be a home folder or a whole disk. */
-const MOST_FOLDERS = 5000;
+const MAX_FOLDERS = 5000;
 
 export async function targetsOf(path: string, select: Selector): Promise<Target[]> {
   try {
@@ -59,7 +59,7 @@ async function foldersOf(path: string, select: Selector): Promise<string[]> {
 
   const { packages, isComplete } = await packagesBelow(top);
   if (!isComplete && (wantsAll || packages.length === 0))
-    throw new Failure(`${top} has over ${MOST_FOLDERS} folders below it. Name the folder with your tests`);
+    throw new Failure(`${top} has over ${MAX_FOLDERS} folders below it. Name the folder with your tests`);
   if (packages.length === 0) throw new Failure(`there are no Go tests in ${top} or below it`);
   const matching = packages.filter(({ tests }) => select(tests).length > 0).map(({ folder }) => folder);
   if (matching.length === 0) throw new Failure(`no test below ${top} matches --run`);
@@ -72,7 +72,7 @@ async function foldersOf(path: string, select: Selector): Promise<string[]> {
 async function packagesBelow(top: string): Promise<{ packages: Package[]; isComplete: boolean }> {
   const packages: Package[] = [];
   const queue = [top];
-  for (let nth = 0; nth < Math.min(queue.length, MOST_FOLDERS); nth++) {
+  for (let nth = 0; nth < Math.min(queue.length, MAX_FOLDERS); nth++) {
     const folder = queue[nth]!;
     const tests: string[] = [];
     for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
@@ -83,7 +83,7 @@ async function packagesBelow(top: string): Promise<{ packages: Package[]; isComp
     if (tests.length > 0) packages.push({ folder, tests });
   }
   packages.sort((one, other) => (one.folder < other.folder ? -1 : 1));
-  return { packages, isComplete: queue.length <= MOST_FOLDERS };
+  return { packages, isComplete: queue.length <= MAX_FOLDERS };
 }
 
 async function testsIn(file: string): Promise<string[]> {

@@ -38,7 +38,7 @@ export interface Merged {
   missing?: string;
 }
 
-const MOST_NAMED = 10;
+const MAX_NAMED = 10;
 
 /** Shards of a single folder share its seeds. On different machines, that folder may have different paths. */
 const splitsSeeds = ({ shard }: FolderResult): boolean => shard?.folders === 1;
@@ -117,8 +117,8 @@ function missingShards({ of, folders }: Shard, results: readonly FolderResult[])
     if ((found.get(index) ?? 0) < expected) missing.push(`${index}/${of}`);
   }
   if (missing.length === 0) return undefined;
-  const more = missing.length > MOST_NAMED ? ` and ${missing.length - MOST_NAMED} more` : '';
-  const names = missing.slice(0, MOST_NAMED).join(', ') + more;
+  const more = missing.length > MAX_NAMED ? ` and ${missing.length - MAX_NAMED} more` : '';
+  const names = missing.slice(0, MAX_NAMED).join(', ') + more;
   return `Results are missing from ${missing.length === 1 ? 'shard' : 'shards'} ${names}.`;
 }
 

@@ -13,10 +13,10 @@ import { selectorOf, type Selector } from './pattern';
 import type { Plan } from './results';
 
 const DEFAULT_COUNT = 10;
-export const MOST_RUNS = 1_000_000;
-const LAST_SEED = Number.MAX_SAFE_INTEGER - MOST_RUNS;
-const FEWEST_FOR_A_RATE = 100;
-const MOST_JOBS = 1024;
+export const MAX_RUNS = 1_000_000;
+const LAST_SEED = Number.MAX_SAFE_INTEGER - MAX_RUNS;
+const MIN_FOR_A_RATE = 100;
+const MAX_JOBS = 1024;
 const SECONDS_IN_A_DAY = 86_400;
 
 export const TEST_OPTIONS = {
@@ -125,7 +125,7 @@ export function settingsOf(values: TestValues): Settings {
     scheduler: SCHEDULER_VERSION,
     run: values.run ?? '',
     seed: number('seed', 0, LAST_SEED) ?? 1,
-    count: number('count', 1, MOST_RUNS) ?? (values.seed === undefined ? DEFAULT_COUNT : 1),
+    count: number('count', 1, MAX_RUNS) ?? (values.seed === undefined ? DEFAULT_COUNT : 1),
     race: values.race === true,
     ...(values['slow-places'] && { slowPlaces: true }),
     timeout: limits.virtualSeconds,
@@ -140,11 +140,11 @@ export function settingsOf(values: TestValues): Settings {
     plan,
     select: selectorOf(plan.run),
     limits,
-    jobs: number('jobs', 1, MOST_JOBS) ?? availableParallelism(),
+    jobs: number('jobs', 1, MAX_JOBS) ?? availableParallelism(),
     debug: values.debug === true,
     tags: values.tags,
     variables: variablesOf(values.variables),
-    isReplay: values.seed !== undefined && plan.count < FEWEST_FOR_A_RATE,
+    isReplay: values.seed !== undefined && plan.count < MIN_FOR_A_RATE,
     logs: values.logs,
     replayOptions,
   };

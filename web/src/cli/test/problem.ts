@@ -6,7 +6,7 @@ import type { Problem } from './results';
 
 const LONGEST_MESSAGE = 300;
 const WORDS_IN_KEY = 12;
-const MOST_DETAILS = 8;
+const MAX_DETAILS = 8;
 
 /** Returns nothing for a run that passed or was skipped. */
 export function problemOf(run: TestRun, code: Code, limits: Limits): Problem | undefined {
@@ -46,8 +46,8 @@ const cut = (line: string): string =>
   line.length > LONGEST_MESSAGE ? `${line.slice(0, LONGEST_MESSAGE)}…` : line;
 
 const shortened = (lines: string[]): string[] =>
-  lines.length > MOST_DETAILS
-    ? [...lines.slice(0, MOST_DETAILS - 1), `… and ${lines.length - MOST_DETAILS + 1} more lines in the log`]
+  lines.length > MAX_DETAILS
+    ? [...lines.slice(0, MAX_DETAILS - 1), `… and ${lines.length - MAX_DETAILS + 1} more lines in the log`]
     : lines;
 
 /** Testers print indexes, commands, random strings and whole logs, none of which make a failure a different one. */

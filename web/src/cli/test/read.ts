@@ -1,11 +1,11 @@
 /** Reads what `test --json` printed. */
 import { readText } from '../files';
 import { Failure } from '../status';
-import { MOST_RUNS } from './options';
+import { MAX_RUNS } from './options';
 import { ENDING_OF_KIND, ENDINGS, runsIn, STATUS, verdictOfTests, type FolderResult } from './results';
 import { isFlag, isText, keyOf, listOf, objectOf, optional, wholeNumber } from './shape';
 
-const isCount = wholeNumber(0, MOST_RUNS);
+const isCount = wholeNumber(0, MAX_RUNS);
 
 export const isTally = objectOf(Object.fromEntries(ENDINGS.map((ending) => [ending, isCount])));
 

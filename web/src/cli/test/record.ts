@@ -9,9 +9,9 @@ import { buildTests } from './engine/build';
 import type { BuildOptions, SourcePackage, Sources, TestBinary } from './engine/types';
 
 /** A longer recording ends with a line that says so. It is below the engine's limit, which would end the run. */
-export const MOST_RECORDED_MEGABYTES = 60;
+export const MAX_RECORDED_MEGABYTES = 60;
 /** What a service does is recorded up to this size. */
-export const MOST_MEGABYTES_WITH_SERVICE = 180;
+export const MAX_MEGABYTES_WITH_SERVICE = 180;
 
 export type BuiltForRecording =
   /** `files` has the path of each of the student's files, by its name in the recording: "raft1/raft.go". */
@@ -104,8 +104,8 @@ async function addRecorder(
     chosen,
     ownFiles: Object.keys(files),
     asksBeforeInstall: asksBeforeInstall(all, sources.folder),
-    mostBytes: MOST_RECORDED_MEGABYTES * 2 ** 20,
-    mostBytesWithService: MOST_MEGABYTES_WITH_SERVICE * 2 ** 20,
+    mostBytes: MAX_RECORDED_MEGABYTES * 2 ** 20,
+    mostBytesWithService: MAX_MEGABYTES_WITH_SERVICE * 2 ** 20,
   });
   for (const [path, text] of Object.entries(overlay)) sources.write(join(folder, path), text);
   return files;

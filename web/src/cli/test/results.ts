@@ -33,7 +33,7 @@ export interface Problem {
 /** The runs of one test that had the same problem. The message, the log and the replay are those of the first seed. */
 export interface Group extends Problem {
   count: number;
-  /** The first `MOST_SEEDS`, in ascending order. */
+  /** The first `MAX_SEEDS`, in ascending order. */
   seeds: number[];
   replay: string;
   /** With `--slow-places`, where the first seed was paused, in words. */
@@ -45,7 +45,7 @@ export interface Group extends Problem {
   files?: string;
 }
 
-export const MOST_SEEDS = 20;
+export const MAX_SEEDS = 20;
 
 export interface Comparison extends RateChange {
   before: Tally;
@@ -175,7 +175,7 @@ export const firstSeed = ({ seeds }: Group): number => seeds[0]!;
 /** Joins two groups with the same key. The result does not depend on their order. */
 export function joined(one: Group, other: Group): Group {
   const first = firstSeed(one) <= firstSeed(other) ? one : other;
-  const seeds = [...one.seeds, ...other.seeds].sort((a, b) => a - b).slice(0, MOST_SEEDS);
+  const seeds = [...one.seeds, ...other.seeds].sort((a, b) => a - b).slice(0, MAX_SEEDS);
   return { ...first, count: one.count + other.count, seeds };
 }
 

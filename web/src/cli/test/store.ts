@@ -11,7 +11,7 @@ import { SCRATCH, type WrittenFiles } from './engine/types';
 import type { Group } from './results';
 
 /** A folder's logs from earlier calls are deleted, the oldest first, until they take no more bytes than this. */
-const MOST_KEPT = 20_000_000;
+const MAX_KEPT = 20_000_000;
 
 const safeName = (name: string): string => name.replace(/[^\p{L}\p{N}_-]/gu, '_').slice(0, 60);
 
@@ -89,7 +89,7 @@ function deleteOldLogs(folder: string): void {
     let bytes = 0;
     for (const { path, file } of logs) {
       bytes += file.size + bytesIn(filesBeside(path));
-      if (bytes > MOST_KEPT) deleteLog(path);
+      if (bytes > MAX_KEPT) deleteLog(path);
     }
   } catch {
     // There are no logs yet, or another call is deleting them.

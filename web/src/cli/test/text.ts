@@ -20,7 +20,7 @@ import {
 
 const LABEL_WIDTH = 12;
 const INDENT = '    ';
-const MOST_GROUPS = 10;
+const MAX_GROUPS = 10;
 const SEEDS_SHOWN = 5;
 
 /** In the order of the summary. */
@@ -98,7 +98,7 @@ export function replayLines(group: Group): string[] {
 export function groupsText(tests: readonly TestResult[], terminal: Terminal, isVerbose: boolean): string {
   const blocks = new Map<string, GroupOfTest[]>();
   for (const one of groupsOf(tests)) blocks.set(one.group.key, [...(blocks.get(one.group.key) ?? []), one]);
-  const shown = [...blocks.values()].slice(0, isVerbose ? Infinity : MOST_GROUPS);
+  const shown = [...blocks.values()].slice(0, isVerbose ? Infinity : MAX_GROUPS);
   const texts = shown.map((block) => blockText(block, terminal));
   const hidden = blocks.size - shown.length;
   if (hidden > 0)

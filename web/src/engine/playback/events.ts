@@ -51,8 +51,8 @@ export const clientsOnStage = ({ members, clients = [] }: Header): number =>
   members.length > 0 ? clients.length : 0;
 
 /** As many as the stage can show. */
-export const MOST_MEMBERS = 21;
-export const MOST_CLIENTS = 26;
+export const MAX_MEMBERS = 21;
+export const MAX_CLIENTS = 26;
 
 export type Role = ReplicaView['role'];
 

@@ -3,7 +3,7 @@
  * fields that they do not know, so the version only rises if an older page would show something wrong.
  */
 import type { BadInput } from '../protocol';
-import { MOST_CLIENTS, MOST_MEMBERS, type Header, type Playback, type PlaybackEvent } from './events';
+import { MAX_CLIENTS, MAX_MEMBERS, type Header, type Playback, type PlaybackEvent } from './events';
 import {
   CHANGE,
   either,
@@ -89,8 +89,8 @@ export const mistakeInHeader = (header: unknown): string | null =>
   mistakeInFields(header, {
     title: TEXT,
     about: optional(TEXT),
-    members: names(MOST_MEMBERS),
-    clients: optional(names(MOST_CLIENTS)),
+    members: names(MAX_MEMBERS),
+    clients: optional(names(MAX_CLIENTS)),
     seed: optional(WHOLE),
     end: optional(WHOLE),
     epoch: optional(WHOLE),

@@ -97,7 +97,7 @@ interface Taped {
   over: boolean;
 }
 
-const MOST_FOUND = 1000;
+const MAX_FOUND = 1000;
 
 export class Player {
   readonly header: Header;
@@ -433,7 +433,7 @@ export class Player {
         const all = findIn(branch.tape, predicate);
         if (!Array.isArray(all)) return reply({ ask: 'wrong', why: all });
         const done = branch.over || branch.end >= beyond || all.some(({ at }) => at > this.now);
-        const [found, full] = [all.slice(0, MOST_FOUND), all.length > MOST_FOUND];
+        const [found, full] = [all.slice(0, MAX_FOUND), all.length > MAX_FOUND];
         return reply({ ask: 'find', search: --this.#searches, found, upTo: branch.end, done, full });
       }
       case 'values':

@@ -27,7 +27,7 @@ const ROLES: readonly (Role | undefined)[] = ['follower', 'pre-candidate', 'cand
 
 const MEMBERSHIPS = { voter: MEMBERSHIP.VOTER, learner: MEMBERSHIP.LEARNER, none: 0 };
 
-const MOST = { events: 500, entries: 4096, answers: 20, dropped: 200, labels: 500 };
+const MAX_PER_FRAME = { events: 500, entries: 4096, answers: 20, dropped: 200, labels: 500 };
 
 const NOTHING = new Float64Array(0);
 
@@ -105,7 +105,7 @@ export function frameAt(
     names: flying.map(({ event, label }) => label ?? event.name),
     mechanisms: mechanismsAt(tape, now),
     dropped: Float64Array.from(
-      dropped.slice(-MOST.dropped).flatMap((one) => [...recordOf(one, 0), one.ends, one.outcome]),
+      dropped.slice(-MAX_PER_FRAME.dropped).flatMap((one) => [...recordOf(one, 0), one.ends, one.outcome]),
     ),
     progress: NOTHING,
     events: countBy(tape.lines, now),
@@ -132,7 +132,7 @@ export function frameAt(
 
 function answersAt(tape: Tape, now: number): Frame['answers'] {
   const count = countBy(tape.operations, now);
-  const first = Math.max(0, count - MOST.answers);
+  const first = Math.max(0, count - MAX_PER_FRAME.answers);
   return tape.operations.slice(first, count).map(({ request, doubt, answer = doubt }, nth) => {
     const heard = answer !== undefined && answer.at <= now ? answer : undefined;
     return {
@@ -163,7 +163,7 @@ function messageView(tape: Tape, message: Message | undefined): MessageView | nu
 }
 
 function logsOf(standings: Standing[], wanted: NonNullable<Watch['logs']>): NonNullable<Frame['logs']> {
-  const count = Math.min(wanted.count, MOST.entries);
+  const count = Math.min(wanted.count, MAX_PER_FRAME.entries);
   const first = wanted.newest
     ? Math.max(1, ...standings.map(({ length }) => length - count + 1))
     : wanted.first;
@@ -183,7 +183,7 @@ export function linesAt({ lines }: Tape, now: number, filter: NonNullable<Watch[
   const found: EventView[] = [];
   for (
     let at = Math.min(before, countBy(lines, now)) - 1;
-    at >= 0 && found.length < Math.min(count, MOST.events);
+    at >= 0 && found.length < Math.min(count, MAX_PER_FRAME.events);
     at--
   ) {
     const line = lines[at]!;
@@ -316,7 +316,7 @@ export function stretchOf(tape: Tape, upTo: number, inquiry: StretchInquiry): St
     bands: Float64Array.from(bands),
     labels: tape.bands
       .filter(({ at, until = upTo }) => at <= to && until >= from)
-      .slice(-MOST.labels)
+      .slice(-MAX_PER_FRAME.labels)
       .map(({ at, until = upTo, text, member }) => ({
         from: at,
         to: until,

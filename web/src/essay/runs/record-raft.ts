@@ -11,7 +11,7 @@ import type { Entry, Film, Message, MessageKind, Moment, Replica, Request } from
 const MICROS = 1000;
 
 /** More than any figure makes. */
-const MOST_REQUESTS = 50;
+const MAX_REQUESTS = 50;
 
 export function recordRaft(instance: Instance, scenario: string, end: number): Film {
   const core = instance.open(scenario, undefined);
@@ -59,7 +59,7 @@ function momentOf(core: Core, at: number, before?: Moment): Moment {
     replicas: all.map((name, i) =>
       replicaOf(core, name, packed.subarray(i * REPLICA.STRIDE), before?.replicas[i]),
     ),
-    requests: core.answers(MOST_REQUESTS).map(requestOf),
+    requests: core.answers(MAX_REQUESTS).map(requestOf),
     cuts: pairsOf(all).filter(isCut),
   };
 }

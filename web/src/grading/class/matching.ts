@@ -31,7 +31,7 @@ interface Claim {
   by: (typeof EVIDENCE)[number];
 }
 
-const MOST_CANDIDATES = 5;
+const MAX_CANDIDATES = 5;
 
 const hasEmail = (ids: readonly string[]): boolean => ids.some((id) => id.includes('@'));
 
@@ -76,7 +76,7 @@ class RosterIndex {
     const [rarest = []] = sharingAWord
       .filter(({ length }) => length > 0)
       .sort((one, other) => one.length - other.length);
-    return (exact.length > 0 ? [...new Set(exact)] : rarest).slice(0, MOST_CANDIDATES);
+    return (exact.length > 0 ? [...new Set(exact)] : rarest).slice(0, MAX_CANDIDATES);
   }
 
   #named(name: string): RosterEntry[] {

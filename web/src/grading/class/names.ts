@@ -12,7 +12,7 @@ export function wordsOf(name: string): string[] {
 }
 
 /** More words than this are not a name, and rotating them would take quadratic time. */
-const MOST_WORDS = 12;
+const MAX_WORDS = 12;
 
 /**
  * The whole name without spaces, starting at each of its words. "Ann Lee", "Lee, Ann" and Canvas's
@@ -20,7 +20,7 @@ const MOST_WORDS = 12;
  */
 export function formsOf(name: string): string[] {
   const words = wordsOf(name);
-  if (words.length > MOST_WORDS) return [words.join('')];
+  if (words.length > MAX_WORDS) return [words.join('')];
   return words.map((_, first) => [...words.slice(first), ...words.slice(0, first)].join(''));
 }
 

@@ -139,7 +139,7 @@ function notOnRoster(candidates: readonly RosterEntry[]): Remark {
 const typedBy = ({ submitters }: Identified<Placed>): string[] => submitters.flatMap(({ typed }) => typed);
 
 /** A word that more students share says nothing, and comparing them all would take quadratic time. */
-const MOST_NAMESAKES = 20;
+const MAX_NAMESAKES = 20;
 
 /** "Ann" and "Ann Lee 123" keep their own rows, but may be one student. */
 function noteSimilarNames(students: readonly Identified<Placed>[]): void {
@@ -149,7 +149,7 @@ function noteSimilarNames(students: readonly Identified<Placed>[]): void {
   for (const student of students) {
     if (student.submitters[0]!.uploader) continue;
     const words = wordsOf(student.name);
-    const rare = words.filter((word) => byWord.get(word)!.length <= MOST_NAMESAKES);
+    const rare = words.filter((word) => byWord.get(word)!.length <= MAX_NAMESAKES);
     const similar = lookUp(byWord, rare).filter(
       (other) => other !== student && words.every((word) => wordsIn(other).includes(word)),
     );

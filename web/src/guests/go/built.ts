@@ -4,7 +4,7 @@ import { withMemoryLimit } from './memory';
 import type { GoProgram } from './process';
 
 /** A build has about 6 MB. */
-const MOST_BYTES = 100_000_000;
+const MAX_BYTES = 100_000_000;
 
 let last: { wasm: string; module: Promise<WebAssembly.Module> } | undefined;
 
@@ -29,7 +29,7 @@ function unpacked(packed: Uint8Array<ArrayBuffer>): Promise<ArrayBuffer> {
   let size = 0;
   const limited = new TransformStream<Uint8Array, Uint8Array>({
     transform(chunk, stream) {
-      if ((size += chunk.length) > MOST_BYTES) throw new RangeError('too large');
+      if ((size += chunk.length) > MAX_BYTES) throw new RangeError('too large');
       stream.enqueue(chunk);
     },
   });

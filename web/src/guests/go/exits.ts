@@ -1,6 +1,6 @@
 /** Says why a process in Go has ended, and whether that is the Raft's bug. Each text goes on from the replica's name. */
 import type { Output } from '../guest';
-import { MOST_MEMORY_MB } from './memory';
+import { MAX_MEMORY_MB } from './memory';
 import { isInHarness, placeIn, withoutTime, type OwnFolder } from './stacks';
 
 const LONGEST_MESSAGE = 300;
@@ -31,7 +31,7 @@ function panicIn(printed: string, folder: OwnFolder): Output | null {
   const place = placeIn(stack, folder);
   if (isOutOfMemory(last[0])) {
     const about = place ? '. This line asked for more, but other lines may have used it up' : '';
-    return ['exit', `runs out of memory: each peer may use ${MOST_MEMORY_MB} MB${about}`, place, 'memory'];
+    return ['exit', `runs out of memory: each peer may use ${MAX_MEMORY_MB} MB${about}`, place, 'memory'];
   }
   if (message.startsWith('labrpc: ')) return ['exit', `fails in ${message}`, place];
   if (LACKS.test(message)) return ['exit', `panics: ${message}`, place, 'unsupported'];

@@ -20,8 +20,8 @@ const [STAT_SIZE, ENTRY_SIZE] = [64, 24];
 export const ROOT = 3;
 
 /** Beyond these bytes, a write only makes its file longer, and the file cannot be read any more. */
-const MOST_BYTES = 16 << 20;
-const MOST_PATHS = 10_000;
+const MAX_BYTES = 16 << 20;
+const MAX_PATHS = 10_000;
 
 interface Node {
   /** `FOLDER` or `FILE`. */
@@ -162,7 +162,7 @@ export class Files {
     let above = path;
     for (; !this.#nodes.has(above) && missing.at(-1) !== ''; above = parentOf(above)) missing.push(above);
     if (above !== path && this.#nodes.get(above)?.type === FILE) return NOT_A_FOLDER;
-    if (this.#nodes.size + missing.length > MOST_PATHS) return NOT_SUPPORTED;
+    if (this.#nodes.size + missing.length > MAX_PATHS) return NOT_SUPPORTED;
     for (const one of missing) {
       const inode = ++this.#lastInode;
       this.#nodes.set(one, { type: one === path ? type : FOLDER, inode, size: 0, data: new Uint8Array() });
@@ -241,7 +241,7 @@ export class Files {
     const old = node.data;
     if (old !== null && open.position > old.length) {
       this.#drop(node);
-      if (this.#bytes + 2 * open.position > MOST_BYTES) return SUCCESS;
+      if (this.#bytes + 2 * open.position > MAX_BYTES) return SUCCESS;
       node.data = new Uint8Array(2 * open.position);
       node.data.set(old);
       this.#bytes += node.data.length;

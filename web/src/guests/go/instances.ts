@@ -3,7 +3,7 @@
 type Import = (...args: unknown[]) => unknown;
 
 /** An instance whose memory has grown beyond this many bytes is dropped. */
-const MOST_KEPT_MEMORY = 32 << 20;
+const MAX_KEPT_MEMORY = 32 << 20;
 
 interface Instance {
   exports: WebAssembly.Exports;
@@ -31,7 +31,7 @@ export function instanceOf(module: WebAssembly.Module, imports: Record<string, R
     (one) => imports[one.module]?.[one.name] as Import,
   );
   const release = (isOutOfMemory = false): void => {
-    if (isOutOfMemory || memoryOf(instance).length <= MOST_KEPT_MEMORY) instances.push(instance);
+    if (isOutOfMemory || memoryOf(instance).length <= MAX_KEPT_MEMORY) instances.push(instance);
   };
   return { exports: instance.exports, release };
 }

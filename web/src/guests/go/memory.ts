@@ -1,7 +1,7 @@
 /** The memory of a Raft in Go: its limit, and how the host reads and writes it. */
 
 /** For each process. Some stored builds only collect their garbage at 256 MB, so the limit must stay well above that. */
-export const MOST_MEMORY_MB = 512;
+export const MAX_MEMORY_MB = 512;
 
 const PAGES_PER_MB = 16;
 const [HEADER_SIZE, MEMORY_SECTION] = [8, 5];
@@ -34,7 +34,7 @@ export function withMemoryLimit(wasm: Uint8Array): Uint8Array<ArrayBuffer> {
   const [count, flags, least] = [number(), number(), number()];
   if (count !== 1 || (flags !== NO_MAXIMUM && flags !== HAS_MAXIMUM) || end < at || end > wasm.length)
     throw new RangeError('the module has another kind of memory');
-  const body = [count, HAS_MAXIMUM, ...encoded(least), ...encoded(MOST_MEMORY_MB * PAGES_PER_MB)];
+  const body = [count, HAS_MAXIMUM, ...encoded(least), ...encoded(MAX_MEMORY_MB * PAGES_PER_MB)];
   const limited = new Uint8Array(start + 1 + body.length + wasm.length - end);
   limited.set(wasm.subarray(0, start));
   limited.set([body.length, ...body], start);

@@ -48,7 +48,7 @@ const TICK = 100;
 const IS_ASCII = /^[ -~]*$/;
 /** labgob also warns of the fields of `time.Time`, which do arrive. */
 const OF_LABGOB = /^labgob (warning: |error: (?!lower-case field \w+ of (Time|Location|zone|zoneTrans) ))/;
-const MOST_PRINTED = 100_000;
+const MAX_PRINTED = 100_000;
 const LONGEST_LINE = 2000;
 
 const [encoder, decoder] = [new TextEncoder(), new TextDecoder()];
@@ -224,7 +224,7 @@ class GoProcess implements Process {
 
   /** A print wakes the protocol, so a run that is not recorded reports its lines too, without their text. */
   #print(text: string): void {
-    if (this.#printed.length > 2 * MOST_PRINTED) this.#printed = this.#printed.slice(-MOST_PRINTED);
+    if (this.#printed.length > 2 * MAX_PRINTED) this.#printed = this.#printed.slice(-MAX_PRINTED);
     this.#printed += text;
     const lines = (this.#line + text).split('\n');
     this.#line = lines.pop()!.slice(0, LONGEST_LINE);

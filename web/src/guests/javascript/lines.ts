@@ -2,7 +2,7 @@
 import type { Place } from '../../engine/playback/events';
 import type { Site } from './instrument';
 import type { Frame } from './observer';
-import { MOST_LINES, type Line, type Probed } from '../probe';
+import { MAX_LINES, type Line, type Probed } from '../probe';
 import { textOf, Watcher } from './variables';
 
 export interface Listener {
@@ -66,7 +66,7 @@ export function allLines(root: object | undefined, place: () => Place, sent: () 
         return;
       }
       close();
-      probed.isCut = probed.lines.length === MOST_LINES;
+      probed.isCut = probed.lines.length === MAX_LINES;
       if (probed.isCut) return;
       if (!calls.has(frame)) calls.set(frame, { call: calls.size });
       open = { ...frame, frame, place: place(), isResumed };

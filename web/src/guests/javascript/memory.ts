@@ -4,14 +4,14 @@
  */
 import type { Place } from '../../engine/playback/events';
 
-export const MOST_MEGABYTES = 100;
-const MOST = MOST_MEGABYTES * 1e6;
+export const MAX_MEGABYTES = 100;
+const MAX_BYTES = MAX_MEGABYTES * 1e6;
 
 /** In bytes: a field or an item, an entry of a Map or a Set, and an object without its fields. */
 const [SLOT, ENTRY, HEADER] = [8, 32, 48];
 
 /** A stored value is measured this deep, and only into collections this small, so that storing stays fast. */
-const [DEEPEST, MOST_ITEMS] = [2, 16];
+const [MAX_DEPTH, MAX_ITEMS] = [2, 16];
 
 /** The size of a value without the values in it. The fields of a plain object are left to the caller. */
 function ownSize(value: unknown): number {
@@ -40,8 +40,8 @@ function forEachIn(object: object, most: number, visit: (value: unknown) => void
 
 function shallowSize(value: unknown, depth = 0): number {
   let size = ownSize(value);
-  if (typeof value !== 'object' || value === null || depth === DEEPEST) return size;
-  const fields = forEachIn(value, MOST_ITEMS, (inner) => (size += shallowSize(inner, depth + 1)));
+  if (typeof value !== 'object' || value === null || depth === MAX_DEPTH) return size;
+  const fields = forEachIn(value, MAX_ITEMS, (inner) => (size += shallowSize(inner, depth + 1)));
   return size + fields;
 }
 
@@ -51,14 +51,14 @@ function deepSize(roots: unknown[]): number {
   let size = 0;
   const visit = (value: unknown): void => {
     const isObject = typeof value === 'object' && value !== null;
-    if (size > MOST || (isObject && seen.has(value))) return;
+    if (size > MAX_BYTES || (isObject && seen.has(value))) return;
     size += ownSize(value);
     if (isObject) seen.add(value);
   };
   roots.forEach(visit);
   // A Set also iterates over what is added meanwhile.
   for (const object of seen) {
-    if (size > MOST) break;
+    if (size > MAX_BYTES) break;
     const fields = forEachIn(object, Infinity, visit);
     size += fields;
   }
@@ -72,7 +72,7 @@ export class Memory {
   /** What this step has added to collections. */
   #added = 0;
   /** How much more the process can store before it may be over the limit. Much of that is garbage by then. */
-  #room = MOST;
+  #room = MAX_BYTES;
   /** The line that used up the room. */
   #suspect: Place | null = null;
 
@@ -99,7 +99,7 @@ export class Memory {
   };
 
   #store(size: number, held: number): void {
-    if (held > MOST) this.#stop(this.#place());
+    if (held > MAX_BYTES) this.#stop(this.#place());
     if (this.#room >= 0 && (this.#room -= size) < 0) this.#suspect = this.#place();
   }
 
@@ -107,8 +107,8 @@ export class Memory {
     this.#added = 0;
     if (this.#room >= 0) return;
     const size = deepSize([replica, ...this.#globals()]);
-    if (size > MOST) this.#stop(this.#suspect);
+    if (size > MAX_BYTES) this.#stop(this.#suspect);
     // A process near the limit is not measured after every step.
-    this.#room = Math.max(MOST - size, MOST / 4);
+    this.#room = Math.max(MAX_BYTES - size, MAX_BYTES / 4);
   }
 }

@@ -9,10 +9,10 @@ import { allLines, oneLine, type Listener } from './lines';
 import type { Probe } from '../probe';
 import { Watcher } from './variables';
 
-const MOST_CALLERS = 5;
+const MAX_CALLERS = 5;
 /** Past these limits, the rest of a step's changes are reported at its end, without a place. */
-const MOST_WRITES_PER_STEP = 20_000;
-const MOST_REPORTS_PER_STEP = 1000;
+const MAX_WRITES_PER_STEP = 20_000;
+const MAX_REPORTS_PER_STEP = 1000;
 
 type Locals = (() => (() => unknown)[]) | undefined;
 
@@ -88,7 +88,7 @@ export class Observer {
     if (listener !== undefined) this.#unobserved(() => listener.reach(frame, isResumed));
     if (this.#writesLeft === 0 || frame.site.writes.length === 0) return;
     this.#flush();
-    this.#writesLeft = this.#reports.length < MOST_REPORTS_PER_STEP ? this.#writesLeft - 1 : 0;
+    this.#writesLeft = this.#reports.length < MAX_REPORTS_PER_STEP ? this.#writesLeft - 1 : 0;
     [this.#pending, this.#pendingFrame] = this.#writesLeft > 0 ? [this.#stack(), frame] : [null, null];
   }
 
@@ -117,7 +117,7 @@ export class Observer {
 
   #stack(): Site[] {
     const stack: Site[] = [];
-    for (let frame = this.#frame; frame !== null && stack.length <= MOST_CALLERS; frame = frame.caller) {
+    for (let frame = this.#frame; frame !== null && stack.length <= MAX_CALLERS; frame = frame.caller) {
       const inner = stack.at(-1);
       if (frame.site.kind === 'program') break;
       if (inner?.isCallback !== true || inner.function !== frame.site.function) stack.push(frame.site);
@@ -171,7 +171,7 @@ export class Observer {
         : probe && oneLine(this.#file, probe.line, () => this.sites);
     this.#frame = this.#pending = this.#pendingFrame = null;
     this.#reports = [];
-    this.#writesLeft = this.#launch.traces === true && this.#root ? MOST_WRITES_PER_STEP : 0;
+    this.#writesLeft = this.#launch.traces === true && this.#root ? MAX_WRITES_PER_STEP : 0;
   }
 
   /** What the step's probe has found, if it has one. */

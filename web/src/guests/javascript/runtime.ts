@@ -10,13 +10,13 @@ import {
   type Program,
 } from '../guest';
 import { HOOKS, instrument, type Site } from './instrument';
-import { Memory, MOST_MEGABYTES } from './memory';
+import { Memory, MAX_MEGABYTES } from './memory';
 import { Observer } from './observer';
 import { textOf } from './variables';
 
 /** A process counts as stuck after this many turns of loops, or this much output, in one step. */
-const MOST_TURNS = 20_000_000;
-const MOST_OUTPUT = 10_000;
+const MAX_TURNS = 20_000_000;
+const MAX_OUTPUT = 10_000;
 const LONGEST_LINE = 500;
 /** Keeps a timer of 0 ms from stopping the time, in µs. */
 const SHORTEST_TIMER = 1000;
@@ -139,7 +139,7 @@ function processOf(compiled: () => Compiled, file: string, launch: Launch, disk:
   };
   const memory = new Memory(
     () => observer.place(),
-    (place) => stop(['exit', `stores more than its limit of ${MOST_MEGABYTES} MB`, place, 'memory']),
+    (place) => stop(['exit', `stores more than its limit of ${MAX_MEGABYTES} MB`, place, 'memory']),
   );
 
   const placeOf = (thrown: unknown): Place | null => {
@@ -198,7 +198,7 @@ function processOf(compiled: () => Compiled, file: string, launch: Launch, disk:
     ...observer.hooks,
     ...memory.hooks,
     $turn(line: number): void {
-      if (++turns < MOST_TURNS && output.length < MOST_OUTPUT) return;
+      if (++turns < MAX_TURNS && output.length < MAX_OUTPUT) return;
       stop(['stuck', 'never yields control', { ...observer.place(), file, line }]);
     },
     console: { log, info: log, warn: log, error: log, debug: log },
@@ -243,7 +243,7 @@ function processOf(compiled: () => Compiled, file: string, launch: Launch, disk:
       // First, since the core ignores what follows an exit.
       if (readsBack) output.unshift(['reads-back']);
       readsBack = false;
-      return { wake, output, work: Math.min(turns / MOST_TURNS, 1), ...observer.probed() };
+      return { wake, output, work: Math.min(turns / MAX_TURNS, 1), ...observer.probed() };
     },
     kill(slowDisk) {
       disk.written = disk.synced = slowDisk ? disk.synced : disk.written;

@@ -1,11 +1,11 @@
 /** Reports how the fields of a JavaScript object change. `python/_playground/variables.py` does the same for Python. */
 import type { VariableChange } from '../../engine/playback/events';
 
-const DEEPEST = 3;
+const MAX_DEPTH = 3;
 const LONGEST_TEXT = 300;
-const MOST_INLINE_ITEMS = 12;
+const MAX_INLINE_ITEMS = 12;
 /** A larger collection is shown as one value, since following each item would take more memory than the program. */
-const MOST_ITEMS = 20_000;
+const MAX_ITEMS = 20_000;
 
 const isCompound = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
@@ -16,7 +16,7 @@ const isHuge = (value: object): boolean =>
       ? value.size
       : ArrayBuffer.isView(value)
         ? value.byteLength
-        : 0) > MOST_ITEMS;
+        : 0) > MAX_ITEMS;
 
 function entriesOf(value: object): [number | string, unknown][] {
   if (Array.isArray(value) || value instanceof Set) return [...[...(value as Iterable<unknown>)].entries()];
@@ -29,11 +29,11 @@ export function textOf(value: unknown, depth = 0): string {
   if (typeof value === 'string') return JSON.stringify(value.slice(0, LONGEST_TEXT));
   if (typeof value === 'function') return value.name;
   if (!isCompound(value)) return String(value);
-  if (depth === DEEPEST) return '…';
+  if (depth === MAX_DEPTH) return '…';
   if (isHuge(value) && !Array.isArray(value)) return `${classOf(value)}(…)`;
-  const entries = entriesOf(Array.isArray(value) ? value.slice(0, MOST_INLINE_ITEMS + 1) : value);
+  const entries = entriesOf(Array.isArray(value) ? value.slice(0, MAX_INLINE_ITEMS + 1) : value);
   const parts = entries
-    .slice(0, MOST_INLINE_ITEMS)
+    .slice(0, MAX_INLINE_ITEMS)
     .map(([key, item]) => (typeof key === 'number' ? '' : `${key}: `) + textOf(item, depth + 1));
   const inner = (entries.length > parts.length ? [...parts, '…'] : parts).join(', ');
   return (Array.isArray(value) ? `[${inner}]` : `{${inner}}`).slice(0, LONGEST_TEXT);
@@ -51,7 +51,7 @@ const END = Symbol('end');
 function addParts(value: unknown, parts: unknown[], depth = 0): unknown[] {
   // Nothing equals NaN, so a Map or a Set always counts as changed.
   parts.push(value instanceof Map || value instanceof Set ? NaN : value);
-  if (!isCompound(value) || depth === DEEPEST || isHuge(value)) return parts;
+  if (!isCompound(value) || depth === MAX_DEPTH || isHuge(value)) return parts;
   for (const item of Object.values(value)) addParts(item, parts, depth + 1);
   parts.push(END);
   return parts;
@@ -61,7 +61,7 @@ function addParts(value: unknown, parts: unknown[], depth = 0): unknown[] {
 function afterSame(value: unknown, parts: unknown[], from = 0, depth = 0): number {
   if (parts[from] !== value) return -1;
   let at = from + 1;
-  if (!isCompound(value) || depth === DEEPEST || isHuge(value)) return at;
+  if (!isCompound(value) || depth === MAX_DEPTH || isHuge(value)) return at;
   // `for … in` is slow on arrays.
   if (Array.isArray(value))
     for (let index = 0; index < value.length && at >= 0; index++)
@@ -73,12 +73,12 @@ function afterSame(value: unknown, parts: unknown[], from = 0, depth = 0): numbe
 /** The names that suggest Raft's state, in lower case and without underscores. */
 const STATE =
   /^((cur|curr|current|my|election)?term(num|number|id)?|(raft|my|command|entry)?(logs?|(log)?entries)|voted(for|to|candidate)(id)?|myvote|(last)?commit(t?ed)?(index|idx|length|len))$/;
-const MOST_FIELDS_OF_RECORD = 40;
+const MAX_FIELDS_OF_RECORD = 40;
 
 /** Whether a plain object holds Raft's state under fixed keys. A message does not count, nor does a store of strings. */
 function isRecord(value: object, depth = 0): boolean {
   const keys = Object.keys(value);
-  if (keys.length > MOST_FIELDS_OF_RECORD || depth === DEEPEST) return false;
+  if (keys.length > MAX_FIELDS_OF_RECORD || depth === MAX_DEPTH) return false;
   if (!keys.every((key) => /^(?!src$|dst$)[a-z_$][\w$]*$/i.test(key))) return false;
   return Object.entries(value).some(([key, item]: [string, unknown]) =>
     isCompound(item) && classOf(item) === 'Object'
@@ -131,7 +131,7 @@ export class Watcher {
         const opens = this.#watched.has(name) ? isInstance(value) : hasFields(value);
         names.add(name);
         this.#compare(name, value, opens, changes);
-        if (opens && isCompound(value) && parents.length <= DEEPEST)
+        if (opens && isCompound(value) && parents.length <= MAX_DEPTH)
           visit(value, `${name}.`, [...parents, value]);
       }
     };

@@ -18,7 +18,7 @@ const RUNTIME = import.meta.glob<string>('./_playground/*.py', {
  * A process counts as stuck after this many looks at the interrupt buffer in one step. Python looks about once in 50
  * calls or turns of a loop, so the verdict does not depend on the speed of the machine.
  */
-const MOST_LOOKS = 600_000;
+const MAX_LOOKS = 600_000;
 
 /** `Program` in program.py. */
 interface Loaded {
@@ -47,7 +47,7 @@ interface Bridge {
 
 export class Python {
   readonly #pyodide: PyodideAPI;
-  readonly #module: { STOP: number; MOST_MEGABYTES: number; Program(files: string, main: string): Loaded };
+  readonly #module: { STOP: number; MAX_MEGABYTES: number; Program(files: string, main: string): Loaded };
   readonly #files: FileLimits;
   #loaded: Loaded | undefined;
   #looks = 0;
@@ -74,10 +74,10 @@ export class Python {
       exported['__Py_emscripten_signal_clock'],
       exported['_Py_EMSCRIPTEN_SIGNAL_HANDLING'],
     );
-    const { STOP, MOST_MEGABYTES } = this.#module;
-    limitMemory(pyodide, MOST_MEGABYTES);
+    const { STOP, MAX_MEGABYTES } = this.#module;
+    limitMemory(pyodide, MAX_MEGABYTES);
     this.#files = new FileLimits(pyodide);
-    const get = (): number => (++this.#looks === MOST_LOOKS ? STOP : 0);
+    const get = (): number => (++this.#looks === MAX_LOOKS ? STOP : 0);
     pyodide.setInterruptBuffer(Object.defineProperty({}, 0, { get, set() {} }) as Int32Array);
   }
 
@@ -132,7 +132,7 @@ export class Python {
         step.resolve({
           wake: Math.ceil(wake),
           output: outputs,
-          work: this.#looks / MOST_LOOKS,
+          work: this.#looks / MAX_LOOKS,
           ...(probed !== '' && { probed: JSON.parse(probed) as Probed }),
         });
       },

@@ -1,7 +1,7 @@
 /** Cells shared by the table and the cards. */
 import type { CourseTest } from '../../state/grader';
 import { OWN, progress, tallies } from '../../state/grader';
-import { MOST_FINDINGS, NOTHING, worstTier, type FigureTally, type Tally } from '../../grading/tally';
+import { MAX_FINDINGS, NOTHING, worstTier, type FigureTally, type Tally } from '../../grading/tally';
 import { count } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { remove } from './own-files';
@@ -152,7 +152,7 @@ export function Findings({ test }: { test: CourseTest }) {
       )}
       {others > 0 ? (
         <p class="quiet-text">
-          and {count(others)} more: the first {MOST_FINDINGS} are listed.
+          and {count(others)} more: the first {MAX_FINDINGS} are listed.
         </p>
       ) : null}
       {tally.warnings.map((warning) => (

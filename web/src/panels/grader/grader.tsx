@@ -4,7 +4,7 @@ import {
   cancel,
   choose,
   groups,
-  MOST_SEEDS,
+  MAX_SEEDS,
   prepare,
   profile,
   progress,
@@ -80,7 +80,7 @@ function Controls() {
         label="Seeds"
         value={seeds.value}
         min={1}
-        max={MOST_SEEDS}
+        max={MAX_SEEDS}
         whole
         set={(n) => {
           seeds.value = n;

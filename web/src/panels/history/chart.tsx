@@ -34,7 +34,7 @@ const LABEL =
 const ZOOM = 1.5;
 
 /** The height of the chart while it has no rows. */
-const LEAST_HEIGHT = LANE;
+const MIN_HEIGHT = LANE;
 
 export interface ChartParts {
   axis: RefObject<SVGSVGElement | null>;
@@ -142,7 +142,7 @@ function Axis({ parts, marks, full, width }: PictureProps & { parts: ChartParts[
 
 function RowsPicture({ parts, marks, full, width }: PictureProps & { parts: ChartParts['rows'] }) {
   const now = drawn.value;
-  const height = Math.max(now?.rows.height ?? 0, LEAST_HEIGHT);
+  const height = Math.max(now?.rows.height ?? 0, MIN_HEIGHT);
   return (
     <svg ref={parts} width={full} height={height} aria-hidden="true">
       <Clients rows={now?.rows.rows ?? []} />

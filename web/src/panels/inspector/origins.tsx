@@ -33,7 +33,7 @@ export function SentBy({ player: { tape }, id }: { player: Player; id: number })
   ) : null;
 }
 
-const MOST_CHANGES = 4;
+const MAX_CHANGES = 4;
 
 const VERBS = { written: 'Written', changed: 'Changed', replaced: 'Replaced', removed: 'Removed' };
 
@@ -51,7 +51,7 @@ export function WrittenBy({ player: { tape, header }, now, replica, index }: Cel
   // Bookkeeping must not push the write out of the list.
   const told = own
     .filter(({ what }, nth) => what !== 'changed' || nth === own.length - 1)
-    .slice(-MOST_CHANGES);
+    .slice(-MAX_CHANGES);
   const rows = [
     ...told.map((change) => ({ change, where: '' })),
     ...histories.flatMap((history, row) =>

@@ -139,16 +139,16 @@ export async function watch({ at, fault }: Loss): Promise<void> {
 }
 
 /** Losses in one scenario. */
-const MOST_REBUILT = 10;
+const MAX_REBUILT = 10;
 
 export async function rebuildScenario(): Promise<void> {
   const { report } = logs.peek()!;
   const first = Math.max(
     0,
-    Math.min(report.losses.indexOf(chosen.peek()!), report.losses.length - MOST_REBUILT),
+    Math.min(report.losses.indexOf(chosen.peek()!), report.losses.length - MAX_REBUILT),
   );
   const outcome = await work({
-    report: { ...report, losses: report.losses.slice(first, first + MOST_REBUILT) },
+    report: { ...report, losses: report.losses.slice(first, first + MAX_REBUILT) },
   });
   if (outcome && 'rebuilt' in outcome && !(await openText(outcome.rebuilt.text))) {
     rebuilt.value = outcome.rebuilt;

@@ -24,7 +24,7 @@ import { isOfThisCode, isOnStage, runAgain, searchPanel, version } from './panel
 const TYPING_PAUSE = 1000;
 
 /** The checks run while the person types, and each sandbox for Python takes seconds to start. */
-const MOST_WORKERS = 4;
+const MAX_WORKERS = 4;
 
 /** True from an edit until its check has ended. */
 export const isChecking = signal(false);
@@ -78,7 +78,7 @@ export async function checkBugs(): Promise<boolean> {
   stopChecking();
   const [mine, now] = [(running = {}), version.peek()];
   const isCurrent = (): boolean => running === mine;
-  const workers = (pool ??= new Pool(() => new Sandbox(), MOST_WORKERS));
+  const workers = (pool ??= new Pool(() => new Sandbox(), MAX_WORKERS));
   isChecking.value = true;
   obstacle.value = null;
   try {

@@ -34,7 +34,7 @@ interface Results {
 const STORAGE_KEY = 'raft-playground.program-results';
 
 /** Each sandbox holds an interpreter of some 100 MB. */
-const MOST_SANDBOXES = 16;
+const MAX_SANDBOXES = 16;
 
 const codeOf = ({ main, files, amongOurs }: SharedProgram): string =>
   JSON.stringify([main, files, amongOurs]);
@@ -98,7 +98,7 @@ export async function runTests(tests: readonly CourseTest[], seeds: number): Pro
     writeStorage(STORAGE_KEY, JSON.stringify(all.peek()));
     progress.value = { ...count };
   };
-  const mine = (sandboxes = new Pool(() => new Sandbox(), Math.min(MOST_SANDBOXES, count.all)));
+  const mine = (sandboxes = new Pool(() => new Sandbox(), Math.min(MAX_SANDBOXES, count.all)));
   const resume = pauseFor();
   trouble.value = null;
   show();

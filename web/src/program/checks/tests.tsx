@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { count, plural } from '../../ui/format';
 import { limits, range, worst } from '../../panels/grader/format';
 import { Icon } from '../../ui/icons';
-import { MOST_SEEDS, tests, type CourseTest } from '../../state/grader';
+import { MAX_SEEDS, tests, type CourseTest } from '../../state/grader';
 import { TIERS, worstTier, type FigureTally } from '../../grading/tally';
 import { Problem } from './problem';
 import { findInProgram } from './search';
@@ -40,7 +40,7 @@ export function Tests() {
           label="Seeds"
           value={seeds.value}
           least={1}
-          most={MOST_SEEDS}
+          most={MAX_SEEDS}
           set={(many) => (seeds.value = many)}
         />
         {going ? <progress aria-label="Runs completed" value={going.done} max={going.all} /> : null}

@@ -4,7 +4,7 @@ import type { ProbedStep, Query } from '../../guests/probe';
 import type { Runner, Setup } from '../../guests/service';
 
 /** A search for the steps of a line ends once it has this many. */
-export const MOST_STEPS = 1000;
+export const MAX_STEPS = 1000;
 
 export interface Found {
   steps: ProbedStep[];
@@ -47,7 +47,7 @@ export class Replay {
     const steps: ProbedStep[] = [];
     await runner.probe(query);
     let isThere = false;
-    while (!isThere && !reached.over && steps.length <= MOST_STEPS && goesOn(reached.now)) {
+    while (!isThere && !reached.over && steps.length <= MAX_STEPS && goesOn(reached.now)) {
       const next = actions[reached.done.length];
       const { now, over } = await runner.run(Math.min(until, next?.at ?? Infinity), false);
       Object.assign(reached, { now, over });
@@ -57,7 +57,7 @@ export class Replay {
       } else isThere = now >= until;
       for (const step of await runner.probe(query)) steps.push(step);
     }
-    const left = steps[MOST_STEPS];
+    const left = steps[MAX_STEPS];
     const upTo = left ? left.at - 1 : reached.over ? until : reached.now;
     return { steps: steps.filter(({ at }) => at <= upTo), upTo };
   }

@@ -61,14 +61,14 @@ function messageName(datagram: string, preposition: string, field: 'src' | 'dst'
 export const causeOf = ({ received, isFirst }: ProbedStep): string =>
   received !== null ? `receives ${messageName(received, 'from', 'src')}` : isFirst ? 'starts' : 'wakes up';
 
-const MOST_ITEMS = 3;
+const MAX_ITEMS = 3;
 
 /** What a line did to the variables and the network: "term = 2", "sends ok to C1". */
 export function effectsOf(step: ProbedStep, line: number): string[] {
   const changes = step.lines[line]!.changes.flatMap(({ name, text, size, items = [] }) => {
     if (text === null) return `removes ${name}`;
     if (size === undefined) return `${name} = ${text}`;
-    if (items.length === 0 || items.length > MOST_ITEMS)
+    if (items.length === 0 || items.length > MAX_ITEMS)
       return `${name} now has ${size} ${size === 1 ? 'item' : 'items'}`;
     return items.map(([key, item]) =>
       item === null ? `removes ${name}[${key}]` : `${name}[${key}] = ${item}`,

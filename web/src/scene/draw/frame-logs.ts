@@ -23,16 +23,16 @@ export interface LogOptions extends FactOptions {
 }
 
 /** The most characters of a command in a cell. */
-const MOST_LETTERS = 13;
+const MAX_LETTERS = 13;
 
 /** A membership change is rare, and means little without its names. */
-const MOST_OF_CHANGE = 26;
+const MAX_OF_CHANGE = 26;
 
 /** "put color=red" as "color=red", cut to the width of a cell. */
 export const commandText = (text: string, isChange = false): string =>
   shortened(
     text.replace(/^configuration |^put (?=[^=]*=)| \(session \d+, command \d+\)$/g, ''),
-    isChange ? MOST_OF_CHANGE : MOST_LETTERS,
+    isChange ? MAX_OF_CHANGE : MAX_LETTERS,
   );
 
 export function logsOfFrame(

@@ -54,7 +54,7 @@ const COST_OF_TOUCHING = 1500;
 const COST_OF_COLLISION = 100_000;
 
 /** A card is left out if it would cover more than this share of its own area. */
-const MOST_COVERED = { store: 0.06, client: 0.06, note: 0.06, side: 0.3 };
+const MAX_COVERED = { store: 0.06, client: 0.06, note: 0.06, side: 0.3 };
 
 /** Stores come first, so that they stay where they are while notes come and go. */
 export function placeCards(
@@ -103,8 +103,7 @@ export function placeCards(
       cost += 4 * covered + (isInTheWay ? COST_OF_COLLISION : 0);
       if (!best || cost < best.cost) best = { drawing, box, covered, cost };
     }
-    if (!best || (!isNeeded && best.covered > MOST_COVERED[kind] * best.box.width * best.box.height))
-      continue;
+    if (!best || (!isNeeded && best.covered > MAX_COVERED[kind] * best.box.width * best.box.height)) continue;
     const card = { ...best.drawing, ...best.box, id: `${kind}-${owner}` };
     const spot = (kind === 'client' ? layout.clients : layout.replicas)[owner];
     if (spot && (kind === 'note' || kind === 'client'))

@@ -3,7 +3,7 @@ import { Unreadable } from '../input';
 // EDN as Clojure prints it, read value by value: a history may be too long to hold all of its maps at once.
 
 /** Deeper values are refused, before the stack runs out. */
-const DEEPEST = 200;
+const MAX_DEPTH = 200;
 
 const CLOSING = { '(': ')', '[': ']', '{': '}' } as const;
 const BLANK = /[\s,]/;
@@ -104,7 +104,7 @@ export class Edn {
   /** What stands between a bracket and the one that closes it. */
   #items(bracket: keyof typeof CLOSING): unknown[] {
     const begin = this.at++;
-    if (++this.#depth > DEEPEST) throw this.wrong(begin, `more than ${DEEPEST} brackets are open here`);
+    if (++this.#depth > MAX_DEPTH) throw this.wrong(begin, `more than ${MAX_DEPTH} brackets are open here`);
     const items: unknown[] = [];
     while (this.hasNext()) items.push(this.next());
     if (!this.pass(CLOSING[bracket]))

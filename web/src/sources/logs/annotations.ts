@@ -25,7 +25,7 @@ export interface Annotated {
   problem: Found | undefined;
 }
 
-const MOST_PEERS = 4;
+const MAX_PEERS = 4;
 
 /** Servers repeat a warning about each of their peers within this many ms. */
 const SAME_TIME = 30_000;
@@ -146,7 +146,7 @@ function annotate(
   // A duration or a term belongs to one line.
   const isSingle =
     isElection(line) || (line.ms !== undefined && line.kind !== 'no-contact') || line.kind === 'later-term';
-  const evidence = isSingle ? [line] : lasts.slice(-MOST_PEERS);
+  const evidence = isSingle ? [line] : lasts.slice(-MAX_PEERS);
   const longest = evidence.length > 1 ? Math.max(...evidence.map(({ ms = 0 }) => ms)) : undefined;
   const subject = { line, who: line.self, whom: listed(peers(evidence)) || 'a peer', product, longest };
   const statement = explainedExit(line, context) ?? statementOn(subject);
@@ -195,7 +195,7 @@ function byTime(lines: Fact[]): Fact[][] {
 }
 
 /** Of one writer, only the newest topics are annotated. A sick server may write thousands of different errors. */
-const MOST_TOPICS = 60;
+const MAX_TOPICS = 60;
 
 /** `facts` and the result are sorted by time. */
 export function annotationsOf(facts: readonly Fact[], product: Product): Annotated[] {
@@ -204,7 +204,7 @@ export function annotationsOf(facts: readonly Fact[], product: Product): Annotat
   for (const own of grouped(facts, ({ self }) => self).values()) {
     const topics = [...grouped(worthTelling(own), (line) => topicOf(line, product)).values()].flatMap(byTime);
     topics.sort((one, other) => one.at(-1)!.at - other.at(-1)!.at);
-    for (const lines of topics.slice(-MOST_TOPICS))
+    for (const lines of topics.slice(-MAX_TOPICS))
       byLine.set(lines.at(-1)!, annotate(lines, own, signs, product));
   }
   return facts.flatMap((line) => byLine.get(line) ?? []);

@@ -18,7 +18,7 @@ const AT_INFO = new Set<Kind>([
 ]);
 
 /** The smallest cluster that survives a failure. Two logs that name nobody else may well be two of three. */
-const LEAST_CLOSED = 3;
+const MIN_CLOSED = 3;
 
 /** The voters in the last list of HashiCorp's raft, if the line is whole. */
 function listedVoters(facts: readonly Fact[]): number {
@@ -72,7 +72,7 @@ export function sizeOf(facts: readonly Fact[], members: ReadonlySet<string>): nu
   const size = stated.find((count) => count > 0 && count >= current.size);
   if (size !== undefined) return size;
   const writers = new Set(facts.map(({ self }) => self));
-  const isClosed = writers.size >= LEAST_CLOSED && [...current].every((member) => writers.has(member));
+  const isClosed = writers.size >= MIN_CLOSED && [...current].every((member) => writers.has(member));
   return isClosed ? current.size : undefined;
 }
 

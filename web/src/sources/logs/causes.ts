@@ -44,9 +44,9 @@ const CLOCK_ERROR = BEFORE / 2;
 const MANY_SLOW_WRITES = 3;
 /** Each follower waits for a random time between one and two election timeouts. */
 const MEAN_TIMEOUTS = 1.5;
-const MOST_TIMEOUTS = 2;
+const MAX_TIMEOUTS = 2;
 /** A fault shows within this many election timeouts: one in which the leader still counts as alive, then the longest wait. */
-const TIMEOUTS_TO_NOTICE = 1 + MOST_TIMEOUTS;
+const TIMEOUTS_TO_NOTICE = 1 + MAX_TIMEOUTS;
 /** etcd logs by how much a pause between two heartbeats exceeded this many intervals. */
 const ALLOWED_INTERVALS = 2;
 /** A clock that is ahead looks like a stall to one member, but not to two. */
@@ -62,7 +62,7 @@ function delay(change: Change, kind: Kind, member: string, least: number): Fact 
   const slack = noticed.isCoarse ? COARSE : 0;
   const lines = change.lines(
     kind,
-    noticed.at - MOST_TIMEOUTS * cluster.timeout,
+    noticed.at - MAX_TIMEOUTS * cluster.timeout,
     Math.max(noticed.at, ended?.at ?? 0) + LONGEST_DELAY,
   );
   return longest(
@@ -370,7 +370,7 @@ function laterTerm(change: Change): Finding | undefined {
     missing: missingLogs(cluster, [peer]),
     fault: {
       members: [peer],
-      from: Math.min(away?.at ?? line.at, line.at) - MOST_TIMEOUTS * cluster.timeout,
+      from: Math.min(away?.at ?? line.at, line.at) - MAX_TIMEOUTS * cluster.timeout,
       to: line.at,
     },
   };

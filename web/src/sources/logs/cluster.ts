@@ -15,7 +15,7 @@ import type { Stream } from './stream';
 import { sorted } from './words';
 
 /** More writers than this are not one cluster, and comparing their clocks would take long. */
-const MOST_LOGS = 64;
+const MAX_LOGS = 64;
 
 export function clusterOf(scan: Scan, notes: string[]): Cluster {
   const weight = (streams: Stream[]) => streams.reduce((sum, { facts }) => sum + facts.length, 0);
@@ -35,8 +35,8 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
   const byTime = (one: Fact, other: Fact) => one.at - other.at;
   const { facts: written, areWritersKnown, bystanders } = identify(streams!);
   const everyones = withoutFalseLeaders(withoutCopies(written.sort(byTime)));
-  if (writersOf(everyones).size > MOST_LOGS)
-    throw new Unreadable(`these logs come from more than ${MOST_LOGS} members: open one cluster’s logs`);
+  if (writersOf(everyones).size > MAX_LOGS)
+    throw new Unreadable(`these logs come from more than ${MAX_LOGS} members: open one cluster’s logs`);
   markLoopbacks(everyones);
   const conflicts = conflictsWithLists(everyones, productOf(dialect, everyones));
   if (conflicts.length > 0) {
@@ -82,7 +82,7 @@ const writersOf = (facts: readonly Fact[]) => new Set(facts.map(({ self }) => se
 function membersOf(facts: readonly Fact[]): Set<string> {
   const members = writersOf(facts);
   for (const { kind, peer } of facts)
-    if (peer !== undefined && !['name', 'address', 'removed'].includes(kind) && members.size < MOST_LOGS)
+    if (peer !== undefined && !['name', 'address', 'removed'].includes(kind) && members.size < MAX_LOGS)
       members.add(peer);
   return members;
 }
@@ -116,12 +116,12 @@ function unknownWriters(bystanders: ReadonlySet<Fact>): string[] {
   );
 }
 
-const MOST_FOREIGN = 10;
+const MAX_FOREIGN = 10;
 
 function foreignFatalLines(streams: readonly Stream[]): string[] {
   const fatal = streams.flatMap(({ facts }) => facts.filter(({ detail }) => detail === 'error'));
   return [...grouped(fatal, ({ text }) => errorIn(text, true))]
-    .slice(-MOST_FOREIGN)
+    .slice(-MAX_FOREIGN)
     .map(
       ([error, [first]]) =>
         `${first!.file}:${first!.line} is a fatal line, but nothing shows that a member wrote it: ${error}.`,

@@ -29,14 +29,14 @@ export const startOfCue = (line: string): number =>
   FIRST_WORD.test(line) || line.includes('\x1b') ? 0 : line.search(LATER_WORD);
 
 /** A message and the error that it wraps may each begin with a cue. */
-const MOST_CUES = 2;
+const MAX_CUES = 2;
 
 /** What the first known message in a line says, and the text before that message. */
 export function saidIn(line: string, from = startOfCue(line)) {
   if (from < 0) return undefined;
   // A cue begins with at most two marks.
   CUE.lastIndex = Math.max(0, from - 1);
-  for (let found, i = 0; i < MOST_CUES && (found = CUE.exec(line)); i++) {
+  for (let found, i = 0; i < MAX_CUES && (found = CUE.exec(line)); i++) {
     const known = READERS.get(found[0].toLowerCase());
     if (!known && !found[0].startsWith('F')) return undefined;
     const { dialect, read } = known ?? { dialect: anyProgram, read: KLOG_FATAL.read };

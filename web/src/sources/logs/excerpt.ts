@@ -39,9 +39,9 @@ export interface Excerpt {
   steps: Step[];
 }
 
-const MOST_ANNOTATIONS = 20;
-const MOST_CHECKS = 3;
-const MOST_WRITERS = 7;
+const MAX_ANNOTATIONS = 20;
+const MAX_CHECKS = 3;
+const MAX_WRITERS = 7;
 
 const LACKS: Record<Lack, string> = {
   writers: 'the address or ID of each writer',
@@ -93,7 +93,7 @@ function opening(cluster: Cluster, all: readonly Annotated[], losses: readonly L
     sign.line.self === UNKNOWN_WRITER && signs.some((other) => other !== sign && other.shows === sign.shows);
   const states = signs
     .filter((sign) => !isRepeat(sign))
-    .slice(0, MOST_WRITERS)
+    .slice(0, MAX_WRITERS)
     .map((sign) => sentenceOn(sign, when(sign.line)));
   const named = all.filter(({ isNamed, problem }) => isNamed && problem);
   const telling =
@@ -148,7 +148,7 @@ export function readExcerpt(cluster: Cluster) {
 
   const rank = (one: Annotated) =>
     Number(problems.has(one) && one.isNamed) + Number(problems.get(one)?.severity === 'error');
-  const kept = new Set(all.toSorted((one, other) => rank(one) - rank(other)).slice(-MOST_ANNOTATIONS));
+  const kept = new Set(all.toSorted((one, other) => rank(one) - rank(other)).slice(-MAX_ANNOTATIONS));
   const annotations = all
     .filter((one) => kept.has(one))
     .map((one) => annotationOf(one, problems.get(one), cluster));
@@ -163,7 +163,7 @@ export function readExcerpt(cluster: Cluster) {
     .sort(([one], [other]) => rank(other) - rank(one));
   const checks = [
     ...new Set(unnamed.flatMap(([, { cause, help }]) => (help ? `${PROBLEMS[cause].label}: ${help}` : []))),
-  ].slice(0, MOST_CHECKS);
+  ].slice(0, MAX_CHECKS);
   const [headline, ...details] = opening(cluster, all, losses).map(capitalized);
   const end: End = {
     at: facts.at(-1)!.at,

@@ -50,7 +50,7 @@ const AFTER_LAST_WORDS = advice(
 const knownOf = ({ reason }: Fact) => reason && KNOWN[reason];
 
 /** The newest of different errors that are reported. */
-const MOST = 50;
+const MAX_ERRORS = 50;
 
 /** systemd reports an exit once the process has printed its stack traces, which may take this many ms. */
 export const LATE_EXIT = 15_000;
@@ -84,7 +84,7 @@ export function fatalErrors({ cluster, lines, members, last }: Scene): Found[] {
     [...deathsIn(said), ...silent].sort((a, b) => b.at - a.at),
     (line) => `${line.kind} ${knownOf(line)?.cause ?? shapeOf(errorIn(line.text).replace('panic: ', ''))}`,
   );
-  return [...groups.values()].slice(0, MOST).map((group): Found => {
+  return [...groups.values()].slice(0, MAX_ERRORS).map((group): Found => {
     const byMember = [...grouped(group, ({ self }) => self)].sort(([a], [b]) => a.localeCompare(b));
     const who = byMember.map(([member]) => member);
     const evidence = byMember.map(([, own]) => own[0]!);

@@ -121,7 +121,7 @@ const NO_NAME = new RegExp(
 const IP_ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
 
 /** A prefix with more words is a sentence of the person who pasted the line. */
-const MOST_WORDS = 4;
+const MAX_WORDS = 4;
 
 /** What comes before a server's own line. */
 export const prefixOf = (line: string): string =>
@@ -135,7 +135,7 @@ function labelInPrefix(line: string): string {
   const names = words
     .map((word) => word.replace(/:$/, ''))
     .filter((word) => IP_ADDRESS.test(word) || (/[a-z]/i.test(word) && !NO_NAME.test(word)));
-  return names.length > MOST_WORDS ? '' : names.join(' ');
+  return names.length > MAX_WORDS ? '' : names.join(' ');
 }
 
 /** The host, pod or file that a line comes from, where one text has the lines of several. `before` ends at its message. */

@@ -104,11 +104,11 @@ export function quota(one: Case): Found[] {
 }
 
 /** More clocks than a cluster has members. */
-const MOST_CLOCKS = 8;
+const MAX_CLOCKS = 8;
 
 export function clockDrift(one: Case): Found[] {
   const drifts = [...grouped(one.lines('clock-drift'), ({ peer }) => peer)];
-  return drifts.slice(0, MOST_CLOCKS).map(([peer = 'a peer', all]) => {
+  return drifts.slice(0, MAX_CLOCKS).map(([peer = 'a peer', all]) => {
     const evidence = lastOfEach(all);
     const { ms } = all.at(-1)!;
     const why = `etcd reports that ${peer}’s clock is ${ms === undefined ? 'more than a second' : span(ms)} behind the clock on ${listed(writers(evidence))}. Slow answers to its probes can look the same.${ageOf(one, evidence)}`;

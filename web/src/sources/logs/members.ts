@@ -8,7 +8,7 @@ import type { Stream } from './stream';
 import { UNKNOWN_WRITER } from './words';
 
 /** More peers than any cluster has. */
-const MOST_COMPARED = 64;
+const MAX_COMPARED = 64;
 
 export interface Identified {
   facts: Fact[];
@@ -62,7 +62,7 @@ function completeCutNames(facts: readonly Fact[]): void {
   const ending = new Set(facts.filter(isCut));
   if (ending.size === 0) return;
   const whole = new Set(facts.flatMap((fact) => (ending.has(fact) ? [] : (fact.peer ?? []))));
-  const known = [...whole].slice(0, MOST_COMPARED);
+  const known = [...whole].slice(0, MAX_COMPARED);
   for (const fact of ending) {
     if (whole.has(fact.peer!)) continue;
     const longer = known.filter((peer) => peer.startsWith(fact.peer!));

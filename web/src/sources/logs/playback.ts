@@ -1,6 +1,6 @@
 /** Server logs as a playback: roles, terms, votes and warnings, with the quiet stretches between elections left out. */
 import {
-  MOST_MEMBERS,
+  MAX_MEMBERS,
   type Header,
   type MemberState,
   type Playback,
@@ -16,7 +16,7 @@ import type { Loss, Report } from './why';
 import { span } from './words';
 
 /** The stage shows this many of the newest lines. The answer rests on all. */
-const MOST_SHOWN = 30_000;
+const MAX_SHOWN = 30_000;
 
 /** Where nothing but warnings happens for longer than `QUIET` ms, all is skipped but `MARGIN` at each end. */
 const QUIET = 20_000;
@@ -149,10 +149,10 @@ function* signsOfRestart(facts: readonly Fact[]): Generator<Fact> {
 export const momentsOf = ({ at, fault }: Loss): number[] => [at, (fault?.from ?? at) - 1000, fault?.to ?? at];
 
 export function playbackOfLogs(cluster: Cluster, report: Report, notes: string[]): Playback {
-  const present = new Set([...new Set([...cluster.logged, ...cluster.members])].slice(0, MOST_MEMBERS));
+  const present = new Set([...new Set([...cluster.logged, ...cluster.members])].slice(0, MAX_MEMBERS));
   const members = cluster.members.filter((member) => present.has(member));
-  const facts = cluster.facts.slice(-MOST_SHOWN);
-  if (members.length < cluster.members.length) notes.push(`The stage shows ${MOST_MEMBERS} of the members.`);
+  const facts = cluster.facts.slice(-MAX_SHOWN);
+  if (members.length < cluster.members.length) notes.push(`The stage shows ${MAX_MEMBERS} of the members.`);
   if (facts.length < cluster.facts.length)
     notes.push('The stage shows the last 30,000 events; the answers are based on all of them.');
   // The stage infers nothing from an excerpt.

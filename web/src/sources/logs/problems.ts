@@ -43,7 +43,7 @@ export interface Problem {
   lastResortDocs: DocLink[];
 }
 
-const MOST_QUOTED = 8;
+const MAX_QUOTED = 8;
 
 function bootstrapConflicts({ cluster, lines, end }: Case): Found[] {
   // A server that cannot bootstrap can still be added by a leader.
@@ -119,7 +119,7 @@ export function problemOf(found: Found, product: Product): Problem {
   const { cause, severity = 'error', members, why, missing } = found;
   const help = worded(found.help ?? PROBLEMS[cause].advice, product);
   const lastResort = worded(found.lastResort, product);
-  const evidence = quoted(found.evidence.filter(Boolean).slice(0, MOST_QUOTED));
+  const evidence = quoted(found.evidence.filter(Boolean).slice(0, MAX_QUOTED));
   return {
     cause,
     severity,

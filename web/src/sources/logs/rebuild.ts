@@ -1,6 +1,6 @@
 /** Rebuilds what logs tell as a scenario for our own replicas, runs it, and says what came out differently. */
 import type { Instance } from '../../engine/core';
-import { MOST_MEMBERS } from '../../engine/playback/events';
+import { MAX_MEMBERS } from '../../engine/playback/events';
 import { Queue } from '../../engine/queue';
 import { Unreadable } from '../input';
 import type { Traced } from '../own-run';
@@ -27,7 +27,7 @@ export function rebuild(report: Report, instance: Instance): Rebuilt {
   const losses = report.losses.filter(({ leader }) => leader !== undefined);
   if (losses.length === 0)
     throw new Unreadable('These logs show no lost leader, so there is nothing to rebuild');
-  if (members.length > MOST_MEMBERS) throw new Unreadable(`A scenario has at most ${MOST_MEMBERS} replicas`);
+  if (members.length > MAX_MEMBERS) throw new Unreadable(`A scenario has at most ${MAX_MEMBERS} replicas`);
   const moments = losses.flatMap((loss) => [...momentsOf(loss), loss.elected ?? loss.at]);
   const axis = new Axis(moments);
   const ms = (wall: number) => Math.round(axis.of(wall) / 1000);

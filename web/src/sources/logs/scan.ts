@@ -23,7 +23,7 @@ import { withoutUntimedRepeats } from './stops';
 import { Stream } from './stream';
 import { Warnings } from './warnings';
 
-const MOST_FACTS = 600_000;
+const MAX_FACTS = 600_000;
 
 /** Characters at the start of a file by which another system is recognised. */
 const START = 65_536;
@@ -44,7 +44,7 @@ const ROLE = / became | elected leader |entering \w+ state/i;
 const OMISSION = /^\W*(?:(?:\.\s?){3,}|…|(?:snip(?:ped)?|omitted|truncated)\b)\W*$/i;
 
 /** More labels than a cluster has members are no names of writers, but perhaps the IDs of requests. */
-const MOST_LABELS = 32;
+const MAX_LABELS = 32;
 
 /** What is known of the file that is being read. */
 interface File {
@@ -73,13 +73,13 @@ interface Fatal {
   neighbour: Dialect | undefined;
 }
 
-const MOST_LOOSE = 100;
+const MAX_LOOSE = 100;
 
 /** The stack of the goroutine that panics comes first, within this many lines. */
 const TRACE = 60;
 
 /** In a log without times, each search for one goes through all recent lines in vain. */
-const MOST_LOOKUPS = 1000;
+const MAX_LOOKUPS = 1000;
 
 export class Scan {
   readonly streams: Stream[] = [];
@@ -215,7 +215,7 @@ export class Scan {
   #lentStamp(said: readonly Said[], file: File, label: string): Stamp | undefined {
     if (isDecisive(said[0]!))
       return (
-        (this.#lookups++ < MOST_LOOKUPS || file.hasTimes ? file.recent.last(label)?.stamp : undefined) ??
+        (this.#lookups++ < MAX_LOOKUPS || file.hasTimes ? file.recent.last(label)?.stamp : undefined) ??
         NO_TIME
       );
     if (!file.hasTimes) return NO_TIME;
@@ -234,7 +234,7 @@ export class Scan {
     const head = dialect === anyProgram ? line.slice(0, before.length + 60) : before;
     const own = stampOf(line, head);
     let label = labelOf(line, before);
-    if (file.streams.size >= MOST_LABELS && !file.streams.has(dialect.name + label)) label = '';
+    if (file.streams.size >= MAX_LABELS && !file.streams.has(dialect.name + label)) label = '';
     const stamp = own ?? this.#lentStamp(said, file, label);
     if (dialect !== anyProgram && !file.serverLine && !isOfClient(line))
       file.serverLine = { dialect, text: line, number };
@@ -269,16 +269,16 @@ export class Scan {
       this.#keep(fact, stream);
       return;
     }
-    if (this.#lookups++ < MOST_LOOKUPS)
+    if (this.#lookups++ < MAX_LOOKUPS)
       fatal.neighbour = file.recent.find(label, (text) =>
         programOf(text) === program ? serverOf(text) : undefined,
       );
-    if (file.loose.push(fatal) > MOST_LOOSE) file.loose.shift();
+    if (file.loose.push(fatal) > MAX_LOOSE) file.loose.shift();
   }
 
   #keep(fact: Fact, stream: Stream): void {
     if (!stream.add(fact)) this.repeats++;
-    else if (++this.#kept > MOST_FACTS)
+    else if (++this.#kept > MAX_FACTS)
       throw new TooMany('these logs have more than 600,000 lines about elections: open a shorter time range');
   }
 }

@@ -24,7 +24,7 @@ import {
 } from '../../share/shared-program';
 import { writeStorage, readStorage } from '../../state/storage';
 import { notify } from '../../state/notices';
-import { methodsOf, MOST_SCHEDULES, readStep, STEPS, withBodies, type Step } from '../../grading/steps';
+import { methodsOf, MAX_SCHEDULES, readStep, STEPS, withBodies, type Step } from '../../grading/steps';
 import { addStep } from '../course-steps';
 
 const STORAGE_KEY = 'raft-playground.step-draft';
@@ -200,7 +200,7 @@ export function StepForm() {
             label="Schedules"
             value={step.schedules}
             min={1}
-            max={MOST_SCHEDULES}
+            max={MAX_SCHEDULES}
             whole
             set={(schedules) => set({ schedules })}
           />

@@ -13,7 +13,7 @@ use super::client_action::{self, ClientAction};
 use super::message::Names;
 
 /// The most puts of one [`Action::Puts`].
-const MOST_PUTS: u32 = 200;
+const MAX_PUTS: u32 = 200;
 
 /// Unlike [`sim::Action`] this type is not released, so it can get new variants.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -124,8 +124,8 @@ impl Action {
                 to: if to == "leader" { Target::Leader } else { Target::Replica(replica(&to)?) },
                 key,
             },
-            Written::Puts { count, .. } if count > MOST_PUTS => {
-                return Err(format!("{count} puts are not allowed: at most {MOST_PUTS}"));
+            Written::Puts { count, .. } if count > MAX_PUTS => {
+                return Err(format!("{count} puts are not allowed: at most {MAX_PUTS}"));
             }
             Written::Puts { to, key, first, count } => Self::Puts { to: replica(&to)?, key, first, count },
             Written::ConnectOnly { replica: center, with } => Self::ConnectOnly {

@@ -8,7 +8,7 @@ use crate::sim::{Address, ClientId};
 use super::message::Names;
 
 /// The most operations of one [`ClientAction::Call`].
-const MOST_CALLS: u32 = 200;
+const MAX_CALLS: u32 = 200;
 
 pub const NAMES: [&str; 3] = ["call", "reach", "hold_request"];
 
@@ -70,8 +70,8 @@ impl ClientAction {
             _ => Err(format!("{name:?} is not allowed: expected C1 to C{}", names.clients.len())),
         };
         Ok(match written {
-            Written::Call { count, .. } if !(1..=MOST_CALLS).contains(&count) => {
-                return Err(format!("{count} calls are not allowed: 1 to {MOST_CALLS}"));
+            Written::Call { count, .. } if !(1..=MAX_CALLS).contains(&count) => {
+                return Err(format!("{count} calls are not allowed: 1 to {MAX_CALLS}"));
             }
             Written::Call { client, op, key, first, count } => {
                 Self::Call { client: client_named(&client)?, verb: op, key, first, count }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 
 /// An excerpt gets no more guards and definitions once it has this many lines.
-const MOST_LINES: usize = 18;
+const MAX_LINES: usize = 18;
 const LONGEST_LINE: usize = 200;
 const LINES_OF_SHORT_FUNCTION: usize = 12;
 
@@ -212,7 +212,7 @@ impl Source {
         let Some(line) = self.line(number) else { return Vec::new() };
         let mut kept = BTreeSet::from_iter(self.header(line));
         if self.is_function(line) {
-            kept.extend(self.body(line).take(MOST_LINES));
+            kept.extend(self.body(line).take(MAX_LINES));
             return self.lines(&kept);
         }
         let blocks = self.blocks(line);
@@ -226,7 +226,7 @@ impl Source {
             kept.extend(branches.flat_map(|one| self.header(one)));
         }
         let add = |lines: &mut dyn Iterator<Item = usize>, kept: &mut BTreeSet<usize>| {
-            if kept.len() < MOST_LINES {
+            if kept.len() < MAX_LINES {
                 kept.extend(lines);
             }
         };
@@ -249,7 +249,7 @@ impl Source {
         kept.extend(self.body(first).filter(|_| is_short));
         kept.extend(
             self.above(line).take(1).chain(self.body(first).filter(|&one| one > line).take(if shows_rest {
-                MOST_LINES
+                MAX_LINES
             } else {
                 3
             })),

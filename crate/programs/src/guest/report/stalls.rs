@@ -15,7 +15,7 @@ use crate::raft::NodeSet;
 use super::words::{list, seconds, short};
 
 /// A program may put any number of fields of any length into a message.
-const MOST_FIELDS: usize = 6;
+const MAX_FIELDS: usize = 6;
 const LONGEST_NAME: usize = 40;
 
 fn name(text: &str) -> String {
@@ -61,7 +61,7 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
         Pattern::Repeats { leader, follower, name: rpc, numbers, times, is_snapshot } => {
             let (leader, follower, rpc) = (names.of(*leader), names.of(*follower), name(rpc));
             let fields =
-                numbers.iter().take(MOST_FIELDS).map(|(key, value)| format!("{} {value}", name(key)));
+                numbers.iter().take(MAX_FIELDS).map(|(key, value)| format!("{} {value}", name(key)));
             let fields = Vec::from_iter(fields).join(", ");
             let result = if *is_snapshot {
                 "answers, but accepts no entries. After a snapshot, the leader must continue with the entries that follow it (§7)"

@@ -15,7 +15,7 @@ use super::logs::Logs;
 use super::transition::Transition;
 
 /// A reply is compared with this many of the latest true ones.
-const MOST_TRUE_REPLIES: usize = 32;
+const MAX_TRUE_REPLIES: usize = 32;
 
 /// A reply to a message whose last entry was `entry`, counted from 1.
 struct Reply {
@@ -93,7 +93,7 @@ impl Followers {
                 || state.log.iter().any(|own| own.value == Some(value))
         });
         if holds {
-            self.true_replies.truncate(MOST_TRUE_REPLIES - 1);
+            self.true_replies.truncate(MAX_TRUE_REPLIES - 1);
             self.true_replies.push_front(reply);
             return None;
         }

@@ -22,7 +22,7 @@ use super::timers::Timers;
 use super::transition::Transition;
 
 /// The replies to some calls never come.
-const MOST_STALE_CALLS: usize = 1_000;
+const MAX_STALE_CALLS: usize = 1_000;
 
 #[derive(Default)]
 pub struct Leads {
@@ -122,7 +122,7 @@ impl Leads {
         if let (Some(call), Some(&theirs)) = (request.call, self.terms.get(&request.to))
             && theirs > term
         {
-            if self.stale_calls.len() == MOST_STALE_CALLS {
+            if self.stale_calls.len() == MAX_STALE_CALLS {
                 self.stale_calls.clear();
             }
             self.stale_calls.insert((step.replica, request.to, call), theirs);

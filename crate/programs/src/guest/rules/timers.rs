@@ -13,10 +13,10 @@ use super::finding::{Finding, Kind};
 use super::transition::Transition;
 
 /// So many waits without a denial show how long the timeout can be.
-const LEAST_PLAIN_WAITS: usize = 20;
+const MIN_PLAIN_WAITS: usize = 20;
 /// So many waits with a denial have to take half as long again.
-const LEAST_LATE_WAITS: usize = 3;
-const MOST_KEPT: usize = 16;
+const MIN_LATE_WAITS: usize = 3;
+const MAX_KEPT: usize = 16;
 
 #[derive(Default)]
 struct Timer {
@@ -90,7 +90,7 @@ impl Timers {
         };
         let position = self.with_denials.partition_point(|other| other.length >= wait.length);
         self.with_denials.insert(position, wait);
-        self.with_denials.truncate(MOST_KEPT);
+        self.with_denials.truncate(MAX_KEPT);
     }
 
     fn take_reply(&mut self, step: &Transition<'_>, reply: &SentReply) {
@@ -104,7 +104,7 @@ impl Timers {
     }
 
     pub fn lead(&self) -> Option<Finding> {
-        if self.has_other_rpcs || self.plain_waits < LEAST_PLAIN_WAITS {
+        if self.has_other_rpcs || self.plain_waits < MIN_PLAIN_WAITS {
             return None;
         }
         let otherwise = self.longest_plain_wait;
@@ -113,7 +113,7 @@ impl Timers {
         // A timer that starts again at the denial runs out within the usual time after it.
         let is_late = |wait: &&WaitWithDenial| wait.length > limit && wait.since_denial <= limit;
         let late = Vec::from_iter(self.with_denials.iter().filter(is_late));
-        let longest = late.first().filter(|_| late.len() >= LEAST_LATE_WAITS)?;
+        let longest = late.first().filter(|_| late.len() >= MIN_LATE_WAITS)?;
         let departure = Departure::DenialPostpones { waited: longest.length, otherwise };
         Some(Finding::new(longest.denied_at, longest.replica, Kind::Lead(departure), longest.place.clone()))
     }

@@ -52,9 +52,9 @@ pub fn from_go_text(text: &str) -> Json {
 }
 
 fn read_go_text(text: &str, depth: usize) -> Json {
-    const DEEPEST: usize = 8;
+    const MAX_DEPTH: usize = 8;
     let inner = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}'));
-    let Some(inner) = inner.filter(|_| depth < DEEPEST) else {
+    let Some(inner) = inner.filter(|_| depth < MAX_DEPTH) else {
         return match serde_json::from_str(text) {
             Ok(plain @ (Json::Number(_) | Json::Flag(_))) => plain,
             _ => Json::Text(text.into()),

@@ -259,7 +259,7 @@ pub fn changes<'a>(
     end: When,
 ) -> Vec<Change<'a>> {
     /// Each value is kept whole, so long ones that keep growing could fill the memory.
-    const MOST_BYTES: usize = 300_000_000;
+    const MAX_BYTES: usize = 300_000_000;
     let records = log.stored.get(key).map_or(&[][..], Vec::as_slice);
     let has_value = |stored: &&Stored| stored.text.as_ref().is_some_and(|text| !text.is_empty());
     let Some(first) = records.iter().map(|(_, _, stored)| stored).find(has_value) else { return Vec::new() };
@@ -267,7 +267,7 @@ pub fn changes<'a>(
     let (mut last_of_server, mut bytes) = (BTreeMap::<u32, usize>::new(), 0);
     for (when, id, stored) in records.iter().filter(|(when, _, one)| *when < end && one.field == first.field)
     {
-        if stored.has_copies || bytes > MOST_BYTES {
+        if stored.has_copies || bytes > MAX_BYTES {
             return Vec::new();
         }
         let server = &log.servers[id];

@@ -11,7 +11,7 @@ use super::log::{Outcome, Reply, ServiceLog};
 use super::names;
 
 /// A field with more different texts than this holds data.
-const MOST_CODES: usize = 12;
+const MAX_CODES: usize = 12;
 
 /// A reply's error, and the fields that say how it went, each with its text.
 type Code<'a> = (Option<&'a str>, Vec<(String, &'a str)>);
@@ -56,7 +56,7 @@ fn code_fields(log: &ServiceLog) -> BTreeSet<String> {
             }
         }
     }
-    texts.retain(|path, all| all.len() <= MOST_CODES && !data_fields.contains(path));
+    texts.retain(|path, all| all.len() <= MAX_CODES && !data_fields.contains(path));
     texts.into_keys().collect()
 }
 

@@ -11,7 +11,7 @@ use super::diagnosis::{Diagnosis, Story, StoryLine};
 use super::key::{Change, KeyTrace};
 use super::log::{Rpc, ServiceLog, When};
 
-const MOST_LINES: usize = 15;
+const MAX_LINES: usize = 15;
 
 /// A diagnosis, and what its story has to show.
 pub struct Mistake<'a> {
@@ -195,7 +195,7 @@ impl Lines<'_> {
     }
 
     fn add_moves(&mut self, from: When, to: When) {
-        const MOST_STEPS: usize = 5;
+        const MAX_STEPS: usize = 5;
         let (trace, mut steps) = (self.trace, Vec::new());
         for one in &trace.departures {
             steps.push((one.when, one.group, "sends the key's shard", format!("in {}", one.rpc.method())));
@@ -226,7 +226,7 @@ impl Lines<'_> {
         // The move before the write says how its group got the shard.
         let first = steps.partition_point(|(when, ..)| *when < from);
         let first = if first == steps.len() { first.saturating_sub(3) } else { first };
-        for (when, group, what, detail) in steps[first..].iter().rev().take(MOST_STEPS) {
+        for (when, group, what, detail) in steps[first..].iter().rev().take(MAX_STEPS) {
             let text = format!("{} {what} {detail}.", trace.log.group_name(*group));
             self.add(Importance::Essential, *when, Some(*group), EventKind::Entry, &text);
         }
@@ -234,11 +234,11 @@ impl Lines<'_> {
 
     fn into_story(mut self) -> Story {
         let mut heading = format!("What happened to key {}", quoted(&self.trace.answer.op.key));
-        if self.all.len() > MOST_LINES {
+        if self.all.len() > MAX_LINES {
             heading.push_str(" (without some attempts)");
         }
         self.all.sort_by_cached_key(|(importance, ..)| *importance as u64);
-        self.all.truncate(MOST_LINES);
+        self.all.truncate(MAX_LINES);
         self.all.sort_by_cached_key(|(_, when, _)| when.line);
         Story { heading, lines: self.all.into_iter().map(|(.., line)| line).collect() }
     }

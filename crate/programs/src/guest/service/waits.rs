@@ -18,7 +18,7 @@ pub const LONG: Micros = Micros(10_000_000);
 pub const LONG_IN_HANG: Micros = Micros(5_000_000);
 
 /// A leader has to turn an operation down this often before that counts as always.
-const LEAST_REPLIES: usize = 3;
+const MIN_REPLIES: usize = 3;
 
 /// What the driver knows about the only group.
 #[derive(Clone, Copy)]
@@ -145,7 +145,7 @@ fn never_answers(log: &ServiceLog, op: &ClerkOp, rpc: &Rpc, calm: Calm) -> Optio
 
 /// `answered` are the attempts to which the leader has replied.
 fn never_served(log: &ServiceLog, op: &ClerkOp, leader: NodeId, answered: &[&Rpc]) -> Option<Blame> {
-    let last = answered.last().filter(|_| answered.len() >= LEAST_REPLIES)?;
+    let last = answered.last().filter(|_| answered.len() >= MIN_REPLIES)?;
     let reply = last.reply.as_ref()?;
 
     // If Raft commits none of the attempts, their handlers are right to give up.

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::raft::{Micros, ReadWay, Rule, Settings};
 
-pub(super) const MOST_REPLICAS: u8 = 5;
+pub(super) const MAX_REPLICAS: u8 = 5;
 
 /// Which schedules are tried. Each number is the most that one schedule has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,11 +55,11 @@ const SMALLEST: Bounds = Bounds {
 };
 
 impl Bounds {
-    pub(super) const LEAST: Self = Self { replicas: 2, ..SMALLEST };
+    pub(super) const MIN: Self = Self { replicas: 2, ..SMALLEST };
 
     /// Far more than any memory holds together, and few enough for terms and indexes to fit a byte.
-    pub(super) const MOST: Self =
-        Self { replicas: MOST_REPLICAS, terms: 6, puts: 4, gets: 3, crashes: 3, removals: 3, ..SMALLEST };
+    pub(super) const MAX: Self =
+        Self { replicas: MAX_REPLICAS, terms: 6, puts: 4, gets: 3, crashes: 3, removals: 3, ..SMALLEST };
 
     pub(super) const fn numbers(self) -> [(&'static str, u8); 6] {
         let Self { replicas, terms, puts, gets, crashes, removals, .. } = self;

@@ -138,7 +138,7 @@ impl Explorer {
                 || BadInput::new(name.into(), format!("{value} is not allowed: expected {least} to {most}"));
             if (least..=most).contains(&value) { Ok(()) } else { Err(refusal()) }
         };
-        let limits = Bounds::LEAST.numbers().into_iter().zip(Bounds::MOST.numbers());
+        let limits = Bounds::MIN.numbers().into_iter().zip(Bounds::MAX.numbers());
         for ((name, value), ((_, least), (_, most))) in bounds.numbers().into_iter().zip(limits) {
             check(name, value.into(), least.into(), most.into())?;
         }
@@ -158,7 +158,7 @@ impl Explorer {
     /// The least and the most that each number of the bounds may be.
     #[must_use]
     pub const fn limits() -> (Bounds, Bounds) {
-        (Bounds::LEAST, Bounds::MOST)
+        (Bounds::MIN, Bounds::MAX)
     }
 
     /// Expands about `states` more states, unless the exploration is over.

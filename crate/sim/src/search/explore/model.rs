@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use crate::raft::{Appended, Entry, Message, Micros, NodeId, Role, Rule, Rules};
 
-use super::bounds::{Bounds, MOST_REPLICAS};
+use super::bounds::{Bounds, MAX_REPLICAS};
 use super::invariants::{self, Broken, History};
 use super::replica::{Blueprint, Input, Replica, Report};
 use super::symmetry::Renamings;
@@ -18,7 +18,7 @@ use super::tables::{Map, NONE, Numbered, bytes_of, hash};
 pub(super) const NOW: Micros = Micros(1);
 
 /// The history, then the local of each replica.
-pub(super) type State = [u32; MOST_REPLICAS as usize + 1];
+pub(super) type State = [u32; MAX_REPLICAS as usize + 1];
 
 /// The ways to visit fewer states. They change neither the verdict nor the length of the shortest fault; the tests
 /// switch them off to check that.

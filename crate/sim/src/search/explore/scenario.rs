@@ -20,7 +20,7 @@ const LATENCY: Micros = Micros::from_millis(40);
 const PAUSE: Micros = Micros::from_millis(10);
 
 /// A scenario may not have more.
-const MOST_CAPTIONS: usize = 50;
+const MAX_CAPTIONS: usize = 50;
 
 pub(super) struct Written {
     pub scenario: Scenario,
@@ -101,7 +101,7 @@ pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
         }
     }
     let caption = |(step, &at): (&&Step, _)| Caption { cue: Cue::At(at), text: words::sentence(model, step) };
-    scenario.captions = steps.iter().zip(&times).map(caption).take(MOST_CAPTIONS).collect();
+    scenario.captions = steps.iter().zip(&times).map(caption).take(MAX_CAPTIONS).collect();
     Written { scenario, times, checker: run.watcher }
 }
 

@@ -271,7 +271,7 @@ fn bounds_too_small_for_a_missing_rule_say_so() {
 
 #[test]
 fn at_its_limit_of_memory_it_says_how_deep_it_has_looked() {
-    let report = explore(Bounds::MOST, Rules::default(), 10);
+    let report = explore(Bounds::MAX, Rules::default(), 10);
     assert_eq!(report.status, ExploreStatus::OutOfMemory);
     assert!(
         report.depth > 2 && report.verdict.contains(&format!("up to {} steps", report.depth)),

@@ -165,7 +165,7 @@ function serviceText(service: string | undefined, terminal: Terminal): string {
 
 /** How far below the checked path a save is noticed. The Raft of a repository may lie this deep. */
 const DEPTH = 4;
-const MOST_FOLDERS = 500;
+const MAX_FOLDERS = 500;
 
 /** The Go files below the path, and those of the Raft that a service uses. */
 async function stateOf(path: string): Promise<string> {
@@ -175,7 +175,7 @@ async function stateOf(path: string): Promise<string> {
 
   let level = raft === undefined ? [top] : [top, raft];
   for (let depth = 0; depth <= DEPTH; depth++) {
-    const folders = await Promise.all(level.slice(0, MOST_FOLDERS).map(readFolder));
+    const folders = await Promise.all(level.slice(0, MAX_FOLDERS).map(readFolder));
     for (const { sources, otherFiles } of folders) {
       state.push(sources);
       for (const file of otherFiles)

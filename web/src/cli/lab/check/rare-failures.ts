@@ -13,8 +13,8 @@ import { withSlowPlaces, type PassedTest, type Session } from './session';
 const SHARES = { lastFailure: 0.15, seeds: 0.2, slowPlaces: 0.6 };
 
 /** For each test and each minute of the budget. They end the check of a small lab early. */
-const MOST_SEEDS = 50;
-const MOST_ROUNDS = 4;
+const MAX_SEEDS = 50;
+const MAX_ROUNDS = 4;
 
 const RETRIES = 30;
 
@@ -121,7 +121,7 @@ export function moreSeedsPart(session: Session): Part {
     const all = findings.passed.map((passed) => ({
       passed,
       runs: 0,
-      mostRuns: MOST_SEEDS * budget.minutes,
+      mostRuns: MAX_SEEDS * budget.minutes,
       seedOf,
     }));
 
@@ -149,7 +149,7 @@ export function slowPlacesPart(session: Session): Part {
 
       // The tests begin at different places, so that a short check covers them all.
       const firstSeed = 1 + 3 * work.tests.indexOf(passed.test);
-      const mostRuns = MOST_ROUNDS * budget.minutes * places.length;
+      const mostRuns = MAX_ROUNDS * budget.minutes * places.length;
       all.push({ passed, runs: 0, mostRuns, seedOf: (nth) => firstSeed + nth });
     }
     if (reached.size === 0) return cannotRun(stage, 'the tests reach no lock, send or go statement of yours');

@@ -7,7 +7,7 @@ import type { Terminal } from '../../terminal';
 import { leadText } from '../../test/explain/text';
 import type { Findings, NextStep } from './session';
 
-const MOST_LEADS = 3;
+const MAX_LEADS = 3;
 
 /** `closing` is for a check that has found no bug. */
 export function labOutcomeText(
@@ -20,9 +20,9 @@ export function labOutcomeText(
   const { report, leads, nextStep, passed, limitedRun } = findings;
 
   const blocks = [report ?? goProblemText(state, printing)];
-  for (const [nth, lead] of leads.slice(0, MOST_LEADS).entries())
+  for (const [nth, lead] of leads.slice(0, MAX_LEADS).entries())
     blocks.push(`${leadText(lead, nth, printing)}  ${terminal.paint(undefined, `Replay: ${lead.replay}`)}\n`);
-  if (leads.length > MOST_LEADS) blocks.push(terminal.paragraph(`--json lists all ${leads.length} leads.`));
+  if (leads.length > MAX_LEADS) blocks.push(terminal.paragraph(`--json lists all ${leads.length} leads.`));
 
   if (!state.problem && limitedRun !== undefined)
     blocks.push(

@@ -3,8 +3,8 @@ import { lstatSync, readdirSync, readFileSync, type Stats } from 'node:fs';
 import { join, parse, relative, sep } from 'node:path';
 import type { WrittenFiles } from './types';
 
-const MOST_BYTES = 64 * 2 ** 20;
-const MOST_FILES = 1000;
+const MAX_BYTES = 64 * 2 ** 20;
+const MAX_FILES = 1000;
 
 /** Follows no links. */
 function filesBelow(folder: string): string[] {
@@ -32,12 +32,12 @@ function isCopyOf(original: string, file: Stats): boolean {
 /** `folder` is the user's package. In the names of files above it, "parent" stands for "..". */
 export function writtenFiles(scratch: string, folder: string): WrittenFiles {
   const written: WrittenFiles = { contents: new Map(), leftOut: 0 };
-  let bytesLeft = MOST_BYTES;
+  let bytesLeft = MAX_BYTES;
   const keep = (path: string, name: string, original?: string): void => {
     try {
       const file = lstatSync(path);
       if (original !== undefined && isCopyOf(original, file)) return;
-      if (file.size > bytesLeft || written.contents.size === MOST_FILES || written.contents.has(name)) {
+      if (file.size > bytesLeft || written.contents.size === MAX_FILES || written.contents.has(name)) {
         written.leftOut++;
         return;
       }

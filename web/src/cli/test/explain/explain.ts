@@ -18,7 +18,7 @@ import {
   type TestBinary,
   type TestRun,
 } from '../engine/types';
-import { buildRecorded, MOST_MEGABYTES_WITH_SERVICE } from '../record';
+import { buildRecorded, MAX_MEGABYTES_WITH_SERVICE } from '../record';
 import { analyze, type Analysis } from './analyze';
 import { failureOf } from './failure';
 import { serveRun, type SiteValues } from './open';
@@ -138,7 +138,7 @@ async function record(
 export function recordingRequest(request: RunRequest, recording: string): RunRequest {
   const limits = { ...DEFAULT_LIMITS, ...request.limits };
   limits.processorSeconds *= 3;
-  limits.outputMegabytes += MOST_MEGABYTES_WITH_SERVICE;
+  limits.outputMegabytes += MAX_MEGABYTES_WITH_SERVICE;
   return { ...request, limits, recording };
 }
 

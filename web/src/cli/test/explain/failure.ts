@@ -6,7 +6,7 @@ import type { Frame, TestRun } from '../engine/types';
 /** The name under which a path appears in places, if it is one of the student's files. */
 export type NameOf = (path: string) => string | undefined;
 
-const MOST_CALLERS = 8;
+const MAX_CALLERS = 8;
 
 /** A function's line, and below it the file's. The race detector indents both. */
 const FRAME = /^ *(?!created by )(\S.*)\(.*\)\r?\n[\t ]+(\S.*\.go):(\d+)/gm;
@@ -73,5 +73,5 @@ function placeOf(frames: readonly Frame[], nameOf: NameOf): Place | undefined {
       .replace(/^[^.]*\.(\(.*?\)\.)?/, '');
     return file === undefined || WRAPPER.test(name) ? [] : [{ file, line: frame.line, function: name }];
   });
-  return first && { ...first, callers: callers.slice(0, MOST_CALLERS) };
+  return first && { ...first, callers: callers.slice(0, MAX_CALLERS) };
 }

@@ -13,7 +13,7 @@ interface OfLeader {
   since: number;
 }
 
-const MOST_REMOVED_SHOWN = 20;
+const MAX_REMOVED_SHOWN = 20;
 
 const isOf = (step: OfLeader | undefined, leader: number, { since }: Standing): boolean =>
   step?.leader === leader && step.since === since;
@@ -178,7 +178,7 @@ function changesOf(
 ): Pick<Repair, 'removed' | 'removedEntries' | 'appended'> {
   let kept = index;
   while (kept < before.length && termAt(before, kept + 1) === termAt(after, kept + 1)) kept++;
-  const removed = before.log.slice(kept, Math.min(before.length, kept + MOST_REMOVED_SHOWN));
+  const removed = before.log.slice(kept, Math.min(before.length, kept + MAX_REMOVED_SHOWN));
   return {
     ...(kept < before.length && {
       removed: [kept + 1, before.length],

@@ -5,9 +5,9 @@ import { countBy, lastBy, type Standing, type Tape } from '../tape';
 import { onStage } from '../words';
 import { isUp } from './standings';
 
-const MOST_KEYS = 3;
+const MAX_KEYS = 3;
 /** How far back we look for the keys that were used last, and for the entry that holds a value. */
-const MOST_LOOKED_AT = 200;
+const MAX_LOOKED_AT = 200;
 
 /** A map of the puts that wait for their commit has the same keys and values as the store. */
 const WAITING = /pend|wait|uncommit|queue|buffer|stag/i;
@@ -82,7 +82,7 @@ export class Stores {
     const { log, length, commitIndex = length } = lastBy(this.#tape.standings[row]!, at)!;
     const { applied } = this.#stores[row]!;
     const from = applied.at(-1)?.index ?? 0;
-    const entries = log.slice(from, Math.min(length, commitIndex, from + MOST_LOOKED_AT));
+    const entries = log.slice(from, Math.min(length, commitIndex, from + MAX_LOOKED_AT));
     const nth = entries.findIndex(({ text }) => text.includes(`'${value}'`) || text.includes(`"${value}"`));
     if (nth >= 0) applied.push({ at, index: from + nth + 1 });
   }
@@ -92,9 +92,9 @@ export class Stores {
     const { operations } = this.#tape;
     const count = countBy(operations, now);
     const recent = operations
-      .slice(Math.max(0, count - MOST_LOOKED_AT), count)
+      .slice(Math.max(0, count - MAX_LOOKED_AT), count)
       .map(({ request }) => request.key);
-    const keys = [...new Set(recent.reverse())].slice(0, MOST_KEYS);
+    const keys = [...new Set(recent.reverse())].slice(0, MAX_KEYS);
     const stores = this.#stores.flatMap(({ values, applied }, replica): StoreFacts[] => {
       // A replica of ours among the program's shows no variables.
       const isObserved =

@@ -32,10 +32,10 @@ type assignmentInMake struct {
 }
 
 // A Make with more lines than this that assign to fields is not followed further.
-const mostAssignmentsInMake = 200
+const maxAssignmentsInMake = 200
 
 func (p *Peer[C]) noteAssignmentInMake(selectors string, breaks int) {
-	if selectors == "*" || len(p.assignmentsInMake) >= mostAssignmentsInMake {
+	if selectors == "*" || len(p.assignmentsInMake) >= maxAssignmentsInMake {
 		return
 	}
 	latest := assignmentInMake{selectors, p.driver.PlaceAbove(breaks)}

@@ -16,10 +16,10 @@ import (
 const (
 	longestText = 200
 	// A list of numbers, such as the group of each shard, is shown whole up to this length. So is a map.
-	mostNumbers = 16
+	maxNumbers = 16
 	// Of a longer list, this many items at each end.
 	itemsAtEachEnd = 2
-	deepestValue   = 6
+	maxValueDepth  = 6
 )
 
 // shortened keeps both ends of a long text, since a value grows at its end.
@@ -47,7 +47,7 @@ func appendBody(text []byte, value reflect.Value, depth int) []byte {
 		return strconv.AppendBool(text, value.Bool())
 	case value.Kind() == reflect.String:
 		return host.AppendText(text, shortened(value.String()))
-	case depth >= deepestValue:
+	case depth >= maxValueDepth:
 		return host.AppendText(text, "…")
 	}
 	switch value.Kind() {
@@ -67,7 +67,7 @@ func appendList(text []byte, items reflect.Value, depth int) []byte {
 	}
 	most := 2*itemsAtEachEnd + 1
 	if observe.IsScalar(reflect.Zero(items.Type().Elem())) {
-		most = mostNumbers
+		most = maxNumbers
 	}
 	text = append(text, '[')
 	for nth := 0; nth < items.Len(); nth++ {
@@ -99,7 +99,7 @@ func appendMap(text []byte, items reflect.Value, depth int) []byte {
 		if nth > 0 {
 			text = append(text, ',')
 		}
-		if nth == mostNumbers {
+		if nth == maxNumbers {
 			text = host.AppendText(append(text, `"…":`...), strconv.Itoa(len(sorted)-nth)+" more")
 			break
 		}

@@ -25,7 +25,7 @@ type commands struct {
 	commandOfWords map[[2]unsafe.Pointer]*command
 }
 
-const mostRememberedWords = 100_000
+const maxRememberedWords = 100_000
 
 func newCommands() commands { return commands{map[uint64]*command{}, map[[2]unsafe.Pointer]*command{}} }
 
@@ -45,7 +45,7 @@ func commandIn(held reflect.Value) *command {
 		found = &command{shortened(text)}
 		rec.commandOfHash[hash.Sum64()] = found
 	}
-	if len(rec.commandOfWords) >= mostRememberedWords {
+	if len(rec.commandOfWords) >= maxRememberedWords {
 		clear(rec.commandOfWords)
 	}
 	if words[0] != nil {

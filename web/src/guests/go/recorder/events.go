@@ -100,14 +100,14 @@ func onEnd(how string) {
 }
 
 // A Raft may have thousands of goroutines that wait for the same lock.
-const mostGoroutines = 200
+const maxGoroutines = 200
 
 // reportWaits says where the goroutines of each life wait, and who holds its locks.
 func reportWaits() {
 	waits := map[*life][]string{}
 	eachGoroutine(func(id, tag uint64, state string, waited int64, callers []uintptr) {
 		l, at := lifeOfTag(tag), placeOfCallers(callers)
-		if l == nil || l.state == nil || at == nil || len(waits[l]) >= mostGoroutines && !l.state.holdsLock(id) {
+		if l == nil || l.state == nil || at == nil || len(waits[l]) >= maxGoroutines && !l.state.holdsLock(id) {
 			return
 		}
 		waits[l] = append(waits[l], string(object("id", int(id), "state", state, "waitedMs", int(waited/1e6), "place", at.WithCallers())))

@@ -21,7 +21,7 @@ type operations struct {
 	// tasks has each task by its number minus one.
 	tasks  []*task
 	clerks map[unsafe.Pointer]int
-	// The keys that the test has used, up to mostKeys.
+	// The keys that the test has used, up to maxKeys.
 	keys  []string
 	isKey map[string]bool
 	// The starts of the first values that the test has written.
@@ -36,7 +36,7 @@ type operations struct {
 }
 
 // Each change of a server's state is compared for this many keys.
-const mostKeys = 200
+const maxKeys = 200
 
 func newOperations() operations {
 	return operations{
@@ -146,10 +146,10 @@ func invoke(clerk reflect.Value, method string, args []any, callers []uintptr) *
 		}
 		return nil
 	}
-	if hasKey && !rec.isKey[key] && len(rec.keys) < mostKeys {
+	if hasKey && !rec.isKey[key] && len(rec.keys) < maxKeys {
 		rec.isKey[key], rec.keys = true, append(rec.keys, key)
 	}
-	if len(args) > 1 && len(rec.isWritten) < mostKeys {
+	if len(args) > 1 && len(rec.isWritten) < maxKeys {
 		if value, isText := args[1].(string); isText && value != "" {
 			rec.isWritten[strings.Clone(startOf(value))] = true
 		}

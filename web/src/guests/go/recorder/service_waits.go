@@ -89,12 +89,12 @@ func shardState(root reflect.Value) string {
 					walk(value.Field(nth), field+"."+name, label, depth+1)
 				}
 			}
-		case (value.Kind() == reflect.Slice || value.Kind() == reflect.Array) && value.Len() <= mostNumbers:
+		case (value.Kind() == reflect.Slice || value.Kind() == reflect.Array) && value.Len() <= maxNumbers:
 			for nth := 0; nth < value.Len(); nth++ {
 				walk(value.Index(nth), field, "", depth+1)
 			}
 		case value.Kind() == reflect.Map && reflect.Zero(value.Type().Key()).CanInt():
-			for shard := 0; shard < mostNumbers; shard++ {
+			for shard := 0; shard < maxNumbers; shard++ {
 				key := reflect.ValueOf(shard).Convert(value.Type().Key())
 				walk(value.MapIndex(key), field, observe.TextOf(key)+":", depth+1)
 			}

@@ -44,7 +44,7 @@ type storage struct {
 	offers []snapshot
 }
 
-const mostOffers = 16
+const maxOffers = 16
 
 func (l *life) boot(given any) {
 	if contents, is := given.(persister); is && !reflect.ValueOf(given).IsNil() {
@@ -56,7 +56,7 @@ func (l *life) boot(given any) {
 }
 
 func (l *life) offer(given snapshot) {
-	l.offers = append(l.offers[max(0, len(l.offers)-mostOffers):], given)
+	l.offers = append(l.offers[max(0, len(l.offers)-maxOffers):], given)
 }
 
 // snapshotOf takes the highest index under which this life was given these bytes, or else the group's latest.

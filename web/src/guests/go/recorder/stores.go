@@ -105,12 +105,12 @@ func (l *life) compareStore(at func() *place) {
 	s.stored = current
 }
 
-const deepestStore = 8
+const maxStoreDepth = 8
 
 // eachStored visits the test's keys in all maps below a value. A field's name leaves out indexes: "shards.data".
 // The number is the sum of the integer keys on the way, so of two copies of a shard, the later configuration's is greater.
 func eachStored(value reflect.Value, field string, number, depth int, visit func(where storedKey, number int, value string)) {
-	if value = observe.Dereferenced(value); !value.IsValid() || depth > deepestStore || !mayHoldKeys(value.Type()) {
+	if value = observe.Dereferenced(value); !value.IsValid() || depth > maxStoreDepth || !mayHoldKeys(value.Type()) {
 		return
 	}
 	switch value.Kind() {
@@ -121,13 +121,13 @@ func eachStored(value reflect.Value, field string, number, depth int, visit func
 			}
 		}
 	case reflect.Slice, reflect.Array:
-		for nth := 0; nth < min(value.Len(), mostKeys); nth++ {
+		for nth := 0; nth < min(value.Len(), maxKeys); nth++ {
 			eachStored(value.Index(nth), field, number, depth+1, visit)
 		}
 	case reflect.Map:
 		if value.Type().Key().Kind() == reflect.String {
 			eachKeyIn(value, func(key string, item reflect.Value) { visit(storedKey{field, key}, number, textIn(item, key)) })
-		} else if value.Len() <= mostKeys {
+		} else if value.Len() <= maxKeys {
 			for each := value.MapRange(); each.Next(); {
 				inner := number
 				if observe.IsInteger(each.Key()) {
@@ -145,7 +145,7 @@ func tableItems(root reflect.Value) host.Raw {
 	var items []string
 	var walk func(value reflect.Value, depth int)
 	walk = func(value reflect.Value, depth int) {
-		if value = observe.Dereferenced(value); depth > deepestValue {
+		if value = observe.Dereferenced(value); depth > maxValueDepth {
 			return
 		}
 		switch value.Kind() {
@@ -156,7 +156,7 @@ func tableItems(root reflect.Value) host.Raw {
 				}
 			}
 		case reflect.Map:
-			for each := value.MapRange(); value.Len() <= mostKeys && each.Next(); {
+			for each := value.MapRange(); value.Len() <= maxKeys && each.Next(); {
 				// The values of the store are long, and say nothing about requests.
 				if key := observe.TextOfAll(each.Key()); !rec.isKey[key] || each.Key().Kind() != reflect.String {
 					items = append(items, string(texts([]string{key, shortened(observe.TextOfAll(each.Value()))})))
@@ -284,7 +284,7 @@ func eachBytes(value reflect.Value, depth int, visit func(data []byte)) {
 	switch value = observe.Dereferenced(value); {
 	case value.Kind() == reflect.Slice && value.Type().Elem().Kind() == reflect.Uint8 && value.Len() > 0:
 		visit(value.Bytes())
-	case value.Kind() == reflect.Struct && depth < deepestValue:
+	case value.Kind() == reflect.Struct && depth < maxValueDepth:
 		for nth := 0; nth < value.NumField(); nth++ {
 			eachBytes(value.Field(nth), depth+1, visit)
 		}

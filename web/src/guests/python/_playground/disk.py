@@ -5,7 +5,7 @@ import shutil
 from pathlib import Path
 
 # Past this many synced files, those that no longer exist are forgotten.
-MOST_SYNCED = 16
+MAX_SYNCED = 16
 
 
 def replace_folder(folder: str, files: dict[str, bytes]) -> None:
@@ -48,7 +48,7 @@ class Disk:
     def sync(self, descriptor: int) -> None:
         inode = os.fstat(descriptor).st_ino
         # Most programs sync the same path each time, and walking the folder is slow.
-        if len(self._synced) > MOST_SYNCED or _inode_of(self._last_synced) != inode:
+        if len(self._synced) > MAX_SYNCED or _inode_of(self._last_synced) != inode:
             paths = {path.stat().st_ino: str(path) for path in self._paths()}
             self._synced = {known: content for known, content in self._synced.items() if known in paths}
             if inode not in paths:

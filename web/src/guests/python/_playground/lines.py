@@ -16,9 +16,9 @@ from .uncounted import uncounted
 from .variables import Watcher, text_of
 from .writes import source_of
 
-MOST_LINES = 2_000
+MAX_LINES = 2_000
 # Of one step. A comprehension has an event for each item, but is one statement.
-MOST_EVENTS = 100_000
+MAX_EVENTS = 100_000
 
 _EVENTS = sys.monitoring.events
 
@@ -149,9 +149,9 @@ class AllLines(Probe):
         self._seen += 1
         first, last = _statement_at(frame.f_code.co_filename, frame.f_lineno)
         is_new = not (self._open and self._open[0] is frame and self._open[1]["place"]["line"] == first)
-        if is_new or self._seen > MOST_EVENTS:
+        if is_new or self._seen > MAX_EVENTS:
             self.pause()
-        if self._seen > MOST_EVENTS or len(self._result["lines"]) == MOST_LINES:
+        if self._seen > MAX_EVENTS or len(self._result["lines"]) == MAX_LINES:
             self._result["isCut"] = True
             self.stop()
         elif is_new:

@@ -16,8 +16,8 @@ from .uncounted import uncounted
 from .variables import Change, Watcher
 
 # Past these limits, the rest of a step's changes are reported at its end, without a place.
-MOST_WRITES_PER_STEP = 20_000
-MOST_REPORTS_PER_STEP = 1_000
+MAX_WRITES_PER_STEP = 20_000
+MAX_REPORTS_PER_STEP = 1_000
 
 type Output = list[tuple[object, ...]]
 
@@ -64,7 +64,7 @@ class Observer:
 
     def before_write(self, write: writes.Write, frame: FrameType) -> None:
         self._writes += 1
-        if self._writes > MOST_WRITES_PER_STEP or len(self._reports) > MOST_REPORTS_PER_STEP:
+        if self._writes > MAX_WRITES_PER_STEP or len(self._reports) > MAX_REPORTS_PER_STEP:
             self._flush()
             Tracing.switch(None)
         elif not write.binds or self.roots.is_bound_by(write.names, frame):

@@ -6,7 +6,7 @@ from types import CodeType, FrameType
 
 from .modules import PROGRAM
 
-MOST_CALLERS = 5
+MAX_CALLERS = 5
 
 type Place = dict[str, object]
 # The lines that are running, innermost first.
@@ -22,7 +22,7 @@ def program_frames(frame: FrameType | None) -> Iterator[FrameType]:
 
 
 def stack_of(frame: FrameType | None) -> Stack:
-    return [(own.f_code, own.f_lineno) for own in islice(program_frames(frame), MOST_CALLERS + 1)]
+    return [(own.f_code, own.f_lineno) for own in islice(program_frames(frame), MAX_CALLERS + 1)]
 
 
 def function_name(code: CodeType) -> str:
@@ -37,7 +37,7 @@ def place(path: str, line: int | None) -> Place:
 def place_with_callers(stack: Iterable[tuple[CodeType, int]]) -> Place | None:
     places = [
         place(code.co_filename, line) | {"function": function_name(code)}
-        for code, line in islice(stack, MOST_CALLERS + 1)
+        for code, line in islice(stack, MAX_CALLERS + 1)
     ]
     return places[0] | {"callers": places[1:]} if places else None
 

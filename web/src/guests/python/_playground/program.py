@@ -24,7 +24,7 @@ from .scheduler import Host, Killed, Process, Running
 STOP = int(signal.SIGVTALRM)
 
 # runtime.ts enforces this limit.
-MOST_MEGABYTES = 500
+MAX_MEGABYTES = 500
 
 _READS_INPUT = "reads standard input, which is empty here"
 
@@ -181,7 +181,7 @@ def _describe(failure: BaseException | None) -> tuple[str, object]:
         return f"exits with status {_exit_status(failure)}{_caught_error(failure)}", where
     text = f"raises {type(failure).__name__}: {failure}".removesuffix(": ")[: system.LONGEST_LINE]
     if isinstance(failure, MemoryError):
-        text += f" (the limit is {MOST_MEGABYTES} MB for all replicas together)"
+        text += f" (the limit is {MAX_MEGABYTES} MB for all replicas together)"
     if isinstance(failure, ModuleNotFoundError):
         text += " (it needs all of its own files, and only the standard library is installed)"
     return text, where

@@ -17,8 +17,8 @@ NO_DATA = (*CODE, type, property, staticmethod, classmethod)
 # Classes of the standard library that keep the program's data in their attributes.
 _WRAPPERS = frozenset((SimpleNamespace, UserDict, UserList))
 
-DEEPEST = 3
-MOST_FIELDS_OF_DICT = 40
+MAX_DEPTH = 3
+MAX_FIELDS_OF_DICT = 40
 # Until it has found a term and a log, it looks after each of the first steps, and then less and less often.
 EAGER_STEPS = 16
 
@@ -67,7 +67,7 @@ def attributes(value: object) -> dict[str, Any] | None:
 
 def _is_record(value: dict[Any, Any], depth: int = 0) -> bool:
     """Whether a dict holds Raft's state under fixed keys. A message does not count, nor does a store of strings."""
-    if len(value) > MOST_FIELDS_OF_DICT or depth == DEEPEST:
+    if len(value) > MAX_FIELDS_OF_DICT or depth == MAX_DEPTH:
         return False
     if not all(type(key) is str and key.isidentifier() and key not in ("src", "dst") for key in value):
         return False
@@ -101,7 +101,7 @@ def _parts_in(scope: Scope, depth: int = 0, seen: set[int] | None = None) -> dic
     """The parts of Raft's state that can be reached from a scope, each with its least depth."""
     seen = set() if seen is None else seen
     parts = {part: depth for name in scope if (part := _part_named(name))}
-    for value in scope.values() if depth < DEEPEST else ():
+    for value in scope.values() if depth < MAX_DEPTH else ():
         if not isinstance(value, NO_DATA) and id(value) not in seen and (fields := fields_of(value)):
             seen.add(id(value))
             parts = _parts_in(fields, depth + 1, seen) | parts

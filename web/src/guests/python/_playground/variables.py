@@ -10,15 +10,15 @@ from itertools import compress, count, islice
 from operator import ne
 from typing import Any
 
-from .roots import CODE, DEEPEST, MISSING, SCALARS, Roots, Scope, attributes, fields_of, is_own, names_a_log
+from .roots import CODE, MAX_DEPTH, MISSING, SCALARS, Roots, Scope, attributes, fields_of, is_own, names_a_log
 
 SEQUENCES = (list, deque)
 SETS = (set, frozenset)
 ROLES = ("LEADER", "CANDIDATE", "FOLLOWER")
 
 LONGEST_TEXT = 300
-MOST_INLINE_ITEMS = 12
-MOST_ITEMS = 20_000
+MAX_INLINE_ITEMS = 12
+MAX_ITEMS = 20_000
 
 # `VariableChange` in engine/playback/events.ts.
 type Change = dict[str, object]
@@ -34,7 +34,7 @@ def text_of(value: Any, depth: int = 0) -> str:
         return value.__name__
     if isinstance(value, (datetime, timedelta)):
         return str(value)
-    if depth == DEEPEST:
+    if depth == MAX_DEPTH:
         return "…"
     is_named = isinstance(value, tuple) and hasattr(kind, "_fields")
     fields = kind._asdict(value) if is_named else attributes(value)
@@ -47,7 +47,7 @@ def text_of(value: Any, depth: int = 0) -> str:
         parts = (text_of(item, depth + 1) for item in value)
     else:
         return f"<{kind.__name__}>"
-    shown = list(islice(parts, MOST_INLINE_ITEMS))
+    shown = list(islice(parts, MAX_INLINE_ITEMS))
     return (form % ", ".join(shown + ["…" for _ in islice(parts, 1)]))[:LONGEST_TEXT]
 
 
@@ -71,7 +71,7 @@ def _shadow(value: Any, depth: int = 0) -> Any:
     """A copy that equals the value until it changes. Comparing runs in C, far faster than describing a log anew."""
     if type(value) in SCALARS:
         return value
-    if depth <= DEEPEST:
+    if depth <= MAX_DEPTH:
         if isinstance(value, dict):
             return {key: _shadow(item, depth + 1) for key, item in dict.items(value)}
         if isinstance(value, SETS):
@@ -79,7 +79,7 @@ def _shadow(value: Any, depth: int = 0) -> Any:
         for kind in (list, tuple, deque):
             if isinstance(value, kind):
                 return kind(_shadow(item, depth + 1) for item in value)
-    return _Same(value, _shadow(attributes(value), depth) if depth < DEEPEST else None)
+    return _Same(value, _shadow(attributes(value), depth) if depth < MAX_DEPTH else None)
 
 
 class Watcher:
@@ -145,7 +145,7 @@ class Watcher:
             name = prefix + key
             is_whole = type(value) in SCALARS or (name in self.watched and isinstance(value, dict))
             fields = None if is_whole else fields_of(value)
-            if fields is None or prefix.count(".") == DEEPEST:
+            if fields is None or prefix.count(".") == MAX_DEPTH:
                 names.add(name)
                 if change := self._change(name, value):
                     self._classes.pop(name, None)
@@ -174,7 +174,7 @@ class Watcher:
 
     def _describe(self, name: str, value: Any, before: Any) -> Change | None:
         kind = _collection_kind(name, value)
-        if kind is None or kind.__len__(value) > MOST_ITEMS:
+        if kind is None or kind.__len__(value) > MAX_ITEMS:
             self._shadows[name] = _shadow(value)
             text = text_of(value)
             is_opaque = text[0] == "<" and before is _NEW

@@ -16,7 +16,7 @@ use super::servers::Servers;
 
 pub const TEST: &str = "TestSpeed";
 const LIMIT: &str = "33 ms per operation";
-const MOST_MICROS: u64 = 33_333;
+const MAX_MICROS: u64 = 33_333;
 
 /// The test has 1,000. With all 1,000, a slow service would take minutes to measure.
 pub const OPERATIONS: u32 = 60;
@@ -78,12 +78,12 @@ impl Speed {
             return (now < DEADLINE).then(|| Vec::from_iter(next));
         };
         let (spent, done) = (now.0 - began.0, clerk.completed as u64 - 1);
-        if !clerk.is_idle() && spent < 2 * MOST_MICROS * u64::from(OPERATIONS) {
+        if !clerk.is_idle() && spent < 2 * MAX_MICROS * u64::from(OPERATIONS) {
             return Some(Vec::new());
         }
         let (each, in_raft) = (spent.checked_div(done)?, self.in_raft / done);
         let is_rafts = 2 * in_raft > each;
-        let cause = (each > MOST_MICROS).then(|| {
+        let cause = (each > MAX_MICROS).then(|| {
             let advice = if is_rafts {
                 "Raft should send new entries and apply committed ones right away, without waiting for a \
                  timer."

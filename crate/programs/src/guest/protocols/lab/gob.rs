@@ -9,9 +9,9 @@ use serde_json::Number;
 
 use crate::scenario::Json;
 
-const DEEPEST: u8 = 12;
+const MAX_DEPTH: u8 = 12;
 /// A few bytes can stand for many zero values.
-const MOST_VALUES: u32 = 20_000;
+const MAX_VALUES: u32 = 20_000;
 
 const BOOL: i64 = 1;
 const INT: i64 = 2;
@@ -130,11 +130,11 @@ impl<'a> Reader<'a> {
 
     fn count_value(&mut self) -> Option<()> {
         self.values += 1;
-        (self.values <= MOST_VALUES).then_some(())
+        (self.values <= MAX_VALUES).then_some(())
     }
 
     fn value(&mut self, id: i64, depth: u8) -> Option<Json> {
-        self.count_value().filter(|()| depth < DEEPEST)?;
+        self.count_value().filter(|()| depth < MAX_DEPTH)?;
         let depth = depth + 1;
         Some(match (id, self.types.get(&id).cloned()) {
             (BOOL, _) => Json::Flag(self.uint()? != 0),

@@ -54,7 +54,7 @@ pub struct Profile {
 }
 
 /// A struct may have any number of lower-case fields.
-const MOST_WARNINGS: usize = 5;
+const MAX_WARNINGS: usize = 5;
 
 impl Profile {
     /// The note of a result: labgob's warnings, and then `left_out`, which says what was not tried.
@@ -245,7 +245,7 @@ impl BaselineRun {
                     self.applied(number, now);
                 }
             }
-            Report::Labgob(warning) if self.warnings.len() < MOST_WARNINGS => {
+            Report::Labgob(warning) if self.warnings.len() < MAX_WARNINGS => {
                 self.warnings.insert(warning.clone());
             }
             Report::Snapshot { .. } => self.has_snapshot = true,

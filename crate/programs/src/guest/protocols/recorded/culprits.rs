@@ -16,7 +16,7 @@ use super::group::Group;
 use super::replay::Replay;
 use super::waiting::Stalled;
 
-const MOST_LEADS: usize = 3;
+const MAX_LEADS: usize = 3;
 
 pub const ONLY_A_LEAD: &str = "This is a lead, not a failure: the run does not show that it did any harm.";
 
@@ -82,7 +82,7 @@ pub fn leads(replay: &Replay, culprits: &[Culprit]) -> Vec<Culprit> {
             }
         }
     }
-    all.truncate(MOST_LEADS);
+    all.truncate(MAX_LEADS);
     all
 }
 

@@ -173,12 +173,12 @@ pub struct Cut {
 /// The recorder replaces the middle of a long slice with the text "… 40 more". A report counts the items of a message's
 /// lists, so this repeats that text in place of each one.
 pub fn restore_lengths(body: &mut Json) {
-    const MOST_RESTORED: usize = 100_000;
+    const MAX_RESTORED: usize = 100_000;
     let Json::Object(fields) = body else { return };
     for (_, field) in fields {
         let Json::List(items) = field else { continue };
         let left_out = |(position, item)| Some((position, omitted_items(item)?));
-        if let Some((position, count @ ..=MOST_RESTORED)) = items.iter().enumerate().find_map(left_out) {
+        if let Some((position, count @ ..=MAX_RESTORED)) = items.iter().enumerate().find_map(left_out) {
             items.splice(position..=position, vec![Json::Text("…".into()); count]);
         }
     }

@@ -29,8 +29,8 @@ use super::service_calls::{ServiceCallList, ServiceCalls};
 use super::service_report::{RaftVerdict, service_report};
 
 /// A report lists this many of the tester's actions before the bug, and this many before its consequence.
-const MOST_ACTIONS: usize = 8;
-const MOST_LATER_ACTIONS: usize = 4;
+const MAX_ACTIONS: usize = 8;
+const MAX_LATER_ACTIONS: usize = 4;
 
 const FIX_RAFT_FIRST: &str = "Raft broke its rules, so fix Raft before you look at the service.";
 
@@ -126,8 +126,8 @@ fn actions_around(culprit: &Culprit, all: &[ActionLine]) -> Vec<ActionLine> {
     let count_until = |at: Micros| all.iter().take_while(|action| action.at <= at.0).count();
     let before = count_until(culprit.finding.at);
     let end = culprit.consequence.as_ref().map_or(before, |later| count_until(later.at).max(before));
-    let first = before.saturating_sub(MOST_ACTIONS);
-    let resumed = end.saturating_sub(MOST_LATER_ACTIONS).max(before);
+    let first = before.saturating_sub(MAX_ACTIONS);
+    let resumed = end.saturating_sub(MAX_LATER_ACTIONS).max(before);
     let line = |nth: usize| {
         let left_out = match nth {
             _ if nth == first && nth < before => first,

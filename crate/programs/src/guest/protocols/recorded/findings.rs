@@ -19,7 +19,7 @@ use super::failure::Symptom;
 
 /// Of each kind, we keep the first findings and the latest ones.
 const FIRST_KEPT: usize = 50;
-const MOST_KEPT: usize = 200;
+const MAX_KEPT: usize = 200;
 
 pub struct Seen {
     pub finding: Finding,
@@ -186,7 +186,7 @@ impl Findings {
         if !seen.matches(symptom) && alike.iter().any(|&nth| is_same(&self.all[nth])) {
             return;
         }
-        if alike.len() >= MOST_KEPT {
+        if alike.len() >= MAX_KEPT {
             let failing_entry = match *symptom {
                 Symptom::CommandsDiffer { index } => usize::try_from(index).ok(),
                 _ => None,

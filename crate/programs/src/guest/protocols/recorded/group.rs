@@ -384,7 +384,7 @@ impl Group {
     }
 
     fn started(&mut self, now: Moment<'_>, peer: NodeId, command: &str, index: i64) {
-        const MOST_TRIES: usize = 100;
+        const MAX_TRIES: usize = 100;
         let Some(value) = number_of(command) else { return };
         let label = self.lab.inspector.label(value);
         if now.is_shown && self.playback.is_some() {
@@ -395,7 +395,7 @@ impl Group {
         let accepted = &mut self.waiting.accepted;
         let is_cut_copy = label.split_once('…').is_some_and(|(start, _)| awaited.starts_with(start));
         if *awaited == label || is_cut_copy {
-            if accepted.len() == MOST_TRIES {
+            if accepted.len() == MAX_TRIES {
                 accepted.remove(0);
             }
             accepted.push(Accepted { at: now.at, peer, index, value, applied_at: None });

@@ -17,7 +17,7 @@ const SHORTEST_HOLD: Micros = Micros(1_000_000);
 /// The lab's network fails any call within 7 s. A holder that waits for longer will never go on.
 const LONGEST_CALL: Micros = Micros(7_500_000);
 
-const MOST_GOROUTINES: usize = 6;
+const MAX_GOROUTINES: usize = 6;
 
 pub struct LongHold {
     pub peer: NodeId,
@@ -55,7 +55,7 @@ impl LongHold {
         for (_, goroutine) in goroutines {
             let is_blocked =
                 ["Mutex", "semacquire", "chan send"].iter().any(|word| goroutine.state.contains(word));
-            if is_blocked && !blocked.contains(goroutine) && blocked.len() < MOST_GOROUTINES {
+            if is_blocked && !blocked.contains(goroutine) && blocked.len() < MAX_GOROUTINES {
                 blocked.push(goroutine.clone());
             }
         }

@@ -15,15 +15,15 @@ use super::service_calls::ServiceCalls;
 use super::window::is_near;
 
 /// As many as the stage can show.
-const MOST_PEERS: usize = 21;
-const MOST_GROUPS: usize = 64;
+const MAX_PEERS: usize = 21;
+const MAX_GROUPS: usize = 64;
 
 /// The rules look at the whole log at each change, so their work grows with the square of its length. After this many
 /// entries in all, the logs are no longer followed.
-const MOST_ENTRIES_CHECKED: u64 = 150_000_000;
+const MAX_ENTRIES_CHECKED: u64 = 150_000_000;
 
 /// The first pass learns the variables from this many reports of each group.
-const MOST_REPORTS_LEARNED: usize = 20_000;
+const MAX_REPORTS_LEARNED: usize = 20_000;
 
 const LINES_PER_TIME: u64 = 1_000;
 
@@ -174,9 +174,9 @@ impl Replay {
     }
 
     fn add_group(&mut self, id: u32, servers: &[String]) {
-        if self.groups.len() == MOST_GROUPS || servers.is_empty() || servers.len() > MOST_PEERS {
+        if self.groups.len() == MAX_GROUPS || servers.is_empty() || servers.len() > MAX_PEERS {
             self.stopped =
-                Some(format!("it has over {MOST_GROUPS} groups, or a group without 1 to {MOST_PEERS} peers"));
+                Some(format!("it has over {MAX_GROUPS} groups, or a group without 1 to {MAX_PEERS} peers"));
         } else if !self.groups.contains_key(&id) {
             let survey = self.plan.surveys.get(&id).copied().unwrap_or_default();
             let is_shown = !self.plan.important_lines.is_empty();
@@ -318,7 +318,7 @@ impl Replay {
         if self.plan.profile.is_none() {
             let learned = self.reports_learned.entry(id).or_default();
             *learned += 1;
-            if *learned == MOST_REPORTS_LEARNED
+            if *learned == MAX_REPORTS_LEARNED
                 && let Some(baseline) = group.lab.inspector.baseline_run.take()
             {
                 group.learned_profile = Some(baseline.profile());
@@ -327,7 +327,7 @@ impl Replay {
         if matches!(report, Report::State { .. } | Report::Applied { .. }) {
             self.entries_checked += group.observer.monitor.state(peer).log.len() as u64;
         }
-        if self.entries_checked > MOST_ENTRIES_CHECKED {
+        if self.entries_checked > MAX_ENTRIES_CHECKED {
             self.logs_given_up.get_or_insert(now.at);
             group.lab.inspector.placement.is_lost = true;
         }

@@ -13,9 +13,9 @@ use crate::scenario::{Json, written};
 
 use super::failure::Topic;
 
-const MOST_CALLS: usize = 16;
+const MAX_CALLS: usize = 16;
 /// Calls that are still open may turn out to be rejected, so more are kept than shown.
-const MOST_KEPT: usize = 20 * MOST_CALLS;
+const MAX_KEPT: usize = 20 * MAX_CALLS;
 const LONGEST_TEXT: usize = 240;
 
 #[derive(Clone, Debug, Serialize)]
@@ -92,7 +92,7 @@ impl ServiceCalls {
         if !concerns(&self.topic, &request.args) {
             return;
         }
-        if self.calls.len() == MOST_KEPT {
+        if self.calls.len() == MAX_KEPT {
             self.calls.pop_front();
             self.earlier += 1;
         }
@@ -134,7 +134,7 @@ impl ServiceCalls {
     }
 
     pub fn list(&self) -> ServiceCallList {
-        let skipped = self.calls.len().saturating_sub(MOST_CALLS);
+        let skipped = self.calls.len().saturating_sub(MAX_CALLS);
         ServiceCallList {
             topic: match &self.topic {
                 Topic::Key(key) => format!("key {key:?}"),

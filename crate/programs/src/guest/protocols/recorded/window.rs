@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use crate::guest::observe::journal::{Happening, Journal, Record};
 
 /// Each change of state in a journal has a copy of the whole log. These limits come to about 150 MB.
-const MOST_ENTRIES: usize = 4_000_000;
-const MOST_RECORDS: usize = 300_000;
+const MAX_ENTRIES: usize = 4_000_000;
+const MAX_RECORDS: usize = 300_000;
 
 /// The playback has the messages and prints of this many lines of the recording before and after each important line.
 const LINES_BEFORE: u64 = 50_000;
@@ -29,7 +29,7 @@ impl JournalSize {
     pub fn is_too_large(&mut self, journal: &Journal) -> bool {
         self.entries += journal.records[self.counted_records..].iter().map(entries_in).sum::<usize>();
         self.counted_records = journal.records.len();
-        self.entries > MOST_ENTRIES || self.counted_records > MOST_RECORDS
+        self.entries > MAX_ENTRIES || self.counted_records > MAX_RECORDS
     }
 
     /// Drops the older half. Of that, each peer keeps the last state or crash, on which the newer half builds.

@@ -18,11 +18,11 @@ use super::subject::Subject;
 use super::values;
 
 /// Of each sort of event, only the last ones are told.
-const MOST_ELECTIONS: usize = 6;
-const MOST_OF_ENTRY: usize = 6;
-const MOST_VOTES: usize = 8;
-const MOST_APPLIES: usize = 4;
-const MOST_MESSAGES: usize = 6;
+const MAX_ELECTIONS: usize = 6;
+const MAX_OF_ENTRY: usize = 6;
+const MAX_VOTES: usize = 8;
+const MAX_APPLIES: usize = 4;
+const MAX_MESSAGES: usize = 6;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -76,7 +76,7 @@ pub fn about(past: &Past<'_>, finding: &Finding, subject: &Subject, moments: Mom
         all.extend(of_entry(past, entry, end, until));
     }
     if let Some(term) = subject.election {
-        all.extend(last(MOST_VOTES, votes(past, term, end)));
+        all.extend(last(MAX_VOTES, votes(past, term, end)));
     }
     match (finding.process, &finding.kind) {
         (Some(process), Kind::NoMajority { .. }) => all.extend(counted(past, process, end)),
@@ -152,12 +152,12 @@ fn elections(past: &Past<'_>, finding: &Finding, end: usize, until: usize) -> Ve
         }
     }
     let (before, after): (Vec<_>, Vec<_>) = all.into_iter().partition(|&(nth, ..)| nth < end);
-    let left_out = before.len().saturating_sub(MOST_ELECTIONS);
-    let mut all = last(MOST_ELECTIONS, before);
+    let left_out = before.len().saturating_sub(MAX_ELECTIONS);
+    let mut all = last(MAX_ELECTIONS, before);
     if let Some((_, _, text)) = all.first_mut().filter(|_| left_out > 0) {
         *text = format!("{text} Earlier elections not shown: {left_out}.");
     }
-    all.extend(last(MOST_ELECTIONS / 2, after));
+    all.extend(last(MAX_ELECTIONS / 2, after));
     all
 }
 
@@ -185,7 +185,7 @@ fn counted(past: &Past<'_>, candidate: Address, end: usize) -> Vec<Placed> {
         let Happening::Receives(message) = &record.what else { return None };
         message.rpc.is_response_to(RpcKind::RequestVote).then(|| received(past, nth))
     };
-    since.filter_map(told).take(MOST_MESSAGES).collect()
+    since.filter_map(told).take(MAX_MESSAGES).collect()
 }
 
 fn received(past: &Past<'_>, nth: usize) -> Placed {
@@ -238,7 +238,7 @@ fn of_entry(past: &Past<'_>, entry: usize, end: usize, until: usize) -> Vec<Plac
         )
     };
     let (before, after): (Vec<_>, Vec<_>) = deeds.into_iter().partition(|deed| deed.position < end);
-    last(MOST_OF_ENTRY, before).into_iter().chain(last(MOST_OF_ENTRY / 2, after)).map(told).collect()
+    last(MAX_OF_ENTRY, before).into_iter().chain(last(MAX_OF_ENTRY / 2, after)).map(told).collect()
 }
 
 /// None if the replica has only loaded the entry from its disk, or has kept it.
@@ -278,7 +278,7 @@ fn applies(past: &Past<'_>, process: Address, end: usize) -> Vec<Placed> {
         };
         Some((nth, EventKind::Entry, format!("{} {text}.", past.who(nth))))
     };
-    past.back_in(process, end).filter_map(told).take(MOST_APPLIES).collect()
+    past.back_in(process, end).filter_map(told).take(MAX_APPLIES).collect()
 }
 
 /// Whether a received message is an AppendEntries or a reply that went well, in a stall that is about rejected ones.
@@ -309,5 +309,5 @@ fn last_messages(past: &Past<'_>, subject: &Subject, end: usize) -> Vec<Placed> 
             && known.insert(message.name.clone())
     };
     let recent = past.back(end).take_while(|(_, record)| record.at.0 + 2_000_000 >= now);
-    recent.filter(is_news).take(MOST_MESSAGES).map(|(nth, _)| received(past, nth)).collect()
+    recent.filter(is_news).take(MAX_MESSAGES).map(|(nth, _)| received(past, nth)).collect()
 }

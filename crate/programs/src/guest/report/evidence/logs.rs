@@ -10,7 +10,7 @@ use super::past::Past;
 use super::subject::Subject;
 use super::values;
 
-const MOST_COLUMNS: usize = 7;
+const MAX_COLUMNS: usize = 7;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -33,8 +33,8 @@ impl LogTable {
         let longest = lengths.max().filter(|_| past.sees_logs(end)).unwrap_or_default();
         let agreed = states.iter().map(|(_, state)| common_prefix(&state.log, &states[0].1.log)).min()?;
         let focus = subject.entries.iter().copied().min().unwrap_or(agreed + 1);
-        let first = focus.saturating_sub(2).min((longest + 1).saturating_sub(MOST_COLUMNS)).max(1);
-        let entries = first..=longest.min(first + MOST_COLUMNS - 1);
+        let first = focus.saturating_sub(2).min((longest + 1).saturating_sub(MAX_COLUMNS)).max(1);
+        let entries = first..=longest.min(first + MAX_COLUMNS - 1);
         let (has_commit, is_cut) = (past.sight.has(Need::COMMIT), *entries.end() < longest);
 
         let mut head = vec![String::new(), "term".into(), "role".into()];

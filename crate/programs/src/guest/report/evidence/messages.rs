@@ -11,7 +11,7 @@ use super::subject::Subject;
 use super::values;
 
 /// How many of a process's messages are searched for the other half of a call.
-const MOST_LOOKS: usize = 600;
+const MAX_LOOKS: usize = 600;
 
 /// A handler is taken to have returned after this long, in µs.
 const LONGEST_HANDLER: u64 = 500_000;
@@ -39,7 +39,7 @@ pub fn reply_to(past: &Past<'_>, receipt: usize) -> Option<usize> {
     let end = if number.is_some() { past.records.len() } else { past.step_around(receipt).end };
     let mut sent = (receipt..end)
         .filter(|&nth| past.records[nth].process == process && goes_to(&past.records[nth], sender))
-        .take(MOST_LOOKS);
+        .take(MAX_LOOKS);
     let name = &past.message(receipt)?.name;
     // Without calls, what goes back may also be the next request.
     let fits = |&nth: &usize| match number {
@@ -57,7 +57,7 @@ pub fn request_of(past: &Past<'_>, sent: usize) -> Option<usize> {
         return past.receipt_in_step(sent).filter(is_of_receiver);
     };
     let receipts = past.back_in(past.records[sent].process, sent).filter(|(_, record)| is_receipt(record));
-    receipts.take(MOST_LOOKS).map(|(nth, _)| nth).find(|&nth| call(past, nth) == Some(number))
+    receipts.take(MAX_LOOKS).map(|(nth, _)| nth).find(|&nth| call(past, nth) == Some(number))
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -163,7 +163,7 @@ fn oddity(past: &Past<'_>, sent: usize, receipt: usize, subject: &Subject) -> Op
         let later = |other: usize| other > sent && past.records[other].process == sender;
         is_receipt(&past.records[nth]) && past.sending_of(nth).is_some_and(later)
     };
-    since.clone().take(MOST_LOOKS).find(overtakes)?;
+    since.clone().take(MAX_LOOKS).find(overtakes)?;
     let stored = since.find_map(|nth| {
         let Happening::Changes(change) = &past.records[nth].what else { return None };
         subject.entries.iter().find(|&&entry| change.touches(entry) && entry <= change.after.log.len())

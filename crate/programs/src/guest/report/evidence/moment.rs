@@ -21,7 +21,7 @@ use super::past::Past;
 use super::subject::Subject;
 use super::{Remarks, values};
 
-const MOST_FIELDS: usize = 12;
+const MAX_FIELDS: usize = 12;
 
 /// A message has the line of its `send`, and a finding that of a caller.
 fn passes(line: &Line, place: &Place) -> bool {
@@ -387,7 +387,7 @@ fn fields_between(past: &Past<'_>, process: Address, start: usize, end: usize) -
     let hidden = if has_led { stale_indexes(past, process, end) } else { vec!["next", "match"] };
     let is_shown =
         |(name, _): &(&String, &String)| !hidden.iter().any(|word| name.to_lowercase().contains(word));
-    Vec::from_iter(after.iter().filter(is_shown).take(MOST_FIELDS).map(told)).join(", ")
+    Vec::from_iter(after.iter().filter(is_shown).take(MAX_FIELDS).map(told)).join(", ")
 }
 
 /// Which of "next" and "match" have been assigned since the fields were last reported, as happens without a lock.

@@ -6,10 +6,10 @@ use crate::scenario::{Json, written};
 
 use super::past::Past;
 
-const MOST_FIELDS: usize = 12;
+const MAX_FIELDS: usize = 12;
 const LONGEST_TEXT: usize = 24;
 const LONGEST_MESSAGE: usize = 400;
-const MOST_ENTRIES: usize = 6;
+const MAX_ENTRIES: usize = 6;
 
 pub fn cut(text: &str, most: usize) -> String {
     if text.chars().count() > most {
@@ -45,8 +45,8 @@ fn value(json: &Json, depth: usize) -> String {
             let field = |(key, one): &(String, Json)| {
                 format!("{}: {}", cut(key, LONGEST_TEXT), value(one, depth + 1))
             };
-            let more = (fields.len() > MOST_FIELDS).then(|| "…".into());
-            let shown = fields.iter().take(MOST_FIELDS).filter(says).map(field).chain(more);
+            let more = (fields.len() > MAX_FIELDS).then(|| "…".into());
+            let shown = fields.iter().take(MAX_FIELDS).filter(says).map(field).chain(more);
             format!("{{{}}}", Vec::from_iter(shown).join(", "))
         }
         other => written(other),
@@ -75,10 +75,10 @@ pub fn log(past: &Past<'_>, state: &State, from: usize) -> String {
 }
 
 fn entries(past: &Past<'_>, log: &[Entry], from: usize) -> String {
-    let first = if from < MOST_ENTRIES - 1 { 0 } else { from.min(log.len()).saturating_sub(2) };
-    let shown = log.iter().skip(first).take(MOST_ENTRIES).map(|&one| entry(past, one));
+    let first = if from < MAX_ENTRIES - 1 { 0 } else { from.min(log.len()).saturating_sub(2) };
+    let shown = log.iter().skip(first).take(MAX_ENTRIES).map(|&one| entry(past, one));
     let (head, tail) =
-        ((first > 0).then(|| "…".into()), (log.len() > first + MOST_ENTRIES).then(|| "…".into()));
+        ((first > 0).then(|| "…".into()), (log.len() > first + MAX_ENTRIES).then(|| "…".into()));
     let length =
         if head.is_some() || tail.is_some() { format!(" ({} entries)", log.len()) } else { String::new() };
     format!("[{}]{length}", Vec::from_iter(head.into_iter().chain(shown).chain(tail)).join(", "))

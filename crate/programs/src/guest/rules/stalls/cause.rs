@@ -206,13 +206,13 @@ pub struct SmallSteps {
 
 impl SmallSteps {
     /// A few rejections in a row are normal, also with hints.
-    const FEWEST: usize = 6;
+    const MIN_REJECTIONS_IN_A_ROW: usize = 6;
 
     /// None unless these previous indexes of one leader show that it backs up one entry at a time.
     pub fn among(rejected: &BTreeSet<i64>) -> Option<Self> {
         let (count, lowest, highest) = (rejected.len(), *rejected.first()?, *rejected.last()?);
         // Several calls may be on their way at once, and each rejection may take one off nextIndex.
-        let is_by_one = count >= Self::FEWEST && highest.abs_diff(lowest) < 2 * count as u64;
+        let is_by_one = count >= Self::MIN_REJECTIONS_IN_A_ROW && highest.abs_diff(lowest) < 2 * count as u64;
         is_by_one.then_some(Self { count, highest, lowest })
     }
 }

@@ -10,11 +10,11 @@ use crate::raft::{Micros, NodeId, NodeSet};
 use super::cause::{Diagnosis, Pattern, Reset, StallCause};
 
 /// A request has no effect if it is sent and answered this often, over at least this long.
-pub const LEAST_REPEATS: usize = 10;
-const LEAST_SPAN: Micros = Micros(1_000_000);
+pub const MIN_REPEATS: usize = 10;
+const MIN_SPAN: Micros = Micros(1_000_000);
 
 /// So many elections in a row have to fail in the same way.
-pub const LEAST_ELECTIONS: usize = 3;
+pub const MIN_ELECTIONS: usize = 3;
 
 /// Resets explain a timer that never runs out only if no pause between them is longer than this.
 const LONGEST_PAUSE: Micros = Micros(1_000_000);
@@ -86,7 +86,7 @@ impl Window<'_> {
             return None;
         }
         // A leader that backs up after each rejection also ends up repeating its snapshot, but that is not the cause.
-        let kind = if responses(RpcKind::AppendEntries).count() >= LEAST_REPEATS {
+        let kind = if responses(RpcKind::AppendEntries).count() >= MIN_REPEATS {
             RpcKind::AppendEntries
         } else {
             RpcKind::InstallSnapshot
@@ -103,8 +103,8 @@ impl Window<'_> {
         let same = alike.into_values().max_by_key(Vec::len)?;
         let (first, last) = (same.first()?, same.last()?);
         let answers = Vec::from_iter(responses(kind).filter(|one| (first.at..=last.at).contains(&one.at)));
-        let is_answered = answers.len() >= LEAST_REPEATS.max(same.len() / 2);
-        if same.len() < LEAST_REPEATS || !is_answered || last.at < first.at.after(LEAST_SPAN) {
+        let is_answered = answers.len() >= MIN_REPEATS.max(same.len() / 2);
+        if same.len() < MIN_REPEATS || !is_answered || last.at < first.at.after(MIN_SPAN) {
             return None;
         }
         let pattern = Pattern::Repeats {
@@ -166,7 +166,7 @@ impl Window<'_> {
         terms.pop_last();
         let most_votes =
             |votes: &BTreeMap<NodeId, NodeSet>| votes.values().map(|all| all.len()).max().unwrap_or(0);
-        if terms.len() < LEAST_ELECTIONS {
+        if terms.len() < MIN_ELECTIONS {
             return None;
         }
         let won = terms.values().filter(|votes| 2 * most_votes(votes) > self.replicas).count();

@@ -12,10 +12,10 @@ use crate::guest::rules::monitor::Monitor;
 use crate::raft::NodeId;
 
 use super::cause::{Diagnosis, LineOf, Rejection, Sample, SmallSteps};
-use super::messages::{LEAST_REPEATS, Window};
+use super::messages::{MIN_REPEATS, Window};
 
 /// A leader that has sent its snapshot this often has tried it in vain.
-const LEAST_SNAPSHOTS: usize = 3;
+const MIN_SNAPSHOTS: usize = 3;
 
 /// The AppendEntries that one follower has rejected in a stall.
 pub(super) struct Rejections<'a> {
@@ -96,7 +96,7 @@ impl<'a> Rejections<'a> {
     /// The line that lowers nextIndex, if it still does. An older one ran before the stall.
     fn lowering_line(&self) -> Line {
         let link = self.monitor.trail.links.get(&(self.leader, self.follower))?;
-        link.lowered.clone().filter(|_| link.rejections_since_lowered < LEAST_REPEATS)
+        link.lowered.clone().filter(|_| link.rejections_since_lowered < MIN_REPEATS)
     }
 
     /// A leader that backs up below the follower's snapshot may reach the start of its log long before the stall is
@@ -126,7 +126,7 @@ impl<'a> Rejections<'a> {
 
         let sent = self.window.between(self.leader, self.follower);
         let snapshots = sent.filter(|one| one.rpc.is_request(RpcKind::InstallSnapshot)).count();
-        if snapshots >= LEAST_SNAPSHOTS {
+        if snapshots >= MIN_SNAPSHOTS {
             return Rejection::AfterSnapshot { snapshots };
         }
         if let Some(previous) = self.matching_index() {
@@ -134,7 +134,7 @@ impl<'a> Rejections<'a> {
         }
         // A leader that has started over, or has stopped at one index, is not just slow.
         if let Some(steps) = SmallSteps::among(&previous.iter().copied().collect())
-            && previous.iter().rev().skip(LEAST_REPEATS).all(|&index| index > steps.lowest)
+            && previous.iter().rev().skip(MIN_REPEATS).all(|&index| index > steps.lowest)
         {
             return Rejection::BacksUpByOne(steps);
         }
@@ -155,7 +155,7 @@ impl<'a> Rejections<'a> {
                 common_prefix(&self.monitor.state(self.leader).log, &self.monitor.state(self.follower).log);
         }
         // The follower's log may have changed during the stall, so only the latest requests count.
-        self.requests.iter().rev().take(LEAST_REPEATS).find_map(|request| {
+        self.requests.iter().rev().take(MIN_REPEATS).find_map(|request| {
             let previous = previous_index(request)?;
             let is_start_of_log = previous == 0
                 && previous_term(request) == Some(0)

@@ -11,7 +11,7 @@ use super::messages::Window;
 use super::trail::Trail;
 
 /// A few rejections are normal after every change of leader.
-const FEWEST_REJECTIONS: usize = 5;
+const MIN_REJECTIONS: usize = 5;
 const TIME_TO_CATCH_UP: Micros = Micros(2_000_000);
 
 /// The AppendEntries that one follower has rejected in a row.
@@ -37,7 +37,7 @@ impl<'a> Repair<'a> {
         let half = window.to.0.saturating_sub(window.from.0) / 2;
         let is_mostly_led = time_with_leader(window) >= half;
         let all = window.up.iter().flat_map(|follower| Self::all_of(window, follower));
-        all.filter(|one| one.rejections.len() >= FEWEST_REJECTIONS)
+        all.filter(|one| one.rejections.len() >= MIN_REJECTIONS)
             .filter(|one| one.length >= half || !one.is_finished && is_mostly_led)
             .max_by_key(|one| (!one.is_finished, one.rejections.len()))
     }

@@ -21,7 +21,7 @@ pub const TIME_TO_REDIRECT: Micros = Micros(3_000_000);
 const LONGEST_SILENCE: Micros = Micros(1_000_000);
 
 /// Each message is searched for the waiting requests, so their number is limited.
-const MOST_WAITING: usize = 500;
+const MAX_WAITING: usize = 500;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DroppedRequest {
@@ -185,7 +185,7 @@ impl Replica {
         let Some(operation) = history.operation_of(id).map(|nth| &history.operations()[nth]) else { return };
         // A request that another replica has passed on is that replica's to answer.
         let is_own = operation.is_open && operation.to == step.replica && !id.is_empty();
-        if is_own && !self.may_lead && self.waiting.len() < MOST_WAITING {
+        if is_own && !self.may_lead && self.waiting.len() < MAX_WAITING {
             self.waiting.push(Waiting {
                 id: id.clone(),
                 client: operation.client,

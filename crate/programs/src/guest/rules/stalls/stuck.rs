@@ -13,7 +13,7 @@ use crate::raft::{Micros, NodeId, NodeSet};
 
 use super::cause::{Diagnosis, HeldEntry, LineOf, Pattern, Sample, Stage};
 use super::denials;
-use super::messages::{LEAST_ELECTIONS, LEAST_REPEATS, Window};
+use super::messages::{MIN_ELECTIONS, MIN_REPEATS, Window};
 use super::rejections::Rejections;
 use super::repair::Repair;
 use super::trail::Win;
@@ -184,7 +184,7 @@ impl Stall<'_> {
         // A request that we do not recognize, or whose term we cannot read, may come from the winner of any term.
         let may_miss_leaders = self.requests(RpcKind::Other).next().is_some()
             || from_leaders().any(|one| one.rpc.term.is_none());
-        if terms.len() < LEAST_ELECTIONS || may_miss_leaders {
+        if terms.len() < MIN_ELECTIONS || may_miss_leaders {
             return None;
         }
         let pattern = Pattern::Elections { terms: terms.len(), led: terms.intersection(&led_terms).count() };
@@ -217,7 +217,7 @@ impl Stall<'_> {
             None => up.without(holders).iter().next()?,
         };
         // A follower that got one new command by luck still learns of no commit while it rejects all that follow.
-        let rejects = Rejections::new(self.window, self.monitor, leader, peer).count() >= LEAST_REPEATS;
+        let rejects = Rejections::new(self.window, self.monitor, leader, peer).count() >= MIN_REPEATS;
         if holders.contains(peer) && !rejects {
             Some(self.not_applied(leader, peer, term))
         } else {
@@ -356,7 +356,7 @@ impl Stall<'_> {
     fn not_sent(&self, leader: NodeId, peer: NodeId, sees_acceptances: bool) -> Option<Diagnosis> {
         let stuck = |stage| Pattern::Stuck { leader, peer, stage };
         let rejections = Rejections::new(self.window, self.monitor, leader, peer);
-        if rejections.count() >= LEAST_REPEATS {
+        if rejections.count() >= MIN_REPEATS {
             let pattern = stuck(Stage::Rejected { times: rejections.count() });
             return Some(rejections.explain(self.window.diagnosis(pattern, None)));
         }

@@ -16,9 +16,9 @@ use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::Address;
 
 /// A program may invent any number of message types.
-const MOST_REQUEST_TYPES: usize = 50;
+const MAX_REQUEST_TYPES: usize = 50;
 
-const MOST_WINS: usize = 200;
+const MAX_WINS: usize = 200;
 
 /// A leader hears from a connected follower at least this often.
 pub const LONGEST_SILENCE: Micros = Micros(1_000_000);
@@ -213,7 +213,7 @@ impl Trail {
         if let Some(known) = self.requests.get_mut(name) {
             known.count += 1;
             known.last_line.clone_from(place);
-        } else if self.requests.len() < MOST_REQUEST_TYPES {
+        } else if self.requests.len() < MAX_REQUEST_TYPES {
             self.requests.insert(name.into(), Requests { count: 1, last_line: place.clone() });
         }
     }
@@ -224,7 +224,7 @@ impl Trail {
                 self.raises_term.clone_from(&lines.term);
             }
             if state.leads && !before.leads {
-                if self.wins.len() == MOST_WINS {
+                if self.wins.len() == MAX_WINS {
                     self.wins.pop_front();
                 }
                 self.wins.push_back(Win { at, leader: from, place: lines.role.clone() });

@@ -82,11 +82,11 @@ func operate(id int, name, key, value string, version int) {
 
 // Returning is called before each return in a method of the clerk.
 func Returning() {
-	for id := 0; id < mostClerks; id++ {
+	for id := 0; id < maxClerks; id++ {
 		if own := clerks[id]; own != nil && own.goroutine == self().id {
 			own.returnedAt = place()
 		}
 	}
 }
 
-const mostClerks = 8
+const maxClerks = 8

@@ -180,7 +180,7 @@ func reportStore(isAssigned bool, breaks int) {
 }
 
 // Of a larger table, only the size is reported.
-const mostItems = 40
+const maxItems = 40
 
 func (t table) items() (size int, items []string) {
 	add := func(key, value reflect.Value) {
@@ -189,17 +189,17 @@ func (t table) items() (size int, items []string) {
 	}
 	if t.value.Kind() != reflect.Map {
 		t.value.Addr().Interface().(*sync.Map).Range(func(key, value any) bool {
-			if size++; size <= mostItems {
+			if size++; size <= maxItems {
 				add(reflect.ValueOf(key), reflect.ValueOf(value))
 			}
 			return true
 		})
-	} else if size = t.value.Len(); size <= mostItems {
+	} else if size = t.value.Len(); size <= maxItems {
 		for each := t.value.MapRange(); each.Next(); {
 			add(each.Key(), each.Value())
 		}
 	}
-	if size > mostItems {
+	if size > maxItems {
 		return size, nil
 	}
 	slices.Sort(items)

@@ -36,7 +36,7 @@ func allocated() uint64
 
 // Work is counted in rounds of a loop, since the start of the step. The host counts the work of printing.
 const (
-	mostWork        = 3_000_000
+	maxWork         = 3_000_000
 	workOfLock      = 20
 	workOfCall      = 200
 	workOfSave      = 200
@@ -45,7 +45,7 @@ const (
 	bytesPerWork = 256
 	// How many further rounds show which loop is the outermost, and how much work they may take.
 	sampledRounds = 1000
-	sampledWork   = mostWork / 4
+	sampledWork   = maxWork / 4
 )
 
 // A loop may poll for free at first. Then each pollsPerNap rounds take one nap, and after longestPolling it is a busy loop.
@@ -54,7 +54,7 @@ const (
 	pollsPerNap    = 32
 	nap            = time.Millisecond
 	longestPolling = 2 * time.Second
-	mostPolls      = freePolls + pollsPerNap*int(longestPolling/nap)
+	maxPolls       = freePolls + pollsPerNap*int(longestPolling/nap)
 )
 
 var (
@@ -71,7 +71,7 @@ var (
 func resetWork() { work, countedBytes = 0, allocated() }
 
 // maySpin is true once a step has done unusually much, or a goroutine polls. A stall would then hide a busy loop.
-func maySpin() bool { return work >= mostWork/100 || self().polls > freePolls }
+func maySpin() bool { return work >= maxWork/100 || self().polls > freePolls }
 
 // Loop is called in each round of the Raft's loops. It lets others run, and ends a loop that never waits.
 func Loop() {
@@ -79,7 +79,7 @@ func Loop() {
 	own := self()
 	if own.hasPolled {
 		own.hasPolled = false
-		if own.polls++; own.polls > freePolls && own.polls < mostPolls && own.polls%pollsPerNap == 0 {
+		if own.polls++; own.polls > freePolls && own.polls < maxPolls && own.polls%pollsPerNap == 0 {
 			// Naps end together, which saves steps.
 			stall(nap - time.Duration(nanotime())%nap)
 		}
@@ -92,14 +92,14 @@ func Loop() {
 	if rounds%4096 == 0 && !holdsLock(own.id) {
 		yield()
 	}
-	if work >= mostWork || own.polls >= mostPolls {
+	if work >= maxWork || own.polls >= maxPolls {
 		sampleSpin()
 	}
 }
 
 // spend counts work. It also ends what goes on for ever without a loop, such as a goroutine that starts itself again.
 func spend(amount int) {
-	if work += amount; work >= 2*mostWork {
+	if work += amount; work >= 2*maxWork {
 		sampleSpin()
 	}
 }

@@ -22,7 +22,7 @@ type Peer struct {
 
 // The simulator's network does not say what it loses, so a call fails when it has waited this long, or longer.
 const (
-	leastWait        = 100 * time.Millisecond
+	minWait          = 100 * time.Millisecond
 	longestExtraWait = 3 * time.Second
 )
 
@@ -75,7 +75,7 @@ func (peer *Peer) Call(called string, args any, reply any) bool {
 	if strings.Contains(method, "Vote") && below(8) > 0 {
 		extraWait = longestExtraWait
 	}
-	return awaitReply(id, replies, leastWait+extraWait, reply)
+	return awaitReply(id, replies, minWait+extraWait, reply)
 }
 
 func awaitReply(id int, replies chan string, patience time.Duration, reply any) bool {

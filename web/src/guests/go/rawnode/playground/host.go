@@ -47,10 +47,10 @@ func readSettings(words []string) {
 	s.startsEmpty = is("startsEmpty")
 }
 
-const mostIDs = 16
+const maxIDs = 16
 
 // By their ids, which count from 1.
-var nodes [mostIDs]*node
+var nodes [maxIDs]*node
 
 // The node whose step this is.
 var current *node

@@ -43,7 +43,7 @@ type trace struct {
 	lastStatus                                status
 	lastEntry, lastTransferee                 uint64
 	outboxSizes                               [2]int
-	lastMatches                               [mostIDs]uint64
+	lastMatches                               [maxIDs]uint64
 	shown                                     string
 }
 
@@ -138,7 +138,7 @@ func assigned(fields string, breaks int) {
 		n.outboxSizes[nth] = lengthOf(outbox)
 	}
 	if strings.Contains(fields, ".Match.") || strings.Contains(fields, ".Prs.") {
-		for id := uint64(1); id < mostIDs; id++ {
+		for id := uint64(1); id < maxIDs; id++ {
 			if match, isKnown := n.raft.match(id); isKnown && match != n.lastMatches[id] {
 				n.lastMatches[id] = match
 				host.Begin("matches").Number("follower", id).Number("index", match).JSON("place", here()).End()
@@ -187,7 +187,7 @@ func (n *node) show() {
 	fields = fields.Text("leadTransferee", fmt.Sprint(transferee))
 	if now.role == leader {
 		all := n.raft.progress()
-		for id := uint64(1); id < mostIDs; id++ {
+		for id := uint64(1); id < maxIDs; id++ {
 			if text, has := all[id]; has {
 				progress = progress.Text(fmt.Sprint(id), text)
 			}

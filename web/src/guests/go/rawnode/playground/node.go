@@ -64,7 +64,7 @@ type node struct {
 	id   uint64
 	disk *disk
 	// The number of the last message from each node.
-	arrived [mostIDs]uint64
+	arrived [maxIDs]uint64
 	// Nil before a new member gets its first message, and after its end.
 	raft     *rawNode
 	hasEnded bool
@@ -229,7 +229,7 @@ func (n *node) input(request *message, call func()) {
 }
 
 // A Raft whose Advance forgets something may have a Ready for ever. The next input then gets its turn.
-const mostReadies = 200
+const maxReadies = 200
 
 // drain saves, sends, applies and advances. No input reaches the Raft meanwhile.
 func (n *node) drain() {
@@ -238,7 +238,7 @@ func (n *node) drain() {
 		request = nil
 	}
 	n.inputs, n.request = 0, nil
-	for round, idle := 0, 0; n.raft != nil && round < mostReadies && idle < 2; round++ {
+	for round, idle := 0, 0; n.raft != nil && round < maxReadies && idle < 2; round++ {
 		rd, exists := n.raft.ready()
 		applied := n.disk.applied
 		if !n.save(&rd) || !exists {
@@ -286,7 +286,7 @@ func (n *node) save(rd *ready) bool {
 
 func (n *node) send(m message, request *message) {
 	place := n.placeOfMessage(&m)
-	if m.to == 0 || m.to >= mostIDs || n.disk.machine.removed.has(m.to) {
+	if m.to == 0 || m.to >= maxIDs || n.disk.machine.removed.has(m.to) {
 		return
 	}
 	if m.kind == ofSnapshot && reportsSnapshots {

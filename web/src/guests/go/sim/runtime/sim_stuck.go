@@ -91,7 +91,7 @@ func SimDelayPoll(method string) {
 
 // SimReplied takes the encoded reply in labrpc's Call, and returns it.
 func SimReplied(method string, reply []byte) []byte {
-	const mostReplies = 1000
+	const maxReplies = 1000
 	s := &simStuck
 	if len(s.callers) == 0 || simServiceOf(method) == "Raft" {
 		return reply
@@ -107,7 +107,7 @@ func SimReplied(method string, reply []byte) []byte {
 			return reply
 		}
 	}
-	if len(s.replies) < mostReplies {
+	if len(s.replies) < maxReplies {
 		s.replies = append(s.replies, hash)
 	}
 	simNoteNews()

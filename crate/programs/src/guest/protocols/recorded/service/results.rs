@@ -12,7 +12,7 @@ use crate::raft::Micros;
 /// A clerk has just returned the error that the test's message names.
 pub fn rejected_error(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnosis> {
     const JUST_NOW: Micros = Micros(20_000);
-    const MOST_ATTEMPTS: usize = 8;
+    const MAX_ATTEMPTS: usize = 8;
     let is_named = |one: &&Operation| {
         one.returned
             .as_ref()
@@ -44,7 +44,7 @@ pub fn rejected_error(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnos
         log.line(rpc.sent, rpc.request.group, EventKind::Message, &text)
     };
     let mut lines = Vec::from_iter(
-        attempts.iter().enumerate().skip(attempts.len().saturating_sub(MOST_ATTEMPTS)).map(line),
+        attempts.iter().enumerate().skip(attempts.len().saturating_sub(MAX_ATTEMPTS)).map(line),
     );
     let group = attempts.last().and_then(|rpc| rpc.request.group);
     lines.push(log.line(operation.ended, group, EventKind::Bug, &format!("{told}.")));

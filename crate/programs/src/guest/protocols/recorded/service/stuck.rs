@@ -24,7 +24,7 @@ const LONG_WAIT: Micros = Micros(900_000);
 const VERY_LONG_WAIT: Micros = Micros(10_000_000);
 /// A timeout ends a slow test in the middle of some call, which need not be stuck.
 const LONGER_THAN_ELECTION: Micros = Micros(3_000_000);
-const MOST_REPEATS: usize = 3;
+const MAX_REPEATS: usize = 3;
 
 pub fn find(log: &ServiceLog, failure: &TestFailure, calm: Option<Calm>) -> Option<Diagnosis> {
     let is_hang = failure.kind == FailureKind::Hang;
@@ -131,7 +131,7 @@ impl<'a> Stuck<'a> {
             self.blocked_caller()
         };
         self.diagnosis.headline = format!("{call} does not return: {reason}.");
-        for (nth, repeat) in repeats.iter().take(MOST_REPEATS).enumerate() {
+        for (nth, repeat) in repeats.iter().take(MAX_REPEATS).enumerate() {
             self.tell_repeat("The call", repeat, if nth == 0 { EventKind::Bug } else { EventKind::Message });
         }
         self.blocked_applier();
@@ -467,7 +467,7 @@ impl<'a> Stuck<'a> {
         // Successful polls of the controller are normal.
         let moves_shard = |rpc: &Rpc| names::moves_shard(&rpc.request.method, &rpc.request.args);
         repeats.retain(|one| one.count > 1 && (one.rank() < 4 || moves_shard(one.last)));
-        for (nth, repeat) in repeats.iter().take(MOST_REPEATS).enumerate() {
+        for (nth, repeat) in repeats.iter().take(MAX_REPEATS).enumerate() {
             let sender =
                 self.sender_group(repeat.last).map_or("the controller", |group| log.group_name(group));
             self.tell_repeat(sender, repeat, EventKind::Message);
@@ -479,7 +479,7 @@ impl<'a> Stuck<'a> {
 
     /// Shows the server that has applied the most in each group, first for the group concerned.
     fn states(&mut self) {
-        const MOST_GROUPS: usize = 3;
+        const MAX_GROUPS: usize = 3;
         let log = self.log;
         let mut servers = Vec::from_iter(
             log.servers.values().filter(|one| one.state.as_ref().is_some_and(|text| !text.is_empty())),
@@ -489,7 +489,7 @@ impl<'a> Stuck<'a> {
             (Some(one.group) != self.diagnosis.group, one.group, std::cmp::Reverse(one.index_at(log.now)))
         });
         servers.dedup_by_key(|one| one.group);
-        for server in servers.into_iter().take(MOST_GROUPS) {
+        for server in servers.into_iter().take(MAX_GROUPS) {
             self.diagnosis.facts.push(format!(
                 "{} has {}.",
                 log.server_name(server),
