@@ -109,7 +109,9 @@ pub(super) fn reasons(case: Case<'_>, node: &Node) -> Vec<Reason> {
     let out = configuration.all_voters().without(node.votes());
     let gone = given_to_others(case, node, &refusals);
     let voters = out.iter().filter_map(|voter| match refusals.get(&voter) {
-        Some(&refusal) => Some(case.told(refusal)).filter(|told| told.rule != Some(Rule::VoteOncePerTerm)),
+        Some(&refusal) => {
+            Some(case.describe(refusal)).filter(|told| told.rule != Some(Rule::VoteOncePerTerm))
+        }
         None => Some(still_out(case, node, voter, begun.unwrap_or_default())),
     });
     std::iter::once(have).chain(case.cannot_win(node)).chain(gone).chain(voters).collect()
@@ -189,7 +191,7 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
         .lost(voter, id, case.since(begun), |message| ballot.was_answer(message))
         .or_else(|| case.lost(id, voter, case.since(begun), |message| ballot.was_request(message)));
     if let Some(lost) = lost {
-        return case.told(lost);
+        return case.describe(lost);
     }
     let cut = [(id, voter), (voter, id)].into_iter().find(|&(from, to)| case.is_cut(from, to));
     cut.map_or_else(|| Reason::of(format!("{id} is waiting for {voter}.")), |(from, to)| case.cut(from, to))

@@ -61,7 +61,7 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
     let Some(record) = case.trace.get(number) else {
         return Answer::of("It has not happened yet.");
     };
-    let told = case.told(number);
+    let told = case.describe(number);
     let answer = Answer::of(format!("{} ms: {}", record.at, told.text));
     match Cause::of(&record) {
         Some(Cause::Standing(who)) => standing::started(case, who, number),

@@ -71,7 +71,7 @@ impl<'a> Case<'a> {
             |what| matches!(what, Happened::Resumed { .. }) && !defences.on(Defence::ClockRunsInPause);
         let kinds: [&dyn Fn(Happened) -> bool; 3] = [&drifts, &jumps, &stood];
         let found = kinds.iter().filter_map(|is| self.last_incident(id, |incident| is(incident.what)));
-        found.map(|number| self.told(number)).collect()
+        found.map(|number| self.describe(number)).collect()
     }
 
     /// The reason that a replica which runs again has lost what it had stored.

@@ -46,7 +46,7 @@ fn leads(case: Case<'_>, leader: &Node) -> Answer {
     Answer::of(format!("{id} leads term {term}, since {since} ms{but}."))
         .because(replaced)
         .because(case.paused(id))
-        .because(silent.map(|number| case.told(number)))
+        .because(silent.map(|number| case.describe(number)))
         .because(powerless)
         .because(deposed(case, leader))
         .because(hands_over(case, leader).filter(|_| !is_paused))

@@ -89,7 +89,7 @@ pub(super) fn ended_by(case: Case<'_>, who: NodeId, end: usize) -> Vec<Reason> {
     let last = Leadership { case, who, begun, next: opened.map_or(end, |opened| opened + 1), winner: by };
     let mut reasons = last.causes();
     reasons.extend(last.out_of_reach(end));
-    let told = case.told(end);
+    let told = case.describe(end);
     if let Some(by) = by {
         let text = format!("{by} had started that term.{}", relayed(case, who, end, by));
         reasons.push(
@@ -154,7 +154,7 @@ impl<'a> Leadership<'a> {
     fn ended(self) -> Option<Reason> {
         let Self { case, who, .. } = self;
         let end = self.end()?;
-        let told = case.told(end);
+        let told = case.describe(end);
         let opened = self.opened_by_another(end);
         let by = match opened.and_then(|opened| case.subject(opened)) {
             Some(by) => format!(" {by} had started it.{}", relayed(case, who, end, by)),
@@ -215,7 +215,7 @@ impl<'a> Leadership<'a> {
             return None;
         }
 
-        let told = case.told(cut);
+        let told = case.describe(cut);
         let text = format!("Earlier, {who} was the leader, but {winner} could not hear it: {}", told.text);
         Some(Reason { text, ..told })
     }
@@ -264,7 +264,7 @@ impl<'a> Leadership<'a> {
 
         let silent = case.configuration_at(who, end).0.all_voters().without(answered);
         let kept = silent.iter().filter_map(|id| fault(who, id).or_else(|| fault(id, who)));
-        kept.map(|number| case.told(number)).collect()
+        kept.map(|number| case.describe(number)).collect()
     }
 
     /// Whether the leader was silent while it waited for its disk, so that others stood for election.
@@ -288,7 +288,7 @@ impl<'a> Leadership<'a> {
                 && rivals.contains(&record.subject)
                 && waited(record.at).is_some()
         })?;
-        let told = case.told(waited(case.at(stood))?);
+        let told = case.describe(waited(case.at(stood))?);
         Some(Reason { text: format!("Earlier, {who} was the leader, but was silent: {}", told.text), ..told })
     }
 
@@ -313,7 +313,7 @@ impl<'a> Leadership<'a> {
         });
         waits
             .map(|(id, wait)| {
-                let told = case.told(wait);
+                let told = case.describe(wait);
                 Reason {
                     text: format!("Earlier, {who} was the leader, but {id} did not answer it: {}", told.text),
                     ..told

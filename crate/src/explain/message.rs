@@ -32,10 +32,10 @@ pub(super) fn explain(case: Case<'_>, message: MessageId) -> Answer {
     };
     let Some(first) = numbers.iter().find(came_of_it) else {
         return Answer::of("It arrived and caused no event.")
-            .because(numbers.iter().map(|&number| case.told(number)));
+            .because(numbers.iter().map(|&number| case.describe(number)));
     };
     Answer::of(format!("It arrived at {} ms.", case.at(*first)))
-        .because(numbers.iter().map(|&number| case.told(number)))
+        .because(numbers.iter().map(|&number| case.describe(number)))
 }
 
 fn unread(case: Case<'_>, envelope: &Envelope) -> Answer {
@@ -47,7 +47,7 @@ fn unread(case: Case<'_>, envelope: &Envelope) -> Answer {
     let Address::Replica(receiver) = to else { return answer };
     answer
         .because(case.paused(receiver))
-        .because(case.silence(receiver, case.cluster.now()).map(|number| case.told(number)))
+        .because(case.silence(receiver, case.cluster.now()).map(|number| case.describe(number)))
 }
 
 fn on_its_way(case: Case<'_>, envelope: &Envelope) -> Answer {
@@ -68,7 +68,7 @@ fn on_its_way(case: Case<'_>, envelope: &Envelope) -> Answer {
 pub(super) fn ended(case: Case<'_>, number: usize) -> Option<Answer> {
     let record = case.trace.get(number)?;
     let What::Ended { to, how, .. } = record.what else { return None };
-    let told = case.told(number);
+    let told = case.describe(number);
     let answer = Answer::of(format!("{} ms: {}", record.at, told.text));
     let ends = match (record.subject, to) {
         (Some(Address::Replica(from)), Address::Replica(to)) => Some((from, to)),

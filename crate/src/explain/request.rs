@@ -94,7 +94,7 @@ fn step(case: Case<'_>, exchange: &Exchange, number: usize) -> Vec<Reason> {
         Some(What::Answered { by, id, how: Answered::Redirect }) => {
             redirected(case, exchange, (by, id), number)
         }
-        Some(What::OutOfPatience { .. }) => vec![case.told(number)],
+        Some(What::OutOfPatience { .. }) => vec![case.describe(number)],
         _ => Vec::new(),
     }
 }
@@ -243,7 +243,7 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
     if case.arrived(*client, to, carries).is_some() {
         let (when, now) = (case.when(to, Micros::ZERO), case.cluster.now());
         return Answer::of(format!("{what} has arrived at {to}, which reads it {when}."))
-            .because(case.silence(to, now).map(|number| case.told(number)));
+            .because(case.silence(to, now).map(|number| case.describe(number)));
     }
     match case.cluster.replica(to).and_then(|replica| replica.waits_for(id)) {
         Some(wait) => waits(case, &what, to, wait),
@@ -340,7 +340,7 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
         .filter_map(|number| Some((number, case.trace.get(number)?)))
         .find(|(_, record)| record.message == message && !matches!(record.what, What::Handled { .. }));
     if let Some((end, Record { what: What::Ended { .. }, .. })) = first {
-        return Some(case.told(end));
+        return Some(case.describe(end));
     }
 
     // The request arrived, so either its answer was lost or the replica forgot it.
@@ -350,7 +350,7 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
             && case.cluster.past_messages().of(record).is_some_and(|message| message.answers == Some(id))
     });
     if let Some(lost_answer) = lost_answer {
-        return Some(case.told(lost_answer));
+        return Some(case.describe(lost_answer));
     }
 
     let arrived = first.map(|(arrived, _)| arrived);
@@ -370,7 +370,7 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
         return None;
     }
 
-    let told = case.told(end);
+    let told = case.describe(end);
     let text = match record.what {
         What::Crashed { .. } => format!("{} It lost its pending requests.", told.text),
         What::Node(_) => {

@@ -30,7 +30,7 @@ enum Cause {
 
 /// Explains a record of a replica that starts an election, asks for pre-votes, or has heard no leader in time.
 pub(super) fn started(case: Case<'_>, id: NodeId, number: usize) -> Answer {
-    let (at, told) = (case.at(number), case.told(number));
+    let (at, told) = (case.at(number), case.describe(number));
     let what = told.text.trim_end_matches('.');
     let Some((cause, by)) = cause(case, id, number) else {
         return Answer::of(format!("{at} ms: {what}."));
@@ -100,7 +100,7 @@ fn reasons(case: Case<'_>, id: NodeId, cause: &Cause, by: usize) -> Vec<Reason> 
                 .since(started.into_iter().chain([by]).filter_map(|number| case.moment(number))),
             ]
         }
-        Cause::Hand => vec![case.told(by)],
+        Cause::Hand => vec![case.describe(by)],
         Cause::PreVotes { asked } => {
             let before = started(case, id, asked);
             let had_asked = Reason::of(format!(
@@ -204,7 +204,7 @@ fn voted_in_vain(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> Optio
     let crashed = |number: &usize| {
         matches!(case.trace.get(*number).map(|record| record.what), Some(What::Crashed { .. }))
     };
-    let crash = case.last_before(end, turns).filter(crashed).map(|crash| case.told(crash));
+    let crash = case.last_before(end, turns).filter(crashed).map(|crash| case.describe(crash));
     let text = format!("{to} had not won term {term} by then");
     Some(match crash {
         Some(crash) => Reason { text: format!("{text}: {}", crash.text), ..crash },
@@ -244,7 +244,7 @@ fn of_leader(
     let until = ended.unwrap_or(end);
     let mut reasons = Vec::new();
     if let Some(ended) = ended {
-        let told = case.told(ended);
+        let told = case.describe(ended);
         reasons.push(Reason {
             text: format!("{leader} was the leader until {} ms: {}", case.at(ended), told.text),
             ..told
@@ -311,7 +311,7 @@ fn rejected(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: 
         | Event::TooLate { from, why: Lateness::OldRequest { .. } } => from == leader,
         _ => false,
     });
-    let told = case.told(case.last_before(end, |record| record.at >= since && rejects(record))?);
+    let told = case.describe(case.last_before(end, |record| record.at >= since && rejects(record))?);
     Some(Reason {
         text: format!("A message from an earlier term does not reset the timer: {}", told.text),
         ..told
@@ -332,7 +332,7 @@ fn waited(case: Case<'_>, leader: NodeId, since: Micros, until: usize) -> Option
     let waits = in_time.map(|(number, _)| number).chain(before);
     let waits = waits.filter_map(|number| Some((overlap(&case.trace.get(number)?)?, number)));
     let (_, longest) = waits.filter(|&(length, _)| length > heartbeat.0).max()?;
-    let told = case.told(longest);
+    let told = case.describe(longest);
     Some(Reason { text: format!("{leader} was the leader, but was silent: {}", told.text), ..told })
 }
 
@@ -359,7 +359,7 @@ fn late(case: Case<'_>, (leader, begun): (NodeId, usize), id: NodeId, since: Mic
             && matches!(record.what, What::Handled { to, kind, how: Handled::Delayed } if to == id.into() && OF_A_LEADER.contains(&kind))
     });
     if let Some(delayed) = delayed {
-        let told = case.told(delayed);
+        let told = case.describe(delayed);
         return Reason {
             text: format!("{leader} was the leader, but its message was late: {}", told.text),
             ..told

@@ -84,7 +84,7 @@ fn undecided(case: Case<'_>, voter: NodeId, begun: usize) -> Answer {
         None if was_asked => candidacy::is_asked_soon(case, ballot, candidate, voter).or_else(|| {
             // A request that arrived but was never read was lost in a crash.
             let crash = case.crash_before(case.trace.len(), voter).filter(|&crash| begun < crash);
-            Some(case.told(case.lost(candidate, voter, case.since(begun), is_request).or(crash)?))
+            Some(case.describe(case.lost(candidate, voter, case.since(begun), is_request).or(crash)?))
         }),
         None if case.configuration_at(candidate, begun).0.all_voters().contains(voter) => {
             Some(Reason::of(format!("{candidate}'s election was over before the request was sent.")))
@@ -93,7 +93,7 @@ fn undecided(case: Case<'_>, voter: NodeId, begun: usize) -> Answer {
             Some(Reason::of(format!("{voter} was not a voter in {candidate}'s configuration at the time.")))
         }
     };
-    answer.because(reason).because([case.told(begun)])
+    answer.because(reason).because([case.describe(begun)])
 }
 
 /// Whether a matching vote request has been on its way to this replica at any time from `start` on.
@@ -106,7 +106,7 @@ fn was_sent(case: Case<'_>, to: NodeId, start: Micros, wanted: impl Fn(&MessageS
 pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer {
     let Some(record) = case.trace.get(decision) else { return Answer::of(String::new()) };
     let What::Node(event) = record.what else { return Answer::of(String::new()) };
-    let told = case.told(decision);
+    let told = case.describe(decision);
     let answer = Answer::of(format!("{} ms: {}", record.at, told.text));
     match event {
         Event::VoteGranted { to, .. } if to == voter => {
@@ -171,7 +171,7 @@ fn what_became_of_it(
     let lost = case.lost(voter, to, case.since(decision), |message| {
         Ballot::Vote(term).was_answer(message) && message.sent >= case.at(decision)
     });
-    uncounted.or(lost).map(|number| case.told(number))
+    uncounted.or(lost).map(|number| case.describe(number))
 }
 
 /// Why a vote was refused.

@@ -103,7 +103,7 @@ impl Simulation {
             Sought::Predicate(predicate, told) => {
                 let becomes = predicate.becomes(&sight);
                 if becomes {
-                    *told = predicate.told(&sight);
+                    *told = predicate.describe(&sight);
                 }
                 becomes
             }

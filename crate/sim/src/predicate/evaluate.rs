@@ -61,8 +61,8 @@ impl Expr {
                 at.is_some_and(|at| memory.get(at) == Some(&true)).into()
             }
             Self::Not(one) => (!worth(one).is_true()).into(),
-            Self::Both(one, other) => (worth(one).is_true() && worth(other).is_true()).into(),
-            Self::Either(one, other) => (worth(one).is_true() || worth(other).is_true()).into(),
+            Self::And(one, other) => (worth(one).is_true() && worth(other).is_true()).into(),
+            Self::Or(one, other) => (worth(one).is_true() || worth(other).is_true()).into(),
             Self::Compare(order, one, other) => order.holds(&worth(one), &worth(other)).into(),
             Self::Plus(one, other) => sum(&worth(one), &worth(other), |one, other| one + other),
             Self::Minus(one, other) => sum(&worth(one), &worth(other), |one, other| one - other),

@@ -26,8 +26,8 @@ pub(super) enum Expr {
     /// Whether an invariant is broken by now.
     Broken(Invariant),
     Not(Box<Self>),
-    Both(Box<Self>, Box<Self>),
-    Either(Box<Self>, Box<Self>),
+    And(Box<Self>, Box<Self>),
+    Or(Box<Self>, Box<Self>),
     Compare(Order, Box<Self>, Box<Self>),
     Plus(Box<Self>, Box<Self>),
     Minus(Box<Self>, Box<Self>),
@@ -139,8 +139,8 @@ impl Expr {
         match self {
             Self::Each(quantifier, ..) if quantifier.is_sentence() => SENTENCE,
             Self::Then(..) => THEN,
-            Self::Either(..) => OR,
-            Self::Both(..) => AND,
+            Self::Or(..) => OR,
+            Self::And(..) => AND,
             Self::Not(_) => NOT,
             Self::Compare(..) => COMPARE,
             Self::Plus(..) | Self::Minus(..) => SUM,
@@ -171,8 +171,8 @@ impl Expr {
                 Self::Many(one, _, other)
                 | Self::Pair(_, one, other)
                 | Self::Then(one, other, _)
-                | Self::Both(one, other)
-                | Self::Either(one, other)
+                | Self::And(one, other)
+                | Self::Or(one, other)
                 | Self::Compare(_, one, other)
                 | Self::Plus(one, other)
                 | Self::Minus(one, other) => one.any(wanted) || other.any(wanted),
@@ -221,8 +221,8 @@ impl fmt::Display for Expr {
                 out.write_str("not ")?;
                 one.within(NOT, out)
             }
-            Self::Both(one, other) => two(out, (one, AND), "and", (other, NOT)),
-            Self::Either(one, other) => two(out, (one, OR), "or", (other, AND)),
+            Self::And(one, other) => two(out, (one, AND), "and", (other, NOT)),
+            Self::Or(one, other) => two(out, (one, OR), "or", (other, AND)),
             Self::Compare(order, one, other) => two(out, (one, SUM), order.sign(), (other, SUM)),
             Self::Plus(one, other) => two(out, (one, SUM), "+", (other, TERM)),
             Self::Minus(one, other) => two(out, (one, SUM), "-", (other, TERM)),

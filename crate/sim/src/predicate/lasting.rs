@@ -82,8 +82,8 @@ impl Expr {
             }
             Self::Many(one, _, other)
             | Self::Pair(_, one, other)
-            | Self::Both(one, other)
-            | Self::Either(one, other)
+            | Self::And(one, other)
+            | Self::Or(one, other)
             | Self::Compare(_, one, other)
             | Self::Plus(one, other)
             | Self::Minus(one, other) => {
@@ -132,8 +132,8 @@ impl Expr {
             Self::Then(one, other, _) => 1 + 2 * (one.cost(replicas) + other.cost(replicas)),
             Self::Many(one, _, other)
             | Self::Pair(_, one, other)
-            | Self::Both(one, other)
-            | Self::Either(one, other)
+            | Self::And(one, other)
+            | Self::Or(one, other)
             | Self::Compare(_, one, other)
             | Self::Plus(one, other)
             | Self::Minus(one, other) => 1 + one.cost(replicas) + other.cost(replicas),

@@ -157,7 +157,7 @@ impl Predicate {
     /// Describes the current event: the record with the searched words, else the first notable one, else the
     /// first. `None` if the event has no record.
     #[must_use]
-    pub fn told(&self, sight: &Sight<'_>) -> Option<String> {
+    pub fn describe(&self, sight: &Sight<'_>) -> Option<String> {
         let is_sought = |record: &&Record| {
             let alone = Sight { records: std::slice::from_ref(*record), ..*sight };
             self.expression.root.any(&|part| matches!(part, Expr::Says(words) if alone.says(words)))
@@ -166,5 +166,11 @@ impl Predicate {
         let notable = || sight.records.iter().find(|record| record.notable());
         let record = records.find(is_sought).or_else(notable).or(sight.records.first())?;
         Some(describe(record, sight.cluster))
+    }
+
+    /// The name of [`Self::describe`] in earlier releases.
+    #[must_use]
+    pub fn told(&self, sight: &Sight<'_>) -> Option<String> {
+        self.describe(sight)
     }
 }

@@ -97,7 +97,7 @@ impl Parser {
         let mut left = self.both(expected)?;
         while left.1 == Kind::Truth && self.takes_word("or", "at least one holds") {
             let right = self.truth(Self::both)?;
-            left = (Expr::Either(left.0.into(), right.into()), Kind::Truth);
+            left = (Expr::Or(left.0.into(), right.into()), Kind::Truth);
         }
         self.no_more_of(column, left.1, "or")?;
         Ok(left)
@@ -108,7 +108,7 @@ impl Parser {
         let mut left = self.negation(expected)?;
         while left.1 == Kind::Truth && self.takes_word("and", "both hold") {
             let right = self.truth(Self::negation)?;
-            left = (Expr::Both(left.0.into(), right.into()), Kind::Truth);
+            left = (Expr::And(left.0.into(), right.into()), Kind::Truth);
         }
         self.no_more_of(column, left.1, "and")?;
         Ok(left)

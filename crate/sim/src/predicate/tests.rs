@@ -48,7 +48,7 @@ impl Watcher for Search {
         let sight = Sight { cluster, checker: &self.checker, records };
         for (sought, found) in self.sought.iter_mut().zip(&mut self.found) {
             if sought.becomes(&sight) {
-                found.push((cluster.now().0 / 1000, sought.told(&sight)));
+                found.push((cluster.now().0 / 1000, sought.describe(&sight)));
             }
         }
     }
@@ -610,8 +610,8 @@ fn of_kind(kind: Kind, names: usize, depth: u32) -> BoxedStrategy<Expr> {
         _ => prop_oneof![
             simple,
             part(Kind::Truth).prop_map(Expr::Not),
-            (part(Kind::Truth), part(Kind::Truth)).prop_map(|(one, other)| Expr::Both(one, other)),
-            (part(Kind::Truth), part(Kind::Truth)).prop_map(|(one, other)| Expr::Either(one, other)),
+            (part(Kind::Truth), part(Kind::Truth)).prop_map(|(one, other)| Expr::And(one, other)),
+            (part(Kind::Truth), part(Kind::Truth)).prop_map(|(one, other)| Expr::Or(one, other)),
             (prop::sample::select(Order::ALL.to_vec()), part(Kind::Number), part(Kind::Number))
                 .prop_map(|(order, one, other)| Expr::Compare(order, one, other)),
             (part(Kind::Truth), part(Kind::Truth)).prop_map(|(one, other)| Expr::Compare(

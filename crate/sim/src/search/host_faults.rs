@@ -87,7 +87,7 @@ impl Draw<'_> {
         self.scenario.base.roster().founders.drawn(&mut self.random).unwrap_or(NodeId(0))
     }
 
-    fn strike(&mut self, at: Micros, replica: NodeId, fault: HostFault) {
+    fn add_fault(&mut self, at: Micros, replica: NodeId, fault: HostFault) {
         self.scenario.script.push(Scripted::Host { at, replica, fault });
     }
 
@@ -106,8 +106,8 @@ impl Draw<'_> {
 
     fn pause(&mut self) {
         let (at, replica, lasts) = (self.moment(), self.voter(), self.up_to_a_second());
-        self.strike(at, replica, HostFault::Pause);
-        self.strike(at.after(lasts), replica, HostFault::Resume);
+        self.add_fault(at, replica, HostFault::Pause);
+        self.add_fault(at.after(lasts), replica, HostFault::Resume);
     }
 
     fn clock(&mut self) {
@@ -118,7 +118,7 @@ impl Draw<'_> {
             2 => (None, Some(far)),
             _ => (None, Some(-far)),
         };
-        self.strike(at, replica, HostFault::Clock { rate, jump });
+        self.add_fault(at, replica, HostFault::Clock { rate, jump });
         self.maybe_isolate(at, replica);
     }
 
@@ -126,14 +126,14 @@ impl Draw<'_> {
         let (one, other, replica) = (self.moment(), self.moment(), self.voter());
         let (earlier, at) = (one.min(other), one.max(other));
         match kind {
-            HostFaultKind::Wipes => self.strike(at, replica, HostFault::Wipe),
+            HostFaultKind::Wipes => self.add_fault(at, replica, HostFault::Wipe),
             HostFaultKind::Corruption => {
                 let index = (self.below(2) == 0).then(|| LogIndex(1 + self.below(8)));
-                self.strike(at, replica, HostFault::Corrupt { index });
+                self.add_fault(at, replica, HostFault::Corrupt { index });
             }
             _ => {
-                self.strike(earlier, replica, HostFault::Backup);
-                self.strike(at, replica, HostFault::Restore);
+                self.add_fault(earlier, replica, HostFault::Backup);
+                self.add_fault(at, replica, HostFault::Restore);
             }
         }
         let roster = self.scenario.base.roster();
@@ -144,7 +144,7 @@ impl Draw<'_> {
     }
 }
 
-fn struck(scenario: &ExtendedScenario, by: impl Fn(HostFault) -> bool) -> NodeSet {
+fn replicas_with_fault(scenario: &ExtendedScenario, by: impl Fn(HostFault) -> bool) -> NodeSet {
     let replica = |scripted: &Scripted| match *scripted {
         Scripted::Host { replica, fault, .. } if by(fault) => Some(replica),
         _ => None,
@@ -160,13 +160,14 @@ pub(super) fn is_too_small(scenario: &ExtendedScenario) -> bool {
         HostFault::Corrupt { .. } => !scenario.defences.on(Defence::RefuseDamagedLog),
         _ => fault == HostFault::Restore,
     };
-    scenario.base.roster().founders.len() < 3 && !struck(scenario, is_undefended).is_empty()
+    scenario.base.roster().founders.len() < 3 && !replicas_with_fault(scenario, is_undefended).is_empty()
 }
 
 /// What ends all pauses, and sets all clocks to the right speed.
 pub(super) fn calm(scenario: &ExtendedScenario, at: Micros) -> Vec<Scripted> {
-    let paused = struck(scenario, |fault| fault == HostFault::Pause);
-    let drifting = struck(scenario, |fault| matches!(fault, HostFault::Clock { rate: Some(_), .. }));
+    let paused = replicas_with_fault(scenario, |fault| fault == HostFault::Pause);
+    let drifting =
+        replicas_with_fault(scenario, |fault| matches!(fault, HostFault::Clock { rate: Some(_), .. }));
     let right = HostFault::Clock { rate: Some(Rate::RIGHT), jump: None };
     let all = paused.iter().map(|id| (id, HostFault::Resume)).chain(drifting.iter().map(|id| (id, right)));
     all.map(|(replica, fault)| Scripted::Host { at, replica, fault }).collect()
@@ -175,7 +176,8 @@ pub(super) fn calm(scenario: &ExtendedScenario, at: Micros) -> Vec<Scripted> {
 /// Whether the replicas must agree after the calm. A replica that refuses to start is down for good, so the others need
 /// a majority without it. One that forgot what it had acknowledged may stay behind for as long as its leader leads.
 pub(super) fn can_agree(scenario: &ExtendedScenario) -> bool {
-    let lost = struck(scenario, |fault| matches!(fault, HostFault::Wipe | HostFault::Corrupt { .. }));
+    let lost =
+        replicas_with_fault(scenario, |fault| matches!(fault, HostFault::Wipe | HostFault::Corrupt { .. }));
     let founders = scenario.base.roster().founders;
     let keeps_majority = |timed: &Timed| match timed.action {
         Action::Change(Change::Replace { old, new }) => lost.contains(old) && !founders.contains(new),
@@ -188,6 +190,6 @@ pub(super) fn can_agree(scenario: &ExtendedScenario) -> bool {
             && scenario.script.iter().filter_map(Scripted::base).all(keeps_majority)
     };
     scenario.defences == Defences::default()
-        && struck(scenario, |fault| fault == HostFault::Restore).is_empty()
+        && replicas_with_fault(scenario, |fault| fault == HostFault::Restore).is_empty()
         && (lost.is_empty() || bears_loss())
 }

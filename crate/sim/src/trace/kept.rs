@@ -92,12 +92,12 @@ impl Trace {
     #[must_use]
     #[inline]
     pub fn get(&self, number: usize) -> Option<Record> {
-        self.brief.get(number).and_then(|brief| self.told(brief))
+        self.brief.get(number).and_then(|brief| self.record_of(brief))
     }
 
     /// The records from number `start` on.
     pub fn iter_from(&self, start: usize) -> impl Iterator<Item = Record> {
-        self.brief.iter_from(start).filter_map(|brief| self.told(brief))
+        self.brief.iter_from(start).filter_map(|brief| self.record_of(brief))
     }
 
     /// The records within a range of numbers that are stored in full, with their numbers. In a long run these are few,
@@ -120,7 +120,7 @@ impl Trace {
 
     // Not inlined, because it is long and has many callers: the page should download it only once.
     #[inline(never)]
-    fn told(&self, &Brief { at, message, what }: &Brief) -> Option<Record> {
+    fn record_of(&self, &Brief { at, message, what }: &Brief) -> Option<Record> {
         let index = |index: u32| LogIndex(index.into());
         let (subject, what): (Address, What) = match what {
             Short::Appended { by, entries_before_last, last, term } => {

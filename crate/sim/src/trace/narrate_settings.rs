@@ -15,7 +15,7 @@ pub(super) fn describe_change([before, after]: &[Rc<Setup>; 2]) -> String {
     let mut told: Vec<String> = in_page_order()
         .filter_map(|nth| {
             let (kind, words) = (ROWS[nth].kind, &WORDS[nth]);
-            let [from, to] = [was[nth], is[nth]].map(|value| told(kind, words, value));
+            let [from, to] = [was[nth], is[nth]].map(|value| describe_value(kind, words, value));
             let (name, unit) = (words.label, unit(kind, words));
             // The unit appears once, after the last number.
             let change = if to.starts_with(char::is_alphabetic) {
@@ -31,14 +31,14 @@ pub(super) fn describe_change([before, after]: &[Rc<Setup>; 2]) -> String {
 }
 
 /// A value without its unit.
-fn told(kind: Kind, words: &Words, value: Value) -> String {
+fn describe_value(kind: Kind, words: &Words, value: Value) -> String {
     match (value, kind) {
         (Value::Whole(0) | Value::Time(Micros::ZERO), _) if !words.zero.is_empty() => words.zero.into(),
         (Value::Flag(on), _) => if on { "on" } else { "off" }.into(),
         (Value::Range(least, most), _) => range(least, most),
         (Value::Number(share), Kind::Share) => rounded(share * 100.0) + "%",
         (Value::Number(rate), _) => rounded(rate),
-        (Value::Way(way), _) => told_way(way).into(),
+        (Value::Way(way), _) => describe_read_way(way).into(),
         (other, _) => other.to_string(),
     }
 }
@@ -73,7 +73,7 @@ fn disks_of_their_own(before: &Setup, after: &Setup) -> Vec<String> {
         .collect()
 }
 
-const fn told_way(way: ReadWay) -> &'static str {
+const fn describe_read_way(way: ReadWay) -> &'static str {
     match way {
         ReadWay::Log => "through the log",
         ReadWay::ReadIndex => "by ReadIndex",

@@ -10,7 +10,7 @@ use super::words::short;
 impl Breach {
     /// Its title, and a sentence that continues from the replica's name.
     #[rustfmt::skip]
-    pub fn told(&self, names: &Names) -> (Title, String) {
+    pub fn describe(&self, names: &Names) -> (Title, String) {
         let end = |Position { term, index }: &Position| format!("index {index} in term {term}");
         let logs = |theirs, own| format!("whose log ends at {}, while its own should end at {}", end(theirs), end(own));
         let append = |Position { term, index }: &Position| format!("AppendEntries after index {index} of term {term}");
@@ -25,7 +25,7 @@ impl Breach {
             Self::TermForgotten { message, term, right, reached } =>
                 (Title::TermForgotten, format!("sends {message} in term {term} instead of {right}: it had reached term {reached} before its crash (Figure 2)")),
             Self::LogForgotten(mistake) =>
-                (Title::LogForgotten, format!("has restarted and {}", mistake.told(names).1)),
+                (Title::LogForgotten, format!("has restarted and {}", mistake.describe(names).1)),
             Self::VoteRefused { candidate, term, theirs, own } =>
                 (Title::VoteRefused, format!("has voted for nobody else in term {term}, yet rejects {}, {} (§5.2)", names.of(*candidate), logs(theirs, own))),
             Self::VoteInOldTerm { candidate, term, own } =>

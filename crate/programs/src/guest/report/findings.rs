@@ -180,7 +180,7 @@ const fn has_new_line(cause: &StallCause) -> bool {
 impl Finding {
     pub fn report(&self, names: &Names) -> FindingReport {
         let who = self.process.map(|process| names.of(process));
-        let (name, text) = told(&self.kind, who.unwrap_or_default(), names, self.among);
+        let (name, text) = describe_kind(&self.kind, who.unwrap_or_default(), names, self.among);
         FindingReport {
             name,
             at: self.at.0,
@@ -254,7 +254,7 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
 }
 
 #[rustfmt::skip]
-fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, String) {
+fn describe_kind(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, String) {
     const PERSIST: &str = "Term, vote and log must be on disk before a replica responds (Figure 2).";
     let all = among.unwrap_or(names.replicas.len());
     let hold = |holders: &usize| format!("{holders} of {all} replicas {}", if *holders == 1 { "holds" } else { "hold" });
@@ -360,7 +360,7 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
             (Title::Deadlock, format!("{who} is deadlocked: GetState never returns, although the network has healed.{}", who_holds("GetState", holds))),
         Kind::ServiceDeadlock { holds, .. } =>
             (Title::Deadlock, format!("{who} is deadlocked: its service makes no progress, although the network has healed.{}", who_holds("A goroutine", holds))),
-        Kind::Service(bug) => key_value::told(bug, who, names),
+        Kind::Service(bug) => key_value::describe(bug, who, names),
         Kind::NoProgress { faults_end, terms, leaders, applied, why } => {
             let leaders = Vec::from_iter(leaders.iter().map(|&id| names.of(id))).join(" and ");
             let leaders = if leaders.is_empty() { "nobody" } else { &leaders };
@@ -392,9 +392,9 @@ fn told(kind: &Kind, who: &str, names: &Names, among: Option<usize>) -> (Title, 
         Kind::RequestDropped(dropped) => (Title::NoAnswer, dropped_request(dropped, names)),
         Kind::NeverServed { faults_end, why } =>
             (Title::Agreement, format!("A majority has been up and connected since {}, but a client asks twice and is never served. It last tried {who}.{}", seconds(*faults_end), why_stalled(why.as_ref(), names, Delivery::Answer))),
-        Kind::Ready(bug) => super::ready::told(bug, who, names),
+        Kind::Ready(bug) => super::ready::describe(bug, who, names),
         Kind::Breach(breach) => {
-            let (name, text) = breach.told(names);
+            let (name, text) = breach.describe(names);
             (name, format!("{who} {text}."))
         }
         Kind::Unanswered { request, client, tries, in_all } => {

@@ -65,7 +65,7 @@ fn servers(ids: &[NodeId], names: &Names) -> String {
     list(ids.iter().map(|&id| names.of(id)))
 }
 
-pub fn told(bug: &ServiceBug, who: &str, names: &Names) -> (Title, String) {
+pub fn describe(bug: &ServiceBug, who: &str, names: &Names) -> (Title, String) {
     let (title, what, rule) = parts(&bug.wrong, who, names, &|op| names.of(op.clerk).into());
     let unexplained = bug.unexplained.as_ref().map(|(op, result)| {
         format!(

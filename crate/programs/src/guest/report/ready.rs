@@ -8,7 +8,7 @@ use super::title::Title;
 use super::words::{list, seconds, short};
 
 #[rustfmt::skip]
-pub fn told(bug: &ReadyBug, who: &str, names: &Names) -> (Title, String) {
+pub fn describe(bug: &ReadyBug, who: &str, names: &Names) -> (Title, String) {
     match bug {
         ReadyBug::VoteNotSaved { term } =>
             (Title::NotSaved, format!("{who} votes in term {term}, but no Ready has had that term and vote in its HardState. Both must be saved before the message is sent (Figure 2).")),

@@ -519,7 +519,7 @@ impl Run {
                     self.observer.names.all().links().filter(is_cut).collect(),
                 ))?;
             }
-            Action::Host(id, fault) => self.strike(*id, *fault)?,
+            Action::Host(id, fault) => self.inject_fault(*id, *fault)?,
             Action::Hold(links) => {
                 self.network.hold(self.now, links, &mut self.observer.tracer);
                 let held = self.network.held().iter();
@@ -540,7 +540,7 @@ impl Run {
         Ok(())
     }
 
-    fn strike(&mut self, id: NodeId, fault: HostFault) -> Result<(), String> {
+    fn inject_fault(&mut self, id: NodeId, fault: HostFault) -> Result<(), String> {
         let (at, is_paused) = (self.now.0, self.processes.paused.contains(id));
         match fault {
             _ if !self.adapter.allows_pauses() => {
