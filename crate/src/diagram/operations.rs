@@ -52,8 +52,8 @@ fn sent_for(id: RequestId, cluster: &Cluster) -> u32 {
     let history = cluster.clients().history();
     let newest = (0..history.len()).rev().take(LOOK_BACK);
     let sent = |exchange: &Exchange| exchange.last_request().is_some_and(|(last, _)| last == id);
-    let place = newest.into_iter().find(|&place| history.get(place).is_some_and(sent));
-    place.map_or(0, |place| u32::try_from(place + 1).unwrap_or(0))
+    let index = newest.into_iter().find(|&index| history.get(index).is_some_and(sent));
+    index.map_or(0, |index| u32::try_from(index + 1).unwrap_or(0))
 }
 
 /// The operations of these messages, without duplicates.

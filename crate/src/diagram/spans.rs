@@ -90,8 +90,8 @@ impl Lives {
     /// The states in a time range. Adjacent spans shorter than `least` are merged.
     pub(super) fn between(&self, from: Micros, to: Micros, least: u64) -> Vec<Span> {
         let mut spans = Vec::new();
-        for (place, since) in self.since.iter().enumerate() {
-            let replica = NodeId(place as u8);
+        for (index, since) in self.since.iter().enumerate() {
+            let replica = NodeId(index as u8);
             let first = since.partition_point(|span| span.0 <= from).saturating_sub(1);
             let ends = since.iter().skip(first + 1).map(|next| next.0).chain([Micros::NEVER]);
             let own = since[first.min(since.len())..].iter().zip(ends).take_while(|(span, _)| span.0 <= to);

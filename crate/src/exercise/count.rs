@@ -33,7 +33,7 @@ pub(super) fn least(mut parts: Parts) -> Parts {
     parts.sort_by_key(Vec::len);
     let mut least = Parts::new();
     for part in parts {
-        if !least.iter().any(|other| other.iter().all(|place| part.contains(place))) {
+        if !least.iter().any(|other| other.iter().all(|index| part.contains(index))) {
             least.push(part);
         }
     }
@@ -72,7 +72,7 @@ impl<'a> Search<'a> {
     /// Whether the actions from `nth` on fit too. Action `nth` already counts towards `chosen`.
     fn fits(&mut self, mut nth: usize, mut chosen: &[usize], mut counted: Counted<'a>) -> bool {
         while let Some(parts) = self.actions.get(nth) {
-            let is_open = |part: &&Vec<usize>| !part.iter().any(|place| chosen.contains(place));
+            let is_open = |part: &&Vec<usize>| !part.iter().any(|index| chosen.contains(index));
             let open: Vec<_> = parts.iter().filter(is_open).collect();
             if let Some(&part) = open.first() {
                 let before = (parts.len() > 1).then(|| counted.clone());
@@ -83,8 +83,8 @@ impl<'a> Search<'a> {
                 // of them.
                 if let Some(before) = before {
                     let mut places: Vec<_> = part.chunks(1).collect();
-                    places.sort_by_key(|place| open.iter().filter(|part| !part.contains(&place[0])).count());
-                    return places.into_iter().any(|place| self.fits_by(nth, place, chosen, before.clone()));
+                    places.sort_by_key(|index| open.iter().filter(|part| !part.contains(&index[0])).count());
+                    return places.into_iter().any(|index| self.fits_by(nth, index, chosen, before.clone()));
                 }
             }
             (nth, chosen) = (nth + 1, &[]);
@@ -152,7 +152,7 @@ mod tests {
     #[test]
     fn the_search_ends_even_with_too_many_choices() {
         // Each action has the links of a ring of six, which three permits can cover.
-        let ring: Parts = (0..6).map(|place| vec![place, (place + 1) % 6]).collect();
+        let ring: Parts = (0..6).map(|index| vec![index, (index + 1) % 6]).collect();
         let rings = vec![ring; 1_000];
         assert_eq!(first_too_many(&[1_000; 6], &rings), None, "there is room for each link by itself");
         assert_eq!(first_too_many(&[10; 6], &rings[..20]), None);

@@ -62,21 +62,21 @@ impl Permits {
         let parts: Vec<_> = actions.iter().map_while(|timed| self.parts(&timed.action)).collect();
         let most: Vec<_> = self.0.iter().map(|permit| permit.most.unwrap_or(usize::MAX)).collect();
         let too_many = first_too_many(&most, &parts);
-        for (place, Timed { at, action }) in actions.iter().enumerate() {
+        for (index, Timed { at, action }) in actions.iter().enumerate() {
             let refusal = |how: &str, allowed: String, over_budget: bool| {
-                let wrong = format!("action {} ({} at {} ms) is {how}", place + 1, word(action), millis(*at));
+                let wrong = format!("action {} ({} at {} ms) is {how}", index + 1, word(action), millis(*at));
                 Some(Refusal { wrong, allowed, over_budget })
             };
-            if place == parts.len() {
+            if index == parts.len() {
                 return refusal("not allowed", self.in_place_of(action), false);
             }
-            if let Some((_, full)) = too_many.as_ref().filter(|(first, _)| *first == place) {
+            if let Some((_, full)) = too_many.as_ref().filter(|(first, _)| *first == index) {
                 return refusal("one too many", self.at_most(action, full), true);
             }
             if *at > budget.time {
                 return refusal("too late", format!("at most {} ms", millis(budget.time)), true);
             }
-            if place >= budget.actions {
+            if index >= budget.actions {
                 return refusal("one too many", format!("at most {} actions", budget.actions), true);
             }
         }
@@ -90,9 +90,9 @@ impl Permits {
     /// covers every link. Any other action is a single part. Parts covered by an unlimited permit are not
     /// counted.
     fn parts(&self, action: &Action) -> Option<Parts> {
-        let covers = |place: &usize, action: &Action| self.0[*place].covers(action);
+        let covers = |index: &usize, action: &Action| self.0[*index].covers(action);
         let covering = |part: &Action| -> Vec<usize> {
-            (0..self.0.len()).filter(|place| covers(place, action) || covers(place, part)).collect()
+            (0..self.0.len()).filter(|index| covers(index, action) || covers(index, part)).collect()
         };
         let mut parts: Parts = match action {
             Action::Cut(links) if !links.is_empty() => {
@@ -106,7 +106,7 @@ impl Permits {
         if parts.iter().any(Vec::is_empty) {
             return None;
         }
-        parts.retain(|part| part.iter().all(|&place| self.0[place].most.is_some()));
+        parts.retain(|part| part.iter().all(|&index| self.0[index].most.is_some()));
         Some(least(parts))
     }
 
@@ -336,19 +336,19 @@ mod tests {
     fn cover(left: &mut [usize], of: &[Vec<u8>], cuts: &[Vec<(u8, u8)>]) -> bool {
         let Some((first, others)) = cuts.split_first() else { return true };
         (0..1 << of.len()).any(|some: usize| {
-            let counts = |place: &usize| some >> place & 1 == 1;
-            let covers = |&(one, other): &(u8, u8), place: usize| {
-                of[place].contains(&one) || of[place].contains(&other)
+            let counts = |index: &usize| some >> index & 1 == 1;
+            let covers = |&(one, other): &(u8, u8), index: usize| {
+                of[index].contains(&one) || of[index].contains(&other)
             };
             let chosen: Vec<_> = (0..of.len()).filter(counts).collect();
-            if !first.iter().all(|link| chosen.iter().any(|&place| covers(link, place)))
-                || chosen.iter().any(|&place| left[place] == 0)
+            if !first.iter().all(|link| chosen.iter().any(|&index| covers(link, index)))
+                || chosen.iter().any(|&index| left[index] == 0)
             {
                 return false;
             }
-            chosen.iter().for_each(|&place| left[place] -= 1);
+            chosen.iter().for_each(|&index| left[index] -= 1);
             let fits = cover(left, of, others);
-            chosen.iter().for_each(|&place| left[place] += 1);
+            chosen.iter().for_each(|&index| left[index] += 1);
             fits
         })
     }

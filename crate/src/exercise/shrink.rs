@@ -22,7 +22,7 @@ impl Schedule {
     /// actions.
     fn not_its_own(&self, kept: &[Timed]) -> Option<usize> {
         let mut own = self.scenario.script.iter();
-        kept.iter().position(|action| !own.any(|other| other == action)).map(|place| place + 1)
+        kept.iter().position(|action| !own.any(|other| other == action)).map(|index| index + 1)
     }
 
     /// Whether no action was removed.
@@ -41,19 +41,19 @@ impl Schedule {
     ///
     /// # Errors If that takes more events than any honest hand-in needs.
     fn superfluous(&self, kept: &[Timed], events: &mut u64) -> Result<Option<usize>, Stop> {
-        for place in 0..kept.len() {
+        for index in 0..kept.len() {
             if *events > MAX_EVENTS {
                 let message =
-                    format!("{events} events were not enough to tell whether action {} is needed", place + 1);
+                    format!("{events} events were not enough to tell whether action {} is needed", index + 1);
                 return Err(Stop(HandInVerdict::TooMuchWork, message));
             }
             let mut fewer = kept.to_vec();
-            fewer.remove(place);
+            fewer.remove(index);
             let mut attempt = Attempt::new(&self.with(&fewer));
             let done = attempt.run_until(self.budget.time);
             *events += attempt.events();
             if done && attempt.met().into_iter().all(|met| met) {
-                return Ok(Some(place + 1));
+                return Ok(Some(index + 1));
             }
         }
         Ok(None)
@@ -76,8 +76,8 @@ impl Assignment for Shrink<'_> {
 
     /// The scenario has the actions that the student keeps. None can be added.
     fn played<'a>(&self, run: &'a Schedule, kept: Vec<Timed>) -> Played<'a> {
-        let refused = run.not_its_own(&kept).map(|place| {
-            Stop(HandInVerdict::NotAllowed, format!("action {place} is not among the run's actions"))
+        let refused = run.not_its_own(&kept).map(|index| {
+            Stop(HandInVerdict::NotAllowed, format!("action {index} is not among the run's actions"))
         });
         let whole = Some(run.is_whole(&kept));
         Played { run: Cow::Owned(run.with(&kept)), actions: Vec::new(), refused, whole }
@@ -93,7 +93,7 @@ impl Assignment for Shrink<'_> {
         let mut judged = played.judge(self.0.budget.time, events)?;
         let fails = judged.parts.iter().all(|part| part.met);
         let superfluous = if fails { self.0.superfluous(kept, events)? } else { None };
-        judged.reason = superfluous.map(|place| format!("action {place} can be removed"));
+        judged.reason = superfluous.map(|index| format!("action {index} can be removed"));
         judged.parts.push(PartJudged::new(MINIMAL, fails && superfluous.is_none()));
         Ok(judged)
     }

@@ -3,7 +3,7 @@
 use crate::raft::{Event, Term};
 
 use super::case::Case;
-use super::copies::Place;
+use super::copies::EntryId;
 
 /// The commit status of an entry.
 pub(super) enum Commit {
@@ -16,9 +16,9 @@ pub(super) enum Commit {
 }
 
 impl Case<'_> {
-    pub(super) fn commit_of(self, place: Place) -> Commit {
-        match (self.committed)(place.index) {
-            Some(term) if term == place.term => Commit::Done(self.first_commit(place)),
+    pub(super) fn commit_of(self, entry_id: EntryId) -> Commit {
+        match (self.committed)(entry_id.index) {
+            Some(term) if term == entry_id.term => Commit::Done(self.first_commit(entry_id)),
             Some(term) => Commit::Another(term),
             None => Commit::Open,
         }
@@ -26,7 +26,7 @@ impl Case<'_> {
 
     /// The first commit at or past the entry. The search goes back to the record in which its leader wrote
     /// it.
-    fn first_commit(self, Place { index, term }: Place) -> Option<usize> {
+    fn first_commit(self, EntryId { index, term }: EntryId) -> Option<usize> {
         let mut found = None;
         for (number, who, event) in self.writes_and_commits(self.trace.len()) {
             match event {

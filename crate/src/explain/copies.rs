@@ -8,12 +8,12 @@ use super::case::Case;
 
 /// Identifies an entry. Entries with the same index and term are equal (§5.3).
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct EntryId {
     pub index: LogIndex,
     pub term: Term,
 }
 
-impl Place {
+impl EntryId {
     /// Whether the replica holds it on its disk.
     pub(super) fn is_durable_at(self, replica: &Replica) -> bool {
         replica.disk().durable().1.term_at(self.index) == Some(self.term)
@@ -27,8 +27,8 @@ impl Place {
 
 impl Case<'_> {
     /// The replicas whose logs have the entry.
-    pub(super) fn holders(self, place: Place) -> NodeSet {
-        self.cluster.replicas().iter().filter(|replica| place.is_at(replica)).map(Replica::id).collect()
+    pub(super) fn holders(self, entry_id: EntryId) -> NodeSet {
+        self.cluster.replicas().iter().filter(|replica| entry_id.is_at(replica)).map(Replica::id).collect()
     }
 
     /// The members that the leader knows to hold the entry.
@@ -38,7 +38,7 @@ impl Case<'_> {
     }
 
     /// Why the leader does not know that `to` holds the entry.
-    pub(super) fn lacks(self, leader: &Node, to: NodeId, place: Place) -> Reason {
+    pub(super) fn lacks(self, leader: &Node, to: NodeId, entry_id: EntryId) -> Reason {
         let from = leader.id();
         let (Some(replica), Some(progress)) = (self.cluster.replica(to), leader.progress(to)) else {
             return Reason::of(format!("{from} does not know about {to} yet."));
@@ -55,17 +55,23 @@ impl Case<'_> {
         if self.is_cut(to, from) {
             return self.answers_are_cut(from, to);
         }
-        if place.is_at(replica) {
-            self.is_not_acknowledged(leader, replica, progress, place)
+        if entry_id.is_at(replica) {
+            self.is_not_acknowledged(leader, replica, progress, entry_id)
         } else {
-            self.has_not_arrived(leader, replica, progress, place)
+            self.has_not_arrived(leader, replica, progress, entry_id)
         }
     }
 
     /// The follower holds it, but the leader does not know yet.
-    fn is_not_acknowledged(self, leader: &Node, replica: &Replica, known: &Progress, place: Place) -> Reason {
+    fn is_not_acknowledged(
+        self,
+        leader: &Node,
+        replica: &Replica,
+        known: &Progress,
+        entry_id: EntryId,
+    ) -> Reason {
         let (from, to) = (leader.id(), replica.id());
-        if !place.is_durable_at(replica) {
+        if !entry_id.is_durable_at(replica) {
             let due = replica.disk().deadline();
             return Reason::of(format!(
                 "{to} has it, and answers when it is on its disk: the next write is durable at {due} ms."
@@ -75,7 +81,7 @@ impl Case<'_> {
         let answers = |body: &Body| {
             matches!(body, Body::Raft(Message::AppendAnswer { .. }))
                 && body.term() == leader.term()
-                && body.index() >= place.index
+                && body.index() >= entry_id.index
         };
         if let Some(answer) = self.under_way(to, from, |envelope| answers(&envelope.body)) {
             return Reason::of(format!(
@@ -87,7 +93,9 @@ impl Case<'_> {
             return unread;
         }
         let lost = self.lost(to, from, self.since(0), |message| {
-            message.kind == Kind::AppendAnswer && message.term == leader.term() && message.covers(place.index)
+            message.kind == Kind::AppendAnswer
+                && message.term == leader.term()
+                && message.covers(entry_id.index)
         });
         let appends =
             |envelope: &Envelope| matches!(envelope.body, Body::Raft(Message::AppendEntries { .. }));
@@ -100,14 +108,20 @@ impl Case<'_> {
     }
 
     /// The follower does not hold it yet.
-    fn has_not_arrived(self, leader: &Node, replica: &Replica, known: &Progress, place: Place) -> Reason {
+    fn has_not_arrived(
+        self,
+        leader: &Node,
+        replica: &Replica,
+        known: &Progress,
+        entry_id: EntryId,
+    ) -> Reason {
         let (from, to) = (leader.id(), replica.id());
         let carries = |body: &Body| match body {
             Body::Raft(Message::AppendEntries { term, previous_index, entries, .. })
                 if *term == leader.term() =>
             {
                 let last = previous_index.0 + entries.len() as u64;
-                *previous_index < place.index && place.index.0 <= last
+                *previous_index < entry_id.index && entry_id.index.0 <= last
             }
             _ => false,
         };
@@ -146,7 +160,7 @@ impl Case<'_> {
                 .by(Rule::ConsistencyCheck)
                 .since(refused.and_then(|refused| self.moment(refused)))
             }
-            Pace::Replicate { in_flight } if known.next <= place.index => Reason::of(format!(
+            Pace::Replicate { in_flight } if known.next <= entry_id.index => Reason::of(format!(
                 "{from} has not sent it to {to} yet: {} messages are still unanswered, and the next one is sent {when}.",
                 in_flight.len()
             )),
@@ -154,7 +168,7 @@ impl Case<'_> {
                 let lost = self.lost(from, to, self.since(0), |message| {
                     message.kind == Kind::Append
                         && message.term == leader.term()
-                        && message.covers(place.index)
+                        && message.covers(entry_id.index)
                 });
                 Reason::of(format!(
                     "{from} has sent it to {to}, which does not hold it; {from} contacts {to} again {when}."

@@ -80,7 +80,7 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
         }
         Some(Cause::Message) => message::ended(case, number).unwrap_or(answer),
         Some(Cause::Request(client, id)) => request::place_of(case, client, id)
-            .map_or(answer, |place| request::explain(case, client, Some(place))),
+            .map_or(answer, |position| request::explain(case, client, Some(position))),
         Some(Cause::Host(incident)) => answer.because(
             case.cluster.incidents().get(incident).into_iter().flat_map(|one| host::meaning(case, one)),
         ),

@@ -13,12 +13,12 @@ const MAX_STEPS: usize = 12;
 
 pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -> Answer {
     let history = case.cluster.clients().history();
-    let of_client = |place: &usize| history.get(*place).is_some_and(|exchange| exchange.client == client);
-    let place = match number {
+    let of_client = |index: &usize| history.get(*index).is_some_and(|exchange| exchange.client == client);
+    let index = match number {
         Some(number) => Some(number).filter(of_client),
         None => (0..history.len()).rev().find(of_client),
     };
-    let Some(exchange) = place.and_then(|place| history.get(place)) else {
+    let Some(exchange) = index.and_then(|index| history.get(index)) else {
         return Answer::of(match number {
             Some(number) => format!("Request {number} did not come from {client}."),
             None => format!("{client} has not sent a request yet."),

@@ -123,7 +123,7 @@ fn identical_logs_share_memory() {
     let replicas = trial.cluster().replicas().iter();
     let logs = replicas.flat_map(|replica| [replica.log(), replica.disk().durable().1]);
     let places: Vec<_> = logs.map(|log| log.entry(LogIndex(100)).map(std::ptr::from_ref)).collect();
-    assert!(places[0].is_some() && places.iter().all(|place| *place == places[0]), "{places:?}");
+    assert!(places[0].is_some() && places.iter().all(|index| *index == places[0]), "{places:?}");
 }
 
 /// Appends this many commands to a leader's log, whether it can commit them or not.

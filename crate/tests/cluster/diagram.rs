@@ -163,9 +163,9 @@ proptest! {
         let states = &run.watcher.states;
         let last_of_time = |pair: &&[(Micros, Vec<State>)]| pair[0].0 < pair[1].0;
         for (now, states) in states.windows(2).filter(last_of_time).map(|pair| &pair[0]) {
-            for (place, state) in states.iter().enumerate() {
+            for (position, state) in states.iter().enumerate() {
                 let within = |span: &&Span| {
-                    span.replica.index() == place && span.from <= *now && *now < span.to
+                    span.replica.index() == position && span.from <= *now && *now < span.to
                 };
                 prop_assert_eq!(spans.iter().find(within).map(|span| span.state), Some(*state));
             }

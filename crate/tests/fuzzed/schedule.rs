@@ -105,8 +105,8 @@ impl Schedule {
         self.cluster.replicas().len() as u8
     }
 
-    fn deliver(&mut self, place: usize) {
-        let slot = self.in_flight.remove(place);
+    fn deliver(&mut self, index: usize) {
+        let slot = self.in_flight.remove(index);
         self.cluster.deliver(slot, self.now);
     }
 

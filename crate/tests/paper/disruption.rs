@@ -434,10 +434,10 @@ fn a_candidate_that_is_stuck_in_a_later_term_is_freed_by_its_answer_to_the_leade
 
 /// The settings of three replicas as bits: PreVote for each, then CheckQuorum for each.
 fn mixed(bits: u8) -> impl Iterator<Item = Setup> {
-    (0..3_u8).map(move |place| {
+    (0..3_u8).map(move |index| {
         cluster_of(3).settings(move |settings| {
-            settings.pre_vote = bits >> place & 1 == 1;
-            settings.check_quorum = bits >> (place + 3) & 1 == 1;
+            settings.pre_vote = bits >> index & 1 == 1;
+            settings.check_quorum = bits >> (index + 3) & 1 == 1;
         })
     })
 }

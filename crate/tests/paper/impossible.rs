@@ -68,8 +68,8 @@ fn with_the_number(number: u64) -> Vec<Message> {
         numbers
     };
     let messages = KINDS.iter().flat_map(|&(plain, message)| {
-        let alone = (0..plain.len()).map(|place| place..place + 1);
-        let twice = (1..plain.len()).map(|place| place - 1..place + 1);
+        let alone = (0..plain.len()).map(|index| index..index + 1);
+        let twice = (1..plain.len()).map(|index| index - 1..index + 1);
         alone.chain(twice).map(move |places| message(&with(plain, places)))
     });
     messages.collect()

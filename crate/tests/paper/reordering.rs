@@ -116,7 +116,7 @@ proptest! {
         let (mut held, mut committed) = (0, 0);
         for (previous, count, commit) in messages {
             let end = (previous + count).min(10);
-            let term = previous.checked_sub(1).map_or(0, |place| leader[place as usize]);
+            let term = previous.checked_sub(1).map_or(0, |position| leader[position as usize]);
             let entries = &leader[previous as usize..end as usize];
             let answers = rig.hears(2, append(6, (previous, term), entries, commit));
             if let [(_, Message::AppendAnswer { outcome: Appended::Matched(index), .. })] = answers[..] {

@@ -42,10 +42,10 @@ fn a_candidate_leaves_four_requests_for_votes_in_the_outbox() {
     page.run_until(60_000.0);
     let sent = page.outbox();
     assert_eq!(sent.len(), 4);
-    for (place, record) in sent.iter().enumerate() {
-        assert_eq!(record[flight::ID], place as f64 + 1.0, "ids count from 1 in the order of sending");
-        assert_eq!((record[flight::SLOT], record[flight::FROM]), (place as f64, 0.0));
-        assert_eq!(record[flight::TO], place as f64 + 1.0);
+    for (index, record) in sent.iter().enumerate() {
+        assert_eq!(record[flight::ID], index as f64 + 1.0, "ids count from 1 in the order of sending");
+        assert_eq!((record[flight::SLOT], record[flight::FROM]), (index as f64, 0.0));
+        assert_eq!(record[flight::TO], index as f64 + 1.0);
         assert_eq!((record[flight::KIND], record[flight::NOTE], record[flight::TERM]), (0.0, 0.0, 1.0));
         assert_eq!((record[flight::SENT], record[flight::DUE]), (60_000.0, record[flight::ARRIVES]));
         assert!((72_000.0..=82_000.0).contains(&record[flight::ARRIVES]), "a hop takes 12 to 22 ms");

@@ -37,8 +37,8 @@ fn a_report_is_that_of_the_same_core() {
         let native = grade(&test, Some(3), &Profile::read(profile).expect(profile));
         let report = report(Some(profile));
         assert_eq!(get(&report, "passed"), native.passed());
-        for (place, figure) in native.verdict.figures.iter().enumerate() {
-            let seen = get(&get(&report, "figures"), &place.to_string());
+        for (index, figure) in native.verdict.figures.iter().enumerate() {
+            let seen = get(&get(&report, "figures"), &index.to_string());
             assert_eq!(get(&seen, "value").as_f64(), figure.value, "{profile}: {}", figure.name);
         }
     }

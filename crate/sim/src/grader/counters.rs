@@ -122,8 +122,8 @@ impl GraderCounters {
     /// put.
     pub fn answer(&mut self, id: RequestId, reply: &Reply, right: bool, now: Micros) {
         let heard = Heard::from(reply);
-        let place = usize::try_from(id.0).ok().and_then(|number| number.checked_sub(1));
-        let request = place.and_then(|place| self.requests.get_mut(place)?.as_mut());
+        let index = usize::try_from(id.0).ok().and_then(|number| number.checked_sub(1));
+        let request = index.and_then(|index| self.requests.get_mut(index)?.as_mut());
         let error = match request {
             Some(request) => match request.answer {
                 None => {

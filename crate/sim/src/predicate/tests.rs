@@ -563,7 +563,7 @@ fn of_kind(kind: Kind, names: usize, depth: u32) -> BoxedStrategy<Expr> {
         Kind::Replica => {
             let mut some =
                 vec![Expr::Literal(Value::Replica(crate::raft::NodeId(2))), Expr::Whole(Whole::Leader)];
-            some.extend((0..names).map(|place| Expr::Variable(names_of[place].into(), place)));
+            some.extend((0..names).map(|index| Expr::Variable(names_of[index].into(), index)));
             prop::sample::select(some).boxed()
         }
         Kind::Text => {

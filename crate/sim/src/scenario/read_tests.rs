@@ -467,7 +467,7 @@ fn every_action_is_read() {
 #[test]
 fn an_action_is_refused_with_place_value_and_what_is_allowed() {
     let mut tuned = raft_keys(can_change);
-    let pre_vote = tuned.iter().position(|key| *key == "pre_vote").map(|place| tuned.remove(place));
+    let pre_vote = tuned.iter().position(|key| *key == "pre_vote").map(|index| tuned.remove(index));
     tuned.insert(3, pre_vote.expect("it can change"));
     let key = format!(
         r#"{{"do": "request", "client": "C1", "to": "S1", "op": "get", "key": "{}"}}"#,

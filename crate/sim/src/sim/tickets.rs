@@ -81,7 +81,7 @@ mod tests {
                     }
                     1 => {
                         let found = plain.iter().position(|ticket: &Ticket| ticket.id == MessageId(number));
-                        prop_assert_eq!(tickets.find(MessageId(number)), found.map(|place| plain.remove(place)));
+                        prop_assert_eq!(tickets.find(MessageId(number)), found.map(|index| plain.remove(index)));
                         tickets.remove(MessageId(number));
                     }
                     _ => {

@@ -266,8 +266,8 @@ fn steps<'a>(cluster: &'a Cluster, records: &'a [Record]) -> Vec<JournalItem<'a>
     let mut steps = Vec::new();
     let mut sent = cluster.post().fresh().map(|(_, envelope)| envelope).peekable();
     let of_replica = |envelope: &Envelope| matches!(envelope.from, Address::Replica(_));
-    for (place, record) in records.iter().enumerate() {
-        while let Some(envelope) = sent.next_if(|next| of_replica(next) && next.told as usize <= place) {
+    for (index, record) in records.iter().enumerate() {
+        while let Some(envelope) = sent.next_if(|next| of_replica(next) && next.told as usize <= index) {
             steps.push(JournalItem::Sent(envelope));
         }
         steps.push(JournalItem::Told(record));

@@ -29,8 +29,8 @@ impl VectorClock {
 impl fmt::Display for VectorClock {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str("{")?;
-        for (place, (host, count)) in self.0.iter().enumerate() {
-            let comma = if place == 0 { "" } else { "," };
+        for (index, (host, count)) in self.0.iter().enumerate() {
+            let comma = if index == 0 { "" } else { "," };
             write!(out, "{comma}\"{host}\":{count}")?;
         }
         out.write_str("}")

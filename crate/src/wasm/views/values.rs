@@ -25,8 +25,8 @@ pub(super) fn recent_keys(cluster: &Cluster) -> Vec<&Text> {
         }
         keys.len() == MAX_KEYS
     };
-    for place in (history.len().saturating_sub(LOOK_BACK)..history.len()).rev() {
-        let Some(exchange) = history.get(place) else { continue };
+    for index in (history.len().saturating_sub(LOOK_BACK)..history.len()).rev() {
+        let Some(exchange) = history.get(index) else { continue };
         let Some(key) = exchange.op.key() else { continue };
         let is_stored = || cluster.replicas().iter().any(|replica| !replica.store().get(key).is_empty());
         if (done_at(exchange).is_some() || is_stored()) && add(key) {
@@ -212,7 +212,7 @@ impl ClientView {
             let Some(inbox) = clients.inbox(ClientId(client)) else { continue };
             let mut view =
                 Self { client: client.into(), answer: None, from: None, stale: None, waits_for: None };
-            if let Some(last) = inbox.last().and_then(|place| clients.history().get(place))
+            if let Some(last) = inbox.last().and_then(|index| clients.history().get(index))
                 && let Some((_, by, reply)) = &last.answer
             {
                 view.answer = Some(answer_text(&last.op, reply));
@@ -220,9 +220,9 @@ impl ClientView {
                 view.stale = stale(last, reply, moment);
             }
             // An operation that is older than the last answer is no longer what the client is about.
-            if let Some(&place) = inbox.open().last()
-                && Some(place) > inbox.last()
-                && let Some(open) = clients.history().get(place)
+            if let Some(&index) = inbox.open().last()
+                && Some(index) > inbox.last()
+                && let Some(open) = clients.history().get(index)
             {
                 view.waits_for = Some(open.op.to_string());
             }

@@ -60,15 +60,15 @@ fn both(program: &Path, rounds: usize, run: &[&str]) -> Outcome<[Figures; 2]> {
     let mut events = [Vec::new(), Vec::new()];
     let mut held = [Vec::new(), Vec::new()];
     for _ in 0..rounds {
-        for (place, how) in ["bare", "checked"].into_iter().enumerate() {
+        for (index, how) in ["bare", "checked"].into_iter().enumerate() {
             let line = output(program, &[run, &[how]].concat())
                 .ok_or_else(|| format!("{} failed", program.display()))?;
             let numbers: Vec<f64> = line.split_whitespace().filter_map(|word| word.parse().ok()).collect();
             let &[seconds, processed, bytes] = numbers.as_slice() else {
                 return Err(format!("not seconds, events and bytes: {line:?}"));
             };
-            events[place].push(seconds / processed * 1e6);
-            held[place].push(bytes / 1e6);
+            events[index].push(seconds / processed * 1e6);
+            held[index].push(bytes / 1e6);
         }
     }
     let [off, on] = events.map(|events| median(events).unwrap_or(f64::NAN));

@@ -76,18 +76,18 @@ impl Case {
         let mut checks: Vec<KeyCheck<'_>> = by_key.iter().map(check).collect();
         // If a key must have had another initial value, check it with that one as well.
         let mut unwritten: Vec<(usize, Text)> = Vec::new();
-        for (place, (&key, operations)) in by_key.iter().enumerate() {
-            if let Some(value) = checks[place].unwritten() {
+        for (index, (&key, operations)) in by_key.iter().enumerate() {
+            if let Some(value) = checks[index].unwritten() {
                 checks.push(KeyCheck::new(key, operations, history, *model, Some(&value)).for_verdict());
-                unwritten.push((place, value));
+                unwritten.push((index, value));
             }
         }
         run(&mut checks, Share { steps: budget, room });
         let others = checks.split_off(by_key.len());
         let (keys, lacks): (Vec<_>, Vec<_>) = checks.into_iter().map(KeyCheck::ended).unzip();
         let lacks = keys.iter().zip(lacks).filter_map(|(key, lack)| Some((key.key.clone(), lack?))).collect();
-        let explains = |((place, value), other): ((usize, Text), KeyCheck<'_>)| {
-            let key = &keys[place];
+        let explains = |((index, value), other): ((usize, Text), KeyCheck<'_>)| {
+            let key = &keys[index];
             let verdicts = (key.verdict, other.ended().0.verdict);
             let does = verdicts == (HistoryVerdict::NotLinearizable, HistoryVerdict::Linearizable);
             does.then(|| (key.key.clone(), value))

@@ -60,8 +60,8 @@ impl AddressBook {
     ///
     /// # Errors If it is not an address.
     pub(super) fn find(&self, item: Item<'_>) -> Result<Option<NodeId>, BadInput> {
-        let place = self.addresses.binary_search(&WireAddress::read(item)?);
-        Ok(place.ok().map(|place| NodeId(place as u8)))
+        let index = self.addresses.binary_search(&WireAddress::read(item)?);
+        Ok(index.ok().map(|index| NodeId(index as u8)))
     }
 
     /// A replica by its address.

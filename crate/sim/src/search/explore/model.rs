@@ -153,16 +153,16 @@ impl Model {
         let put = (history.puts < bounds.puts).then_some(Input::Put);
         let get = (history.gets < bounds.gets).then_some(Input::Get(history.committed()));
         let may_remove = history.removals < bounds.removals;
-        for place in 1..self.width() {
-            let (first, end) = self.edges_of(state[place]);
+        for index in 1..self.width() {
+            let (first, end) = self.edges_of(state[index]);
             for edge in first..end {
-                out.push(self.follow(state, place, self.edges[edge as usize]));
+                out.push(self.follow(state, index, self.edges[edge as usize]));
             }
-            let replica = &self.replicas[self.locals[state[place]].replica];
+            let replica = &self.replicas[self.locals[state[index]].replica];
             let (leads, voters) = (replica.leads(), replica.voters());
             let mut offer = |input| {
-                if let Some(edge) = self.bounded_edge(state[place], input) {
-                    out.push(self.follow(state, place, edge));
+                if let Some(edge) = self.bounded_edge(state[index], input) {
+                    out.push(self.follow(state, index, edge));
                 }
             };
             crash.into_iter().for_each(&mut offer);
@@ -176,9 +176,9 @@ impl Model {
     }
 
     #[inline]
-    fn follow(&mut self, from: &State, place: usize, (number, local): Edge) -> Successor {
+    fn follow(&mut self, from: &State, position: usize, (number, local): Edge) -> Successor {
         let mut state = *from;
-        state[place] = local;
+        state[position] = local;
         let step = &self.steps[number];
         let (sent, mut broken) = (step.sent.len(), step.report.broken);
         if step.is_history {

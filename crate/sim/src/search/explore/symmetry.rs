@@ -24,14 +24,14 @@ pub(super) struct Renamings(Vec<Renaming>);
 impl Renamings {
     pub(super) fn new(replicas: u8, symmetry: bool) -> Self {
         let mut all = vec![Vec::new()];
-        for place in 1..=usize::from(replicas) {
-            let insert = |rest: &Vec<usize>, at: usize| [&rest[..at], &[place], &rest[at..]].concat();
-            all = all.iter().flat_map(|rest| (0..place).rev().map(|at| insert(rest, at))).collect();
+        for index in 1..=usize::from(replicas) {
+            let insert = |rest: &Vec<usize>, at: usize| [&rest[..at], &[index], &rest[at..]].concat();
+            all = all.iter().flat_map(|rest| (0..index).rev().map(|at| insert(rest, at))).collect();
         }
         all.truncate(if symmetry { all.len() } else { 1 });
         let renaming = |places: Vec<usize>| {
             let mut names = vec![NodeId(0); places.len()];
-            (0..).zip(&places).for_each(|(name, place)| names[place - 1] = NodeId(name));
+            (0..).zip(&places).for_each(|(name, index)| names[index - 1] = NodeId(name));
             let new = Map::default;
             Renaming { names, places, locals: new(), replicas: new(), envelopes: new(), histories: new() }
         };
@@ -52,15 +52,15 @@ impl Model {
     #[inline]
     pub(super) fn canonical(&mut self, state: &State) -> State {
         let mut ranks = State::default();
-        for place in 1..self.width() {
-            ranks[place] = self.locals[state[place]].rank;
+        for index in 1..self.width() {
+            ranks[index] = self.locals[state[index]].rank;
         }
         if self.renamings.0.len() == 1 || ranks[1..self.width()].is_sorted_by(|one, next| one < next) {
             return *state;
         }
         let mut least = State::default().map(|_| NONE);
         for nth in 0..self.renamings.0.len() {
-            if self.renamings.0[nth].places.is_sorted_by_key(|&place| ranks[place]) {
+            if self.renamings.0[nth].places.is_sorted_by_key(|&index| ranks[index]) {
                 least = least.min(if nth == 0 { *state } else { self.renamed(state, nth) });
             }
         }
@@ -73,10 +73,10 @@ impl Model {
         if self.bounds.removals > 0 {
             renamed[0] = self.renamed_history(state[0], nth);
         }
-        for place in 1..self.width() {
+        for index in 1..self.width() {
             let renaming = &self.renamings.0[nth];
-            let local = state[renaming.places[place - 1]];
-            renamed[place] =
+            let local = state[renaming.places[index - 1]];
+            renamed[index] =
                 renaming.locals.get(&local).copied().unwrap_or_else(|| self.rename_local(local, nth));
         }
         renamed

@@ -47,14 +47,14 @@ struct Copiers(BTreeMap<i32, Option<FunctionId>>);
 
 impl VisitorMut for Copiers {
     fn start_instr_seq_mut(&mut self, sequence: &mut InstrSeq) {
-        for place in (1..sequence.instrs.len()).rev() {
-            let [(length, _), (copy, _)] = &sequence.instrs[place - 1..=place] else { continue };
+        for index in (1..sequence.instrs.len()).rev() {
+            let [(length, _), (copy, _)] = &sequence.instrs[index - 1..=index] else { continue };
             if let (Instr::Const(Const { value: Value::I32(length @ 1..=LONGEST) }), Instr::MemoryCopy(_)) =
                 (length, copy)
                 && let Some(func) = *self.0.entry(*length).or_default()
             {
-                sequence.instrs[place].0 = Call { func }.into();
-                sequence.instrs.remove(place - 1);
+                sequence.instrs[index].0 = Call { func }.into();
+                sequence.instrs.remove(index - 1);
             }
         }
     }
