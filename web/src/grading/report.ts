@@ -7,7 +7,7 @@ import type {
   SearchVerdict,
   Trigger,
 } from '../engine/pkg/raft_playground.js';
-import type { Place } from '../engine/playback/events';
+import type { SourceLocation } from '../engine/playback/events';
 import type { Stamped } from '../engine/protocol';
 
 /** A small schedule, what it breaks first, and the consequence that follows. */
@@ -32,7 +32,7 @@ export interface Bug<Found> {
   /** What it takes to happen. A bug from a link or a file has none. */
   trigger?: Trigger;
   /** Other lines with the same mistake. */
-  otherPlaces?: Place[];
+  otherPlaces?: SourceLocation[];
 }
 
 export interface SearchResult<Found> {
@@ -100,7 +100,7 @@ export const lacksConsequence = ({ fault: { rule }, harm }: Report): boolean =>
   rule !== undefined && !OF_CONSEQUENCES.includes(rule) && harm === undefined;
 
 /** "replica.py:239 in commit, from replica.py:213 in advance_commit" */
-export const placeWithCallers = (place: Place): string =>
+export const placeWithCallers = (place: SourceLocation): string =>
   // The call that starts the program tells nothing.
   [place, ...(place.callers ?? []).filter((caller) => caller.function !== '<module>')]
     .map(({ file, line, function: name }) => `${file}:${line}${name === undefined ? '' : ` in ${name}`}`)
@@ -113,5 +113,5 @@ export function stoppedAfter(tried: number, total: number): string {
 }
 
 /** The line to look at first: the one with the mistake, if the bug only surfaced at the finding's own line. */
-export const blamedPlace = ({ place, also, blamesAlso }: FindingReport): Place | undefined =>
+export const blamedPlace = ({ place, also, blamesAlso }: FindingReport): SourceLocation | undefined =>
   blamesAlso === true && also ? also[1] : place;

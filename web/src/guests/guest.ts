@@ -1,6 +1,6 @@
 /** What the core needs from a program in any language: `crate/programs/src/guest/engine/process.rs`. Times are whole microseconds of virtual time. */
 import type { Cause } from '../engine/pkg/raft_playground.js';
-import type { Place, VariableChange } from '../engine/playback/events';
+import type { SourceLocation, VariableChange } from '../engine/playback/events';
 import type { Probe, Probed } from './probe';
 
 export type Language = 'python' | 'javascript';
@@ -44,7 +44,7 @@ export const languageOf = ({ main }: Pick<Program, 'main'>): Language =>
 /** A warning of the language's own compiler, or of a milestone. */
 export interface CompilerWarning {
   text: string;
-  place?: Place;
+  place?: SourceLocation;
 }
 
 /** A program that is loaded for one run. */
@@ -101,17 +101,17 @@ export interface Step {
 export type { Cause };
 
 export type Output =
-  | [type: 'send', datagram: string, place?: Place | null]
+  | [type: 'send', datagram: string, place?: SourceLocation | null]
   /** What our own code inside the process has seen, for the protocol's adapter. */
   | [type: 'report', text: string]
-  | [type: 'variables', changes: VariableChange[], place?: Place | null]
-  | [type: 'print', line: string, place: Place | null]
+  | [type: 'variables', changes: VariableChange[], place?: SourceLocation | null]
+  | [type: 'print', line: string, place: SourceLocation | null]
   /** After a restart, it has read what it wrote before. */
   | [type: 'reads-back']
   /** The first sync of the step. */
   | [type: 'synced']
   /** The process survives an `error`, but not the others. The text goes on from its name: "raises KeyError". */
-  | [type: 'error' | 'exit' | 'stuck', text: string, place: Place | null, cause?: Cause];
+  | [type: 'error' | 'exit' | 'stuck', text: string, place: SourceLocation | null, cause?: Cause];
 
 /** Numbers from 0 up to 1, the same for the same seed (splitmix32). */
 export function seeded(seed: number): () => number {

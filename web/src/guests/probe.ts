@@ -2,7 +2,7 @@
  * Asks a run which lines ran. Runs repeat exactly, so the run on the stage keeps no such record: a replay with a probe
  * finds it on demand.
  */
-import type { Place, VariableChange } from '../engine/playback/events';
+import type { SourceLocation, VariableChange } from '../engine/playback/events';
 import {
   CHANGE,
   either,
@@ -26,7 +26,7 @@ export const MAX_LINES = 2000;
 
 /** A statement that ran, with the values after it. One that calls a function comes again if it then changes something. */
 export interface Line {
-  place: Place;
+  place: SourceLocation;
   /** The last line of the statement, or of its head if it has a body. */
   last: number;
   /** The same for all lines of one call of a function. */

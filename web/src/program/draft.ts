@@ -1,6 +1,6 @@
 /** The program that a person works on in this tab. `works.ts` stores it, and all the others. */
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { Place } from '../engine/playback/events';
+import type { SourceLocation } from '../engine/playback/events';
 import type { Program } from '../guests/guest';
 import { UNPLAYED, type SharedProgram } from '../share/shared-program';
 import { writeStorage, readStorage } from '../state/storage';
@@ -71,7 +71,7 @@ addEventListener('beforeunload', (event) => {
 /** Counts the requests to put the focus into the editor. */
 export const focusAsked = signal(0);
 
-export function showLine(place: Place): void {
+export function showLine(place: SourceLocation): void {
   shown.value = { ...place };
   tab.value = 'Code';
 }

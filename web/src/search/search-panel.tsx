@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
 import type { Recheck, RuleOff } from '../engine/pkg/raft_playground.js';
-import type { Place } from '../engine/playback/events';
+import type { SourceLocation } from '../engine/playback/events';
 import { count, plural } from '../ui/format';
 import { Icon, type IconName } from '../ui/icons';
 import { writeStorage, readStorage } from '../state/storage';
@@ -44,7 +44,7 @@ interface Subject<Worker extends Closable, Found> {
   /** Whether a kept test can run on what the person has now. By default all can. */
   fits?(found: Found): boolean;
   /** A link to a line of the program. */
-  linkTo?(place: Place): ComponentChildren;
+  linkTo?(place: SourceLocation): ComponentChildren;
 }
 
 /** What became of a kept test, and the report of how it fails now. */
@@ -64,7 +64,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
     /** Null if it is neither good nor bad news. */
     good: boolean | null;
     version: unknown;
-    place?: Place | undefined;
+    place?: SourceLocation | undefined;
   } | null>(null);
   readonly found = signal<Found | null>(null);
   readonly tests = signal<Found[]>([]);

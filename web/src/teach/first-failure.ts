@@ -1,5 +1,5 @@
 /** Finds the failure to show a teacher for a hand-in of code, and its lines. It never changes the verdict. */
-import type { FindingReport, Place, TrialJob, TrialOutcome } from '../engine/pkg/raft_playground.js';
+import type { FindingReport, SourceLocation, TrialJob, TrialOutcome } from '../engine/pkg/raft_playground.js';
 import type { Stamped } from '../engine/protocol';
 import type { FailedRun } from '../grading/results';
 import { searchProgram } from '../grading/search-program';
@@ -78,7 +78,7 @@ export function marksOf(
   own: number[],
 ): Marks | null {
   const isOwn = new Set(own);
-  const ownLinesIn = (places: Place[]): number[] =>
+  const ownLinesIn = (places: SourceLocation[]): number[] =>
     places.flatMap((one) => (one.file === file && isOwn.has(one.line) ? one.line : []));
   if (place)
     return place.file === file

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { buildRaft } from '../../src/cli/lab/build';
 import { readLab } from '../../src/cli/lab/folder';
-import type { Place } from '../../src/engine/playback/events';
+import type { SourceLocation } from '../../src/engine/playback/events';
 import { compiled } from '../../src/guests/go/built';
 import { goGuest } from '../../src/guests/go/process';
 import type { Guest, Output, Program } from '../../src/guests/guest';
@@ -77,7 +77,7 @@ const endOf = async (variant: string) => (await outputsOf(variant)).at(-1);
 
 interface Report {
   spins?: { place: number };
-  place?: { id: number; lines: Place[] };
+  place?: { id: number; lines: SourceLocation[] };
   state?: { kept: number; added: [term: number, command: string][] };
   call?: { to: number };
   reply?: { to: number; args: { command: string | null }; reply: { flags: { success: boolean } } };

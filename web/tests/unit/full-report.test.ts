@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { pageOf } from '../../manual/markdown';
 import { bugText } from '../../src/cli/search/bug-text';
 import { Terminal } from '../../src/cli/terminal';
-import type { Place } from '../../src/engine/playback/events';
+import type { SourceLocation } from '../../src/engine/playback/events';
 import type { FoundSchedule } from '../../src/grading/found-schedule';
 import { fullReportOf } from '../../src/grading/full-report';
 import { seeded } from '../../src/guests/guest';
@@ -13,7 +13,7 @@ import { realCore } from './real-core';
 
 await realCore();
 
-const found = (place: Place, more: Partial<FoundSchedule> = {}): FoundSchedule => ({
+const found = (place: SourceLocation, more: Partial<FoundSchedule> = {}): FoundSchedule => ({
   ...{ seed: 1, replicas: 3, actions: [], amongOurs: false, checks: [] },
   fault: { name: 'Entry removed', at: 5000, text: '0001 removes "a. b" (see §5. 3). Keep it.', place },
   ...more,

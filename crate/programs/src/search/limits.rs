@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::protocols::AnyProtocol;
 use crate::guest::report::findings::{BugReport, Severity};
 use crate::guest::report::title::Title;
@@ -30,7 +30,7 @@ pub struct TooSlow {
     pub of: usize,
     pub cause: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
 }
 
 struct Measurement {

@@ -1,6 +1,6 @@
 //! Compares the bugs of different runs: which are one mistake, and whose symptom a finding is.
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::naming::letters;
 use crate::guest::report::findings::{BugReport, FindingReport, Severity};
 use crate::guest::report::title::Title;
@@ -73,8 +73,9 @@ fn share_function(one: &FindingReport, other: &FindingReport) -> bool {
 }
 
 /// A line in a helper only counts as the same if the same line has called it.
-fn is_same_line(one: &Place, other: &Place) -> bool {
-    let agree = |one: &Place, other: &Place| one.file == other.file && one.line == other.line;
+fn is_same_line(one: &SourceLocation, other: &SourceLocation) -> bool {
+    let agree =
+        |one: &SourceLocation, other: &SourceLocation| one.file == other.file && one.line == other.line;
     agree(one, other) && one.callers.iter().zip(&other.callers).all(|(one, other)| agree(one, other))
 }
 

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::guest::engine::process::{Cause, Place};
+use crate::guest::engine::process::{Cause, SourceLocation};
 use crate::guest::engine::work::Excess;
 use crate::guest::protocols::PROTOCOLS;
 use crate::guest::report::findings::FindingReport;
@@ -127,5 +127,5 @@ impl Obstacle {
 pub struct ObstacleReport {
     pub text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
 }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::findings::Severity;
 use crate::guest::schedules::trigger::{Likelihood, Trigger};
 
@@ -99,7 +99,7 @@ impl Listed {
         }
         let mut other_places = Vec::new();
         for twin in self.merged.iter().map(|twin| &twin.bug.finding) {
-            let is_at_other_line = |place: &&Place| {
+            let is_at_other_line = |place: &&SourceLocation| {
                 bug.finding.blamed().is_none_or(|own| own.file != place.file || own.line != place.line)
             };
             if twin.name == bug.finding.name {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::variables::Meaning;
 use crate::guest::report::findings::{BugReport, FindingReport};
 use crate::guest::report::title::Title;
@@ -34,7 +34,7 @@ pub struct SearchFinding {
     pub in_tests: Option<InTests>,
     pub trigger: Trigger,
     /// Other lines with the same mistake, such as the one in Put for a bug in Get.
-    pub other_places: Vec<Place>,
+    pub other_places: Vec<SourceLocation>,
 }
 
 /// How a search has ended. Text, tables, JSON and the page all use these words.

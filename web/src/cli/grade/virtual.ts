@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type * as Pyodide from 'pyodide';
 import type { Refusable } from '../../engine/core-calls';
 import type { FindingReport, ProblemReport } from '../../engine/pkg/raft_playground.js';
-import type { Place, PlaybackEvent } from '../../engine/playback/events';
+import type { SourceLocation, PlaybackEvent } from '../../engine/playback/events';
 import { placeWithCallers } from '../../grading/report';
 import { Python } from '../../guests/python/runtime';
 import { PYTHON_FOLDER } from '../../guests/python/files';
@@ -52,7 +52,7 @@ export async function examineVirtually(
   return { answer: { report, isTried, hasBrokenRule, remarks: all.map(plain), playback } };
 }
 
-const withPlace = (text: string, place: Place | undefined): string =>
+const withPlace = (text: string, place: SourceLocation | undefined): string =>
   place ? `${text} (${placeWithCallers(place)})` : text;
 
 function linesOfProblem({ text, excerpt, details }: ProblemReport, seed: number): string[] {

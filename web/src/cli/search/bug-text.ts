@@ -1,6 +1,6 @@
 /** The report of a bug in a program, for a terminal or a pipe. */
 import type { EventKind, Excerpt, LogTable, ReportEvent } from '../../engine/pkg/raft_playground.js';
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import { followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
 import { MAY_FOLLOW, placeWithCallers } from '../../grading/report';
 import { plain } from '../output';
@@ -67,8 +67,8 @@ export function bugText(
     .join('\n');
 }
 
-export function placeText(place: Place, { pathOf }: Printing): string {
-  const onDisk = (one: Place): Place => ({ ...one, file: pathOf(one.file) });
+export function placeText(place: SourceLocation, { pathOf }: Printing): string {
+  const onDisk = (one: SourceLocation): SourceLocation => ({ ...one, file: pathOf(one.file) });
   return placeWithCallers({ ...onDisk(place), callers: (place.callers ?? []).map(onDisk) });
 }
 

@@ -1,5 +1,5 @@
 /** The end of a search's output: a line for each bug, and the command that prints the reports that were left out. */
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import { blamedPlace, placeWithCallers } from '../../grading/report';
 import type { ProgramBug } from '../../grading/search-program';
 import { plain } from '../output';
@@ -19,7 +19,7 @@ function summaryLine(
   { found: { fault }, otherPlaces = [], trigger }: ProgramBug,
   { pathOf }: Printing,
 ): string {
-  const placeText = (place: Place): string => {
+  const placeText = (place: SourceLocation): string => {
     // A line in a helper says little without its caller.
     const frames = [place, ...(place.callers ?? []).slice(0, 1)];
     const [own = place, ...callers] = frames.map((frame) => ({ ...frame, file: pathOf(frame.file) }));

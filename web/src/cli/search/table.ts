@@ -1,6 +1,6 @@
 /** The table of `search` on several programs, with a row for each. */
 import type { ObstacleReport, SearchVerdict } from '../../engine/pkg/raft_playground.js';
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import { BYTE_ORDER_MARK, csvOf } from '../../grading/csv';
 import { placeWithCallers } from '../../grading/report';
 import { plain } from '../output';
@@ -28,9 +28,9 @@ export interface Searched {
   name?: string;
   layer?: string;
   text?: string;
-  places?: Omit<Place, 'callers'>[];
+  places?: Omit<SourceLocation, 'callers'>[];
   /** The line with the mistake, if the bug only surfaced at `places`. */
-  blamed?: Omit<Place, 'callers'>;
+  blamed?: Omit<SourceLocation, 'callers'>;
   findings?: unknown[];
 }
 
@@ -96,7 +96,7 @@ function cellsOf({
   text,
   findings,
 }: Searched): Row {
-  const placeText = (place: Omit<Place, 'callers'> | undefined) =>
+  const placeText = (place: Omit<SourceLocation, 'callers'> | undefined) =>
     place && placeWithCallers({ ...place, callers: [] });
   if (obstacle) return { place: placeText(obstacle.place), text: obstacle.text };
   // Go's errors begin with a line that only names the package.

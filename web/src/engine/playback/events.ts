@@ -77,13 +77,13 @@ export interface LogEntry {
 }
 
 /** A line of a program, or of a server's log. */
-export interface Place {
+export interface SourceLocation {
   file: string;
   line: number;
   /** The plain name of the function that holds the line. */
   function?: string;
   /** The program's own calls that led there, innermost first; a few at most. */
-  callers?: Place[];
+  callers?: SourceLocation[];
 }
 
 /** How one variable of a program changed. Values are texts, written as in the program's language. */
@@ -111,10 +111,17 @@ export type PlaybackEvent = { at: number } & (
       member: string;
       text?: string;
       inferred?: boolean;
-      place?: Place;
+      place?: SourceLocation;
     } & MemberState)
   /** The member's log from index `from` (1 is the first) is now these entries. A snapshot has replaced those up to `snapshot`. */
-  | { type: 'log'; member: string; from: number; entries: LogEntry[]; snapshot?: number; place?: Place }
+  | {
+      type: 'log';
+      member: string;
+      from: number;
+      entries: LogEntry[];
+      snapshot?: number;
+      place?: SourceLocation;
+    }
   /** The member's store now has this value for `key`, or it has applied the entries up to `applied`. */
   | { type: 'store'; member: string; key?: string; value?: string; version?: number; applied?: number }
   /** `name` is the message's type, `body` its JSON. `arrives` holds until a later event says otherwise. */
@@ -127,12 +134,12 @@ export type PlaybackEvent = { at: number } & (
       arrives?: number;
       body?: string;
       rpc?: Rpc;
-      place?: Place;
+      place?: SourceLocation;
     }
   | { type: 'receive'; id: number }
   | { type: 'lose'; id: number; why: Loss }
   | { type: 'delay'; id: number; arrives: number }
-  | { type: 'crash' | 'restart'; member: string; text?: string; inferred?: boolean; place?: Place }
+  | { type: 'crash' | 'restart'; member: string; text?: string; inferred?: boolean; place?: SourceLocation }
   | { type: 'pause' | 'resume'; member: string }
   /** All links that are cut from now on, each in one direction. */
   | { type: 'links'; cut: [string, string][]; text?: string; inferred?: boolean }
@@ -160,18 +167,25 @@ export type PlaybackEvent = { at: number } & (
       from?: string;
     }
   /** A line in the list of events, such as one that a program printed. */
-  | { type: 'note'; text: string; member?: string; kind?: EventKind; inferred?: boolean; place?: Place }
+  | {
+      type: 'note';
+      text: string;
+      member?: string;
+      kind?: EventKind;
+      inferred?: boolean;
+      place?: SourceLocation;
+    }
   /**
    * A fault of any kind, shown as a band across the history and the diagram. Without `until` it lasts to the end. With
    * `member`, the diagram shows it on that member's line only. An `inferred` band sums up other events, so it is no
    * fault of its own in the history or on the time line.
    */
   | { type: 'band'; text: string; until?: number; member?: string; inferred?: boolean }
-  | { type: 'variables'; member: string; changes: VariableChange[]; place?: Place }
+  | { type: 'variables'; member: string; changes: VariableChange[]; place?: SourceLocation }
   /** From a source whose rules are not Raft's: these replace the counts and reasons that the stage would derive. */
   | { type: 'quorums'; tallies: Tally[]; denials: Denial[]; commits: Omit<Commit, 'stored'>[] }
   /** Something that must never happen. The stage pauses at the first. */
-  | { type: 'violation'; name: string; text: string; members?: string[]; place?: Place }
+  | { type: 'violation'; name: string; text: string; members?: string[]; place?: SourceLocation }
 );
 
 export type EventOf<Type extends PlaybackEvent['type']> = PlaybackEvent & { type: Type };

@@ -1,12 +1,12 @@
 /** Which line of a program made what the stage shows, and when its processes took steps. */
 import { OUTCOME } from '../outcomes';
-import type { EventOf, LogEntry, Place } from './events';
+import type { EventOf, LogEntry, SourceLocation } from './events';
 import { countBy, type Tape } from './tape';
 import { apply, isPlaceholder, termOf, type Variables } from './variables';
 
 /** A line that ran in a step, with what it did there: the datagram that it sent, or the variable that it changed. */
 export interface Origin {
-  place: Place;
+  place: SourceLocation;
   step: { member: string; at: number; sends?: string; changes?: string };
 }
 

@@ -5,7 +5,7 @@
 import { OUTCOME } from '../outcomes';
 import { CLIENT_BASE, type EventKind, type EventView, type Fault, type Violation } from '../protocol';
 import { ClientMessages } from './client-messages';
-import type { EventOf, Header, LogEntry, MemberState, Place, PlaybackEvent } from './events';
+import type { EventOf, Header, LogEntry, MemberState, SourceLocation, PlaybackEvent } from './events';
 import { rpcOf } from './guessed-rpc';
 import { signOf, type Sign } from './messages';
 import { Interpreter, type Meanings } from './variables';
@@ -65,7 +65,7 @@ interface Told {
   at: number;
   text?: string;
   inferred?: boolean;
-  place?: Place;
+  place?: SourceLocation;
 }
 
 const LOSSES = { lost: OUTCOME.LOST, cut: OUTCOME.CUT, down: OUTCOME.DOWN, dropped: OUTCOME.DROPPED };
@@ -415,5 +415,5 @@ function heardIn({ outcome, value, version, error }: EventOf<'answer'>): string 
   return value === '' ? 'an empty value' : withVersion(JSON.stringify(value && brief(value)), version);
 }
 
-export const placeText = (place: Place | undefined): string =>
+export const placeText = (place: SourceLocation | undefined): string =>
   place ? ` (${place.file}:${place.line})` : '';

@@ -1,12 +1,12 @@
 /** Reads the stacks that Go prints after a panic, or for all goroutines. */
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 
 export interface Goroutine {
   id: number;
   /** What it waits for, in Go's words: "chan send". */
   state: string;
   /** Its lines in the Raft's own files. */
-  place: Place;
+  place: SourceLocation;
 }
 
 /** A function's line, and below it the file's. */
@@ -45,7 +45,7 @@ const firstIn = (text: string): string =>
   /^goroutine \d+ [^]*?(?=^goroutine \d+ |(?![^]))/m.exec(text)?.[0] ?? '';
 
 /** The Raft's lines in the first goroutine. */
-export const placeIn = (text: string, folder: OwnFolder): Place | null =>
+export const placeIn = (text: string, folder: OwnFolder): SourceLocation | null =>
   goroutinesIn(firstIn(text), folder)[0]?.place ?? null;
 
 /** The packages of Go's library that `lab/playground` calls. */

@@ -1,5 +1,5 @@
 /** Answers a probe for a JavaScript process. `python/_playground/lines.py` does the same for Python. */
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import type { Site } from './instrument';
 import type { Frame } from './observer';
 import { MAX_LINES, type Line, type Probed } from '../probe';
@@ -30,12 +30,16 @@ export function oneLine(file: string, line: number, sites: () => readonly Site[]
 }
 
 /** `root` is the replica, unless this step builds it. */
-export function allLines(root: object | undefined, place: () => Place, sent: () => number): Listener {
+export function allLines(
+  root: object | undefined,
+  place: () => SourceLocation,
+  sent: () => number,
+): Listener {
   const watcher = new Watcher();
   const changed = () => (root ? watcher.changes(root) : []);
   const probed: Probed = { before: changed(), lines: [], isCut: false };
   const calls = new Map<Frame, { call: number; locals?: string }>();
-  let open: (Frame & { frame: Frame; place: Place; isResumed: boolean }) | undefined;
+  let open: (Frame & { frame: Frame; place: SourceLocation; isResumed: boolean }) | undefined;
 
   const close = (): void => {
     if (open === undefined) return;

@@ -2,7 +2,7 @@
  * Limits the memory of a JavaScript process. No engine lets a worker ask for its use of memory at a fixed point of a
  * run, so this estimates the size of what the program stores. The estimate is the same on every machine.
  */
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 
 export const MAX_MEGABYTES = 100;
 const MAX_BYTES = MAX_MEGABYTES * 1e6;
@@ -66,18 +66,18 @@ function deepSize(roots: unknown[]): number {
 }
 
 export class Memory {
-  readonly #place: () => Place | null;
-  readonly #stop: (place: Place | null) => never;
+  readonly #place: () => SourceLocation | null;
+  readonly #stop: (place: SourceLocation | null) => never;
   #globals: () => unknown[] = () => [];
   /** What this step has added to collections. */
   #added = 0;
   /** How much more the process can store before it may be over the limit. Much of that is garbage by then. */
   #room = MAX_BYTES;
   /** The line that used up the room. */
-  #suspect: Place | null = null;
+  #suspect: SourceLocation | null = null;
 
   /** `stop` ends the process, and names that line. */
-  constructor(place: () => Place | null, stop: (place: Place | null) => never) {
+  constructor(place: () => SourceLocation | null, stop: (place: SourceLocation | null) => never) {
     [this.#place, this.#stop] = [place, stop];
   }
 

@@ -2,7 +2,7 @@
  * Follows a JavaScript process through the hooks of `instrument`, and reports its variables and places.
  * `python/_playground/observer.py` does the same for Python.
  */
-import type { Place, VariableChange } from '../../engine/playback/events';
+import type { SourceLocation, VariableChange } from '../../engine/playback/events';
 import type { Launch, Output, Step } from '../guest';
 import type { Site } from './instrument';
 import { allLines, oneLine, type Listener } from './lines';
@@ -28,7 +28,7 @@ interface Report {
   /** It follows this many outputs of the program. */
   after: number;
   changes: VariableChange[];
-  place: Place | null;
+  place: SourceLocation | null;
 }
 
 export class Observer {
@@ -125,7 +125,7 @@ export class Observer {
     return stack;
   }
 
-  #placeOf(stack: readonly Site[]): Place | null {
+  #placeOf(stack: readonly Site[]): SourceLocation | null {
     const [own, ...callers] = stack.map((site) => ({
       file: this.#file,
       line: site.line,
@@ -135,16 +135,16 @@ export class Observer {
   }
 
   /** Where the program is now. */
-  place(): Place | null {
+  place(): SourceLocation | null {
     return this.#placeOf(this.#stack());
   }
 
-  line(): Place | null {
+  line(): SourceLocation | null {
     return this.#frame && { file: this.#file, line: this.#frame.site.line };
   }
 
   /** `line` is the engine's word, or NaN. It is more exact in a long statement, and after `finally` or a rethrow. */
-  placeOfError(line: number): Place | null {
+  placeOfError(line: number): SourceLocation | null {
     const place = this.place();
     if (!(line > 0)) return place;
     const holders = this.sites.filter(({ within }) => within[0] <= line && line <= within[1]);
@@ -158,7 +158,7 @@ export class Observer {
   }
 
   /** The place of a send. Call it first, so that earlier changes are reported before the send. */
-  sends(): Place | null {
+  sends(): SourceLocation | null {
     this.#flush();
     return this.place();
   }

@@ -1,5 +1,5 @@
 /** JavaScript programs as guests: a class `Replica` that extends `Server`. `web/docs/programs.md` documents it. */
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import {
   seeded,
   type Cause,
@@ -142,7 +142,7 @@ function processOf(compiled: () => Compiled, file: string, launch: Launch, disk:
     (place) => stop(['exit', `stores more than its limit of ${MAX_MEGABYTES} MB`, place, 'memory']),
   );
 
-  const placeOf = (thrown: unknown): Place | null => {
+  const placeOf = (thrown: unknown): SourceLocation | null => {
     const { loc, stack } = Object(thrown) as { loc?: { line: number }; stack?: unknown };
     if (loc !== undefined && loc.line > 0) return { file, line: loc.line };
     return observer.placeOfError(Number(new RegExp(`${SOURCE}:(\\d+)`).exec(String(stack))?.[1]));

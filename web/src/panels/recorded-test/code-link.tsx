@@ -1,11 +1,11 @@
 /** A place in the code of a recorded test, as a link that opens the file there. */
 import { batch } from '@preact/signals';
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import { placeName } from '../../ui/format';
 import { closePanel, room, shown } from '../view';
 import { shownLine, shownTest, tab } from './shown';
 
-function showLine(place: Place): void {
+function showLine(place: SourceLocation): void {
   batch(() => {
     // On a smaller page, a panel hides the code.
     if (room.peek() !== 'wide') for (const panel of shown.peek()) closePanel(panel);
@@ -16,7 +16,7 @@ function showLine(place: Place): void {
 }
 
 /** With `alone`, the callers are left out. */
-export function CodeLink({ place, alone = false }: { place: Place; alone?: boolean }) {
+export function CodeLink({ place, alone = false }: { place: SourceLocation; alone?: boolean }) {
   const files = shownTest.value?.test.files ?? {};
   const frames = [place, ...(alone ? [] : (place.callers ?? []))];
   return (

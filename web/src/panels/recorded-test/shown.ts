@@ -1,6 +1,6 @@
 /** The recorded test that the page shows, and the line of its code that is open. */
 import { signal } from '@preact/signals';
-import type { Place, Playback } from '../../engine/playback/events';
+import type { SourceLocation, Playback } from '../../engine/playback/events';
 import type { Player } from '../../engine/playback/player';
 import type { RecordedTest } from '../../share/recorded-test';
 
@@ -19,4 +19,4 @@ export const shownTest = signal<ShownTest | null>(null);
 
 export const tab = signal<'Report' | 'Code'>('Report');
 
-export const shownLine = signal<Place | null>(null);
+export const shownLine = signal<SourceLocation | null>(null);

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { adopt } from '../../adopt';
 import type { Excerpt, LogTable, StoryLine } from '../../engine/pkg/raft_playground.js';
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import { followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
 import { MAY_FOLLOW } from '../../grading/report';
 import { count } from '../../ui/format';
@@ -11,7 +11,7 @@ import css from './report-view.css?inline';
 adopt(css);
 
 /** Shows a place as a link to its code. */
-type LinkTo = (place: Place) => ComponentChildren;
+type LinkTo = (place: SourceLocation) => ComponentChildren;
 
 interface Props {
   report: ShownReport;
@@ -99,7 +99,15 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
   );
 }
 
-const Facts = ({ all, sentAt, linkTo }: { all: string[]; sentAt?: Place | undefined; linkTo: LinkTo }) =>
+const Facts = ({
+  all,
+  sentAt,
+  linkTo,
+}: {
+  all: string[];
+  sentAt?: SourceLocation | undefined;
+  linkTo: LinkTo;
+}) =>
   all.length === 0 ? null : (
     <ul class="bug-facts">
       {all.map((fact, nth) => (

@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { loadCoreOnPage } from '../../engine/core-on-page';
 import type { FindingReport } from '../../engine/pkg/raft_playground.js';
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import type { Origin } from '../../engine/playback/origins';
 import type { FoundSchedule } from '../../grading/found-schedule';
 import { fullReportOf } from '../../grading/full-report';
@@ -37,8 +37,10 @@ export function BugReport({ found, files, later = [], step, onGoTo, children }: 
   const report = useMemo(() => (isLoaded ? fullReportOf(found, files) : null), [found, files, isLoaded]);
   if (report === null) return <p class="bug-headline">{found.fault.text}</p>;
   const own = found.fault.place;
-  const isOwn = ({ file, line }: Place): boolean => file === own?.file && line === own.line;
-  const linkTo = (place: Place) => <PlaceLink place={place} step={isOwn(place) ? step : undefined} />;
+  const isOwn = ({ file, line }: SourceLocation): boolean => file === own?.file && line === own.line;
+  const linkTo = (place: SourceLocation) => (
+    <PlaceLink place={place} step={isOwn(place) ? step : undefined} />
+  );
   const shown = found.checks?.length ? { ...report, manual: 'steps.html' } : report;
   return (
     <ReportView report={shown} later={later} linkTo={linkTo} onGoTo={onGoTo}>

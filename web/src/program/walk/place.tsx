@@ -1,6 +1,6 @@
 /** A place in the program as a link that opens the editor there. */
 import { adopt } from '../../adopt';
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import type { Origin } from '../../engine/playback/origins';
 import { closePanel, room, shown } from '../../panels/view';
 import { protocolOf } from '../../protocols/protocols';
@@ -13,7 +13,7 @@ import css from './place.css?inline';
 adopt(css);
 
 interface Props {
-  place: Place;
+  place: SourceLocation;
   /** The step of the run on the stage in which the line ran. The editor then walks through it. */
   step?: Origin['step'] | undefined;
   /** Leaves out the callers. */
@@ -53,11 +53,11 @@ export function PlaceLink({ place, step, alone = false, quotes = false }: Props)
   );
 }
 
-const textAt = ({ file, line }: Place): string | undefined =>
+const textAt = ({ file, line }: SourceLocation): string | undefined =>
   draft.value?.files[file]?.split(/\r\n?|\n/)[line - 1]?.trim();
 
 /** Opens the editor at a place, or at one of its callers. */
-export function openAt({ place, step }: Props, caller?: Place): void {
+export function openAt({ place, step }: Props, caller?: SourceLocation): void {
   const { file, line } = caller ?? place;
   // On a smaller page, a panel hides the editor.
   if (room.peek() !== 'wide') for (const panel of shown.peek()) closePanel(panel);

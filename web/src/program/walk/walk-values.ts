@@ -1,5 +1,5 @@
 /** Reads a probed step: where a line is in it, and the values after each line. */
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import { fieldsOf } from '../../engine/playback/messages';
 import type { Origin } from '../../engine/playback/origins';
 import { apply, type Variables } from '../../engine/playback/variables';
@@ -10,7 +10,7 @@ export interface Position {
   line: number;
 }
 
-export const holds = ({ place, last }: Line, { file, line }: Place): boolean =>
+export const holds = ({ place, last }: Line, { file, line }: SourceLocation): boolean =>
   place.file === file && place.line <= line && line <= last;
 
 export const sendsOf = ({ lines, sends }: ProbedStep, line: number): string[] =>
@@ -20,7 +20,7 @@ export const sendsOf = ({ lines, sends }: ProbedStep, line: number): string[] =>
 export function positionOf(
   steps: ProbedStep[],
   { place, step: did }: Origin,
-  caller?: Place,
+  caller?: SourceLocation,
 ): Position | undefined {
   const all = steps.flatMap(({ lines }, step) =>
     lines.flatMap((one, line) => (holds(one, place) ? { step, line } : [])),

@@ -1,6 +1,6 @@
 /** The step that the editor walks through, and the steps in which a line ran. A second sandbox finds both. */
 import { batch, computed, signal } from '@preact/signals';
-import type { Place } from '../../engine/playback/events';
+import type { SourceLocation } from '../../engine/playback/events';
 import { timesOfSteps, type Origin } from '../../engine/playback/origins';
 import { rowOf } from '../../engine/playback/views';
 import type { ProbedStep, Query } from '../../guests/probe';
@@ -108,7 +108,7 @@ function show(steps: ProbedStep[], position: Position): void {
 }
 
 /** Walks through the step of an origin, from its line or from one of that line's callers. */
-export async function walkFrom(origin: Origin, caller?: Place): Promise<void> {
+export async function walkFrom(origin: Origin, caller?: SourceLocation): Promise<void> {
   const { member, at } = origin.step;
   hits.value = null;
   if (walk.peek()?.steps[0]?.at !== at) walk.value = null;

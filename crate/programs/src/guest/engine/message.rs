@@ -6,7 +6,7 @@ use crate::raft::{NodeId, NodeSet};
 use crate::scenario::Json;
 use crate::sim::Address;
 
-use super::process::Line;
+use super::process::SourceLocation;
 use super::rpc::Rpc;
 
 /// What programs call the replicas and clients.
@@ -56,7 +56,7 @@ pub struct Message {
     pub request: Option<String>,
     pub content: Content,
     /// The line that sent it, if the run is traced.
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 impl Message {

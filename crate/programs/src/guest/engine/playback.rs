@@ -6,7 +6,7 @@ use crate::raft::Micros;
 use crate::sim::Link;
 
 use super::message::Names;
-use super::process::{Place, VariableChange};
+use super::process::{SourceLocation, VariableChange};
 use super::shown_rpc::ShownRpc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -24,7 +24,7 @@ pub enum ProgramEvent {
         #[serde(skip_serializing_if = "Option::is_none")]
         rpc: Option<ShownRpc>,
         #[serde(skip_serializing_if = "Option::is_none")]
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     Receive {
         at: u64,
@@ -65,7 +65,7 @@ pub enum ProgramEvent {
         member: String,
         changes: Vec<VariableChange>,
         #[serde(skip_serializing_if = "Option::is_none")]
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     Request {
         at: u64,
@@ -137,7 +137,7 @@ pub enum ProgramEvent {
         #[serde(rename = "commitIndex", skip_serializing_if = "Option::is_none")]
         commit_index: Option<usize>,
         #[serde(skip_serializing_if = "Option::is_none")]
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     /// Its place in the newest configuration that any replica has applied.
     #[serde(rename = "state")]
@@ -155,7 +155,7 @@ pub enum ProgramEvent {
         /// The last entry that its snapshot has replaced.
         snapshot: usize,
         #[serde(skip_serializing_if = "Option::is_none")]
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     Note {
         at: u64,
@@ -165,7 +165,7 @@ pub enum ProgramEvent {
         member: Option<String>,
         text: String,
         #[serde(skip_serializing_if = "Option::is_none")]
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     Violation {
         at: u64,
@@ -173,7 +173,7 @@ pub enum ProgramEvent {
         members: Vec<String>,
         text: String,
         #[serde(skip_serializing_if = "Option::is_none")]
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
 }
 
@@ -195,7 +195,13 @@ pub struct ShownState {
 
 impl ShownState {
     /// `inferred` says that the state was read off messages, not off variables.
-    pub fn event(self, at: u64, member: String, inferred: bool, place: Option<Place>) -> ProgramEvent {
+    pub fn event(
+        self,
+        at: u64,
+        member: String,
+        inferred: bool,
+        place: Option<SourceLocation>,
+    ) -> ProgramEvent {
         let Self { role, term, voted_for, commit_index } = self;
         ProgramEvent::State { at, member, inferred, role, term, voted_for, commit_index, place }
     }

@@ -1,7 +1,5 @@
 //! What a run asks of a process, and what the process reports back. `web/src/guests/guest.ts` is the other side.
 
-use std::rc::Rc;
-
 use serde::{Deserialize, Serialize};
 
 use crate::raft::Micros;
@@ -47,7 +45,7 @@ pub enum Output {
     Send {
         datagram: String,
         #[serde(default)]
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     /// What our own code inside the process has seen. The protocol's adapter reads it.
     Report {
@@ -57,11 +55,11 @@ pub enum Output {
         changes: Vec<VariableChange>,
         /// The line that made these changes.
         #[serde(default)]
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     Print {
         line: String,
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     /// An error that the process survives, such as one that ends a single thread.
     Error(Failure),
@@ -78,7 +76,7 @@ pub enum Output {
 pub struct Failure {
     /// Continues a sentence that begins with the replica's name: "raises KeyError".
     pub text: String,
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
     #[serde(default)]
     pub cause: Option<Cause>,
 }
@@ -115,21 +113,18 @@ impl Cause {
     }
 }
 
-/// A line of a program.
+/// A line of a program. It is usually shared in an `Rc`, since the rules keep one for each entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub struct Place {
+pub struct SourceLocation {
     pub file: String,
     pub line: u32,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub function: Option<String>,
     /// The program's own lines that led here, innermost first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub callers: Vec<Place>,
+    pub callers: Vec<SourceLocation>,
 }
-
-/// A place, if it is known. Places are shared, since the rules keep one for each entry of a log.
-pub type Line = Option<Rc<Place>>;
 
 /// How one variable changed. Values are texts, written as in the program's language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use crate::guest::engine::message::{Content, Message};
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::{Rpc, RpcKind};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::Address;
@@ -32,11 +32,11 @@ pub struct Exchange {
     pub rpc: Rpc,
     /// The commit index that it announces, if exactly one field has such a name.
     pub commit: Option<i64>,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 impl Exchange {
-    fn new(Posted { at, from, message }: &Posted, place: Line) -> Self {
+    fn new(Posted { at, from, message }: &Posted, place: Option<Rc<SourceLocation>>) -> Self {
         let mut rpc = message.rpc.clone();
         let commit = rpc.numbers.of_append().commit;
         rpc.numbers.keep_log_position();
@@ -54,7 +54,7 @@ pub struct TimerReset {
     pub variable: String,
     /// The type of that message.
     pub message: String,
-    pub place: Rc<Place>,
+    pub place: Rc<SourceLocation>,
 }
 
 struct Posted {
@@ -93,7 +93,11 @@ impl Activity {
     }
 
     /// The messages from this time on, without the clients' requests that replicas pass on. `line_of` gives each its line.
-    pub fn exchanges(&self, from: Micros, line_of: fn(&Message) -> Line) -> Vec<Exchange> {
+    pub fn exchanges(
+        &self,
+        from: Micros,
+        line_of: fn(&Message) -> Option<Rc<SourceLocation>>,
+    ) -> Vec<Exchange> {
         self.posted
             .iter()
             .filter(|one| one.at >= from && !matches!(one.message.content, Content::Request(_)))

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::guest::engine::message::Message;
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::raft::{Micros, NodeId};
 use crate::sim::Address;
 
@@ -39,21 +39,21 @@ pub enum Happening {
         index: i64,
         command: String,
         value: Option<usize>,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     Installs {
         index: i64,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     Saves {
         snapshot: i64,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// The replica has received the snapshot of this index, and has not saved it so far.
     SkipsSnapshot {
         index: i64,
         has_saved_state: bool,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// The replica has saved something since it last changed its term, vote or log.
     Persists,
@@ -72,7 +72,7 @@ pub struct Change {
     /// False if the adapter cannot read the log, or no longer can. The log in `after` then means nothing.
     pub sees_log: bool,
     /// The lines that may have changed each part.
-    pub lines: Vec<(Part, Line)>,
+    pub lines: Vec<(Part, Option<Rc<SourceLocation>>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 pub use crate::guest::engine::fields::{integer, letters, names_last_index};
 use crate::guest::engine::message::Message;
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 
 /// The line that decided on a message. Most programs send through helpers such as `send` or `send_ok`.
-pub fn deciding_line(message: &Message) -> Line {
+pub fn deciding_line(message: &Message) -> Option<Rc<SourceLocation>> {
     const WORDS: [&str; 12] = [
         "send", "transmit", "message", "msg", "json", "args", "response", "respond", "reply", "client", "to",
         "ok",
@@ -17,7 +17,7 @@ pub fn deciding_line(message: &Message) -> Line {
     let mut place = message.place.as_deref()?.clone();
     while place.function.as_ref().is_some_and(is_helper) && !place.callers.is_empty() {
         let caller = place.callers.remove(0);
-        place = Place { callers: place.callers, ..caller };
+        place = SourceLocation { callers: place.callers, ..caller };
     }
     Some(Rc::new(place))
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::guest::engine::message::Request;
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::raft::NodeId;
 
@@ -23,7 +23,7 @@ pub enum Observation {
     HandlesEntries {
         sender: NodeId,
         term: i64,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// The replica asks for votes.
     Stands,
@@ -31,16 +31,16 @@ pub enum Observation {
     VoteGranted {
         candidate: NodeId,
         term: i64,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
         /// The line that gave the replica a wrong idea of its last entry's term.
-        wrong_last_term: Line,
+        wrong_last_term: Option<Rc<SourceLocation>>,
     },
     /// The replica has certainly granted its vote to a request of this term, which is above its own. Its variable for the
     /// vote has just changed to the candidate, so this is no pre-vote.
     VoteGrantedAhead {
         candidate: NodeId,
         term: i64,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// A vote may have been meant for this candidate and term. It counts for the candidate, and never against the voter.
     VoteCounted {
@@ -51,13 +51,13 @@ pub enum Observation {
     Leads {
         term: i64,
         claim: Claim,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// Comes with a claim to lead. The replica has had the role of leader ever since the term `from`, and `place` has raised
     /// its term meanwhile.
     KeptRole {
         from: i64,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// The replica has let others rely on its term.
     TermPromised(i64),
@@ -78,7 +78,7 @@ pub enum Observation {
     Tracks(Tracked),
     Hands(Handed),
     /// The assignments to the term, the vote and the log that a new process has made while it started, in order.
-    Initialized(Vec<(Meaning, Rc<Place>)>),
+    Initialized(Vec<(Meaning, Rc<SourceLocation>)>),
     /// Comes with a change of state. The replica has saved something since it last changed its term, vote or log.
     Persisted,
     /// A new process has finished loading its state.
@@ -91,7 +91,7 @@ pub enum Observation {
     AnswersPut {
         put: Request,
         holders: Holders,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// The service above a new process begins with the snapshot on its disk.
     ServiceStarted {
@@ -99,14 +99,14 @@ pub enum Observation {
     },
     Saved {
         snapshot: i64,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// The replica has received the snapshot of this index, and its disk still has another one. That accuses nobody: the
     /// snapshot may be stale, or be saved later. `place` has saved the state, or else is the handler.
     SnapshotNotSaved {
         index: i64,
         has_saved_state: bool,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// The process waits, so it could crash now.
     Waits,
@@ -115,22 +115,22 @@ pub enum Observation {
         command: String,
         /// The adapter's number for the command, as in the entries of logs.
         value: Option<usize>,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// The service has taken a snapshot that claims `index` and has the bytes of `holds`.
     Installed {
         index: i64,
         holds: i64,
         skips_covered: bool,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// A message, which `place` has sent, has lost the value of this lower-case field.
     FieldLost {
         field: String,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     },
     /// Where the goroutines of the process wait near the end of a stall, the oldest first.
-    GoroutinesWait(Vec<Place>),
+    GoroutinesWait(Vec<SourceLocation>),
 }
 
 /// A call of another replica. Its numbers count as the program counts.
@@ -142,7 +142,7 @@ pub struct SentRequest {
     pub term: Option<i64>,
     /// The index and the term of the candidate's last entry, or of the entry before a leader's new ones.
     pub position: Option<(i64, i64)>,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 #[derive(Debug)]
@@ -156,7 +156,7 @@ pub struct SentReply {
     pub agrees: Option<bool>,
     /// Whether the replica's last [`Observation::StateChanged`] has all that its handler did.
     pub is_reported: bool,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 #[derive(Debug)]
@@ -168,7 +168,7 @@ pub struct Acceptance {
     pub has_role_of_leader: bool,
     /// Only for a reply to a message with entries.
     pub receipt: Option<Receipt>,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 #[derive(Debug)]
@@ -197,7 +197,7 @@ pub struct Tracked {
     pub entry: i64,
     /// How many entries the replica has appended since its last [`Observation::StateChanged`].
     pub unseen_entries: usize,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 /// How we know that a replica leads.

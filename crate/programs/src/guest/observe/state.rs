@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::raft::NodeId;
 
 /// A part that the protocol cannot see keeps its default.
@@ -55,11 +55,11 @@ pub fn common_prefix(one: &[Entry], other: &[Entry]) -> usize {
 /// The lines behind one change of the state, as far as they are known. Indexes count from 0.
 #[derive(Debug, Default)]
 pub struct Lines {
-    pub term: Line,
-    pub role: Line,
-    pub vote: Line,
+    pub term: Option<Rc<SourceLocation>>,
+    pub role: Option<Rc<SourceLocation>>,
+    pub vote: Option<Rc<SourceLocation>>,
     /// The line that has removed entries, if the protocol tells it from those that write entries.
-    pub removal: Line,
+    pub removal: Option<Rc<SourceLocation>>,
     /// In order, each with the first index that it has changed.
     pub log: Vec<LineAt>,
     /// In order, each with the number of committed entries after it. One line for the whole change has `usize::MAX`.
@@ -69,20 +69,20 @@ pub struct Lines {
 #[derive(Debug)]
 pub struct LineAt {
     pub index: usize,
-    pub place: Rc<Place>,
+    pub place: Rc<SourceLocation>,
 }
 
 impl Lines {
-    pub fn of_entry(&self, index: usize) -> Line {
+    pub fn of_entry(&self, index: usize) -> Option<Rc<SourceLocation>> {
         self.log.iter().find(|line| line.index <= index).map(|line| Rc::clone(&line.place))
     }
 
-    pub fn of_removal(&self, index: usize) -> Line {
+    pub fn of_removal(&self, index: usize) -> Option<Rc<SourceLocation>> {
         self.removal.clone().or_else(|| self.of_entry(index))
     }
 
     /// The first line that committed the entry, or else the line that wrote it below the commit index.
-    pub fn of_commit(&self, index: usize) -> Line {
+    pub fn of_commit(&self, index: usize) -> Option<Rc<SourceLocation>> {
         let found = self.commit.iter().find(|line| line.index > index);
         found.map(|line| Rc::clone(&line.place)).or_else(|| self.of_entry(index))
     }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::guest::engine::message::Names;
-use crate::guest::engine::process::{Cause, Place};
+use crate::guest::engine::process::{Cause, SourceLocation};
 use crate::guest::engine::traffic::STORM;
 use crate::guest::observe::state::LogEnd;
 use crate::guest::rules::bugs::{Bug, KeptConflict, StallKind};
@@ -31,7 +31,7 @@ pub struct FindingReport {
     pub at: u64,
     pub text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<Cause>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -41,7 +41,7 @@ pub struct FindingReport {
     pub rule: Option<MonitorRule>,
     /// A second line that matters: what happened, and where.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub also: Option<(String, Place)>,
+    pub also: Option<(String, SourceLocation)>,
     /// Whether `also` holds the mistake, and `place` is only where the bug surfaced.
     #[serde(default, rename = "blamesAlso", skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
@@ -59,7 +59,7 @@ pub struct FindingReport {
 
 impl FindingReport {
     /// The line to look at first.
-    pub fn blamed(&self) -> Option<&Place> {
+    pub fn blamed(&self) -> Option<&SourceLocation> {
         match &self.also {
             Some((_, cause)) if self.blames_also => Some(cause),
             _ => self.place.as_ref(),
@@ -93,7 +93,7 @@ pub struct BugReport {
     pub kept_conflict: Option<KeptConflict>,
     /// See [`Bug::log_lost_at`].
     #[serde(default, rename = "logLostAt", skip_serializing_if = "Option::is_none")]
-    pub log_lost_at: Option<Place>,
+    pub log_lost_at: Option<SourceLocation>,
     /// What the run's journal shows about the bug, if it has kept one. Only [`super::full`] reads this text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub evidence: Option<String>,
@@ -192,7 +192,7 @@ impl Finding {
             also: self
                 .earlier
                 .as_ref()
-                .map(|earlier| (clause(earlier.what, names), Place::clone(&earlier.place))),
+                .map(|earlier| (clause(earlier.what, names), SourceLocation::clone(&earlier.place))),
             blames_also: self.earlier.as_ref().is_some_and(|earlier| earlier.what.is_cause()),
             caused_at: None,
             goroutines: if let Kind::Deadlock { goroutines: all, .. }

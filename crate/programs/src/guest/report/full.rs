@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::rules::finding::Goroutine;
 use crate::guest::rules::key_value::Layer;
 
@@ -31,9 +31,9 @@ pub struct StoredFinding {
     at: u64,
     text: String,
     #[serde(default)]
-    place: Option<Place>,
+    place: Option<SourceLocation>,
     #[serde(default)]
-    also: Option<(String, Place)>,
+    also: Option<(String, SourceLocation)>,
     #[serde(default, rename = "blamesAlso")]
     blames_also: bool,
     #[serde(default)]
@@ -74,7 +74,7 @@ pub struct Excerpt {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub intro: Option<String>,
     /// Its callers are those that have no excerpt of their own.
-    pub place: Place,
+    pub place: SourceLocation,
     /// Empty if the code is not at hand.
     pub lines: Vec<SourceLine>,
     /// What the marked line has done.
@@ -84,7 +84,7 @@ pub struct Excerpt {
     pub facts: Vec<String>,
     /// The line that sent that message.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub sent_at: Option<Place>,
+    pub sent_at: Option<SourceLocation>,
 }
 
 /// Splits off the first sentence. A full stop within quotes or brackets ends none.
@@ -157,7 +157,7 @@ impl StoredBug {
     /// One for the line itself. If that is in a helper, those of the callers that decided come first.
     fn excerpts(
         &self,
-        place: &Place,
+        place: &SourceLocation,
         Remarks { label, facts, sent_at, shows_rest, other_lines }: Remarks,
     ) -> Vec<Excerpt> {
         // For each function from the innermost, the most lines with which it counts as a helper.
@@ -165,9 +165,9 @@ impl StoredBug {
         // The call that starts the program tells nothing.
         let callers = place.callers.iter().filter(|caller| caller.function.as_deref() != Some("<module>"));
         let frames = Vec::from_iter([place].into_iter().chain(callers));
-        let source = |frame: &Place| self.files.get(&frame.file).map(|text| Source::new(text));
+        let source = |frame: &SourceLocation| self.files.get(&frame.file).map(|text| Source::new(text));
         // Go calls a closure in `stand` "stand.func1". A closure's caller often has the conditions.
-        let is_helper = |&(frame, longest): &(&&Place, usize)| {
+        let is_helper = |&(frame, longest): &(&&SourceLocation, usize)| {
             frame.function.as_ref().is_some_and(|name| name.contains(".func"))
                 || source(frame).is_some_and(|source| source.is_in_helper(frame.line as usize, longest))
         };
@@ -180,7 +180,7 @@ impl StoredBug {
             let called = frames[..nth].last().and_then(|inner| inner.function.as_ref());
             Excerpt {
                 intro: None,
-                place: Place { callers, ..frame.clone() },
+                place: SourceLocation { callers, ..frame.clone() },
                 lines: source(frame)
                     .map(|source| source.excerpt(frame.line as usize, shows_rest, others))
                     .unwrap_or_default(),

@@ -1,7 +1,7 @@
 //! The sentences about a cluster that makes no progress: stalls, storms, forgotten work and deadlocks.
 
 use crate::guest::engine::message::Names;
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::traffic::Busiest;
 use crate::guest::rules::departure::Misstatement;
 use crate::guest::rules::finding::{Hold, Holder};
@@ -349,7 +349,7 @@ fn last_handling(Handling { at, variable, is_removal, place }: &Handling) -> Str
 /// Follows the sentence of the deadlock, so it begins with a space. Empty without a holder.
 #[rustfmt::skip]
 pub fn who_holds(waiter: &str, holds: &[Hold]) -> String {
-    let at = |place: &Place| format!("{}:{}", place.file, place.line);
+    let at = |place: &SourceLocation| format!("{}:{}", place.file, place.line);
     let told = |Hold { lock, is_read, taken_at, holder }: &Hold| {
         let function = taken_at.function.as_ref().map_or_else(String::new, |function| format!(" in {function}"));
         let now = match holder {

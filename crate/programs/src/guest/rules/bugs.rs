@@ -1,9 +1,11 @@
 //! Sorts the findings of one run into bugs. After one broken rule, correct code breaks others, so a later finding is only a
 //! bug of its own if no earlier one can explain it. For a stall or a failure, the run has to show the connection.
 
+use std::rc::Rc;
+
 use serde::{Deserialize, Serialize};
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 
 use super::description::Part;
 use super::finding::{Finding, Kind};
@@ -118,7 +120,7 @@ pub struct Bug {
     /// The later findings that this one can explain.
     pub followers: Vec<Finding>,
     /// The line that had changed a log in a way that we could not follow, if a damaged log can explain this bug.
-    pub log_lost_at: Line,
+    pub log_lost_at: Option<Rc<SourceLocation>>,
 }
 
 impl Bug {

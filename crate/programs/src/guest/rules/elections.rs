@@ -3,8 +3,9 @@
 //! A thread may send long after it has read the variables, so the term that counts is the one in the observation.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::observation::{Claim, Observation};
 use crate::guest::observe::sight::Need;
 use crate::guest::observe::state::LogEnd;
@@ -16,10 +17,10 @@ use super::transition::Transition;
 pub struct Vote {
     pub candidate: NodeId,
     /// The line that gave the vote.
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
     /// Whether the variable was cleared again in the same term, and by which line.
     was_cleared: bool,
-    cleared: Line,
+    cleared: Option<Rc<SourceLocation>>,
     /// The last of the replica's processes that has known the vote.
     incarnation: u32,
 }
@@ -39,7 +40,7 @@ pub struct Elections {
     voters: BTreeMap<(NodeId, i64), NodeSet>,
     ends: BTreeMap<(NodeId, i64), LogEnds>,
     /// The line that has cleared a candidate's vote for itself within the term.
-    cleared_own: BTreeMap<(NodeId, i64), Line>,
+    cleared_own: BTreeMap<(NodeId, i64), Option<Rc<SourceLocation>>>,
     has_stood: NodeSet,
     leaders: BTreeMap<i64, NodeId>,
     /// The first replica that has seemed to lead each term, for each type of message.
@@ -127,8 +128,8 @@ impl Elections {
         step: &Transition<'_>,
         term: i64,
         candidate: NodeId,
-        place: &Line,
-        wrong_last_term: &Line,
+        place: &Option<Rc<SourceLocation>>,
+        wrong_last_term: &Option<Rc<SourceLocation>>,
     ) -> Option<Finding> {
         let (voter, leader) = (step.replica, self.leaders.get(&term).copied());
         // A vote for the replica that has already won cannot elect a second leader.
@@ -180,7 +181,7 @@ impl Elections {
         step: &Transition<'_>,
         term: i64,
         claim: &Claim,
-        place: &Line,
+        place: &Option<Rc<SourceLocation>>,
     ) -> Option<Finding> {
         let (replica, others) = (step.replica, self.others(step.replica, term));
         let tally = step.voters.tally(others.with(NodeSet::only(replica)));
@@ -216,7 +217,7 @@ impl Elections {
         step: &Transition<'_>,
         term: i64,
         claim: &Claim,
-        place: &Line,
+        place: &Option<Rc<SourceLocation>>,
     ) -> Option<Finding> {
         // A former leader may still name itself in a response whose name looks like a request's. So a guess only counts
         // against a guess from the same type of message.
@@ -230,7 +231,7 @@ impl Elections {
     }
 
     /// The line that sent the entries which a follower is handling, if their sender does not lead their term.
-    pub(super) fn false_leader(&self, step: &Transition<'_>) -> Line {
+    pub(super) fn false_leader(&self, step: &Transition<'_>) -> Option<Rc<SourceLocation>> {
         let knows_leaders = step.sight.has(Need::Leaders) && !step.after.leads;
         step.observations.iter().filter(|_| knows_leaders).find_map(|observation| match observation {
             Observation::HandlesEntries { sender, term, place } if self.leaders.get(term) != Some(sender) => {
@@ -243,7 +244,7 @@ impl Elections {
 
 /// If a replica has the role of leader in `term` only because it never gave that role up: the term that it really led, and
 /// the line that raised its term.
-fn kept_role(step: &Transition<'_>, term: i64) -> Option<(i64, Line)> {
+fn kept_role(step: &Transition<'_>, term: i64) -> Option<(i64, Option<Rc<SourceLocation>>)> {
     if let Some(from) = step.before.term.filter(|&from| step.before.leads && from < term) {
         return Some((from, step.lines.term.clone()));
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::guest::engine::process::{Cause, Failure, Line, Place};
+use crate::guest::engine::process::{Cause, Failure, SourceLocation};
 use crate::guest::observe::variables::Meaning;
 use crate::raft::{Micros, NodeId};
 use crate::sim::Address;
@@ -17,7 +17,7 @@ pub struct Finding {
     pub at: Micros,
     /// None if the finding is the whole cluster's.
     pub process: Option<Address>,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
     pub earlier: Option<Earlier>,
     /// The number of voters that a count in `kind` is out of; none for all replicas.
     pub among: Option<usize>,
@@ -30,7 +30,7 @@ pub struct Finding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Earlier {
     pub what: Explanation,
-    pub place: Rc<Place>,
+    pub place: Rc<SourceLocation>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -138,7 +138,12 @@ impl Explanation {
 }
 
 impl Finding {
-    pub fn new(at: Micros, process: impl Into<Address>, kind: Kind, place: Line) -> Self {
+    pub fn new(
+        at: Micros,
+        process: impl Into<Address>,
+        kind: Kind,
+        place: Option<Rc<SourceLocation>>,
+    ) -> Self {
         Self { at, process: Some(process.into()), place, earlier: None, among: None, damage: None, kind }
     }
 
@@ -151,7 +156,7 @@ impl Finding {
     }
 
     /// Adds an earlier line, unless the finding has one.
-    pub fn after(self, what: Explanation, place: Line) -> Self {
+    pub fn after(self, what: Explanation, place: Option<Rc<SourceLocation>>) -> Self {
         let earlier = place.map(|place| Earlier { what, place });
         Self { earlier: self.earlier.or(earlier), ..self }
     }

@@ -4,8 +4,9 @@
 //! whatever its term.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::observation::{Acceptance, Claim, Observation, Receipt, ReplyField};
 use crate::guest::observe::sight::Need;
 use crate::raft::NodeId;
@@ -46,7 +47,7 @@ impl Reply {
 pub struct Unheld {
     pub term: i64,
     pub entry: usize,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 #[derive(Default)]

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::guest::engine::message::Request;
-use crate::guest::engine::process::{Cause, Place};
+use crate::guest::engine::process::{Cause, SourceLocation};
 use crate::guest::engine::traffic::Busiest;
 use crate::guest::observe::state::LogEnd;
 use crate::raft::{Micros, NodeId};
@@ -26,7 +26,7 @@ use super::stalls::{LateApply, StallCause};
 pub struct Goroutine {
     /// What the goroutine waits for, in Go's words.
     pub state: String,
-    pub place: Place,
+    pub place: SourceLocation,
 }
 
 /// A lock that is still held.
@@ -34,7 +34,7 @@ pub struct Goroutine {
 pub struct Hold {
     pub lock: String,
     pub is_read: bool,
-    pub taken_at: Rc<Place>,
+    pub taken_at: Rc<SourceLocation>,
     pub holder: Holder,
 }
 
@@ -42,9 +42,9 @@ pub struct Hold {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Holder {
     HasReturned,
-    LocksAgain(Place),
+    LocksAgain(SourceLocation),
     /// With the name of the other lock.
-    Locks(String, Place),
+    Locks(String, SourceLocation),
     Waits(Goroutine),
     Unknown,
 }

@@ -5,8 +5,9 @@
 
 use std::collections::BTreeMap;
 use std::mem::discriminant;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::observation::{Observation, SentReply, SentRequest, Tracked};
 use crate::guest::observe::sight::Need;
@@ -98,7 +99,7 @@ impl Leads {
         }
     }
 
-    fn add(&mut self, step: &Transition<'_>, departure: Departure, place: &Line) {
+    fn add(&mut self, step: &Transition<'_>, departure: Departure, place: &Option<Rc<SourceLocation>>) {
         let is_known = self.firsts.iter().any(
             |first| matches!(&first.kind, Kind::Lead(known) if discriminant(known) == discriminant(&departure)),
         );

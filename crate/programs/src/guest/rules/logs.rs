@@ -4,8 +4,9 @@
 //! here, and from 1 in findings.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::observation::Observation;
 use crate::guest::observe::state::{Entry, common_prefix};
 use crate::raft::{NodeId, NodeSet};
@@ -32,7 +33,7 @@ pub struct Logs {
     led: BTreeMap<i64, Led>,
     committed: Vec<Committed>,
     /// The line that has last set each replica's commit index past the end of its log.
-    commits_past_log: BTreeMap<NodeId, Line>,
+    commits_past_log: BTreeMap<NodeId, Option<Rc<SourceLocation>>>,
 }
 
 impl Logs {
@@ -60,7 +61,7 @@ impl Logs {
         self.led.last_key_value().map_or(&[], |(_, led)| &led.log)
     }
 
-    pub(super) fn commit_past_log(&self, replica: NodeId) -> Line {
+    pub(super) fn commit_past_log(&self, replica: NodeId) -> Option<Rc<SourceLocation>> {
         self.commits_past_log.get(&replica).cloned().flatten()
     }
 
@@ -143,7 +144,11 @@ impl Logs {
     }
 
     /// The line that made an entry count as committed, and the earlier line that had prepared that, if there is one.
-    fn lines_of_commit(&self, step: &Transition<'_>, index: usize) -> (Line, Line) {
+    fn lines_of_commit(
+        &self,
+        step: &Transition<'_>,
+        index: usize,
+    ) -> (Option<Rc<SourceLocation>>, Option<Rc<SourceLocation>>) {
         if index < step.before.commit {
             (step.lines.of_entry(index), self.commit_past_log(step.replica))
         } else {

@@ -4,8 +4,9 @@
 //! it when a call fails, and by Figure 2 even lowers it below matchIndex when rejections arrive late.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::observation::{Observation, SentRequest, Tracked};
 use crate::guest::observe::sight::Need;
@@ -47,7 +48,7 @@ pub struct NextIndexes {
     raises: BTreeMap<(String, u32), Raises>,
 }
 
-fn key_of(place: &Place) -> (String, u32) {
+fn key_of(place: &SourceLocation) -> (String, u32) {
     (place.file.clone(), place.line)
 }
 
@@ -59,13 +60,17 @@ impl NextIndexes {
 
     /// Whether this line usually follows what was sent. A line that pipelines can seem to skip entries now and then, since
     /// a heartbeat may overtake the goroutine that sends them.
-    pub fn follows_replies(&self, place: &Line) -> bool {
+    pub fn follows_replies(&self, place: &Option<Rc<SourceLocation>>) -> bool {
         let raises = place.as_ref().and_then(|place| self.raises.get(&key_of(place)));
         raises
             .is_some_and(|raises| raises.within_sent > raises.skipping && raises.skipping > raises.pipelined)
     }
 
-    pub fn check(&mut self, step: &Transition<'_>, observation: &Observation) -> Option<(Departure, Line)> {
+    pub fn check(
+        &mut self,
+        step: &Transition<'_>,
+        observation: &Observation,
+    ) -> Option<(Departure, Option<Rc<SourceLocation>>)> {
         match *observation {
             Observation::Requests(ref request) => self.check_request(step, request),
             Observation::Tracks(ref tracked) => {
@@ -90,11 +95,15 @@ impl NextIndexes {
         (step.after.leads && step.after.term == Some(link.term)).then_some(link)
     }
 
-    fn raises_at(&mut self, place: &Line) -> Option<&mut Raises> {
+    fn raises_at(&mut self, place: &Option<Rc<SourceLocation>>) -> Option<&mut Raises> {
         Some(self.raises.entry(key_of(place.as_ref()?)).or_default())
     }
 
-    fn check_request(&mut self, step: &Transition<'_>, request: &SentRequest) -> Option<(Departure, Line)> {
+    fn check_request(
+        &mut self,
+        step: &Transition<'_>,
+        request: &SentRequest,
+    ) -> Option<(Departure, Option<Rc<SourceLocation>>)> {
         let is_as_leader = step.after.leads && request.term == step.after.term;
         let replicates = matches!(request.kind, RpcKind::AppendEntries | RpcKind::InstallSnapshot);
         let term = request.term.filter(|_| is_as_leader && replicates)?;

@@ -4,8 +4,9 @@
 //! finding that another rule has made.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::observation::{Observation, Tracked};
 use crate::guest::observe::sight::Need;
 use crate::guest::observe::state::State;
@@ -38,7 +39,7 @@ pub struct Beliefs {
     /// Each matchIndex, with the term in which it was set.
     matches: BTreeMap<NodeId, (Tracked, Option<i64>)>,
     /// The line that has last made the process a leader.
-    elected_at: Line,
+    elected_at: Option<Rc<SourceLocation>>,
     /// Each nextIndex that is outside the log, with the line that first put it there.
     bad_nexts: BTreeMap<NodeId, Tracked>,
     has_led: bool,
@@ -92,7 +93,11 @@ impl Beliefs {
     }
 
     /// Why a leader has counted a majority for this entry. None if it has counted wrongly, which its own line shows.
-    fn false_copy(&self, leader: &Suspect<'_>, entry: usize) -> Option<(Explanation, Line)> {
+    fn false_copy(
+        &self,
+        leader: &Suspect<'_>,
+        entry: usize,
+    ) -> Option<(Explanation, Option<Rc<SourceLocation>>)> {
         let index = entry.checked_sub(1)?;
         let holders = leader.logs.held_by(index, *leader.state.log.get(index)?);
         let origin = |follower: NodeId| {

@@ -1,8 +1,9 @@
 //! The rules of what a Raft hands to its application in a `Ready`, and of `ReadIndex` (dissertation §6.4).
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::observation::Observation;
 use crate::guest::observe::ready::Handed;
 
@@ -22,7 +23,11 @@ impl Readies {
         self.reads.entry(context.into()).or_insert(self.most_applied);
     }
 
-    pub(super) fn check(&mut self, step: &Transition<'_>, services: &mut Services) -> Vec<(ReadyBug, Line)> {
+    pub(super) fn check(
+        &mut self,
+        step: &Transition<'_>,
+        services: &mut Services,
+    ) -> Vec<(ReadyBug, Option<Rc<SourceLocation>>)> {
         let take = |one: &Observation| match one {
             Observation::Hands(handed) => self.take(step, handed, services),
             _ => None,
@@ -35,7 +40,7 @@ impl Readies {
         step: &Transition<'_>,
         handed: &Handed,
         services: &mut Services,
-    ) -> Option<(ReadyBug, Line)> {
+    ) -> Option<(ReadyBug, Option<Rc<SourceLocation>>)> {
         let (applied, state) = (services.applied_by(step.replica), step.after);
         let application = &mut services.of_replicas[step.replica.index()];
         let (bug, place) = match *handed {

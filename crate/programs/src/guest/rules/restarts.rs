@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::observation::Observation;
 use crate::guest::observe::sight::Need;
 use crate::guest::observe::state::{Entry, State, common_prefix};
@@ -17,27 +17,27 @@ use super::transition::Transition;
 #[derive(Default)]
 pub struct Promises {
     term: Option<i64>,
-    term_line: Line,
+    term_line: Option<Rc<SourceLocation>>,
     /// Whether the variable still held the vote of that term. A replica may clear a vote if no second one follows.
     has_vote: bool,
     /// The entries that the replica has acknowledged. A leader may send an entry before it is on its own disk
     /// (dissertation §10.2.1), so its own are not among them.
     entries: Vec<Entry>,
-    entry_lines: Vec<Line>,
+    entry_lines: Vec<Option<Rc<SourceLocation>>>,
     /// The lines that last wrote the term and each entry, promised or not.
-    term_set_at: Line,
-    entries_set_at: Vec<Line>,
+    term_set_at: Option<Rc<SourceLocation>>,
+    entries_set_at: Vec<Option<Rc<SourceLocation>>>,
     /// Whether a save has followed the last change of term, vote and log.
     is_saved: bool,
     /// What the first process assigned while it started with an empty disk, and what the latest process assigned.
-    first_start: Option<Vec<(Meaning, Rc<Place>)>>,
-    last_start: Vec<(Meaning, Rc<Place>)>,
+    first_start: Option<Vec<(Meaning, Rc<SourceLocation>)>>,
+    last_start: Vec<(Meaning, Rc<SourceLocation>)>,
     /// From a crash until the next process has loaded its state.
     is_loading: bool,
     /// The lines that wrote the entries which the replica had committed when it last crashed as leader.
-    committed_at_crash: Vec<Line>,
+    committed_at_crash: Vec<Option<Rc<SourceLocation>>>,
     /// Those of them that a restart has lost, by their index from 1. That is safe if a majority of the others has them.
-    pub lost_own_entries: BTreeMap<usize, Line>,
+    pub lost_own_entries: BTreeMap<usize, Option<Rc<SourceLocation>>>,
 }
 
 impl Promises {

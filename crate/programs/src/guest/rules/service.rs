@@ -2,8 +2,9 @@
 //! none of the program's variables.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::observation::Observation;
 use crate::raft::NodeId;
 
@@ -21,7 +22,7 @@ pub struct Service {
     /// The service ignores commands up to this index: a dummy entry, or those that a snapshot has covered.
     skips_up_to: i64,
     /// The line that sent a snapshot, if no command has followed it yet.
-    installed_at: Line,
+    installed_at: Option<Rc<SourceLocation>>,
     /// A save that has dropped the snapshot. A second save may bring it back before the process can crash.
     dropped: Option<Finding>,
 }
@@ -53,7 +54,7 @@ struct UnsavedSnapshot {
     replica: NodeId,
     index: i64,
     on_disk: i64,
-    place: Line,
+    place: Option<Rc<SourceLocation>>,
 }
 
 impl UnsavedSnapshot {
@@ -129,7 +130,13 @@ impl Services {
         }
     }
 
-    fn wrong_snapshot(&self, step: &Transition<'_>, index: i64, holds: i64, place: &Line) -> Finding {
+    fn wrong_snapshot(
+        &self,
+        step: &Transition<'_>,
+        index: i64,
+        holds: i64,
+        place: &Option<Rc<SourceLocation>>,
+    ) -> Finding {
         let found = step.finding(Kind::WrongSnapshot { index, holds }, place.clone());
         // The replica with the wrong pair of index and bytes may have become leader, and have sent that pair on.
         let fitting = self.unsaved.iter().filter(|one| (one.index, one.on_disk) == (index, holds));
@@ -139,7 +146,13 @@ impl Services {
         }
     }
 
-    fn apply(&mut self, step: &Transition<'_>, index: i64, command: &str, place: &Line) -> Option<Finding> {
+    fn apply(
+        &mut self,
+        step: &Transition<'_>,
+        index: i64,
+        command: &str,
+        place: &Option<Rc<SourceLocation>>,
+    ) -> Option<Finding> {
         let service = &mut self.of_replicas[step.replica.index()];
         let installed_at = service.installed_at.take();
         let is_first = !std::mem::replace(&mut service.has_applied, true);

@@ -2,8 +2,9 @@
 //! denial in between, and without one.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::observation::{Observation, SentReply, SentRequest};
 use crate::raft::{Micros, NodeId};
@@ -23,7 +24,7 @@ struct Timer {
     /// When Figure 2 last let the replica reset it. None while that is not known.
     reset: Option<Micros>,
     /// The last vote that it has denied since then.
-    denial: Option<(Micros, Line)>,
+    denial: Option<(Micros, Option<Rc<SourceLocation>>)>,
     stood_in: Option<i64>,
 }
 
@@ -32,7 +33,7 @@ struct WaitWithDenial {
     length: Micros,
     denied_at: Micros,
     since_denial: Micros,
-    place: Line,
+    place: Option<Rc<SourceLocation>>,
 }
 
 #[derive(Default)]

@@ -1,6 +1,8 @@
 //! What each rule gets to see.
 
-use crate::guest::engine::process::Line;
+use std::rc::Rc;
+
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::observation::Observation;
 use crate::guest::observe::sight::Sight;
 use crate::guest::observe::state::{Lines, State};
@@ -39,12 +41,12 @@ impl Transition<'_> {
         self.after.leads && !(self.before.leads && self.before.term == self.after.term)
     }
 
-    pub fn finding(&self, kind: Kind, place: Line) -> Finding {
+    pub fn finding(&self, kind: Kind, place: Option<Rc<SourceLocation>>) -> Finding {
         Finding::new(self.at, self.replica, kind, place)
     }
 
     /// A finding whose count is that of the tally.
-    pub fn counted(&self, tally: Tally, kind: Kind, place: Line) -> Finding {
+    pub fn counted(&self, tally: Tally, kind: Kind, place: Option<Rc<SourceLocation>>) -> Finding {
         Finding { among: Some(tally.among), ..self.finding(kind, place) }
     }
 }

@@ -11,7 +11,7 @@ use crate::guest::engine::client_action::ClientAction;
 use crate::guest::engine::message::{Answer, Message};
 use crate::guest::engine::network::Flight;
 use crate::guest::engine::playback::DropReason;
-use crate::guest::engine::process::{Line, Output};
+use crate::guest::engine::process::{Output, SourceLocation};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Json, written};
 use crate::sim::{self, Address};
@@ -151,7 +151,7 @@ pub trait Adapter: Any {
     }
 
     /// The line that the diagnosis of a stall names for a message.
-    fn line_of(&self, message: &Message) -> Line {
+    fn line_of(&self, message: &Message) -> Option<Rc<SourceLocation>> {
         message.place.clone()
     }
 

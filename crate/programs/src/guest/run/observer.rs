@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::guest::engine::message::{Answer, Content, Datagram, Message, Names};
 use crate::guest::engine::playback::{DropReason, ProgramEvent};
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::tracer::Tracer;
 use crate::guest::observe::activity::Activity;
 use crate::guest::observe::journal::Happening;
@@ -110,7 +110,7 @@ impl Observer {
         }
     }
 
-    pub fn printed(&mut self, at: Micros, process: Address, text: String, place: Option<Place>) {
+    pub fn printed(&mut self, at: Micros, process: Address, text: String, place: Option<SourceLocation>) {
         let member = |names: &Names| Some(names.of(process).into());
         self.tracer.record(|names| ProgramEvent::Note {
             at: at.0,

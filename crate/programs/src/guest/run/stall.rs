@@ -1,7 +1,9 @@
 //! Diagnoses a stall from what an observer has seen. Every protocol calls this, and so does a recorded `go test`.
 
+use std::rc::Rc;
+
 use crate::guest::engine::message::Message;
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::activity::TimerReset;
 use crate::guest::rules::stalls::stuck::{LateCommands, Stall};
 use crate::guest::rules::stalls::{Diagnosis, Window};
@@ -21,7 +23,7 @@ pub struct StallFacts<'a> {
     /// When replicas have reset their election timers, if the protocol sees that.
     pub resets: &'a [TimerReset],
     /// The line that a report names for a message.
-    pub line_of: fn(&Message) -> Line,
+    pub line_of: fn(&Message) -> Option<Rc<SourceLocation>>,
 }
 
 /// The part of a run that is examined. Nothing may have disturbed the cluster in it.
@@ -44,7 +46,7 @@ pub enum Needs {
 }
 
 /// The line that sent a message.
-pub fn sending_line(message: &Message) -> Line {
+pub fn sending_line(message: &Message) -> Option<Rc<SourceLocation>> {
     message.place.clone()
 }
 

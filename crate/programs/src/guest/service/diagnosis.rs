@@ -1,8 +1,10 @@
 //! One finding about a service, before it is joined with the source.
 
+use std::rc::Rc;
+
 use serde::Serialize;
 
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::evidence::EventKind;
 use crate::guest::rules::finding::Explanation;
 use crate::guest::rules::key_value::{Hint, Layer, Wrong};
@@ -37,14 +39,14 @@ pub struct Blame {
     pub wrong: Wrong,
     pub who: Address,
     pub layer: Layer,
-    pub place: Line,
-    pub earlier: Option<(Explanation, Line)>,
+    pub place: Option<Rc<SourceLocation>>,
+    pub earlier: Option<(Explanation, Option<Rc<SourceLocation>>)>,
     pub hints: Vec<Hint>,
 }
 
 impl Blame {
     /// The layer is the clerk's if `who` is one.
-    pub fn new(wrong: Wrong, who: impl Into<Address>, place: Line) -> Self {
+    pub fn new(wrong: Wrong, who: impl Into<Address>, place: Option<Rc<SourceLocation>>) -> Self {
         let who = who.into();
         let layer = if matches!(who, Address::Client(_)) { Layer::Clerk } else { Layer::Service };
         Self { wrong, who, layer, place, earlier: None, hints: Vec::new() }
@@ -54,7 +56,7 @@ impl Blame {
         Self { layer, ..self }
     }
 
-    pub fn after(self, what: Explanation, place: Line) -> Self {
+    pub fn after(self, what: Explanation, place: Option<Rc<SourceLocation>>) -> Self {
         Self { earlier: Some((what, place)), ..self }
     }
 }
@@ -72,7 +74,7 @@ pub struct Diagnosis {
     /// What the code has to do. It assumes that Raft is correct.
     pub advice: &'static str,
     /// The lines to read, each with what it did.
-    pub lines: Vec<(String, Place)>,
+    pub lines: Vec<(String, SourceLocation)>,
     pub facts: Vec<String>,
     pub story: Story,
     /// Where the page opens.
@@ -101,14 +103,14 @@ impl Diagnosis {
         Self { layer: Some(blame.layer), blame: Some(blame), ..self }
     }
 
-    pub fn add_line(&mut self, label: impl Into<String>, place: Option<&Place>) {
-        let is_new = |place: &&Place| !self.lines.iter().any(|(_, shown)| shown == *place);
+    pub fn add_line(&mut self, label: impl Into<String>, place: Option<&SourceLocation>) {
+        let is_new = |place: &&SourceLocation| !self.lines.iter().any(|(_, shown)| shown == *place);
         if let Some(place) = place.filter(is_new) {
             self.lines.push((label.into(), place.clone()));
         }
     }
 
-    pub fn with_line(mut self, label: impl Into<String>, place: Option<&Place>) -> Self {
+    pub fn with_line(mut self, label: impl Into<String>, place: Option<&SourceLocation>) -> Self {
         self.add_line(label, place);
         self
     }

@@ -3,7 +3,7 @@
 
 use serde::Deserialize;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::scenario::Json;
 
 #[derive(Deserialize)]
@@ -13,7 +13,7 @@ pub enum ServiceEvent {
     Completed {
         operation: u64,
         results: Vec<Json>,
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     ForeignWrite {
         key: String,
@@ -23,18 +23,18 @@ pub enum ServiceEvent {
         call: u64,
         index: i64,
         command: String,
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     Stored(Stored),
     Shard {
         keys: Vec<String>,
     },
     Installs {
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     Snapshot {
         index: i64,
-        place: Option<Place>,
+        place: Option<SourceLocation>,
     },
     State {
         text: String,
@@ -71,7 +71,7 @@ pub struct Stored {
     /// Whether the field holds the key several times, with different values.
     #[serde(default)]
     pub has_copies: bool,
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
 }
 
 /// A goroutine at the moment of the failure.
@@ -92,8 +92,8 @@ pub struct Wait {
     pub has_unread: Option<bool>,
     /// If it waits for a lock, the goroutine that holds the lock and the line that took it.
     pub holder: Option<u64>,
-    pub taken_at: Option<Place>,
-    pub place: Option<Place>,
+    pub taken_at: Option<SourceLocation>,
+    pub place: Option<SourceLocation>,
 }
 
 /// An RPC to the service above Raft.
@@ -111,7 +111,7 @@ pub struct ServiceRequest {
     /// The keys whose data it carries.
     #[serde(default)]
     pub keys: Vec<String>,
-    pub line: Option<Place>,
+    pub line: Option<SourceLocation>,
 }
 
 /// The size and the items of a map in a service, as texts. A large one has no items.

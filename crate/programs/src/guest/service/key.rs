@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::guest::engine::client_action::Verb;
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 
 use super::answer::{self, Access};
 use super::events::Stored;
@@ -23,7 +23,7 @@ pub struct Change<'a> {
     pub after: Option<Rc<str>>,
     /// The last message on `applyCh`. None while the server starts.
     pub delivery: Option<&'a Delivery>,
-    pub place: Option<&'a Place>,
+    pub place: Option<&'a SourceLocation>,
 }
 
 impl Change<'_> {
@@ -70,7 +70,7 @@ pub struct Departure<'a> {
     pub when: When,
     pub group: u32,
     pub rpc: &'a Rpc,
-    pub place: Option<&'a Place>,
+    pub place: Option<&'a SourceLocation>,
 }
 
 /// A command with the key's data, on the first server that received it.

@@ -1,10 +1,11 @@
 //! Puts the operations on one key into the form that the checker of linearizability takes.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use crate::check::linearizability::{self as lin, BUDGET, Call, HistoryVerdict, Model, Outcome};
 use crate::guest::engine::client_action::Verb;
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::rules::key_value::ClerkOp;
 use crate::raft::Micros;
 
@@ -14,7 +15,7 @@ pub struct Returned {
     pub version: u64,
     /// Empty without versions.
     pub err: String,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 impl Returned {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::guest::engine::client_action::Verb;
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::evidence::EventKind;
 use crate::guest::report::key_value::{call, cut};
 use crate::guest::rules::key_value::ClerkOp;
@@ -113,9 +113,9 @@ pub struct Reply {
     /// `Unknown` until [`super::replies::decode`] has run.
     pub outcome: Outcome,
     /// The line that chose the error or last changed the reply, or else the handler's first line.
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
     /// The case that the handler took in its last `select`, if the run shows that.
-    pub selected: Option<Place>,
+    pub selected: Option<SourceLocation>,
     /// Whether the server is known not to have called `Start` at all since the request arrived.
     pub is_without_start: bool,
     /// The keys whose data it carries.
@@ -123,7 +123,7 @@ pub struct Reply {
 }
 
 impl Reply {
-    pub fn new(when: When, body: Json, place: Option<Place>) -> Self {
+    pub fn new(when: When, body: Json, place: Option<SourceLocation>) -> Self {
         Self {
             when,
             error: names::error_in(&body),
@@ -143,7 +143,7 @@ pub struct Proposal {
     pub server: u32,
     pub index: i64,
     pub command: Rc<str>,
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
 }
 
 /// A message on `applyCh`.
@@ -156,7 +156,7 @@ pub struct Delivery {
     /// The keys whose data the command carries.
     pub keys: Vec<String>,
     /// The line that sent a snapshot, or the first one that handled a shard's data.
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
 }
 
 /// One instance of a server, from its start to its crash.
@@ -208,7 +208,7 @@ pub struct ServiceLog {
     pub foreign_keys: BTreeSet<String>,
     pub waits: Vec<(Option<u32>, Wait)>,
     /// The service's line that calls `Snapshot`.
-    pub snapshot_place: Option<Place>,
+    pub snapshot_place: Option<SourceLocation>,
     /// Whether a Raft has saved a snapshot, whichever method the service has called for that.
     pub has_saved_snapshot: bool,
     pub now: When,

@@ -1,6 +1,6 @@
 /** What kind of failure a run has, and its lines in the student's code. */
 import type { TestFailure } from '../../../engine/pkg/raft_playground.js';
-import type { Place } from '../../../engine/playback/events';
+import type { SourceLocation } from '../../../engine/playback/events';
 import type { Frame, TestRun } from '../engine/types';
 
 /** The name under which a path appears in places, if it is one of the student's files. */
@@ -64,7 +64,7 @@ const framesIn = (stack: string): Frame[] =>
     line: Number(line),
   }));
 
-function placeOf(frames: readonly Frame[], nameOf: NameOf): Place | undefined {
+function placeOf(frames: readonly Frame[], nameOf: NameOf): SourceLocation | undefined {
   const [first, ...callers] = frames.flatMap((frame) => {
     const file = nameOf(frame.file);
     // "6.5840/raft1.(*Raft).ticker.func1" becomes "ticker.func1".

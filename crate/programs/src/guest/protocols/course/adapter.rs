@@ -7,7 +7,7 @@ use crate::course::{Exam, ExamOutput, TestFile};
 use crate::grader::{Participants, WireAddress};
 use crate::guest::engine::message::{Answer, Content, Message, Names, Request};
 use crate::guest::engine::playback::ShownState;
-use crate::guest::engine::process::{Line, Output};
+use crate::guest::engine::process::{Output, SourceLocation};
 use crate::guest::engine::rpc::{Rpc, RpcKind};
 use crate::guest::observe::naming::deciding_line;
 use crate::guest::observe::observation::{Claim, Observation};
@@ -340,7 +340,7 @@ impl Adapter for CourseAdapter {
     }
 
     /// Most programs send through a helper, whose line would say little.
-    fn line_of(&self, message: &Message) -> Line {
+    fn line_of(&self, message: &Message) -> Option<Rc<SourceLocation>> {
         deciding_line(message)
     }
 

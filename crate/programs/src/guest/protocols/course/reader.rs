@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::guest::engine::message::Names;
-use crate::guest::engine::process::{Key, Place, VariableChange};
+use crate::guest::engine::process::{Key, SourceLocation, VariableChange};
 use crate::guest::observe::observation::Tracked;
 use crate::guest::observe::state::{Entry, LineAt, Lines, State};
 use crate::guest::observe::variables::{Meaning, PeerIndex};
@@ -64,7 +64,7 @@ impl Reader {
     pub fn take(
         &mut self,
         change: &VariableChange,
-        place: Option<&Place>,
+        place: Option<&SourceLocation>,
         lines: &mut Lines,
         Context { own, layout, values, names }: Context<'_>,
     ) {
@@ -98,7 +98,7 @@ impl Reader {
     pub fn take_peer_indexes(
         &mut self,
         change: &VariableChange,
-        place: Option<&Place>,
+        place: Option<&SourceLocation>,
         context: Context<'_>,
     ) {
         let Context { layout, names, .. } = context;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::guest::engine::message::{Message, Request};
-use crate::guest::engine::process::{Key, Output, Place, VariableChange};
+use crate::guest::engine::process::{Key, Output, SourceLocation, VariableChange};
 use crate::guest::observe::sight::{Need, Sight};
 use crate::guest::observe::variables::Meaning;
 use crate::guest::rules::finding::Finding;
@@ -96,7 +96,8 @@ impl Cluster {
         sent: &[Rc<Message>],
     ) {
         self.steps += 1;
-        let place = Place { file: String::new(), line: self.steps, function: None, callers: Vec::new() };
+        let place =
+            SourceLocation { file: String::new(), line: self.steps, function: None, callers: Vec::new() };
         let output = [Output::Variables { changes, place: Some(place) }];
         let step = Stepped {
             at: Micros::ZERO,
@@ -166,7 +167,7 @@ impl Cluster {
         let text = format!(
             r#"{{"src": "000{replica}", "dst": "0001", "leader": "000{replica}", "type": "{name}", "term": 1}}"#
         );
-        let place = Place { file: String::new(), line: 99, function: None, callers: Vec::new() };
+        let place = SourceLocation { file: String::new(), line: 99, function: None, callers: Vec::new() };
         Rc::new(Message { place: Some(place.into()), ..self.course.read(&text) })
     }
 

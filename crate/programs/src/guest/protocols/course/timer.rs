@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::guest::engine::process::{Output, Place};
+use crate::guest::engine::process::{Output, SourceLocation};
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::activity::TimerReset;
 use crate::guest::observe::naming::letters;
@@ -82,11 +82,11 @@ impl Timer {
     /// A function that several lines call is a helper such as `reset_timer`, so there the caller's line counts.
     pub fn resets_since(&self, from: Micros) -> Vec<TimerReset> {
         let decided = |reset: &TimerReset| {
-            let Place { file, line, callers, .. } = &*reset.place;
+            let SourceLocation { file, line, callers, .. } = &*reset.place;
             let is_helper = self.callers.get(&(file.clone(), *line)).is_some_and(|all| all.len() > 1);
             let caller = callers.split_first().filter(|_| is_helper);
-            let place =
-                caller.map(|(first, rest)| Rc::new(Place { callers: rest.to_vec(), ..first.clone() }));
+            let place = caller
+                .map(|(first, rest)| Rc::new(SourceLocation { callers: rest.to_vec(), ..first.clone() }));
             TimerReset { place: place.unwrap_or_else(|| Rc::clone(&reset.place)), ..reset.clone() }
         };
         self.resets.iter().filter(|reset| reset.at >= from).map(decided).collect()

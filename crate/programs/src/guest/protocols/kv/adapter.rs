@@ -10,7 +10,7 @@ use crate::guest::engine::client_action::ClientAction;
 use crate::guest::engine::message::{Message, Names};
 use crate::guest::engine::network::Flight;
 use crate::guest::engine::playback::{DropReason, ProgramEvent};
-use crate::guest::engine::process::{Key, Line, Place, VariableChange};
+use crate::guest::engine::process::{Key, SourceLocation, VariableChange};
 use crate::guest::engine::rpc::Rpc;
 use crate::guest::engine::traffic::STORM;
 use crate::guest::protocols::lab::{self, LabAdapter, PlaceId, Profile, Report, read_wire};
@@ -64,7 +64,7 @@ pub struct KvAdapter {
     pub speed: Option<Speed>,
     max_raft_state: Option<u32>,
     /// The places of the clerks' process.
-    places: BTreeMap<PlaceId, Rc<Place>>,
+    places: BTreeMap<PlaceId, Rc<SourceLocation>>,
     /// When each server has last called `Start`.
     last_start: BTreeMap<NodeId, Micros>,
     /// How far the playback has each service receive the log.
@@ -94,7 +94,14 @@ impl KvAdapter {
         }
     }
 
-    fn message(&self, name: String, call: CallId, to: Address, wire: &str, place: Line) -> Message {
+    fn message(
+        &self,
+        name: String,
+        call: CallId,
+        to: Address,
+        wire: &str,
+        place: Option<Rc<SourceLocation>>,
+    ) -> Message {
         let is_response = matches!(to, Address::Client(_));
         Message {
             rpc: Rpc { is_response, call: Some(call), ..Rpc::default() },
@@ -167,7 +174,8 @@ impl KvAdapter {
         match report {
             Report::Place { id, lines } => {
                 if let Some((first, callers)) = lines.split_first() {
-                    self.places.insert(id, Rc::new(Place { callers: callers.to_vec(), ..first.clone() }));
+                    self.places
+                        .insert(id, Rc::new(SourceLocation { callers: callers.to_vec(), ..first.clone() }));
                 }
             }
             Report::Spins { place } => {
@@ -257,7 +265,15 @@ impl KvAdapter {
     }
 
     /// A handler may leave `Start` to another goroutine. Its write then shows which request that is for.
-    fn started(&mut self, at: Micros, id: NodeId, call: CallId, index: i64, command: CommandId, place: Line) {
+    fn started(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        call: CallId,
+        index: i64,
+        command: CommandId,
+        place: Option<Rc<SourceLocation>>,
+    ) {
         self.servers.started(id, index, command);
         self.speed.iter_mut().for_each(|speed| speed.started(at, id, index, place.clone()));
 
@@ -298,8 +314,8 @@ impl KvAdapter {
 struct Response {
     call: CallId,
     text: String,
-    place: Line,
-    selected: Line,
+    place: Option<Rc<SourceLocation>>,
+    selected: Option<Rc<SourceLocation>>,
     wire: String,
 }
 

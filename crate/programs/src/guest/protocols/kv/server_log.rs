@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::service::events::{Stored, Wait};
 use crate::guest::service::log::{Delivery, Proposal, Server, ServiceLog};
 use crate::raft::{Micros, NodeId};
@@ -26,7 +26,13 @@ pub fn process(log: &mut ServiceLog, id: NodeId) -> Option<&mut Server> {
 }
 
 /// `command` is none for a snapshot.
-pub fn deliver(log: &mut ServiceLog, id: NodeId, index: i64, command: Option<&str>, place: Line) {
+pub fn deliver(
+    log: &mut ServiceLog,
+    id: NodeId,
+    index: i64,
+    command: Option<&str>,
+    place: Option<Rc<SourceLocation>>,
+) {
     let place = place.map(Rc::unwrap_or_clone);
     let delivery = Delivery { when: log.now, index, command: command.map(Rc::from), keys: Vec::new(), place };
     if let Some(server) = process(log, id) {
@@ -48,7 +54,7 @@ pub fn propose(
     call: Option<CallId>,
     index: i64,
     command: &str,
-    place: Line,
+    place: Option<Rc<SourceLocation>>,
 ) {
     let when = log.now;
     let Some(instance) = log.instance_of(id.0) else { return };
@@ -62,7 +68,7 @@ pub fn propose(
 }
 
 /// `text` is all that the server has for the key, which may include a version.
-pub fn store(log: &mut ServiceLog, id: NodeId, key: String, text: &str, place: Line) {
+pub fn store(log: &mut ServiceLog, id: NodeId, key: String, text: &str, place: Option<Rc<SourceLocation>>) {
     let Some(instance) = log.instance_of(id.0) else { return };
     let value = String::from_iter(values_in(text));
     let stored = Stored {

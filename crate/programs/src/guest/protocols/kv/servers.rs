@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::guest::engine::message::Message;
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::Command;
 use crate::guest::observe::observation::Observation;
 use crate::guest::protocols::lab::{Blocked, LabAdapter, PlaceId, Report};
@@ -33,7 +33,7 @@ struct Snapshot {
     by: NodeId,
     tables: Tables,
     has_values: bool,
-    place: Line,
+    place: Option<Rc<SourceLocation>>,
 }
 
 /// A snapshot that the service is restoring.
@@ -46,7 +46,7 @@ struct Restoring {
     is_old: bool,
     is_saved: bool,
     /// The last assignment in a function whose name says that it restores, or else the line where the snapshot is due.
-    place: Line,
+    place: Option<Rc<SourceLocation>>,
 }
 
 /// A snapshot that holds the store, but from which a server has restored nothing.
@@ -54,7 +54,7 @@ pub struct Unrestored {
     pub server: NodeId,
     /// The saved one after a restart, and not one from `applyCh`.
     pub is_saved: bool,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 /// A table that a server lacks after it has restored a snapshot, and the line that took that snapshot.
@@ -62,7 +62,7 @@ pub struct Forgotten {
     pub server: NodeId,
     pub field: String,
     pub is_store: bool,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 /// Where the goroutines of a server wait.
@@ -71,7 +71,7 @@ pub struct Waits {
     pub applier: u64,
     pub has_unread: bool,
     /// The state and the place of each goroutine, by its id.
-    pub goroutines: BTreeMap<u64, (String, Rc<Place>)>,
+    pub goroutines: BTreeMap<u64, (String, Rc<SourceLocation>)>,
     pub blocked: Option<Blocked>,
 }
 
@@ -102,7 +102,7 @@ pub struct Process {
     saved_index: i64,
     has_received: bool,
     /// A snapshot from `applyCh` that `CondInstallSnapshot` may still refuse.
-    offered: Option<(i64, Checksum, Line)>,
+    offered: Option<(i64, Checksum, Option<Rc<SourceLocation>>)>,
     restoring: Option<Restoring>,
 }
 
@@ -157,19 +157,22 @@ impl Servers {
         }
     }
 
-    pub fn line(&self, id: NodeId, place: PlaceId) -> Line {
+    pub fn line(&self, id: NodeId, place: PlaceId) -> Option<Rc<SourceLocation>> {
         self.raft.inspector.processes[id.index()].line(place)
     }
 
-    pub fn is_in_raft(&self, place: &Place) -> bool {
+    pub fn is_in_raft(&self, place: &SourceLocation) -> bool {
         place.file.rsplit_once('/').is_some_and(|(folder, _)| folder == self.raft_folder)
     }
 
     /// The service's line that has called into Raft.
-    pub fn calling_line(&self, id: NodeId, place: PlaceId) -> Line {
+    pub fn calling_line(&self, id: NodeId, place: PlaceId) -> Option<Rc<SourceLocation>> {
         let whole = self.line(id, place)?;
         let first = whole.callers.iter().position(|caller| !self.is_in_raft(caller))?;
-        Some(Rc::new(Place { callers: whole.callers[first + 1..].to_vec(), ..whole.callers[first].clone() }))
+        Some(Rc::new(SourceLocation {
+            callers: whole.callers[first + 1..].to_vec(),
+            ..whole.callers[first].clone()
+        }))
     }
 
     pub fn newest_index(&self) -> i64 {
@@ -185,7 +188,7 @@ impl Servers {
     }
 
     /// A line that has called `Snapshot`.
-    pub fn snapshot_line(&self) -> Line {
+    pub fn snapshot_line(&self) -> Option<Rc<SourceLocation>> {
         self.snapshots.values().find_map(|snapshot| snapshot.place.clone())
     }
 
@@ -247,8 +250,9 @@ impl Servers {
                         Some((one.id?, (one.goroutine.state.clone(), Rc::new(one.goroutine.place.clone()))))
                     });
                     waits.goroutines = each.collect();
-                    let places =
-                        Vec::from_iter(waits.goroutines.values().map(|(_, place)| Place::clone(place)));
+                    let places = Vec::from_iter(
+                        waits.goroutines.values().map(|(_, place)| SourceLocation::clone(place)),
+                    );
                     let of_raft = places.into_iter().filter(|place| self.is_in_raft(place)).collect();
                     observer.observe(at, id, vec![Observation::GoroutinesWait(of_raft)]);
                     return None;
@@ -517,7 +521,8 @@ impl Servers {
     }
 
     pub fn note_assignment(&mut self, id: NodeId, place: PlaceId) {
-        let restores = |line: &Rc<Place>| line.function.as_deref().is_some_and(names::restores_snapshot);
+        let restores =
+            |line: &Rc<SourceLocation>| line.function.as_deref().is_some_and(names::restores_snapshot);
         let line = self.line(id, place).filter(restores);
         if let Some(restoring) = self.processes[id.index()].restoring.as_mut().filter(|_| line.is_some()) {
             restoring.place = line;
@@ -525,7 +530,7 @@ impl Servers {
     }
 
     /// The line that has stored a value. None while the server restores a snapshot.
-    pub fn storing_line(&self, id: NodeId, place: PlaceId) -> Line {
+    pub fn storing_line(&self, id: NodeId, place: PlaceId) -> Option<Rc<SourceLocation>> {
         if self.processes[id.index()].restoring.is_some() { None } else { self.line(id, place) }
     }
 

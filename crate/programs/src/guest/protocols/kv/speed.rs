@@ -1,8 +1,10 @@
 //! Measures the limit of the lab's `TestSpeed`: one clerk's operations may take 33 ms each, a third of a heartbeat.
 
+use std::rc::Rc;
+
 use crate::guest::engine::action::Action;
 use crate::guest::engine::client_action::Verb;
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::guest::rules::key_value::Layer;
 use crate::guest::run::observer::Observer;
@@ -35,13 +37,13 @@ pub struct Speed {
     started: Option<(NodeId, i64, Micros)>,
     /// How long Raft has taken for the commands since the measuring began, in µs, and the last line that has started one.
     in_raft: u64,
-    start_line: Line,
+    start_line: Option<Rc<SourceLocation>>,
     pub measured: Option<Measured>,
     pub layer: Option<Layer>,
 }
 
 impl Speed {
-    pub fn started(&mut self, now: Micros, id: NodeId, index: i64, place: Line) {
+    pub fn started(&mut self, now: Micros, id: NodeId, index: i64, place: Option<Rc<SourceLocation>>) {
         (self.started, self.start_line) = (self.began.map(|_| (id, index, now)), place);
     }
 

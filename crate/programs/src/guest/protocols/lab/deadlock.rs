@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::rules::finding::{Explanation, Finding, Goroutine, Hold, Holder, Kind};
 use crate::raft::{Micros, NodeId};
 
@@ -19,7 +19,12 @@ impl Blocked {
         Self { goroutines, holds: Vec::new() }
     }
 
-    pub fn note_holds(&mut self, holds: &[Held], has_all_stacks: bool, line: impl Fn(PlaceId) -> Line) {
+    pub fn note_holds(
+        &mut self,
+        holds: &[Held],
+        has_all_stacks: bool,
+        line: impl Fn(PlaceId) -> Option<Rc<SourceLocation>>,
+    ) {
         let read = |held: &Held| {
             let waiting = self.goroutines.iter().find(|one| one.id == Some(held.goroutine));
             let holder = match waiting.map(|one| one.goroutine.clone()) {

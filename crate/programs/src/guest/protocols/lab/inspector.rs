@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::naming::{names_last_index, names_previous_index};
 use crate::guest::observe::observation::{Acceptance, Claim, Observation, Receipt, Tracked};
@@ -34,14 +34,14 @@ pub struct Incarnation {
     pub blocked: Option<Blocked>,
     is_listing: bool,
     pub variables: Variables,
-    places: BTreeMap<PlaceId, Rc<Place>>,
+    places: BTreeMap<PlaceId, Rc<SourceLocation>>,
     /// The saved snapshot that the last state goes with.
     snapshot: i64,
-    role_set_at: Line,
+    role_set_at: Option<Rc<SourceLocation>>,
     /// If its term has risen while it had the role of leader: the term that it has won, and the line that raised it.
-    kept_role: Option<(i64, Line)>,
+    kept_role: Option<(i64, Option<Rc<SourceLocation>>)>,
     /// The line that has changed its vote, until a reply grants that vote or the term changes.
-    new_vote: Option<Line>,
+    new_vote: Option<Option<Rc<SourceLocation>>>,
     /// Without such a variable, the vote in its reports never changes.
     has_vote_variable: bool,
     lengths: Lengths,
@@ -49,7 +49,7 @@ pub struct Incarnation {
     claimed: Option<i64>,
     /// The line that gave the dummy slot another term than that of the snapshot's last entry. That is no bug as long as
     /// nothing reads it.
-    wrong_dummy_set_at: Line,
+    wrong_dummy_set_at: Option<Rc<SourceLocation>>,
     /// Whether its last state had a snapshot and no slot at all, not even a dummy.
     is_empty_after_snapshot: bool,
     /// From an InstallSnapshot until the process saves a snapshot. Its commit index may run ahead of its log meanwhile.
@@ -57,7 +57,7 @@ pub struct Incarnation {
 }
 
 impl Incarnation {
-    pub fn line(&self, place: PlaceId) -> Line {
+    pub fn line(&self, place: PlaceId) -> Option<Rc<SourceLocation>> {
         self.places.get(&place).cloned()
     }
 
@@ -82,7 +82,9 @@ impl Incarnation {
         let line = |of: fn(&Assignments) -> PlaceId| {
             assigned.and_then(|all| self.line(of(all))).or_else(|| self.line(unlock))
         };
-        let for_all = |index, line: Line| Vec::from_iter(line.map(|place| LineAt { index, place }));
+        let for_all = |index, line: Option<Rc<SourceLocation>>| {
+            Vec::from_iter(line.map(|place| LineAt { index, place }))
+        };
         Lines {
             term: line(|all| all.term),
             role: line(|all| all.role),
@@ -102,7 +104,7 @@ pub struct Inspector {
     /// What the stage shows for each command, if the commands are not ours.
     pub labels: BTreeMap<usize, String>,
     /// The line at which the variables of a voter first showed a vote, by voter, term and candidate.
-    noted_votes: BTreeMap<(NodeId, i64, i64), Line>,
+    noted_votes: BTreeMap<(NodeId, i64, i64), Option<Rc<SourceLocation>>>,
     /// Whether a replica has asked for votes in a term above its own, in a request that does not look like a pre-vote.
     has_hidden_pre_votes: bool,
 }
@@ -256,7 +258,7 @@ impl Inspector {
                 return vec![Observation::ServiceStarted { snapshot }];
             }
             Report::Place { id, ref lines } => {
-                let whole = |(first, callers): (&Place, &[Place])| Place {
+                let whole = |(first, callers): (&SourceLocation, &[SourceLocation])| SourceLocation {
                     callers: callers.to_vec(),
                     ..first.clone()
                 };
@@ -460,7 +462,14 @@ impl Inspector {
         }
     }
 
-    fn called(&mut self, id: NodeId, to: u8, name: &str, args: &Summary, place: Line) -> Option<Observation> {
+    fn called(
+        &mut self,
+        id: NodeId,
+        to: u8,
+        name: &str,
+        args: &Summary,
+        place: Option<Rc<SourceLocation>>,
+    ) -> Option<Observation> {
         let method = kind_of(name, args);
         if let Some(receiver) = self.processes.get_mut(usize::from(to)) {
             receiver.may_install |= method == RpcKind::InstallSnapshot;
@@ -493,7 +502,7 @@ impl Inspector {
         from: u8,
         name: &str,
         args: &Summary,
-        place: Line,
+        place: Option<Rc<SourceLocation>>,
     ) -> Option<Acceptance> {
         let is_of_leader = matches!(kind_of(name, args), RpcKind::AppendEntries | RpcKind::InstallSnapshot);
         let role = self.processes[id.index()].variables.role;
@@ -512,7 +521,7 @@ impl Inspector {
         voter: NodeId,
         candidate: NodeId,
         term: i64,
-        handler: Line,
+        handler: Option<Rc<SourceLocation>>,
     ) -> Option<Observation> {
         let process = &mut self.processes[voter.index()];
         if process.variables.vote != i64::from(candidate.0) {
@@ -534,7 +543,7 @@ impl Inspector {
         term: i64,
         reply: &Summary,
         state: &State,
-        handler: &Line,
+        handler: &Option<Rc<SourceLocation>>,
     ) -> Vec<Observation> {
         let noted = self.noted_votes.get(&(voter, term, candidate.0.into()));
         if !reply.agrees().unwrap_or(noted.is_some() || !self.profile.has(Meaning::Term)) {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::sight::{Need, Sight};
 use crate::guest::observe::state::Entry;
@@ -234,7 +234,7 @@ impl BaselineRun {
             }
             // A `Start` that deadlocks would otherwise count as not implemented, and never be called again.
             Report::Blocked { goroutines } if !self.has_start_returned => {
-                let is_in_start = |place: &Place| place.function.as_deref() == Some("Start");
+                let is_in_start = |place: &SourceLocation| place.function.as_deref() == Some("Start");
                 let waits = goroutines.iter().map(|one| &one.goroutine.place);
                 self.accepts_commands |=
                     waits.flat_map(|place| place.callers.iter().chain([place])).any(is_in_start);

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::{Command, Rpc, RpcKind};
 use crate::guest::observe::naming::names_outcome;
 use crate::guest::observe::observation::ReplyField;
@@ -34,7 +34,7 @@ pub enum Report {
     /// The student's lines on a stack, innermost first.
     Place {
         id: PlaceId,
-        lines: Vec<Place>,
+        lines: Vec<SourceLocation>,
     },
     /// The variables have changed. Of the log's slice, `kept` slots stay.
     State {

@@ -1,14 +1,20 @@
 //! The requests and replies in a Raft's reports, as the monitor compares them with Figure 2.
 
+use std::rc::Rc;
+
 use crate::guest::engine::fields::Numbers;
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::observation::{Observation, SentReply, SentRequest};
 use crate::raft::NodeId;
 
 use super::report::{PlaceId, Report, Summary, call_in, kind_of};
 
-pub fn observe(report: &Report, replicas: usize, line: impl Fn(PlaceId) -> Line) -> Option<Observation> {
+pub fn observe(
+    report: &Report,
+    replicas: usize,
+    line: impl Fn(PlaceId) -> Option<Rc<SourceLocation>>,
+) -> Option<Observation> {
     match *report {
         Report::Call { to, ref method, ref args, place, ref wire } if usize::from(to) < replicas => {
             let kind = kind_of(method, args);

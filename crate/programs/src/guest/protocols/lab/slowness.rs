@@ -1,10 +1,11 @@
 //! Why a run is over a limit of the lab's tests.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use crate::guest::engine::fields::Numbers;
 use crate::guest::engine::message::Names;
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::variables::PeerIndex;
 use crate::guest::report::stalls::backs_up_by_one;
@@ -22,29 +23,29 @@ pub enum Slowness {
     BacksUpByOne {
         follower: NodeId,
         steps: SmallSteps,
-        line: Line,
+        line: Option<Rc<SourceLocation>>,
     },
     NoCandidate,
     /// A peer is disconnected, and the others have made hardly any calls.
     Waits {
         appends: usize,
-        line: Line,
+        line: Option<Rc<SourceLocation>>,
     },
     Elections {
         count: usize,
-        line: Line,
+        line: Option<Rc<SourceLocation>>,
     },
     /// `method` is the most frequent one.
     Calls {
         total: u32,
         method: String,
         count: u32,
-        line: Line,
+        line: Option<Rc<SourceLocation>>,
     },
     Size {
         peer: NodeId,
         bytes: u64,
-        line: Line,
+        line: Option<Rc<SourceLocation>>,
     },
     Unknown,
 }
@@ -53,19 +54,19 @@ pub enum Slowness {
 #[derive(Default)]
 pub struct Evidence {
     /// For each method, how often it was called, and from which line last.
-    calls: BTreeMap<String, (u32, Line)>,
+    calls: BTreeMap<String, (u32, Option<Rc<SourceLocation>>)>,
     election_terms: BTreeSet<i64>,
-    asks_for_votes: Line,
+    asks_for_votes: Option<Rc<SourceLocation>>,
     /// The previous indexes that were refused, by follower and term.
     refused: BTreeMap<(NodeId, i64), BTreeSet<i64>>,
     pub appends_in_step: usize,
     /// The line that has last sent AppendEntries to each peer.
-    appends: BTreeMap<NodeId, Line>,
+    appends: BTreeMap<NodeId, Option<Rc<SourceLocation>>>,
     /// The last value of nextIndex, by leader and follower, and the line that has last lowered it for each follower.
     next_indexes: BTreeMap<(NodeId, u8), i64>,
-    lowers: BTreeMap<NodeId, Line>,
+    lowers: BTreeMap<NodeId, Option<Rc<SourceLocation>>>,
     largest: Option<(u64, NodeId)>,
-    saves_snapshot: Line,
+    saves_snapshot: Option<Rc<SourceLocation>>,
 }
 
 impl Evidence {
@@ -145,7 +146,7 @@ impl Evidence {
 }
 
 impl Slowness {
-    pub fn line(self) -> Line {
+    pub fn line(self) -> Option<Rc<SourceLocation>> {
         match self {
             Self::BacksUpByOne { line, .. }
             | Self::Elections { line, .. }

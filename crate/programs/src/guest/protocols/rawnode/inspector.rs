@@ -1,8 +1,9 @@
 //! Turns each report into observations, and shows them to the monitor.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::journal::Happening;
 use crate::guest::observe::observation::{Acceptance, Claim, Observation, Receipt, ReplyField, Tracked};
 use crate::guest::observe::ready::Handed;
@@ -25,17 +26,17 @@ pub struct Node {
     pub role: Option<Role>,
     pub members: Members,
     /// The replica to which it hands over, and the line that has begun that. Only a traced run knows them.
-    pub transfer: Option<(NodeId, Line)>,
+    pub transfer: Option<(NodeId, Option<Rc<SourceLocation>>)>,
     /// The last entry that its Storage has replaced with a snapshot.
     pub snapshot: usize,
     /// What its Storage holds, with the entries that a snapshot has replaced.
     log: Vec<Entry>,
     saved: HardState,
-    vote_set_at: Line,
+    vote_set_at: Option<Rc<SourceLocation>>,
     /// Whether its last change of state has changed its vote, and no response has granted that vote yet.
     has_new_vote: bool,
     /// The line that has replaced its vote in each term.
-    unvoted_at: BTreeMap<i64, Line>,
+    unvoted_at: BTreeMap<i64, Option<Rc<SourceLocation>>>,
     /// The index of the snapshot in its last `Ready`, if it has kept the entry after that.
     kept_after: Option<usize>,
     /// Its variables, as the journal has them.
@@ -263,7 +264,9 @@ impl Inspector {
         }
         (node.role, node.vote_set_at) = (Some(now.role), line(&at.vote).or_else(|| node.vote_set_at.take()));
         node.has_new_vote = before.term.is_some() && before.vote != state.vote;
-        let for_all = |index, line: Line| Vec::from_iter(line.map(|place| LineAt { index, place }));
+        let for_all = |index, line: Option<Rc<SourceLocation>>| {
+            Vec::from_iter(line.map(|place| LineAt { index, place }))
+        };
         let lines = Lines {
             term: line(&at.term),
             role: line(&at.role),
@@ -279,7 +282,12 @@ impl Inspector {
         std::iter::once(Observation::StateChanged { state, lines }).chain(claim).collect()
     }
 
-    fn apply(&mut self, watch: &Watch<'_>, slot: &Slot, place: Line) -> Vec<Observation> {
+    fn apply(
+        &mut self,
+        watch: &Watch<'_>,
+        slot: &Slot,
+        place: Option<Rc<SourceLocation>>,
+    ) -> Vec<Observation> {
         let (index, entry, state) = (index_of(slot.index), self.entry_of(slot), watch.state());
         let applied = watch.observer.monitor.services.applied_by(watch.id);
         if index <= applied && self.allows_repeats {

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::guest::engine::fields::Numbers;
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::{Command, Rpc, RpcKind};
 use crate::guest::observe::voters::Voters;
 use crate::raft::{NodeId, NodeSet};
@@ -16,9 +16,9 @@ use crate::raft::{NodeId, NodeSet};
 use super::setup::{Library, RawNodePart};
 
 /// Only a traced run has places.
-type MaybePlace = Option<Box<Place>>;
+type MaybePlace = Option<Box<SourceLocation>>;
 
-pub fn line(place: &MaybePlace) -> Line {
+pub fn line(place: &MaybePlace) -> Option<Rc<SourceLocation>> {
     place.as_deref().cloned().map(Rc::new)
 }
 

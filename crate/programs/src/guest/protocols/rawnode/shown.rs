@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::guest::engine::playback::{ProgramEvent, ShownEntry, ShownState};
-use crate::guest::engine::process::{Key, Place, VariableChange};
+use crate::guest::engine::process::{Key, SourceLocation, VariableChange};
 use crate::guest::observe::state::{Entry, common_prefix};
 use crate::guest::observe::voters::Voters;
 use crate::guest::run::observer::Observer;
@@ -102,7 +102,7 @@ impl Shown {
     }
 }
 
-fn first_of(places: [&Option<Box<Place>>; 4]) -> Option<Place> {
+fn first_of(places: [&Option<Box<SourceLocation>>; 4]) -> Option<SourceLocation> {
     places.into_iter().find_map(|place| place.as_deref().cloned())
 }
 

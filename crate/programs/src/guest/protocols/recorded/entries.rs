@@ -3,7 +3,7 @@
 use serde::Deserialize;
 
 use crate::guest::engine::fields::omitted_items;
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::protocols::lab::{PlaceId, Report};
 use crate::guest::service::events::{ServiceEvent, ServiceRequest};
 use crate::raft::Micros;
@@ -128,7 +128,7 @@ pub struct ServiceResponse {
     pub reply: Json,
     /// The name of the constant that the reply has as its error.
     pub error: Option<String>,
-    pub line: Option<Place>,
+    pub line: Option<SourceLocation>,
     #[serde(default)]
     pub keys: Vec<String>,
 }

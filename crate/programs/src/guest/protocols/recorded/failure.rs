@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 
 use super::messages::{Complaint, complaint_in};
 
@@ -15,11 +15,11 @@ pub struct TestFailure {
     /// The line that panics or loops, or the later access of a data race.
     #[serde(default)]
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
     /// The earlier access of a data race: what it was, as a clause, and its line.
     #[serde(default)]
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
-    pub also: Option<(String, Place)>,
+    pub also: Option<(String, SourceLocation)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::guest::engine::message::{Message, Names};
 use crate::guest::engine::playback::{DropReason, ProgramEvent};
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::shown_rpc::ShownRpc;
 use crate::guest::observe::journal::{Happening, Journal};
 use crate::guest::observe::observation::Observation;
@@ -113,7 +113,7 @@ pub struct Group {
     pub disturbed: Micros,
     /// A call of `Snapshot` that has not returned, with its index.
     pub in_snapshot: Option<(NodeId, i64)>,
-    pub saves_snapshot_at: Line,
+    pub saves_snapshot_at: Option<Rc<SourceLocation>>,
     pub wanted: Vec<Wanted>,
     /// The events as JSON lines, if the run is to be shown.
     pub playback: Option<String>,

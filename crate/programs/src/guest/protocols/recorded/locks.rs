@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::guest::engine::message::Names;
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::protocols::lab::PlaceId;
 use crate::guest::report::words::seconds;
 use crate::guest::rules::finding::{Explanation, Finding, Goroutine, Hold, Holder, Kind};
@@ -36,7 +36,7 @@ impl LongHold {
         peer: NodeId,
         held: &HeldLock,
         goroutines: &[(Option<u64>, Goroutine)],
-        line: impl Fn(PlaceId) -> Line,
+        line: impl Fn(PlaceId) -> Option<Rc<SourceLocation>>,
     ) -> Option<Self> {
         let since = Micros(held.since);
         if since.after(SHORTEST_HOLD) > now {
@@ -46,7 +46,7 @@ impl LongHold {
         let holder = match (listed, held.sends_at.and_then(&line)) {
             (Some((_, goroutine)), _) => Holder::Waits(goroutine.clone()),
             (None, Some(place)) => {
-                Holder::Waits(Goroutine { state: "chan send".into(), place: Place::clone(&place) })
+                Holder::Waits(Goroutine { state: "chan send".into(), place: SourceLocation::clone(&place) })
             }
             (None, None) => Holder::Unknown,
         };

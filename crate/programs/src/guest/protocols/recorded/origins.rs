@@ -1,8 +1,9 @@
 //! Lines that break no rule themselves, but are where to look after certain failures.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::protocols::lab::{PlaceId, Report};
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::raft::{Micros, NodeId};
@@ -14,7 +15,7 @@ pub struct Boot {
     pub peer: NodeId,
     pub snapshot: i64,
     /// The last line in `Make` that set the term, the vote or the log. A helper such as `readPersist` is preferred.
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 /// The last command that `Start` accepted.
@@ -23,21 +24,27 @@ pub struct LastCommand {
     pub leader: NodeId,
     pub index: i64,
     /// When the leader applied it, with the line that committed it, or else the line that applied it.
-    pub applied: Option<(Micros, Line)>,
+    pub applied: Option<(Micros, Option<Rc<SourceLocation>>)>,
 }
 
 #[derive(Default)]
 pub struct Origins {
     pub last_command: Option<LastCommand>,
     /// The line that sent the last request to reach each peer.
-    pub last_requests: BTreeMap<NodeId, Line>,
+    pub last_requests: BTreeMap<NodeId, Option<Rc<SourceLocation>>>,
     boots: Vec<Boot>,
     /// The line that last changed the leader's commit index since `last_command`.
-    committed_at: Line,
+    committed_at: Option<Rc<SourceLocation>>,
 }
 
 impl Origins {
-    pub fn take(&mut self, at: Micros, peer: NodeId, report: &Report, line: impl Fn(PlaceId) -> Line) {
+    pub fn take(
+        &mut self,
+        at: Micros,
+        peer: NodeId,
+        report: &Report,
+        line: impl Fn(PlaceId) -> Option<Rc<SourceLocation>>,
+    ) {
         let own_command = self.last_command.as_mut().filter(|command| command.leader == peer);
         match *report {
             Report::Boots { snapshot } => self.boots.push(Boot { at, peer, snapshot, place: None }),

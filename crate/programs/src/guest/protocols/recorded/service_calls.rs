@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use serde::Serialize;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::service::bodies::find_field;
 use crate::guest::service::events::ServiceRequest;
 use crate::guest::service::names;
@@ -34,7 +34,7 @@ pub struct ServiceCall {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub returned_at: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub place: Option<Place>,
+    pub place: Option<SourceLocation>,
 }
 
 #[derive(Clone, Debug, Serialize)]

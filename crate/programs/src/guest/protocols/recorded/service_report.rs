@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::sight::Need;
 use crate::guest::report::full::{Excerpt, FullReport, in_layer};
 use crate::guest::report::source::Source;
@@ -61,7 +61,7 @@ pub fn service_report(
         (_, false) => " Whether Raft or the service is at fault is not known.",
         (_, true) => " Raft is not ruled out, although applyCh gave all servers the same commands in order.",
     };
-    let excerpt = |(label, place): &(String, Place)| Excerpt {
+    let excerpt = |(label, place): &(String, SourceLocation)| Excerpt {
         intro: None,
         place: place.clone(),
         lines: files

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::random::Random;
 use crate::scenario::{Json, written};
 
@@ -618,7 +618,7 @@ fn a_lock_counts_only_if_it_was_held_for_long() {
 fn a_panic_leads_with_its_own_line() {
     let mut tape = commit_without_majority();
     tape.add_of(2, json!({"failed": {"how": "panic"}}));
-    let place = Place { file: "raft/raft.go".into(), line: 99, function: None, callers: Vec::new() };
+    let place = SourceLocation { file: "raft/raft.go".into(), line: 99, function: None, callers: Vec::new() };
     let panic = TestFailure { kind: FailureKind::Panic, place: Some(place), ..failure("nil map") };
     let (explanation, _) = explain(&tape.bytes(), Some(panic), 1_000);
     assert_eq!(reports(&explanation), [("Error", true, 99), ("Commit without a majority", false, COMMITS)]);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::journal::{Happening, Record};
 use crate::guest::observe::naming::{deciding_line, letters};
@@ -24,7 +24,7 @@ pub struct Cause {
 }
 
 impl Cause {
-    fn at(moment: usize, what: Explanation, place: Rc<Place>) -> Self {
+    fn at(moment: usize, what: Explanation, place: Rc<SourceLocation>) -> Self {
         Self { earlier: Earlier { what, place }, moment: Some(moment) }
     }
 }
@@ -119,12 +119,12 @@ fn unchecked_request(past: &Past<'_>, leader: Address, follower: NodeId, end: us
 }
 
 /// The frames of a stack, the innermost first.
-fn frames(place: &Place) -> impl Iterator<Item = &Place> {
+fn frames(place: &SourceLocation) -> impl Iterator<Item = &SourceLocation> {
     std::iter::once(place).chain(&place.callers)
 }
 
 /// A handler has sent a rejection, and has stored the entries further down.
-fn rejection_without_return(past: &Past<'_>, stored_at: &Place, moment: usize) -> Option<Cause> {
+fn rejection_without_return(past: &Past<'_>, stored_at: &SourceLocation, moment: usize) -> Option<Cause> {
     let replied = messages::reply_to(past, past.receipt_in_step(moment)?)?;
     let reply = past.message(replied)?;
     // A call's reply only leaves when its handler returns.
@@ -146,7 +146,7 @@ fn names_snapshot_index(variable: &str) -> bool {
 }
 
 /// The line of `Snapshot` that has led to this one.
-fn call_in_snapshot(place: &Place) -> Option<&Place> {
+fn call_in_snapshot(place: &SourceLocation) -> Option<&SourceLocation> {
     frames(place).find(|frame| frame.function.as_deref() == Some("Snapshot"))
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::journal::{Change, Happening, Record};
 use crate::guest::report::findings::clause;
@@ -95,7 +95,7 @@ pub fn about(past: &Past<'_>, finding: &Finding, subject: &Subject, moments: Mom
 
 /// The step that holds the mistake, and the messages that set the bug off.
 fn triggers(past: &Past<'_>, finding: &Finding, moments: Moments) -> Vec<Placed> {
-    let handled = |moment: usize, place: Option<&Place>| {
+    let handled = |moment: usize, place: Option<&SourceLocation>| {
         let (receipt, certainty) = messages::behind(past, moment, place)?;
         (certainty != Certainty::LastReceived).then_some(receipt)
     };

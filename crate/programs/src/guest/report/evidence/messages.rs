@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::journal::{Happening, Record};
 use crate::sim::Address;
 
@@ -68,7 +68,11 @@ pub enum Certainty {
 }
 
 /// The message behind what a process did at this position and line. With threads, that need not be the step's own.
-pub fn behind(past: &Past<'_>, position: usize, place: Option<&Place>) -> Option<(usize, Certainty)> {
+pub fn behind(
+    past: &Past<'_>,
+    position: usize,
+    place: Option<&SourceLocation>,
+) -> Option<(usize, Certainty)> {
     let Record { at, process, ref what, .. } = past.records[position];
     if let (Happening::Sends(_), Some(request)) = (what, request_of(past, position)) {
         return Some((request, Certainty::Handling));

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::naming::letters;
 use crate::guest::report::source::Source;
@@ -45,11 +45,11 @@ pub fn of_votes(past: &Past<'_>, finding: &Finding, end: usize) -> Option<Cause>
             let is_comment = code.trim_start().starts_with(['#', '/']);
             if !is_comment && strings(code).iter().any(is_never_sent) {
                 let function = Source::new(text).function_around(line as usize).map(String::from);
-                places.push(Place { file: file.clone(), line, function, callers: Vec::new() });
+                places.push(SourceLocation { file: file.clone(), line, function, callers: Vec::new() });
             }
         }
     }
-    let [place] = <[Place; 1]>::try_from(places).ok()?;
+    let [place] = <[SourceLocation; 1]>::try_from(places).ok()?;
     Some(Cause {
         earlier: Earlier { what: Explanation::MisspelledType, place: Rc::new(place) },
         moment: None,

@@ -13,7 +13,7 @@ mod values;
 
 use serde::{Deserialize, Serialize};
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::rules::bugs::KeptConflict;
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::sim::Address;
@@ -56,7 +56,7 @@ pub struct Remarks {
     pub label: Option<String>,
     pub facts: Vec<String>,
     /// The line that sent the message which the replica was handling.
-    pub sent_at: Option<Place>,
+    pub sent_at: Option<SourceLocation>,
     /// Whether the mistake is likely to come after the line: a save that is missing, or the handling of a reply.
     pub shows_rest: bool,
     /// The lines of the same file that have changed the log in the same step.

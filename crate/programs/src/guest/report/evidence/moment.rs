@@ -1,9 +1,10 @@
 //! Finds the moment at which a line ran, and tells what the replica received, changed and sent there.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use crate::guest::engine::message::{Answer, Content};
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::journal::{Change, Happening, Part, Record};
 use crate::guest::observe::naming::deciding_line;
 use crate::guest::observe::sight::Need;
@@ -24,13 +25,13 @@ use super::{Remarks, values};
 const MAX_FIELDS: usize = 12;
 
 /// A message has the line of its `send`, and a finding that of a caller.
-fn passes(line: &Line, place: &Place) -> bool {
+fn passes(line: &Option<Rc<SourceLocation>>, place: &SourceLocation) -> bool {
     let mut frames = line.iter().flat_map(|line| line.callers.iter().chain([&**line]));
     frames.any(|frame| frame.line == place.line && frame.file == place.file)
 }
 
 /// The parts of the state that this line has changed.
-fn parts_at(past: &Past<'_>, position: usize, change: &Change, place: &Place) -> Vec<Part> {
+fn parts_at(past: &Past<'_>, position: usize, change: &Change, place: &SourceLocation) -> Vec<Part> {
     let (before, after) = (past.state(past.records[position].process, position), &change.after);
     let differs = |part: Part| match part {
         Part::Term => before.term != after.term,
@@ -45,7 +46,7 @@ fn parts_at(past: &Past<'_>, position: usize, change: &Change, place: &Place) ->
     parts
 }
 
-fn ran_at(past: &Past<'_>, position: usize, place: &Place, subject: &Subject) -> bool {
+fn ran_at(past: &Past<'_>, position: usize, place: &SourceLocation, subject: &Subject) -> bool {
     match &past.records[position].what {
         Happening::Changes(change) => {
             let wrote_it = subject.entries.iter().all(|&entry| !subject.is_restart || change.touches(entry));
@@ -178,7 +179,7 @@ pub fn of_earlier(
 pub fn remarks(
     past: &Past<'_>,
     moment: usize,
-    place: Option<&Place>,
+    place: Option<&SourceLocation>,
     subject: &Subject,
     end: usize,
 ) -> Remarks {
@@ -209,9 +210,10 @@ pub fn remarks(
     // A reply's line says less than that of its request.
     let handled = received.filter(|&(_, how)| how != Certainty::LastReceived);
     let request = handled.and_then(|(receipt, _)| past.message(receipt)).filter(|one| !one.rpc.is_response);
-    let sent_at = request
-        .and_then(|one| deciding_line(one))
-        .map(|line| Place { callers: line.callers.iter().take(2).cloned().collect(), ..Place::clone(&line) });
+    let sent_at = request.and_then(|one| deciding_line(one)).map(|line| SourceLocation {
+        callers: line.callers.iter().take(2).cloned().collect(),
+        ..SourceLocation::clone(&line)
+    });
     Remarks {
         label: place.and_then(|place| label(past, moment, place, subject)),
         facts,
@@ -221,7 +223,7 @@ pub fn remarks(
     }
 }
 
-fn lines_of_log(past: &Past<'_>, positions: std::ops::Range<usize>, place: &Place) -> Vec<u32> {
+fn lines_of_log(past: &Past<'_>, positions: std::ops::Range<usize>, place: &SourceLocation) -> Vec<u32> {
     let changes = past.records[positions].iter().filter_map(|record| match &record.what {
         Happening::Changes(change) if change.touches(change.kept + 1) => Some(change),
         _ => None,
@@ -231,7 +233,7 @@ fn lines_of_log(past: &Past<'_>, positions: std::ops::Range<usize>, place: &Plac
     BTreeSet::from_iter(places.map(|one| one.line)).into_iter().collect()
 }
 
-fn label(past: &Past<'_>, moment: usize, place: &Place, subject: &Subject) -> Option<String> {
+fn label(past: &Past<'_>, moment: usize, place: &SourceLocation, subject: &Subject) -> Option<String> {
     let Record { process, what, .. } = &past.records[moment];
     match what {
         Happening::Changes(change) => {

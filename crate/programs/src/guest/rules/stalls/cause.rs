@@ -1,8 +1,9 @@
 //! The causes of a stall, as values. `report/stalls.rs` makes their sentences.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::Rpc;
 use crate::guest::observe::activity::Exchange;
 use crate::guest::observe::voters::Tally;
@@ -11,9 +12,9 @@ use crate::raft::{Micros, NodeId, NodeSet};
 
 pub struct Diagnosis {
     pub cause: StallCause,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
     /// The line that answers a repeated request.
-    pub answered_at: Line,
+    pub answered_at: Option<Rc<SourceLocation>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -261,5 +262,5 @@ pub struct LateApply {
     pub committed_at: Micros,
     pub next_command_at: Micros,
     pub line_of: Option<LineOf>,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }

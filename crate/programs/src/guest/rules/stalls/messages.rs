@@ -1,8 +1,9 @@
 //! The causes of a stall that the messages alone show.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::activity::{Exchange, TimerReset, names_term};
 use crate::raft::{Micros, NodeId, NodeSet};
@@ -53,7 +54,7 @@ impl Window<'_> {
         self.failed_elections()
     }
 
-    pub fn diagnosis(&self, pattern: Pattern, place: Line) -> Diagnosis {
+    pub fn diagnosis(&self, pattern: Pattern, place: Option<Rc<SourceLocation>>) -> Diagnosis {
         Diagnosis { cause: StallCause::new(self.from, self.to, pattern), place, answered_at: None }
     }
 
@@ -192,7 +193,7 @@ impl Window<'_> {
     }
 
     /// The line and the type of message that most often set a replica's timer, if that timer never gets to run out.
-    fn steady_reset(&self, replica: NodeId) -> Option<(Reset, Line)> {
+    fn steady_reset(&self, replica: NodeId) -> Option<(Reset, Option<Rc<SourceLocation>>)> {
         let own = Vec::from_iter(self.resets.iter().filter(|one| one.replica == replica));
         let times =
             Vec::from_iter([self.from].into_iter().chain(own.iter().map(|one| one.at)).chain([self.to]));

@@ -2,8 +2,9 @@
 //! reasons, so each is checked against the requests and the follower's state.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::activity::Exchange;
 use crate::guest::observe::sight::Need;
@@ -94,14 +95,14 @@ impl<'a> Rejections<'a> {
     }
 
     /// The line that lowers nextIndex, if it still does. An older one ran before the stall.
-    fn lowering_line(&self) -> Line {
+    fn lowering_line(&self) -> Option<Rc<SourceLocation>> {
         let link = self.monitor.trail.links.get(&(self.leader, self.follower))?;
         link.lowered.clone().filter(|_| link.rejections_since_lowered < MIN_REPEATS)
     }
 
     /// A leader that backs up below the follower's snapshot may reach the start of its log long before the stall is
     /// diagnosed.
-    fn lowered_too_far(&self, reason: Rejection) -> Line {
+    fn lowered_too_far(&self, reason: Rejection) -> Option<Rc<SourceLocation>> {
         let link = self.monitor.trail.links.get(&(self.leader, self.follower))?;
         link.lowered.clone().filter(|_| link.is_lowered && matches!(reason, Rejection::BelowSnapshot { .. }))
     }

@@ -8,7 +8,7 @@
 use std::rc::Rc;
 
 use crate::guest::engine::message::{Content, Message, Request};
-use crate::guest::engine::process::{Key, Line, Output, Place, VariableChange};
+use crate::guest::engine::process::{Key, Output, SourceLocation, VariableChange};
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::history::History;
 use crate::raft::{Micros, NodeId};
@@ -41,7 +41,7 @@ pub struct Handling {
     pub at: Micros,
     pub variable: String,
     pub is_removal: bool,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 /// What one replica did in one step.
@@ -231,7 +231,7 @@ impl Replica {
 }
 
 impl Waiting {
-    fn follow(&mut self, at: Micros, change: &VariableChange, place: Option<&Place>) {
+    fn follow(&mut self, at: Micros, change: &VariableChange, place: Option<&SourceLocation>) {
         let is_held = |holders: &[(String, Key)]| holders.iter().any(|(name, _)| *name == change.name);
         let was_held = is_held(&self.holders);
         let is_replaced = |key: &Key| {

@@ -2,8 +2,9 @@
 //! way to the service. It explains the stalls that the messages alone do not, and gives every cause its line.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use crate::guest::engine::process::Line;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::RpcKind;
 use crate::guest::observe::activity::Exchange;
 use crate::guest::observe::sight::Need;
@@ -138,7 +139,11 @@ impl Stall<'_> {
     }
 
     /// Takes the first of these lines that is known.
-    fn diagnosis(&self, pattern: Pattern, lines: impl IntoIterator<Item = (LineOf, Line)>) -> Diagnosis {
+    fn diagnosis(
+        &self,
+        pattern: Pattern,
+        lines: impl IntoIterator<Item = (LineOf, Option<Rc<SourceLocation>>)>,
+    ) -> Diagnosis {
         let mut found = self.window.diagnosis(pattern, None);
         if let Some((line_of, place)) = lines.into_iter().find(|(_, place)| place.is_some()) {
             found.cause.line_of = Some(line_of);

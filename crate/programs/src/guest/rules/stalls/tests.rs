@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::guest::engine::fields::Numbers;
 use crate::guest::engine::message::{Answer, Content, Message, Request};
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::{Rpc, RpcKind};
 use crate::guest::observe::activity::{Exchange, TimerReset};
 use crate::guest::observe::history::History;
@@ -21,8 +21,8 @@ use super::messages::Window;
 use super::requests::{ReplicaStep, RequestWatch};
 use super::stuck::Stall;
 
-fn line(line: u32) -> Rc<Place> {
-    Rc::new(Place { file: "raft".into(), line, function: None, callers: Vec::new() })
+fn line(line: u32) -> Rc<SourceLocation> {
+    Rc::new(SourceLocation { file: "raft".into(), line, function: None, callers: Vec::new() })
 }
 
 fn request(ms: u64, from: u8, to: u8, kind: RpcKind, term: i64, index: i64) -> Exchange {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use crate::guest::engine::message::Message;
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::rpc::{Command, Rpc, RpcKind};
 use crate::guest::engine::traffic::STORM;
 use crate::guest::observe::naming::letters;
@@ -43,10 +43,10 @@ pub struct CommitWait {
 #[derive(Default)]
 pub struct Link {
     /// The line that sent AppendEntries or a snapshot.
-    pub call: Line,
+    pub call: Option<Rc<SourceLocation>>,
     next_index: Option<i64>,
     /// The line that lowered nextIndex, and how many requests the follower has rejected since then.
-    pub lowered: Line,
+    pub lowered: Option<Rc<SourceLocation>>,
     pub rejections_since_lowered: usize,
     /// Whether nextIndex has not risen since then.
     pub is_lowered: bool,
@@ -68,40 +68,40 @@ pub struct Advances {
 pub struct Win {
     pub at: Micros,
     pub leader: NodeId,
-    pub place: Line,
+    pub place: Option<Rc<SourceLocation>>,
 }
 
 /// The requests of one type.
 #[derive(Default)]
 struct Requests {
     count: u64,
-    last_line: Line,
+    last_line: Option<Rc<SourceLocation>>,
 }
 
 /// All peers run the same code, so most lines are kept once for the cluster.
 #[derive(Default)]
 pub struct Trail {
     /// The line that set or advanced the election timer. The adapter fills this in, if it can tell.
-    pub timer: Line,
+    pub timer: Option<Rc<SourceLocation>>,
     /// The last line that changed a variable while a leader handled a successful response. The adapter fills this in, too.
-    pub acknowledgement: Line,
+    pub acknowledgement: Option<Rc<SourceLocation>>,
     /// The line that cut a log in a way that the adapter could not follow.
-    pub log_lost_at: Line,
-    pub asks_for_votes: Line,
+    pub log_lost_at: Option<Rc<SourceLocation>>,
+    pub asks_for_votes: Option<Rc<SourceLocation>>,
     /// The line that raised a candidate's term.
-    raises_term: Line,
+    raises_term: Option<Rc<SourceLocation>>,
     /// The latest ones, in order.
     pub wins: VecDeque<Win>,
     /// The line that counted a vote. The adapter fills this in, if it can tell.
-    pub counts_vote: Line,
+    pub counts_vote: Option<Rc<SourceLocation>>,
     /// By replica and term, the line that adopted the term and left the old vote in place. Also from the adapter.
-    pub kept_votes: BTreeMap<(NodeId, i64), Line>,
-    pub match_index: Line,
-    pub commit_of_leader: Line,
-    pub commit_of_follower: Line,
-    pub apply: Line,
+    pub kept_votes: BTreeMap<(NodeId, i64), Option<Rc<SourceLocation>>>,
+    pub match_index: Option<Rc<SourceLocation>>,
+    pub commit_of_leader: Option<Rc<SourceLocation>>,
+    pub commit_of_follower: Option<Rc<SourceLocation>>,
+    pub apply: Option<Rc<SourceLocation>>,
     /// The first lower-case field whose value a message has lost, and the line that sent that message.
-    pub unsent: Option<(String, Line)>,
+    pub unsent: Option<(String, Option<Rc<SourceLocation>>)>,
     /// By leader and follower.
     pub links: BTreeMap<(NodeId, NodeId), Link>,
     pub advances: BTreeMap<NodeId, Advances>,
@@ -110,19 +110,19 @@ pub struct Trail {
     /// The replicas that have asked for votes, and have sent nothing but refusals since.
     pub candidates: NodeSet,
     /// Where the goroutines of each replica wait, the oldest first.
-    waits: BTreeMap<NodeId, Vec<Place>>,
+    waits: BTreeMap<NodeId, Vec<SourceLocation>>,
     requests: BTreeMap<String, Requests>,
 }
 
 /// The functions of a stack. A closure counts as the function that it is written in.
-fn functions(place: &Place) -> impl Iterator<Item = &str> {
+fn functions(place: &SourceLocation) -> impl Iterator<Item = &str> {
     let names = std::iter::once(place).chain(&place.callers).filter_map(|one| one.function.as_deref());
     names.filter_map(|name| name.split('.').next())
 }
 
-fn caller_of(place: &Place) -> Line {
+fn caller_of(place: &SourceLocation) -> Option<Rc<SourceLocation>> {
     let (caller, rest) = place.callers.split_first()?;
-    Some(Rc::new(Place { callers: rest.to_vec(), ..caller.clone() }))
+    Some(Rc::new(SourceLocation { callers: rest.to_vec(), ..caller.clone() }))
 }
 
 impl Trail {
@@ -131,7 +131,12 @@ impl Trail {
     }
 
     /// `place` is the line that decided on the message, which may be a caller of the line that sent it.
-    pub fn take_message_with_line(&mut self, from: NodeId, message: &Message, place: &Line) {
+    pub fn take_message_with_line(
+        &mut self,
+        from: NodeId,
+        message: &Message,
+        place: &Option<Rc<SourceLocation>>,
+    ) {
         let rpc = &message.rpc;
         if rpc.is_request(RpcKind::RequestVote) {
             self.asks_for_votes.clone_from(place);
@@ -172,17 +177,18 @@ impl Trail {
     }
 
     /// The line that last raised a leader's commit index. If followers use the same helper, the line that called it.
-    pub(super) fn line_that_decides_commits(&self) -> Line {
+    pub(super) fn line_that_decides_commits(&self) -> Option<Rc<SourceLocation>> {
         let own = self.commit_of_leader.as_ref()?;
-        let is_shared = |other: &Rc<Place>| other.file == own.file && other.line == own.line;
+        let is_shared = |other: &Rc<SourceLocation>| other.file == own.file && other.line == own.line;
         let caller = caller_of(own).filter(|_| self.commit_of_follower.as_ref().is_some_and(is_shared));
         caller.or_else(|| Some(Rc::clone(own)))
     }
 
     /// The call of the function that starts an election. That function may ask for votes through several helpers.
-    pub(super) fn line_that_decides_elections(&self) -> Line {
+    pub(super) fn line_that_decides_elections(&self) -> Option<Rc<SourceLocation>> {
         let asks = self.asks_for_votes.as_deref()?;
-        let also_asks = |line: &&Place| asks.callers.iter().any(|caller| caller.function == line.function);
+        let also_asks =
+            |line: &&SourceLocation| asks.callers.iter().any(|caller| caller.function == line.function);
         caller_of(self.raises_term.as_deref().filter(also_asks).unwrap_or(asks))
     }
 
@@ -209,7 +215,7 @@ impl Trail {
         }
     }
 
-    fn count_request(&mut self, name: &str, place: &Line) {
+    fn count_request(&mut self, name: &str, place: &Option<Rc<SourceLocation>>) {
         if let Some(known) = self.requests.get_mut(name) {
             known.count += 1;
             known.last_line.clone_from(place);
@@ -290,7 +296,7 @@ impl Trail {
     }
 
     /// The type of request that a storm consists of, and the line that last sent one. None if the storm comes from clients.
-    pub fn storm(&self) -> Option<(&str, Rc<Place>)> {
+    pub fn storm(&self) -> Option<(&str, Rc<SourceLocation>)> {
         let (name, requests) = self.requests.iter().max_by_key(|(_, requests)| requests.count)?;
         if requests.count < STORM / 4 {
             return None;
@@ -300,13 +306,13 @@ impl Trail {
 
     /// Where the oldest goroutine of a peer waits that is in a function whose name fits. Younger ones are often left over
     /// from earlier calls.
-    fn waits_in(&self, peer: NodeId, fits: impl Fn(&str) -> bool) -> Line {
+    fn waits_in(&self, peer: NodeId, fits: impl Fn(&str) -> bool) -> Option<Rc<SourceLocation>> {
         let oldest = self.waits.get(&peer)?.iter().find(|place| functions(place).any(&fits))?;
         Some(Rc::new(oldest.clone()))
     }
 
     /// Where the goroutine waits whose name suggests that it starts elections.
-    pub(super) fn waiting_timer(&self, peer: NodeId) -> Line {
+    pub(super) fn waiting_timer(&self, peer: NodeId) -> Option<Rc<SourceLocation>> {
         self.waits_in(peer, |function| {
             let has = |parts: &[&str]| parts.iter().any(|part| letters(function).contains(part));
             has(&["elect"])
@@ -316,7 +322,7 @@ impl Trail {
     }
 
     /// Where the goroutine waits that has applied commands. If none ever has, its name has to suggest that.
-    pub(super) fn waiting_applier(&self, peer: NodeId) -> Line {
+    pub(super) fn waiting_applier(&self, peer: NodeId) -> Option<Rc<SourceLocation>> {
         match &self.apply {
             Some(line) => self.waits_in(peer, |function| functions(line).any(|own| own == function)),
             None => self.waits_in(peer, |function| letters(function).contains("appl")),

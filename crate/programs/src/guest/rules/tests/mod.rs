@@ -11,7 +11,7 @@ mod stall_tests;
 
 use std::rc::Rc;
 
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::observation::{Claim, Observation};
 use crate::guest::observe::sight::{Need, Sight};
 use crate::guest::observe::state::{Entry, LineAt, Lines, State};
@@ -26,8 +26,8 @@ const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
-fn line(line: u32) -> Line {
-    Some(Rc::new(Place { file: "raft".into(), line, function: None, callers: Vec::new() }))
+fn line(line: u32) -> Option<Rc<SourceLocation>> {
+    Some(Rc::new(SourceLocation { file: "raft".into(), line, function: None, callers: Vec::new() }))
 }
 
 fn sight_without(hidden: &[Need]) -> Sight {
@@ -80,7 +80,7 @@ impl Cluster {
         Self { monitor: Monitor::new(replicas, sight_without(hidden)), now: 0 }
     }
 
-    fn next_line(&self) -> Line {
+    fn next_line(&self) -> Option<Rc<SourceLocation>> {
         line(self.now + 1)
     }
 

@@ -1,7 +1,7 @@
 use super::*;
 
 /// What the restart has forgotten, with the line that had written it.
-fn restart(mut cluster: Cluster, loaded: State) -> Vec<(Kind, Line)> {
+fn restart(mut cluster: Cluster, loaded: State) -> Vec<(Kind, Option<Rc<SourceLocation>>)> {
     cluster.monitor.crashed(B);
     let found = cluster.step(B, Some(loaded), Vec::new());
     assert_eq!(found, []);

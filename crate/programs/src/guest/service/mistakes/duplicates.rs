@@ -1,7 +1,7 @@
 //! A write takes effect twice.
 
 use crate::guest::engine::client_action::Verb;
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::key_value::hint;
 use crate::guest::report::title::Title;
 use crate::guest::report::words::seconds;
@@ -177,7 +177,7 @@ fn twice(
     write: Access<'_>,
     server: &Server,
     indexes: Vec<i64>,
-    place: Option<&Place>,
+    place: Option<&SourceLocation>,
     changed: Option<&ChangedField<'_>>,
 ) -> Diagnosis {
     let wrong = Wrong::Twice { write: write.op.clone(), indexes };
@@ -189,7 +189,11 @@ fn twice(
     Diagnosis { facts, ..worded(blame, &trace.log.server_name(server), &[write]) }
 }
 
-fn new_request<'a>(write: Access<'a>, changed: ChangedField<'_>, stored_at: Option<&Place>) -> Mistake<'a> {
+fn new_request<'a>(
+    write: Access<'a>,
+    changed: ChangedField<'_>,
+    stored_at: Option<&SourceLocation>,
+) -> Mistake<'a> {
     let ChangedField { first, later, retry, .. } = changed;
     let place = retry.request.line.as_ref();
     let wrong = Wrong::RetryIsNew { write: write.op.clone(), first, later };

@@ -12,7 +12,7 @@ mod wrong_values;
 use std::rc::Rc;
 
 use crate::guest::engine::message::Names;
-use crate::guest::engine::process::{Line, Place};
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::key_value::parts;
 use crate::guest::rules::key_value::ClerkOp;
 use crate::guest::service::answer::Access;
@@ -53,11 +53,11 @@ pub fn find<'a>(trace: &KeyTrace<'a>) -> Mistake<'a> {
         .unwrap_or_else(|| unknown(trace, answering))
 }
 
-fn line(place: Option<&Place>) -> Line {
+fn line(place: Option<&SourceLocation>) -> Option<Rc<SourceLocation>> {
     place.cloned().map(Rc::new)
 }
 
-fn reply_line(rpc: &Rpc) -> Option<&Place> {
+fn reply_line(rpc: &Rpc) -> Option<&SourceLocation> {
     rpc.reply.as_ref()?.place.as_ref()
 }
 

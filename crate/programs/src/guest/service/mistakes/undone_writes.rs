@@ -1,6 +1,6 @@
 //! A group had a write, and a server loses it: to a snapshot, to a shard's data or to another command.
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::key_value::{cut, quoted};
 use crate::guest::report::title::Title;
 use crate::guest::report::words::seconds;
@@ -55,7 +55,7 @@ pub(super) fn restored_since(server: &Server, from: When, to: When) -> Option<(W
 }
 
 /// A line that has changed any key while a server restored a snapshot from `applyCh`.
-fn restoring_line(log: &ServiceLog) -> Option<&Place> {
+fn restoring_line(log: &ServiceLog) -> Option<&SourceLocation> {
     log.stored.values().flatten().find_map(|(when, server, stored)| {
         let last = log.servers.get(server)?.delivered_by(*when).last()?;
         if last.command.is_some() {

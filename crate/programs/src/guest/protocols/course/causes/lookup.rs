@@ -6,14 +6,14 @@ use std::rc::Rc;
 use serde::Deserialize;
 
 use crate::guest::engine::message::Message;
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::naming::deciding_line;
 use crate::guest::report::source::Source;
 
 /// A statement that ran.
 #[derive(Deserialize)]
 pub struct PathLine {
-    place: Place,
+    place: SourceLocation,
     /// How many datagrams the step had sent after it.
     sent: usize,
     /// Whether it changed an item of a list or a dictionary.
@@ -36,7 +36,7 @@ pub struct Sending {
 
 /// A way to find a line. The numbers are those of steps.
 pub enum Lookup {
-    Known(Place),
+    Known(SourceLocation),
     Sender(Sending),
     /// The statement that let the program run to its end.
     Exit(usize),
@@ -65,11 +65,11 @@ pub enum Lookup {
 }
 
 pub struct Mark {
-    pub place: Place,
+    pub place: SourceLocation,
     pub label: Option<String>,
 }
 
-fn mark(place: &Place, label: &str) -> Option<Mark> {
+fn mark(place: &SourceLocation, label: &str) -> Option<Mark> {
     Some(Mark { place: place.clone(), label: Some(label.into()) })
 }
 
@@ -175,15 +175,15 @@ impl Paths {
     }
 
     /// A place includes its callers, so a helper counts anew for each line that calls it.
-    fn has_run(&self, place: &Place, steps: &[usize]) -> bool {
+    fn has_run(&self, place: &SourceLocation, steps: &[usize]) -> bool {
         steps.iter().any(|&step| self.of(step).iter().any(|line| line.place == *place))
     }
 
-    fn code(&self, place: &Place) -> &str {
+    fn code(&self, place: &SourceLocation) -> &str {
         self.sources.get(&place.file).map_or("", |source| source.code_at(place.line as usize))
     }
 
-    fn begins_with(&self, place: &Place, keywords: &[&str]) -> bool {
+    fn begins_with(&self, place: &SourceLocation, keywords: &[&str]) -> bool {
         let mut words = self.code(place).split(|letter: char| !letter.is_alphanumeric() && letter != '_');
         words.find(|word| !word.is_empty()).is_some_and(|word| keywords.contains(&word))
     }
@@ -200,7 +200,7 @@ impl Paths {
         mark(&last.place, "after this line, the program runs to its end")
     }
 
-    fn is_condition_about(&self, place: &Place, parts: &[&str]) -> bool {
+    fn is_condition_about(&self, place: &SourceLocation, parts: &[&str]) -> bool {
         let code = self.code(place).to_lowercase();
         self.begins_with(place, &["if", "elif", "case"]) && parts.iter().any(|part| code.contains(part))
     }
@@ -219,9 +219,9 @@ impl Paths {
     }
 
     /// The conditions in a step that name this type of message.
-    fn dispatches(&self, step: usize, name: &str) -> Vec<&Place> {
+    fn dispatches(&self, step: usize, name: &str) -> Vec<&SourceLocation> {
         let literals = [format!("\"{name}\""), format!("'{name}'")];
-        let is_dispatch = |place: &&Place| {
+        let is_dispatch = |place: &&SourceLocation| {
             let code = self.code(place);
             let is_negated = code.contains("!=") || code.contains("not in");
             let names_type = literals.iter().any(|literal| code.contains(literal));
@@ -230,7 +230,7 @@ impl Paths {
         self.of(step).iter().map(|line| &line.place).filter(is_dispatch).collect()
     }
 
-    fn body(&self, condition: &Place) -> Vec<usize> {
+    fn body(&self, condition: &SourceLocation) -> Vec<usize> {
         self.sources
             .get(&condition.file)
             .map(|source| source.body_at(condition.line as usize))
@@ -238,12 +238,13 @@ impl Paths {
     }
 
     /// The lines that ran under a condition, with the functions that they called.
-    fn branch(&self, step: usize, condition: &Place) -> Vec<&PathLine> {
+    fn branch(&self, step: usize, condition: &SourceLocation) -> Vec<&PathLine> {
         let body = self.body(condition);
         let is_in_body =
-            |place: &Place| place.file == condition.file && body.contains(&(place.line as usize));
-        let is_inline =
-            |place: &Place| body.is_empty() && place.file == condition.file && place.line == condition.line;
+            |place: &SourceLocation| place.file == condition.file && body.contains(&(place.line as usize));
+        let is_inline = |place: &SourceLocation| {
+            body.is_empty() && place.file == condition.file && place.line == condition.line
+        };
         let is_inside = |line: &&PathLine| {
             is_in_body(&line.place)
                 || line.place.callers.iter().any(|caller| is_in_body(caller) || is_inline(caller))
@@ -265,7 +266,7 @@ impl Paths {
         }
 
         let lines = handler.unwrap_or_else(|| self.of(step).iter().collect());
-        let is_own = |place: &Place| !self.says_little(place) && !self.has_run(place, unrelated);
+        let is_own = |place: &SourceLocation| !self.says_little(place) && !self.has_run(place, unrelated);
         if let Some(raised) = self.caught_exception(step, &is_own) {
             return Some(raised);
         }
@@ -279,7 +280,7 @@ impl Paths {
     }
 
     /// The line that raised an exception, if the handling ends with catching it.
-    fn caught_exception(&self, step: usize, is_own: &dyn Fn(&Place) -> bool) -> Option<Mark> {
+    fn caught_exception(&self, step: usize, is_own: &dyn Fn(&SourceLocation) -> bool) -> Option<Mark> {
         const MAX_LINES_AFTER: usize = 4;
 
         let path = self.of(step);
@@ -298,7 +299,7 @@ impl Paths {
     }
 
     /// Such a line is rarely where a handler stops, although it may be the last to run.
-    fn says_little(&self, place: &Place) -> bool {
+    fn says_little(&self, place: &SourceLocation) -> bool {
         let code = self.code(place);
         let is_method_head =
             place.function.as_ref().is_some_and(|name| code.starts_with(&format!("{name}(")));

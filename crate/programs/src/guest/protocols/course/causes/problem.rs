@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::full::Excerpt;
 use crate::raft::Micros;
 
@@ -68,7 +68,7 @@ impl Problem {
 
 fn excerpt(Mark { mut place, label }: Mark, paths: &Paths) -> Excerpt {
     // The call that starts the program tells nothing.
-    place.callers.retain(|caller: &Place| caller.function.as_deref() != Some("<module>"));
+    place.callers.retain(|caller: &SourceLocation| caller.function.as_deref() != Some("<module>"));
 
     let number = place.line as usize;
     let source = paths.sources.get(&place.file);

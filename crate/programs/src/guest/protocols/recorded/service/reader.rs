@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::guest::engine::client_action::Verb;
-use crate::guest::engine::process::Place;
+use crate::guest::engine::process::SourceLocation;
 use crate::guest::protocols::lab::Report;
 use crate::guest::protocols::recorded::entries::{Entry, group_name};
 use crate::guest::rules::key_value::ClerkOp;
@@ -25,11 +25,11 @@ pub struct ServiceReader {
 }
 
 /// Leaves out Raft's own frames, up to the method that the service has called.
-fn caller_of(method: &str, place: &Place) -> Option<Place> {
+fn caller_of(method: &str, place: &SourceLocation) -> Option<SourceLocation> {
     let mut frames = [place].into_iter().chain(&place.callers);
     frames.find(|frame| frame.function.as_deref() == Some(method))?;
     let caller = frames.next()?;
-    Some(Place { callers: frames.cloned().collect(), ..caller.clone() })
+    Some(SourceLocation { callers: frames.cloned().collect(), ..caller.clone() })
 }
 
 fn clerk_op(Invoked { method, args, .. }: &Invoked) -> Option<ClerkOp> {
@@ -45,7 +45,7 @@ fn clerk_op(Invoked { method, args, .. }: &Invoked) -> Option<ClerkOp> {
 }
 
 /// None if the results are not those of the lab's interface.
-fn returned(op: &ClerkOp, results: &[Json], place: Option<Place>) -> Option<Returned> {
+fn returned(op: &ClerkOp, results: &[Json], place: Option<SourceLocation>) -> Option<Returned> {
     let (value, version, err) = match (op.verb, op.version, results) {
         (Verb::Get, _, [value]) => (text_of(value)?, 0, None),
         (Verb::Get, _, [value, version, err]) => (text_of(value)?, number_of(version)?, Some(text_of(err)?)),
@@ -83,7 +83,7 @@ impl ServiceReader {
     }
 
     /// Takes a line at which Raft has saved a snapshot.
-    pub fn note_snapshot(&mut self, saved_at: &Place) {
+    pub fn note_snapshot(&mut self, saved_at: &SourceLocation) {
         self.log.has_saved_snapshot = true;
         if let Some(place) = caller_of("Snapshot", saved_at) {
             self.log.snapshot_place = Some(place);
