@@ -104,12 +104,13 @@ pub const fn in_layer(layer: Layer) -> &'static str {
     }
 }
 
-/// As the manual makes the anchor of a heading.
-fn anchor(title: &str) -> String {
-    title
+/// The address of the manual's section on this title. The anchor is made as the manual makes it.
+pub fn manual_section(title: &str) -> String {
+    let anchor = title
         .to_lowercase()
         .replace(' ', "-")
-        .replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-', "")
+        .replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-', "");
+    format!("rules.html#{anchor}")
 }
 
 impl StoredBug {
@@ -148,7 +149,7 @@ impl StoredBug {
             facts,
             goroutines: fault.goroutines.clone(),
             rule: rule.or_else(|| rest.map(String::from)),
-            manual: format!("rules.html#{}", anchor(&fault.name)),
+            manual: manual_section(&fault.name),
             events: self.timeline(actions, events, headline),
             logs,
         }

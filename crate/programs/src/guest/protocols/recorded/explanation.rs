@@ -180,7 +180,6 @@ fn report(
         group.show(|_| violation(fault.title, &fault.finding));
         harm.iter().for_each(|harm| group.show(|_| violation(harm.name.text(), harm)));
     }
-    let has_own_title = fault.title != fault.finding.name.text();
     let wanted =
         group.as_ref().and_then(|group| group.wanted.iter().find(|one| one.finding == culprit.finding));
     if let Some((group, traced)) = group.as_ref().zip(wanted.and_then(|one| one.traced.as_ref())) {
@@ -194,9 +193,6 @@ fn report(
     if culprit.group.is_none() && !replay.has_failed {
         // Not even the time of this failure is known.
         report.events.clear();
-    }
-    if has_own_title {
-        report.manual = "go-test.html#why-did-it-fail".into();
     }
     let (at, link) = (culprit.finding.at.0, culprit.link.clone());
     Some(TestReport { group: position, at, is_linked: culprit.is_linked, link, report, story: None })

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::guest::engine::process::SourceLocation;
 use crate::guest::observe::sight::Need;
-use crate::guest::report::full::{Excerpt, FullReport, in_layer};
+use crate::guest::report::full::{Excerpt, FullReport, in_layer, manual_section};
 use crate::guest::report::source::Source;
 use crate::guest::rules::key_value::Layer;
 use crate::guest::rules::list::RULES;
@@ -81,7 +81,7 @@ pub fn service_report(
         facts: diagnosis.facts.clone(),
         goroutines: Vec::new(),
         rule: (may_blame && !diagnosis.advice.is_empty()).then(|| diagnosis.advice.into()),
-        manual: "go-test.html#key-value-and-sharded-labs".into(),
+        manual: manual_section(diagnosis.title),
         events: Vec::new(),
         logs: None,
     };
