@@ -1,6 +1,7 @@
 /** The parts of a report that need no run: the source, the terminal, and the manual's page of rules. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { movedFrom } from '../../manual/moved';
 import { pageOf } from '../../manual/markdown';
 import { bugText } from '../../src/cli/search/bug-text';
 import { Terminal } from '../../src/cli/terminal';
@@ -143,6 +144,12 @@ test('the manual has a section for the title of every rule, and its runs exist',
   expect(used.length).toBeGreaterThan(30);
   const headings = sections.map(({ heading }) => heading);
   expect(used.map(([, name]) => titles.get(name!)!).filter((title) => !headings.includes(title))).toEqual([]);
+
+  // The other titles belong to the steps of "Write Raft", which have their own page.
+  const others = [...titles.values()].filter((title) => !headings.includes(title));
+  const anchors = others.map((title) => title.toLowerCase().replaceAll(' ', '-'));
+  expect(anchors.filter((anchor) => !movedFrom('rules.html').has(anchor))).toEqual([]);
+
   const runs = sections.flatMap(({ links }) =>
     links.flatMap((link) => /#scenario\.(.*)/.exec(link)?.[1] ?? []),
   );
