@@ -454,6 +454,12 @@ impl<'a> Stuck<'a> {
         }
     }
 
+    /// Whether a leader of this group has answered any caller during the wait.
+    fn has_served(&self, group: Option<u32>) -> bool {
+        let mut recent = self.log.rpcs.values().filter(|rpc| rpc.sent.at >= self.since);
+        recent.any(|rpc| rpc.request.group == group && rpc.reply.is_some() && !rpc.is_from_follower())
+    }
+
     /// A stuck shard usually waits for an RPC between groups, or for one of the controller's.
     fn other_callers(&mut self) {
         let log = self.log;
@@ -471,7 +477,12 @@ impl<'a> Stuck<'a> {
             let sender =
                 self.sender_group(repeat.last).map_or("the controller", |group| log.group_name(group));
             self.tell_repeat(sender, repeat, EventKind::Message);
-            if let (0, Some(reply), Some(error)) = (nth, &repeat.last.reply, repeat.last.error()) {
+
+            // A caller meets followers on its way to a leader that works.
+            let is_normal = repeat.last.is_from_follower() && self.has_served(repeat.last.request.group);
+            if let (0, Some(reply), Some(error)) = (nth, &repeat.last.reply, repeat.last.error())
+                && !is_normal
+            {
                 self.diagnosis.add_line(format!("keeps replying {error} to {sender}"), reply.place.as_ref());
             }
         }

@@ -155,3 +155,29 @@ fn a_configuration_whose_groups_change_later_is_reported() {
     let found = run.fail(FailureKind::Message, "number of Groups is wrong").unwrap();
     assert_eq!((found.title, found.is_linked), ("Configurations differ", true));
 }
+
+#[test]
+fn a_follower_is_not_marked_for_a_stuck_call_while_its_leader_answers() {
+    for leader_answers in [false, true] {
+        let mut run = Recording::default();
+        run.add(json!({"group": {"id": 0, "servers": ["ctrler0"]}}));
+        run.add(json!({"group": {"id": 1, "servers": ["server-100-0"]}}));
+        run.add(json!({"life": 1, "made": {"group": 1, "peer": 0}}));
+        run.add(json!({"life": 1, "service": {"state": {"text": "", "tables": []}}}));
+        run.invoke(1, "Put", &json!(["k", "v"]));
+        run.at += 20_000_000;
+
+        let last = if leader_answers { "OK" } else { "ErrWrongLeader" };
+        for (call, result) in [(11, "ErrWrongLeader"), (12, "ErrWrongLeader"), (13, last)] {
+            run.add(json!({"life": 1, "request": {"call": call, "method": "ShardCtrler.Query",
+                "server": "ctrler0", "group": 0, "peer": 0, "args": {}}}));
+            run.add(json!({"handle": {"call": call}}));
+            let line = json!({"file": "shardctrler/server.go", "line": 13});
+            run.add(json!({"response": {"call": call, "reply": {"Err": result}, "line": line}}));
+        }
+
+        let found = run.fail(FailureKind::Hang, "").unwrap();
+        let is_marked = found.lines.iter().any(|(label, _)| label.contains("keeps replying ErrWrongLeader"));
+        assert_eq!(is_marked, !leader_answers);
+    }
+}
