@@ -26,6 +26,8 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
             "Reset matchIndex for every follower each time you win an election. Other leaders may have changed their logs in the meantime (Figure 2).",
         Explanation::SentSnapshot =>
             "After a snapshot, the next command on applyCh is the one after the snapshot's index. Send both from one goroutine, update lastApplied, and drop any entries that you copied before the snapshot (§7).",
+        Explanation::SnapshotNotDelivered { .. } =>
+            "Send an installed snapshot on applyCh before any entry that follows it. Send both from one goroutine, because two goroutines can overtake each other (§7, Figure 13).",
         Explanation::NextOutsideLog { .. } =>
             "Keep nextIndex between your first entry and one past your last. Replies can arrive late or twice, so compute it from the request that a reply answers (§5.3).",
         Explanation::WentOnAfterRejecting =>

@@ -216,6 +216,7 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         Explanation::OverstatedLog { candidate, index, term } =>
             format!("{} asked for votes with lastLogIndex {index} and lastLogTerm {term}, which is newer than its log and would deserve the vote", names.of(candidate)),
         Explanation::SentSnapshot => "it sent a snapshot".into(),
+        Explanation::SnapshotNotDelivered { index } => format!("it saved the leader's snapshot with index {index}"),
         Explanation::TookLock => "this goroutine took the lock".into(),
         Explanation::Replied => "the handler filled in its reply".into(),
         Explanation::TookSnapshot => "the service took that snapshot".into(),

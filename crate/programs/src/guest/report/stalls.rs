@@ -273,7 +273,7 @@ fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
         LineOf::Call => "last sent entries, a heartbeat or a snapshot",
         LineOf::RejectedCall => "sent one of the rejected requests",
         LineOf::LowersNextIndex => "lowers that follower's nextIndex",
-        LineOf::MatchIndex => "last set a matchIndex",
+        LineOf::MatchIndex => "last changed a matchIndex",
         LineOf::Acknowledgement => "is the last one that changes a variable when a follower accepts entries",
         LineOf::Acceptance => "is where the follower accepts the leader's requests",
         LineOf::Commit => "last raised the commit index in that role",

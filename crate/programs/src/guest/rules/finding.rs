@@ -45,6 +45,10 @@ pub enum Explanation {
         term: i64,
     },
     SentSnapshot,
+    /// The replica has saved the leader's snapshot, and its service has not received that yet.
+    SnapshotNotDelivered {
+        index: i64,
+    },
     AnsweredRepeat,
     TookLock,
     Replied,

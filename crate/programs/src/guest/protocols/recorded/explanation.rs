@@ -183,8 +183,9 @@ fn report(
     let wanted =
         group.as_ref().and_then(|group| group.wanted.iter().find(|one| one.finding == culprit.finding));
     if let Some((group, traced)) = group.as_ref().zip(wanted.and_then(|one| one.traced.as_ref())) {
-        fault.finding.also = traced.report(&group.observer.names).also;
-        fault.finding.blames_also = true;
+        let traced = traced.report(&group.observer.names);
+        fault.finding.also = traced.also;
+        fault.finding.blames_also = traced.blames_also;
     }
     let stored = Stored { fault, harm, evidence: wanted.and_then(|one| one.evidence.as_deref()), files };
     let bug: StoredBug = serde_json::from_str(&written(&stored)).ok()?;
@@ -335,12 +336,13 @@ fn summary(
             )));
         }
     }
-    if let (Symptom::CommandsDiffer { index } | Symptom::OutOfOrder { index, .. }, Some((at, peer, applied))) =
-        (&symptom, replay.late_apply)
-        && *index == applied
-    {
+    let late_apply = replay.late_apply.filter(|&(_, _, applied)| {
+        matches!(symptom, Symptom::CommandsDiffer { index } | Symptom::OutOfOrder { index, .. } if index == applied)
+    });
+    if let Some((at, peer, index)) = late_apply {
         all.push(format!(
-            "An instance of Peer {} sent index {index} on applyCh at {}, after the test had killed it. This tester still checks such messages.",
+            "An instance of Peer {} sent index {index} on applyCh at {}, after the test had killed it. This tester still checks such messages, \
+             which can fail a Raft that is otherwise correct. Check killed() right before each send on applyCh.",
             peer.0,
             seconds(at)
         ));
@@ -350,7 +352,8 @@ fn summary(
             "No impossible answer was found in the test's Get, Put and Append calls ({count} in all)."
         ));
     }
-    if culprits.is_empty() && service.diagnoses.is_empty() && symptom != Symptom::StateTooLarge {
+    let is_explained = !culprits.is_empty() || !service.diagnoses.is_empty() || late_apply.is_some();
+    if !is_explained && symptom != Symptom::StateTooLarge {
         all.push("None of the checks explains this failure.".into());
     }
     all

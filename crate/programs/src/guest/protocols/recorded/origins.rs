@@ -16,6 +16,8 @@ pub struct Boot {
     pub snapshot: i64,
     /// The last line in `Make` that set the term, the vote or the log. A helper such as `readPersist` is preferred.
     pub place: Option<Rc<SourceLocation>>,
+    /// When the peer first saved a newer snapshot.
+    replaced_at: Option<Micros>,
 }
 
 /// The last command that `Start` accepted.
@@ -47,7 +49,15 @@ impl Origins {
     ) {
         let own_command = self.last_command.as_mut().filter(|command| command.leader == peer);
         match *report {
-            Report::Boots { snapshot } => self.boots.push(Boot { at, peer, snapshot, place: None }),
+            Report::Boots { snapshot } => {
+                self.boots.push(Boot { at, peer, snapshot, place: None, replaced_at: None });
+            }
+            Report::Saved { snapshot, .. } => {
+                let boot = self.boots.iter_mut().rfind(|boot| boot.peer == peer);
+                if let Some(boot) = boot.filter(|boot| snapshot > boot.snapshot) {
+                    boot.replaced_at.get_or_insert(at);
+                }
+            }
             Report::Made { ref assignments } => {
                 if let Some(boot) = self.boots.iter_mut().rfind(|boot| boot.peer == peer) {
                     let places = assignments.iter().filter_map(|&(_, place)| line(place));
@@ -77,6 +87,7 @@ impl Origins {
         };
         let is_own = |boot: &&Boot| finding.process == Some(Address::Replica(boot.peer));
         let boot = self.boots.iter().filter(is_own).rfind(|boot| boot.at <= finding.at)?;
-        (index > 0 && boot.snapshot == index).then_some(boot)
+        let is_replaced = boot.replaced_at.is_some_and(|at| at <= finding.at);
+        (index > 0 && boot.snapshot == index && !is_replaced).then_some(boot)
     }
 }

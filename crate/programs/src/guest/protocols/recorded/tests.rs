@@ -93,9 +93,13 @@ impl Tape {
     }
 
     fn start(&mut self, peer: usize) {
+        self.start_from(peer, 0);
+    }
+
+    fn start_from(&mut self, peer: usize, snapshot: i64) {
         self.peers[peer].life = self.next();
         self.add_of(peer, json!({"made": {"group": self.group, "peer": peer}}));
-        self.report(peer, json!({"boots": {"snapshot": 0}}));
+        self.report(peer, json!({"boots": {"snapshot": snapshot}}));
         let names = json!({"term": "term", "role": "role", "votedFor": "vote", "log": "log", "commitIndex": "commit"});
         self.report(peer, json!({"variables": names}));
         for line in (ELECTS..=LOCKS).step_by(10) {
@@ -372,6 +376,60 @@ fn a_killed_instance_is_ignored_and_its_successor_is_checked() {
 }
 
 #[test]
+fn a_late_message_of_a_killed_instance_explains_the_failure() {
+    let mut tape = Tape::new();
+    tape.add_of(1, json!({"killed": {}}));
+    tape.add_of(1, json!({"lateApply": {"index": 2, "text": "102"}}));
+
+    let summary = tape.clone().fail("apply error: server 1 apply out of order 2").summary.concat();
+    assert!(summary.contains("Check killed()") && !summary.contains("None of the checks"), "{summary}");
+    let summary = tape.fail("apply error: server 1 apply out of order 5").summary.concat();
+    assert!(!summary.contains("Check killed()") && summary.contains("None of the checks"), "{summary}");
+}
+
+/// Peer 1 restarts from a snapshot with index 1, may save the leader's one with index 3, and then applies an entry.
+fn first_apply_after_restart(installs_snapshot: bool, index: i64) -> String {
+    let mut tape = Tape::new();
+    for command in ["102", "103", "104"] {
+        tape.append(0, command);
+    }
+    tape.replicate(0, 1);
+    tape.report(1, json!({"saved": {"snapshot": 1, "place": STORES}}));
+    tape.add_of(1, json!({"killed": {}}));
+    tape.start_from(1, 1);
+    tape.report(1, json!({"made": {"assignments": [["log", LOCKS]]}}));
+
+    if installs_snapshot {
+        let args = json!({"numbers": {"term": 1, "lastincludedindex": 3}, "flags": {}});
+        tape.call([0, 1], "InstallSnapshot", &args, &json!({}), |tape| {
+            tape.report(1, json!({"saved": {"snapshot": 3, "place": STORES}}));
+        });
+    }
+    tape.wait(40);
+    tape.apply(1, index);
+
+    let explanation = tape.fail(&format!("apply error: server 1 apply out of order {index}"));
+    assert_eq!(reports(&explanation)[0], ("Applied out of order", true, APPLIES));
+    serde_json::to_string(&explanation.reports[0].report).unwrap()
+}
+
+#[test]
+fn a_restart_explains_the_first_apply_only_until_a_snapshot_is_installed() {
+    let of_restart = ["first command since", "After a restart", "set up its state here"];
+    let of_snapshot = "snapshot with index 3, but its service has not received that snapshot yet";
+
+    let report = first_apply_after_restart(false, 4);
+    assert!(of_restart.iter().all(|words| report.contains(words)), "{report}");
+
+    // Only entry 4 follows the snapshot.
+    for index in [3, 4] {
+        let report = first_apply_after_restart(true, index);
+        assert!(!of_restart.iter().any(|words| report.contains(words)), "{report}");
+        assert_eq!(report.contains(of_snapshot), index == 4, "{report}");
+    }
+}
+
+#[test]
 fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
     let mut tape = Tape::new();
     tape.wait(20_000);
@@ -386,6 +444,8 @@ fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
     let explanation = tape.fail("one(104) failed to reach agreement");
     assert_eq!(reports(&explanation), [("No progress", true, BACKS_UP)]);
     assert!(explanation.reports[0].report.headline.contains("one entry"));
+    let facts = explanation.reports[0].report.excerpts[0].facts.concat();
+    assert!(facts.contains("Its nextIndex for Peer 2 last changed at"), "{facts}");
     assert!(explanation.summary[1].contains("s with a follower rejecting"), "{:?}", explanation.summary);
     assert!(explanation.summary[2].ends_with("Start returned index 2. No peer applied that entry."));
 }
@@ -612,6 +672,23 @@ fn a_lock_counts_only_if_it_was_held_for_long() {
         let explanation = tape.fail("one(104) failed to reach agreement");
         assert_eq!(explanation.reports[0].report.title, expected);
     }
+}
+
+#[test]
+fn a_blocked_send_is_not_described_by_one_that_has_finished() {
+    let mut tape = Tape::new();
+    tape.append(0, "102");
+    tape.replicate(0, 1);
+    tape.commit(1, 2);
+    let since = tape.at;
+    tape.wait(10_000);
+    let held = json!({"lock": "rf.mu", "since": since, "place": LOCKS, "sendsAt": APPLIES, "waiters": 1});
+    tape.add_of(1, json!({"held": held}));
+    let explanation = tape.fail("one(104) failed to reach agreement");
+
+    assert_eq!(reports(&explanation), [("Deadlock", true, APPLIES)]);
+    let excerpt = &explanation.reports[0].report.excerpts[0];
+    assert!(excerpt.label.is_none() && excerpt.facts.is_empty(), "{excerpt:?}");
 }
 
 #[test]

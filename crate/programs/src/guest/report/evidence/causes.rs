@@ -17,7 +17,7 @@ use super::past::Past;
 use super::subject::Subject;
 use super::{doubts, messages, moment};
 
-/// The line that holds the mistake, and the position at which it ran.
+/// The line that holds the mistake or explains the finding, and the position at which it ran.
 pub struct Cause {
     pub earlier: Earlier,
     pub moment: Option<usize>,
@@ -48,9 +48,12 @@ pub fn of(
             overstated_log(past, finding, moment?, candidate, [theirs, own])
         }
         (_, Kind::NeedlessElections) => last_acceptance(past, finding.process?, end),
-        (_, Kind::ApplyOutOfOrder { .. } | Kind::LogForgotten { .. }) => {
-            lost_snapshot_index(past, finding.process?, end)
+        (_, &Kind::ApplyOutOfOrder { index, last }) => {
+            let process = finding.process?;
+            undelivered_snapshot(past, process, last, index, end)
+                .or_else(|| lost_snapshot_index(past, process, end))
         }
+        (_, Kind::LogForgotten { .. }) => lost_snapshot_index(past, finding.process?, end),
         (_, Kind::Failed { text, .. }) if is_out_of_range(text) => {
             lost_snapshot_index(past, finding.process?, end)
         }
@@ -138,6 +141,37 @@ fn rejection_without_return(past: &Past<'_>, stored_at: &SourceLocation, moment:
     })?;
     let what = Explanation::WentOnAfterRejecting;
     (rejects.line < stores.line).then(|| Cause::at(replied, what, Rc::new(rejects.clone())))
+}
+
+/// The entry at `applied` has reached the service ahead of a snapshot from the leader. The service was at `last`.
+fn undelivered_snapshot(
+    past: &Past<'_>,
+    process: Address,
+    last: i64,
+    applied: i64,
+    end: usize,
+) -> Option<Cause> {
+    let (saved, snapshot, place) = past.back_in(process, end).find_map(|(nth, record)| match &record.what {
+        Happening::Saves { snapshot, place } if last < *snapshot && *snapshot < applied => {
+            Some((nth, *snapshot, place.clone()))
+        }
+        _ => None,
+    })?;
+
+    let is_from_leader = past.back_in(process, saved).any(|(_, record)| {
+        matches!(&record.what, Happening::Receives(request) if request.rpc.is_request(RpcKind::InstallSnapshot))
+    });
+    // The service may have had that index, and an older message may have taken it back.
+    let has_reached_it = past.back_in(process, end).any(|(_, record)| match record.what {
+        Happening::Installs { index, .. } => index >= snapshot,
+        Happening::Applies { index, .. } => index == snapshot,
+        _ => false,
+    });
+    if !is_from_leader || has_reached_it {
+        return None;
+    }
+
+    Some(Cause::at(saved, Explanation::SnapshotNotDelivered { index: snapshot }, place?))
 }
 
 fn names_snapshot_index(variable: &str) -> bool {

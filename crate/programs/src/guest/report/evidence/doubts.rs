@@ -8,7 +8,7 @@ use crate::guest::observe::sight::Need;
 
 use crate::guest::rules::bugs::KeptConflict;
 use crate::guest::rules::description::Part;
-use crate::guest::rules::finding::{Finding, Kind, MissedPut};
+use crate::guest::rules::finding::{Explanation, Finding, Kind, MissedPut};
 use crate::guest::rules::kind::CHECK_AND_REPLACE;
 use crate::raft::NodeId;
 use crate::sim::Address;
@@ -62,7 +62,8 @@ pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usi
                 "A follower commits no further than the leaderCommit of a request that it has accepted (Figure 2).",
             ),
         }),
-        Kind::ApplyOutOfOrder { last, .. } => first_apply_after_restart(past, finding, moment?, last),
+        Kind::ApplyOutOfOrder { last, .. } => ahead_of_snapshot(past, finding)
+            .or_else(|| first_apply_after_restart(past, finding, moment?, last)),
         Kind::WrongSnapshot { .. } => Some(Doubt {
             why: Some(format!("{SURFACED} The index and the bytes may have gotten out of sync earlier.")),
             advice: Some(
@@ -164,16 +165,28 @@ fn misses_own_put(past: &Past<'_>, finding: &Finding, by: NodeId, end: usize) ->
     })
 }
 
-/// The first command of a new process depends on how the restart has set lastApplied.
+fn ahead_of_snapshot(past: &Past<'_>, finding: &Finding) -> Option<Doubt> {
+    let Explanation::SnapshotNotDelivered { index } = finding.earlier.as_ref()?.what else { return None };
+    Some(surfaced(&format!(
+        "{} has installed a snapshot with index {index}, but its service has not received that snapshot yet.",
+        past.names.of(finding.process?)
+    )))
+}
+
+/// The first command of a new process depends on how the restart has set lastApplied, unless a newer snapshot has come since.
 fn first_apply_after_restart(past: &Past<'_>, finding: &Finding, moment: usize, last: i64) -> Option<Doubt> {
     let Some(Address::Replica(id)) = finding.process else { return None };
     past.last_crash(id, moment)?;
-    let mut since_restart = past.back_in(id.into(), moment);
-    if since_restart
-        .any(|(_, record)| matches!(record.what, Happening::Applies { .. } | Happening::Installs { .. }))
-    {
+
+    let has_moved_on = past.back_in(id.into(), moment).any(|(_, record)| match record.what {
+        Happening::Applies { .. } | Happening::Installs { .. } => true,
+        Happening::Saves { snapshot, .. } => snapshot > last,
+        _ => false,
+    });
+    if has_moved_on {
         return None;
     }
+
     let start = if last > 0 {
         format!("from the saved snapshot with index {last}")
     } else {

@@ -118,7 +118,14 @@ pub fn of_finding(past: &Past<'_>, finding: &Finding, subject: &Subject, end: us
             && change.lines.contains(&(Part::Role, finding.place.clone()))
     };
     let found = positions.clone().find(ran).or_else(|| positions.find(sets_role));
-    found.or((subject.read.is_none() && !matches!(finding.kind, Kind::Deadlock { .. })).then_some(last))
+
+    if matches!(finding.kind, Kind::Deadlock { .. }) {
+        // The journal only has the sends on applyCh that have finished, so none of them is the one that is blocked.
+        let is_delivery =
+            |nth: usize| matches!(past.records[nth].what, Happening::Applies { .. } | Happening::Installs { .. });
+        return found.filter(|&nth| !is_delivery(nth));
+    }
+    found.or(subject.read.is_none().then_some(last))
 }
 
 pub fn of_earlier(
@@ -411,15 +418,17 @@ fn stale_indexes(past: &Past<'_>, process: Address, end: usize) -> Vec<&'static 
 pub fn last_tracked(past: &Past<'_>, subject: &Subject, end: usize) -> Vec<String> {
     let Some((leader, follower)) = subject.leader.zip(subject.slowest(past, end)) else { return Vec::new() };
     let told = |index: PeerIndex| {
-        let mut changes = past.back_in(leader.into(), end).filter_map(|(nth, record)| match &record.what {
+        let mut reports = past.back_in(leader.into(), end).filter_map(|(nth, record)| match &record.what {
             Happening::Tracks(one) if (one.index, one.follower) == (index, follower) => Some((nth, one)),
             _ => None,
         });
-        let (nth, last) = changes.next()?;
+        // Most drivers do not report an assignment that keeps the value, so we can only speak of changes.
+        let newest = reports.next()?;
+        let (nth, last) = reports.take_while(|(_, one)| one.value == newest.1.value).last().unwrap_or(newest);
         let at = last.place.as_ref().map(|place| format!(", on line {} of {}", place.line, place.file));
         let (name, whom, when) = (index.name(), past.names.of(follower), past.ms(nth));
         Some(format!(
-            "Its {name} for {whom} was last set at {when}, to {}{}.",
+            "Its {name} for {whom} last changed at {when}, to {}{}.",
             last.value,
             at.unwrap_or_default()
         ))
