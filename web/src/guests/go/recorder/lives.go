@@ -85,6 +85,7 @@ func newLife(ends []*end, me int) *life {
 	l.tracker = observe.NewPeer[*command](driver{l})
 	if earlier := g.lives[me]; earlier != nil {
 		earlier.kill()
+		earlier.releaseStorage()
 		l.offers, l.isRestart = []snapshot{earlier.saved}, true
 	}
 	g.lives[me], rec.lives, rec.living = l, append(rec.lives, l), append(rec.living, l)
@@ -133,13 +134,16 @@ func (l *life) kill() {
 		if l.state.Refresh() && !l.isBeingChangedByOthers() {
 			l.reportState(nil)
 		}
-		delete(rec.byRaft, l.state.Root.Addr().UnsafePointer())
+		l.killedRaft = l.state.Root.Addr().UnsafePointer()
+		delete(rec.byRaft, l.killedRaft)
 		for _, one := range l.state.locks {
 			delete(rec.byLock, one.Address)
 		}
 	}
 	l.closeGap()
-	delete(rec.byStorage, l.persister)
+	if l.wasCopied {
+		l.releaseStorage()
+	}
 	isThis := func(one *life) bool { return one == l }
 	rec.living, rec.changed = slices.DeleteFunc(rec.living, isThis), slices.DeleteFunc(rec.changed, isThis)
 	l.isKilled, l.state = true, nil

@@ -212,6 +212,29 @@ func TestSnapshotsWithEqualBytesKeepTheirIndexesAcrossARestart(t *testing.T) {
 	expect(t, recorded(t, "boots saved", "snapshot"), "boots 0", "saved 3", "saved 5", "boots 5", "saved -1", "saved 0")
 }
 
+func TestSnapshotAfterKillReachesTheNextLifeUntilThePersisterIsCopied(t *testing.T) {
+	// The steps are Kill, Copy, and snapshots with equal bytes at the indexes 3, 5 and 7.
+	for steps, restored := range map[string]string{"3K5C7": "boots 5", "3CK57": "boots 3", "3K57": "boots 7"} {
+		begin(1 << 20)
+		p := boot(0, &testPersister{})
+		for _, step := range steps {
+			switch step {
+			case 'K':
+				calls.Killing(p.Raft)
+			case 'C':
+				calls.Copied(p.persister)
+			default:
+				returned := calls.Snapshotting(p.Raft, int(step-'0'), []byte("same"))
+				p.save("same")
+				returned()
+			}
+		}
+
+		boot(0, &testPersister{snapshot: []byte("same")})
+		expect(t, recorded(t, "boots saved", "snapshot"), "boots 0", "saved 3", restored)
+	}
+}
+
 func TestLifeEndsWhenTheTesterCopiesItsPersister(t *testing.T) {
 	begin(1 << 20)
 	calls.DeletedServer("network", 0)

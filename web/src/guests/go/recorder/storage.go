@@ -7,6 +7,7 @@ import (
 	"hash/crc32"
 	"reflect"
 	"slices"
+	"unsafe"
 
 	"playground/observe"
 )
@@ -42,6 +43,11 @@ type storage struct {
 	// The snapshots that this life was given and may yet save. A store that only serves reads has the same bytes at several
 	// indexes, and these tell them apart.
 	offers []snapshot
+
+	// A tester may call Kill first and copy the Persister later. The snapshots that the Raft saves in between reach its next
+	// life, so we follow them without reporting them. killedRaft is only set during that time.
+	wasCopied  bool
+	killedRaft unsafe.Pointer
 }
 
 const maxOffers = 16
@@ -53,6 +59,23 @@ func (l *life) boot(given any) {
 		l.saved, l.savedBytes = l.snapshotOf(checksumOf(data)), data
 	}
 	l.report("boots", "snapshot", l.saved.index)
+}
+
+// releaseStorage is called once nothing that a killed life saves can reach the next one.
+func (l *life) releaseStorage() {
+	delete(rec.byStorage, l.persister)
+	l.killedRaft = nil
+}
+
+// killedLifeOf is nil unless the Raft was killed, and its saves may still reach its next life.
+func killedLifeOf(raft any) *life {
+	address := addressOf(reflect.ValueOf(raft))
+	for _, l := range rec.lives {
+		if address != nil && l.killedRaft == address {
+			return l
+		}
+	}
+	return nil
 }
 
 func (l *life) offer(given snapshot) {
@@ -113,6 +136,10 @@ func (Calls) Saved(given any) {
 		latest := l.snapshotOf(sum)
 		isNew := latest != l.saved
 		l.saved, l.savedBytes = latest, data
+		if l.isKilled {
+			return
+		}
+
 		if isNew || len(state) > 0 && !l.hasSaved {
 			l.hasSaved = true
 			l.reportEarly("saved", "snapshot", latest.index, "place", l.number(here()))
@@ -125,25 +152,37 @@ func (Calls) Saved(given any) {
 // network, and then copying its Persister. Nothing that the Raft does afterward reaches its next life.
 func (Calls) Copied(given any) {
 	record(func() {
-		if l := rec.byStorage[given]; l != nil && l.isOffNetwork {
+		l := rec.byStorage[given]
+		if l == nil {
+			return
+		}
+
+		l.wasCopied = true
+		if l.isKilled {
+			l.releaseStorage()
+		} else if l.isOffNetwork {
 			l.kill()
 		}
 	})
+}
+
+func (l *life) noteSnapshot(index int, data []byte) {
+	sum := checksumOf(data)
+	l.group.snapshots[sum] = with(l.group.snapshots[sum], index)
+	l.offer(snapshot{sum, index})
 }
 
 // Snapshotting is called at the start of Snapshot, and its result at the end.
 func (Calls) Snapshotting(raft any, index int, data []byte) func() {
 	var call visit
 	record(func() {
-		l := lifeOf(raft)
-		if l == nil {
-			return
+		if l := lifeOf(raft); l != nil {
+			call = l.beginVisit()
+			l.noteSnapshot(index, data)
+			l.report("snapshot", "index", index, "returned", false)
+		} else if killed := killedLifeOf(raft); killed != nil {
+			killed.noteSnapshot(index, data)
 		}
-		call = l.beginVisit()
-		sum := checksumOf(data)
-		l.group.snapshots[sum] = with(l.group.snapshots[sum], index)
-		l.offer(snapshot{sum, index})
-		l.report("snapshot", "index", index, "returned", false)
 	})
 	return func() {
 		record(func() {
