@@ -386,6 +386,20 @@ fn unchecked_rules(group: &Group) -> Vec<String> {
     all
 }
 
+fn unchecked_old_snapshot(group: &Group) -> Option<String> {
+    let finding = group.after_old_snapshot.as_ref()?;
+    let Kind::ApplyOutOfOrder { index, last } = finding.kind else { return None };
+    let sent_at = &finding.earlier.as_ref()?.place;
+    Some(format!(
+        "Whether the service ignores an old snapshot. {} sends a snapshot with index {last} on applyCh (line {} of {}), \
+         and then index {index} at {}. That is only safe if the service ignores a snapshot that is older than its state.",
+        group.observer.names.of(finding.process?),
+        sent_at.line,
+        sent_at.file,
+        seconds(finding.at)
+    ))
+}
+
 fn not_checked(replay: &Replay, log: &ServiceLog, failure: Option<&TestFailure>) -> Vec<String> {
     let Some(first) = replay.groups.values().next() else {
         return vec![match (failure.map(|failure| failure.kind), &replay.stopped) {
@@ -423,6 +437,7 @@ fn not_checked(replay: &Replay, log: &ServiceLog, failure: Option<&TestFailure>)
             "The log and commit rules after a snapshot, because the log could not be tracked past it.".into(),
         );
     }
+    all.extend(groups().find_map(unchecked_old_snapshot));
     if groups().any(|group| group.is_journal_cut) {
         all.push(
             "The report lists only recent events, because the run is long. The rules saw all of it.".into(),

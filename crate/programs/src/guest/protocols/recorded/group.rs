@@ -13,7 +13,7 @@ use crate::guest::observe::sight::Sight;
 use crate::guest::protocols::lab::{LabAdapter, Part, Profile, Report, number_of};
 use crate::guest::report::actions::ActionLine;
 use crate::guest::report::evidence::{Evidence, Numbered, Past, Reader};
-use crate::guest::rules::finding::{Finding, Goroutine, Kind};
+use crate::guest::rules::finding::{Explanation, Finding, Goroutine, Kind};
 use crate::guest::run::adapter::Adapter;
 use crate::guest::run::observer::Observer;
 use crate::guest::service::events::ServiceRequest;
@@ -65,6 +65,8 @@ struct Peer {
     /// When it last saved a snapshot or dropped one, until time has moved on.
     saved_at: Option<Micros>,
     length_at_crash: usize,
+    /// The index that its service is at, if that service ignores every snapshot that would take it back.
+    delivered: i64,
     goroutines: Vec<(Option<u64>, Goroutine)>,
 }
 
@@ -89,6 +91,8 @@ pub struct Moment<'a> {
 
     /// Whether messages and prints go into the playback here.
     pub is_shown: bool,
+    /// Whether the student's own service reads `applyCh`, and not the tester.
+    pub has_service: bool,
     pub symptom: &'a Symptom,
 }
 
@@ -104,6 +108,8 @@ pub struct Group {
     pub waiting: Waiting,
     pub origins: Origins,
     pub holds: Vec<LongHold>,
+    /// The first command that is only in order if the service has ignored an old snapshot before it.
+    pub after_old_snapshot: Option<Finding>,
     /// What the tester has done to this group.
     pub actions: Vec<ActionLine>,
     pub running: NodeSet,
@@ -163,6 +169,7 @@ impl Group {
             waiting: Waiting::new(peers, survey.period),
             origins: Origins::default(),
             holds: Vec::new(),
+            after_old_snapshot: None,
             actions: Vec::new(),
             running: NodeSet::default(),
             has_crashed: false,
@@ -308,6 +315,12 @@ impl Group {
         let own = &self.peers[peer.index()];
         let length_before =
             if own.is_loaded { self.observer.monitor.state(peer).log.len() } else { own.length_at_crash };
+        let delivered = match report {
+            Report::Boots { snapshot: index } => index.max(0),
+            Report::Applied { index, .. } | Report::Installed { index, was_asked: true, .. } => index,
+            Report::Installed { index, .. } => index.max(own.delivered),
+            _ => own.delivered,
+        };
         let known_leads = self.observer.monitor.leads.firsts().len();
         let (mut findings, message) = self.lab.take(now.at, peer, report, "", &mut self.observer);
         let new_leads = self.observer.monitor.leads.firsts()[known_leads..].to_vec();
@@ -323,6 +336,8 @@ impl Group {
         } else {
             self.take_findings(now, findings, length_before);
         }
+        self.peers[peer.index()].delivered = delivered;
+
         let state = self.observer.monitor.state(peer);
         if let Some(term) = state.term {
             self.waiting.saw_term(peer, term);
@@ -405,6 +420,17 @@ impl Group {
         }
     }
 
+    /// Whether the finding is about a command that goes on as if an old snapshot had not been sent.
+    fn skips_old_snapshot(&self, finding: &Finding) -> bool {
+        let (Kind::ApplyOutOfOrder { index, .. }, Some(Address::Replica(peer))) = (&finding.kind, finding.process)
+        else {
+            return false;
+        };
+        let follows_snapshot =
+            finding.earlier.as_ref().is_some_and(|earlier| earlier.what == Explanation::SentSnapshot);
+        follows_snapshot && *index == self.peers[peer.index()].delivered.saturating_add(1)
+    }
+
     fn take_findings(&mut self, now: Moment<'_>, findings: Vec<Finding>, length_before: usize) {
         for finding in findings {
             // A service may change its commands after `Start`. Raft's own tests do not, and wait for that very command.
@@ -412,6 +438,12 @@ impl Group {
             if matches!(finding.kind, Kind::AppliesOtherCommand { .. }) && !awaits_command {
                 continue;
             }
+            // Many services ignore such a snapshot. If one goes back instead, the service's own checks report the harm.
+            if now.has_service && self.skips_old_snapshot(&finding) {
+                self.after_old_snapshot.get_or_insert(finding);
+                continue;
+            }
+
             let mut finding = self.observer.monitor.explain(finding);
             if let Kind::ApplyDiffers { command, theirs, .. } = &mut finding.kind {
                 for name in [command, theirs] {

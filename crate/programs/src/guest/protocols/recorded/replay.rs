@@ -135,7 +135,7 @@ impl Replay {
         }
         let symptom = std::mem::replace(&mut self.symptom, Symptom::Other);
         let is_shown = is_near(self.line, &self.plan.important_lines);
-        let now = Moment { at: self.now, is_shown, symptom: &symptom };
+        let now = Moment { at: self.now, is_shown, has_service: self.has_service, symptom: &symptom };
         let instance = entry.life.and_then(|life| self.instances.get(&life)).copied();
 
         self.take_action_of_tester(now, &entry);

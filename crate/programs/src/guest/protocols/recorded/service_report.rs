@@ -28,6 +28,7 @@ impl RaftVerdict {
         let has_rules_off = |group: &Group| {
             let sight = &group.observer.monitor.sight;
             group.survey.has_unknown_snapshots
+                || group.after_old_snapshot.is_some()
                 || sight.has_lost(Need::LOG)
                 || RULES.iter().any(|rule| rule.applies(sight) && rule.why_off(sight).is_some())
         };

@@ -430,6 +430,33 @@ fn a_restart_explains_the_first_apply_only_until_a_snapshot_is_installed() {
 }
 
 #[test]
+fn a_service_may_ignore_an_old_snapshot_but_the_tester_does_not() {
+    for (has_service, index, is_bug) in [(true, 3, false), (true, 4, true), (false, 3, true)] {
+        let mut tape = Tape::new();
+        if has_service {
+            tape.add(json!({"request": {"call": 900, "method": "KV.Get", "server": "s", "group": 0, "peer": 0, "args": {}}}));
+        }
+        for command in ["102", "103", "104"] {
+            tape.append(0, command);
+        }
+        tape.replicate(0, 1);
+        tape.commit(1, 2);
+
+        for returned in [false, true] {
+            tape.report(0, json!({"snapshot": {"index": 1, "returned": returned}}));
+        }
+        tape.report(1, json!({"installed": {"index": 1, "holds": 1, "wasAsked": false, "place": APPLIES}}));
+        tape.apply(1, index);
+        let explanation = tape.fail("something else");
+
+        let expected = is_bug.then_some(("Applied out of order", false, APPLIES));
+        assert_eq!(reports(&explanation), Vec::from_iter(expected));
+        assert_eq!(explanation.not_checked.concat().contains("ignores an old snapshot"), !is_bug);
+        assert_eq!(explanation.summary.concat().contains("Raft may still be the cause"), !is_bug);
+    }
+}
+
+#[test]
 fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
     let mut tape = Tape::new();
     tape.wait(20_000);
