@@ -460,6 +460,18 @@ impl<'a> Stuck<'a> {
         recent.any(|rpc| rpc.request.group == group && rpc.reply.is_some() && !rpc.is_from_follower())
     }
 
+    /// Whether the same sender's RPC has succeeded more often than this, and also afterward.
+    fn mostly_succeeds(&self, Repeat { last, count, .. }: &Repeat<'_>) -> bool {
+        let is_success = |rpc: &&Rpc| {
+            let is_same = self.sender_group(rpc) == self.sender_group(last)
+                && rpc.request.group == last.request.group
+                && rpc.method() == last.method();
+            is_same && rpc.sent.at >= self.since && rpc.reply.is_some() && rpc.error().is_none()
+        };
+        let successes = Vec::from_iter(self.log.rpcs.values().filter(is_success));
+        successes.len() > *count && successes.iter().any(|rpc| rpc.sent > last.sent)
+    }
+
     /// A stuck shard usually waits for an RPC between groups, or for one of the controller's.
     fn other_callers(&mut self) {
         let log = self.log;
@@ -479,7 +491,8 @@ impl<'a> Stuck<'a> {
             self.tell_repeat(sender, repeat, EventKind::Message);
 
             // A caller meets followers on its way to a leader that works.
-            let is_normal = repeat.last.is_from_follower() && self.has_served(repeat.last.request.group);
+            let is_on_the_way = repeat.last.is_from_follower() && self.has_served(repeat.last.request.group);
+            let is_normal = is_on_the_way || self.mostly_succeeds(repeat);
             if let (0, Some(reply), Some(error)) = (nth, &repeat.last.reply, repeat.last.error())
                 && !is_normal
             {

@@ -157,8 +157,14 @@ fn a_configuration_whose_groups_change_later_is_reported() {
 }
 
 #[test]
-fn a_follower_is_not_marked_for_a_stuck_call_while_its_leader_answers() {
-    for leader_answers in [false, true] {
+fn another_callers_error_is_only_marked_for_a_stuck_call_if_it_lasts() {
+    let cases: [(&[&str], bool); 4] = [
+        (&["ErrWrongLeader", "ErrWrongLeader"], true),
+        (&["ErrWrongLeader", "ErrWrongLeader", "OK"], false),
+        (&["OK", "OK", "OK", "ErrTimeout", "ErrTimeout"], true),
+        (&["OK", "ErrTimeout", "OK", "ErrTimeout", "OK"], false),
+    ];
+    for (results, expected) in cases {
         let mut run = Recording::default();
         run.add(json!({"group": {"id": 0, "servers": ["ctrler0"]}}));
         run.add(json!({"group": {"id": 1, "servers": ["server-100-0"]}}));
@@ -167,8 +173,7 @@ fn a_follower_is_not_marked_for_a_stuck_call_while_its_leader_answers() {
         run.invoke(1, "Put", &json!(["k", "v"]));
         run.at += 20_000_000;
 
-        let last = if leader_answers { "OK" } else { "ErrWrongLeader" };
-        for (call, result) in [(11, "ErrWrongLeader"), (12, "ErrWrongLeader"), (13, last)] {
+        for (call, result) in (11..).zip(results) {
             run.add(json!({"life": 1, "request": {"call": call, "method": "ShardCtrler.Query",
                 "server": "ctrler0", "group": 0, "peer": 0, "args": {}}}));
             run.add(json!({"handle": {"call": call}}));
@@ -177,7 +182,7 @@ fn a_follower_is_not_marked_for_a_stuck_call_while_its_leader_answers() {
         }
 
         let found = run.fail(FailureKind::Hang, "").unwrap();
-        let is_marked = found.lines.iter().any(|(label, _)| label.contains("keeps replying ErrWrongLeader"));
-        assert_eq!(is_marked, !leader_answers);
+        let is_marked = found.lines.iter().any(|(label, _)| label.contains("keeps replying"));
+        assert_eq!(is_marked, expected, "{results:?}");
     }
 }
