@@ -18,7 +18,7 @@ const EXCLUDED: [claim: RegExp, event: RegExp][] = [
   [/spent [\d.]+ s without a leader\./, /becomes the leader/],
   [/sends? no AppendEntries|(nobody|no winner) sends (AppendEntries|a heartbeat)/, /receives AppendEntries/],
   [/no server ever stores it/, /applies the write/],
-  [/It received no reply/, /attempt \d+, .* (is answered|returns)/],
+  [/It received no reply/, /attempt \d+, .* (receives a reply|returns)/],
 ];
 
 function againstTimeline(claims: string, events: Event[]): string[] {

@@ -130,7 +130,7 @@ pub fn outcome_of(rpc: &Rpc) -> String {
         (None, _) => "has no reply".into(),
         _ if !rpc.is_heard => "loses its reply".into(),
         (_, Some(error)) => format!("returns {error}"),
-        (_, None) => "is answered".to_owned(),
+        (_, None) => "receives a reply".to_owned(),
     };
     index + &end
 }

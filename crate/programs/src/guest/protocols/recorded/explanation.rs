@@ -320,7 +320,8 @@ fn summary(
         // Elections only matter to a stuck call if its group has no leader.
         let lacks_leader = !group.running.is_empty() && group.waiting.leader(group.connected).is_none();
         if waits && stuck.is_none_or(|stuck| stuck.group == Some(id) && lacks_leader) {
-            all.extend(group.waiting.sentence().map(of_group));
+            let is_hang = failure.kind == FailureKind::Hang;
+            all.extend(group.waiting.sentence(&group.observer.monitor.sight, is_hang).map(of_group));
         }
         if let Symptom::NoAgreement { command: Some(_) } = symptom {
             all.extend(group.waiting.sentence_about_command(&group.observer).map(of_group));

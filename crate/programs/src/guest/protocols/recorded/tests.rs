@@ -678,6 +678,28 @@ fn a_departure_in_a_passing_run_is_only_a_lead() {
 }
 
 #[test]
+fn the_summary_of_a_hang_only_misses_a_leader_if_it_knows_the_terms() {
+    for (knows_terms, words) in [(true, "without a leader"), (false, "with no leader that we could recognize")] {
+        let mut tape = Tape::new();
+        if !knows_terms {
+            for name in tape.lines.iter_mut().filter_map(|line| line.pointer_mut("/report/variables/term")) {
+                *name = "".into();
+            }
+        }
+        tape.connect(0, false);
+        tape.elect(1, &[]);
+        tape.peers[1].leads = false;
+        tape.state(1, ELECTS);
+        tape.wait(20_000);
+        tape.add(json!({"failed": {"how": "hang"}}));
+
+        let hang = TestFailure { kind: FailureKind::Hang, ..failure("") };
+        let summary = explain(&tape.bytes(), Some(hang), 1_000).0.summary.concat();
+        assert!(summary.contains(words) && !summary.contains("until the failure"), "{summary}");
+    }
+}
+
+#[test]
 fn without_a_connected_majority_nobody_is_accused() {
     let mut tape = Tape::new();
     tape.connect(0, false);

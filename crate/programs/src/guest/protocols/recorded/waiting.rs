@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::guest::engine::message::Names;
 use crate::guest::engine::rpc::{Command, Rpc, RpcKind};
+use crate::guest::observe::sight::{Need, Sight};
 use crate::guest::protocols::lab::SlownessEvidence;
 use crate::guest::report::stalls::{Delivery, why_stalled};
 use crate::guest::report::words::{list, seconds};
@@ -202,8 +203,8 @@ impl Waiting {
         self.counted_until = now;
     }
 
-    /// Where the time went.
-    pub fn sentence(&self) -> Option<String> {
+    /// Where the time went. The recording of a hang may end long before the test is given up.
+    pub fn sentence(&self, sight: &Sight, is_hang: bool) -> Option<String> {
         let period = self.period.filter(|_| !self.spent.is_empty())?;
         let mut phases = self.spent.clone();
         let silent: u64 = self.silent.values().sum();
@@ -215,6 +216,7 @@ impl Waiting {
         let parts = spent.into_iter().map(|(phase, &length)| {
             let what = match phase {
                 Phase::NoMajority => "with no majority running and connected",
+                Phase::NoLeader if !sight.has(Need::TERM) => "with no leader that we could recognize",
                 Phase::NoLeader => "without a leader",
                 Phase::SilentLeader => "with a leader that sent no AppendEntries",
                 Phase::BackingUp => "with a follower rejecting the leader's AppendEntries",
@@ -228,7 +230,8 @@ impl Waiting {
             terms => format!("The connected peers held elections in {terms} terms."),
         };
         let (from, to) = (seconds(period.from), seconds(period.to));
-        Some(format!("From {from} until the failure at {to}, the cluster spent {}. {elections}", list(parts)))
+        let until = if is_hang { "to" } else { "until the failure at" };
+        Some(format!("From {from} {until} {to}, the cluster spent {}. {elections}", list(parts)))
     }
 
     fn accepted_in_period(&self) -> Vec<Accepted> {
