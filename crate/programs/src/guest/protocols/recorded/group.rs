@@ -422,7 +422,8 @@ impl Group {
 
     /// Whether the finding is about a command that goes on as if an old snapshot had not been sent.
     fn skips_old_snapshot(&self, finding: &Finding) -> bool {
-        let (Kind::ApplyOutOfOrder { index, .. }, Some(Address::Replica(peer))) = (&finding.kind, finding.process)
+        let (Kind::ApplyOutOfOrder { index, .. }, Some(Address::Replica(peer))) =
+            (&finding.kind, finding.process)
         else {
             return false;
         };

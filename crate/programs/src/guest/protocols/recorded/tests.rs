@@ -679,7 +679,9 @@ fn a_departure_in_a_passing_run_is_only_a_lead() {
 
 #[test]
 fn the_summary_of_a_hang_only_misses_a_leader_if_it_knows_the_terms() {
-    for (knows_terms, words) in [(true, "without a leader"), (false, "with no leader that we could recognize")] {
+    for (knows_terms, words) in
+        [(true, "without a leader"), (false, "with no leader that we could recognize")]
+    {
         let mut tape = Tape::new();
         if !knows_terms {
             for name in tape.lines.iter_mut().filter_map(|line| line.pointer_mut("/report/variables/term")) {

@@ -151,12 +151,13 @@ fn undelivered_snapshot(
     applied: i64,
     end: usize,
 ) -> Option<Cause> {
-    let (saved, snapshot, place) = past.back_in(process, end).find_map(|(nth, record)| match &record.what {
-        Happening::Saves { snapshot, place } if last < *snapshot && *snapshot < applied => {
-            Some((nth, *snapshot, place.clone()))
-        }
-        _ => None,
-    })?;
+    let (saved, snapshot, place) =
+        past.back_in(process, end).find_map(|(nth, record)| match &record.what {
+            Happening::Saves { snapshot, place } if last < *snapshot && *snapshot < applied => {
+                Some((nth, *snapshot, place.clone()))
+            }
+            _ => None,
+        })?;
 
     let is_from_leader = past.back_in(process, saved).any(|(_, record)| {
         matches!(&record.what, Happening::Receives(request) if request.rpc.is_request(RpcKind::InstallSnapshot))

@@ -121,8 +121,9 @@ pub fn of_finding(past: &Past<'_>, finding: &Finding, subject: &Subject, end: us
 
     if matches!(finding.kind, Kind::Deadlock { .. }) {
         // The journal only has the sends on applyCh that have finished, so none of them is the one that is blocked.
-        let is_delivery =
-            |nth: usize| matches!(past.records[nth].what, Happening::Applies { .. } | Happening::Installs { .. });
+        let is_delivery = |nth: usize| {
+            matches!(past.records[nth].what, Happening::Applies { .. } | Happening::Installs { .. })
+        };
         return found.filter(|&nth| !is_delivery(nth));
     }
     found.or(subject.read.is_none().then_some(last))
