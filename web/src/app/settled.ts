@@ -1,7 +1,7 @@
 /** Start-up work that waits until the cluster runs. */
 import { cacheForOffline } from '../panels/offline';
 import { syncAddress } from '../panels/share/address';
-import { isActivityAddress } from '../panels/share/routes';
+import { isActivityAddress, routeOf } from '../panels/share/routes';
 import { workbench } from '../panels/view';
 import { syncSpeedToStorage } from '../state/preferences';
 import { embedded, writeStorage, readStorageOnReload } from '../state/storage';
@@ -27,7 +27,22 @@ const WORKBENCHES = new Map([
   ['Try every schedule', explore],
 ]);
 
+/** Release 1.0.0 gave these workbenches no address. A tab that updates from it has only stored their name. */
+const ADDRESSES_SINCE_UPDATE = new Map([
+  ['Your program', '#write'],
+  ['Your logs', '#logs'],
+]);
+
+function reopenWorkbench(hadRoute: boolean): void {
+  const name = readStorageOnReload(OPEN_WORKBENCH) ?? '';
+  const address = ADDRESSES_SINCE_UPDATE.get(name);
+
+  if (address === undefined) void WORKBENCHES.get(name)?.();
+  else if (!hadRoute) void routeOf(address)?.();
+}
+
 export async function settled(): Promise<void> {
+  const hadRoute = routeOf(location.hash) !== null;
   // The address of a lesson or exercise would open it without the work that the tab has saved.
   const restoresFirst = !embedded && isActivityAddress(location.hash);
   await syncAddress(restoresFirst ? restoreActivity : undefined);
@@ -39,7 +54,7 @@ export async function settled(): Promise<void> {
   }
   if (embedded) return;
   syncSpeedToStorage();
-  void WORKBENCHES.get(readStorageOnReload(OPEN_WORKBENCH) ?? '')?.();
+  reopenWorkbench(hadRoute);
   workbench.subscribe((shown) => writeStorage(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));
   // Wait, so that fetching the remaining files does not slow down the start.
   setTimeout(() => void cacheForOffline(), OFFLINE_DELAY);

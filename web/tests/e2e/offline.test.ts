@@ -83,7 +83,7 @@ test('a new version is offered, and loads on request', async ({ visit, host }) =
   await expect.poll(() => versions()).toBe(2);
 });
 
-/** The folder of an earlier release's site. Without it, today's site is replaced by a copy of itself. */
+/** The folder of the last release's site. Without it, today's site is replaced by a copy of itself. */
 const PREVIOUS_SITE = process.env['PREVIOUS_SITE'];
 
 test('a student with two open tabs gets a replaced site, and keeps her work', async ({ visit, host }) => {
@@ -117,8 +117,7 @@ test('a student with two open tabs gets a replaced site, and keeps her work', as
     await loaded;
     await tab.page.getByLabel(`This page (version ${version})`).waitFor({ state: 'attached' });
   };
-  // In 0.1.0, only one tab's button works, and the others need the browser's own Reload.
-  if (PREVIOUS_SITE === undefined) await updates(other);
+  await updates(other);
   await updates(she);
   await type('.');
   await expect.poll(() => editor.innerText()).toContain('// before and after.');

@@ -52,6 +52,18 @@ test.for([
   await expect.poll(section).toBe('Play');
 });
 
+test.for(['Your program', 'Your logs'])(
+  '"%s" stays open in a tab that updates from release 1.0.0',
+  async (name, { visit }) => {
+    const she = await visit({ panels: '' });
+    await she.seesLeader();
+    await she.page.evaluate((open) => sessionStorage.setItem('raft-playground.workbench', open), name);
+
+    await she.loadsAgain();
+    await expect.poll(() => she.page.locator(`aside[aria-label="${name}"]`).count()).toBe(1);
+  },
+);
+
 test('a later visit continues with the activity that was open', async ({ visit }) => {
   const she = await visit({ panels: '', at: '#exercise.split-vote' });
   await she.seesRun('A split vote');
