@@ -5,7 +5,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { call } from '../command-line';
 import * as search from '../../src/cli/lab/build';
 import { whyNotBegun } from '../../src/cli/lab/check/lab-parts';
-import { CompileError, Failure } from '../../src/cli/status';
+import { CompileError, Failure, NoCompiler } from '../../src/cli/status';
 import * as engine from '../../src/cli/test/engine/build';
 import type { CodePlace, RunRequest, SlowPlace, TestRun } from '../../src/cli/test/engine/types';
 import * as analysis from '../../src/cli/test/explain/analyze';
@@ -285,6 +285,107 @@ test('a failing optional challenge is reported last, and hides no rare bug', asy
     challenges: 'failed',
     'slow-places': 'passed',
   });
+});
+
+/** The race detector's report. Each stack lists its files, from the innermost. */
+function raceOf(...stacks: [string[], string[]]): string {
+  const [write, read] = stacks.map((files) =>
+    files.map((file) => `  lab/raft.f()\n      ${realpathSync(file)}:3 +0x1\n`).join(''),
+  );
+  const accesses = `Write at 0x1 by goroutine 7:\n${write}\nPrevious read at 0x1 by goroutine 8:\n${read}\n`;
+  return `==================\nWARNING: DATA RACE\n${accesses}==================\n`;
+}
+
+/** Gives the build with the race detector its own behavior. */
+async function withDetector(behave: (request: RunRequest) => TestRun): Promise<void> {
+  write({ 'raft/config.go': 'package raft\n', 'labgob/labgob.go': 'package labgob\n' });
+  const files = ['raft/raft.go', 'raft/config.go', 'raft/a_test.go', 'labgob/labgob.go'];
+  const sources = { folder: 'raft', packages: [{ files: files.map((file) => realpathSync(file)) }] };
+  const plain = await engine.buildTests('raft', undefined as never);
+
+  vi.mocked(engine.buildTests).mockImplementation(async (_folder, _workspace, options) => {
+    if (!options?.race || plain.kind !== 'built') return plain;
+    await options.extend?.(sources as never);
+    return { ...plain, binary: { ...plain.binary, run: (request) => Promise.resolve(behave(request)) } };
+  });
+  const explanation = { reports: [], summary: [], groups: [], notChecked: [], end: 0 };
+  vi.spyOn(analysis, 'analyze').mockResolvedValue({ explanation, events: [] });
+}
+
+const testersRace = () => raceOf(['raft/config.go'], ['raft/a_test.go']);
+const studentsRace = () => raceOf(['raft/config.go'], ['labgob/labgob.go', 'raft/raft.go']);
+
+test("a race in the tester is no bug, and hides none of the student's, even in a run that is cut short", async () => {
+  await withDetector(() => ({ ...PASSED, outcome: { kind: 'failed' }, output: testersRace() }));
+  const clean = await run('check raft --minutes 1');
+  expect(clean.status).toBe(0);
+  expect(clean.stdout).toMatch(/ok +has no data race \(4 runs; 4 of 4 tests; not counted/);
+
+  const outcome: TestRun['outcome'] = { kind: 'limit reached', limit: 'processor time', goroutines: [] };
+  await withDetector(() => ({ ...PASSED, outcome, output: testersRace() + studentsRace() }));
+  const { status, stdout } = await run('check raft --minutes 1');
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/FAIL +has no data race.*labgob\.go:3.*Rerun: .* --seed 1 --race\n/s);
+});
+
+test('the runs with the race detector keep to their share of the time', async () => {
+  await withDetector(() => ({ ...PASSED, processorMs: 60_000 }));
+  expect((await run('check raft --minutes 1')).stdout).toContain('no data race (1 run; 1 of 4 tests)');
+});
+
+test('without a race detector, its stage says why and the others go on', async () => {
+  const plain = await engine.buildTests('raft', undefined as never);
+  vi.mocked(engine.buildTests).mockImplementation((_folder, _workspace, options) =>
+    options?.race ? Promise.reject(new NoCompiler('no C compiler')) : Promise.resolve(plain),
+  );
+  const { status, stdout } = await run('check raft --minutes 1');
+
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/\? +has no data race \(cannot tell: no C compiler\)\n {2}ok .* slow place/);
+});
+
+/** Lets each failure's explanation have one report, whose title depends on the test. */
+function explainWith(titleOf: (test: string) => string): void {
+  vi.mocked(explain.explainFailure).mockImplementation(({ request: { test: name, seed } }) => {
+    const title = titleOf(name);
+    const reports = [{ isLinked: title !== 'Too slow', report: { title } }];
+    const json = { test: name, seed, result: 'explained', reports } as explain.ExplanationJson;
+    return Promise.resolve({ text: `Explained: ${title}\n`, json });
+  });
+}
+
+test.each([
+  ['No progress', true],
+  ['Two leaders', false],
+])('after a failure with the report "%s", check looks for a race: %s', async (title, looks) => {
+  behavior = ({ test: name }) => (name === 'TestAgree3B' ? failed('no agreement') : PASSED);
+  explainWith(() => title);
+  await withDetector(() => ({ ...PASSED, outcome: { kind: 'failed' }, output: studentsRace() }));
+  const { status, stdout } = await run('check raft');
+
+  expect(status).toBe(1);
+  expect(/Explained.*Also found, and may be the cause.*TestAgree3B --seed 1 --race/s.test(stdout)).toBe(
+    looks,
+  );
+});
+
+test.each([1, 3])('a count of RPCs that fails from seed %i on hides no other bug', async (firstSeed) => {
+  tests.unshift('TestCount3A');
+  explainWith((name) => (name === 'TestCount3A' ? 'Too slow' : 'Two leaders'));
+  const counting = ({ test: name, seed }: RunRequest): TestRun =>
+    name === 'TestCount3A' && seed >= firstSeed ? failed('too many RPCs') : PASSED;
+
+  behavior = counting;
+  const alone = await run('check raft --minutes 1');
+  expect(alone.status).toBe(1);
+  expect(alone.stdout).toMatch(/FAIL .*TestCount3A.*ok .* slow place.*Explained: Too slow/s);
+  expect(alone.stdout).not.toContain('Also');
+
+  behavior = (request) =>
+    request.test === 'TestElection3A' && slowIn(request) ? failed('apply error') : counting(request);
+  const both = await run('check raft --minutes 1');
+  expect(both.status).toBe(1);
+  expect(both.stdout).toMatch(/Explained: Two leaders.*Also, TestCount3A fails.*too many RPCs/s);
 });
 
 test('check asks for one package, and finds the lab around the current folder', async () => {

@@ -13,7 +13,8 @@ const CLI = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const top = mkdtempSync(join(tmpdir(), 'raft-go-check-'));
 afterAll(() => rmSync(top, { recursive: true }));
 
-const env = { ...process.env, ...freshCache(join(top, 'cache')) };
+// The race detector needs a C compiler, and conda-forge's Go looks for one that it does not bring.
+const env = { ...process.env, CC: 'gcc', ...freshCache(join(top, 'cache')) };
 const cli = (...args: string[]) =>
   spawnSync(process.execPath, [CLI, ...args], { cwd: top, env, encoding: 'utf8' });
 
@@ -24,12 +25,40 @@ test('check finds a bug that needs a long pause, explains it, and its Replay lin
 
   const { status, stdout } = cli('check', 'narrow', '--run', 'Snapshot3D', '--minutes', '2');
   expect(status, stdout).toBe(1);
-  expect(stdout).toMatch(/ok +passes with more seeds.*\n {2}FAIL +passes with one slow place/);
+  expect(stdout).toMatch(
+    /ok +passes with more seeds.*\n {2}ok +has no data race.*\n {2}FAIL +passes with one slow place/,
+  );
   expect(stdout).toMatch(/apply out of order.*--> .*raft\.go:\d+ in apply/s);
 
   const pause = /Pause: .*/.exec(stdout)![0];
   const replay = cli(.../Replay: .*? (test .*)/.exec(stdout)![1]!.split(' '), '--no-explain');
   expect([replay.status, replay.stdout]).toEqual([1, expect.stringContaining(pause)]);
+});
+
+test('check finds a data race and marks its line', () => {
+  const unlocked = '\treturn rf.term, rf.role == leader';
+  writeTestedLab(join(top, 'racy'), [`\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n${unlocked}`, unlocked]);
+
+  const { status, stdout } = cli('check', 'racy', '--run', 'Election3A', '--minutes', '1');
+  expect(status, stdout).toBe(1);
+  expect(stdout).toMatch(/FAIL +has no data race.*--> .*raft\.go:\d+ in GetState/s);
+
+  const replay = cli(.../Rerun: .*? (test .*)/.exec(stdout)![1]!.split(' '), '--no-explain');
+  expect([replay.status, replay.stdout]).toEqual([1, expect.stringContaining('data race')]);
+});
+
+test('without a C compiler, check still runs its other stages', () => {
+  writePlaces(
+    'no-compiler',
+    'package places\n\nimport "testing"\n\nfunc TestWork(t *testing.T) { Work() }\n',
+  );
+
+  const args = [CLI, 'check', 'no-compiler', '--minutes', '1'];
+  const options = { cwd: top, env: { ...env, CC: 'no-such-compiler' }, encoding: 'utf8' } as const;
+  const { status, stdout } = spawnSync(process.execPath, args, options);
+
+  expect(status, stdout).toBe(0);
+  expect(stdout).toMatch(/\? +has no data race .*needs a C compiler.*ok +passes with one slow place/s);
 });
 
 const PLACES = `package places

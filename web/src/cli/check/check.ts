@@ -20,7 +20,7 @@ export const check = command({
   summary: 'Start here: find the next thing to fix in your Raft',
   usage: '[PATH] [options]',
   description:
-    "Stops at the first failure, and says what to fix and where. The next check tries that failure again. Your code runs without a sandbox.\n\nIn an MIT lab, it runs your tests part by part. While they pass, it looks for rare failures: with more seeds, with one slow place per seed, by checking Raft's rules in passing runs, and with a search. For etcd and TinyKV, it only searches.\n\nFor CS 3700, it checks nine milestones, from starting up to repairing a log, then runs the course's tests and a short search.",
+    "Stops at the first failure, and says what to fix and where. The next check tries that failure again. Your code runs without a sandbox.\n\nIn an MIT lab, it runs your tests part by part. While they pass, it looks for rare failures: with more seeds, with Go's race detector, with one slow place per seed, by checking Raft's rules in passing runs, and with a search. For etcd and TinyKV, it only searches.\n\nFor CS 3700, it checks nine milestones, from starting up to repairing a log, then runs the course's tests and a short search.",
   operands: {
     PATH: 'a folder of Go, or a Python or JavaScript program as a file, folder or zip (default: the current folder)',
   },

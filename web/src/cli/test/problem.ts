@@ -245,11 +245,29 @@ function panicAt(lines: string[], at: number, code: Code): Problem | undefined {
   return problem('panic', text, frames[0] && placeOf(frames[0]), frames.slice(0, 3).map(frameText));
 }
 
+/** One report of the race detector. */
+export interface Race {
+  report: string;
+  /** The stack of each access, in the user's own files. */
+  accesses: Frame[][];
+}
+
+const ACCESS = /^(?:Previous )?((?:atomic )?(?:read|write)) at /i;
+
+/** Every race of a run, however that run has ended. */
+export function racesIn(output: string, code: Code): Race[] {
+  return [...output.matchAll(/^WARNING: DATA RACE\r?\n[^]*?^={5,}/gm)].map(([report]) => {
+    const lines = report.split(/\r?\n/);
+    const accesses = lines.flatMap((line, at) => (ACCESS.test(line) ? [framesAfter(lines, at, code)] : []));
+    return { report: `${report}\n`, accesses };
+  });
+}
+
 function raceAt(lines: string[], at: number, code: Code): Problem | undefined {
   if (lines[at] !== 'WARNING: DATA RACE') return undefined;
   const accesses: { place: string; text: string }[] = [];
   for (let next = at + 1; next < lines.length && !lines[next]!.startsWith('====='); next++) {
-    const access = /^(?:Previous )?((?:atomic )?(?:read|write)) at /i.exec(lines[next]!)?.[1];
+    const access = ACCESS.exec(lines[next]!)?.[1];
     const frame = access === undefined ? undefined : framesAfter(lines, next, code)[0];
     if (frame)
       accesses.push({ place: placeOf(frame), text: `${access!.toLowerCase()} at ${frameText(frame)}` });

@@ -115,6 +115,13 @@ export async function resultOfRun(
   return { ...progress.result, groups };
 }
 
+/** The same, without the second run that shows whether a failure repeats. */
+export function resultWithoutReplay(work: Work, test: SelectedTest, seed: number, run: TestRun): TestResult {
+  const progress = noProgress(test, 1);
+  count(work, progress, seed, run);
+  return { ...progress.result, groups: [...progress.groups.values()] };
+}
+
 async function checkReplay(work: Work, progress: Progress, group: Group): Promise<void> {
   const kept = work.longRuns.get(progress.test);
   if (kept?.seed === firstSeed(group) && isStuck(kept.run)) {

@@ -29,9 +29,10 @@ import { raftNear, readLab } from '../folder';
 import { LAB_SEARCH } from '../search';
 import { isRaft, ownCodeIn } from './lab-parts';
 import { lastBrokenRuleParts, passingRunsPart } from './passing-runs';
+import { racesPart } from './races';
 import { lastFailureParts, moreSeedsPart, slowPlacesPart } from './rare-failures';
 import type { Findings } from './session';
-import { failedChallengePart, testParts } from './tests';
+import { failedChallengePart, overLimitPart, testParts } from './tests';
 import { labOutcomeText } from './text';
 
 export const LAB_CHECK: Checker = {
@@ -69,7 +70,7 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
   if ('error' in work && work.result === 'not tried' && run !== undefined) throw new Failure(work.error);
 
   const budget = new Budget(call.minutes);
-  const findings: Findings = { passed: [], leads: [] };
+  const findings: Findings = { passed: [], overLimit: [], leads: [] };
   const parts: Part[] = [];
   const search = await labSearchPart(
     { path: folder, call, budget, hasCompiled: !('error' in work), variables: settings.variables },
@@ -79,8 +80,8 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
   else {
     const session = { work, workspace, budget, findings };
     parts.push(...testParts(session), ...lastFailureParts(session), ...lastBrokenRuleParts(session));
-    parts.push(moreSeedsPart(session), slowPlacesPart(session), passingRunsPart(session));
-    parts.push(search, failedChallengePart(session));
+    parts.push(moreSeedsPart(session), racesPart(session), slowPlacesPart(session), passingRunsPart(session));
+    parts.push(search, overLimitPart(session), failedChallengePart(session));
   }
 
   const lab = await readLab(folder).catch(() => undefined);
@@ -99,7 +100,12 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
       const hasWorkLeft = state.problem !== undefined || findings.nextStep !== undefined;
       return hasWorkLeft ? outcome : outcome + serviceText(service, terminal);
     },
-    json: () => ({ run: findings.badRun ?? null, leads: findings.leads, next: findings.nextStep ?? null }),
+    json: () => ({
+      run: findings.badRun ?? null,
+      leads: findings.leads,
+      next: findings.nextStep ?? null,
+      alsoFailed: findings.overLimit.map((failure) => failure.run),
+    }),
   };
 }
 

@@ -1,22 +1,20 @@
 /** Runs tests on all cores until one fails, and reports that failure as `test` does. */
-import type { CheckStage } from '../../../engine/pkg/raft_playground.js';
+import type { CheckStage, TestReport } from '../../../engine/pkg/raft_playground.js';
 import type { PartResult } from '../../../grading/check/check';
 import { Failure } from '../../status';
 import { Terminal } from '../../terminal';
 import type { TestRun } from '../../test/engine/types';
 import { explainFailure, type Explained } from '../../test/explain/explain';
-import type { SelectedTest } from '../../test/pattern';
 import { problemOf } from '../../test/problem';
 import { isFailure, withPlace, type Problem } from '../../test/results';
 import { requestOf, resultOfRun, runOnce, surveyOf, type Work } from '../../test/runs';
 import { SURVEY_SEED, type JudgedRun } from '../../test/slow-places';
 import { blockText } from '../../test/text';
-import type { Session } from './session';
+import { raceBehind } from './races';
+import type { BadRun, ExplainedFailure, Job, Session } from './session';
 
-export interface Job {
-  test: SelectedTest;
-  seed: number;
-}
+/** Values of the core's `Title`. They never change, because stored schedules hold them. */
+const TITLES = { overLimit: 'Too slow', stall: 'No progress' };
 
 export interface EndedRun extends Job {
   run: JudgedRun;
@@ -68,14 +66,12 @@ function runJob(work: Work, { test, seed }: Job): Promise<TestRun | undefined> {
   return isSurvey ? surveyOf(work, test) : runOnce(work, test, seed);
 }
 
-/** Ends the check with this run. */
-export async function failedStage(
-  { workspace, findings }: Session,
+export async function explainedFailure(
+  { workspace }: Session,
   work: Work,
-  stage: Pick<CheckStage, 'id' | 'title'>,
   { test, seed, run, problem }: FailedRun,
   tell: (activity: string) => void,
-): Promise<PartResult> {
+): Promise<ExplainedFailure> {
   tell(`${test.name} fails with seed ${seed}. Looking for the cause`);
   const result = await resultOfRun(work, test, seed, run);
   const group = result.groups[0]!;
@@ -105,19 +101,66 @@ export async function failedStage(
     });
   }
 
-  findings.badRun = {
-    test: test.name,
-    seed,
-    failure: group,
-    ...(explained.json && { explanation: explained.json }),
-    replay: group.replay,
-  };
-  const block = blockText([{ test: result, group }], terminal).trimStart();
-  findings.report = explained.text === '' ? block : `${block}\n${explained.text}`;
-
   const note = `${test.name} fails with seed ${seed}`;
   return {
-    stages: [{ ...stage, status: 'failed', note }],
+    job: { test, seed },
+    run: {
+      test: test.name,
+      seed,
+      failure: group,
+      ...(explained.json && { explanation: explained.json }),
+      replay: group.replay,
+    },
+    note,
     problem: { at: 0, text: `${note}: ${withPlace(problem)}`, details: [] },
+    block: blockText([{ test: result, group }], terminal).trimStart(),
+    explanation: explained.text,
   };
+}
+
+const reportsOf = ({ explanation }: BadRun): TestReport[] =>
+  explanation?.result === 'explained' ? explanation.reports : [];
+
+/** A stall only says where the cluster is stuck. */
+const namesCause = ({ isLinked, report }: TestReport): boolean => isLinked && report.title !== TITLES.stall;
+
+/** Holds the failure back if it is only about a count of RPCs or bytes, so that it hides no broken rule. */
+export function holdBack({ findings }: Session, failure: ExplainedFailure): boolean {
+  const reports = reportsOf(failure.run);
+  if (reports.length === 0 || reports.some(({ report }) => report.title !== TITLES.overLimit)) return false;
+
+  findings.overLimit.push(failure);
+  findings.passed = findings.passed.filter(({ test }) => test !== failure.job.test);
+  return true;
+}
+
+export const failedRow = (
+  stage: Pick<CheckStage, 'id' | 'title'>,
+  { note }: ExplainedFailure,
+): CheckStage => ({
+  ...stage,
+  status: 'failed',
+  note,
+});
+
+export const reportOf = ({ block, explanation }: ExplainedFailure): string =>
+  explanation === '' ? block : `${block}\n${explanation}`;
+
+/** Ends the check with this failure. */
+export async function failedStage(
+  session: Session,
+  stage: Pick<CheckStage, 'id' | 'title'>,
+  failure: ExplainedFailure,
+  tell: (activity: string) => void,
+): Promise<PartResult> {
+  const { findings } = session;
+  findings.badRun = failure.run;
+  findings.report = reportOf(failure);
+
+  if (!reportsOf(failure.run).some(namesCause)) {
+    const { text, race } = await raceBehind(session, failure.job, tell);
+    findings.report += `\n${text}`;
+    if (race) findings.badRun = { ...failure.run, race };
+  }
+  return { stages: [failedRow(stage, failure)], problem: failure.problem };
 }

@@ -12,9 +12,8 @@ import { problemOf } from '../../test/problem';
 import { buildRecorded, type BuiltForRecording } from '../../test/record';
 import { replayOf, requestOf } from '../../test/runs';
 import { counted } from '../../test/text';
-import type { Job } from './first-failure';
 import { forgetRareFailure, keepRareFailure, lastRareFailure } from './last-failure';
-import type { PassedTest, Session } from './session';
+import { passedJobs, type Job, type PassedTest, type Session } from './session';
 
 type Stage = Pick<CheckStage, 'id' | 'title'>;
 
@@ -29,15 +28,8 @@ const RUNS_PER_MINUTE = 10;
 /** Both stages of a check use one build. */
 const builds = new WeakMap<Session, Promise<BuiltForRecording>>();
 
-/** Each test's first run comes before any second one, and cheap tests come first. */
-function jobsOf(passed: readonly PassedTest[], minutes: number): Job[] {
-  const rounds = minutes * Math.ceil(RUNS_PER_MINUTE / Math.max(1, passed.length));
-  const byCost = passed.toSorted((one, other) => one.processorMs - other.processorMs);
-  const jobs: Job[] = [];
-  for (let round = 0; round < rounds; round++)
-    for (const { test, seeds } of byCost) if (round < seeds.length) jobs.push({ test, seed: seeds[round]! });
-  return jobs;
-}
+const jobsOf = (passed: readonly PassedTest[], minutes: number): Job[] =>
+  passedJobs(passed, minutes * Math.ceil(RUNS_PER_MINUTE / Math.max(1, passed.length)));
 
 const partOf = ({ work }: Session, stage: Stage, run: Part['run']): Part =>
   goingOnAfterErrors(work.interrupt, {

@@ -5,9 +5,16 @@ import { cannotRun, noRetry } from '../../go/check';
 import { surveyOf, type Work } from '../../test/runs';
 import { keyOfPlace, placeOfSeed, turnsOf } from '../../test/slow-places';
 import { counted } from '../../test/text';
-import { failedStage, firstFailure, type EndedRun, type Job } from './first-failure';
+import {
+  explainedFailure,
+  failedRow,
+  failedStage,
+  firstFailure,
+  holdBack,
+  type EndedRun,
+} from './first-failure';
 import { forgetRareFailure, keepRareFailure, lastRareFailure } from './last-failure';
-import { withSlowPlaces, type PassedTest, type Session } from './session';
+import { withSlowPlaces, type ExplainedFailure, type Job, type PassedTest, type Session } from './session';
 
 /** Of the processor time that is left when each stage begins. */
 const SHARES = { lastFailure: 0.15, seeds: 0.2, slowPlaces: 0.6 };
@@ -56,9 +63,10 @@ async function runStage(
   session: Session,
   work: Work,
   stage: Stage,
-  jobs: Iterator<Job>,
+  jobs: Generator<Job>,
   tell: (activity: string) => void,
   notesOn: (passed: readonly Job[]) => string[] | Promise<string[]>,
+  onPass?: (job: Job) => void,
 ): Promise<PartResult> {
   const passed: Job[] = [];
   const undecided: string[] = [];
@@ -66,16 +74,33 @@ async function runStage(
   const onRun = ({ test, seed, run, problem }: EndedRun): void => {
     if (problem) undecided.push(problem.message);
     else if (run.excused) excused.push(`${test.name}, seed ${seed}: ${run.excused.message}`);
-    else passed.push({ test, seed });
+    else {
+      passed.push({ test, seed });
+      onPass?.({ test, seed });
+    }
     tell(`${stage.title}: ${counted(passed.length, 'run')}`);
   };
 
-  const failed = await firstFailure(session, work, jobs, onRun);
-  if (failed) {
+  const stillPasses = ({ test }: Job): boolean => session.findings.passed.some((one) => one.test === test);
+  function* remainingJobs(): Generator<Job> {
+    for (const job of jobs) if (stillPasses(job)) yield job;
+  }
+
+  const remaining = remainingJobs();
+  let heldBack: ExplainedFailure | undefined;
+  for (;;) {
+    const failed = await firstFailure(session, work, remaining, onRun);
+    if (!failed) break;
+
     const isSlow = work.settings.plan.slowPlaces === true;
     keepRareFailure(work.folder, { test: failed.test.name, seed: failed.seed, isSlow });
-    return failedStage(session, work, stage, failed, tell);
+
+    const failure = await explainedFailure(session, work, failed, tell);
+    if (!holdBack(session, failure)) return failedStage(session, stage, failure, tell);
+    heldBack ??= failure;
   }
+
+  if (heldBack) return { stages: [failedRow(stage, heldBack)] };
   if (passed.length === 0) return cannotRun(stage, undecided[0] ?? 'every run failed only with our pause');
 
   const notes = [counted(passed.length, 'run'), ...(await notesOn(passed))];
@@ -125,10 +150,10 @@ export function moreSeedsPart(session: Session): Part {
       seedOf,
     }));
 
-    return runStage(session, work, stage, inTurn(all, budget.allow(SHARES.seeds)), tell, (runs) => {
-      for (const { test, seed } of runs) findings.passed.find((one) => one.test === test)!.seeds.push(seed);
-      return [];
-    });
+    const keepSeed = ({ test, seed }: Job): void => {
+      findings.passed.find((one) => one.test === test)!.seeds.push(seed);
+    };
+    return runStage(session, work, stage, inTurn(all, budget.allow(SHARES.seeds)), tell, () => [], keepSeed);
   });
 }
 

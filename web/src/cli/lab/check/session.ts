@@ -1,5 +1,5 @@
 /** What the stages of one check of a lab share. */
-import type { TestReport } from '../../../engine/pkg/raft_playground.js';
+import type { ProblemReport, TestReport } from '../../../engine/pkg/raft_playground.js';
 import type { Part } from '../../../grading/check/check';
 import type { Budget } from '../../go/budget';
 import type { Workspace } from '../../go/workspace';
@@ -7,6 +7,11 @@ import type { ExplanationJson } from '../../test/explain/explain';
 import type { SelectedTest } from '../../test/pattern';
 import type { Group } from '../../test/results';
 import type { Work } from '../../test/runs';
+
+export interface Job {
+  test: SelectedTest;
+  seed: number;
+}
 
 export interface PassedTest {
   test: SelectedTest;
@@ -33,6 +38,19 @@ export interface BadRun {
   failure?: Group;
   explanation?: ExplanationJson;
   replay: string;
+  /** A run with a data race, which may be the cause of a failure that is otherwise unexplained. */
+  race?: BadRun;
+}
+
+export interface ExplainedFailure {
+  job: Job;
+  run: BadRun;
+  /** For the row of its stage. */
+  note: string;
+  problem: ProblemReport;
+  /** For the terminal: the test's message and the Replay line. */
+  block: string;
+  explanation: string;
 }
 
 /** A departure from Figure 2 that has done no harm in its run. */
@@ -51,6 +69,8 @@ export interface Findings {
   limitedRun?: string;
   /** Reports the failure of an optional challenge, once the other stages have passed. */
   failedChallenge?: Part['run'];
+  /** Tests that have failed only on a count of RPCs or bytes. The check goes on without them. */
+  overLimit: ExplainedFailure[];
   badRun?: BadRun;
   /** The report on `badRun`, for the terminal. */
   report?: string;
@@ -62,6 +82,15 @@ export interface Session {
   workspace: Workspace;
   budget: Budget;
   findings: Findings;
+}
+
+/** Each test's first run comes before any second one, and cheap tests come first. */
+export function passedJobs(passed: readonly PassedTest[], rounds: number): Job[] {
+  const byCost = passed.toSorted((one, other) => one.processorMs - other.processorMs);
+  const jobs: Job[] = [];
+  for (let round = 0; round < rounds; round++)
+    for (const { test, seeds } of byCost) if (round < seeds.length) jobs.push({ test, seed: seeds[round]! });
+  return jobs;
 }
 
 /** The same tests, as `test --slow-places` runs them. */

@@ -4,14 +4,38 @@ import { cannotRun, noRetry } from '../../go/check';
 import { replayOf } from '../../test/runs';
 import { SURVEY_SEED } from '../../test/slow-places';
 import { counted } from '../../test/text';
-import { failedStage, firstFailure } from './first-failure';
+import {
+  explainedFailure,
+  failedRow,
+  failedStage,
+  firstFailure,
+  holdBack,
+  reportOf,
+  type EndedRun,
+} from './first-failure';
 import { labPartsOf, whyNotBegun, type LabPart } from './lab-parts';
-import type { NextStep, Session } from './session';
+import type { ExplainedFailure, NextStep, Session } from './session';
 
 export function testParts(session: Session): Part[] {
   const parts = labPartsOf(session.work.tests);
   return parts.map((part) => testPart(session, part, parts));
 }
+
+/** Ends the check with the first failure that was held back. Its row is already printed. */
+export const overLimitPart = ({ findings }: Session): Part => ({
+  stages: [],
+  isSlow: false,
+  retry: noRetry,
+
+  run() {
+    const failure = findings.overLimit.shift();
+    if (!failure) return Promise.resolve({ stages: [] });
+
+    findings.badRun = failure.run;
+    findings.report = reportOf(failure);
+    return Promise.resolve({ stages: [], problem: failure.problem });
+  },
+});
 
 /** The code cannot tell whether a challenge was attempted. So its failure comes last, where it hides no other bug. */
 export const failedChallengePart = ({ findings }: Session): Part => ({
@@ -65,40 +89,56 @@ function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Par
       // Later parts build on the one that is missing.
       if (findings.nextStep) return { stages: [] };
 
+      const left = new Set(part.tests);
       function* jobs() {
-        for (const test of part.tests) {
+        for (const test of left) {
           tell(test.name);
           yield { test, seed: SURVEY_SEED };
         }
       }
 
       const undecided: string[] = [];
-      const failed = await firstFailure(session, work, jobs(), ({ test, seed, run, problem }) => {
+      const onRun = ({ test, seed, run, problem }: EndedRun): void => {
+        left.delete(test);
         if (problem?.kind === 'no verdict') findings.limitedRun ??= replayOf(work, test, seed);
 
         if (problem) undecided.push(`${test.name}: ${problem.message}`);
         else if (run.outcome.kind === 'skipped') undecided.push(`${test.name} was skipped`);
         else findings.passed.push({ test, processorMs: run.processorMs, seeds: [seed] });
-      });
+      };
 
-      if (failed && part.isOptional && all.length > 1) {
-        findings.failedChallenge = (tellLater) => failedStage(session, work, stage, failed, tellLater);
-        return { stages: [] };
-      }
+      let heldBack: ExplainedFailure | undefined;
+      while (left.size > 0) {
+        const failed = await firstFailure(session, work, jobs(), onRun);
+        if (!failed) break;
 
-      if (failed) {
+        if (part.isOptional && all.length > 1) {
+          findings.failedChallenge = async (tellLater) =>
+            failedStage(session, stage, await explainedFailure(session, work, failed, tellLater), tellLater);
+          return { stages: [] };
+        }
+
         const reason = await whyNotBegun(part, work.binary.folder, work.binary.tests);
-        if (reason === undefined) return failedStage(session, work, stage, failed, tell);
+        if (reason !== undefined) {
+          const { test, problem } = failed;
+          const next = (await missingBefore(part, session)) ?? { part: part.name ?? null, reason };
+          findings.nextStep = { ...next, test: test.name, message: problem.message };
+          // Some of its tests may pass by luck, and would then fail with another seed.
+          findings.passed = findings.passed.filter((one) => !part.tests.includes(one.test));
+          return { stages: [{ ...stage, status: 'not-checked', note: 'not begun' }] };
+        }
 
-        const { test, problem } = failed;
-        const next = (await missingBefore(part, session)) ?? { part: part.name ?? null, reason };
-        findings.nextStep = { ...next, test: test.name, message: problem.message };
-        // Some of its tests may pass by luck, and would then fail with another seed.
-        findings.passed = findings.passed.filter((one) => !part.tests.includes(one.test));
-        return { stages: [{ ...stage, status: 'not-checked', note: 'not begun' }] };
+        const failure = await explainedFailure(session, work, failed, tell);
+        if (!holdBack(session, failure)) return failedStage(session, stage, failure, tell);
+
+        heldBack ??= failure;
+        left.delete(failed.test);
+        // The failure has stopped the runs that began after it.
+        for (const test of left) work.surveys.delete(test);
       }
 
       if (part.name !== undefined) findings.lastPart = part.name;
+      if (heldBack) return { stages: [failedRow(stage, heldBack)] };
       if (undecided.length === 0) return { stages: [{ ...stage, status: 'passed' }] };
 
       const more = undecided.length > 1 ? `, and ${undecided.length - 1} more have no verdict` : '';

@@ -17,9 +17,14 @@ export function labOutcomeText(
   printing: Printing,
 ): string {
   const { terminal } = printing;
-  const { report, leads, nextStep, passed, limitedRun } = findings;
+  const { report, leads, nextStep, passed, limitedRun, overLimit } = findings;
 
   const blocks = [report ?? goProblemText(state, printing)];
+  for (const { note, block } of overLimit)
+    blocks.push(
+      terminal.paragraph(`Also, ${note}. Its Replay command explains why.`, { colour: 'bold' }) + block,
+    );
+
   for (const [nth, lead] of leads.slice(0, MAX_LEADS).entries())
     blocks.push(`${leadText(lead, nth, printing)}  ${terminal.paint(undefined, `Replay: ${lead.replay}`)}\n`);
   if (leads.length > MAX_LEADS) blocks.push(terminal.paragraph(`--json lists all ${leads.length} leads.`));

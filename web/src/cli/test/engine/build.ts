@@ -1,11 +1,12 @@
 /** Builds the tests of one Go package so that they run from a seed, in virtual time. */
+import { execFile } from 'node:child_process';
 import { realpath } from 'node:fs/promises';
 import { basename } from 'node:path';
 import type { PlacedName } from '../../../guests/go/instrument';
 import { reading } from '../../files';
 import { FOR_WASM } from '../../go/build';
 import { instrumenterOf } from '../../go/instrumenter';
-import { findGo, printable } from '../../go/toolchain';
+import { findGo, printable, type Toolchain } from '../../go/toolchain';
 import { GET_GO } from '../../go/versions';
 import type { Workspace } from '../../go/workspace';
 import { NoCompiler } from '../../status';
@@ -20,6 +21,9 @@ import type { BuildOptions, Built } from './types';
 const NOT_DOWNLOADED = /: (Get "|reading https?:)|disabled by GOPROXY/;
 const NO_C_COMPILER = /C compiler .* not found|-race requires cgo|^# runtime\/cgo/m;
 const NO_RACE_DETECTOR = /-race is not supported on \S+/;
+
+const GET_C_COMPILER =
+  'the race detector needs a C compiler, as go test -race does. Install gcc or clang (`go env CC` names the one that Go looks for).';
 
 const notTried = (reason: string): Built => ({ kind: 'not tried', reason: printable(reason) });
 const compileError = (output: string): Built => ({ kind: 'compile error', output: printable(output) });
@@ -39,6 +43,8 @@ export async function buildTests(
   const settings = await goSettingsIn(go, folder);
   const goFlags = readGoFlags(settings.goFlags, options);
   if ('refusal' in goFlags) return notTried(goFlags.refusal);
+  if (race && (await lacksCCompiler(go, folder))) throw new NoCompiler(GET_C_COMPILER);
+
   const flags = buildArguments(goFlags, race);
   const listing = await listPackages(go, folder, settings, flags);
   if (NOT_DOWNLOADED.test(listing.errors))
@@ -95,6 +101,16 @@ export async function buildTests(
   };
 }
 
+/** Go would first spend a minute on compiling its library. A compiler with a path or arguments is left to Go. */
+async function lacksCCompiler(go: Toolchain, folder: string): Promise<boolean> {
+  const name = (await go.run(['env', 'CC'], { cwd: folder })).output.trim();
+  if (!/^[\w.+-]+$/.test(name)) return false;
+
+  return new Promise((resolve) =>
+    execFile(name, ['--version'], (error) => resolve(error?.code === 'ENOENT')),
+  );
+}
+
 function usesCgo(importPath: string): Built {
   return notTried(`${importPath} uses cgo, and C code cannot run in virtual time`);
 }
@@ -113,10 +129,7 @@ async function whyNotBuilt(
   listing: Listing,
 ): Promise<Built> {
   const { go, race } = compilation;
-  if (race && NO_C_COMPILER.test(output))
-    throw new NoCompiler(
-      '--race needs a C compiler, as go test -race does. Install gcc or clang (`go env CC` names the one that Go looks for), or leave out --race.',
-    );
+  if (race && NO_C_COMPILER.test(output)) throw new NoCompiler(GET_C_COMPILER);
   if (race && NO_RACE_DETECTOR.test(output))
     throw new NoCompiler(
       `Go has no race detector for ${compilation.target.GOOS}/${compilation.target.GOARCH}`,

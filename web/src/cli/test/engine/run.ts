@@ -168,7 +168,9 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
     .replaceAll(scratch, SCRATCH);
   const report = readReport(printed);
   const outcome = outcomeOf(end, report, request.test, realMs >= limits.processorSeconds * 1000);
-  const isDoubtful = doubt !== null && (outcome.kind === 'failed' || outcome.kind === 'hang');
+  const isCutAfterRace = outcome.kind === 'limit reached' && report.output.includes('WARNING: DATA RACE');
+  const isDoubtful =
+    doubt !== null && (outcome.kind === 'failed' || outcome.kind === 'hang' || isCutAfterRace);
   return {
     outcome: isDoubtful ? { kind: 'not tried', reason: doubt } : outcome,
     output: report.output,
