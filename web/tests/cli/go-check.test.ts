@@ -319,13 +319,13 @@ test("a race in the tester is no bug, and hides none of the student's, even in a
   await withDetector(() => ({ ...PASSED, outcome: { kind: 'failed' }, output: testersRace() }));
   const clean = await run('check raft --minutes 1');
   expect(clean.status).toBe(0);
-  expect(clean.stdout).toMatch(/ok +has no data race \(4 runs; 4 of 4 tests; not counted/);
+  expect(clean.stdout).toMatch(/ok +shows no data race \(4 runs; 4 of 4 tests; not counted/);
 
   const outcome: TestRun['outcome'] = { kind: 'limit reached', limit: 'processor time', goroutines: [] };
   await withDetector(() => ({ ...PASSED, outcome, output: testersRace() + studentsRace() }));
   const { status, stdout } = await run('check raft --minutes 1');
   expect(status).toBe(1);
-  expect(stdout).toMatch(/FAIL +has no data race.*labgob\.go:3.*Rerun: .* --seed 1 --race\n/s);
+  expect(stdout).toMatch(/FAIL +shows no data race.*labgob\.go:3.*Rerun: .* --seed 1 --race\n/s);
 });
 
 test('the runs with the race detector keep to their share of the time', async () => {
@@ -341,7 +341,7 @@ test('without a race detector, its stage says why and the others go on', async (
   const { status, stdout } = await run('check raft --minutes 1');
 
   expect(status).toBe(0);
-  expect(stdout).toMatch(/\? +has no data race \(cannot tell: no C compiler\)\n {2}ok .* slow place/);
+  expect(stdout).toMatch(/\? +shows no data race \(cannot tell: no C compiler\)\n {2}ok .* slow place/);
 });
 
 /** Lets each failure's explanation have one report, whose title depends on the test. */

@@ -26,7 +26,7 @@ test('check finds a bug that needs a long pause, explains it, and its Replay lin
   const { status, stdout } = cli('check', 'narrow', '--run', 'Snapshot3D', '--minutes', '2');
   expect(status, stdout).toBe(1);
   expect(stdout).toMatch(
-    /ok +passes with more seeds.*\n {2}ok +has no data race.*\n {2}FAIL +passes with one slow place/,
+    /ok +passes with more seeds.*\n {2}ok +shows no data race.*\n {2}FAIL +passes with one slow place/,
   );
   expect(stdout).toMatch(/apply out of order.*--> .*raft\.go:\d+ in apply/s);
 
@@ -41,7 +41,7 @@ test('check finds a data race and marks its line', () => {
 
   const { status, stdout } = cli('check', 'racy', '--run', 'Election3A', '--minutes', '1');
   expect(status, stdout).toBe(1);
-  expect(stdout).toMatch(/FAIL +has no data race.*--> .*raft\.go:\d+ in GetState/s);
+  expect(stdout).toMatch(/FAIL +shows no data race.*--> .*raft\.go:\d+ in GetState/s);
 
   const replay = cli(.../Rerun: .*? (test .*)/.exec(stdout)![1]!.split(' '), '--no-explain');
   expect([replay.status, replay.stdout]).toEqual([1, expect.stringContaining('data race')]);
@@ -58,7 +58,7 @@ test('without a C compiler, check still runs its other stages', () => {
   const { status, stdout } = spawnSync(process.execPath, args, options);
 
   expect(status, stdout).toBe(0);
-  expect(stdout).toMatch(/\? +has no data race .*needs a C compiler.*ok +passes with one slow place/s);
+  expect(stdout).toMatch(/\? +shows no data race .*needs a C compiler.*ok +passes with one slow place/s);
 });
 
 const PLACES = `package places

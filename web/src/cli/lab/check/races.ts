@@ -152,7 +152,7 @@ async function explainRace(
 
 export function racesPart(session: Session): Part {
   const { work, budget, findings } = session;
-  const stage = { id: 'races', title: 'has no data race' };
+  const stage = { id: 'races', title: 'shows no data race' };
 
   return goingOnAfterErrors(work.interrupt, {
     stages: [{ ...stage, status: 'not-checked' }],
