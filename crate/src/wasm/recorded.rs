@@ -6,7 +6,7 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use crate::guest::protocols::recorded::{
-    Explainer, SlowPlaceRuns, SlowPlaceStep, TestExplanation, TestFailure,
+    self, DataRace, Explainer, SlowPlaceRuns, SlowPlaceStep, TestExplanation, TestFailure,
 };
 
 use super::convert::{bad, internal, shown};
@@ -15,6 +15,19 @@ use super::convert::{bad, internal, shown};
 #[wasm_bindgen]
 pub fn slow_place_step(runs: Ts<SlowPlaceRuns>) -> Result<Ts<SlowPlaceStep>, JsValue> {
     shown(&internal(&runs)?.next_step())
+}
+
+/// Whether the course's tests bring this file.
+#[wasm_bindgen]
+#[must_use]
+pub fn is_tester_file(path: &str) -> bool {
+    recorded::is_tester_file(path)
+}
+
+/// Whether a data race counts as the student's bug.
+#[wasm_bindgen]
+pub fn is_students_race(race: Ts<DataRace>) -> Result<bool, JsValue> {
+    Ok(internal(&race)?.is_in_students_code())
 }
 
 /// Takes a recording in pieces, in several passes.

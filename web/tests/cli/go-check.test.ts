@@ -13,6 +13,7 @@ import * as explain from '../../src/cli/test/explain/explain';
 import * as recorder from '../../src/cli/test/record';
 import type { FolderResult } from '../../src/cli/test/results';
 import type { CheckStage } from '../../src/engine/pkg/raft_playground.js';
+import { realCore } from '../unit/real-core';
 import { inEmptyFolders, write } from './scratch';
 
 inEmptyFolders();
@@ -438,6 +439,7 @@ test.each([
   ['3D', 'func (rf *Raft) Snapshot(index int, data []byte) {}\nfunc f() {\n\tindex := 1\n}', false],
   ['3D', 'func (rf *Raft) Snapshot(index int, data []byte) { rf.cut(index) }', true],
 ])('part %s with %j is begun: %s', async (name, code, isBegun) => {
+  (await realCore())();
   write({ 'other/raft.go': `package raft\nfunc Make() {}\n${code}\n` });
   expect((await whyNotBegun({ name, tests: [] }, 'other', [])) === undefined).toBe(isBegun);
 });

@@ -1,5 +1,6 @@
 /** The parts of a lab, which the names of its tests give, and whether the student has begun them. */
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
+import { is_tester_file } from '../../../engine/pkg/raft_playground.js';
 import { sourcesOf } from '../../go/sources';
 import { codeIn } from '../../kv/folder';
 import type { SelectedTest } from '../../test/pattern';
@@ -26,22 +27,10 @@ export function labPartsOf(tests: readonly SelectedTest[]): LabPart[] {
   return parts.filter((part) => part.tests.length > 0);
 }
 
-const TESTER_PACKAGES = ['tester1', 'kvtest1', 'models', 'models1', 'porcupine', 'linearizability'];
-
-/** Whether the course's tests bring this file, judging by its name and its folder's. */
-export function isTesterFile(path: string): boolean {
-  const [folder, name] = [basename(dirname(path)), basename(path)];
-  if (TESTER_PACKAGES.includes(folder) || name.endsWith('_test.go')) return true;
-
-  const ofTester = ['config.go', 'test.go', 'persister.go'];
-  if (['raft1', 'rsm'].includes(folder)) ofTester.push('server.go', 'proxy.go');
-  return ofTester.includes(name);
-}
-
-/** The student's code in a package, without comments. */
+/** The student's code in a package, without comments. The core must be loaded. */
 export async function ownCodeIn(folder: string): Promise<string> {
   const sources = Object.entries(await sourcesOf(folder));
-  return codeIn(Object.fromEntries(sources.filter(([name]) => !isTesterFile(join(folder, name)))));
+  return codeIn(Object.fromEntries(sources.filter(([name]) => !is_tester_file(join(folder, name)))));
 }
 
 export const isRaft = (code: string): boolean => /^func\s+Make\s*\(/m.test(code);

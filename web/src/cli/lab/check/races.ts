@@ -1,5 +1,5 @@
 /** Runs tests with Go's race detector: as a stage, and after a failure whose cause is unknown. */
-import type { TestExplanation } from '../../../engine/pkg/raft_playground.js';
+import { is_students_race, type TestExplanation } from '../../../engine/pkg/raft_playground.js';
 import type { Part } from '../../../grading/check/check';
 import { reasonOf } from '../../../workers/serve';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
@@ -7,7 +7,7 @@ import { excerptText } from '../../search/bug-text';
 import { shortPath } from '../../search/paths';
 import { Terminal } from '../../terminal';
 import type { Code } from '../../test/code';
-import type { Frame, TestRun } from '../../test/engine/types';
+import type { TestRun } from '../../test/engine/types';
 import { analyze } from '../../test/explain/analyze';
 import { printingFor, textsOf } from '../../test/explain/explain';
 import { failureOf } from '../../test/explain/failure';
@@ -16,7 +16,6 @@ import { racesIn, type Race } from '../../test/problem';
 import { withPlace, type Group } from '../../test/results';
 import { resultWithoutReplay, runOnce, type Work } from '../../test/runs';
 import { blockText, counted } from '../../test/text';
-import { isTesterFile } from './lab-parts';
 import { passedJobs, type BadRun, type Job, type Session } from './session';
 
 /** Of the processor time that is left. */
@@ -25,14 +24,11 @@ const SHARES = { stage: 0.2, cause: 0.15 };
 /** For each minute of the budget. The detector makes a test several times slower, and a run that we cut short still shows its races. */
 const SECONDS_PER_RUN = 4;
 
-/** These read and write what their caller has passed in. */
+/** A report shows the line that has called these libraries, and not their own. */
 const LIBRARY = /[/\\](labrpc|labgob)[/\\][^/\\]+$/;
 
-const isOfStudent = ({ accesses }: Race): boolean => accesses.some(isStudentsAccess);
-
-function isStudentsAccess(frames: readonly Frame[]): boolean {
-  const frame = frames.find(({ file }) => !LIBRARY.test(file));
-  return frame !== undefined && !isTesterFile(frame.file);
+function isOfStudent({ accesses }: Race): boolean {
+  return is_students_race({ accesses: accesses.map((frames) => frames.map(({ file }) => file)) });
 }
 
 interface FoundRace {

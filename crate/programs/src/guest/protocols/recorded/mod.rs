@@ -32,6 +32,7 @@ mod service_calls;
 
 mod service_report;
 mod slow_place;
+mod tester_files;
 #[cfg(test)]
 mod tests;
 mod waiting;
@@ -41,3 +42,4 @@ pub use explainer::Explainer;
 pub use explanation::TestExplanation;
 pub use failure::TestFailure;
 pub use slow_place::{SlowPlaceRuns, SlowPlaceStep};
+pub use tester_files::{DataRace, is_tester_file};

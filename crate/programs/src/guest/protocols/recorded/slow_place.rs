@@ -6,6 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::messages::{Complaint, complaint_in};
+use super::tester_files::is_tester_file;
 
 /// The tester waits at least 10 s for agreement. The pauses of the first half second stay, since they may start the stall.
 const WAIT_FOR_AGREEMENT_MS: f64 = 9500.0;
@@ -13,10 +14,6 @@ const WAIT_FOR_AGREEMENT_MS: f64 = 9500.0;
 const WAIT_FOR_LEADER_MS: f64 = 4500.0;
 /// Without the last pauses, the tester gives up a little earlier.
 const TOLERANCE_MS: f64 = 100.0;
-
-/// A late goroutine can make these panic. In 2025, `raft1/server.go` calls `Snapshot` on a Raft that it has set to nil.
-const TESTER_FILES: [&str; 7] =
-    ["_test.go", "/test.go", "/config.go", "/kvtest.go", "/proxy.go", "/raft1/server.go", "/rsm/server.go"];
 
 /// A panic with one of these words may come from the program's own watchdog.
 const DEADLINE_WORDS: [&str; 5] = ["timeout", "timed out", "deadline", "too long", "too slow"];
@@ -165,6 +162,8 @@ impl TestEnding {
             Self::Panic { text, file } => {
                 let text = text.to_lowercase();
                 let is_deadline = DEADLINE_WORDS.iter().any(|word| text.contains(word));
+
+                // A late goroutine can make the tester panic. In 2025, it calls `Snapshot` on a Raft that it has set to nil.
                 !is_deadline && file.as_deref().is_some_and(|file| !is_tester_file(file))
             }
             // The runtime stops pausing long before it calls a call stuck.
@@ -196,12 +195,6 @@ impl TestEnding {
             _ => false,
         }
     }
-}
-
-fn is_tester_file(path: &str) -> bool {
-    let path = path.replace('\\', "/");
-    let is_in_tester1 = path.rsplit('/').nth(1) == Some("tester1");
-    is_in_tester1 || TESTER_FILES.iter().any(|end| path.ends_with(end))
 }
 
 #[cfg(test)]
