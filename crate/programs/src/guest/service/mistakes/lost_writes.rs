@@ -5,16 +5,14 @@ use crate::guest::rules::key_value::{Hint, Wrong};
 use crate::guest::service::answer::Access;
 use crate::guest::service::diagnosis::{Blame, Diagnosis};
 use crate::guest::service::key::{Change, KeyTrace};
-use crate::guest::service::log::Server;
 use crate::guest::service::story::Mistake;
 use crate::guest::service::{identity, names};
-use crate::raft::NodeId;
 
 use super::clerks::not_from_reply;
 use super::early_replies::premature_reply;
 use super::stale_reads::{read_too_early, stale_read};
 use super::undone_writes::{dropped, dropped_before_move, overwritten};
-use super::{Answering, line, moves, reply_line, worded};
+use super::{Answering, line, lost, moves, reply_line, worded};
 
 pub(super) fn missing_write<'a>(
     trace: &KeyTrace<'a>,
@@ -46,12 +44,6 @@ pub(super) fn missing_write<'a>(
         .or_else(|| dropped(trace, write, answering))
         .or_else(|| read_too_early(trace, write, answering))
         .or_else(|| lacks_delivered_write(trace, write, answering))
-}
-
-/// A server lacks a write. It is known by the line that reported the write as successful.
-pub(super) fn lost(trace: &KeyTrace<'_>, write: Access<'_>, server: &Server, index: Option<i64>) -> Blame {
-    let place = trace.accepted(write).and_then(reply_line);
-    Blame::new(Wrong::Lost { write: write.op.clone(), index }, NodeId(server.peer), line(place))
 }
 
 /// The answering server has received the write, and no other finding says where it went.

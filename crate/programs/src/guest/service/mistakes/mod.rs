@@ -14,12 +14,13 @@ use std::rc::Rc;
 use crate::guest::engine::message::Names;
 use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::key_value::parts;
-use crate::guest::rules::key_value::ClerkOp;
+use crate::guest::rules::key_value::{ClerkOp, Wrong};
 use crate::guest::service::answer::Access;
 use crate::guest::service::diagnosis::{Blame, Diagnosis};
 use crate::guest::service::key::KeyTrace;
 use crate::guest::service::log::{Rpc, Server, When};
 use crate::guest::service::story::Mistake;
+use crate::raft::NodeId;
 
 use clerks::{not_from_reply, rejected_but_applied};
 use duplicates::applied_twice;
@@ -59,6 +60,12 @@ fn line(place: Option<&SourceLocation>) -> Option<Rc<SourceLocation>> {
 
 fn reply_line(rpc: &Rpc) -> Option<&SourceLocation> {
     rpc.reply.as_ref()?.place.as_ref()
+}
+
+/// A server lacks a write. It is known by the line that reported the write as successful.
+fn lost(trace: &KeyTrace<'_>, write: Access<'_>, server: &Server, index: Option<i64>) -> Blame {
+    let place = trace.accepted(write).and_then(reply_line);
+    Blame::new(Wrong::Lost { write: write.op.clone(), index }, NodeId(server.peer), line(place))
 }
 
 /// Takes the words of the blame's kind. `accesses` are the operations that those words name.

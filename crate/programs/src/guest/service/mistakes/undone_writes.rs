@@ -13,8 +13,7 @@ use crate::guest::service::log::{Server, ServiceLog, When};
 use crate::guest::service::story::{Mistake, holding};
 use crate::raft::NodeId;
 
-use super::lost_writes::lost;
-use super::{Answering, line, worded};
+use super::{Answering, line, lost, worded};
 
 /// A snapshot took the key back on the answering server, or on one from which it may have got its state.
 pub(super) fn old_snapshot<'a>(trace: &KeyTrace<'a>, answering: Answering<'_>) -> Option<Mistake<'a>> {
