@@ -1,6 +1,7 @@
 /** Which protocol a submission speaks. `search` and `open` both ask this table, once for each path. */
 import { ANYTHING_ELSE, COURSE } from './course/protocol';
 import { SERVICE } from './kv/protocol';
+import { labTestsHere } from './lab/check/checker';
 import { LAB, OTHER_GO } from './lab/protocol';
 import type { Protocol } from './protocol';
 import { RAW_NODE_BELOW, RAW_NODE_ITSELF } from './rawnode/protocol';
@@ -23,4 +24,9 @@ export async function raftHere(): Promise<string | undefined> {
     if (path !== undefined) return path;
   }
   return undefined;
+}
+
+/** What `check` works on without a path. It also runs the tests of labs that `search` does not know. */
+export async function codeToCheckHere(): Promise<string | undefined> {
+  return (await raftHere()) ?? (await labTestsHere());
 }

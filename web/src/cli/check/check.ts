@@ -4,11 +4,10 @@ import { nextChange } from '../changes';
 import { command } from '../command';
 import { loadCore } from '../core';
 import { reading } from '../files';
-import { labTestsHere } from '../lab/check/checker';
 import { flag, value } from '../options';
 import { print, warn } from '../output';
 import type { Checker, CheckOption } from '../protocol';
-import { protocolAt, raftHere } from '../protocols';
+import { codeToCheckHere, protocolAt } from '../protocols';
 import { Failure, WRONG } from '../status';
 import { checkOnce, type CheckSettings } from './once';
 
@@ -43,7 +42,7 @@ export const check = command({
     const isJson = values.json === true;
 
     try {
-      const path = positionals[0] ?? (await raftHere()) ?? (await labTestsHere());
+      const path = positionals[0] ?? (await codeToCheckHere());
       if (path === undefined)
         throw new Failure(
           'This folder has no Raft that check recognizes. Name its folder or file: check PATH',
