@@ -13,8 +13,8 @@ use super::convert::{bad, internal, shown};
 
 /// Says which run to make next for a seed with a slow place, or which one counts.
 #[wasm_bindgen]
-pub fn slow_place_step(runs: Ts<SlowPlaceRuns>) -> Result<Ts<SlowPlaceStep>, JsValue> {
-    shown(&internal(&runs)?.next_step())
+pub fn slow_place_step(runs: &Ts<SlowPlaceRuns>) -> Result<Ts<SlowPlaceStep>, JsValue> {
+    shown(&internal(runs)?.next_step())
 }
 
 /// Whether the course's tests bring this file.
@@ -26,8 +26,8 @@ pub fn is_tester_file(path: &str) -> bool {
 
 /// Whether a data race counts as the student's bug.
 #[wasm_bindgen]
-pub fn is_students_race(race: Ts<DataRace>) -> Result<bool, JsValue> {
-    Ok(internal(&race)?.is_in_students_code())
+pub fn is_students_race(race: &Ts<DataRace>) -> Result<bool, JsValue> {
+    Ok(internal(race)?.is_in_students_code())
 }
 
 /// Takes a recording in pieces, in several passes.
