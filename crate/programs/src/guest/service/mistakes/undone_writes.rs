@@ -174,12 +174,15 @@ pub(super) fn dropped<'a>(
         let mut diagnosis = Diagnosis::new(Title::WriteLost.text(), headline)
             .of_kind(blame.after(Explanation::ChangedKey, line(change.place)))
             .with_line(format!("{what} the key"), change.place);
-        // Whoever has asked a group to delete a shard may have done so too early.
+
+        // In a sharded service, another server may have asked for the deletion too early.
         if log.is_sharded() {
             diagnosis.layer = None;
         }
         return Some(Mistake::about(write, diagnosis).at_change(log, change));
     }
+
+    // A snapshot that covers the write's index must contain the write.
     let restored = restored_since(server, first.when, when);
     let is_covered = |&(at, _): &(When, &str)| server.index_at(at).is_none_or(|index| index >= first.index());
     if let Some((at, how)) = restored.filter(is_covered) {
@@ -198,12 +201,15 @@ pub(super) fn dropped<'a>(
             .with_line("takes the snapshots", log.snapshot_place.as_ref());
         return Some(Mistake::about(write, diagnosis).at(at, server.group, format!("{who} {how}.")));
     }
+
+    // The last possible cause: this server received the same command, and did not store the write.
     let skipped = server
         .command_at(first.index())
         .filter(|one| own.is_none() && one.when < when && !first.is_on(server))?;
     if skipped.command != first.delivery?.command {
         return None;
     }
+
     let other = if first.server.peer == server.peer {
         "it did before its restart".into()
     } else {
@@ -216,6 +222,7 @@ pub(super) fn dropped<'a>(
     );
     let advice = "Every server must get the same result from the same log. So whatever decides about a \
         command may change only through the log, and must be in the snapshot.";
+
     let own = (NodeId(server.peer), trace.stored_at(server, skipped.when).unwrap_or_default().into());
     let other = (NodeId(first.server.peer), first.value().into());
     let hints = Vec::from_iter((own.0 != other.0).then_some(Hint::StoresDiffer {
