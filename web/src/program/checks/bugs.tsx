@@ -11,7 +11,7 @@ import { goTo } from '../../state/moment';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { draft, tab } from '../draft';
-import { onStage } from '../running';
+import { onStage, starting } from '../running';
 import { Clues } from '../walk/clues';
 import { PlaceLink } from '../walk/place';
 import { lookOf } from '../workbench/main-action';
@@ -196,9 +196,11 @@ function BugList({ bugs }: { bugs: readonly KnownBug[] }) {
 
 function remarkOn(found: FoundSchedule, bug: KnownBug | undefined): string | null {
   const ofDraft = draft.value && foundIn(draft.value);
-  const isLoaded = ofDraft !== null && isSameBug(ofDraft, found) && onStage.value === null;
-  const replay = isLoaded ? 'Press Run to replay it on the stage.' : '';
-  if (isOfThisCode(found)) return isLoaded ? `This report is from an earlier run. ${replay}` : null;
+  const isLoaded = ofDraft !== null && isSameBug(ofDraft, found);
+  const waitsForRun = isLoaded && onStage.value === null && !starting.value;
+  const replay = waitsForRun ? 'Press Run to replay it on the stage.' : '';
+
+  if (isOfThisCode(found)) return waitsForRun ? `This report is from an earlier run. ${replay}` : null;
   if (bug && standingOf(bug) === 'fixed') return 'This report is about your code before the fix.';
   if (codeOf.has(found)) return 'This report is about your code before your last change.';
   return `This report is from an earlier run, possibly of different code. ${replay}`;
