@@ -12,7 +12,7 @@ const Nobody = 0
 // What is known about the changes since the last report.
 type blamed struct {
 	// The assignments that have changed each scalar, have cut the log, and have added to it.
-	lines [Scalars + 2]*Place
+	lines [Scalars + 2]*SourceLocation
 	// The goroutines that have made them, and those of them that made one without a lock.
 	Writers, unlockedWriters []uint64
 	// The goroutine of the last assignment, and of the last one to the log or the commit index.
@@ -78,7 +78,7 @@ func (p *Peer[C]) Tracks(selectors string) bool {
 	return p.isLogAmong(selectors)
 }
 
-func (p *Peer[C]) blame(changed []int, at *Place) {
+func (p *Peer[C]) blame(changed []int, at *SourceLocation) {
 	self := p.driver.Goroutine()
 	for _, line := range changed {
 		p.lines[line] = at
@@ -111,7 +111,7 @@ type HandlerCall struct {
 	returnedAt int
 }
 
-func (p *Peer[C]) BeginHandler(method string, firstLine *Place) *HandlerCall {
+func (p *Peer[C]) BeginHandler(method string, firstLine *SourceLocation) *HandlerCall {
 	call := &HandlerCall{p.driver.Goroutine(), method, p.Number(firstLine)}
 	p.handlerCalls = append(p.handlerCalls, call)
 	return call

@@ -66,7 +66,7 @@ func (p *Peer[C]) refreshLog() (hasCut, hasAdded bool) {
 		p.Entries = slices.Clip(before[:same])
 	}
 	if hasCut || hasAdded {
-		p.Entries, p.Kept = append(p.Entries, added...), min(p.Kept, same)
+		p.Entries, p.Unchanged = append(p.Entries, added...), min(p.Unchanged, same)
 		p.Changes++
 		p.hasUnsavedChange = true
 		p.log.noteChange(before, p.Entries)

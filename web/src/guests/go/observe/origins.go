@@ -28,7 +28,7 @@ func newOrigins() origins {
 // An assignment that ran before Make returned, when we did not know the Raft's fields yet.
 type assignmentInMake struct {
 	selectors string
-	at        *Place
+	at        *SourceLocation
 }
 
 // A Make with more lines than this that assign to fields is not followed further.
@@ -82,7 +82,7 @@ func (p *Peer[C]) noteSaveDuringInstall() {
 }
 
 // EndInstall is called when any handler has returned.
-func (p *Peer[C]) EndInstall(handler *Place) {
+func (p *Peer[C]) EndInstall(handler *SourceLocation) {
 	open := p.installs[p.driver.Goroutine()]
 	if open == nil {
 		return
@@ -98,7 +98,7 @@ type Request struct {
 	From    int
 	Method  string
 	Summary host.Raw
-	Handler *Place
+	Handler *SourceLocation
 
 	term int
 }

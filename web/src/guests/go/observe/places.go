@@ -21,30 +21,30 @@ type Stack struct {
 	Breaks int
 }
 
-// A Place has the student's lines on a stack as JSON, innermost first. A nil place has none.
-type Place struct {
+// A SourceLocation has the student's lines on a stack as JSON, innermost first. A nil location has none.
+type SourceLocation struct {
 	Lines []string
 	id    int
 }
 
-// WithCallers is the place as the core's Place.
-func (p *Place) WithCallers() host.Raw {
+// WithCallers is the location in the form of the core's SourceLocation.
+func (p *SourceLocation) WithCallers() host.Raw {
 	return host.Raw(strings.TrimSuffix(p.Lines[0], "}") + `,"callers":` + host.List(p.Lines[1:]) + "}")
 }
 
 // Places has those of one process. Stacks with the same lines share a place.
 type Places struct {
 	fileOf  func(runtime.Frame) string
-	ofStack map[Stack]*Place
-	all     []*Place
+	ofStack map[Stack]*SourceLocation
+	all     []*SourceLocation
 }
 
 // NewPlaces takes a function that names the file of a frame, or returns "" unless that is the student's.
 func NewPlaces(fileOf func(runtime.Frame) string) *Places {
-	return &Places{fileOf: fileOf, ofStack: map[Stack]*Place{}}
+	return &Places{fileOf: fileOf, ofStack: map[Stack]*SourceLocation{}}
 }
 
-func (p *Places) Of(stack Stack) *Place {
+func (p *Places) Of(stack Stack) *SourceLocation {
 	found, isKnown := p.ofStack[stack]
 	if !isKnown {
 		found = p.find(stack)
@@ -54,14 +54,14 @@ func (p *Places) Of(stack Stack) *Place {
 }
 
 // OfFunction is the place of a function's first line.
-func (p *Places) OfFunction(function reflect.Value) *Place {
+func (p *Places) OfFunction(function reflect.Value) *SourceLocation {
 	var stack Stack
 	// A stack holds the addresses after its calls.
 	stack.Callers[0] = function.Pointer() + 1
 	return p.Of(stack)
 }
 
-func (p *Places) find(stack Stack) *Place {
+func (p *Places) find(stack Stack) *SourceLocation {
 	frames := p.OwnFrames(stack)
 	if len(frames) == 0 {
 		return nil
@@ -77,7 +77,7 @@ func (p *Places) find(stack Stack) *Place {
 			return known
 		}
 	}
-	found := &Place{lines, len(p.all)}
+	found := &SourceLocation{lines, len(p.all)}
 	p.all = append(p.all, found)
 	return found
 }
@@ -104,7 +104,7 @@ func (p *Places) OwnFrames(stack Stack) (own []runtime.Frame) {
 }
 
 // Number returns the id of a place for a report. Each peer reports a place before it first uses it.
-func (p *Peer[C]) Number(at *Place) int {
+func (p *Peer[C]) Number(at *SourceLocation) int {
 	if at == nil {
 		return NoPlace
 	}

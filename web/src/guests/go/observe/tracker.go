@@ -18,7 +18,7 @@ type Driver[C comparable] interface {
 	// HoldsLock says whether a goroutine holds one of the Raft's locks.
 	HoldsLock(goroutine uint64) bool
 	// PlaceAbove is the place of the running goroutine, with its innermost line that many lines further up.
-	PlaceAbove(breaks int) *Place
+	PlaceAbove(breaks int) *SourceLocation
 	// CommandIn takes an item of the log, and the interface in it, which may be invalid.
 	CommandIn(item, held reflect.Value) C
 	// NameOf names the command in a slot for a report: "v12", or "" for none.
@@ -37,7 +37,7 @@ type Peer[C comparable] struct {
 	Values  [Scalars]int
 	Entries []Entry[C]
 	// How many entries are as they were last reported.
-	Kept int
+	Unchanged int
 	// How often a scalar or the log has changed, how often the term or the role, and how often the log has lost entries.
 	Changes, RoleChanges, Cuts int
 
@@ -89,7 +89,7 @@ func (p *Peer[C]) Refresh() bool {
 	}
 	p.refreshLog()
 	last := &p.reported
-	return p.Values != last.values || p.hasNewSnapshot || p.Kept < max(last.length, len(p.Entries)) ||
+	return p.Values != last.values || p.hasNewSnapshot || p.Unchanged < max(last.length, len(p.Entries)) ||
 		p.End.IntegerIn(p.Root) != last.end
 }
 
@@ -112,7 +112,7 @@ func (p *Peer[C]) refreshScalar(nth int) (hasChanged bool) {
 // IsSafeBeforeSave says whether the variables fit together before their save. A Raft can restart from the term, vote and
 // log that it saves. But a cut log may need the snapshot of this save, and the commit index is not saved.
 func (p *Peer[C]) IsSafeBeforeSave() bool {
-	return p.Kept == p.reported.length && p.Values[Commit] == p.reported.values[Commit]
+	return p.Unchanged == p.reported.length && p.Values[Commit] == p.reported.values[Commit]
 }
 
 // Saved is called after each save. It returns whether the saved state has unreported changes.
@@ -134,8 +134,8 @@ func (p *Peer[C]) ReportState(place int) {
 		p.report("misread")
 	}
 	added := []byte{'['}
-	for slot := p.Kept; slot < len(p.Entries); slot++ {
-		if slot > p.Kept {
+	for slot := p.Unchanged; slot < len(p.Entries); slot++ {
+		if slot > p.Unchanged {
 			added = append(added, ',')
 		}
 		added = host.AppendValue(append(added, '['), p.Entries[slot].Term)
@@ -151,9 +151,9 @@ func (p *Peer[C]) ReportState(place int) {
 
 	p.reported.values, p.reported.length, p.reported.end = p.Values, len(p.Entries), p.End.IntegerIn(p.Root)
 	p.report("state", "term", p.Values[Term], "role", p.Values[Role], "vote", p.Values[Vote],
-		"commit", p.Values[Commit], "end", p.reported.end, "kept", p.Kept, "added", host.Raw(added),
+		"commit", p.Values[Commit], "end", p.reported.end, "kept", p.Unchanged, "added", host.Raw(added),
 		"place", place, "lines", host.Raw(lines), "isSaved", !p.hasUnsavedChange)
-	p.Kept, p.hasNewSnapshot, p.log.uncut = len(p.Entries), false, nil
+	p.Unchanged, p.hasNewSnapshot, p.log.uncut = len(p.Entries), false, nil
 	p.ForgetBlame()
 }
 

@@ -47,10 +47,10 @@ func (l *life) reportState(at *place) {
 	s := l.state
 	// Entries that look the same may be others once a snapshot has shifted the slots.
 	if first := l.indexOfFirstSlot(); first != s.first {
-		s.first, s.Kept = first, 0
+		s.first, s.Unchanged = first, 0
 	}
-	s.names = s.names[:s.Kept]
-	for slot := s.Kept; slot < len(s.Entries); slot++ {
+	s.names = s.names[:s.Unchanged]
+	for slot := s.Unchanged; slot < len(s.Entries); slot++ {
 		s.names = append(s.names, l.nameOfSlot(s.Entries[slot], s.first+slot))
 	}
 	s.ReportState(l.number(at))

@@ -9,7 +9,7 @@ import (
 	"playground/observe"
 )
 
-type place = observe.Place
+type place = observe.SourceLocation
 
 // here is the place of the running goroutine.
 func here() *place { return above(0) }

@@ -41,7 +41,7 @@ type driver struct{}
 
 func (driver) Goroutine() uint64                                { return self().id }
 func (driver) HoldsLock(id uint64) bool                         { return holdsLock(id) }
-func (driver) PlaceAbove(breaks int) *observe.Place             { return here().place(breaks) }
+func (driver) PlaceAbove(breaks int) *observe.SourceLocation    { return here().place(breaks) }
 func (driver) CommandIn(item, _ reflect.Value) string           { return commandIn(item, 0) }
 func (driver) NameOf(_ int, entry observe.Entry[string]) string { return entry.Command }
 func (driver) BeginReport(kind string) host.Object              { return host.Begin(kind) }

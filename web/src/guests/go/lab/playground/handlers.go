@@ -16,7 +16,7 @@ type handler struct {
 	name   string
 	call   reflect.Value
 	method reflect.Method
-	place  *observe.Place
+	place  *observe.SourceLocation
 }
 
 // handlers has those that were called so far, by the name that Call gets: "Raft.AppendEntries".

@@ -30,7 +30,7 @@ const capturedFrames, hashedFrames = 12, 20
 // Most stacks are those of locks, and never need their place.
 type seenStack struct {
 	observe.Stack
-	found *observe.Place
+	found *observe.SourceLocation
 }
 
 var seenStacks = map[uint64]*seenStack{}
@@ -47,7 +47,7 @@ func here() *seenStack {
 	return seen
 }
 
-func (s *seenStack) place(breaks int) *observe.Place {
+func (s *seenStack) place(breaks int) *observe.SourceLocation {
 	if s.found == nil {
 		s.Breaks = breaks
 		s.found = places.Of(s.Stack)

@@ -18,7 +18,7 @@ import (
 // This file finds the line behind each change and message, and what the page shows of a node. It reads private fields
 // by reflection, so a Raft that has renamed one only loses those lines.
 
-// Each line is a Place in JSON, or empty.
+// Each line is a SourceLocation in JSON, or empty.
 type lines struct {
 	term, role, vote, commit, snapshot, applied, read, transferee string
 	// The lines that have shortened the log, written to it, and replaced a vote.
