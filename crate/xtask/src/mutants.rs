@@ -49,7 +49,12 @@ const MIN_OF_RULES: usize = 90;
 /// Tries the mutants of the rules that judge programs, or those of them that the arguments select.
 pub fn try_mutants_of_rules(arguments: &[&str]) -> Outcome {
     setup::cargo_mutants()?;
-    let places = ["--no-config", "--profile=mutants", "--file=crate/programs/src/guest/rules/**"];
+    let places = [
+        "--no-config",
+        "--profile=mutants",
+        "--file=crate/programs/src/guest/rules/**",
+        "--exclude=crate/programs/src/guest/rules/sentences/**",
+    ];
     // The fuzzer only notices panics, and takes most of the time.
     let tests = ["--cargo-arg=--lib", "--", "--", "guest::", "--skip", "fuzz"];
     run_cargo_mutants(&[arguments, &places, &tests].concat())?;

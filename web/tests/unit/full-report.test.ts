@@ -135,10 +135,13 @@ const read = (path: string): string => readFileSync(new URL(path, import.meta.ur
 test('the manual has a section for the title of every rule, and its runs exist', () => {
   const { sections } = pageOf('rules.md', read('../../docs/rules.md'));
   const titles = new Map(
-    [...read(`${GUEST}report/title.rs`).matchAll(/(\w+) = "(.*)",/g)].map(([, name, text]) => [name!, text!]),
+    [...read(`${GUEST}rules/sentences/title.rs`).matchAll(/(\w+) = "(.*)",/g)].map(([, name, text]) => [
+      name!,
+      text!,
+    ]),
   );
-  const sentences = ['findings', 'key_value', 'ready']
-    .map((name) => read(`${GUEST}report/${name}.rs`))
+  const sentences = ['kind', 'sentences/key_value', 'sentences/ready']
+    .map((name) => read(`${GUEST}rules/${name}.rs`))
     .join('\n');
   const used = [...sentences.matchAll(/\(Title::(\w+),/g)];
   expect(used.length).toBeGreaterThan(30);

@@ -52,6 +52,11 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
             "Set the initial values first, and load the saved state after that, so that the saved values win (Figure 2).",
         Explanation::SnapshotNotSaved { .. } =>
             "When you install a snapshot, save its bytes together with the shortened log, and keep them for every later save (§7, Figure 13).",
-        _ => return None,
+        Explanation::AnsweredRepeat
+        | Explanation::TookLock
+        | Explanation::Replied
+        | Explanation::TookSnapshot
+        | Explanation::StoredAgain
+        | Explanation::ChangedKey => return None,
     })
 }

@@ -1,14 +1,11 @@
-//! Findings and actions as sentences, with the protocol's names. No other code words findings, and none edits them.
+//! Findings and actions as reports, with the protocol's names. A finding's own text comes from `Kind::describe`, and no
+//! other code edits it.
 
 pub mod actions;
 mod advice;
-mod breaches;
 pub mod evidence;
 pub mod findings;
 pub mod full;
-pub mod key_value;
-mod ready;
 pub mod source;
-pub mod stalls;
-pub mod title;
-pub mod words;
+
+pub use super::rules::sentences::{key_value, stalls, title, words};

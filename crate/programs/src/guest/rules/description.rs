@@ -2,21 +2,56 @@
 
 use std::ops::RangeInclusive;
 
-use super::list::MonitorRule;
+use crate::guest::engine::message::Names;
+use crate::sim::Address;
 
-pub struct Description {
+use super::list::MonitorRule;
+use super::ready_bug::ReadyBug;
+use super::sentences::title::Title;
+
+/// Makes a finding's title and text from the name of its process. Most callers only need the rest of a description.
+type Text<'a> = Box<dyn FnOnce(&str, &Cluster<'_>) -> (Title, String) + 'a>;
+
+pub struct Description<'a> {
     pub nature: Nature,
     /// The rule that has to be on for this finding, and under which a result lists it.
     pub rule: Option<MonitorRule>,
     /// None for a process that fails or hangs, and for what a test asks beyond Raft.
     pub part: Option<Part>,
     pub affects: Affects,
+    pub text: Text<'a>,
     /// What the rule asks for. None if the finding's own text says it.
     pub advice: Option<&'static str>,
     /// Whether the replica stays wrong until its log is repaired. Otherwise it is wrong until its term ends.
     pub damages_log: bool,
     /// Whether it does harm only through a second leader or a lost entry. Either would be a finding too.
     pub leaves_state_intact: bool,
+}
+
+/// The start of a description. It only becomes one together with a title and a text.
+pub struct Classification {
+    nature: Nature,
+    rule: Option<MonitorRule>,
+    part: Option<Part>,
+    affects: Affects,
+}
+
+/// The cluster that a text is about.
+pub struct Cluster<'a> {
+    pub names: &'a Names,
+    /// The number of replicas that a count is out of.
+    pub voters: usize,
+}
+
+impl Cluster<'_> {
+    pub fn name(&self, process: impl Into<Address>) -> &str {
+        self.names.of(process)
+    }
+
+    /// "2 of 5 replicas hold"
+    pub fn holders(&self, count: usize) -> String {
+        format!("{count} of {} replicas {}", self.voters, if count == 1 { "holds" } else { "hold" })
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -79,14 +114,14 @@ impl Affects {
     }
 }
 
-impl Description {
+impl Classification {
     pub const fn new(
         nature: Nature,
         rule: Option<MonitorRule>,
         part: Option<Part>,
         affects: Affects,
     ) -> Self {
-        Self { nature, rule, part, affects, advice: None, damages_log: false, leaves_state_intact: false }
+        Self { nature, rule, part, affects }
     }
 
     pub const fn cause(rule: MonitorRule, part: Part, affects: Affects) -> Self {
@@ -97,6 +132,55 @@ impl Description {
         Self::new(Nature::Consequence, None, Some(part), affects)
     }
 
+    pub const fn stall() -> Self {
+        Self::new(Nature::Other, Some(MonitorRule::Progress), Some(Part::Progress), Affects::Nothing)
+    }
+
+    /// A lead, a process that fails or hangs, or what a test asks beyond Raft.
+    pub const fn other(affects: Affects) -> Self {
+        Self::new(Nature::Other, None, None, affects)
+    }
+
+    pub fn of_ready(bug: &ReadyBug) -> Self {
+        if let ReadyBug::Stall(_) = bug {
+            return Self::stall();
+        }
+        if let ReadyBug::VoteNotSaved { term } = *bug {
+            return Self::cause(bug.rule(), Part::Terms, Affects::Election(term));
+        }
+
+        let nature = if bug.is_consequence() { Nature::Consequence } else { Nature::Cause };
+        Self::new(nature, Some(bug.rule()), Some(Part::Logs), Affects::Nothing)
+    }
+
+    pub fn says<'a>(
+        self,
+        title: Title,
+        text: impl FnOnce(&str, &Cluster<'_>) -> String + 'a,
+    ) -> Description<'a> {
+        self.says_by_case(move |who, cluster| (title, text(who, cluster)))
+    }
+
+    /// For a kind whose cases have different titles.
+    pub fn says_by_case<'a>(
+        self,
+        text: impl FnOnce(&str, &Cluster<'_>) -> (Title, String) + 'a,
+    ) -> Description<'a> {
+        let Self { nature, rule, part, affects } = self;
+        Description {
+            nature,
+            rule,
+            part,
+            affects,
+            text: Box::new(text),
+            advice: None,
+            damages_log: false,
+            leaves_state_intact: false,
+        }
+    }
+}
+
+impl Description<'_> {
     pub fn advice(self, advice: &'static str) -> Self {
         Self { advice: Some(advice), ..self }
     }

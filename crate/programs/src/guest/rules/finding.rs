@@ -1,4 +1,4 @@
-//! What can go wrong in a run of programs, as values. `report` makes their sentences.
+//! What can go wrong in a run of programs, as values.
 
 use std::rc::Rc;
 
@@ -7,7 +7,8 @@ use crate::guest::observe::variables::Meaning;
 use crate::raft::{Micros, NodeId};
 use crate::sim::Address;
 
-pub use super::kind::{Goroutine, Hold, Holder, Kind, MissedPut};
+pub use super::deadlock::{Goroutine, Hold, Holder};
+pub use super::kind::{Kind, MissedPut};
 use super::list::MonitorRule;
 use super::ready_bug::{ReadyBug, Stall};
 use super::stalls::Diagnosis;
@@ -116,28 +117,35 @@ impl Explanation {
     /// Whether this line holds the mistake, so that the finding's own line is only where the bug surfaced. The other
     /// explanations are context.
     pub const fn is_cause(self) -> bool {
-        matches!(
-            self,
+        match self {
             Self::VoteCleared
-                | Self::SentWithoutWinning
-                | Self::WrongLastTerm
-                | Self::OverstatedLog { .. }
-                | Self::WentOnAfterRejecting
-                | Self::TimerNotReset
-                | Self::MisspelledType
-                | Self::SnapshotIndexLost { .. }
-                | Self::TermFromLog
-                | Self::UncheckedRequest { .. }
-                | Self::SnapshotAtOtherIndex { .. }
-                | Self::MatchTooHigh { .. }
-                | Self::MatchNotReset { .. }
-                | Self::NextOutsideLog { .. }
-                | Self::FalseReply { .. }
-                | Self::CommitPastLog { .. }
-                | Self::ResetAtStart { .. }
-                | Self::OwnEntryNotSaved { .. }
-                | Self::SnapshotNotSaved { .. }
-        )
+            | Self::SentWithoutWinning
+            | Self::WrongLastTerm
+            | Self::OverstatedLog { .. }
+            | Self::WentOnAfterRejecting
+            | Self::TimerNotReset
+            | Self::MisspelledType
+            | Self::SnapshotIndexLost { .. }
+            | Self::TermFromLog
+            | Self::UncheckedRequest { .. }
+            | Self::SnapshotAtOtherIndex { .. }
+            | Self::MatchTooHigh { .. }
+            | Self::MatchNotReset { .. }
+            | Self::NextOutsideLog { .. }
+            | Self::FalseReply { .. }
+            | Self::CommitPastLog { .. }
+            | Self::ResetAtStart { .. }
+            | Self::OwnEntryNotSaved { .. }
+            | Self::SnapshotNotSaved { .. } => true,
+            Self::SentSnapshot
+            | Self::SnapshotNotDelivered { .. }
+            | Self::AnsweredRepeat
+            | Self::TookLock
+            | Self::Replied
+            | Self::TookSnapshot
+            | Self::StoredAgain
+            | Self::ChangedKey => false,
+        }
     }
 }
 

@@ -1,53 +1,30 @@
-//! The kinds of findings. [`Kind::describe`] says all that other code needs to know about one, apart from its sentence.
-
-use std::rc::Rc;
-
-use serde::{Deserialize, Serialize};
+//! The kinds of findings. [`Kind::describe`] has all that other code needs to know about one.
 
 use crate::guest::engine::message::Request;
-use crate::guest::engine::process::{Cause, SourceLocation};
-use crate::guest::engine::traffic::Busiest;
+use crate::guest::engine::process::Cause;
+use crate::guest::engine::traffic::{Busiest, STORM};
 use crate::guest::observe::state::LogEnd;
 use crate::raft::{Micros, NodeId};
 use crate::scenario::BadInput;
 use crate::sim::ClientId;
 
 use super::conformance::Breach;
-use super::departure::Departure;
-use super::description::{Affects, Description, Nature, Part};
+use super::deadlock::{Goroutine, Hold};
+use super::departure::{Departure, Misstatement};
+use super::description::{Affects, Classification, Description, Nature, Part};
 use super::key_value::ServiceBug;
 use super::list::MonitorRule;
 use super::ready_bug::{ReadyBug, Stall};
+use super::sentences::phrases::{about_cause, after_recovery, answer_to_get, log_end};
+use super::sentences::stalls::{
+    Delivery, about_storm, dropped_request, late_apply, misstated_last_entry, needless_elections, who_holds,
+    why_stalled,
+};
+use super::sentences::title::Title;
+use super::sentences::words::{seconds, short};
+use super::sentences::{key_value, ready};
 use super::stalls::requests::DroppedRequest;
 use super::stalls::{LateApply, StallCause};
-
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub struct Goroutine {
-    /// What the goroutine waits for, in Go's words.
-    pub state: String,
-    pub place: SourceLocation,
-}
-
-/// A lock that is still held.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Hold {
-    pub lock: String,
-    pub is_read: bool,
-    pub taken_at: Rc<SourceLocation>,
-    pub holder: Holder,
-}
-
-/// What the goroutine that has taken a lock does now.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Holder {
-    HasReturned,
-    LocksAgain(SourceLocation),
-    /// With the name of the other lock.
-    Locks(String, SourceLocation),
-    Waits(Goroutine),
-    Unknown,
-}
 
 /// Entries count from 1 here, as in the paper.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -151,130 +128,286 @@ pub const COMMIT_ONLY_WHAT_MATCHES: &str = "A follower commits no further than t
 pub const CHECK_AND_REPLACE: &str = "Accept entries only if your entry at prevLogIndex has the term prevLogTerm, and replace every entry that conflicts with a new one (§5.3).";
 const ADOPT_HIGHER_TERM: &str =
     "On any request or reply with a higher term, first adopt that term and become a follower (§5.1).";
+const SAVE_BEFORE_REPLY: &str = "Term, vote and log must be on disk before a replica responds (Figure 2).";
 const SAVE_AND_LOAD: &str = "Save term, vote and log after every change and before you send the next message, and load all three on restart (Figure 2).";
 
 impl Kind {
-    /// This match has no `_` arm, so that a new kind has to be described.
+    /// This match has no `_` arm, so that a new kind has to be described. In its text, the first sentence says what
+    /// happened, and the rest says what the rule requires.
     #[rustfmt::skip]
-    pub fn describe(&self) -> Description {
-        use Description as Is;
+    pub fn describe(&self) -> Description<'_> {
+        use Classification as Is;
         use MonitorRule as Rule;
 
         match *self {
+            // Terms and elections.
             Self::TermFalls { from, to } =>
                 Is::cause(Rule::TermNeverFalls, Part::Terms, Affects::Terms(to.saturating_add(1)..=from))
+                    .says(Title::TermFalls, move |who, _| format!("{who} goes back from term {from} to term {to}. A term must never decrease (§5.1)."))
                     .advice("Adopt the term of a request or a reply only if it is higher than your own (§5.1)."),
-            Self::TermNotAdopted { term, .. } =>
-                Is::cause(Rule::AdoptHigherTerm, Part::Terms, Affects::Terms(term..=term)).advice(ADOPT_HIGHER_TERM),
-            Self::VoteWithoutTerm { term, .. } =>
-                Is::cause(Rule::AdoptHigherTerm, Part::Terms, Affects::Election(term)).advice(ADOPT_HIGHER_TERM),
-            Self::NoStepDown { term, .. } =>
+            Self::TermNotAdopted { leader, term, own } =>
+                Is::cause(Rule::AdoptHigherTerm, Part::Terms, Affects::Terms(term..=term))
+                    .says(Title::TermNotAdopted, move |who, cluster| format!("{who} accepts a message that {} sent as the leader of term {term}, but does not move from term {own} to that term. A replica must first adopt the higher term and become a follower (§5.1).", cluster.name(leader)))
+                    .advice(ADOPT_HIGHER_TERM),
+            Self::VoteWithoutTerm { candidate, term, own } =>
+                Is::cause(Rule::AdoptHigherTerm, Part::Terms, Affects::Election(term))
+                    .says(Title::TermNotAdopted, move |who, cluster| format!("{who} votes for {} in term {term}, but stays in term {own}. It will still obey the leader of an older term. A replica must adopt a higher term before it votes (§5.1).", cluster.name(candidate)))
+                    .advice(ADOPT_HIGHER_TERM),
+            Self::NoStepDown { leader, term } =>
                 Is::cause(Rule::AdoptHigherTerm, Part::Elections, Affects::Terms(term..=term))
+                    .says(Title::NoStepDown, move |who, cluster| format!("{who} has accepted a message from {}, the leader of term {term}, but is still a leader itself. A replica that accepts a leader must become a follower (§5.1, §5.2).", cluster.name(leader)))
                     .advice("Become a follower whenever you accept a leader's message, whether its term is higher than yours or the same (§5.1, §5.2)."),
-            Self::SecondVote { term, .. } =>
-                Is::cause(Rule::VoteOncePerTerm, Part::Elections, Affects::Election(term)).leaving_state_intact()
-                    .advice("Vote for one candidate per term: record every vote, including your own, and clear it only when the term increases (§5.2)."),
-            Self::VoteForOlderLog { theirs, own, .. } =>
-                Is::cause(Rule::CandidateLogUpToDate, Part::Logs, Affects::OwnVote([theirs.length, own.length])).leaving_state_intact()
-                    .advice("Vote only for a log that is at least as up to date as your own: the later last term wins, and the length only decides between equal last terms. If the voter does that, check what the candidate tells it about its log (§5.4.1)."),
-            Self::NoMajority { term, .. } =>
-                Is::cause(Rule::MajorityOfVoters, Part::Elections, Affects::Election(term)).leaving_state_intact()
-                    .advice("Become leader only with votes from more than half of all replicas, each granted for your current term and counted once (§5.2)."),
-            Self::StaysLeader { term, .. } =>
+            Self::SecondVote { term, first, second } =>
+                Is::cause(Rule::VoteOncePerTerm, Part::Elections, Affects::Election(term))
+                    .says(Title::TwoVotes, move |who, cluster| {
+                        let first = if cluster.name(first) == who { "itself" } else { cluster.name(first) };
+                        format!("{who} votes for {} in term {term}, but already voted for {first}. A replica can vote only once per term (§5.2).", cluster.name(second))
+                    })
+                    .advice("Vote for one candidate per term: record every vote, including your own, and clear it only when the term increases (§5.2).")
+                    .leaving_state_intact(),
+            Self::VoteForOlderLog { candidate, theirs, own } =>
+                Is::cause(Rule::CandidateLogUpToDate, Part::Logs, Affects::OwnVote([theirs.length, own.length]))
+                    .says(Title::VoteForOlderLog, move |who, cluster| format!("{who} votes for {}, whose log {}, while its own {}. The candidate's log must be at least as up to date: compare the last terms, then the lengths (§5.4.1).", cluster.name(candidate), log_end(theirs), log_end(own)))
+                    .advice("Vote only for a log that is at least as up to date as your own: the later last term wins, and the length only decides between equal last terms. If the voter does that, check what the candidate tells it about its log (§5.4.1).")
+                    .leaving_state_intact(),
+            Self::NoMajority { term, votes } =>
                 Is::cause(Rule::MajorityOfVoters, Part::Elections, Affects::Election(term))
+                    .says(Title::NoMajority, move |who, cluster| format!("{who} leads term {term} with votes from {votes} of {} replicas in that term. A leader needs a majority of the votes in its own term (§5.2).", cluster.voters))
+                    .advice("Become leader only with votes from more than half of all replicas, each granted for your current term and counted once (§5.2).")
+                    .leaving_state_intact(),
+            Self::StaysLeader { from, term } =>
+                Is::cause(Rule::MajorityOfVoters, Part::Elections, Affects::Election(term))
+                    .says(Title::NoMajority, move |who, _| format!("{who} stays leader when its term increases from {from} to {term}, which it has not won. A leader that sees a higher term must step down (§5.1)."))
                     .advice("Stop being leader whenever your term increases, for example because a request or a reply has a higher term. Only a new election makes you leader again (§5.1)."),
-            Self::SendsWithoutWinning { term, .. } =>
-                Is::cause(Rule::MajorityOfVoters, Part::Elections, Affects::Election(term)).advice(ONLY_THE_LEADER_SENDS),
+            Self::SendsWithoutWinning { ref method, term } =>
+                Is::cause(Rule::MajorityOfVoters, Part::Elections, Affects::Election(term))
+                    .says(Title::NoMajority, move |who, _| format!("{who} sends {method} in term {term}, which it has not won. Only the leader of a term may send that (§5.2)."))
+                    .advice(ONLY_THE_LEADER_SENDS),
 
+            // Logs and commits.
             Self::RemovedWithoutConflict { entry } =>
-                Is::cause(Rule::TruncateOnlyOnConflict, Part::Logs, Affects::tail(entry)).damaging_log()
-                    .advice("Remove entries only from the first one whose term differs from the leader's at the same index, since a message may be older than your log (§5.3)."),
+                Is::cause(Rule::TruncateOnlyOnConflict, Part::Logs, Affects::tail(entry))
+                    .says(Title::EntryRemoved, move |who, _| format!("{who} removes entry {entry}, which it has acknowledged and which does not conflict with the leader's log. Entries may be removed only on a conflict (§5.3)."))
+                    .advice("Remove entries only from the first one whose term differs from the leader's at the same index, since a message may be older than your log (§5.3).")
+                    .damaging_log(),
             Self::AcceptedAfterConflict { entry, conflict } =>
-                Is::cause(Rule::ConsistencyCheck, Part::Logs, Affects::Tail { entry, other: conflict }).damaging_log()
-                    .advice(CHECK_AND_REPLACE),
+                Is::cause(Rule::ConsistencyCheck, Part::Logs, Affects::Tail { entry, other: conflict })
+                    .says(Title::ConflictAccepted, move |who, _| format!("{who} accepts entry {entry}, although its entry {conflict} differs from the leader's. A follower accepts entries only after one that matches in index and term (§5.3)."))
+                    .advice(CHECK_AND_REPLACE)
+                    .damaging_log(),
             Self::KeptAfterConflict { index } =>
-                Is::cause(Rule::ConsistencyCheck, Part::Logs, Affects::tail(index)).damaging_log()
-                    .advice("Keep the entries after a snapshot only if your own entry at its last index has the snapshot's last term. Otherwise discard your whole log (Figure 13)."),
+                Is::cause(Rule::ConsistencyCheck, Part::Logs, Affects::tail(index))
+                    .says(Title::ConflictAccepted, move |who, _| format!("{who} installs a snapshot with index {index} and keeps its later entries, although its own entry {index} had a different term. A conflicting snapshot replaces the whole log (Figure 13)."))
+                    .advice("Keep the entries after a snapshot only if your own entry at its last index has the snapshot's last term. Otherwise discard your whole log (Figure 13).")
+                    .damaging_log(),
             Self::Misplaced { entry, at } =>
-                Is::cause(Rule::ConsistencyCheck, Part::Logs, Affects::Tail { entry, other: at }).damaging_log()
-                    .advice("The entries of a message belong right after its prevLogIndex, whatever your log already holds there (§5.3)."),
-            Self::FalseAcknowledgement { entry, .. } =>
-                Is::cause(Rule::AcknowledgeOnlyHeld, Part::Logs, Affects::MissingUpTo(entry)).damaging_log()
-                    .advice(ACKNOWLEDGE_ONLY_HELD),
-            Self::LeaderOverwrites { entry, .. } =>
+                Is::cause(Rule::ConsistencyCheck, Part::Logs, Affects::Tail { entry, other: at })
+                    .says(Title::EntryMisplaced, move |who, _| format!("{who} stores the leader's entry {entry} as its entry {at}. An entry has the same index in every log (§5.3)."))
+                    .advice("The entries of a message belong right after its prevLogIndex, whatever your log already holds there (§5.3).")
+                    .damaging_log(),
+            Self::FalseAcknowledgement { leader, entry } =>
+                Is::cause(Rule::AcknowledgeOnlyHeld, Part::Logs, Affects::MissingUpTo(entry))
+                    .says(Title::FalseAcknowledgement, move |who, cluster| format!("{who} tells {} that it has accepted entry {entry}, which is not in its log. The leader counts that reply as a copy (§5.3).", cluster.name(leader)))
+                    .advice(ACKNOWLEDGE_ONLY_HELD)
+                    .damaging_log(),
+            Self::LeaderOverwrites { term, entry } =>
                 Is::cause(Rule::LeaderAppendOnly, Part::Logs, Affects::tail(entry))
+                    .says(Title::LeaderOverwrites, move |who, _| format!("{who} removes or replaces its entry {entry} while it leads term {term}. A leader only appends to its log (§5.3)."))
                     .advice("A leader only appends to its log: it rejects entries from an older term, and steps down before it accepts entries from a newer one (§5.3)."),
-            Self::CommitWithoutMajority { entry, .. } =>
-                Is::cause(Rule::CommitOnMajority, Part::Logs, Affects::Entry(entry)).damaging_log()
-                    .advice("Commit an entry only once more than half of all replicas hold it, and count for a follower only what it has acknowledged in this term (§5.3)."),
-            Self::CommitOfOldTerm { entry, .. } =>
-                Is::cause(Rule::CommitOnlyCurrentTerm, Part::Logs, Affects::Entry(entry)).leaving_state_intact()
-                    .advice("Count copies only for an entry of your current term; older entries are committed with it (§5.4.2, Figure 8)."),
-            Self::CommitPastMatch { entry, .. } =>
-                Is::cause(Rule::CommitToLastNewEntry, Part::Logs, Affects::Entry(entry)).damaging_log()
-                    .advice(COMMIT_ONLY_WHAT_MATCHES),
-            Self::AppliedWithoutMajority { index, .. } =>
-                Is::cause(Rule::ApplyOnMajority, Part::Logs, Affects::AppliedEntry(index)),
-            Self::EarlyAnswer { .. } =>
+            Self::CommitWithoutMajority { entry, holders } =>
+                Is::cause(Rule::CommitOnMajority, Part::Logs, Affects::Entry(entry))
+                    .says(Title::CommitWithoutMajority, move |who, cluster| format!("{who} commits entry {entry}, which only {}. A commit needs a majority (§5.3).", cluster.holders(holders)))
+                    .advice("Commit an entry only once more than half of all replicas hold it, and count for a follower only what it has acknowledged in this term (§5.3).")
+                    .damaging_log(),
+            Self::CommitOfOldTerm { entry, term, own, holders } =>
+                Is::cause(Rule::CommitOnlyCurrentTerm, Part::Logs, Affects::Entry(entry))
+                    .says(Title::CommitOfOldTerm, move |who, cluster| format!("{who} leads term {own} and commits entry {entry} of term {term}, because {} it. A leader may count replicas only to commit entries from its own term (§5.4.2).", cluster.holders(holders)))
+                    .advice("Count copies only for an entry of your current term; older entries are committed with it (§5.4.2, Figure 8).")
+                    .leaving_state_intact(),
+            Self::CommitPastMatch { entry, leader } =>
+                Is::cause(Rule::CommitToLastNewEntry, Part::Logs, Affects::Entry(entry))
+                    .says(Title::CommitPastMatch, move |who, cluster| format!("{who} commits its entry {entry}, which its leader {} does not hold. A follower commits only up to the last entry that it knows to match (§5.3).", cluster.name(leader)))
+                    .advice(COMMIT_ONLY_WHAT_MATCHES)
+                    .damaging_log(),
+            Self::AppliedWithoutMajority { index, holders } =>
+                Is::cause(Rule::ApplyOnMajority, Part::Logs, Affects::AppliedEntry(index))
+                    .says(Title::AppliedWithoutMajority, move |who, cluster| format!("{who} sends index {index} on applyCh, which only {}. Only committed entries are applied, and a commit needs a majority (§5.3).", cluster.holders(holders))),
+            Self::EarlyAnswer { ref key, ref value, holders } =>
                 Is::cause(Rule::AnswerAfterCommit, Part::Puts, Affects::Nothing)
+                    .says(Title::EarlyAnswer, move |who, cluster| format!("{who} answers ok to put {} = {}, which only {}. A put may be acknowledged only after it is committed (§5.3).", short(key), short(value), cluster.holders(holders)))
                     .advice("Answer a put only after its entry is committed (§5.3)."),
 
+            // Restarts.
             Self::TermForgotten { term, now } =>
-                Is::cause(Rule::PersistBeforeReply, Part::Terms, Affects::Terms(now.saturating_add(1)..=term)).advice(SAVE_AND_LOAD),
-            Self::VoteForgotten { term, .. } =>
-                Is::cause(Rule::PersistBeforeReply, Part::Elections, Affects::Election(term)).leaving_state_intact()
+                Is::cause(Rule::PersistBeforeReply, Part::Terms, Affects::Terms(now.saturating_add(1)..=term))
+                    .says(Title::TermForgotten, move |who, _| format!("{who} restarted in term {now}, although it had sent messages in term {term}. {SAVE_BEFORE_REPLY}"))
                     .advice(SAVE_AND_LOAD),
+            Self::VoteForgotten { term, candidate } =>
+                Is::cause(Rule::PersistBeforeReply, Part::Elections, Affects::Election(term))
+                    .says(Title::VoteForgotten, move |who, cluster| format!("{who} restarted without the vote that it gave to {} in term {term}. {SAVE_BEFORE_REPLY}", cluster.name(candidate)))
+                    .advice(SAVE_AND_LOAD)
+                    .leaving_state_intact(),
             Self::LogForgotten { entry } =>
-                Is::cause(Rule::PersistBeforeReply, Part::Logs, Affects::tail(entry)).damaging_log().advice(SAVE_AND_LOAD),
+                Is::cause(Rule::PersistBeforeReply, Part::Logs, Affects::tail(entry))
+                    .says(Title::LogForgotten, move |who, _| format!("{who} restarted without entry {entry}, which it had acknowledged. {SAVE_BEFORE_REPLY}"))
+                    .advice(SAVE_AND_LOAD)
+                    .damaging_log(),
             Self::SnapshotLost { index } =>
-                Is::new(Nature::Cause, None, Some(Part::Logs), Affects::Delivery(index)),
+                Is::new(Nature::Cause, None, Some(Part::Logs), Affects::Delivery(index))
+                    .says(Title::SnapshotLost, move |who, _| format!("{who} saves its state without its snapshot with index {index}. Every Save replaces both, so a restart loses those commands (§7).")),
 
-            Self::Lead(Departure::WrongLastEntry(wrong) | Departure::WrongPreviousEntry(wrong)) =>
-                Is::new(Nature::Other, None, None, Affects::Entry(wrong.entry)),
+            // Leads.
+            Self::Lead(Departure::WrongLastEntry(wrong)) =>
+                Is::other(Affects::Entry(wrong.entry))
+                    .says(Title::MisstatedLog, move |who, _| format!("{}. Voters compare their logs with what the request says (§5.4.1).", misstated_last_entry(who, wrong))),
+            Self::Lead(Departure::WrongPreviousEntry(Misstatement { said_index, said_term, entry, term })) =>
+                Is::other(Affects::Entry(entry))
+                    .says(Title::MisstatedLog, move |who, _| format!("{who} sends prevLogIndex {said_index} with prevLogTerm {said_term}, although its entry {entry} has term {term}. prevLogTerm is the term of the leader's own entry at prevLogIndex (Figure 2).")),
+            Self::Lead(Departure::ReplyWithoutTerm { said, own }) =>
+                Is::other(Affects::Nothing)
+                    .says(Title::ReplyWithoutTerm, move |who, _| format!("{who} has reached term {own}, but replies to a request of an older term with term {said}. Every reply carries the current term, so that an outdated leader or candidate steps down (Figure 2).")),
+            Self::Lead(Departure::MatchNotHeld { follower, value }) =>
+                Is::other(Affects::Nothing)
+                    .says(Title::MatchNotAcknowledged, move |who, cluster| format!("{who} sets matchIndex to {value} for {}, which has never held that entry. Raise matchIndex only to the last entry of the request that the follower has accepted (Figure 2).", cluster.name(follower))),
+            Self::Lead(Departure::MatchFalls { follower, from, to }) =>
+                Is::other(Affects::Nothing)
+                    .says(Title::MatchNotAcknowledged, move |who, cluster| format!("{who} lowers its matchIndex for {} from {from} to {to} within one term. Replies can arrive out of order, but matchIndex only increases (Figure 2).", cluster.name(follower))),
+            Self::Lead(Departure::NextSkips { follower, value }) =>
+                Is::other(Affects::Nothing)
+                    .says(Title::NextNotAcknowledged, move |who, cluster| format!("{who} raises its nextIndex for {} to {value} and continues from there, although it has never sent the entry before that index. The log may grow while a request is on its way, so compute nextIndex from the request that the follower has accepted (Figure 2).", cluster.name(follower))),
+            Self::Lead(Departure::ObeysStaleReply { index, follower, value, request_term, own }) =>
+                Is::other(Affects::Nothing)
+                    .says(Title::StaleReply, move |who, cluster| format!("{who} leads term {own}, and sets its {} for {} to {value} when the reply to its request of term {request_term} arrives. Both logs may have changed since that term, so ignore a reply unless its request was sent in your current term (§5.3).", index.name(), cluster.name(follower))),
+            Self::Lead(Departure::DenialPostpones { waited, otherwise }) =>
+                Is::other(Affects::Nothing)
+                    .says(Title::DenialPostpones, move |who, _| format!("{who} denies a vote, and goes {} ms without a leader's message or a granted vote before it starts an election. Without a denial in between, no replica waits longer than {} ms. Reset the election timer only when you hear from the leader, grant a vote or start an election (Figure 2).", waited.0 / 1_000, otherwise.0 / 1_000)),
 
-            Self::TwoLeaders { term, .. } => Is::consequence(Part::Elections, Affects::Election(term)),
-            Self::CommittedLost { entry, .. } | Self::CommittedOverwritten { entry } =>
-                Is::consequence(Part::Logs, Affects::tail(entry)),
-            Self::CommittedDiffers { entry, .. } => Is::consequence(Part::Logs, Affects::Entry(entry)),
-            Self::ApplyDiffers { index, .. } => Is::consequence(Part::Logs, Affects::AppliedEntry(index)),
-            Self::ApplyOutOfOrder { index, .. } | Self::AppliesOtherCommand { index, .. } | Self::WrongSnapshot { index, .. } =>
-                Is::consequence(Part::Logs, Affects::Delivery(index)),
-            Self::StaleRead(_) =>
+            // Consequences.
+            Self::TwoLeaders { other, term, message: None } =>
+                Is::consequence(Part::Elections, Affects::Election(term))
+                    .says(Title::TwoLeaders, move |who, cluster| format!("{} and {who} both lead term {term} (§5.2).", cluster.name(other))),
+            Self::TwoLeaders { other, term, message: Some(ref message) } =>
+                Is::consequence(Part::Elections, Affects::Election(term))
+                    .says(Title::TwoLeaders, move |who, cluster| format!("Two leaders in one term: {} and {who} both send {message} in term {term} (§5.2).", cluster.name(other))),
+            Self::CommittedLost { entry, term } =>
+                Is::consequence(Part::Logs, Affects::tail(entry))
+                    .says(Title::CommittedEntryLost, move |who, _| format!("{who} leads term {term} without entry {entry}, which was committed (§5.4).")),
+            Self::CommittedOverwritten { entry } =>
+                Is::consequence(Part::Logs, Affects::tail(entry))
+                    .says(Title::CommittedEntryDiffers, move |who, _| format!("{who} overwrites its entry {entry}, which it had already committed. A committed entry never changes (§5.4.3).")),
+            Self::CommittedDiffers { entry, other } =>
+                Is::consequence(Part::Logs, Affects::Entry(entry))
+                    .says(Title::CommittedEntryDiffers, move |who, cluster| format!("{who} commits a different entry at index {entry} than {} did (§5.4.3).", cluster.name(other))),
+            Self::ApplyDiffers { index, ref command, other, ref theirs } =>
+                Is::consequence(Part::Logs, Affects::AppliedEntry(index))
+                    .says(Title::ApplyDiffers, move |who, cluster| format!("{who} applies {} at index {index}, where {} has applied {} (§5.4.3).", short(command), cluster.name(other), short(theirs))),
+            Self::ApplyOutOfOrder { index, last } =>
+                Is::consequence(Part::Logs, Affects::Delivery(index))
+                    .says(Title::ApplyOutOfOrder, move |who, _| format!("{who} sends index {index} on applyCh, but its service is at index {last} and needs {}. Commands must be applied in order, exactly once.", last.saturating_add(1))),
+            Self::AppliesOtherCommand { index, ref command, ref given } =>
+                Is::consequence(Part::Logs, Affects::Delivery(index))
+                    .says(Title::ApplyDiffers, move |who, _| format!("{who} applies {} at index {index}, but its Start returned that index for the command {}. An ApplyMsg must carry exactly the command that Start was given, with the index that Start returned.", if command.is_empty() { "something else".into() } else { short(command) }, short(given))),
+            Self::WrongSnapshot { index, holds } =>
+                Is::consequence(Part::Logs, Affects::Delivery(index))
+                    .says(Title::WrongSnapshot, move |who, _| {
+                        let what = match holds {
+                            0 => "are empty".into(),
+                            1.. => format!("belong to index {holds}"),
+                            _ => "did not come from the service".into(),
+                        };
+                        format!("{who} sends a snapshot with index {index} on applyCh, but its bytes {what} (§7).")
+                    }),
+            Self::StaleRead(MissedPut { ref key, ref read, ref value, by, acknowledged }) =>
                 Is::new(Nature::Consequence, Some(Rule::ReadFresh), Some(Part::Gets), Affects::Nothing)
+                    .says(Title::StaleRead, move |who, cluster| format!("{who} answers get {} with {}, although {} acknowledged a put of {} at {}, before the get was sent. A get must see every acknowledged put (§8).", short(key), short(read), cluster.name(by), short(value), seconds(acknowledged)))
                     .advice("Answer a get only once you have applied all committed entries and a majority has confirmed, after the get arrived, that you are still the leader (§8)."),
-            Self::LostPut(_) | Self::NeverPut { .. } | Self::NotLinearizable { .. } =>
-                Is::consequence(Part::Gets, Affects::Nothing),
-            Self::Service(ref bug) => Is::new(Nature::Consequence, bug.wrong.rule(), Some(Part::Logs), Affects::Nothing),
+            Self::LostPut(MissedPut { ref key, ref read, by, ref value, acknowledged }) =>
+                Is::consequence(Part::Gets, Affects::Nothing)
+                    .says(Title::LostPut, move |who, cluster| format!("An acknowledged put is gone: {}, but {} acknowledged {} at {}.", answer_to_get(who, key, read), cluster.name(by), short(value), seconds(acknowledged))),
+            Self::NeverPut { ref key, ref read } =>
+                Is::consequence(Part::Gets, Affects::Nothing)
+                    .says(Title::WrongAnswer, move |who, _| format!("No order of operations explains this answer: {}, which no client ever wrote.", answer_to_get(who, key, read))),
+            Self::NotLinearizable { ref request, ref read } =>
+                Is::consequence(Part::Gets, Affects::Nothing)
+                    .says(Title::Linearizability, move |who, _| {
+                        let result = if request.value.is_some() { "ok" } else { read };
+                        format!("No order of operations explains this answer: {who} answers {} {} with {}.", request.op(), short(&request.key), short(result))
+                    }),
+            Self::Service(ref bug) =>
+                Is::new(Nature::Consequence, bug.wrong.rule(), Some(Part::Logs), Affects::Nothing)
+                    .says_by_case(move |who, cluster| key_value::describe(bug, who, cluster.names)),
 
-            Self::NeverServed { .. }
-            | Self::NoProgress { .. }
-            | Self::NotCommitted { .. }
-            | Self::NeedlessElections
-            | Self::LateApply(_)
-            | Self::RequestDropped(_)
-            | Self::Ready(ReadyBug::Stall(_)) =>
-                Is::new(Nature::Other, Some(Rule::Progress), Some(Part::Progress), Affects::Nothing),
-            Self::Storm(_) => Is::new(Nature::Other, None, Some(Part::Progress), Affects::Nothing),
+            // A process or the cluster does not go on.
+            Self::Failed { ref text, cause } =>
+                Is::other(Affects::Nothing)
+                    .says(Title::Error, move |who, _| format!("{who} {text}.{}", cause.map_or("", about_cause))),
+            Self::Stuck { ref text } =>
+                Is::other(Affects::Nothing)
+                    .says(Title::Error, move |who, _| format!("{who} {text}.")),
+            Self::BusyLoop =>
+                Is::other(Affects::Nothing)
+                    .says(Title::BusyLoop, |who, _| format!("{who} loops without ever waiting. A loop that polls needs a sleep, a channel or a condition variable. If it has a sleep, check the unit: time.Sleep(50) lasts only 50 ns.")),
+            Self::Deadlock { ref holds, .. } =>
+                Is::other(Affects::Nothing)
+                    .says(Title::Deadlock, move |who, _| format!("{who} is deadlocked: GetState never returns, although the network has healed.{}", who_holds("GetState", holds))),
+            Self::ServiceDeadlock { ref holds, .. } =>
+                Is::other(Affects::Nothing)
+                    .says(Title::Deadlock, move |who, _| format!("{who} is deadlocked: its service makes no progress, although the network has healed.{}", who_holds("A goroutine", holds))),
+            Self::Storm(ref busiest) =>
+                Is::new(Nature::Other, None, Some(Part::Progress), Affects::Nothing)
+                    .says(Title::Storm, move |_, _| format!("The replicas have sent {STORM} messages. {busiest}{}", about_storm(busiest))),
+            Self::NeverServed { faults_end, ref why } =>
+                Is::stall()
+                    .says(Title::Agreement, move |who, cluster| format!("A majority has been up and connected since {}, but a client asks twice and is never served. It last tried {who}.{}", seconds(faults_end), why_stalled(why.as_ref(), cluster.names, Delivery::Answer))),
+            Self::NoProgress { faults_end, ref terms, ref leaders, ref applied, ref why } =>
+                Is::stall()
+                    .says(Title::NoProgress, move |_, cluster| format!("All peers have been up and connected since {}, but {}{}", seconds(faults_end), after_recovery(terms, leaders, applied.as_deref(), cluster.names), why_stalled(why.as_ref(), cluster.names, Delivery::ApplyCh))),
+            Self::NotCommitted { ref why } =>
+                Is::stall()
+                    .says(Title::NoProgress, move |_, cluster| format!("A leader keeps hearing from a majority, but commits nothing.{}", why_stalled(why.as_ref(), cluster.names, Delivery::ApplyCh))),
+            Self::NeedlessElections =>
+                Is::stall()
+                    .says(Title::NeedlessElections, |who, _| needless_elections(who)),
+            Self::LateApply(ref late) =>
+                Is::stall()
+                    .says(Title::LateApply, move |_, cluster| late_apply(late, cluster.names)),
+            Self::RequestDropped(ref dropped) =>
+                Is::stall()
+                    .says(Title::NoAnswer, move |_, cluster| dropped_request(dropped, cluster.names)),
 
-            Self::Ready(ref bug @ ReadyBug::VoteNotSaved { term }) => Is::cause(bug.rule(), Part::Terms, Affects::Election(term)),
-            Self::Ready(ref bug) => {
-                let nature = if bug.is_consequence() { Nature::Consequence } else { Nature::Cause };
-                Is::new(nature, Some(bug.rule()), Some(Part::Logs), Affects::Nothing)
-            }
+            Self::Ready(ref bug) =>
+                Is::of_ready(bug)
+                    .says_by_case(move |who, cluster| ready::describe(bug, who, cluster.names)),
 
-            Self::Lead(_)
-            | Self::Failed { .. }
-            | Self::Stuck { .. }
-            | Self::BusyLoop
-            | Self::Deadlock { .. }
-            | Self::ServiceDeadlock { .. }
-            | Self::Incorrect(_)
-            | Self::OverlappingPut { .. }
-            | Self::Breach(_)
-            | Self::Unanswered { .. }
-            | Self::TestFailed(_)
-            | Self::StormInTest
-            | Self::TooSlow { .. } => Is::new(Nature::Other, None, None, Affects::Nothing),
+            // What a test or a step asks beyond Raft.
+            Self::Incorrect(ref why) =>
+                Is::other(Affects::Nothing)
+                    .says(Title::IncorrectDatagram, move |who, _| format!("{who} sends a datagram that the grader counts as incorrect ({why}).")),
+            Self::OverlappingPut { ref key, ref read } =>
+                Is::other(Affects::Nothing)
+                    .says(Title::OverlappingPut, move |who, _| format!("{} during a concurrent put to that key. Raft allows that, but the course expects the value that it saw acknowledged last.", answer_to_get(who, key, read))),
+            Self::Unanswered { ref request, client, tries, in_all } =>
+                Is::other(Affects::Nothing)
+                    .says(Title::NoAnswer, move |who, cluster| {
+                        let how = if tries > 10 { format!("{tries} times: it only gets redirect or fail") } else { format!("to {who}") };
+                        let others = if in_all > 1 { format!(" In all, {in_all} requests get no answer.") } else { String::new() };
+                        format!("Nobody answers the {} of {} that client {} sends {how}.{others}", request.op(), short(&request.key), cluster.name(client))
+                    }),
+            Self::TestFailed(ref reason) =>
+                Is::other(Affects::Nothing)
+                    .says(Title::TestFailed, move |_, _| format!("The course's grader fails this run: {reason}.")),
+            Self::StormInTest =>
+                Is::other(Affects::Nothing)
+                    .says(Title::Storm, |_, _| "The replicas send a storm of messages.".into()),
+            Self::TooSlow { limit, ref cause } =>
+                Is::other(Affects::Nothing)
+                    .says(Title::TooSlow, move |_, _| format!("This run exceeds a test's limit of {limit}. {cause}")),
+            Self::Breach(ref breach) =>
+                Is::other(Affects::Nothing)
+                    .says_by_case(move |who, cluster| {
+                        let (title, text) = breach.describe(cluster.names);
+                        (title, format!("{who} {text}."))
+                    }),
         }
     }
 

@@ -11,6 +11,7 @@ pub mod bugs;
 pub mod clients;
 pub mod conformance;
 mod damage;
+mod deadlock;
 pub mod departure;
 pub mod description;
 mod elections;
@@ -27,6 +28,7 @@ pub mod origins;
 mod ready;
 pub mod ready_bug;
 mod restarts;
+pub mod sentences;
 mod service;
 pub mod stalls;
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The causes of a stall, as values. `report/stalls.rs` makes their sentences.
+//! The causes of a stall, as values. `sentences/stalls.rs` makes their sentences.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -3,8 +3,8 @@
 use crate::guest::engine::message::Names;
 use crate::guest::engine::process::SourceLocation;
 use crate::guest::engine::traffic::Busiest;
+use crate::guest::rules::deadlock::{Hold, Holder};
 use crate::guest::rules::departure::Misstatement;
-use crate::guest::rules::finding::{Hold, Holder};
 use crate::guest::rules::stalls::heartbeats::{NEEDLESS_ELECTIONS, SHORTEST_TIMEOUT};
 use crate::guest::rules::stalls::requests::{DroppedRequest, Handling, TIME_TO_REDIRECT};
 use crate::guest::rules::stalls::{
