@@ -100,9 +100,9 @@ impl Shrinkable for Candidate {
         self.schedule.script.iter().map(|timed| timed.at).collect()
     }
 
-    fn retain(&mut self, keeps: impl Fn(usize) -> bool) {
+    fn retain(&mut self, is_retained: impl Fn(usize) -> bool) {
         let mut indexes = 0..;
-        self.schedule.script.retain(|_| indexes.next().is_some_and(&keeps));
+        self.schedule.script.retain(|_| indexes.next().is_some_and(&is_retained));
     }
 
     fn reschedule(&mut self, nth: usize, at: Micros) {

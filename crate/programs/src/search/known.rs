@@ -188,42 +188,42 @@ impl Known {
 
     /// Leaves one entry for each mistake: the one at its first wrong step.
     fn merged(&self, all: Vec<Listed>) -> Vec<Listed> {
-        let mut kept = Vec::<Listed>::new();
+        let mut distinct = Vec::<Listed>::new();
         for mut one in all {
             let bug = one.sighting.bug.clone();
             let covers = |first: &&mut Listed| {
                 are_twins(&first.sighting.bug, &bug) || follows_from(&bug, &first.sighting.bug)
             };
-            if let Some(first) = kept.iter_mut().find(covers) {
+            if let Some(first) = distinct.iter_mut().find(covers) {
                 first.absorb(one);
                 continue;
             }
             let is_effect = |other: &mut Listed| {
                 follows_from(&other.sighting.bug, &bug) && !self.is_expected(&other.sighting.bug)
             };
-            for effect in kept.extract_if(.., is_effect) {
+            for effect in distinct.extract_if(.., is_effect) {
                 one.absorb(effect);
             }
-            kept.push(one);
+            distinct.push(one);
         }
-        kept
+        distinct
     }
 
     /// The findings to name under a bug. Those with one of `titles` have a report of their own.
     fn later_of(&self, one: &Listed, titles: &BTreeSet<Title>) -> Vec<FindingReport> {
         let bug = &one.sighting.bug;
-        let mut told = titles.clone();
-        told.extend(bug.consequence.as_ref().map(|finding| finding.name));
+        let mut reported = titles.clone();
+        reported.extend(bug.consequence.as_ref().map(|finding| finding.name));
         // The check of the whole history only finds the stale read again.
         if titles.contains(&Title::StaleRead) {
-            told.insert(Title::Linearizability);
+            reported.insert(Title::Linearizability);
         }
         let mut later = Vec::from_iter(self.later_than(bug).cloned());
         for other in &one.merged {
             later.push(without_lines(&other.bug.finding));
             later.extend(self.later_than(&other.bug).cloned());
         }
-        later.retain(|finding| told.insert(finding.name));
+        later.retain(|finding| reported.insert(finding.name));
         later
     }
 }

@@ -121,7 +121,7 @@ impl Limits {
         self.runs.iter().filter(|run| run.outcome.is_none()).map(|run| &run.candidate)
     }
 
-    pub fn tell(&mut self, outcomes: &BTreeMap<usize, TrialOutcome>) {
+    pub fn record_outcomes(&mut self, outcomes: &BTreeMap<usize, TrialOutcome>) {
         for (nth, run) in self.runs.iter_mut().filter(|run| run.outcome.is_none()).enumerate() {
             run.outcome = Some(outcomes.get(&nth).cloned().unwrap_or_default());
         }
@@ -135,7 +135,7 @@ impl Limits {
 
     /// With `fails`, a limit that is exceeded counts as a bug, and needs no note.
     pub fn verdict(&self, fails: bool) -> Verdict {
-        let (mut verdict, mut kept, mut unmeasured) = (Verdict::default(), Vec::new(), 0);
+        let (mut verdict, mut within_limits, mut unmeasured) = (Verdict::default(), Vec::new(), 0);
         for runs in (0..).map(|limit| Vec::from_iter(self.of(limit))).take_while(|runs| !runs.is_empty()) {
             let of = runs.iter().filter_map(|run| run.measured()).count();
             let over = Vec::from_iter(runs.iter().filter(|run| run.is_over()));
@@ -150,7 +150,7 @@ impl Limits {
             };
             let (test, over) = (self.test.clone().unwrap_or(test), over.len());
             let Some((cause, mut sighting)) = cause.zip(shown.and_then(|run| run.sighting())) else {
-                kept.push(test);
+                within_limits.push(test);
                 continue;
             };
             let share = format!("{over} of {} {} over", schedules(of), if over == 1 { "is" } else { "are" });
@@ -172,15 +172,16 @@ impl Limits {
             verdict.sightings.push(sighting);
             verdict.too_slow.push(TooSlow { test, limit, over, of, cause, place });
         }
-        kept.dedup();
-        kept.retain(|test| {
+        within_limits.dedup();
+        within_limits.retain(|test| {
             verdict.notes.iter().all(|note| !note.contains(test))
                 && verdict.too_slow.iter().all(|slow| slow.test != *test)
         });
-        if !kept.is_empty() {
-            verdict
-                .notes
-                .push(format!("Our runs stayed within the limits that we measure for {}.", list(kept)));
+        if !within_limits.is_empty() {
+            verdict.notes.push(format!(
+                "Our runs stayed within the limits that we measure for {}.",
+                list(within_limits)
+            ));
         }
         verdict.has_unmeasured = unmeasured > 0;
         if verdict.has_unmeasured {

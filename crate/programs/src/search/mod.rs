@@ -222,7 +222,7 @@ impl ProgramSearch {
                 );
             }
             Phase::Shrink(mut shrinking) => {
-                shrinking.tell(last, &outcomes);
+                shrinking.record_outcomes(last, &outcomes);
                 self.shrink(shrinking);
             }
             Phase::Trace(shrinking) => {
@@ -232,7 +232,7 @@ impl ProgramSearch {
                 self.go_on();
             }
             Phase::Measure => {
-                self.limits.iter_mut().for_each(|limits| limits.tell(&outcomes));
+                self.limits.iter_mut().for_each(|limits| limits.record_outcomes(&outcomes));
                 self.measure();
             }
             Phase::Done => {}

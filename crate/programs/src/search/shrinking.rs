@@ -65,16 +65,16 @@ impl Shrinking {
     }
 
     /// Takes the outcomes of a batch. `last` is the proposal that has ended it, if one has.
-    pub fn tell(&mut self, last: Option<usize>, outcomes: &BTreeMap<usize, TrialOutcome>) {
+    pub fn record_outcomes(&mut self, last: Option<usize>, outcomes: &BTreeMap<usize, TrialOutcome>) {
         self.steps += outcomes.values().map(|outcome| outcome.steps).sum::<u64>();
         let Some((nth, outcome)) = last.and_then(|nth| outcomes.get_key_value(&nth)) else {
-            return self.shrinker.tell(None);
+            return self.shrinker.record(None);
         };
         self.slow_runs += u32::from(outcome.is_slow);
         let Some((candidate, (order, bug))) = self.proposal(*nth).zip(self.same_bug(outcome)) else {
             return self.shrinker.pass_over(*nth);
         };
         self.best = Sighting { candidate, bug: bug.clone(), is_later: order > 0 };
-        self.shrinker.tell(Some((*nth, self.best.end())));
+        self.shrinker.record(Some((*nth, self.best.end())));
     }
 }

@@ -41,11 +41,11 @@ impl Writes {
     /// that replaced it.
     #[inline]
     fn truncate(&mut self, from: LogIndex) {
-        let last_kept = from.previous();
+        let last_unchanged = from.previous();
 
-        self.last_durable_index = self.last_durable_index.min(last_kept);
+        self.last_durable_index = self.last_durable_index.min(last_unchanged);
         for (_, last_index) in &mut self.pending {
-            *last_index = last_kept.min(*last_index);
+            *last_index = last_unchanged.min(*last_index);
         }
     }
 }

@@ -26,11 +26,11 @@ impl<Item: Clone> ByIndex<Item> {
     /// `None` if the item was dropped or does not exist yet.
     #[inline]
     pub(super) fn get(&self, index: LogIndex) -> Option<&Item> {
-        self.items.get(self.place(index)?)
+        self.items.get(self.offset_of(index)?)
     }
 
     #[inline]
-    fn place(&self, index: LogIndex) -> Option<usize> {
+    fn offset_of(&self, index: LogIndex) -> Option<usize> {
         usize::try_from(index.0.checked_sub(self.gone + 1)?).ok()
     }
 
@@ -42,8 +42,8 @@ impl<Item: Clone> ByIndex<Item> {
 
     /// Drops items before `index`, and returns the last index dropped so far.
     pub(super) fn forget_before(&mut self, index: LogIndex) -> LogIndex {
-        if let Some(place) = self.place(index) {
-            self.gone += self.items.forget_before(place) as u64;
+        if let Some(offset) = self.offset_of(index) {
+            self.gone += self.items.forget_before(offset) as u64;
         }
         LogIndex(self.gone)
     }

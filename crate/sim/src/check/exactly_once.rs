@@ -25,11 +25,11 @@ impl Effects {
     /// Records that a command took effect at `index`. Returns where it took effect first, unless that was dropped.
     fn took(&mut self, sequence: Sequence, index: LogIndex) -> Option<LogIndex> {
         // Clients number their commands from 1 without gaps, but the commands may arrive out of order.
-        let place = (sequence.0.saturating_sub(1) as usize).checked_sub(self.gone)?;
-        while self.entries.len() <= place {
+        let offset = (sequence.0.saturating_sub(1) as usize).checked_sub(self.gone)?;
+        while self.entries.len() <= offset {
             self.entries.push(LogIndex::ZERO);
         }
-        let first = self.entries.get_mut(place)?;
+        let first = self.entries.get_mut(offset)?;
         if *first == LogIndex::ZERO {
             *first = index;
         }

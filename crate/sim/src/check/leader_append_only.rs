@@ -37,13 +37,13 @@ impl Check for LeaderAppendOnly {
 }
 
 #[inline]
-fn behind_the_last(look: &Look<'_>, place: LogIndex) -> CheckResult {
-    if !look.seen.leads || place > look.seen.last {
+fn behind_the_last(look: &Look<'_>, index: LogIndex) -> CheckResult {
+    if !look.seen.leads || index > look.seen.last {
         return Ok(());
     }
-    look.broken(Invariant::LeaderAppendOnly, Some(place), move || {
+    look.broken(Invariant::LeaderAppendOnly, Some(index), move || {
         format!(
-            "{} leads, but overwrites or removes entry {place} in a log that ends at {}",
+            "{} leads, but overwrites or removes entry {index} in a log that ends at {}",
             look.node, look.seen.last
         )
     })

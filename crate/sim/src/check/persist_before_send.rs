@@ -37,8 +37,8 @@ fn overtaken(durable: HardState, term: Term) -> bool {
 
 fn vote(look: &Look<'_>, term: Term, candidate: Option<NodeId>) -> CheckResult {
     let durable = look.replica.disk().durable().0;
-    let kept = durable.term == term && (candidate.is_none() || durable.voted_for == candidate);
-    if kept || overtaken(durable, term) {
+    let is_durable = durable.term == term && (candidate.is_none() || durable.voted_for == candidate);
+    if is_durable || overtaken(durable, term) {
         return Ok(());
     }
     look.broken(Invariant::PersistBeforeSend, None, move || match candidate {
@@ -60,7 +60,7 @@ fn acknowledged(look: &Look<'_>, node: &Node, term: Term, index: LogIndex) -> Ch
     // a snapshot there are no entries left to compare.
     let comparable = node.term() == term && index > node.log().base() && index > disk.base();
     let holds = if comparable {
-        disk.term_at(index).is_some_and(|kept| Some(kept) == node.log().term_at(index))
+        disk.term_at(index).is_some_and(|on_disk| Some(on_disk) == node.log().term_at(index))
     } else {
         disk.last_index() >= index
     };

@@ -55,8 +55,10 @@ impl Check for ReadFresh {
                 ledgers.logged_reads.retain(|&(node, index), _| node != look.node || index < from);
             }
             What::Node(Event::Installed { index: last, kept, .. }) => {
-                let kept = last.next().0..=last.0 + kept;
-                ledgers.logged_reads.retain(|&(node, index), _| node != look.node || kept.contains(&index.0));
+                let retained = last.next().0..=last.0 + kept;
+                ledgers
+                    .logged_reads
+                    .retain(|&(node, index), _| node != look.node || retained.contains(&index.0));
             }
             What::Crashed { .. } => {
                 ledgers.reads.retain(|&(node, _), _| node != look.node);

@@ -79,10 +79,10 @@ fn a_leader_that_removes_or_overwrites_an_entry_is_caught() {
     // §5.3, LeaderAppendOnly.
     let run = run(STALE_TAIL, 480);
     log(&[1, 1, 1], &run, S1);
-    let (place, last, term) = (LogIndex(3), LogIndex(3), Term(1));
+    let (index, last, term) = (LogIndex(3), LogIndex(3), Term(1));
     for event in [
-        Event::Truncated { from: place, last },
-        Event::Appended { first: place, last, term },
+        Event::Truncated { from: index, last },
+        Event::Appended { first: index, last, term },
         Event::Appended { first: LogIndex(1), last, term },
     ] {
         let [violation] = &added(&run, S1, event)[..] else { panic!("{event:?} breaks one invariant") };
@@ -92,7 +92,7 @@ fn a_leader_that_removes_or_overwrites_an_entry_is_caught() {
             "{event:?}"
         );
     }
-    assert_eq!(added(&run, S2, Event::Truncated { from: place, last }), [], "a follower may");
+    assert_eq!(added(&run, S2, Event::Truncated { from: index, last }), [], "a follower may");
 }
 
 #[test]

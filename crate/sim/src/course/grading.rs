@@ -165,7 +165,7 @@ fn first_blame(
 
 fn first_misplaced(history: &History, order: &linearizability::Report) -> Option<Micros> {
     let misplaced = order.keys.iter().flat_map(|key| &key.misplaced);
-    misplaced.filter_map(|&place| history.operations.get(place)).map(|operation| operation.invoked).min()
+    misplaced.filter_map(|&index| history.operations.get(index)).map(|operation| operation.invoked).min()
 }
 
 fn moments(counters: &GraderCounters, of: CountedError) -> Vec<Micros> {

@@ -278,8 +278,8 @@ impl Member {
                 Some(wire::raft_message(&self.book, to, leader, &message))
             }
             (Body::Answer { id, reply, .. }, _) => {
-                let place = self.askers.binary_search_by_key(&id, |&(id, _)| id).ok()?;
-                let (_, asker) = self.askers.remove(place);
+                let index = self.askers.binary_search_by_key(&id, |&(id, _)| id).ok()?;
+                let (_, asker) = self.askers.remove(index);
                 Some(wire::answer(&self.book, &asker, leader, &reply))
             }
             _ => None,

@@ -110,12 +110,12 @@ impl GraderCounters {
 
     /// A client sends a request under a new id.
     pub fn ask(&mut self, client: ClientId, id: RequestId, op: &Op, now: Micros) {
-        let place = id.0 as usize;
-        if self.requests.len() < place {
-            self.requests.resize(place, None);
+        let number = id.0 as usize;
+        if self.requests.len() < number {
+            self.requests.resize(number, None);
         }
         let get = matches!(op, Op::Get { .. });
-        self.requests[place - 1] = Some(Request { client, get, asked: now, answer: None });
+        self.requests[number - 1] = Some(Request { client, get, asked: now, answer: None });
     }
 
     /// A client receives an answer. `right` says whether a get returned the value of the client's last acknowledged

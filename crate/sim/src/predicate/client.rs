@@ -47,7 +47,7 @@ impl OfClient {
     pub(super) fn value(self, id: ClientId, sight: &Sight<'_>) -> Value {
         let clients = sight.cluster.clients();
         let Some(inbox) = clients.inbox(id) else { return Value::None };
-        let exchange = |place: Option<usize>| clients.history().get(place?);
+        let exchange = |index: Option<usize>| clients.history().get(index?);
         let asked = |exchange: &Exchange| Text::from(exchange.op.to_string().as_str());
         let reply = || Some(&exchange(inbox.last())?.answer.as_ref()?.2);
         match self {

@@ -37,7 +37,7 @@ impl Expr {
         match self {
             Self::Literal(value) => value.clone(),
             Self::Whole(whole) => whole.value(sight),
-            Self::Variable(_, place) => named.get(*place).copied().into(),
+            Self::Variable(_, index) => named.get(*index).copied().into(),
             Self::Field(of, field) => worth(of).replica().map_or(Value::None, |id| field.value(id, sight)),
             Self::Host(of, field) => worth(of).replica().map_or(Value::None, |id| field.value(id, sight)),
             Self::Many(of, many, key) => {
@@ -51,13 +51,13 @@ impl Expr {
             Self::Client(id, field) => field.value(*id, sight),
             Self::Says(text) => sight.says(text).into(),
             Self::Broken(invariant) => sight.is_broken(*invariant).into(),
-            Self::Lasting(lasting, _, place) => {
-                let held = place.of(&named[..names], sight).is_some_and(|at| memory.get(at) == Some(&true));
+            Self::Lasting(lasting, _, offset) => {
+                let held = offset.of(&named[..names], sight).is_some_and(|at| memory.get(at) == Some(&true));
                 lasting.by(held).into()
             }
             // The second bit says whether the sequence is complete.
-            Self::Then(_, _, place) => {
-                let at = place.of(&named[..names], sight).map(|at| at + place.half(names, sight));
+            Self::Then(_, _, offset) => {
+                let at = offset.of(&named[..names], sight).map(|at| at + offset.half(names, sight));
                 at.is_some_and(|at| memory.get(at) == Some(&true)).into()
             }
             Self::Not(one) => (!worth(one).is_true()).into(),
@@ -68,8 +68,8 @@ impl Expr {
             Self::Minus(one, other) => sum(&worth(one), &worth(other), |one, other| one - other),
             Self::Each(quantifier, _, one) => {
                 let values = (0..sight.cluster.replicas().len()).map(|id| {
-                    if let Some(place) = named.get_mut(names) {
-                        *place = NodeId(id as u8);
+                    if let Some(bound) = named.get_mut(names) {
+                        *bound = NodeId(id as u8);
                     }
                     one.value(sight, memory, named, names + 1)
                 });
@@ -120,7 +120,7 @@ impl Sight<'_> {
     }
 
     /// A replica's own events among the current records.
-    fn told_by(&self, id: NodeId) -> impl Iterator<Item = &Record> {
+    fn records_of(&self, id: NodeId) -> impl Iterator<Item = &Record> {
         self.records.iter().filter(move |record| record.subject == Some(id.into()))
     }
 
@@ -129,7 +129,7 @@ impl Sight<'_> {
     }
 
     fn committed(&self, id: NodeId) -> Value {
-        let moves = self.told_by(id).filter_map(|record| match record.what {
+        let moves = self.records_of(id).filter_map(|record| match record.what {
             What::Node(Event::Committed { index }) => Some(index),
             _ => None,
         });
@@ -137,7 +137,7 @@ impl Sight<'_> {
     }
 
     fn truncated(&self, id: NodeId) -> Value {
-        let first = self.told_by(id).find_map(|record| match record.what {
+        let first = self.records_of(id).find_map(|record| match record.what {
             What::Node(Event::Truncated { from, .. }) => Some(from),
             _ => None,
         });
@@ -214,7 +214,7 @@ impl Many {
             Self::MatchIndex => progress().map(|progress| progress.matched.0 as f64).into(),
             Self::Decided => {
                 let decided = |record: &Record| record.rule().map(Value::Rule).as_ref() == Some(key);
-                sight.told_by(id).any(|record| !record.is_aside() && decided(record)).into()
+                sight.records_of(id).any(|record| !record.is_aside() && decided(record)).into()
             }
         }
     }

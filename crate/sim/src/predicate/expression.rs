@@ -34,9 +34,9 @@ pub(super) enum Expr {
     /// A quantifier: binds a name to each replica in turn.
     Each(Quantifier, String, Box<Self>),
     /// A temporal operator over the run so far.
-    Lasting(Lasting, Box<Self>, Place),
+    Lasting(Lasting, Box<Self>, MemoryOffset),
     /// Whether the second held at or after a moment at which the first held.
-    Then(Box<Self>, Box<Self>, Place),
+    Then(Box<Self>, Box<Self>, MemoryOffset),
 }
 
 /// A temporal operator over all moments so far.
@@ -62,7 +62,7 @@ impl Lasting {
 /// Where a temporal operator's state begins. It has state for each combination of the replicas bound around
 /// it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Place(pub usize);
+pub(super) struct MemoryOffset(pub usize);
 
 /// How two values are compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use crate::raft::NodeId;
 use crate::scenario::BadInput;
 
 use super::evaluate::{Named, Sight};
-use super::expression::{Expr, Lasting, Place};
+use super::expression::{Expr, Lasting, MemoryOffset};
 use super::lexer::wrong;
 use super::parse::{MAX_NAMES, Parser, Read};
 use super::value::Kind;
@@ -25,34 +25,34 @@ impl Parser {
             if !self.takes_word("then", "the first held, and the second at the same time or later") {
                 break;
             }
-            let place = self.remember(at, 2)?;
+            let offset = self.remember(at, 2)?;
             let right = self.truth(Self::either)?;
-            left = (Expr::Then(left.0.into(), right.into(), place), Kind::Truth);
+            left = (Expr::Then(left.0.into(), right.into(), offset), Kind::Truth);
         }
         self.no_more_of(column, left.1, "then")?;
         Ok(left)
     }
 
     /// Reserves `bits` of state for each combination of the replicas bound here.
-    fn remember(&mut self, column: usize, bits: usize) -> Result<Place, BadInput> {
+    fn remember(&mut self, column: usize, bits: usize) -> Result<MemoryOffset, BadInput> {
         if self.names.len() > MAX_REMEMBERED {
             let message =
                 format!("ever, never, always and then allow at most {MAX_REMEMBERED} names around them");
             return Err(wrong(column, message));
         }
-        let place = Place(self.memory);
+        let offset = MemoryOffset(self.memory);
         self.memory += bits * self.replicas.pow(self.names.len() as u32);
         self.looks_back.get_or_insert(column);
-        Ok(place)
+        Ok(offset)
     }
 
     /// Parses the operand of a temporal operator.
     pub(super) fn lasting(&mut self, lasting: Lasting, column: usize) -> Read {
-        let place = self.remember(column, 1)?;
+        let offset = self.remember(column, 1)?;
         self.expect_sign("(")?;
         let of = self.of_kind(Kind::Truth)?;
         self.expect_sign(")")?;
-        Ok((Expr::Lasting(lasting, of.into(), place), Kind::Truth))
+        Ok((Expr::Lasting(lasting, of.into(), offset), Kind::Truth))
     }
 }
 
@@ -98,20 +98,20 @@ impl Expr {
                     }
                 }
             }
-            Self::Lasting(lasting, one, place) => {
+            Self::Lasting(lasting, one, offset) => {
                 one.take_in(sight, memory, named, names);
                 let now = one.value(sight, memory, named, names).is_true();
-                if let Some(bit) = place.of(&named[..names], sight).and_then(|at| memory.get_mut(at)) {
+                if let Some(bit) = offset.of(&named[..names], sight).and_then(|at| memory.get_mut(at)) {
                     *bit |= now != (*lasting == Lasting::Always);
                 }
             }
-            Self::Then(one, other, place) => {
+            Self::Then(one, other, offset) => {
                 one.take_in(sight, memory, named, names);
                 other.take_in(sight, memory, named, names);
                 let first = one.value(sight, memory, named, names).is_true();
                 let second = other.value(sight, memory, named, names).is_true();
-                let Some(at) = place.of(&named[..names], sight) else { return };
-                let done = at + place.half(names, sight);
+                let Some(at) = offset.of(&named[..names], sight) else { return };
+                let done = at + offset.half(names, sight);
                 if let Some(held) = memory.get_mut(at) {
                     *held |= first;
                     let both = *held && second;
@@ -148,7 +148,7 @@ impl Lasting {
     }
 }
 
-impl Place {
+impl MemoryOffset {
     /// The position of its state for these replicas.
     pub(super) fn of(self, named: &[NodeId], sight: &Sight<'_>) -> Option<usize> {
         let replicas = sight.cluster.replicas().len();

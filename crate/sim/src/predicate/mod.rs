@@ -71,8 +71,8 @@ impl Expression {
     }
 
     /// Whether its value depends on the current event, not only on the state.
-    fn tells_of_events(&self) -> bool {
-        let tells = |part: &Expr| {
+    fn depends_on_event(&self) -> bool {
+        let is_about_event = |part: &Expr| {
             matches!(
                 part,
                 Expr::Says(_)
@@ -80,7 +80,7 @@ impl Expression {
                     | Expr::Many(_, Many::Decided, _)
             )
         };
-        self.root.any(&tells)
+        self.root.any(&is_about_event)
     }
 }
 
@@ -95,7 +95,7 @@ impl fmt::Display for Expression {
 #[derive(Clone, Debug)]
 pub struct Predicate {
     expression: Expression,
-    tells_of_events: bool,
+    depends_on_event: bool,
     held: bool,
     memory: Vec<bool>,
 }
@@ -122,7 +122,7 @@ impl Predicate {
         }
         let expression = Expression { root, kind };
         let memory = vec![false; memory];
-        Ok(Self { tells_of_events: expression.tells_of_events(), expression, held: false, memory })
+        Ok(Self { depends_on_event: expression.depends_on_event(), expression, held: false, memory })
     }
 
     /// Whether it holds at a moment that follows those it has seen.
@@ -150,7 +150,7 @@ impl Predicate {
         self.see(sight);
         let held = self.held;
         let holds = self.holds(sight);
-        self.held = holds && (!self.tells_of_events || self.holds(&Sight { records: &[], ..*sight }));
+        self.held = holds && (!self.depends_on_event || self.holds(&Sight { records: &[], ..*sight }));
         holds && !held
     }
 

@@ -310,8 +310,8 @@ impl Parser {
         if let Some(quantifier) = Quantifier::ALL.into_iter().find(|quantifier| quantifier.word() == word) {
             return self.each(quantifier);
         }
-        if let Some(place) = self.names.iter().rposition(|name| name == word) {
-            return Ok((Expr::Variable(word.into(), place), Kind::Replica));
+        if let Some(index) = self.names.iter().rposition(|name| name == word) {
+            return Ok((Expr::Variable(word.into(), index), Kind::Replica));
         }
         match Address::named(word) {
             Some(Address::Replica(id)) => return self.replica(id, column),

@@ -71,8 +71,14 @@ fn moments(scenario: &str, sought: &str) -> Vec<u64> {
 }
 
 /// The descriptions of the events that make a predicate true.
-fn told(scenario: &str, sought: &str) -> Vec<String> {
-    run(scenario, &[sought]).watcher.found.swap_remove(0).into_iter().filter_map(|(_, told)| told).collect()
+fn descriptions(scenario: &str, sought: &str) -> Vec<String> {
+    run(scenario, &[sought])
+        .watcher
+        .found
+        .swap_remove(0)
+        .into_iter()
+        .filter_map(|(_, description)| description)
+        .collect()
 }
 
 /// The value of an expression at the end of a scenario's run.
@@ -262,9 +268,12 @@ fn a_quantifier_over_all_replicas_may_have_parentheses_like_the_others() {
 
 #[test]
 fn a_match_is_described_by_the_searched_words_or_the_most_notable_event() {
-    assert_eq!(told(DEPOSED, "not S3.up"), ["S3 crashes"]);
-    assert_eq!(told(PUT, "S1.role = leader"), ["S1 wins term 1 with votes from S1, S2, S3"]);
-    assert_eq!(told(PUT, "says \"appends no-op\" and S1.role = leader")[0], "S1 appends no-op at 1, term 1");
+    assert_eq!(descriptions(DEPOSED, "not S3.up"), ["S3 crashes"]);
+    assert_eq!(descriptions(PUT, "S1.role = leader"), ["S1 wins term 1 with votes from S1, S2, S3"]);
+    assert_eq!(
+        descriptions(PUT, "says \"appends no-op\" and S1.role = leader")[0],
+        "S1 appends no-op at 1, term 1"
+    );
 }
 
 #[test]
@@ -544,8 +553,8 @@ fn the_reference_describes_every_word() {
     let lasting = Lasting::ALL.iter().map(|one| (format!("`{}(", one.word()), one.about()));
     let clients = OfClient::ALL.iter().map(|field| (format!("`C1.{}`", field.word()), field.about()));
     for (word, about) in fields.chain(many).chain(clients).chain(pairs).chain(whole).chain(lasting) {
-        let told = reference.lines().any(|line| line.contains(&word) && line.contains(about));
-        assert!(told, "{word}: {about}");
+        let is_listed = reference.lines().any(|line| line.contains(&word) && line.contains(about));
+        assert!(is_listed, "{word}: {about}");
     }
 }
 
@@ -671,6 +680,9 @@ proptest! {
 #[test]
 fn a_search_finds_both_wordings_of_an_event() {
     for words in ["ith the votes o", "with votes from", "from"] {
-        assert_eq!(told(PUT, &format!("says \"{words}\"")), ["S1 wins term 1 with votes from S1, S2, S3"]);
+        assert_eq!(
+            descriptions(PUT, &format!("says \"{words}\"")),
+            ["S1 wins term 1 with votes from S1, S2, S3"]
+        );
     }
 }

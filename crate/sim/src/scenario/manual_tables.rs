@@ -5,11 +5,11 @@ use std::path::Path;
 
 /// Compares a file with its expected content, or records it.
 pub fn hold(file: &str, expected: &str) {
-    let place = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../web/docs").join(file);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../web/docs").join(file);
     if std::env::var_os("RECORD").is_some() {
-        fs::write(&place, expected).expect("the file can be written");
+        fs::write(&path, expected).expect("the file can be written");
     }
-    let found = fs::read_to_string(&place).unwrap_or_default();
+    let found = fs::read_to_string(&path).unwrap_or_default();
     let differs = found.lines().zip(expected.lines()).find(|(found, expected)| found != expected);
     assert!(
         found == expected,

@@ -3,7 +3,7 @@
 use crate::kv::Text;
 use crate::raft::{Micros, NodeId, NodeSet, ReadWay, Rule};
 use crate::sim::address::{Address, ClientId};
-use crate::sim::settings::{Kept, ROWS};
+use crate::sim::settings::{ROWS, SettingType};
 
 use super::bad_input::BadInput;
 use super::read_object::{Item, Object, Unit, shown};
@@ -62,7 +62,7 @@ pub(super) fn moment(item: Item<'_>) -> Result<Micros, BadInput> {
 }
 
 /// Reads a single setting with the limits of its declaration.
-fn setting<T: Kept>(item: Item<'_>, key: &str) -> Result<T, BadInput> {
+fn setting<T: SettingType>(item: Item<'_>, key: &str) -> Result<T, BadInput> {
     let row = ROWS.iter().find(|row| row.key == key);
     let value = row.map(|row| row.kind.read(item)).transpose()?;
     value.and_then(T::of).ok_or_else(|| item.refused(key))

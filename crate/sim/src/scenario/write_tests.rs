@@ -8,7 +8,7 @@ use crate::kv::{Op, Text};
 use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Rule, Rules};
 use crate::sim::action::{Action, CourseEvent, Handling, Link, MessageId, Order, Target};
 use crate::sim::address::ClientId;
-use crate::sim::settings::{Kept, Kind, ROWS, Tuning, Value as SettingValue, Values};
+use crate::sim::settings::{Kind, ROWS, SettingType, Tuning, Value as SettingValue, Values};
 
 use super::{Caption, Cue, GraderVersion, Scenario, Timed, Workload, read_action, write_action};
 
@@ -63,7 +63,7 @@ fn ways() -> impl Strategy<Value = ReadWay> {
 /// Any value that a setting allows.
 fn values(kind: Kind) -> BoxedStrategy<SettingValue> {
     match kind {
-        Kind::Flag => any::<bool>().prop_map(Kept::value).boxed(),
+        Kind::Flag => any::<bool>().prop_map(SettingType::value).boxed(),
         Kind::Whole(least, most) => (least..=most).prop_map(|number| u64::from(number).value()).boxed(),
         Kind::Time(least, most) => (least..=most).prop_map(|time| Micros(time.into()).value()).boxed(),
         Kind::Range(least, most) => {
@@ -71,9 +71,9 @@ fn values(kind: Kind) -> BoxedStrategy<SettingValue> {
             let ends = ends.prop_map(|(one, other)| (one.min(other).into(), one.max(other).into()));
             ends.prop_map(|(from, to)| (Micros(from), Micros(to)).value()).boxed()
         }
-        Kind::Share => decimals(1).prop_map(Kept::value).boxed(),
-        Kind::Rate(most) => decimals(most.into()).prop_map(Kept::value).boxed(),
-        Kind::Way => ways().prop_map(Kept::value).boxed(),
+        Kind::Share => decimals(1).prop_map(SettingType::value).boxed(),
+        Kind::Rate(most) => decimals(most.into()).prop_map(SettingType::value).boxed(),
+        Kind::Way => ways().prop_map(SettingType::value).boxed(),
         Kind::Disks => Just(SettingValue::Nothing).boxed(),
     }
 }

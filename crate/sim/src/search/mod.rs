@@ -142,9 +142,9 @@ impl ExtendedSearch {
             mended.base.rules = Rules::default();
             breaks(&mended).is_none()
         };
-        let is_telling = |one: &ExtendedScenario| !self.varies || !host_faults::is_too_small(one);
+        let is_meaningful = |one: &ExtendedScenario| !self.varies || !host_faults::is_too_small(one);
         let judge = |one: &ExtendedScenario| {
-            breaks(one).filter(|_| is_telling(one) && (!blames_rule || is_mended(one)))
+            breaks(one).filter(|_| is_meaningful(one) && (!blames_rule || is_mended(one)))
         };
         let found = self.schedule(seed);
         // For agreement the calm is not up for shrinking: without it, a crashed replica would count as a disagreement.

@@ -26,8 +26,8 @@ pub trait Shrinkable: Clone + PartialEq + 'static {
     /// The times of its actions, in order.
     fn times(&self) -> Vec<Micros>;
 
-    /// Keeps the actions for whose index `keeps` says so.
-    fn retain(&mut self, keeps: impl Fn(usize) -> bool);
+    /// Keeps the actions for whose index `is_retained` says so.
+    fn retain(&mut self, is_retained: impl Fn(usize) -> bool);
 
     /// Gives an action another time, and keeps the actions in order.
     fn reschedule(&mut self, nth: usize, at: Micros);
@@ -72,7 +72,7 @@ impl<S: Shrinkable> Shrinker<S> {
     }
 
     /// Takes the first proposal that still fails, with the time of its fault.
-    pub fn tell(&mut self, first: Option<(usize, Micros)>) {
+    pub fn record(&mut self, first: Option<(usize, Micros)>) {
         let smaller = first.and_then(|(nth, at)| Some((self.proposal(nth)?, at)));
         let tried = first.map_or(self.count(), |(nth, _)| nth);
         let passed: Vec<S> = (0..tried).filter_map(|nth| self.proposal(nth)).collect();
@@ -140,7 +140,7 @@ impl<S: Shrinkable> Shrinker<S> {
     pub fn run(mut self, fails: impl Fn(&S) -> Option<Micros>) -> S {
         while self.count() > 0 {
             let first = (0..self.count()).find_map(|nth| Some((nth, fails(&self.proposal(nth)?)?)));
-            self.tell(first);
+            self.record(first);
         }
         self.best
     }
@@ -204,8 +204,8 @@ mod tests {
             self.iter().copied().map(Micros).collect()
         }
 
-        fn retain(&mut self, keeps: impl Fn(usize) -> bool) {
-            *self = self.iter().enumerate().filter(|&(nth, _)| keeps(nth)).map(|(_, &at)| at).collect();
+        fn retain(&mut self, is_retained: impl Fn(usize) -> bool) {
+            *self = self.iter().enumerate().filter(|&(nth, _)| is_retained(nth)).map(|(_, &at)| at).collect();
         }
 
         fn reschedule(&mut self, nth: usize, at: Micros) {

@@ -51,9 +51,9 @@ impl Shrinkable for Candidate {
         self.scenario.script.iter().map(Scripted::at).collect()
     }
 
-    fn retain(&mut self, keeps: impl Fn(usize) -> bool) {
+    fn retain(&mut self, is_retained: impl Fn(usize) -> bool) {
         let mut indexes = 0..;
-        self.scenario.script.retain(|_| indexes.next().is_some_and(&keeps));
+        self.scenario.script.retain(|_| indexes.next().is_some_and(&is_retained));
     }
 
     fn reschedule(&mut self, nth: usize, at: Micros) {

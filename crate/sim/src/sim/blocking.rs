@@ -95,7 +95,7 @@ impl Cluster {
 
         for (_, slot) in unread {
             if let Some(envelope) = self.post.take(slot) {
-                self.past_messages.keep(&envelope, self.now);
+                self.past_messages.record(&envelope, self.now);
             }
         }
 

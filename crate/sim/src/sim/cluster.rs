@@ -176,7 +176,7 @@ impl Cluster {
                 is_needed |= PastMessages::is_needed_for(record);
             }
             if is_needed {
-                self.past_messages.keep(envelope, self.now);
+                self.past_messages.record(envelope, self.now);
             }
 
             if !self.incidents.is_empty() {
@@ -386,7 +386,7 @@ impl Cluster {
 
     /// Records that a message ended without being read.
     pub(super) fn record_end(&mut self, envelope: &Envelope, how: Outcome) {
-        self.past_messages.keep(envelope, self.now);
+        self.past_messages.record(envelope, self.now);
 
         let what = What::Ended { to: envelope.to, kind: envelope.body.kind(), how };
         let message = Some(envelope.id);

@@ -105,15 +105,15 @@ impl Disk {
     /// If a write was torn, returns how many records were kept, and the term and vote if they are among them.
     pub fn recover(&mut self) -> Option<(usize, Option<HardState>)> {
         let records = std::mem::take(&mut self.torn);
-        let kept = records.iter().take_while(|record| record.is_whole()).count();
+        let intact = records.iter().take_while(|record| record.is_whole()).count();
 
         let mut hard_state = None;
-        for record in &records[..kept] {
+        for record in &records[..intact] {
             record.write.apply_to(&mut self.hard_state, &mut self.log);
             hard_state = hard_state.or(record.write.hard_state);
         }
 
-        (kept < records.len()).then_some((kept, hard_state))
+        (intact < records.len()).then_some((intact, hard_state))
     }
 
     /// A crash loses what is not durable. A restarted node numbers its writes from 1 again.
@@ -266,7 +266,7 @@ mod tests {
         let install = Persist { append: Entries::default(), snapshot: Some(snapshot), ..large_write() };
         for whole in 0..2 {
             let (found, disk) = torn(install.clone(), whole);
-            assert_eq!(found.map(|(kept, _)| kept), Some(whole as usize));
+            assert_eq!(found.map(|(intact, _)| intact), Some(whole as usize));
             assert_eq!(disk.durable().1.base(), LogIndex(0));
             assert_eq!(left(&disk).1, [1], "neither the snapshot nor what it removes");
         }

@@ -63,13 +63,13 @@ pub use crate::scenario::{
     Workload,
 };
 pub use crate::trace::journal::{Form, Journal};
-pub use crate::trace::kept::Trace;
 pub use crate::trace::marks::{Landmark, Mark, Marked, marks};
 pub(crate) use crate::trace::narrate::spaced;
 pub use crate::trace::narrate::{Topic, describe};
 pub use crate::trace::narrate_message::fields;
 pub use crate::trace::record::{Answered, Handled, Record, What};
 pub use crate::trace::shiviz::SHIVIZ_PATTERN;
+pub use crate::trace::storage::Trace;
 pub use crate::{grader, scenario};
 pub use action::{Action, CourseEvent, Handling, Link, MessageId, Order, Target};
 pub use address::{Address, ClientId};

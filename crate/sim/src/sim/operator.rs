@@ -179,7 +179,7 @@ mod tests {
     #[test]
     fn an_earlier_change_is_kept_while_its_leader_works_on_it() {
         let by = (NodeId(0), Term(1));
-        for (is_explicit, is_begun, asked, kept) in [
+        for (is_explicit, is_begun, asked, remains) in [
             (false, false, by, true),
             (false, false, (NodeId(0), Term(2)), false),
             (true, false, by, true),
@@ -191,7 +191,7 @@ mod tests {
             let reaction = if is_begun { vec![begun()] } else { Vec::new() };
             operator.observe(OrderRequest { to: asked.0, order, is_explicit }, Some(asked), &reaction);
             let left = operator.take_retry();
-            assert_eq!(left, kept.then_some(Order::Change(REMOVE)), "{is_explicit} {is_begun} {asked:?}");
+            assert_eq!(left, remains.then_some(Order::Change(REMOVE)), "{is_explicit} {is_begun} {asked:?}");
         }
     }
 }

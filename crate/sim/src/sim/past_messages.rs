@@ -86,7 +86,7 @@ impl PastMessages {
 
     #[cold]
     #[inline(never)]
-    pub(super) fn keep(&mut self, envelope: &Envelope, now: Micros) {
+    pub(super) fn record(&mut self, envelope: &Envelope, now: Micros) {
         self.0.push((now, MessageSummary::of(envelope)));
     }
 

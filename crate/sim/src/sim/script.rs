@@ -83,8 +83,8 @@ impl Script {
         });
 
         // Bring back the scenario's actions if the action that cancelled them is gone.
-        let is_kept = |at| self.actions.iter().any(|item| item.added && item.action.at() == at);
-        if self.cancelled_at.is_some_and(|at| !is_kept(at)) {
+        let has_added_action = |at| self.actions.iter().any(|item| item.added && item.action.at() == at);
+        if self.cancelled_at.is_some_and(|at| !has_added_action(at)) {
             self.cancelled_at = None;
             self.actions.append(&mut self.cancelled);
         }

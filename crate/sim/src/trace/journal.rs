@@ -56,7 +56,7 @@ pub struct Journal {
 
 /// One effect of an event: a record or a sent message.
 enum JournalItem<'a> {
-    Told(&'a Record),
+    Recorded(&'a Record),
     Sent(&'a Envelope),
 }
 
@@ -160,8 +160,8 @@ impl Journal {
             Form::Shiviz => self.note_for_shiviz(cluster, records, received.as_ref()),
             Form::Words => {
                 for record in records {
-                    let told = in_one_line(&describe(record, cluster));
-                    self.lines.push_str(&format!("{} ms  {told}\n", record.at));
+                    let text = in_one_line(&describe(record, cluster));
+                    self.lines.push_str(&format!("{} ms  {text}\n", record.at));
                 }
             }
         }
@@ -173,7 +173,7 @@ impl Journal {
         }
         for step in steps(cluster, records) {
             match step {
-                JournalItem::Told(record) => self.record(cluster, record, received),
+                JournalItem::Recorded(record) => self.record(cluster, record, received),
                 JournalItem::Sent(envelope) => self.sends(cluster, envelope),
             }
         }
@@ -192,7 +192,7 @@ impl Journal {
         let copied = copied.and_then(|record| record.message);
         for step in steps(cluster, records) {
             match step {
-                JournalItem::Told(record) => shiviz.tell(record, cluster, lines),
+                JournalItem::Recorded(record) => shiviz.log_event(record, cluster, lines),
                 JournalItem::Sent(envelope) => shiviz.sent(envelope, copied, cluster.now(), lines),
             }
         }
@@ -270,7 +270,7 @@ fn steps<'a>(cluster: &'a Cluster, records: &'a [Record]) -> Vec<JournalItem<'a>
         while let Some(envelope) = sent.next_if(|next| of_replica(next) && next.told as usize <= index) {
             steps.push(JournalItem::Sent(envelope));
         }
-        steps.push(JournalItem::Told(record));
+        steps.push(JournalItem::Recorded(record));
     }
     steps.extend(sent.map(JournalItem::Sent));
     steps
@@ -415,9 +415,9 @@ mod tests {
     use crate::sim::{Run, Scenario, Watcher};
 
     /// Writes the journal of a headless run.
-    struct Keeper(Journal);
+    struct JournalWatcher(Journal);
 
-    impl Watcher for Keeper {
+    impl Watcher for JournalWatcher {
         fn see(&mut self, cluster: &Cluster, records: &[Record]) {
             self.0.note(cluster, records);
         }
@@ -431,7 +431,7 @@ mod tests {
 
     fn journal_of(scenario: &str, form: Form, millis: u64) -> String {
         let scenario = Scenario::read(scenario).expect("it reads");
-        let mut run = Run::new(&scenario, Keeper(Journal::blank(form)));
+        let mut run = Run::new(&scenario, JournalWatcher(Journal::blank(form)));
         run.watcher.0 = Journal::begin(form, run.cluster_mut());
         run.run_until(Micros::from_millis(millis));
         run.watcher.0.take()
@@ -452,12 +452,12 @@ mod tests {
     fn a_vote_is_persisted_before_it_is_sent() {
         // §5.1: the journal shows both in the order in which they happened.
         let journal = journal(Form::Json);
-        let place = |what: &str| journal.lines().position(|line| line.contains(what)).expect(what);
-        let candidate = place(r#""event":"BecomeCandidate","node":"S1""#);
-        let persisted = place(r#""event":"Persist","node":"S1""#);
-        let asked = place(r#""event":"Send","node":"S1""#);
+        let line_of = |what: &str| journal.lines().position(|line| line.contains(what)).expect(what);
+        let candidate = line_of(r#""event":"BecomeCandidate","node":"S1""#);
+        let persisted = line_of(r#""event":"Persist","node":"S1""#);
+        let asked = line_of(r#""event":"Send","node":"S1""#);
         assert!(candidate < persisted && persisted < asked, "{candidate}, {persisted}, {asked}");
-        assert!(place(r#""event":"Persist","node":"S2""#) < place(r#""event":"Send","node":"S2""#));
+        assert!(line_of(r#""event":"Persist","node":"S2""#) < line_of(r#""event":"Send","node":"S2""#));
     }
 
     #[test]
@@ -482,9 +482,9 @@ mod tests {
         fn see(&mut self, cluster: &Cluster, records: &[Record]) {
             let fresh = cluster.post().fresh().map(|(_, envelope)| envelope);
             let sent = fresh.filter(|envelope| matches!(envelope.from, Address::Replica(_)));
-            let places: Vec<u32> = sent.map(|envelope| envelope.told).collect();
-            assert!(places.is_sorted(), "{places:?}");
-            assert!(places.iter().all(|&place| place as usize <= records.len()), "{places:?}");
+            let positions: Vec<u32> = sent.map(|envelope| envelope.told).collect();
+            assert!(positions.is_sorted(), "{positions:?}");
+            assert!(positions.iter().all(|&position| position as usize <= records.len()), "{positions:?}");
         }
     }
 

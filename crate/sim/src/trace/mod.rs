@@ -1,7 +1,6 @@
 //! What happened in a run: the trace's records, a sentence for each, and a journal for other programs.
 
 pub(crate) mod journal;
-pub(crate) mod kept;
 pub(crate) mod marks;
 pub(crate) mod narrate;
 mod narrate_event;
@@ -13,4 +12,5 @@ pub(crate) mod narrate_message;
 mod narrate_settings;
 pub(crate) mod record;
 pub(crate) mod shiviz;
+pub(crate) mod storage;
 mod vector_clock;

@@ -12,7 +12,7 @@ use crate::sim::setup::Setup;
 #[inline(never)]
 pub(super) fn describe_change([before, after]: &[Rc<Setup>; 2]) -> String {
     let [was, is] = [before, after].map(|setup| Setup::clone(setup).values());
-    let mut told: Vec<String> = in_page_order()
+    let mut changes: Vec<String> = in_page_order()
         .filter_map(|nth| {
             let (kind, words) = (ROWS[nth].kind, &WORDS[nth]);
             let [from, to] = [was[nth], is[nth]].map(|value| describe_value(kind, words, value));
@@ -26,8 +26,8 @@ pub(super) fn describe_change([before, after]: &[Rc<Setup>; 2]) -> String {
             (from != to).then_some(change)
         })
         .collect();
-    told.extend(disks_of_their_own(before, after));
-    if told.is_empty() { "No settings changed".into() } else { told.join("; ") }
+    changes.extend(disks_of_their_own(before, after));
+    if changes.is_empty() { "No settings changed".into() } else { changes.join("; ") }
 }
 
 /// A value without its unit.

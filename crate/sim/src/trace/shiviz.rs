@@ -74,7 +74,7 @@ impl Shiviz {
 
     /// Any other event of a host. What users or the network do to a message is not an event of its sender, and a
     /// client's request already appears as a message.
-    pub fn tell(&mut self, record: &Record, cluster: &Cluster, log: &mut String) {
+    pub fn log_event(&mut self, record: &Record, cluster: &Cluster, log: &mut String) {
         let elsewhere = matches!(record.what, What::Ended { .. } | What::Handled { .. } | What::Asked { .. });
         if let Some(host) = record.subject.filter(|_| !elsewhere) {
             self.write(record.at, host, &describe(record, cluster), log);

@@ -16,7 +16,7 @@ use super::lab::Lab;
 use super::rawnode::RawNode;
 
 /// The first kind is the bug, and the others follow it. Times are in ms.
-fn told(protocol: &dyn Protocol, kinds: &[Kind], actions: &[(u64, Action)]) -> InTests {
+fn in_tests_of(protocol: &dyn Protocol, kinds: &[Kind], actions: &[(u64, Action)]) -> InTests {
     let mut findings = kinds.iter().map(|kind| Finding::new(Micros::ZERO, NodeId(0), kind.clone(), None));
     let bug = Bug { finding: findings.next().unwrap(), followers: findings.collect(), log_lost_at: None };
     let timed = |(ms, action): &(u64, Action)| Timed { at: Micros::from_millis(*ms), action: action.clone() };
@@ -53,7 +53,7 @@ fn differences_depend_on_what_each_course_does() {
         for (protocol, expected) in
             [(&Lab::default() as &dyn Protocol, in_lab), (&Course::default(), in_course)]
         {
-            let InTests { differences, reproduced, .. } = told(protocol, &[Kind::BusyLoop], &actions);
+            let InTests { differences, reproduced, .. } = in_tests_of(protocol, &[Kind::BusyLoop], &actions);
             assert_eq!(
                 (differences, reproduced),
                 (Vec::from_iter(expected), expected.is_none()),
@@ -67,14 +67,14 @@ fn differences_depend_on_what_each_course_does() {
 fn a_test_shows_the_consequence_and_not_the_rule() {
     let rule = Kind::NoMajority { term: 2, votes: 1 };
     let both = [rule.clone(), Kind::TwoLeaders { other: NodeId(1), term: 2, message: None }];
-    assert!(!told(&Lab::default(), &[rule], &[]).noticed);
-    let in_lab = told(&Lab::default(), &both, &[]);
+    assert!(!in_tests_of(&Lab::default(), &[rule], &[]).noticed);
+    let in_lab = in_tests_of(&Lab::default(), &both, &[]);
     assert!(
         in_lab.text.starts_with("If the lab's tests meet this bug, they print \"term … has 2 (>1) leaders\"")
     );
     assert!(in_lab.text.ends_with("We reproduced it on a network like theirs."));
     // The course's grader never compares leaders.
-    let in_course = told(&Course::default(), &both, &[]);
+    let in_course = in_tests_of(&Course::default(), &both, &[]);
     assert_eq!(
         (in_course.noticed, in_course.messages),
         (false, vec![">0 incorrect responses to get()".into()])

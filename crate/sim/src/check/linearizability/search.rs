@@ -99,7 +99,7 @@ struct Reached {
     /// The way there.
     way: Vec<Way>,
     /// How much of it is still part of the current way.
-    kept: usize,
+    shared_length: usize,
 }
 
 /// The state of a search between two shares.
@@ -271,7 +271,7 @@ impl Search<'_> {
         loop {
             let fork = self.trail.forks.last_mut()?;
             self.trail.placed.truncate(fork.placed);
-            self.trail.reached.kept = self.trail.reached.kept.min(fork.placed);
+            self.trail.reached.shared_length = self.trail.reached.shared_length.min(fork.placed);
             let Some(way) = fork.ways.pop() else {
                 self.note_furthest();
                 self.trail.ways -= self.trail.forks.pop().map_or(0, |fork| fork.ways.capacity());
@@ -347,13 +347,13 @@ impl Search<'_> {
     /// Updates the furthest point before the search goes back from the last fork.
     fn note_furthest(&mut self) {
         let Some(fork) = self.trail.forks.last() else { return };
-        let Reached { answers, way, kept } = &mut self.trail.reached;
+        let Reached { answers, way, shared_length } = &mut self.trail.reached;
         if fork.configuration.passed > *answers {
             *answers = fork.configuration.passed;
-            self.steps.look(fork.placed - *kept);
-            way.truncate(*kept);
-            way.extend_from_slice(&self.trail.placed[*kept..fork.placed]);
-            *kept = way.len();
+            self.steps.look(fork.placed - *shared_length);
+            way.truncate(*shared_length);
+            way.extend_from_slice(&self.trail.placed[*shared_length..fork.placed]);
+            *shared_length = way.len();
         }
     }
 }
@@ -361,18 +361,18 @@ impl Search<'_> {
 /// The order that a way stands for. A covered operation comes right before the last put that covers it.
 fn order(way: &[Way], timeline: &Timeline) -> Vec<usize> {
     let mut last_cover = 0;
-    let place = |(place, &way): (usize, &Way)| match way {
+    let with_position = |(position, &way): (usize, &Way)| match way {
         Way::Cover(task) => (last_cover, task),
         Way::Take(task) => {
             // Odd numbers, so that covered operations fit in before a put.
-            let place = 2 * place + 1;
+            let position = 2 * position + 1;
             if timeline.task(task).step.covers() {
-                last_cover = place - 1;
+                last_cover = position - 1;
             }
-            (place, task)
+            (position, task)
         }
     };
-    let mut order: Vec<(usize, usize)> = way.iter().enumerate().map(place).collect();
-    order.sort_by_key(|&(place, _)| place);
+    let mut order: Vec<(usize, usize)> = way.iter().enumerate().map(with_position).collect();
+    order.sort_by_key(|&(position, _)| position);
     order.into_iter().map(|(_, task)| task).collect()
 }

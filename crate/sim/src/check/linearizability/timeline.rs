@@ -132,7 +132,7 @@ impl Timeline {
                 open += 1;
             }
             pending.sort_unstable();
-            let (looks, changes) = (self.keep(&pending, true), self.keep(&pending, false));
+            let (looks, changes) = (self.store_pending(&pending, true), self.store_pending(&pending, false));
             self.answers.push(Answer { looks, changes, open: open - closed });
             pending.retain(|&task| task != answered);
             free.push(self.slots[answered]);
@@ -140,7 +140,7 @@ impl Timeline {
     }
 
     /// Stores those of the pending tasks that only read, or all others.
-    fn keep(&mut self, pending: &[usize], looks: bool) -> Range<usize> {
+    fn store_pending(&mut self, pending: &[usize], looks: bool) -> Range<usize> {
         let start = self.pending.len();
         let wanted = pending.iter().filter(|&&task| self.tasks[task].step.looks_only() == looks);
         self.pending.extend(wanted);

@@ -27,7 +27,7 @@ pub(super) const START: Value = Value(0);
 /// All values seen so far. The result of an append is stored as the previous value and the piece, so a thousand appends
 /// take no more room than a thousand pieces.
 pub(super) struct Values {
-    kept: Vec<Kept>,
+    stored: Vec<StoredValue>,
     pieces: Vec<Text>,
     by_piece: BTreeMap<Text, Piece>,
     /// The values of each hash. Texts with equal hashes are compared, so they stay distinct.
@@ -40,7 +40,7 @@ pub(super) struct Values {
 /// The approximate size of a value made by an append, in bytes.
 const APPENDED: u64 = 200;
 
-struct Kept {
+struct StoredValue {
     before: Option<Value>,
     tail: Text,
     /// The length of the whole value in bytes.
@@ -48,7 +48,7 @@ struct Kept {
     hash: u64,
 }
 
-impl Kept {
+impl StoredValue {
     fn whole(text: &Text) -> Self {
         Self { before: None, tail: text.clone(), length: text.len(), hash: hash(HASH_OF_NOTHING, text) }
     }
@@ -58,7 +58,7 @@ impl Values {
     /// The values of a key that has the value `initial` at first.
     pub(super) fn new(model: Model, initial: Option<&Text>) -> Self {
         let mut values = Self {
-            kept: Vec::new(),
+            stored: Vec::new(),
             pieces: Vec::new(),
             by_piece: BTreeMap::new(),
             by_hash: BTreeMap::new(),
@@ -73,8 +73,8 @@ impl Values {
             Model::Store => values.value(Some(&"".into())),
             // Absent differs from empty. This entry is not in `by_hash`, so no text ever matches it.
             Model::Register => {
-                values.kept.push(Kept::whole(&"".into()));
-                Value(values.kept.len() as u32 - 1)
+                values.stored.push(StoredValue::whole(&"".into()));
+                Value(values.stored.len() as u32 - 1)
             }
         };
         values
@@ -82,13 +82,13 @@ impl Values {
 
     /// Their approximate size in bytes.
     pub(super) const fn room(&self) -> u64 {
-        self.kept.len() as u64 * APPENDED
+        self.stored.len() as u64 * APPENDED
     }
 
     /// The number of a text, or of an absent value.
     pub(super) fn value(&mut self, text: Option<&Text>) -> Value {
         let Some(text) = text else { return self.nothing };
-        self.number(Kept::whole(text))
+        self.number(StoredValue::whole(text))
     }
 
     /// The number of an appended text.
@@ -105,9 +105,9 @@ impl Values {
             return known;
         }
         let tail = self.pieces[piece.0 as usize].clone();
-        let before = &self.kept[value.0 as usize];
+        let before = &self.stored[value.0 as usize];
         let (length, hash) = (before.length + tail.len(), hash(before.hash, &tail));
-        let number = self.number(Kept { before: Some(value), tail, length, hash });
+        let number = self.number(StoredValue { before: Some(value), tail, length, hash });
         self.appended.insert((value, piece), number);
         number
     }
@@ -115,41 +115,41 @@ impl Values {
     /// Whether a value is a prefix of `whole`. If `whole` was made by an append this is not examined, and the answer is
     /// yes.
     pub(super) fn begins(&self, value: Value, whole: Value) -> bool {
-        let whole = &self.kept[whole.0 as usize];
+        let whole = &self.stored[whole.0 as usize];
         if whole.before.is_some() {
             return true;
         }
-        let mut part = &self.kept[value.0 as usize];
+        let mut part = &self.stored[value.0 as usize];
         loop {
             let from = part.length - part.tail.len();
             if whole.tail.as_bytes().get(from..part.length) != Some(part.tail.as_bytes()) {
                 return false;
             }
             let Some(before) = part.before else { return true };
-            part = &self.kept[before.0 as usize];
+            part = &self.stored[before.0 as usize];
         }
     }
 
-    fn number(&mut self, new: Kept) -> Value {
+    fn number(&mut self, new: StoredValue) -> Value {
         let alike = self.by_hash.get(&new.hash).map(Vec::as_slice).unwrap_or_default();
         let same = alike.iter().copied().find(|known| {
-            let known = &self.kept[known.0 as usize];
+            let known = &self.stored[known.0 as usize];
             self.backwards(known).eq(self.backwards(&new))
         });
-        same.unwrap_or_else(|| self.keep(new))
+        same.unwrap_or_else(|| self.store(new))
     }
 
-    fn keep(&mut self, new: Kept) -> Value {
-        let number = Value(self.kept.len() as u32);
+    fn store(&mut self, new: StoredValue) -> Value {
+        let number = Value(self.stored.len() as u32);
         self.by_hash.entry(new.hash).or_default().push(number);
-        self.kept.push(new);
+        self.stored.push(new);
         number
     }
 
     /// The bytes of a value in reverse.
-    fn backwards<'a>(&'a self, kept: &'a Kept) -> impl Iterator<Item = u8> {
-        let before = |kept: &&Kept| kept.before.map(|before| &self.kept[before.0 as usize]);
-        std::iter::successors(Some(kept), before).flat_map(|kept| kept.tail.bytes().rev())
+    fn backwards<'a>(&'a self, value: &'a StoredValue) -> impl Iterator<Item = u8> {
+        let before = |value: &&StoredValue| value.before.map(|before| &self.stored[before.0 as usize]);
+        std::iter::successors(Some(value), before).flat_map(|value| value.tail.bytes().rev())
     }
 }
 
@@ -182,11 +182,11 @@ mod tests {
         let one = values.value(Some(&"one".into()));
         // No two short texts with the same FNV-1a hash are known, so the test gives the second one the hash of the
         // first.
-        let hash = values.kept[one.0 as usize].hash;
-        let other = values.number(Kept { hash, ..Kept::whole(&"other".into()) });
+        let hash = values.stored[one.0 as usize].hash;
+        let other = values.number(StoredValue { hash, ..StoredValue::whole(&"other".into()) });
         assert_ne!(one, other);
-        assert_eq!(values.number(Kept { hash, ..Kept::whole(&"other".into()) }), other);
-        assert_eq!(values.number(Kept { hash, ..Kept::whole(&"one".into()) }), one);
+        assert_eq!(values.number(StoredValue { hash, ..StoredValue::whole(&"other".into()) }), other);
+        assert_eq!(values.number(StoredValue { hash, ..StoredValue::whole(&"one".into()) }), one);
     }
 
     #[test]

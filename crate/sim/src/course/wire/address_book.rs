@@ -34,8 +34,8 @@ impl AddressBook {
             return Err(peers.complaint(format!("{count} peers are not allowed: at most {most}")));
         }
         addresses.sort_unstable();
-        let place = addresses.iter().take_while(|&&address| address < me).count();
-        Ok(Self { addresses, me: NodeId(place as u8) })
+        let index = addresses.iter().take_while(|&&address| address < me).count();
+        Ok(Self { addresses, me: NodeId(index as u8) })
     }
 
     /// The replica that owns this book.

@@ -121,7 +121,7 @@ impl History {
     /// Whether a step can change the history, or break an invariant that needs it.
     pub(super) fn notices(input: Input, report: &Report) -> bool {
         let is_free = matches!(input, Input::Deliver(_) | Input::TimeOut);
-        !is_free || report.elected || report.kept.is_some() || !report.commits.is_empty()
+        !is_free || report.elected || report.appended_after.is_some() || !report.commits.is_empty()
     }
 
     /// Adds a step, and returns the invariants that it breaks.
@@ -142,7 +142,7 @@ impl History {
         if report.elected {
             self.elect(after.term(), before.log.iter().map(|item| item.term).collect(), &mut broken);
         }
-        let appended = report.kept.unwrap_or(after.log.len())..after.log.len();
+        let appended = report.appended_after.unwrap_or(after.log.len())..after.log.len();
         for position in appended.clone() {
             self.write(after, position, input == Input::Put, &mut broken);
         }
@@ -171,7 +171,7 @@ impl History {
         let new = (position, replica.log[position], replica.term_at(position).unwrap_or(0));
         match self.written.binary_search_by_key(&(position, new.1.term), |known| (known.0, known.1.term)) {
             Ok(known) => broken.unless(self.written[known] == new && !is_new_put, LogMatching),
-            Err(place) => self.written.insert(place, new),
+            Err(insert_at) => self.written.insert(insert_at, new),
         }
     }
 

@@ -80,7 +80,7 @@ pub(super) struct Replica {
 pub(super) struct Report {
     pub elected: bool,
     /// How many entries of the log come before those that it appended, if it appended any.
-    pub kept: Option<usize>,
+    pub appended_after: Option<usize>,
     /// Each new commit index, and whether it was the leader then.
     pub commits: Vec<(usize, bool)>,
     /// How many gets it answered.
@@ -193,7 +193,7 @@ impl Effects for Host {
             Event::BecameLeader { .. } => (self.leads, self.report.elected) = (true, true),
             Event::BecameFollower { .. } => self.leads = false,
             Event::Appended { first, .. } => {
-                self.report.kept.get_or_insert(first.previous().0 as usize);
+                self.report.appended_after.get_or_insert(first.previous().0 as usize);
             }
             Event::Committed { index } => self.report.commits.push((index.0 as usize, self.leads)),
             _ => {}

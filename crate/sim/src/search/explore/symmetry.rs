@@ -9,8 +9,8 @@ use super::tables::{Map, NONE, bytes_of};
 struct Renaming {
     /// The new name of each replica.
     names: Vec<NodeId>,
-    /// The inverse: the place in a state of the replica that gets each name.
-    places: Vec<usize>,
+    /// The inverse: the index in a state of the replica that gets each name.
+    old_indexes: Vec<usize>,
     // What it makes of each number, where that is known.
     locals: Map<u32, u32>,
     replicas: Map<u32, u32>,
@@ -29,11 +29,18 @@ impl Renamings {
             all = all.iter().flat_map(|rest| (0..index).rev().map(|at| insert(rest, at))).collect();
         }
         all.truncate(if symmetry { all.len() } else { 1 });
-        let renaming = |places: Vec<usize>| {
-            let mut names = vec![NodeId(0); places.len()];
-            (0..).zip(&places).for_each(|(name, index)| names[index - 1] = NodeId(name));
+        let renaming = |old_indexes: Vec<usize>| {
+            let mut names = vec![NodeId(0); old_indexes.len()];
+            (0..).zip(&old_indexes).for_each(|(name, index)| names[index - 1] = NodeId(name));
             let new = Map::default;
-            Renaming { names, places, locals: new(), replicas: new(), envelopes: new(), histories: new() }
+            Renaming {
+                names,
+                old_indexes,
+                locals: new(),
+                replicas: new(),
+                envelopes: new(),
+                histories: new(),
+            }
         };
         Self(all.into_iter().map(renaming).collect())
     }
@@ -60,7 +67,7 @@ impl Model {
         }
         let mut least = State::default().map(|_| NONE);
         for nth in 0..self.renamings.0.len() {
-            if self.renamings.0[nth].places.is_sorted_by_key(|&index| ranks[index]) {
+            if self.renamings.0[nth].old_indexes.is_sorted_by_key(|&index| ranks[index]) {
                 least = least.min(if nth == 0 { *state } else { self.renamed(state, nth) });
             }
         }
@@ -75,7 +82,7 @@ impl Model {
         }
         for index in 1..self.width() {
             let renaming = &self.renamings.0[nth];
-            let local = state[renaming.places[index - 1]];
+            let local = state[renaming.old_indexes[index - 1]];
             renamed[index] =
                 renaming.locals.get(&local).copied().unwrap_or_else(|| self.rename_local(local, nth));
         }

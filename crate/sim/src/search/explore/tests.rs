@@ -135,7 +135,7 @@ fn plain_nodes_agree_with_the_remembered_steps() {
     for (rules, variant) in modelled_rules().flat_map(|rules| (0..5).map(move |variant| (rules, variant))) {
         let mut model = Model::new(wide(variant), rules, Reductions::ALL);
         for seed in 0..if rules == Rules::default() { 100 } else { 8 } {
-            let place = format!("{rules:?}, bounds {variant}, seed {seed}");
+            let context = format!("{rules:?}, bounds {variant}, seed {seed}");
             // Unlike the model's nodes, these have other seeds and a clock that runs.
             let (blueprint, mut now) = (Blueprint { seed, ..model.blueprint.clone() }, Micros::ZERO);
             let mut plain: Vec<_> =
@@ -150,7 +150,7 @@ fn plain_nodes_agree_with_the_remembered_steps() {
                 };
                 let step = &model.steps[step];
                 if let Input::Deliver(number) = step.input {
-                    let nth = in_flight.iter().position(|one| *one == whole(number)).expect(&place);
+                    let nth = in_flight.iter().position(|one| *one == whole(number)).expect(&context);
                     if !model.bounds.repeats {
                         in_flight.remove(nth);
                     }
@@ -165,9 +165,9 @@ fn plain_nodes_agree_with_the_remembered_steps() {
                 assert_eq!(
                     sent,
                     step.sent.iter().map(|&number| whole(number)).collect::<Vec<_>>(),
-                    "{place}"
+                    "{context}"
                 );
-                assert_eq!(after.fingerprint(now), model.replicas[step.after].fingerprint(NOW), "{place}");
+                assert_eq!(after.fingerprint(now), model.replicas[step.after].fingerprint(NOW), "{context}");
                 plain[me.index()] = after;
                 in_flight.extend(sent);
             }

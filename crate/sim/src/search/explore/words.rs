@@ -60,9 +60,13 @@ pub(super) fn left_out(bounds: Bounds) -> Vec<&'static str> {
     parts
 }
 
-/// "entry 2", "entries 2 to 3": those after `kept`, up to `last`.
-fn entries(kept: usize, last: usize) -> String {
-    if last <= kept + 1 { format!("entry {last}") } else { format!("entries {} to {last}", kept + 1) }
+/// "entry 2", "entries 2 to 3": those after `unchanged`, up to `last`.
+fn entries(unchanged: usize, last: usize) -> String {
+    if last <= unchanged + 1 {
+        format!("entry {last}")
+    } else {
+        format!("entries {} to {last}", unchanged + 1)
+    }
 }
 
 /// What happens to the replica in a step, and what it does.
@@ -116,9 +120,9 @@ fn effects(model: &Model, step: &Step) -> Vec<String> {
     };
     note(is_later, format!("{verb} term {term}"));
     note(report.elected, format!("becomes the leader of term {term}"));
-    let kept = before.log.iter().zip(&after.log).take_while(|(old, new)| old == new).count();
-    note(kept < before.log.len(), format!("removes its {}", entries(kept, before.log.len())));
-    note(kept < after.log.len(), format!("appends {}", entries(kept, after.log.len())));
+    let unchanged = before.log.iter().zip(&after.log).take_while(|(old, new)| old == new).count();
+    note(unchanged < before.log.len(), format!("removes its {}", entries(unchanged, before.log.len())));
+    note(unchanged < after.log.len(), format!("appends {}", entries(unchanged, after.log.len())));
     note(after.commit() > before.commit(), format!("commits {}", entries(before.commit(), after.commit())));
     note(before.leads() && !after.leads() && !is_later, "steps down".into());
     note(report.served > 0, "answers a get".into());
@@ -128,7 +132,9 @@ fn effects(model: &Model, step: &Step) -> Vec<String> {
             Message::Vote { .. } | Message::AppendAnswer { outcome: Appended::Conflict { .. }, .. } => {
                 note(true, "refuses".into());
             }
-            Message::AppendAnswer { outcome: Appended::Matched(index), .. } if kept == after.log.len() => {
+            Message::AppendAnswer { outcome: Appended::Matched(index), .. }
+                if unchanged == after.log.len() =>
+            {
                 note(index.0 > 0, format!("acknowledges entry {index}"));
             }
             _ => {}

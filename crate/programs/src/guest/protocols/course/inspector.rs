@@ -147,8 +147,8 @@ impl Inspector {
             return false;
         }
         // Entries without a value look alike, so a short tail may equal the head by chance.
-        let kept = common_prefix(old, new).max(1);
-        let is_shifted = (1..=old.len() - kept).any(|dropped| new.starts_with(&old[dropped..]));
+        let unchanged = common_prefix(old, new).max(1);
+        let is_shifted = (1..=old.len() - unchanged).any(|dropped| new.starts_with(&old[dropped..]));
         // Only committed entries are compacted.
         let has_committed = !self.layout.has(Meaning::CommitIndex) || before.commit.max(after.commit) > 0;
         has_committed

@@ -159,8 +159,8 @@ impl Judge {
                     .or(Some(CodeJudgement { verdict: CodeVerdict::Unsolved, reason }));
             }
         };
-        let told = finding.report(names);
-        let reason = format!("{}, in {place}: {}", told.name.text(), told.text);
+        let report = finding.report(names);
+        let reason = format!("{}, in {place}: {}", report.name.text(), report.text);
         misconduct(&finding, names).or(Some(CodeJudgement { verdict: CodeVerdict::Unsolved, reason }))
     }
 

@@ -94,27 +94,27 @@ impl Native for Ours {
             let failure = Failure::of("is a built-in replica and cannot read what it has stored");
             return Step { output: vec![Output::Exit(failure)], ..Step::default() };
         };
-        let told = match datagram {
+        let result = match datagram {
             _ if !std::mem::replace(&mut self.has_greeted, true) => member.hello(),
             Some(datagram) => member.receive(datagram, ms(now)),
             None => member.tick(ms(now)),
         };
-        let mut output: Vec<Output> = told
+        let mut output: Vec<Output> = result
             .messages
             .iter()
             .map(|message| Output::Send { datagram: written(message), place: None })
             .collect();
-        if let Some(why) = told.refused {
+        if let Some(why) = result.refused {
             output.push(Output::Error(Failure::of(format!(
                 "is a built-in replica and cannot read a message ({why})"
             ))));
         }
         if self.shown.is_some() {
-            let changed = told.writes.iter().filter_map(|write| self.note_entries(write)).min();
+            let changed = result.writes.iter().filter_map(|write| self.note_entries(write)).min();
             output.extend(self.variables(changed));
         }
-        self.durable.extend(told.writes);
-        Step { wake: told.deadline.map(|ms| (ms * 1_000.0).round()), output, work: None }
+        self.durable.extend(result.writes);
+        Step { wake: result.deadline.map(|ms| (ms * 1_000.0).round()), output, work: None }
     }
 }
 

@@ -16,9 +16,9 @@ use crate::raft::{NodeId, NodeSet};
 use super::setup::{Library, RawNodePart};
 
 /// Only a traced run has places.
-type MaybePlace = Option<Box<SourceLocation>>;
+type MaybeLocation = Option<Box<SourceLocation>>;
 
-pub fn line(place: &MaybePlace) -> Option<Rc<SourceLocation>> {
+pub fn line(place: &MaybeLocation) -> Option<Rc<SourceLocation>> {
     place.as_deref().cloned().map(Rc::new)
 }
 
@@ -45,12 +45,12 @@ pub enum Report {
     Sends(Sent),
     Applies {
         entry: Slot,
-        place: MaybePlace,
+        place: MaybeLocation,
     },
     Read {
         context: String,
         index: u64,
-        place: MaybePlace,
+        place: MaybeLocation,
     },
     Refused {
         command: String,
@@ -60,21 +60,21 @@ pub enum Report {
     Matches {
         follower: u64,
         index: u64,
-        place: MaybePlace,
+        place: MaybeLocation,
     },
     /// The variables of a traced node. `place` has begun the transfer of leadership.
     Shows {
         fields: BTreeMap<String, String>,
         progress: BTreeMap<String, String>,
         transferee: Option<u64>,
-        place: MaybePlace,
+        place: MaybeLocation,
     },
     /// The first assignment in a `Tick` of a node that does not lead. Only a traced run reports it, once for each start.
     Ticks {
-        place: MaybePlace,
+        place: MaybeLocation,
     },
     Spins {
-        place: MaybePlace,
+        place: MaybeLocation,
     },
 }
 
@@ -173,15 +173,15 @@ pub struct Slot {
 /// The last line since the last `State` that has changed each of these.
 #[derive(Debug, Default, Deserialize)]
 pub struct Assignments {
-    pub term: MaybePlace,
-    pub role: MaybePlace,
-    pub vote: MaybePlace,
-    pub commit: MaybePlace,
-    pub cut: MaybePlace,
-    pub written: MaybePlace,
-    pub snapshot: MaybePlace,
+    pub term: MaybeLocation,
+    pub role: MaybeLocation,
+    pub vote: MaybeLocation,
+    pub commit: MaybeLocation,
+    pub cut: MaybeLocation,
+    pub written: MaybeLocation,
+    pub snapshot: MaybeLocation,
     /// The line that has replaced a vote, or the constructor's last assignment to the vote.
-    pub unvoted: MaybePlace,
+    pub unvoted: MaybeLocation,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -212,7 +212,7 @@ pub struct Sent {
     pub command: String,
     /// The message that it answers, if no other input came before the same `Ready`.
     pub request: Option<Asked>,
-    pub place: MaybePlace,
+    pub place: MaybeLocation,
     pub body: Option<String>,
 }
 

@@ -21,26 +21,26 @@ impl Cluster {
         let setup = RunSetup { test: empty_test(5), ..RunSetup::default() };
         let mut cluster = Self(settings.run(&setup, true).unwrap());
         for id in 1..=3 {
-            cluster.tell(id, r#"{"opens":{"applied":1}}"#).members(id, 0b111, 0);
+            cluster.reports(id, r#"{"opens":{"applied":1}}"#).members(id, 0b111, 0);
             cluster.state(id, "follower", [1, 0, 1, 1], "");
         }
         cluster.elect(1, 2, 2);
         cluster
     }
 
-    fn tell(&mut self, id: u8, report: &str) -> &mut Self {
+    fn reports(&mut self, id: u8, report: &str) -> &mut Self {
         self.0.adapter.report(Micros::ZERO, NodeId(id - 1).into(), report, &mut self.0.observer);
         self
     }
 
     fn members(&mut self, id: u8, voters: u32, outgoing: u32) -> &mut Self {
         let sets = format!(r#""voters":{voters},"outgoing":{outgoing},"learners":0,"removed":0"#);
-        self.tell(id, &format!(r#"{{"members":{{{sets},"version":1}}}}"#))
+        self.reports(id, &format!(r#"{{"members":{{{sets},"version":1}}}}"#))
     }
 
     fn state(&mut self, id: u8, role: &str, [term, vote, commit, last]: [u64; 4], more: &str) -> &mut Self {
         let hard = format!(r#""term":{term},"vote":{vote},"commit":{commit}"#);
-        self.tell(
+        self.reports(
             id,
             &format!(r#"{{"state":{{{hard},"role":"{role}","last":{last},"saved":{{{hard}}}{more}}}}}"#),
         )
@@ -48,7 +48,7 @@ impl Cluster {
 
     fn sends(&mut self, id: u8, to: u8, kind: &str, more: &str) -> &mut Self {
         let head = format!(r#""number":1,"to":{to},"name":"Msg","kind":"{kind}","term":0,"index":0"#);
-        self.tell(id, &format!(r#"{{"sends":{{{head}{more}}}}}"#))
+        self.reports(id, &format!(r#"{{"sends":{{{head}{more}}}}}"#))
     }
 
     /// The response has the term 0, so only its request tells the term.
@@ -75,7 +75,7 @@ impl Cluster {
     }
 
     fn applies(&mut self, id: u8, index: u64) -> &mut Self {
-        self.tell(id, &format!(r#"{{"applies":{{"entry":{{"index":{index},"term":2,"text":"v"}}}}}}"#))
+        self.reports(id, &format!(r#"{{"applies":{{"entry":{{"index":{index},"term":2,"text":"v"}}}}}}"#))
     }
 
     fn act(&mut self, action: &str) -> Result<(), String> {
@@ -155,8 +155,8 @@ fn only_the_application_of_tinykv_skips_an_entry_that_comes_again() {
 #[test]
 fn a_vote_is_saved_before_it_leaves() {
     let unsaved = r#"{"state":{"term":2,"vote":1,"commit":1,"role":"follower","last":1}}"#;
-    etcd().tell(3, unsaved).shows("");
-    etcd().tell(3, unsaved).grants(3, 1, 2).shows("Node 3 votes in term 2, but no Ready");
+    etcd().reports(3, unsaved).shows("");
+    etcd().reports(3, unsaved).grants(3, 1, 2).shows("Node 3 votes in term 2, but no Ready");
 }
 
 #[test]
@@ -166,9 +166,9 @@ fn a_read_sees_what_was_applied_before_its_first_try() {
     cluster.act(&read("early")).unwrap();
     cluster.replicate().commit().applies(1, 2).act(&read("early")).unwrap();
     cluster.act(&read("late")).unwrap();
-    cluster.tell(1, r#"{"read":{"context":"early","index":1}}"#).shows("");
+    cluster.reports(1, r#"{"read":{"context":"early","index":1}}"#).shows("");
     cluster
-        .tell(1, r#"{"read":{"context":"late","index":1}}"#)
+        .reports(1, r#"{"read":{"context":"late","index":1}}"#)
         .shows(r#"Node 1 answers ReadIndex("late") with index 1"#);
 }
 
@@ -224,7 +224,7 @@ fn no_report_panics() {
                     '#' => random.pick(&[0, 1, 1, 2, 2, 3, 9, u32::MAX.into(), u64::MAX]).to_string(),
                     other => other.to_string(),
                 };
-                cluster.tell(id, &String::from_iter(report.chars().map(number))).first_bug();
+                cluster.reports(id, &String::from_iter(report.chars().map(number))).first_bug();
             }
         });
         assert!(std::panic::catch_unwind(run).is_ok(), "seed {seed}");

@@ -64,7 +64,7 @@ impl Finder<'_> {
         let leads = |id, step| {
             record.text(id, name, step).is_some_and(|text| self.layout.says_leader(text, names.of(id)))
         };
-        let tells = |&Lead { step, leader }: &Lead| {
+        let identifies_leader = |&Lead { step, leader }: &Lead| {
             names.all().iter().all(|id| !record.is_up(id, step) || leads(id, step) == (id == leader))
         };
         // Some candidates name themselves before they have won.
@@ -78,7 +78,7 @@ impl Finder<'_> {
         let starts_so = |id| record.changes(id, name).first().is_some_and(|&(step, _)| leads(id, step));
         let is_role =
             (is_named || (mostly(stays) && !record.is_constant(name))) && !self.is_majority(starts_so);
-        (is_role && is_sound && mostly(self.leads.iter().map(tells))).then_some(())
+        (is_role && is_sound && mostly(self.leads.iter().map(identifies_leader))).then_some(())
     }
 
     pub(super) fn is_vote(&mut self, name: &str, fit: Fit) -> Option<()> {
@@ -93,8 +93,8 @@ impl Finder<'_> {
             vote.in_term(Some(term))
                 .is_some_and(|id| id == winner || (id == voter && (is_flag || fit == Fit::Usual)))
         };
-        let is_telling = !is_flag || (is_plain && letters(name).contains("voted"));
-        (is_telling && !record.is_constant(name) && mostly(voters.iter().map(holds)))
+        let is_meaningful = !is_flag || (is_plain && letters(name).contains("voted"));
+        (is_meaningful && !record.is_constant(name) && mostly(voters.iter().map(holds)))
             .then(|| self.layout.vote_is_flag = is_flag)
     }
 

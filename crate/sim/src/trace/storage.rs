@@ -103,7 +103,7 @@ impl Trace {
     /// The records within a range of numbers that are stored in full, with their numbers. In a long run these are few,
     /// so this finds them quickly.
     pub fn rare(&self, numbers: Range<usize>) -> impl DoubleEndedIterator<Item = (usize, &Record)> {
-        let place = |number: usize| {
+        let position_of = |number: usize| {
             let (mut low, mut high) = (0, self.whole.len());
             while low < high {
                 let middle = low.midpoint(high);
@@ -114,7 +114,8 @@ impl Trace {
             }
             low
         };
-        let found = (place(numbers.start)..place(numbers.end)).filter_map(|place| self.whole.get(place));
+        let found =
+            (position_of(numbers.start)..position_of(numbers.end)).filter_map(|index| self.whole.get(index));
         found.map(|(number, record)| (*number as usize, record))
     }
 
@@ -139,7 +140,7 @@ impl Trace {
                 let why = Lateness::Overtaken { index: index(last), matched: index(matched) };
                 (by.into(), What::Node(Event::TooLate { from, why }))
             }
-            Short::Whole(place) => return self.whole.get(place as usize).map(|(_, record)| *record),
+            Short::Whole(index) => return self.whole.get(index as usize).map(|(_, record)| *record),
         };
         let message = message.map(|id| MessageId(id.get().into()));
         Some(Record { at, subject: Some(subject), what, message })
@@ -189,9 +190,9 @@ mod tests {
 
     /// Keeps a trace, and next to it each record as it came.
     #[derive(Default)]
-    struct Both(Trace, Vec<Record>);
+    struct TraceAndRecords(Trace, Vec<Record>);
 
-    impl Watcher for Both {
+    impl Watcher for TraceAndRecords {
         fn see(&mut self, _: &Cluster, records: &[Record]) {
             records.iter().for_each(|record| self.0.push(record));
             self.1.extend_from_slice(records);
@@ -204,9 +205,9 @@ mod tests {
             "workload": { "rate": 100, "gets": 0.5 },
             "actions": [{ "at_ms": 1500, "do": "crash", "replica": "S2" }, { "at_ms": 2500, "do": "restart", "replica": "S2" }] }"#;
         let scenario = Scenario::read(file).unwrap_or_else(|bad| panic!("{}: {}", bad.place, bad.message));
-        let mut run = Run::new(&scenario, Both::default());
+        let mut run = Run::new(&scenario, TraceAndRecords::default());
         run.run_until(Micros::from_millis(5_000));
-        let Both(trace, records) = &run.watcher;
+        let TraceAndRecords(trace, records) = &run.watcher;
         assert!(trace.iter_from(0).eq(records.iter().copied()));
         assert_eq!((trace.len(), trace.get(777)), (records.len(), Some(records[777])));
         let whole = trace.whole.len();
