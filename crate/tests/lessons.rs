@@ -35,7 +35,7 @@ struct Done {
 }
 
 /// One step of the text: its title, and what it reveals afterwards.
-struct Told {
+struct StepText {
     title: String,
     reveal: String,
 }
@@ -67,14 +67,14 @@ fn lesson(folder: &Path) -> Lesson {
 }
 
 impl Lesson {
-    fn told(&self) -> Vec<Told> {
-        let told = |part: &str| {
+    fn step_texts(&self) -> Vec<StepText> {
+        let parse_step = |part: &str| {
             let (title, body) = part.split_once('\n').expect("a title and what is below it");
             let (body, _go_deeper) = body.split_once("\n### ").unwrap_or((body, ""));
             let reveal: Vec<&str> = body.lines().filter(|line| line.starts_with('>')).collect();
-            Told { title: title.trim().into(), reveal: reveal.join("\n") }
+            StepText { title: title.trim().into(), reveal: reveal.join("\n") }
         };
-        self.text.split("\n## ").skip(1).map(told).collect()
+        self.text.split("\n## ").skip(1).map(parse_step).collect()
     }
 
     /// The steps that have a task.
@@ -172,10 +172,10 @@ fn every_lesson_describes_each_step_and_cites_the_section_it_reveals() {
     let lessons = lessons();
     assert!(!lessons.is_empty(), "the lessons are found");
     for lesson in &lessons {
-        let (name, told) = (&lesson.name, lesson.told());
+        let (name, texts) = (&lesson.name, lesson.step_texts());
         assert!(!lesson.text.starts_with("## "), "{name} begins with its caption");
-        assert_eq!(told.len(), lesson.steps.len(), "{name} has a text for each step");
-        for Told { title, reveal } in &told {
+        assert_eq!(texts.len(), lesson.steps.len(), "{name} has a text for each step");
+        for StepText { title, reveal } in &texts {
             let cites = ["§", "Figure", "dissertation"].iter().any(|source| reveal.contains(source));
             assert!(cites, "{name}, {title}: the reveal cites its section");
         }

@@ -43,7 +43,7 @@ pub fn bounds(puzzle: &Puzzle, conflicts: u64) -> Bounds {
 pub struct Fact {
     literal: Lit,
     /// Its replica and index. The named leader has none.
-    place: Option<(usize, usize)>,
+    cell: Option<(usize, usize)>,
 }
 
 /// What the puzzle states, as facts about the end of `term`.
@@ -51,13 +51,13 @@ pub fn facts(formula: &mut Formula, puzzle: &Puzzle, term: u8) -> Vec<Fact> {
     formula.use_in_order(puzzle.highest_term() + 1..=term);
     let mut facts = Vec::new();
     if let Some(leader) = puzzle.leader {
-        facts.push(Fact { literal: formula.named_leader(leader, term), place: None });
+        facts.push(Fact { literal: formula.named_leader(leader, term), cell: None });
     }
     for (replica, log) in puzzle.known() {
         for (index, &held) in (1..).zip(log.iter().chain(&[EMPTY])) {
             facts.push(Fact {
                 literal: formula.holds(term, replica, index, held),
-                place: Some((replica, index)),
+                cell: Some((replica, index)),
             });
         }
     }
@@ -128,8 +128,8 @@ fn conflict(formula: &mut Formula, puzzle: &Puzzle, facts: &[Fact]) -> Conflict 
         }
     }
     Conflict {
-        entries: needed.iter().filter_map(|fact| fact.place).collect(),
-        has_leader: needed.iter().any(|fact| fact.place.is_none()),
+        entries: needed.iter().filter_map(|fact| fact.cell).collect(),
+        has_leader: needed.iter().any(|fact| fact.cell.is_none()),
         is_minimal,
         election,
     }

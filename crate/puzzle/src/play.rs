@@ -109,7 +109,7 @@ fn term_at(log: &[u8], index: usize) -> Option<u8> {
 #[derive(Clone)]
 enum Duplicate {
     NoneYet,
-    Kept(PuzzleAppend),
+    Saved(PuzzleAppend),
     Due(PuzzleAppend),
     Sent,
 }
@@ -391,8 +391,8 @@ impl Judge {
                 self.game.next_index[to].min(skip_to).max(self.game.match_index[to] + 1);
         } else if !message.entries.is_empty() {
             self.duplicates[to] = match self.duplicates[to].clone() {
-                Duplicate::NoneYet => Duplicate::Kept(message),
-                Duplicate::Kept(first) => Duplicate::Due(first),
+                Duplicate::NoneYet => Duplicate::Saved(message),
+                Duplicate::Saved(first) => Duplicate::Due(first),
                 other => other,
             };
         }
@@ -496,18 +496,20 @@ impl Judge {
             return PuzzleNote { text, ..why };
         }
         let (before, after) = (self.log(to), self.log_after(message));
-        let (kept, last_new) = (shared(before, &after), previous + message.entries.len());
+        let (unchanged, last_new) = (shared(before, &after), previous + message.entries.len());
         let mut text = format!("{name} accepts it");
-        if kept < before.len() {
-            text +=
-                &format!(", removes {} because of the conflict,", words::entries_at(kept + 1, before.len()));
+        if unchanged < before.len() {
+            text += &format!(
+                ", removes {} because of the conflict,",
+                words::entries_at(unchanged + 1, before.len())
+            );
         }
-        if kept < after.len() {
-            text += &format!(" and appends {}.", words::entries_at(kept + 1, after.len()));
+        if unchanged < after.len() {
+            text += &format!(" and appends {}.", words::entries_at(unchanged + 1, after.len()));
         } else {
             text += ". Its log stays as it is.";
         }
-        let new = kept + 1..=after.len();
+        let new = unchanged + 1..=after.len();
         let game = &mut self.game;
         game.puzzle.replicas[to].log = Some(after);
         game.commit_index[to] = game.commit_index[to].max(message.leader_commit.min(last_new));

@@ -105,7 +105,7 @@ impl Arrows {
     /// A message ends on its way. Returns it if it was in flight.
     pub(super) fn end(&mut self, id: MessageId, at: Micros, how: Outcome) -> Option<Arrow> {
         let arrow = Arrow { ends: at, outcome: Some(how), ..self.take(id, Some(at))? };
-        self.keep(arrow);
+        self.store_ended(arrow);
         Some(arrow)
     }
 
@@ -117,7 +117,7 @@ impl Arrows {
                 break;
             }
             let arrow = entry.remove();
-            self.keep(Arrow { ends: due, outcome: Some(Outcome::Delivered), ..arrow });
+            self.store_ended(Arrow { ends: due, outcome: Some(Outcome::Delivered), ..arrow });
         }
     }
 
@@ -130,7 +130,7 @@ impl Arrows {
         self.in_flight.remove(&key)
     }
 
-    fn keep(&mut self, arrow: Arrow) {
+    fn store_ended(&mut self, arrow: Arrow) {
         let (sent, end) = (arrow.sent, arrow.ends);
         match self.blocks.last_mut() {
             Some(block) if !self.ended.len().is_multiple_of(BLOCK) => {

@@ -59,11 +59,11 @@ impl Density {
         while at.0 / self.width >= MAX_CELLS as u64 {
             self.widen();
         }
-        let place = (at.0 / self.width) as usize * self.rows + row;
-        if place >= self.counts.len() {
-            self.counts.resize(place + 1, Counts::default());
+        let index = (at.0 / self.width) as usize * self.rows + row;
+        if index >= self.counts.len() {
+            self.counts.resize(index + 1, Counts::default());
         }
-        self.counts[place][shade] += 1;
+        self.counts[index][shade] += 1;
     }
 
     /// Merges each pair of cells.
@@ -90,8 +90,8 @@ impl Density {
         for cell in first.0 / self.width..=last.0 / self.width {
             for row in 0..self.rows {
                 let Some(counts) = self.counts.get(cell as usize * self.rows + row) else { return cells };
-                if let Some(place) = cells.place(row, Micros(cell * self.width)) {
-                    add(&mut cells.counts[place], counts);
+                if let Some(index) = cells.index_of(row, Micros(cell * self.width)) {
+                    add(&mut cells.counts[index], counts);
                 }
             }
         }
@@ -122,15 +122,15 @@ impl Cells {
     }
 
     fn count(&mut self, row: usize, shade: usize, at: Micros) {
-        if let Some(place) = self.place(row, at) {
-            self.counts[place][shade] += 1;
+        if let Some(index) = self.index_of(row, at) {
+            self.counts[index][shade] += 1;
         }
     }
 
-    fn place(&self, row: usize, at: Micros) -> Option<usize> {
+    fn index_of(&self, row: usize, at: Micros) -> Option<usize> {
         let cell = (at.0 / self.width).checked_sub(self.first)? as usize;
-        let place = cell * self.rows + row;
-        (place < self.counts.len()).then_some(place)
+        let index = cell * self.rows + row;
+        (index < self.counts.len()).then_some(index)
     }
 
     /// When the first cell begins.

@@ -20,7 +20,7 @@ pub struct Operation {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Operations {
     /// By the number of the request; 0 where it is not known.
-    places: Vec<u32>,
+    positions: Vec<u32>,
 }
 
 /// How far back to search for the operation of a retried request.
@@ -31,18 +31,18 @@ impl Operations {
     pub(super) fn of_message(&mut self, body: &Body, cluster: &Cluster) -> u32 {
         match body {
             Body::Raft(_) => 0,
-            Body::Answer { id, .. } => self.places.get(id.0 as usize).copied().unwrap_or_default(),
+            Body::Answer { id, .. } => self.positions.get(id.0 as usize).copied().unwrap_or_default(),
             Body::Request { id, .. } => {
-                let place = sent_for(*id, cluster);
+                let position = sent_for(*id, cluster);
                 let number = id.0 as usize;
-                if self.places.len() <= number {
-                    self.places.resize(number + 1, 0);
+                if self.positions.len() <= number {
+                    self.positions.resize(number + 1, 0);
                 }
                 // A copy of a request is known already, and its client may have sent another one since.
-                if self.places[number] == 0 {
-                    self.places[number] = place;
+                if self.positions[number] == 0 {
+                    self.positions[number] = position;
                 }
-                self.places[number]
+                self.positions[number]
             }
         }
     }
@@ -59,13 +59,13 @@ fn sent_for(id: RequestId, cluster: &Cluster) -> u32 {
 /// The operations of these messages, without duplicates.
 pub(super) fn of(arrows: &[Arrow], cluster: &Cluster) -> Vec<Operation> {
     let clients = arrows.iter().filter(|arrow| arrow.is_of_client());
-    let mut places: Vec<u32> = clients.map(|arrow| arrow.index).filter(|&place| place > 0).collect();
-    places.sort_unstable();
-    places.dedup();
+    let mut positions: Vec<u32> = clients.map(|arrow| arrow.index).filter(|&position| position > 0).collect();
+    positions.sort_unstable();
+    positions.dedup();
     let history = cluster.clients().history();
-    let told = |place: u32| {
-        let exchange = history.get(place as usize - 1)?;
-        Some(Operation { place, asked: exchange.asked, text: exchange.op.to_string() })
+    let operation_at = |position: u32| {
+        let exchange = history.get(position as usize - 1)?;
+        Some(Operation { place: position, asked: exchange.asked, text: exchange.op.to_string() })
     };
-    places.into_iter().filter_map(told).collect()
+    positions.into_iter().filter_map(operation_at).collect()
 }

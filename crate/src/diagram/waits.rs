@@ -46,12 +46,12 @@ impl Waits {
     pub(super) fn between(&self, from: Micros, to: Micros, least: u64) -> Vec<Wait> {
         let is_short = |wait: &Wait| wait.to.0 - wait.from.0 < least;
         let mut found = Vec::new();
-        for (place, waits) in self.0.iter().enumerate() {
+        for (index, waits) in self.0.iter().enumerate() {
             let first = waits.partition_point(|wait| wait.1 < from);
             let own = waits[first..].iter().take_while(|wait| wait.0 <= to);
             let mut last: Option<Wait> = None;
             for &(from, to) in own {
-                let next = Wait { replica: NodeId(place as u8), from, to };
+                let next = Wait { replica: NodeId(index as u8), from, to };
                 last = Some(match last {
                     Some(last) if last.to == from && (is_short(&last) || is_short(&next)) => {
                         Wait { to, ..last }

@@ -96,7 +96,7 @@ impl Exercise {
             Task::Predict(predict) => {
                 let seed = seed_of(self, &key, student);
                 // An autograder's report is read by students who may hand in again.
-                Box::new(Prediction { predict, seed, key, tells: salt.is_none() })
+                Box::new(Prediction { predict, seed, key, reveals_answers: salt.is_none() })
             }
             Task::Tune(tune) => Box::new(Trial { tune, exercise: &self.id, salt }),
             Task::Bug(bug) => Box::new(Hunt::new(bug, &self.id, &key, &student.tag)),

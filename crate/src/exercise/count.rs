@@ -82,9 +82,9 @@ impl<'a> Search<'a> {
                 // For an action with several parts the choice matters: try first the permit that covers most
                 // of them.
                 if let Some(before) = before {
-                    let mut places: Vec<_> = part.chunks(1).collect();
-                    places.sort_by_key(|index| open.iter().filter(|part| !part.contains(&index[0])).count());
-                    return places.into_iter().any(|index| self.fits_by(nth, index, chosen, before.clone()));
+                    let mut permits: Vec<_> = part.chunks(1).collect();
+                    permits.sort_by_key(|index| open.iter().filter(|part| !part.contains(&index[0])).count());
+                    return permits.into_iter().any(|index| self.fits_by(nth, index, chosen, before.clone()));
                 }
             }
             (nth, chosen) = (nth + 1, &[]);
@@ -96,7 +96,7 @@ impl<'a> Search<'a> {
     fn fits_by(
         &mut self,
         nth: usize,
-        place: &'a [usize],
+        permit: &'a [usize],
         chosen: &[usize],
         mut counted: Counted<'a>,
     ) -> bool {
@@ -104,7 +104,7 @@ impl<'a> Search<'a> {
             return false;
         }
         self.choices -= 1;
-        self.count(nth, place, &mut counted) && self.fits(nth, &[chosen, place].concat(), counted)
+        self.count(nth, permit, &mut counted) && self.fits(nth, &[chosen, permit].concat(), counted)
     }
 
     /// Counts a part of an action, if there is room for it.
@@ -126,18 +126,18 @@ fn make_room<'a>(
     counted: &mut Counted<'a>,
     full: &mut Vec<usize>,
 ) -> bool {
-    for &place in part {
-        if full.contains(&place) {
+    for &permit in part {
+        if full.contains(&permit) {
             continue;
         }
-        if counted[place].len() < most[place] {
-            counted[place].push(part);
+        if counted[permit].len() < most[permit] {
+            counted[permit].push(part);
             return true;
         }
-        full.push(place);
-        for nth in 0..counted[place].len() {
-            if make_room(most, counted[place][nth], counted, full) {
-                counted[place][nth] = part;
+        full.push(permit);
+        for nth in 0..counted[permit].len() {
+            if make_room(most, counted[permit][nth], counted, full) {
+                counted[permit][nth] = part;
                 return true;
             }
         }

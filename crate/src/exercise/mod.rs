@@ -48,7 +48,7 @@ pub use engine::engine;
 pub use goal::{Goal, On, Part, Test};
 pub use hand_in::{Envelope, LONGEST_HAND_IN, Work, write_hand_in};
 pub use judge::{Judgement, judge, judge_with_key};
-pub use page::{Kept, answer};
+pub use page::{AttemptCache, answer};
 pub use permits::{Permit, Permits, Refusal};
 pub use predict::{Predict, Question};
 pub use salt::{CourseKey, Salt, Student};
@@ -57,7 +57,8 @@ pub use tune::{Limits, Measured, Switch, Tune};
 pub use verdict::{HandInVerdict, PartJudged};
 pub use version::Versions;
 
-// The name in earlier releases.
+// The names in earlier releases.
+pub use page::AttemptCache as Kept;
 pub use verdict::HandInVerdict as Verdict;
 
 /// A task for a student, and how it is judged.

@@ -28,7 +28,7 @@ const MAX_OWN: usize = 200;
 
 /// Caches the last attempt and its progress, because the next question usually continues from there.
 #[derive(Debug)]
-pub struct Kept {
+pub struct AttemptCache {
     whose: String,
     actions: Vec<Scripted>,
     at: Micros,
@@ -144,14 +144,14 @@ enum Ask {
 /// Answers a question with JSON, for programs that pass questions on as text. Its key "ask" names the question.
 ///
 /// # Errors If the question or its exercise is invalid: what is wrong, and where.
-pub fn answer(question: &str, kept: &mut Option<Kept>) -> Result<String, BadInput> {
+pub fn answer(question: &str, cache: &mut Option<AttemptCache>) -> Result<String, BadInput> {
     let json = Json::parse_any_length(question)?;
     let root = Item::root(&json, ROOT);
     let mut object = root.object()?;
     Ok(match object.need("ask")?.derived()? {
         Ask::List => written(&list()),
         Ask::Open => written(&open(root.derived()?)?),
-        Ask::Progress => written(&progress(root.derived()?, &root.derived()?, kept)?),
+        Ask::Progress => written(&progress(root.derived()?, &root.derived()?, cache)?),
         Ask::Permit => written(&refuse(root.derived()?, &object.need("actions")?.derived()?)?),
         Ask::HandIn => written(&hand_in(root.derived()?, &json)?),
         Ask::Judge => written(&judged(&root.derived()?)?),
@@ -173,9 +173,9 @@ pub(crate) fn open(whom: ForWhom) -> Result<OpenExercise, BadInput> {
 pub(crate) fn progress(
     whom: ForWhom,
     attempted: &Attempted,
-    kept: &mut Option<Kept>,
+    cache: &mut Option<AttemptCache>,
 ) -> Result<AttemptProgress, BadInput> {
-    Asked::new(whom)?.progress(attempted, kept)
+    Asked::new(whom)?.progress(attempted, cache)
 }
 
 pub(crate) fn refuse(whom: ForWhom, actions: &Json) -> Result<Option<Refusal>, BadInput> {
@@ -328,7 +328,11 @@ impl Asked {
         }
     }
 
-    fn progress(&self, attempted: &Attempted, kept: &mut Option<Kept>) -> Result<AttemptProgress, BadInput> {
+    fn progress(
+        &self,
+        attempted: &Attempted,
+        cache: &mut Option<AttemptCache>,
+    ) -> Result<AttemptProgress, BadInput> {
         let assignment = self.assignment();
         let (run, all) = self.acted(&*assignment, &attempted.actions, Scripted::read_timed)?;
         let (now, processed) = (attempted.now, attempted.processed.unwrap_or(u64::MAX));
@@ -345,10 +349,10 @@ impl Asked {
             // Removing an action gives a different run.
             whose.push_str(&run.scenario.write());
         }
-        let at = kept.take().filter(|kept| kept.goes_on(&whose, &actions, now, processed));
+        let at = cache.take().filter(|cache| cache.goes_on(&whose, &actions, now, processed));
         let mut at = at.unwrap_or_else(|| {
             let attempt = Attempt::extended(&run, &self.exercise.versions.extension);
-            Kept { whose, actions: Vec::new(), at: Micros::ZERO, attempt, idle: None }
+            AttemptCache { whose, actions: Vec::new(), at: Micros::ZERO, attempt, idle: None }
         });
         if at.actions.is_empty() && !actions.is_empty() {
             at.idle = Some(at.attempt.clone());
@@ -366,7 +370,7 @@ impl Asked {
         };
         let refused = refused.map(|Stop(_, why)| why).or(of_host);
         let progress = AttemptProgress { met, idle, used, refused, complete };
-        *kept = Some(Kept { actions, at: now, ..at });
+        *cache = Some(AttemptCache { actions, at: now, ..at });
         Ok(progress)
     }
 
@@ -389,7 +393,7 @@ fn wrong_exercise(name: &str, allowed: &str) -> BadInput {
     Item::root(&Json::Text(name.into()), "question.exercise").refused(allowed)
 }
 
-impl Kept {
+impl AttemptCache {
     /// Whether the cached attempt can be continued to answer this question.
     fn goes_on(&self, whose: &str, actions: &[Scripted], now: Micros, processed: u64) -> bool {
         let known = self.actions.len();

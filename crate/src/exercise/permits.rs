@@ -112,7 +112,7 @@ impl Permits {
 
     /// Describes how often an action is allowed, given the used-up permits.
     fn at_most(&self, action: &Action, full: &[usize]) -> String {
-        let full = full.iter().map(|&place| &self.0[place]);
+        let full = full.iter().map(|&index| &self.0[index]);
         let most: usize = full.clone().filter_map(|permit| permit.most).sum();
         let of = if full.clone().all(|permit| permit.replicas.is_some()) {
             format!(" of {}", named(full))
@@ -322,11 +322,11 @@ mod tests {
     /// each action.
     fn fit(left: &mut [usize], covering: &[Vec<usize>]) -> bool {
         let Some((first, others)) = covering.split_first() else { return true };
-        first.iter().any(|&place| {
-            let uses = left[place];
-            left[place] = uses.saturating_sub(1);
+        first.iter().any(|&index| {
+            let uses = left[index];
+            left[index] = uses.saturating_sub(1);
             let fits = uses > 0 && fit(left, others);
-            left[place] = uses;
+            left[index] = uses;
             fits
         })
     }
@@ -362,7 +362,7 @@ mod tests {
             ),
         ) {
             let covering = |&(one, other): &(u8, u8)| -> Vec<_> {
-                let covers = |&place: &usize| permits[place].1.iter().any(|of| [one, other].contains(of));
+                let covers = |&index: &usize| permits[index].1.iter().any(|of| [one, other].contains(of));
                 (0..permits.len()).filter(covers).collect()
             };
             let mut left: Vec<_> = permits.iter().map(|(most, _)| *most).collect();

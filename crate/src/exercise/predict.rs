@@ -77,7 +77,7 @@ pub(super) struct Prediction<'a> {
     pub seed: u64,
     pub key: CourseKey,
     /// Whether to reveal the right answers.
-    pub tells: bool,
+    pub reveals_answers: bool,
 }
 
 impl Assignment for Prediction<'_> {
@@ -93,8 +93,8 @@ impl Assignment for Prediction<'_> {
         let parts = self.predict.questions.iter().zip(&outcome.answers).map(|(question, right)| {
             let given = answers.iter().find(|(id, _)| *id == question.id).map(|(_, answer)| answer);
             let met = given.zip(right.as_ref()).is_some_and(|(given, right)| agrees(given, right));
-            let told = right.as_ref().filter(|_| self.tells);
-            let measured = told.map(|right| format!("The answer is {right}."));
+            let revealed = right.as_ref().filter(|_| self.reveals_answers);
+            let measured = revealed.map(|right| format!("The answer is {right}."));
             PartJudged { measured, ..PartJudged::new(&question.says, met) }
         });
         let trace = Some(self.key.seal(&outcome.hash, answers));

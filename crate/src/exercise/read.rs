@@ -7,7 +7,7 @@ use crate::sim::{ExtendedScenario, Scenario};
 
 use super::extension::Extension;
 use super::goal::{Goal, On, Part, Test};
-use super::named::tell_scenario;
+use super::named::inline_scenario;
 use super::permits::{Permit, Permits, permissible};
 use super::predict::{Predict, Question};
 use super::tune::{Limits, Switch, Tune};
@@ -34,7 +34,7 @@ impl Exercise {
     /// What is wrong with it, where, and what is allowed there.
     pub fn read(text: &str) -> Result<Self, BadInput> {
         let mut json = Json::parse_up_to(text, LONGEST)?;
-        tell_scenario(&mut json)?;
+        inline_scenario(&mut json)?;
         let mut object = Item::root(&json, "exercise").object()?;
         object.get("$schema");
         let id = id(object.need("id")?)?;

@@ -18,21 +18,21 @@ const MAX_EVENTS: u64 = 500_000;
 const MINIMAL: &str = "Every remaining action is needed.";
 
 impl Schedule {
-    /// The 1-based position of the first action that keeps `kept` from being a subsequence of the run's
+    /// The 1-based position of the first action that keeps `remaining` from being a subsequence of the run's
     /// actions.
-    fn not_its_own(&self, kept: &[Timed]) -> Option<usize> {
+    fn not_its_own(&self, remaining: &[Timed]) -> Option<usize> {
         let mut own = self.scenario.script.iter();
-        kept.iter().position(|action| !own.any(|other| other == action)).map(|index| index + 1)
+        remaining.iter().position(|action| !own.any(|other| other == action)).map(|index| index + 1)
     }
 
     /// Whether no action was removed.
-    fn is_whole(&self, kept: &[Timed]) -> bool {
-        kept.len() == self.scenario.script.len()
+    fn is_whole(&self, remaining: &[Timed]) -> bool {
+        remaining.len() == self.scenario.script.len()
     }
 
     /// The run with only these actions.
-    fn with(&self, kept: &[Timed]) -> Self {
-        let scenario = Scenario { script: kept.to_vec(), ..self.scenario.clone() };
+    fn with(&self, remaining: &[Timed]) -> Self {
+        let scenario = Scenario { script: remaining.to_vec(), ..self.scenario.clone() };
         Self { scenario, ..self.clone() }
     }
 
@@ -40,14 +40,14 @@ impl Schedule {
     /// `events`.
     ///
     /// # Errors If that takes more events than any honest hand-in needs.
-    fn superfluous(&self, kept: &[Timed], events: &mut u64) -> Result<Option<usize>, Stop> {
-        for index in 0..kept.len() {
+    fn superfluous(&self, remaining: &[Timed], events: &mut u64) -> Result<Option<usize>, Stop> {
+        for index in 0..remaining.len() {
             if *events > MAX_EVENTS {
                 let message =
                     format!("{events} events were not enough to tell whether action {} is needed", index + 1);
                 return Err(Stop(HandInVerdict::TooMuchWork, message));
             }
-            let mut fewer = kept.to_vec();
+            let mut fewer = remaining.to_vec();
             fewer.remove(index);
             let mut attempt = Attempt::new(&self.with(&fewer));
             let done = attempt.run_until(self.budget.time);
@@ -75,24 +75,24 @@ impl Assignment for Shrink<'_> {
     }
 
     /// The scenario has the actions that the student keeps. None can be added.
-    fn played<'a>(&self, run: &'a Schedule, kept: Vec<Timed>) -> Played<'a> {
-        let refused = run.not_its_own(&kept).map(|index| {
+    fn played<'a>(&self, run: &'a Schedule, remaining: Vec<Timed>) -> Played<'a> {
+        let refused = run.not_its_own(&remaining).map(|index| {
             Stop(HandInVerdict::NotAllowed, format!("action {index} is not among the run's actions"))
         });
-        let whole = Some(run.is_whole(&kept));
-        Played { run: Cow::Owned(run.with(&kept)), actions: Vec::new(), refused, whole }
+        let whole = Some(run.is_whole(&remaining));
+        Played { run: Cow::Owned(run.with(&remaining)), actions: Vec::new(), refused, whole }
     }
 
     fn judge(&self, work: &Work, events: &mut u64) -> Result<Judged, Stop> {
-        let Work::Actions { actions: kept, .. } = work else { return Err(Stop::other_kind()) };
-        let mut played = self.played(self.0, kept.clone());
+        let Work::Actions { actions: remaining, .. } = work else { return Err(Stop::other_kind()) };
+        let mut played = self.played(self.0, remaining.clone());
         if let Some(Stop(_, why)) = &mut played.refused {
             // A page keeps them in order, but a file need not.
             why.push_str(" in their order");
         }
         let mut judged = played.judge(self.0.budget.time, events)?;
         let fails = judged.parts.iter().all(|part| part.met);
-        let superfluous = if fails { self.0.superfluous(kept, events)? } else { None };
+        let superfluous = if fails { self.0.superfluous(remaining, events)? } else { None };
         judged.reason = superfluous.map(|index| format!("action {index} can be removed"));
         judged.parts.push(PartJudged::new(MINIMAL, fails && superfluous.is_none()));
         Ok(judged)
@@ -100,7 +100,7 @@ impl Assignment for Shrink<'_> {
 
     /// Doing nothing means keeping every action.
     fn idle(&self, work: &Work, _: &mut u64) -> Vec<bool> {
-        let Work::Actions { actions: kept, .. } = work else { return Vec::new() };
-        vec![self.0.is_whole(kept); self.goal().len()]
+        let Work::Actions { actions: remaining, .. } = work else { return Vec::new() };
+        vec![self.0.is_whole(remaining); self.goal().len()]
     }
 }

@@ -115,7 +115,7 @@ fn file_errors_name_the_place_and_what_is_allowed() {
 fn the_page_allows_what_the_judge_accepts_and_explains_refusals() {
     let timed_out = r#"{ "at_ms": 10, "do": "time_out", "replica": "S1" }"#;
     let other = timed_out.replace("S1", "S2");
-    for (actions, told, verdict) in [
+    for (actions, expected, verdict) in [
         // It replays, but its hash matches no student's run.
         (vec![timed_out; 2], "null", HandInVerdict::Tampered),
         (
@@ -132,7 +132,7 @@ fn the_page_allows_what_the_judge_accepts_and_explains_refusals() {
         let actions = actions.join(", ");
         let question =
             format!(r#"{{ "ask": "permit", "exercise": {}, "actions": [{actions}] }}"#, written(OWN));
-        assert_eq!(answer(&question, &mut None).as_deref(), Ok(told));
+        assert_eq!(answer(&question, &mut None).as_deref(), Ok(expected));
         let work = Json::parse(&format!(r#"{{ "until_ms": 500, "actions": [{actions}] }}"#)).expect("JSON");
         let hand_in = write_hand_in(&own(), &ada(), 1, &work, None, Some("0"));
         assert_eq!(judged(&hand_in).verdict, verdict, "{actions}");
@@ -154,17 +154,17 @@ fn the_schema_knows_every_action_that_may_be_permitted_and_every_kind() {
 
 #[test]
 fn a_named_gallery_scenario_equals_the_same_scenario_written_out() {
-    let told = r#"{ "replicas": 3, "network": { "latency_ms": [20, 20] } }"#;
+    let inline = r#"{ "replicas": 3, "network": { "latency_ms": [20, 20] } }"#;
     let list = Json::parse(include_str!("../../scenarios/index.json")).expect("it is JSON");
     let Json::List(scenarios) = list else { panic!("it is a list") };
     for scenario in
         scenarios.iter().filter(|one| one.get("group") != Some(&Json::Text("Course tests".into())))
     {
         let id = written(scenario.get("id").expect("it has an id"));
-        let exercise = Exercise::read(&OWN.replace(told, &id)).unwrap_or_else(|bad| panic!("{id}: {bad}"));
-        let retold = Exercise::read(&OWN.replace(told, &exercise.task.scenario().write()));
+        let exercise = Exercise::read(&OWN.replace(inline, &id)).unwrap_or_else(|bad| panic!("{id}: {bad}"));
+        let inlined = Exercise::read(&OWN.replace(inline, &exercise.task.scenario().write()));
         assert_eq!(
-            retold.expect("it is right").task.scenario().script,
+            inlined.expect("it is right").task.scenario().script,
             exercise.task.scenario().script,
             "{id}"
         );
@@ -358,34 +358,37 @@ fn another_courses_bug_is_distinguished_from_tampering() {
 }
 
 /// The progress that a page receives.
-fn progress(actions: &str, now: u32, kept: &mut Option<Kept>) -> String {
+fn progress(actions: &str, now: u32, cache: &mut Option<AttemptCache>) -> String {
     let question = format!(
         r#"{{ "ask": "progress", "exercise": {}, "actions": [{actions}], "now_ms": {now} }}"#,
         written(OWN)
     );
-    answer(&question, kept).expect("it is answered")
+    answer(&question, cache).expect("it is answered")
 }
 
 #[test]
 fn progress_is_the_same_whether_continued_or_replayed() {
     let timed_out = r#"{ "at_ms": 10, "do": "time_out", "replica": "S1" }"#;
-    let mut kept = None;
+    let mut cache = None;
     let met = r#"{"met":[true],"idle":[false],"used":1,"refused":null,"complete":true}"#;
     let unmet = met.replace("[true]", "[false]");
-    assert_eq!(progress("", 5, &mut kept), unmet.replace("\"used\":1", "\"used\":0"));
-    assert_eq!(progress(timed_out, 49, &mut kept), unmet);
-    assert_eq!(progress(timed_out, 50, &mut kept), met, "it goes on where it was");
-    assert_eq!(progress(timed_out, 49, &mut kept), unmet, "and back, from the start");
+    assert_eq!(progress("", 5, &mut cache), unmet.replace("\"used\":1", "\"used\":0"));
+    assert_eq!(progress(timed_out, 49, &mut cache), unmet);
+    assert_eq!(progress(timed_out, 50, &mut cache), met, "it goes on where it was");
+    assert_eq!(progress(timed_out, 49, &mut cache), unmet, "and back, from the start");
     assert_eq!(progress(timed_out, 50, &mut None), met);
-    let refused = progress(r#"{ "at_ms": 10, "do": "time_out", "replica": "S2" }"#, 50, &mut kept);
+    let refused = progress(r#"{ "at_ms": 10, "do": "time_out", "replica": "S2" }"#, 50, &mut cache);
     assert!(refused.contains("is not allowed: only for S1"), "{refused}");
 }
 
 #[test]
 fn progress_plays_a_pause_and_refuses_it() {
     let paused = r#"{ "at_ms": 10, "do": "time_out", "replica": "S1" }, { "at_ms": 20, "do": "pause", "replica": "S1" }"#;
-    let told = progress(paused, 50, &mut None);
-    assert!(told.starts_with(r#"{"met":[false],"idle":[false],"used":2,"refused":"pauses, clock"#), "{told}");
+    let reply = progress(paused, 50, &mut None);
+    assert!(
+        reply.starts_with(r#"{"met":[false],"idle":[false],"used":2,"refused":"pauses, clock"#),
+        "{reply}"
+    );
 }
 
 #[test]
@@ -397,9 +400,9 @@ fn shrinking_accepts_only_the_runs_own_actions() {
         answer(&question, &mut None).expect("it is answered")
     };
     let own = r#"{ "at_ms": 50, "do": "time_out", "replica": "S1" }"#;
-    let told = r#"{"met":[false],"idle":[false],"used":1,"refused":null,"complete":true}"#;
-    assert_eq!(progress(own), told);
-    let refused = told.replace("null", r#""action 1 is not among the run's actions""#);
+    let expected = r#"{"met":[false],"idle":[false],"used":1,"refused":null,"complete":true}"#;
+    assert_eq!(progress(own), expected);
+    let refused = expected.replace("null", r#""action 1 is not among the run's actions""#);
     assert_eq!(progress(&own.replace("50", "51")), refused);
 }
 
@@ -407,16 +410,16 @@ fn shrinking_accepts_only_the_runs_own_actions() {
 fn progress_marks_the_parts_that_hold_without_any_action() {
     let cut = r#"{ "at_ms": 0, "do": "cut", "links": [["S1", "S3"], ["S3", "S1"]] }"#;
     let both = r#"{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 60, "do": "time_out", "replica": "S3" }"#;
-    let told = |actions: &str, kept: &mut Option<Kept>| {
+    let ask = |actions: &str, cache: &mut Option<AttemptCache>| {
         let question = format!(
             r#"{{ "ask": "progress", "exercise": "find-the-bug", "tag": "student-0", "actions": [{actions}], "now_ms": 300 }}"#
         );
-        answer(&question, kept).expect("it is answered")
+        answer(&question, cache).expect("it is answered")
     };
-    let mut kept = None;
-    let untouched = told("", &mut kept);
+    let mut cache = None;
+    let untouched = ask("", &mut cache);
     assert!(untouched.starts_with(r#"{"met":[false,true],"idle":[false,true],"#), "{untouched}");
-    let solved = told(&format!("{cut}, {both}"), &mut kept);
+    let solved = ask(&format!("{cut}, {both}"), &mut cache);
     assert!(solved.starts_with(r#"{"met":[true,true],"idle":[false,true],"#), "{solved}");
 }
 
@@ -424,14 +427,14 @@ fn progress_marks_the_parts_that_hold_without_any_action() {
 fn only_processed_events_count_among_those_at_the_same_time() {
     // S1 asks S2 and S3 at 10 ms, both are asked at 30 ms and answer at 50 ms: the first answer elects it.
     let timed_out = r#"{ "at_ms": 10, "do": "time_out", "replica": "S1" }"#;
-    let mut kept = None;
+    let mut cache = None;
     let mut met_after = |events: u32| {
         let question = format!(
             r#"{{ "ask": "progress", "exercise": {}, "actions": [{timed_out}], "now_ms": 50, "processed": {events} }}"#,
             written(OWN)
         );
-        let told = answer(&question, &mut kept).expect("it is answered");
-        told.contains("[true]")
+        let reply = answer(&question, &mut cache).expect("it is answered");
+        reply.contains("[true]")
     };
     assert_eq!([3, 4, 5, 4, 3].map(&mut met_after), [false, true, true, true, false], "forth and back");
 }
@@ -478,32 +481,32 @@ fn json() -> impl Strategy<Value = Json> {
 }
 
 /// Replaces one value, anywhere in a valid hand-in.
-fn replaced(json: &mut Json, place: &mut usize, by: &Json) {
-    if *place == 0 {
+fn replaced(json: &mut Json, nth: &mut usize, by: &Json) {
+    if *nth == 0 {
         *json = by.clone();
     }
-    *place = place.wrapping_sub(1);
+    *nth = nth.wrapping_sub(1);
     match json {
-        Json::List(items) => items.iter_mut().for_each(|item| replaced(item, place, by)),
-        Json::Object(pairs) => pairs.iter_mut().for_each(|(_, value)| replaced(value, place, by)),
+        Json::List(items) => items.iter_mut().for_each(|item| replaced(item, nth, by)),
+        Json::Object(pairs) => pairs.iter_mut().for_each(|(_, value)| replaced(value, nth, by)),
         _ => {}
     }
 }
 
 proptest! {
     #[test]
-    fn a_hand_in_with_any_value_replaced_gets_a_verdict(place in 0usize..20, by in json()) {
+    fn a_hand_in_with_any_value_replaced_gets_a_verdict(nth in 0usize..20, by in json()) {
         let mut hand_in = Json::parse(&handed_in(TIMED_OUT)).expect("it is JSON");
-        replaced(&mut hand_in, &mut place.clone(), &by);
+        replaced(&mut hand_in, &mut nth.clone(), &by);
         let judgement = judged(&written(&hand_in));
         prop_assert!((0.0..=1.0).contains(&judgement.score));
         prop_assert!(judgement.verdict == HandInVerdict::Solved || !judgement.reason.is_empty());
     }
 
     #[test]
-    fn an_exercise_with_any_value_replaced_is_read_or_refused(place in 0usize..40, by in json()) {
+    fn an_exercise_with_any_value_replaced_is_read_or_refused(nth in 0usize..40, by in json()) {
         let mut exercise = Json::parse(OWN).expect("it is JSON");
-        replaced(&mut exercise, &mut place.clone(), &by);
+        replaced(&mut exercise, &mut nth.clone(), &by);
         if let Err(bad) = Exercise::read(&written(&exercise)) {
             prop_assert!(!bad.place.is_empty() && !bad.message.is_empty());
         }

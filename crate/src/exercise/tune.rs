@@ -353,8 +353,8 @@ mod tests {
         let [here, elsewhere] = [&engine(), "0.0.9-0"].map(|made_with| tuned_with("", made_with, 1));
         assert_eq!((here.verdict, elsewhere.verdict), (HandInVerdict::Unsolved, HandInVerdict::Unsolved));
         assert_eq!(here.reason, "not met: A run sends at most 1 messages.");
-        let told = " But it was made with another version of the engine, 0.0.9-0, but this is ";
-        assert!(elsewhere.reason.starts_with(&(here.reason + told)), "{}", elsewhere.reason);
+        let remark = " But it was made with another version of the engine, 0.0.9-0, but this is ";
+        assert!(elsewhere.reason.starts_with(&(here.reason + remark)), "{}", elsewhere.reason);
         assert_eq!(tuned_with("", "0.0.9-0", 900).reason, "");
     }
 

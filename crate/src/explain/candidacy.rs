@@ -110,7 +110,7 @@ pub(super) fn reasons(case: Case<'_>, node: &Node) -> Vec<Reason> {
     let gone = given_to_others(case, node, &refusals);
     let voters = out.iter().filter_map(|voter| match refusals.get(&voter) {
         Some(&refusal) => {
-            Some(case.describe(refusal)).filter(|told| told.rule != Some(Rule::VoteOncePerTerm))
+            Some(case.describe(refusal)).filter(|description| description.rule != Some(Rule::VoteOncePerTerm))
         }
         None => Some(still_out(case, node, voter, begun.unwrap_or_default())),
     });

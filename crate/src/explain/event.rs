@@ -61,8 +61,8 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
     let Some(record) = case.trace.get(number) else {
         return Answer::of("It has not happened yet.");
     };
-    let told = case.describe(number);
-    let answer = Answer::of(format!("{} ms: {}", record.at, told.text));
+    let description = case.describe(number);
+    let answer = Answer::of(format!("{} ms: {}", record.at, description.text));
     match Cause::of(&record) {
         Some(Cause::Standing(who)) => standing::started(case, who, number),
         Some(Cause::Election) => {
@@ -79,7 +79,7 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
             Answer::of(entry.verdict).because(learnt(case, id, number)).because(entry.reasons)
         }
         Some(Cause::Message) => message::ended(case, number).unwrap_or(answer),
-        Some(Cause::Request(client, id)) => request::place_of(case, client, id)
+        Some(Cause::Request(client, id)) => request::history_index_of(case, client, id)
             .map_or(answer, |position| request::explain(case, client, Some(position))),
         Some(Cause::Host(incident)) => answer.because(
             case.cluster.incidents().get(incident).into_iter().flat_map(|one| host::meaning(case, one)),

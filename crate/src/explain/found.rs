@@ -12,7 +12,7 @@ pub(super) fn found(case: Case<'_>, exchange: &Exchange, by: NodeId) -> Option<R
     let (Op::Get { key }, Some((_, _, Reply::Ok(Some(value))))) = (&*exchange.op, &exchange.answer) else {
         return None;
     };
-    let (log, place) = (case.cluster.replica(by)?.log(), exchange.entry);
+    let (log, read_at) = (case.cluster.replica(by)?.log(), exchange.entry);
     let write = |index: LogIndex| match &log.entry(index)?.payload {
         Payload::Command(command) => {
             let Command { op, mark } = Command::decode(command).ok()?;
@@ -21,14 +21,14 @@ pub(super) fn found(case: Case<'_>, exchange: &Exchange, by: NodeId) -> Option<R
         }
         Payload::Internal(_) => None,
     };
-    let before = (log.base().next().0..place.0).rev().filter_map(|index| write(LogIndex(index)));
+    let before = (log.base().next().0..read_at.0).rev().filter_map(|index| write(LogIndex(index)));
     let before = last_to_take_effect(case, before, log.base()).filter(|(_, made)| made == value);
     let before = before.map(|(write, _)| format!("after {write}, which it read"));
-    let after = (place.next().0..=log.last_index().0).find_map(|index| write(LogIndex(index)));
+    let after = (read_at.next().0..=log.last_index().0).find_map(|index| write(LogIndex(index)));
     let after = after.map(|write| format!("before {write}"));
     let stands: Vec<String> = before.into_iter().chain(after).collect();
-    (place > LogIndex::ZERO && !stands.is_empty())
-        .then(|| Reason::of(format!("It is in the log at index {place}, {}.", stands.join(", and "))))
+    (read_at > LogIndex::ZERO && !stands.is_empty())
+        .then(|| Reason::of(format!("It is in the log at index {read_at}, {}.", stands.join(", and "))))
 }
 
 /// A command that may change the value of the key.

@@ -89,14 +89,15 @@ pub(super) fn ended_by(case: Case<'_>, who: NodeId, end: usize) -> Vec<Reason> {
     let last = Leadership { case, who, begun, next: opened.map_or(end, |opened| opened + 1), winner: by };
     let mut reasons = last.causes();
     reasons.extend(last.out_of_reach(end));
-    let told = case.describe(end);
+    let description = case.describe(end);
     if let Some(by) = by {
         let text = format!("{by} had started that term.{}", relayed(case, who, end, by));
         reasons.push(
-            Reason { text, moments: Vec::new(), ..told }.since(opened.and_then(|opened| case.moment(opened))),
+            Reason { text, moments: Vec::new(), ..description }
+                .since(opened.and_then(|opened| case.moment(opened))),
         );
     } else if reasons.is_empty() {
-        reasons.push(told);
+        reasons.push(description);
     }
     reasons
 }
@@ -154,7 +155,7 @@ impl<'a> Leadership<'a> {
     fn ended(self) -> Option<Reason> {
         let Self { case, who, .. } = self;
         let end = self.end()?;
-        let told = case.describe(end);
+        let description = case.describe(end);
         let opened = self.opened_by_another(end);
         let by = match opened.and_then(|opened| case.subject(opened)) {
             Some(by) => format!(" {by} had started it.{}", relayed(case, who, end, by)),
@@ -164,15 +165,18 @@ impl<'a> Leadership<'a> {
         // A leader that never heard of the next one is still its predecessor.
         let text = match (case.what(end)?, end < self.next) {
             (What::Crashed { .. }, true) => format!("Earlier, {who} was the leader until it crashed."),
-            (_, true) => format!("Earlier, {who} was the leader: {}{by}", told.text),
+            (_, true) => format!("Earlier, {who} was the leader: {}{by}", description.text),
             (What::Node(Event::BecameFollower { .. }), false) => {
-                format!("Earlier, {who} was the leader, and found out only later: {}{by}", told.text)
+                format!("Earlier, {who} was the leader, and found out only later: {}{by}", description.text)
             }
             (_, false) => {
-                format!("Earlier, {who} was the leader, and kept leading after this election: {}", told.text)
+                format!(
+                    "Earlier, {who} was the leader, and kept leading after this election: {}",
+                    description.text
+                )
             }
         };
-        Some(Reason { text, ..told }.since(opened.and_then(|opened| case.moment(opened))))
+        Some(Reason { text, ..description }.since(opened.and_then(|opened| case.moment(opened))))
     }
 
     /// The candidacy whose term made the leader step down, unless it won the next election.
@@ -191,10 +195,10 @@ impl<'a> Leadership<'a> {
     fn handed_over(self, winner: NodeId) -> Option<Reason> {
         let Self { case, who, begun, .. } = self;
         // A transfer target starts its election at once.
-        let told = self.stood(winner)?.checked_sub(1)?;
+        let arrival = self.stood(winner)?.checked_sub(1)?;
         let by_it = event_of(winner, |event| matches!(event, Event::ToldToStand { by, .. } if *by == who));
-        case.trace.get(told).filter(by_it)?;
-        let started = case.transfer_start(told, who, winner);
+        case.trace.get(arrival).filter(by_it)?;
+        let started = case.transfer_start(arrival, who, winner);
         let started = started.filter(|&started| begun < started).and_then(|started| case.moment(started));
         Some(
             Reason::of(format!("Earlier, {who} was the leader, and transferred leadership to {winner}."))
@@ -215,9 +219,10 @@ impl<'a> Leadership<'a> {
             return None;
         }
 
-        let told = case.describe(cut);
-        let text = format!("Earlier, {who} was the leader, but {winner} could not hear it: {}", told.text);
-        Some(Reason { text, ..told })
+        let description = case.describe(cut);
+        let text =
+            format!("Earlier, {who} was the leader, but {winner} could not hear it: {}", description.text);
+        Some(Reason { text, ..description })
     }
 
     /// Whether the leader was paused when the next one stood, and had missed a heartbeat by then.
@@ -263,8 +268,8 @@ impl<'a> Leadership<'a> {
         };
 
         let silent = case.configuration_at(who, end).0.all_voters().without(answered);
-        let kept = silent.iter().filter_map(|id| fault(who, id).or_else(|| fault(id, who)));
-        kept.map(|number| case.describe(number)).collect()
+        let faults = silent.iter().filter_map(|id| fault(who, id).or_else(|| fault(id, who)));
+        faults.map(|number| case.describe(number)).collect()
     }
 
     /// Whether the leader was silent while it waited for its disk, so that others stood for election.
@@ -288,8 +293,11 @@ impl<'a> Leadership<'a> {
                 && rivals.contains(&record.subject)
                 && waited(record.at).is_some()
         })?;
-        let told = case.describe(waited(case.at(stood))?);
-        Some(Reason { text: format!("Earlier, {who} was the leader, but was silent: {}", told.text), ..told })
+        let description = case.describe(waited(case.at(stood))?);
+        Some(Reason {
+            text: format!("Earlier, {who} was the leader, but was silent: {}", description.text),
+            ..description
+        })
     }
 
     /// The disk waits that kept others from answering a leader that stepped down for lack of a quorum
@@ -313,10 +321,13 @@ impl<'a> Leadership<'a> {
         });
         waits
             .map(|(id, wait)| {
-                let told = case.describe(wait);
+                let description = case.describe(wait);
                 Reason {
-                    text: format!("Earlier, {who} was the leader, but {id} did not answer it: {}", told.text),
-                    ..told
+                    text: format!(
+                        "Earlier, {who} was the leader, but {id} did not answer it: {}",
+                        description.text
+                    ),
+                    ..description
                 }
             })
             .collect()

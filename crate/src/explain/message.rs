@@ -68,8 +68,8 @@ fn on_its_way(case: Case<'_>, envelope: &Envelope) -> Answer {
 pub(super) fn ended(case: Case<'_>, number: usize) -> Option<Answer> {
     let record = case.trace.get(number)?;
     let What::Ended { to, how, .. } = record.what else { return None };
-    let told = case.describe(number);
-    let answer = Answer::of(format!("{} ms: {}", record.at, told.text));
+    let description = case.describe(number);
+    let answer = Answer::of(format!("{} ms: {}", record.at, description.text));
     let ends = match (record.subject, to) {
         (Some(Address::Replica(from)), Address::Replica(to)) => Some((from, to)),
         _ => None,

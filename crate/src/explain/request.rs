@@ -33,13 +33,13 @@ pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -
 }
 
 /// The history index of the operation behind a request. The client may have retried elsewhere since.
-pub(super) fn place_of(case: Case<'_>, client: ClientId, mut id: RequestId) -> Option<usize> {
+pub(super) fn history_index_of(case: Case<'_>, client: ClientId, mut id: RequestId) -> Option<usize> {
     let who = Some(Address::Client(client));
     let history = case.cluster.clients().history();
     for _ in 0..MAX_STEPS {
         let is_last = |exchange: &Exchange| exchange.last_request().is_some_and(|(last, _)| last == id);
-        if let Some(place) = (0..history.len()).rev().find(|&place| history.get(place).is_some_and(is_last)) {
-            return Some(place);
+        if let Some(index) = (0..history.len()).rev().find(|&index| history.get(index).is_some_and(is_last)) {
+            return Some(index);
         }
         // A retry is recorded right after its cause.
         id = (0..case.trace.len()).rev().find_map(|number| match case.trace.get(number)? {
@@ -256,15 +256,15 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
 /// The operation that opens a client's session.
 fn opening(case: Case<'_>, client: ClientId) -> Vec<Reason> {
     let history = case.cluster.clients().history();
-    let opens = |place: &usize| {
-        history.get(*place).is_some_and(|exchange| {
+    let opens = |index: &usize| {
+        history.get(*index).is_some_and(|exchange| {
             exchange.client == client
                 && exchange.answer.is_none()
                 && matches!(*exchange.op, Op::OpenSession { .. })
         })
     };
-    let Some(place) = (0..history.len()).rev().find(opens) else { return Vec::new() };
-    let Answer { verdict, reasons } = explain(case, client, Some(place));
+    let Some(index) = (0..history.len()).rev().find(opens) else { return Vec::new() };
+    let Answer { verdict, reasons } = explain(case, client, Some(index));
     std::iter::once(Reason::of(verdict).by(Rule::ApplyOnce)).chain(reasons).collect()
 }
 
@@ -370,15 +370,15 @@ fn lost(case: Case<'_>, exchange: &Exchange, to: NodeId, asked: usize) -> Option
         return None;
     }
 
-    let told = case.describe(end);
+    let description = case.describe(end);
     let text = match record.what {
-        What::Crashed { .. } => format!("{} It lost its pending requests.", told.text),
+        What::Crashed { .. } => format!("{} It lost its pending requests.", description.text),
         What::Node(_) => {
-            format!("{} It cannot tell which pending requests the snapshot includes.", told.text)
+            format!("{} It cannot tell which pending requests the snapshot includes.", description.text)
         }
-        _ => told.text.clone(),
+        _ => description.text.clone(),
     };
-    Some(Reason { text, ..told })
+    Some(Reason { text, ..description })
 }
 
 fn asks_again(case: Case<'_>, exchange: &Exchange, id: RequestId) -> Reason {

@@ -19,7 +19,7 @@ pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
 /// What made a replica start an election.
 enum Cause {
     /// A TimeoutNow from its leader.
-    Told { by: NodeId },
+    TimeoutNow { by: NodeId },
     /// The user.
     Hand,
     /// A majority of pre-votes. `asked` is the record of its request.
@@ -30,13 +30,13 @@ enum Cause {
 
 /// Explains a record of a replica that starts an election, asks for pre-votes, or has heard no leader in time.
 pub(super) fn started(case: Case<'_>, id: NodeId, number: usize) -> Answer {
-    let (at, told) = (case.at(number), case.describe(number));
-    let what = told.text.trim_end_matches('.');
+    let (at, description) = (case.at(number), case.describe(number));
+    let what = description.text.trim_end_matches('.');
     let Some((cause, by)) = cause(case, id, number) else {
         return Answer::of(format!("{at} ms: {what}."));
     };
     let why = match cause {
-        Cause::Told { by } => format!("{by} told it to"),
+        Cause::TimeoutNow { by } => format!("{by} told it to"),
         Cause::Hand => "its election timer was forced to expire".into(),
         Cause::PreVotes { .. } => "a majority would vote for it".into(),
         Cause::Timer { since } => {
@@ -60,7 +60,7 @@ fn cause(case: Case<'_>, id: NodeId, number: usize) -> Option<(Cause, usize)> {
     // The cause is the record right before.
     let before = number.checked_sub(1)?;
     match of(before).map(|record| record.what) {
-        Some(What::Node(Event::ToldToStand { by, .. })) => return Some((Cause::Told { by }, before)),
+        Some(What::Node(Event::ToldToStand { by, .. })) => return Some((Cause::TimeoutNow { by }, before)),
         Some(What::TimedOut) => return Some((Cause::Hand, before)),
         Some(What::Node(Event::HeardNoLeader { since })) => {
             // If its disk blocked the replica, the timer only fired later.
@@ -91,7 +91,7 @@ fn was_refused(case: Case<'_>, id: NodeId, timeout: usize) -> bool {
 
 fn reasons(case: Case<'_>, id: NodeId, cause: &Cause, by: usize) -> Vec<Reason> {
     match *cause {
-        Cause::Told { by: leader } => {
+        Cause::TimeoutNow { by: leader } => {
             let started = case.transfer_start(by, leader, id);
             vec![
                 Reason::of(format!(
@@ -244,10 +244,10 @@ fn of_leader(
     let until = ended.unwrap_or(end);
     let mut reasons = Vec::new();
     if let Some(ended) = ended {
-        let told = case.describe(ended);
+        let description = case.describe(ended);
         reasons.push(Reason {
-            text: format!("{leader} was the leader until {} ms: {}", case.at(ended), told.text),
-            ..told
+            text: format!("{leader} was the leader until {} ms: {}", case.at(ended), description.text),
+            ..description
         });
     }
     // Messages sent before the leadership ended may have been lost too.
@@ -282,7 +282,7 @@ fn lost(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usiz
             _ => None,
         })
         .collect();
-    let told = |wanted: Outcome, how: &str| {
+    let describe_outcome = |wanted: Outcome, how: &str| {
         let mut such = ended.iter().filter(|(_, how)| *how == wanted);
         let count = such.clone().count();
         let (last, _) = such.next()?;
@@ -295,9 +295,9 @@ fn lost(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: usiz
         )
     };
     [
-        told(Outcome::Cut, "stopped by a cut link"),
-        told(Outcome::Lost, "lost"),
-        told(Outcome::Dropped, "dropped manually"),
+        describe_outcome(Outcome::Cut, "stopped by a cut link"),
+        describe_outcome(Outcome::Lost, "lost"),
+        describe_outcome(Outcome::Dropped, "dropped manually"),
     ]
     .into_iter()
     .flatten()
@@ -311,10 +311,10 @@ fn rejected(case: Case<'_>, (leader, id): (NodeId, NodeId), since: Micros, end: 
         | Event::TooLate { from, why: Lateness::OldRequest { .. } } => from == leader,
         _ => false,
     });
-    let told = case.describe(case.last_before(end, |record| record.at >= since && rejects(record))?);
+    let description = case.describe(case.last_before(end, |record| record.at >= since && rejects(record))?);
     Some(Reason {
-        text: format!("A message from an earlier term does not reset the timer: {}", told.text),
-        ..told
+        text: format!("A message from an earlier term does not reset the timer: {}", description.text),
+        ..description
     })
 }
 
@@ -332,8 +332,11 @@ fn waited(case: Case<'_>, leader: NodeId, since: Micros, until: usize) -> Option
     let waits = in_time.map(|(number, _)| number).chain(before);
     let waits = waits.filter_map(|number| Some((overlap(&case.trace.get(number)?)?, number)));
     let (_, longest) = waits.filter(|&(length, _)| length > heartbeat.0).max()?;
-    let told = case.describe(longest);
-    Some(Reason { text: format!("{leader} was the leader, but was silent: {}", told.text), ..told })
+    let description = case.describe(longest);
+    Some(Reason {
+        text: format!("{leader} was the leader, but was silent: {}", description.text),
+        ..description
+    })
 }
 
 /// The reason that a leader sends nothing to a replica outside its configuration (dissertation §4.2.3).
@@ -359,10 +362,10 @@ fn late(case: Case<'_>, (leader, begun): (NodeId, usize), id: NodeId, since: Mic
             && matches!(record.what, What::Handled { to, kind, how: Handled::Delayed } if to == id.into() && OF_A_LEADER.contains(&kind))
     });
     if let Some(delayed) = delayed {
-        let told = case.describe(delayed);
+        let description = case.describe(delayed);
         return Reason {
-            text: format!("{leader} was the leader, but its message was late: {}", told.text),
-            ..told
+            text: format!("{leader} was the leader, but its message was late: {}", description.text),
+            ..description
         };
     }
     let won = case.at(begun);

@@ -106,8 +106,8 @@ fn was_sent(case: Case<'_>, to: NodeId, start: Micros, wanted: impl Fn(&MessageS
 pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer {
     let Some(record) = case.trace.get(decision) else { return Answer::of(String::new()) };
     let What::Node(event) = record.what else { return Answer::of(String::new()) };
-    let told = case.describe(decision);
-    let answer = Answer::of(format!("{} ms: {}", record.at, told.text));
+    let description = case.describe(decision);
+    let answer = Answer::of(format!("{} ms: {}", record.at, description.text));
     match event {
         Event::VoteGranted { to, .. } if to == voter => {
             answer.because([Reason::of("A candidate votes for itself, so it cannot vote for anyone else in that term.")

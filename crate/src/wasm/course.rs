@@ -41,14 +41,17 @@ impl ProgramVerdict {
     fn of(course: &CourseAdapter, observer: &Observer, has_exited: bool) -> Self {
         let graded = course.graded(observer, has_exited);
         let first = |title| {
-            observer.findings().map(|finding| finding.report(&observer.names)).find(|told| told.name == title)
+            observer
+                .findings()
+                .map(|finding| finding.report(&observer.names))
+                .find(|found| found.name == title)
         };
         let (fault, error) =
             (graded.finding.map(|finding| finding.report(&observer.names)), first(Title::Error));
         let is_ours = error.as_ref().and_then(|error| error.cause).is_some_and(Cause::is_ours);
         Self {
             report: GradeReport::new(&graded.report)
-                .with_violation(first(Title::TwoLeaders).map(|told| told.text)),
+                .with_violation(first(Title::TwoLeaders).map(|found| found.text)),
             is_tried: graded.report.passed() || !is_ours,
             later_error: error.filter(|error| Some(error) != fault.as_ref()),
             dropped_request: course.first_dropped_request().map(|finding| finding.report(&observer.names)),

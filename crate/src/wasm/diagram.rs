@@ -95,7 +95,7 @@ impl Simulation {
             bands: numbers_of(&window.bands, band),
             operations: OperationsView {
                 places: numbers_of(&window.operations, operation),
-                texts: window.operations.iter().map(|told| told.text.clone()).collect(),
+                texts: window.operations.iter().map(|listed| listed.text.clone()).collect(),
             },
         })
     }
@@ -144,6 +144,6 @@ fn band(band: &Band) -> Vec<f64> {
     ends.into_iter().chain(band.cuts.iter().map(|&row| f64::from(row))).collect()
 }
 
-fn operation(told: &Operation) -> [f64; 2] {
-    [f64::from(told.place), time(told.asked)]
+fn operation(listed: &Operation) -> [f64; 2] {
+    [f64::from(listed.place), time(listed.asked)]
 }

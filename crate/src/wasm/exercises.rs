@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 use crate::exercise::page::{
     self, AttemptProgress, Attempted, Draft, ExerciseSummary, ForWhom, OpenExercise, Salted, ToJudge,
 };
-use crate::exercise::{Judgement, Kept, Refusal};
+use crate::exercise::{AttemptCache, Judgement, Refusal};
 use crate::predicate::SuggestionsView;
 use crate::puzzle::GeneratedPuzzle;
 
@@ -46,7 +46,7 @@ export type Done =
 
 thread_local! {
     /// The attempt that was asked about last: the next question mostly continues it.
-    static KEPT: RefCell<Option<Kept>> = const { RefCell::new(None) };
+    static CACHE: RefCell<Option<AttemptCache>> = const { RefCell::new(None) };
 }
 
 /// The bundled exercises.
@@ -80,7 +80,7 @@ pub fn attempt_progress(
     attempted: &Ts<Attempted>,
 ) -> Result<Ts<AttemptProgress>, JsValue> {
     let (whom, attempted) = (object(whom, page::ROOT)?, object(attempted, page::ROOT)?);
-    shown(&KEPT.with_borrow_mut(|kept| page::progress(whom, &attempted, kept)).map_err(refusal)?)
+    shown(&CACHE.with_borrow_mut(|cache| page::progress(whom, &attempted, cache)).map_err(refusal)?)
 }
 
 /// Why the exercise does not allow these actions; nothing if it does.

@@ -56,12 +56,12 @@ impl Handover {
         if envelope.id <= self.written {
             return;
         }
-        let place = slot.0 as usize;
-        if place >= self.flights.len() {
-            self.flights.resize(place + 1, [0.0; packed::FLIGHT]);
+        let index = slot.0 as usize;
+        if index >= self.flights.len() {
+            self.flights.resize(index + 1, [0.0; packed::FLIGHT]);
             self.header[header::FLIGHTS] = f64::from(self.flights.as_ptr() as u32);
         }
-        self.flights[place] = packed::flight(slot, envelope);
+        self.flights[index] = packed::flight(slot, envelope);
     }
 
     /// Call this when the cluster has gone to another moment: the queue restores the flight records by itself.

@@ -70,7 +70,7 @@ impl Simulation {
     #[must_use]
     pub fn describe_match(&self) -> String {
         match self.sought.as_deref() {
-            Some(Sought::Predicate(_, Some(told))) => told.clone(),
+            Some(Sought::Predicate(_, Some(description))) => description.clone(),
             _ => String::new(),
         }
     }
@@ -100,10 +100,10 @@ impl Simulation {
         let records: Vec<Record> = self.trace.iter_from(0).collect();
         let sight = self.sight(&records);
         let becomes = match &mut *sought {
-            Sought::Predicate(predicate, told) => {
+            Sought::Predicate(predicate, description) => {
                 let becomes = predicate.becomes(&sight);
                 if becomes {
-                    *told = predicate.describe(&sight);
+                    *description = predicate.describe(&sight);
                 }
                 becomes
             }

@@ -210,12 +210,12 @@ impl Simulation {
     pub fn save(&mut self) -> usize {
         self.handover.room.keep_ahead();
         self.moment.cluster.share_logs();
-        let kept = Some((self.moment.clone(), self.trace.clone()));
+        let saved = Some((self.moment.clone(), self.trace.clone()));
         let gap = self.checkpoints.iter().position(Option::is_none);
         let number = gap.unwrap_or(self.checkpoints.len());
         match self.checkpoints.get_mut(number) {
-            Some(gap) => *gap = kept,
-            None => self.checkpoints.push(kept),
+            Some(gap) => *gap = saved,
+            None => self.checkpoints.push(saved),
         }
         number
     }
@@ -226,8 +226,8 @@ impl Simulation {
     /// # Errors
     /// A `BadInput` if there is no such checkpoint.
     pub fn restore(&mut self, checkpoint: usize) -> Result<(), JsValue> {
-        let kept = self.checkpoints.get(checkpoint).and_then(Option::as_ref);
-        let (moment, trace) = kept.ok_or_else(|| bad("checkpoint", "it is not kept".into()))?;
+        let saved = self.checkpoints.get(checkpoint).and_then(Option::as_ref);
+        let (moment, trace) = saved.ok_or_else(|| bad("checkpoint", "it is not kept".into()))?;
         (self.moment, self.trace) = (moment.clone(), trace.clone());
         self.moment.script.forget_added();
         self.handover.go_to(self.moment.cluster.post());
@@ -253,8 +253,8 @@ impl Simulation {
 
     /// Deletes a checkpoint.
     pub fn forget(&mut self, checkpoint: usize) {
-        if let Some(kept) = self.checkpoints.get_mut(checkpoint) {
-            *kept = None;
+        if let Some(saved) = self.checkpoints.get_mut(checkpoint) {
+            *saved = None;
         }
     }
 

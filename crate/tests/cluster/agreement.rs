@@ -90,16 +90,16 @@ fn an_isolated_leader_drops_its_uncommitted_entries_when_it_rejoins() {
     let lost = ["x", "y", "z"].map(|key| trial.asks_of(Target::Replica(first), put(key, "lost")));
 
     let second = trial.elects_other_than(&[first]);
-    let kept = trial.asks_of(Target::Replica(second), put("b", "agreed"));
+    let agreed = trial.asks_of(Target::Replica(second), put("b", "agreed"));
     trial.runs(500);
-    assert_eq!(trial.answer(kept), Some(Reply::Ok(None)), "two of three go on without {first}");
+    assert_eq!(trial.answer(agreed), Some(Reply::Ok(None)), "two of three go on without {first}");
 
     // The second leader is cut off too, and the first is back among the others.
     trial.heals().cuts_off(&[second]);
     let third = trial.elects_other_than(&[second]);
-    let kept = trial.asks_of(Target::Replica(third), put("c", "agreed"));
+    let agreed = trial.asks_of(Target::Replica(third), put("c", "agreed"));
     trial.runs(500);
-    assert_eq!(trial.answer(kept), Some(Reply::Ok(None)), "two of three go on without {second}");
+    assert_eq!(trial.answer(agreed), Some(Reply::Ok(None)), "two of three go on without {second}");
     trial.heals();
     trial.elects();
     trial.puts("d", "agreed");
@@ -122,8 +122,8 @@ fn identical_logs_share_memory() {
     trial.assert_agreement();
     let replicas = trial.cluster().replicas().iter();
     let logs = replicas.flat_map(|replica| [replica.log(), replica.disk().durable().1]);
-    let places: Vec<_> = logs.map(|log| log.entry(LogIndex(100)).map(std::ptr::from_ref)).collect();
-    assert!(places[0].is_some() && places.iter().all(|index| *index == places[0]), "{places:?}");
+    let pointers: Vec<_> = logs.map(|log| log.entry(LogIndex(100)).map(std::ptr::from_ref)).collect();
+    assert!(pointers[0].is_some() && pointers.iter().all(|index| *index == pointers[0]), "{pointers:?}");
 }
 
 /// Appends this many commands to a leader's log, whether it can commit them or not.

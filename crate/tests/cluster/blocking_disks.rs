@@ -85,8 +85,8 @@ fn a_leader_asked_faster_than_its_disk_writes_stays_leader_and_commits_everythin
             trial.runs(2);
         }
         trial.runs(200);
-        let kept = (trial.leader(), trial.node(leader).term());
-        assert_eq!(kept, (Some(leader), term), "seed {seed}: 500 requests a second, and 50 writes");
+        let leadership = (trial.leader(), trial.node(leader).term());
+        assert_eq!(leadership, (Some(leader), term), "seed {seed}: 500 requests a second, and 50 writes");
         let open = requests.iter().filter(|&&request| trial.answer(request).is_none()).count();
         assert_eq!(open, 0, "seed {seed}: all are answered");
         trial.assert_agreement();

@@ -101,10 +101,10 @@ fn compare_and_set(expect: &str, value: &str) -> Op {
 fn compare_and_set_needs_the_expected_value_and_reports_failure() {
     let mut trial = Trial::of(3);
     trial.elects();
-    assert_eq!(trial.is_told(compare_and_set("", "1")), Reply::Ok(None), "no value reads as empty");
-    assert_eq!(trial.is_told(compare_and_set("0", "2")), Reply::Fail);
+    assert_eq!(trial.reply_to(compare_and_set("", "1")), Reply::Ok(None), "no value reads as empty");
+    assert_eq!(trial.reply_to(compare_and_set("0", "2")), Reply::Fail);
     assert_eq!(trial.gets("x"), "1");
-    assert_eq!(trial.is_told(compare_and_set("1", "2")), Reply::Ok(None));
+    assert_eq!(trial.reply_to(compare_and_set("1", "2")), Reply::Ok(None));
     assert_eq!(trial.gets("x"), "2");
 }
 
@@ -114,7 +114,7 @@ fn a_deleted_or_unknown_key_reads_as_empty() {
     trial.elects();
     assert_eq!(trial.gets("x"), "");
     trial.puts("x", "1");
-    assert_eq!(trial.is_told(Op::Delete { key: "x".into() }), Reply::Ok(None));
+    assert_eq!(trial.reply_to(Op::Delete { key: "x".into() }), Reply::Ok(None));
     assert_eq!(trial.gets("x"), "");
 }
 

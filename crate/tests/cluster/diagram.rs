@@ -39,12 +39,12 @@ impl Watcher for Beside {
         let now = cluster.now();
         let in_flight: BTreeSet<MessageId> = cluster.post().in_flight().map(|envelope| envelope.id).collect();
         for id in self.in_flight.difference(&in_flight) {
-            let told = records.iter().find_map(|record| match record.what {
+            let recorded = records.iter().find_map(|record| match record.what {
                 What::Ended { how, .. } if record.message == Some(*id) => Some(how),
                 _ => None,
             });
             let seen = self.messages.get_mut(id).expect("it was sent");
-            seen.end = Some((now, told.unwrap_or(Outcome::Delivered)));
+            seen.end = Some((now, recorded.unwrap_or(Outcome::Delivered)));
         }
         self.in_flight = in_flight;
         for (_, envelope) in cluster.post().fresh() {
@@ -203,12 +203,12 @@ fn a_cut_lasts_until_it_is_healed() {
         { "at_ms": 300, "do": "cut", "links": [["S2", "S3"]] } ] }"#;
     let run = run(text, 1);
     let bands = window(&run, 0, 500_000, 0, u64::MAX).bands;
-    let told: Vec<_> = bands.iter().map(|band| (band.from.0, band.to, band.cuts.as_slice())).collect();
+    let spans: Vec<_> = bands.iter().map(|band| (band.from.0, band.to, band.cuts.as_slice())).collect();
     let (alone, one_way): (&[u32], &[u32]) = (&[0b110, 0b001, 0b001], &[0, 0b100, 0b010]);
-    assert_eq!(told[0], (100_000, Micros(200_000), alone));
-    assert_eq!(told[1].0, 300_000);
-    assert_eq!(told[1].1, Micros::NEVER);
-    assert!(told[1].2 == one_way || told[1].2 == [0, 0b100, 0], "{told:?}");
+    assert_eq!(spans[0], (100_000, Micros(200_000), alone));
+    assert_eq!(spans[1].0, 300_000);
+    assert_eq!(spans[1].1, Micros::NEVER);
+    assert!(spans[1].2 == one_way || spans[1].2 == [0, 0b100, 0], "{spans:?}");
     assert_eq!(window(&run, 0, 99_999, 0, 100).bands, []);
     assert_eq!(window(&run, 150_000, 160_000, 0, 100).bands.len(), 1);
 }
@@ -221,8 +221,8 @@ fn a_short_cut_does_not_get_the_duration_of_the_previous_one() {
         { "at_ms": 9501, "do": "heal" } ] }"#;
     let run = run(text, 1);
     let bands = window(&run, 0, 10_000_000, 0, 100).bands;
-    let told: Vec<_> = bands.iter().map(|band| (band.from.0, band.to.0, band.cuts[0])).collect();
-    assert_eq!(told, [(500_000, 9_500_000, 0b010), (9_500_000, 9_501_000, 0b110)]);
+    let spans: Vec<_> = bands.iter().map(|band| (band.from.0, band.to.0, band.cuts[0])).collect();
+    assert_eq!(spans, [(500_000, 9_500_000, 0b010), (9_500_000, 9_501_000, 0b110)]);
 }
 
 #[test]
@@ -235,7 +235,8 @@ fn requests_and_answers_name_their_operation_even_on_retry() {
         { "at_ms": 400, "do": "request", "client": "C2", "to": "S2", "op": "get", "key": "y" } ] }"#;
     let run = run(text, 1);
     let shown = window(&run, 0, 1_500_000, usize::MAX, 100);
-    let texts: Vec<_> = shown.operations.iter().map(|told| (told.place, told.text.as_str())).collect();
+    let texts: Vec<_> =
+        shown.operations.iter().map(|operation| (operation.place, operation.text.as_str())).collect();
     assert_eq!(texts, [(1, "put x=3"), (2, "get y")]);
     assert_eq!(shown.operations[0].asked, Micros(210_000));
     let clients = shown.arrows.iter().filter(|arrow| arrow.is_of_client());

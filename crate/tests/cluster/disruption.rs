@@ -74,16 +74,16 @@ fn a_leader_that_is_cut_off_steps_down_with_check_quorum_while_the_majority_elec
             trial.runs(200).cuts_off(&[old, with_it]);
             // Two election timeouts, because the current one already has answers.
             trial.runs(300);
-            let told = format!("PreVote {pre_vote}, CheckQuorum {check_quorum}");
+            let context = format!("PreVote {pre_vote}, CheckQuorum {check_quorum}");
             let leads = trial.node(old).role() == Role::Leader;
-            assert_eq!(leads, !check_quorum, "{told}");
+            assert_eq!(leads, !check_quorum, "{context}");
             let new = trial.elects_other_than(&[old, with_it]);
-            assert!(trial.node(new).term() > term, "{told}");
+            assert!(trial.node(new).term() > term, "{context}");
             trial.heals().runs(1_000);
             let leader = trial.leader();
-            assert!(leader.is_some(), "{told}");
+            assert!(leader.is_some(), "{context}");
             if pre_vote {
-                assert_eq!(leader, Some(new), "{told}: those who come back disturb no one");
+                assert_eq!(leader, Some(new), "{context}: those who come back disturb no one");
             }
         }
     }

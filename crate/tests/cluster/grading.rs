@@ -58,18 +58,18 @@ fn with_the_course_profile_our_replica_passes_and_earns_every_reachable_tier() {
         let test = test(name);
         for seed in 1..=5 {
             let report = grade(&test, Some(seed), &profile);
-            let told = format!("{name}, seed {seed}: {:?}", report.verdict);
-            assert!(report.passed(), "{told}");
+            let context = format!("{name}, seed {seed}: {:?}", report.verdict);
+            assert!(report.passed(), "{context}");
             for (figure, least) in report.verdict.figures.iter().zip(least) {
-                assert!(figure.tier >= Some(least), "{}: {told}", figure.name);
+                assert!(figure.tier >= Some(least), "{}: {context}", figure.name);
             }
             let opinion = report.opinion;
             assert_eq!(
                 (opinion.linearizable, opinion.violation),
                 (HistoryVerdict::Linearizable, None),
-                "{told}"
+                "{context}"
             );
-            assert_eq!((opinion.storm, report.failed_at), (None, None), "{told}");
+            assert_eq!((opinion.storm, report.failed_at), (None, None), "{context}");
         }
     }
 }

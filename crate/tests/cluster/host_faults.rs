@@ -142,8 +142,8 @@ fn a_crash_ends_a_pause_and_loses_what_has_waited() {
 
 #[test]
 fn a_paused_replica_does_nothing_that_it_is_told_until_it_resumes() {
-    let told = "400 pause S2\n410 time_out S2\n420 compact S2\n430 transfer S3 \"ask\": \"S2\"";
-    let run = ran("", told, 1_000);
+    let script = "400 pause S2\n410 time_out S2\n420 compact S2\n430 transfer S3 \"ask\": \"S2\"";
+    let run = ran("", script, 1_000);
     run.holds("S2.term = 1 and S2.role = follower and S2.snapshotIndex = 0");
     let of_s2 = |record: &Record| record.subject == Some(S2.into()) && record.at > Micros::from_millis(410);
     assert_eq!(run.0.watcher.trace.iter_from(0).filter(of_s2).count(), 0);

@@ -363,27 +363,27 @@ fn a_replica_that_is_added_to_a_compacted_cluster_catches_up_by_a_snapshot_and_v
 
 /// Keeps what happened.
 #[derive(Default)]
-struct Told(Vec<What>);
+struct Recorder(Vec<What>);
 
-impl Watcher for Told {
+impl Watcher for Recorder {
     fn see(&mut self, _: &Cluster, records: &[Record]) {
         self.0.extend(records.iter().map(|record| record.what));
     }
 }
 
 /// S1 leads five replicas, is cut off at 400 ms, and S4 leads from 460 ms on. Then this happens.
-fn with_an_old_leader(actions: &str, millis: u64) -> Run<Told> {
+fn with_an_old_leader(actions: &str, millis: u64) -> Run<Recorder> {
     let file = format!(
         r#"{{ "replicas": 5, "clients": 1, "network": {{ "latency_ms": [10, 10] }}, "actions": [
             {{ "at_ms": 20, "do": "time_out", "replica": "S1" }}, {{ "at_ms": 400, "do": "isolate", "replica": "S1" }},
             {{ "at_ms": 420, "do": "time_out", "replica": "S4" }}, {actions}] }}"#
     );
-    let mut run = Run::new(&Scenario::read(&file).expect("it reads"), Told::default());
+    let mut run = Run::new(&Scenario::read(&file).expect("it reads"), Recorder::default());
     run.run_until(Micros::from_millis(millis));
     run
 }
 
-fn voters(run: &Run<Told>, number: u8) -> NodeSet {
+fn voters(run: &Run<Recorder>, number: u8) -> NodeSet {
     let node = run.cluster().replica(s(number)).and_then(Replica::node).expect("it is up");
     node.configuration().voters
 }
@@ -403,14 +403,15 @@ fn an_old_leader_starts_a_change_and_loses_it_when_it_hears_of_the_new_leader() 
 
 #[test]
 fn a_replica_that_is_asked_and_does_not_lead_says_so() {
-    let told = |actions: &str| with_an_old_leader(actions, 1_000).watcher.0;
-    let change = told(r#"{ "at_ms": 900, "do": "add", "replica": "S2", "as": "learner", "ask": "S3" }"#);
+    let records_after = |actions: &str| with_an_old_leader(actions, 1_000).watcher.0;
+    let change =
+        records_after(r#"{ "at_ms": 900, "do": "add", "replica": "S2", "as": "learner", "ask": "S3" }"#);
     let refused = Event::ChangeRefused { why: ChangeRefusal::NotLeader };
     assert!(change.contains(&What::Node(refused)));
-    let transfer = told(r#"{ "at_ms": 900, "do": "transfer", "replica": "S2", "ask": "S3" }"#);
+    let transfer = records_after(r#"{ "at_ms": 900, "do": "transfer", "replica": "S2", "ask": "S3" }"#);
     let refused = Event::TransferRefused { to: s(2), why: TransferRefusal::NotLeader };
     assert!(transfer.contains(&What::Node(refused)));
-    let down = told(
+    let down = records_after(
         r#"{ "at_ms": 800, "do": "crash", "replica": "S3" }, { "at_ms": 900, "do": "remove", "replica": "S2", "ask": "S3" }"#,
     );
     assert!(down.contains(&What::AskedWhileDown));

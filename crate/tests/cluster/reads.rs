@@ -154,7 +154,7 @@ fn with_leases_the_leadership_is_handed_over_within_a_few_messages() {
 fn a_read_never_misses_a_delete() {
     for way in ReadWay::ALL {
         let (mut trial, _) = settled(way);
-        assert_eq!(trial.is_told(Op::Delete { key: "x".into() }), Reply::Ok(None));
+        assert_eq!(trial.reply_to(Op::Delete { key: "x".into() }), Reply::Ok(None));
         assert_eq!(trial.gets("x"), "", "{way:?}");
     }
 }

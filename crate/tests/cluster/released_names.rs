@@ -47,5 +47,6 @@ fn old_names_of_outputs_and_verdicts_work() {
     assert!(letters.is_empty());
     let _: fn(course::Report) -> course::Verdict = |report| report.verdict;
     assert_eq!(exercise::Verdict::Solved, exercise::HandInVerdict::Solved);
+    assert!(exercise::answer("", &mut None::<exercise::Kept>).is_err());
     assert_eq!(linearizability::Verdict::Unknown.name(), "unknown");
 }

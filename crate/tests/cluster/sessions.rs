@@ -91,7 +91,7 @@ fn a_command_of_a_session_that_expired_is_answered_so_and_the_client_opens_anoth
         Some(Reply::Ok(None)),
         "the second client's session has pushed the first out"
     );
-    assert_eq!(trial.is_told(put("x", "2")), Reply::SessionExpired);
+    assert_eq!(trial.reply_to(put("x", "2")), Reply::SessionExpired);
     assert_eq!(trial.gets("x"), "1", "it was not carried out, and a new session is open");
     trial.puts("x", "3");
 }
@@ -198,5 +198,5 @@ fn gets_of_a_session_find_what_its_puts_wrote() {
     let mut trial = Trial::new(&retrying(true));
     trial.elects();
     trial.puts("x", "1");
-    assert_eq!(trial.is_told(get("x")), Reply::Ok(Some("1".into())));
+    assert_eq!(trial.reply_to(get("x")), Reply::Ok(Some("1".into())));
 }

@@ -379,12 +379,12 @@ fn a_disk_reset_to_the_default_write_time_follows_later_changes() {
 
 /// Counts snapshot events.
 #[derive(Default)]
-struct Told {
+struct SnapshotCounts {
     sent: usize,
     installed: usize,
 }
 
-impl Watcher for Told {
+impl Watcher for SnapshotCounts {
     fn see(&mut self, _: &Cluster, records: &[Record]) {
         for record in records {
             self.sent += usize::from(matches!(record.what, What::Node(Event::SnapshotSent { .. })));
@@ -397,7 +397,7 @@ impl Watcher for Told {
 fn followers_that_keep_up_are_sent_no_snapshots() {
     let mut scenario = compacting(5);
     scenario.script = vec![load(100.0)];
-    let mut run = Run::new(&scenario, Told::default());
+    let mut run = Run::new(&scenario, SnapshotCounts::default());
     run.run_until(Micros::from_millis(10_000));
     assert!(run.cluster().replicas().iter().all(|replica| base(replica) > LogIndex(500)));
     assert_eq!((run.watcher.sent, run.watcher.installed), (0, 0));

@@ -99,9 +99,9 @@ fn a_transfer_fails_if_the_leader_has_no_majority() {
 
 /// Collects refused transfers.
 #[derive(Default)]
-struct Told(Vec<(NodeId, TransferRefusal)>);
+struct Refusals(Vec<(NodeId, TransferRefusal)>);
 
-impl Watcher for Told {
+impl Watcher for Refusals {
     fn see(&mut self, _: &Cluster, records: &[Record]) {
         for record in records {
             if let What::Node(Event::TransferRefused { to, why }) = record.what {
@@ -116,7 +116,7 @@ fn a_transfer_to_the_leader_itself_and_one_without_a_leader_are_refused() {
     let script = [(0, Action::Transfer(s(2))), (60, Action::TimeOut(s(1))), (1_000, Action::Transfer(s(1)))];
     let timed = script.map(|(millis, action)| Timed { at: Micros::from_millis(millis), action });
     let scenario = Scenario { script: timed.into(), ..Scenario::default() };
-    let mut run = Run::new(&scenario, Told::default());
+    let mut run = Run::new(&scenario, Refusals::default());
     run.run_until(Micros::from_millis(2_000));
     let expected = [(s(2), TransferRefusal::NotLeader), (s(1), TransferRefusal::ToItself)];
     assert_eq!(run.watcher.0, expected);

@@ -111,27 +111,27 @@ impl Trial {
     }
 
     fn request(&mut self, client: ClientId, to: Target, op: Op) -> Request {
-        let place = Request(self.cluster().clients().history().len());
+        let request = Request(self.cluster().clients().history().len());
         self.does(Action::Request { client, to, op, way: None });
-        place
+        request
     }
 
     /// The first client asks the leader, and must be answered within two seconds.
-    pub(crate) fn is_told(&mut self, op: Op) -> Reply {
-        let told = format!("seed {} at {} ms: {op}", self.seed, self.now);
+    pub(crate) fn reply_to(&mut self, op: Op) -> Reply {
+        let context = format!("seed {} at {} ms: {op}", self.seed, self.now);
         let request = self.asks(op);
         self.runs_until(2_000, |cluster| answer(cluster, request).is_some());
-        self.answer(request).unwrap_or_else(|| panic!("{told} is not answered"))
+        self.answer(request).unwrap_or_else(|| panic!("{context} is not answered"))
     }
 
     /// A put that is acknowledged within two seconds.
     pub(crate) fn puts(&mut self, key: &str, value: &str) {
-        assert_eq!(self.is_told(put(key, value)), Reply::Ok(None), "seed {}: put {key}={value}", self.seed);
+        assert_eq!(self.reply_to(put(key, value)), Reply::Ok(None), "seed {}: put {key}={value}", self.seed);
     }
 
     /// The result of a get, within two seconds.
     pub(crate) fn gets(&mut self, key: &str) -> String {
-        match self.is_told(get(key)) {
+        match self.reply_to(get(key)) {
             Reply::Ok(Some(value)) => value.to_string(),
             other => panic!("seed {}: get {key} is answered {other:?}", self.seed),
         }
@@ -204,9 +204,9 @@ impl Trial {
     }
 }
 
-fn answer(cluster: &Cluster, Request(place): Request) -> Option<Reply> {
+fn answer(cluster: &Cluster, Request(index): Request) -> Option<Reply> {
     let answer = |exchange: &Exchange| exchange.answer.as_ref().map(|(.., reply)| reply.clone());
-    cluster.clients().history().get(place).and_then(answer)
+    cluster.clients().history().get(index).and_then(answer)
 }
 
 /// The leader of the latest term, if a majority of all replicas follows it in that term.

@@ -41,8 +41,8 @@ fn the_not_committed_line_is_replaced_once_the_entry_commits() {
     run.run_until(Micros::from_millis(3_000));
     let said: Vec<&str> = run.watcher.0.iter().map(|(_, words)| words.as_str()).collect();
     let held_back = "S1 does not commit entry 1 by counting copies: it is from the earlier term 1";
-    let place = said.iter().position(|&words| words == held_back).expect("it is held back");
-    assert_eq!(said[place + 1..], ["S1 commits up to entry 2"], "{said:#?}");
+    let index = said.iter().position(|&words| words == held_back).expect("it is held back");
+    assert_eq!(said[index + 1..], ["S1 commits up to entry 2"], "{said:#?}");
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn tells_all_by_the_same_words(text: &str) {
     let scenario = Scenario::read(text).expect("it reads");
     let mut run = Run::new(&scenario, Appends::default());
     while run.step() && run.cluster().now().0 < 6_000_000 {}
-    let told: Vec<_> =
+    let sentences: Vec<_> =
         run.watcher.0.iter().map(|(record, then)| (then, describe(record, run.cluster()))).collect();
     let is_held = |record: &Record| match record.what {
         What::Node(Event::Appended { last, term, .. }) => {
@@ -89,8 +89,8 @@ fn tells_all_by_the_same_words(text: &str) {
         }
         _ => true,
     };
-    assert!(!run.watcher.0.iter().all(|(record, _)| is_held(record)), "nothing is gone: {told:?}");
-    for (then, now) in &told {
+    assert!(!run.watcher.0.iter().all(|(record, _)| is_held(record)), "nothing is gone: {sentences:?}");
+    for (then, now) in &sentences {
         assert_eq!(*then, now);
     }
 }
@@ -107,7 +107,7 @@ impl Watcher for Changes {
 }
 
 /// The descriptions of these changes, made one millisecond apart in a cluster of five.
-fn told_of(changes: &[&str]) -> Vec<String> {
+fn describe_changes(changes: &[&str]) -> Vec<String> {
     let actions: Vec<String> = (1..)
         .zip(changes)
         .map(|(at, change)| format!(r#"{{"at_ms": {at}, "do": "tune", {change}}}"#))
@@ -120,7 +120,7 @@ fn told_of(changes: &[&str]) -> Vec<String> {
 
 #[test]
 fn a_setting_change_shows_its_name_and_old_and_new_value() {
-    for (change, told) in [
+    for (change, expected) in [
         (r#""network": {"latency_ms": [80, 160.5]}"#, "One-way latency: 10–20 → 80–160.5 ms"),
         (r#""network": {"latency_ms": [7, 7]}"#, "One-way latency: 10–20 → 7 ms"),
         (r#""network": {"loss": 0.07}"#, "Loss: 0% → 7%"),
@@ -147,14 +147,14 @@ fn a_setting_change_shows_its_name_and_old_and_new_value() {
         (r#""workload": {"rate": 20}"#, "Requests: 0 → 20 per second"),
         (r#""workload": {"gets": 0.9}"#, "Share of gets: 50% → 90%"),
     ] {
-        assert_eq!(told_of(&[change]), [told]);
+        assert_eq!(describe_changes(&[change]), [expected]);
     }
 }
 
 #[test]
 fn simultaneous_setting_changes_are_reported_together_with_their_old_values() {
     assert_eq!(
-        told_of(&[
+        describe_changes(&[
             r#""raft": {"heartbeat_ms": 20, "pre_vote": true}, "network": {"loss": 0.1}"#,
             r#""raft": {"heartbeat_ms": 30, "pre_vote": true}"#,
             r#""raft": {"heartbeat_ms": 30}"#,
@@ -172,18 +172,18 @@ fn resetting_a_disks_write_time_is_reported() {
     let own = |sync| format!(r#""disk": {{"sync_ms_of": {{"S2": {sync}}}}}"#);
     let [first, again] =
         ["A write is durable on S2 after: 0 → 40 ms", "A write is durable on S2 after: 40 → 0 ms"];
-    assert_eq!(told_of(&[&own("40"), &own("null")]), [first, again]);
+    assert_eq!(describe_changes(&[&own("40"), &own("null")]), [first, again]);
     let [first, again] = [
         "The disk of S2 has its own write time: 0 ms",
         "The disk of S2 has the default write time again: 0 ms",
     ];
-    assert_eq!(told_of(&[&own("0"), &own("null")]), [first, again]);
+    assert_eq!(describe_changes(&[&own("0"), &own("null")]), [first, again]);
 }
 
 #[test]
 fn a_write_time_for_all_disks_is_also_reported_for_disks_that_had_their_own() {
     assert_eq!(
-        told_of(&[r#""disk": {"sync_ms_of": {"S2": 40, "S4": 5}}"#, r#""disk": {"sync_ms": 5}"#]),
+        describe_changes(&[r#""disk": {"sync_ms_of": {"S2": 40, "S4": 5}}"#, r#""disk": {"sync_ms": 5}"#]),
         [
             "A write is durable on S2 after: 0 → 40 ms; A write is durable on S4 after: 0 → 5 ms",
             "A write is durable after: 0 → 5 ms; A write is durable on S2 after: 40 → 5 ms",

@@ -36,8 +36,8 @@ pub fn lying(bytes: &[u8]) {
     while !draws.is_empty() {
         match draws.below(8) {
             0..=2 => schedule.next(&mut draws),
-            3 => schedule.tell_an_impossible_lie(&mut draws),
-            _ => schedule.tell_a_lie(&mut draws),
+            3 => schedule.forge_impossible_message(&mut draws),
+            _ => schedule.forge_message(&mut draws),
         }
         for record in schedule.cluster.records() {
             assert!(!describe(record, &schedule.cluster).is_empty(), "{record:?}");
@@ -68,8 +68,8 @@ impl Schedule {
     fn next(&mut self, draws: &mut Draws<'_>) {
         match draws.below(32) {
             0..=7 if !self.in_flight.is_empty() => {
-                let place = draws.below(self.in_flight.len());
-                self.deliver(place);
+                let index = draws.below(self.in_flight.len());
+                self.deliver(index);
             }
             8..=13 if !self.in_flight.is_empty() => self.deliver(0),
             14 if !self.in_flight.is_empty() => {
@@ -119,21 +119,21 @@ impl Schedule {
         }
     }
 
-    fn tell_a_lie(&mut self, draws: &mut Draws<'_>) {
+    fn forge_message(&mut self, draws: &mut Draws<'_>) {
         let to = someone(draws, self.replicas());
         let message = lies::message(draws);
         let before = self.known(to);
-        self.tell(draws, to, message);
+        self.inject(draws, to, message);
         if self.cluster.records().iter().any(is_impossible) {
             assert_eq!(self.known(to), before, "what is impossible is ignored");
         }
     }
 
-    fn tell_an_impossible_lie(&mut self, draws: &mut Draws<'_>) {
+    fn forge_impossible_message(&mut self, draws: &mut Draws<'_>) {
         let to = someone(draws, self.replicas());
         let message = lies::of_an_impossible_term(draws);
         let before = self.known(to);
-        self.tell(draws, to, message);
+        self.inject(draws, to, message);
         assert_eq!(self.known(to), before);
         let records = self.cluster.records();
         let ended = |record: &Record| matches!(record.what, What::Ended { .. });
@@ -141,12 +141,12 @@ impl Schedule {
     }
 
     /// Delivers this message at once, from any sender.
-    fn tell(&mut self, draws: &mut Draws<'_>, to: NodeId, message: Message) {
+    fn inject(&mut self, draws: &mut Draws<'_>, to: NodeId, message: Message) {
         let from = someone(draws, self.replicas());
         self.cluster.post_mut().send(self.now, from.into(), to.into(), None, Body::Raft(message));
-        let told: Vec<Slot> = self.cluster.post().fresh().map(|(slot, _)| slot).collect();
+        let sent: Vec<Slot> = self.cluster.post().fresh().map(|(slot, _)| slot).collect();
         self.cluster.post_mut().clear_fresh();
-        for slot in told {
+        for slot in sent {
             self.cluster.deliver(slot, self.now);
         }
     }

@@ -40,12 +40,12 @@ fn exhibits() -> Vec<Exhibit> {
         .collect()
 }
 
-fn place(file: &str) -> PathBuf {
+fn path_of(file: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios").join(file)
 }
 
 fn text(file: &str) -> String {
-    fs::read_to_string(place(file)).unwrap_or_default()
+    fs::read_to_string(path_of(file)).unwrap_or_default()
 }
 
 /// Records which captions appear, and the state of the cluster when the scenario's claim holds.
@@ -152,7 +152,7 @@ fn the_gallery_has_twenty_scenarios_and_more_with_a_section_and_captions_that_ca
 fn a_real_bug_shows_only_until_it_is_fixed() {
     let bugs: Vec<Exhibit> = exhibits()
         .into_iter()
-        .filter(|Exhibit { id, .. }| place(&format!("real/{id}.json")).exists())
+        .filter(|Exhibit { id, .. }| path_of(&format!("real/{id}.json")).exists())
         .collect();
     assert!(bugs.len() >= 10, "{}", bugs.len());
     for bug in bugs {
@@ -191,8 +191,8 @@ fn the_cards_of_the_gallery_are_as_recorded() {
     let found = format!("[\n{}\n]\n", cards.join(",\n"));
     let file = "gallery/cards.json";
     if std::env::var_os("RECORD").is_some() {
-        fs::create_dir_all(place("gallery")).expect("the folder can be made");
-        fs::write(place(file), found).expect("the file can be written");
+        fs::create_dir_all(path_of("gallery")).expect("the folder can be made");
+        fs::write(path_of(file), found).expect("the file can be written");
         return;
     }
     assert!(

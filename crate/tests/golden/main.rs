@@ -60,8 +60,9 @@ fn every_script_matches_its_recording() {
 
 #[test]
 fn a_difference_is_reported_with_its_file_and_line() {
-    let told = difference("a.txt", "show\n---\nS1 leads\n", "show\n---\nS1 follows\n").expect("they differ");
-    assert!(told.starts_with("tests/golden/scripts/a.txt:3\n"), "{told}");
-    assert!(told.contains("-S1 leads\n+S1 follows\n"), "{told}");
+    let report =
+        difference("a.txt", "show\n---\nS1 leads\n", "show\n---\nS1 follows\n").expect("they differ");
+    assert!(report.starts_with("tests/golden/scripts/a.txt:3\n"), "{report}");
+    assert!(report.contains("-S1 leads\n+S1 follows\n"), "{report}");
     assert_eq!(difference("a.txt", "show\n", "show\n"), None);
 }

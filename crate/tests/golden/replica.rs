@@ -96,8 +96,8 @@ impl Replica {
         if whole >= records.len() {
             return Err(format!("write {id} has {} records: then it is not torn", records.len()));
         }
-        let (kept_state, kept_log) = &mut self.durable;
-        records[..whole].iter().for_each(|record| record.apply_to(kept_state, kept_log));
+        let (durable_state, durable_log) = &mut self.durable;
+        records[..whole].iter().for_each(|record| record.apply_to(durable_state, durable_log));
         Ok(format!("{whole} of {} records", records.len()))
     }
 
@@ -122,8 +122,8 @@ impl Replica {
         let (hard_state, log) = &mut self.durable;
         write.apply_to(hard_state, log);
         self.synced = write.id;
-        let kept = self.held.iter().position(|&(after, ..)| after > write.id).unwrap_or(self.held.len());
-        for (_, to, message) in self.held.drain(..kept) {
+        let released = self.held.iter().position(|&(after, ..)| after > write.id).unwrap_or(self.held.len());
+        for (_, to, message) in self.held.drain(..released) {
             trace.send(self.id, to, message);
         }
         self.step(now, Input::Persisted(write.id), trace);

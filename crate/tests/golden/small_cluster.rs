@@ -76,12 +76,13 @@ impl SmallCluster {
             }
             Command::Persist { who, count } => self.persist(who, count)?,
             Command::Crash { who, torn } => {
-                let kept = torn.map(|whole| self.replica(who)?.tear(whole)).transpose()?;
-                let kept = kept.map_or(String::new(), |kept| format!(", but for {kept} of a torn one"));
+                let intact = torn.map(|whole| self.replica(who)?.tear(whole)).transpose()?;
+                let intact =
+                    intact.map_or(String::new(), |intact| format!(", but for {intact} of a torn one"));
                 let (writes, messages) = self.replica(who)?.crash();
-                self.tell(
+                self.log(
                     who.0,
-                    &format!("crash, {writes} writes and {messages} held messages are lost{kept}"),
+                    &format!("crash, {writes} writes and {messages} held messages are lost{intact}"),
                 );
             }
             Command::Restart(who) => {
@@ -131,7 +132,7 @@ impl SmallCluster {
         if self.replica(who)?.node().is_none() {
             return Err(format!("{} is down", who.0));
         }
-        self.tell(who.0, why);
+        self.log(who.0, why);
         self.worked(who.0, |replica, now, trace| replica.step(now, input, trace));
         Ok(())
     }
@@ -144,7 +145,7 @@ impl SmallCluster {
         self.wire.extend(own.sent);
     }
 
-    fn tell(&mut self, who: NodeId, what: &str) {
+    fn log(&mut self, who: NodeId, what: &str) {
         self.trace.lines.push(format!("{who}: {what}"));
     }
 
@@ -166,7 +167,7 @@ impl SmallCluster {
         while count != Some(synced)
             && let Some(write) = self.replica(who)?.under_way()
         {
-            self.tell(who.0, &format!("write {write} is durable"));
+            self.log(who.0, &format!("write {write} is durable"));
             self.worked(who.0, Replica::sync_next);
             synced += 1;
         }
@@ -197,8 +198,8 @@ impl SmallCluster {
         if !self.wire.iter().any(between) {
             return Err(NOTHING.into());
         }
-        while let Some(place) = self.wire.iter().position(between) {
-            let (from, to, message) = self.wire.remove(place);
+        while let Some(index) = self.wire.iter().position(between) {
+            let (from, to, message) = self.wire.remove(index);
             self.arrive(from, to, message);
         }
         Ok(())
@@ -246,14 +247,16 @@ impl SmallCluster {
 
     /// For each message on the wire, whether it is selected. At least one must be.
     fn meant(&self, which: Which) -> Result<Vec<bool>, String> {
-        let mut place = 0;
+        let mut matches_seen = 0;
         let meant: Vec<bool> = self
             .wire
             .iter()
             .map(|sent| {
                 let of_these = which.fits(sent);
-                place += usize::from(of_these);
-                let wanted = which.nth.map_or(place <= which.count.unwrap_or(usize::MAX), |nth| nth == place);
+                matches_seen += usize::from(of_these);
+                let wanted = which
+                    .nth
+                    .map_or(matches_seen <= which.count.unwrap_or(usize::MAX), |nth| nth == matches_seen);
                 of_these && wanted
             })
             .collect();

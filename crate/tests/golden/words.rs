@@ -23,17 +23,17 @@ pub(crate) fn message(message: &Message) -> String {
     match message {
         Message::RequestVote { term, last_index, last_term, transfer } => {
             let asked = if *transfer { " transfer" } else { "" };
-            format!("RequestVote term={term} last={}{asked}", place(*last_index, *last_term))
+            format!("RequestVote term={term} last={}{asked}", entry_id(*last_index, *last_term))
         }
         Message::Vote { term, granted } => format!("Vote term={term} {}", yes_or_no(*granted)),
         Message::PreVote { asked, last_index, last_term } => {
-            format!("PreVote asked={asked} last={}", place(*last_index, *last_term))
+            format!("PreVote asked={asked} last={}", entry_id(*last_index, *last_term))
         }
         Message::PreVoteAnswer { term, asked, granted } => {
             format!("PreVoteAnswer term={term} asked={asked} {}", yes_or_no(*granted))
         }
         Message::AppendEntries { term, previous_index, previous_term, entries: run, commit, round } => {
-            let previous = place(*previous_index, *previous_term);
+            let previous = entry_id(*previous_index, *previous_term);
             let run = entries(previous_index.next(), run.as_slice());
             let round = round.map_or("none".to_owned(), |round| round.to_string());
             format!("AppendEntries term={term} previous={previous} [{run}] commit={commit} round={round}")
@@ -46,12 +46,12 @@ pub(crate) fn message(message: &Message) -> String {
             outcome: Appended::Conflict { previous_index, hint_index, hint_term },
             round,
         } => {
-            let hint = place(*hint_index, *hint_term);
+            let hint = entry_id(*hint_index, *hint_term);
             format!("AppendAnswer term={term} conflict={previous_index} hint={hint} round={round}")
         }
         Message::TimeoutNow { term } => format!("TimeoutNow term={term}"),
         Message::InstallSnapshot { term, last_index, last_term, configuration: who, offset, data, done } => {
-            let (last, end) = (place(*last_index, *last_term), offset + data.len() as u64);
+            let (last, end) = (entry_id(*last_index, *last_term), offset + data.len() as u64);
             let done = if *done { " done" } else { "" };
             format!(
                 "InstallSnapshot term={term} last={last} bytes={offset}..{end}{done} {}",
@@ -88,7 +88,7 @@ pub(crate) fn state(node: &Node) -> Vec<String> {
     let role = node.role().name();
     let log = node.log();
     let snapshot = match log.snapshot() {
-        Some(snapshot) => format!("snapshot={} ", place(snapshot.last_index, snapshot.last_term)),
+        Some(snapshot) => format!("snapshot={} ", entry_id(snapshot.last_index, snapshot.last_term)),
         None => String::new(),
     };
     let first = log.base().next();
@@ -130,7 +130,7 @@ fn entry(index: LogIndex, entry: &Entry) -> String {
         Payload::Internal(None) => "no-op".into(),
         Payload::Internal(Some(next)) => configuration(next),
     };
-    format!("{} {what}", place(index, entry.term)).trim_end().to_owned()
+    format!("{} {what}", entry_id(index, entry.term)).trim_end().to_owned()
 }
 
 fn configuration(configuration: &Configuration) -> String {
@@ -150,7 +150,7 @@ pub(crate) fn names(set: NodeSet) -> String {
     names.join("+")
 }
 
-fn place(index: LogIndex, term: Term) -> String {
+fn entry_id(index: LogIndex, term: Term) -> String {
     format!("{index}@{term}")
 }
 

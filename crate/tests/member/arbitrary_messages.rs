@@ -157,21 +157,21 @@ fn good() -> impl Strategy<Value = Value> {
 fn spoilt() -> impl Strategy<Value = Value> {
     let change = (key(), any::<prop::sample::Index>(), prop::option::of(any_value()));
     (good(), vec(change, 0..3)).prop_map(|(mut datagram, changes)| {
-        for (key, place, value) in changes {
+        for (key, choice, value) in changes {
             let fields = datagram.as_object_mut().expect("it is an object");
             match value {
                 None => {
-                    let known: Option<String> = fields.keys().nth(place.index(fields.len().max(1))).cloned();
+                    let known: Option<String> = fields.keys().nth(choice.index(fields.len().max(1))).cloned();
                     known.map(|known| fields.remove(&known));
                 }
-                Some(value) if place.index(2) == 0 => {
+                Some(value) if choice.index(2) == 0 => {
                     fields.insert(key.into(), value);
                 }
                 Some(value) => {
                     let count = fields.len().max(1);
                     fields
                         .values_mut()
-                        .nth(place.index(count))
+                        .nth(choice.index(count))
                         .into_iter()
                         .for_each(|old| *old = value.clone());
                 }

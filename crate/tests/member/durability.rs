@@ -72,7 +72,7 @@ fn the_writes_of_a_run_equal_the_whole_state() {
     };
     (0..25).for_each(|number| put(&mut host, number));
     host.until("all have a snapshot", |host| {
-        IDS.into_iter().all(|id| host.kept[id].iter().any(|write| write["snapshot"].is_object()))
+        IDS.into_iter().all(|id| host.stored[id].iter().any(|write| write["snapshot"].is_object()))
     });
     (25..28).for_each(|number| put(&mut host, number));
     host.until("all have applied all", |host| {
@@ -81,7 +81,7 @@ fn the_writes_of_a_run_equal_the_whole_state() {
     for id in IDS {
         let whole = value(&host.member(id).durable());
         let options = |durable: Value| options(id, &json!({ "durable": durable })).to_string();
-        let from_writes = Member::new(&options(json!(host.kept[id])), 0, 0.0).expect("its writes are good");
+        let from_writes = Member::new(&options(json!(host.stored[id])), 0, 0.0).expect("its writes are good");
         let from_whole = Member::new(&options(json!([whole])), 0, 0.0).expect("its whole state is good");
         assert_eq!(value(&from_writes.durable()), whole);
         assert_eq!(value(&from_whole.durable()), whole);

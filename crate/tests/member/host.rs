@@ -11,7 +11,7 @@ use super::words::{CLIENT, IDS, options, value};
 pub(crate) struct Host {
     up: BTreeMap<&'static str, Member>,
     /// The writes of each replica, as a file would hold them.
-    pub(crate) kept: BTreeMap<&'static str, Vec<Value>>,
+    pub(crate) stored: BTreeMap<&'static str, Vec<Value>>,
     wire: VecDeque<Value>,
     /// All that replicas sent to each other, in order.
     pub(crate) sent: Vec<Value>,
@@ -27,7 +27,7 @@ impl Host {
     pub(crate) fn of_five(more: Value) -> Self {
         let mut host = Self {
             up: BTreeMap::new(),
-            kept: BTreeMap::new(),
+            stored: BTreeMap::new(),
             wire: VecDeque::new(),
             sent: Vec::new(),
             heard: Vec::new(),
@@ -45,7 +45,7 @@ impl Host {
     pub(crate) fn start(&mut self, id: &'static str) {
         let mut options = options(id, &self.more);
         options["seed"] = json!(self.now as u64 + 1);
-        options["durable"] = json!(self.kept.entry(id).or_default());
+        options["durable"] = json!(self.stored.entry(id).or_default());
         let member = Member::new(&options.to_string(), 0, self.now).expect("the options are good");
         let hello = member.hello();
         self.up.insert(id, member);
@@ -64,7 +64,7 @@ impl Host {
     /// Writes first, then messages.
     fn carry_out(&mut self, id: &'static str, output: &Output) {
         assert_eq!(output.refused, None, "our own messages are good");
-        self.kept.entry(id).or_default().extend(output.writes.iter().map(value));
+        self.stored.entry(id).or_default().extend(output.writes.iter().map(value));
         for message in output.messages.iter().map(value) {
             assert_eq!(message["src"], id);
             if message["dst"] == CLIENT {

@@ -164,7 +164,7 @@ fn a_replica_that_was_away_gets_a_snapshot_of_the_compacted_entries() {
     host.until("it has caught up", |host| status(host.member(away))["lastApplied"].as_u64() >= Some(30));
     let parts = host.sent.iter().filter(|message| message["type"] == "InstallSnapshot").count();
     assert!(parts > 1, "{parts} parts");
-    assert!(host.kept[away].iter().any(|write| write["snapshot"].is_object()));
+    assert!(host.stored[away].iter().any(|write| write["snapshot"].is_object()));
 }
 
 #[test]

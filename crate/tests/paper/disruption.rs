@@ -112,11 +112,11 @@ fn a_pre_vote_is_for_a_later_term_with_a_log_up_to_date_while_no_leader_is_heard
         let answer = if refusal.is_none() { pre_granted(4, asked) } else { pre_refused(4, asked) };
         assert_eq!(rig.hears(2, message.clone()), [(s(2), answer)], "{message:?}");
         assert_eq!(state(&rig), before, "{message:?} changes nothing");
-        let told = match refusal {
+        let expected = match refusal {
             None => Event::PreVoteGranted { to: s(2), term: Term(asked) },
             Some(why) => Event::PreVoteRefused { to: s(2), why },
         };
-        assert_eq!(rig.events(), [told], "{message:?}");
+        assert_eq!(rig.events(), [expected], "{message:?}");
     }
 }
 
@@ -280,7 +280,7 @@ fn with_pre_vote_a_replica_that_was_cut_off_follows_the_leader_on_its_return() {
 #[test]
 fn a_leader_that_no_quorum_answers_steps_down_within_an_election_timeout() {
     for (replicas, answering) in [(2, 0), (3, 0), (4, 1), (5, 1), (7, 2)] {
-        let told = format!("{answering} of {replicas} answer");
+        let context = format!("{answering} of {replicas} answer");
         // No heartbeat is due when the timer runs out.
         let heartbeat = Micros::from_millis(40);
         let setup = cluster_of(replicas).check_quorum().settings(|settings| settings.heartbeat = heartbeat);
@@ -289,14 +289,14 @@ fn a_leader_that_no_quorum_answers_steps_down_within_an_election_timeout() {
             rig.hears(follower, matched(1, 1));
         }
         rig.waits(Micros(TIMEOUT.0 - 1));
-        assert_eq!(rig.role(), Role::Leader, "{told}");
+        assert_eq!(rig.role(), Role::Leader, "{context}");
         rig.events();
         rig.waits(Micros(1));
-        assert_eq!((rig.role(), rig.term(), rig.leader()), (Role::Follower, 1, None), "{told}");
-        assert_eq!(rig.voted_for(), Some(s(1)), "its vote of the term is given: {told}");
+        assert_eq!((rig.role(), rig.term(), rig.leader()), (Role::Follower, 1, None), "{context}");
+        assert_eq!(rig.voted_for(), Some(s(1)), "its vote of the term is given: {context}");
         let answered = NodeSet::first(1 + answering);
-        assert_eq!(rig.events(), [Event::LostQuorum { term: Term(1), answered }], "{told}");
-        assert!(rig.deadline().0 - rig.now().0 >= TIMEOUT.0, "it waits before it stands again: {told}");
+        assert_eq!(rig.events(), [Event::LostQuorum { term: Term(1), answered }], "{context}");
+        assert!(rig.deadline().0 - rig.now().0 >= TIMEOUT.0, "it waits before it stands again: {context}");
     }
 }
 
@@ -359,13 +359,13 @@ fn check_quorum_can_be_switched_while_a_leader_leads() {
 }
 
 /// The two settings that make a replica stay with a leader that it hears.
-fn keeping(count: u8) -> [Setup; 2] {
+fn sticky_leader_setups(count: u8) -> [Setup; 2] {
     [cluster_of(count).pre_vote(), cluster_of(count).check_quorum()]
 }
 
 #[test]
 fn a_replica_that_hears_its_leader_ignores_a_candidates_later_term() {
-    for setup in keeping(3) {
+    for setup in sticky_leader_setups(3) {
         let mut rig = setup.term(1).follower();
         rig.idles(SECOND);
         rig.hears(2, append(1, (0, 0), &[], 0));
@@ -386,7 +386,7 @@ fn a_replica_that_hears_its_leader_ignores_a_candidates_later_term() {
 
 #[test]
 fn a_leader_ignores_a_candidates_later_term() {
-    for setup in keeping(3) {
+    for setup in sticky_leader_setups(3) {
         let mut rig = setup.leader();
         assert_eq!(rig.hears(3, vote_request(9, 5, 5)), [(s(3), refused(1))]);
         assert_eq!((rig.role(), rig.term()), (Role::Leader, 1));
@@ -397,7 +397,7 @@ fn a_leader_ignores_a_candidates_later_term() {
 
 #[test]
 fn a_transfer_target_gets_votes_from_replicas_that_hear_the_leader() {
-    for setup in keeping(3) {
+    for setup in sticky_leader_setups(3) {
         let mut follower = setup.clone().term(1).follower();
         follower.hears(2, append(1, (0, 0), &[], 0));
         assert_eq!(follower.hears(3, vote_request_of_transfer(2, 5, 1)), [(s(3), granted(2))]);
@@ -408,7 +408,7 @@ fn a_transfer_target_gets_votes_from_replicas_that_hear_the_leader() {
 
 #[test]
 fn a_replica_follows_a_later_leader_under_any_settings() {
-    for setup in keeping(3) {
+    for setup in sticky_leader_setups(3) {
         let mut rig = setup.leader();
         rig.hears(2, append(4, (0, 0), &[], 0));
         assert_eq!((rig.role(), rig.term(), rig.leader()), (Role::Follower, 4, Some(s(2))));

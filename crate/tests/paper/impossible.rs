@@ -62,15 +62,15 @@ const KINDS: [Kind; 11] = [
 
 /// Messages of every kind with `number` in each field, or in each two adjacent fields.
 fn with_the_number(number: u64) -> Vec<Message> {
-    let with = |plain: &[u64], places: Range<usize>| {
+    let with = |plain: &[u64], range: Range<usize>| {
         let mut numbers = plain.to_vec();
-        numbers[places].fill(number);
+        numbers[range].fill(number);
         numbers
     };
     let messages = KINDS.iter().flat_map(|&(plain, message)| {
         let alone = (0..plain.len()).map(|index| index..index + 1);
         let twice = (1..plain.len()).map(|index| index - 1..index + 1);
-        alone.chain(twice).map(move |places| message(&with(plain, places)))
+        alone.chain(twice).map(move |range| message(&with(plain, range)))
     });
     messages.collect()
 }

@@ -84,9 +84,9 @@ mod in_force {
         let mut rig = cluster_of(1).without(Rule::PersistBeforeReply).follower();
         rig.times_out();
         assert_eq!(rig.role(), Role::Leader);
-        let told =
+        let committed =
             rig.events().into_iter().find(|event| matches!(event, Event::ConfigurationCommitted { .. }));
-        assert_eq!(told, None);
+        assert_eq!(committed, None);
     }
 
     #[test]

@@ -9,12 +9,12 @@ use super::messages::{s, set};
 
 /// The checks, and the events.
 #[derive(Default)]
-struct Told {
+struct Recorder {
     checker: Checker,
     events: Vec<Event>,
 }
 
-impl Watcher for Told {
+impl Watcher for Recorder {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         self.checker.see(cluster, records);
         let event = |record: &Record| if let What::Node(event) = record.what { Some(event) } else { None };
@@ -23,21 +23,21 @@ impl Watcher for Told {
 }
 
 /// Two seconds of a cluster of five replicas in which every message takes 10 ms.
-fn run(voters: u8, actions: &str, rules: Rules) -> Run<Told> {
+fn run(voters: u8, actions: &str, rules: Rules) -> Run<Recorder> {
     let text = format!(
         r#"{{ "replicas": 5, "voters": {voters}, "network": {{ "latency_ms": [10, 10] }}, "actions": [{actions}] }}"#
     );
     let scenario = Scenario { rules, ..Scenario::read(&text).expect("it reads") };
-    let mut run = Run::new(&scenario, Told::default());
+    let mut run = Run::new(&scenario, Recorder::default());
     run.run_until(Micros::from_millis(2_000));
     run
 }
 
-fn broken(run: &Run<Told>) -> Option<Invariant> {
+fn broken(run: &Run<Recorder>) -> Option<Invariant> {
     run.watcher.checker.violation().map(|violation| violation.invariant)
 }
 
-fn cited(run: &Run<Told>, rule: Rule) -> bool {
+fn cited(run: &Run<Recorder>, rule: Rule) -> bool {
     run.watcher.events.iter().any(|event| event.rule() == Some(rule))
 }
 

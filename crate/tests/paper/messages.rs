@@ -119,7 +119,7 @@ pub(crate) fn of_round(number: u64, mut message: Message) -> Message {
 
 /// A commit notice from the leader of `term`, which needs no answer. `previous` is the last entry that the
 /// follower is known to hold, with its term.
-pub(crate) fn told(term: u64, previous: (u64, u64), commit: u64) -> Message {
+pub(crate) fn commit_notice(term: u64, previous: (u64, u64), commit: u64) -> Message {
     let mut message = append(term, previous, &[], commit);
     if let Message::AppendEntries { round, .. } = &mut message {
         *round = None;
@@ -143,7 +143,7 @@ pub(crate) fn carried(message: &Message) -> Option<(u64, Vec<u64>)> {
 }
 
 /// The commit index in a leader's message.
-pub(crate) fn told_commit(message: &Message) -> Option<u64> {
+pub(crate) fn leader_commit(message: &Message) -> Option<u64> {
     let Message::AppendEntries { commit, .. } = message else { return None };
     Some(commit.0)
 }

@@ -319,7 +319,7 @@ impl Rig {
     }
 
     /// It is told that this write is durable.
-    pub(crate) fn is_told_durable(&mut self, write: u64) -> Vec<Sent> {
+    pub(crate) fn learns_durable(&mut self, write: u64) -> Vec<Sent> {
         self.step(Input::Persisted(PersistId(write)))
     }
 

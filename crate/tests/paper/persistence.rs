@@ -218,7 +218,7 @@ fn a_leader_ignores_syncs_of_unknown_or_already_durable_writes() {
     rig.hears(2, matched(1, 2));
     let before = rig.last_durable();
     for write in [0, 1, 99] {
-        rig.is_told_durable(write);
+        rig.learns_durable(write);
         assert_eq!((rig.last_durable(), rig.commit()), (before, 1), "told of write {write}");
     }
 }

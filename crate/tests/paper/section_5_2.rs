@@ -178,8 +178,8 @@ fn a_candidate_wins_with_a_majority_of_all_replicas_and_only_then() {
         for voter in 2 + refusals..2 + refusals + grants {
             rig.hears(voter, granted(1));
         }
-        let told = format!("{grants} grants and {refusals} refusals of {replicas} replicas");
-        assert_eq!((rig.role(), rig.term()), (expected, 1), "{told}");
+        let context = format!("{grants} grants and {refusals} refusals of {replicas} replicas");
+        assert_eq!((rig.role(), rig.term()), (expected, 1), "{context}");
     }
 }
 
@@ -191,11 +191,11 @@ fn a_replica_gives_one_vote_a_term_first_come_first_served() {
         [(&fresh, 2, true), (&fresh, 3, true), (&voted, 2, true), (&voted, 3, false)]
     {
         let mut rig = setup.clone().follower();
-        let told = format!("voted for {:?}, asked by S{candidate}", rig.voted_for());
+        let context = format!("voted for {:?}, asked by S{candidate}", rig.voted_for());
         let answer = if expected { granted(1) } else { refused(1) };
-        assert_eq!(rig.hears(candidate, vote_request(1, 0, 0)), [(s(candidate), answer)], "{told}");
+        assert_eq!(rig.hears(candidate, vote_request(1, 0, 0)), [(s(candidate), answer)], "{context}");
         let cited: &[Rule] = if expected { &[] } else { &[Rule::VoteOncePerTerm] };
-        assert_eq!(rig.cited(), cited, "{told}");
+        assert_eq!(rig.cited(), cited, "{context}");
     }
 }
 

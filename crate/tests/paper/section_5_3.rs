@@ -2,7 +2,7 @@
 
 use raft_playground::raft::{Event, LogIndex, Micros, Role, Rule, Settings};
 
-use super::messages::{append, conflict, granted, matched, s, told, told_commit};
+use super::messages::{append, commit_notice, conflict, granted, leader_commit, matched, s};
 use super::node_rig::{Rig, Setup, cluster_of};
 
 const HEARTBEAT: Micros = Micros::from_millis(50);
@@ -52,9 +52,9 @@ fn an_entry_is_committed_once_a_majority_of_all_holds_it() {
         for &holder in holders {
             rig.hears(holder, matched(1, 1));
         }
-        let told = format!("on S1 and {holders:?} of {replicas}");
-        assert_eq!(rig.commit(), u64::from(committed), "{told}");
-        assert_eq!(rig.applied().len(), usize::from(committed), "applied {told}");
+        let context = format!("on S1 and {holders:?} of {replicas}");
+        assert_eq!(rig.commit(), u64::from(committed), "{context}");
+        assert_eq!(rig.applied().len(), usize::from(committed), "applied {context}");
     }
 }
 
@@ -85,20 +85,25 @@ fn all_entries_before_a_committed_one_commit_with_it_in_order() {
 fn followers_learn_of_a_commit_with_the_next_message() {
     let mut rig = cluster_of(3).leader();
     assert_eq!(rig.hears(2, matched(1, 1)), [], "not at once");
-    let told: Vec<_> = rig.is_asked(1).iter().map(|(to, message)| (*to, told_commit(message))).collect();
-    assert_eq!(told, [(s(2), Some(1))], "S3 has not answered the first message, so it gets no second one");
+    let commits: Vec<_> = rig.is_asked(1).iter().map(|(to, message)| (*to, leader_commit(message))).collect();
+    assert_eq!(commits, [(s(2), Some(1))], "S3 has not answered the first message, so it gets no second one");
 
     rig.hears(2, matched(1, 2));
-    let told: Vec<_> = rig.waits(HEARTBEAT).iter().map(|(to, message)| (*to, told_commit(message))).collect();
-    assert_eq!(told, [(s(2), Some(2)), (s(3), Some(2))], "a heartbeat tells it too");
+    let commits: Vec<_> =
+        rig.waits(HEARTBEAT).iter().map(|(to, message)| (*to, leader_commit(message))).collect();
+    assert_eq!(commits, [(s(2), Some(2)), (s(3), Some(2))], "a heartbeat tells it too");
 }
 
 #[test]
 fn a_leader_may_announce_commits_at_once() {
     let mut rig = cluster_of(3).settings(|settings| settings.commit_at_once = true).leader();
-    assert_eq!(rig.hears(2, matched(1, 1)), [(s(2), told(1, (1, 1), 1))]);
+    assert_eq!(rig.hears(2, matched(1, 1)), [(s(2), commit_notice(1, (1, 1), 1))]);
     assert_eq!(rig.hears(2, matched(1, 1)), [], "it is told once");
-    assert_eq!(rig.hears(3, matched(1, 1)), [(s(3), told(1, (1, 1), 1))], "as soon as it holds the entry");
+    assert_eq!(
+        rig.hears(3, matched(1, 1)),
+        [(s(3), commit_notice(1, (1, 1), 1))],
+        "as soon as it holds the entry"
+    );
 }
 
 #[test]
@@ -124,9 +129,9 @@ fn a_commit_sent_with_its_entry_is_not_announced_again() {
 #[test]
 fn a_follower_answers_a_commit_notice_if_it_lacks_the_entry() {
     let mut rig = cluster_of(3).log(&[1, 1]).follower();
-    assert_eq!(rig.hears(2, told(1, (2, 1), 2)), []);
+    assert_eq!(rig.hears(2, commit_notice(1, (2, 1), 2)), []);
     assert_eq!(rig.commit(), 2);
-    assert_eq!(rig.hears(2, told(1, (3, 1), 3)), [(s(2), conflict(1, 3, (2, 1)))]);
+    assert_eq!(rig.hears(2, commit_notice(1, (3, 1), 3)), [(s(2), conflict(1, 3, (2, 1)))]);
 }
 
 #[test]
@@ -140,10 +145,10 @@ fn a_follower_applies_the_committed_entries_that_it_holds() {
         (&[1, 1], 9, 2),
         (&[], 9, 0),
     ];
-    for (entries, told, committed) in tried {
+    for (entries, announced, committed) in tried {
         let mut rig = cluster_of(3).term(1).follower();
-        rig.hears(2, append(1, (0, 0), entries, told));
-        assert_eq!(rig.commit(), committed, "{entries:?} with commit {told}");
+        rig.hears(2, append(1, (0, 0), entries, announced));
+        assert_eq!(rig.commit(), committed, "{entries:?} with commit {announced}");
         assert_eq!(rig.applied(), (1..=committed).collect::<Vec<_>>());
     }
 }
@@ -247,17 +252,21 @@ fn a_follower_appends_new_entries_and_truncates_at_the_first_conflict() {
         (&[1, 2, 2], (1, 1), &[], &[1, 2, 2], None),
     ];
     for (log, previous, entries, expected, removed) in tried {
-        let told = format!("{entries:?} behind {previous:?} of {log:?}");
+        let context = format!("{entries:?} behind {previous:?} of {log:?}");
         let mut rig = cluster_of(3).log(log).term(4).follower();
         let last_new = previous.0 + entries.len() as u64;
-        assert_eq!(rig.hears(2, append(4, previous, entries, 0)), [(s(2), matched(4, last_new))], "{told}");
-        assert_eq!((rig.terms(), rig.durable().2), (expected.to_vec(), expected.to_vec()), "{told}");
+        assert_eq!(
+            rig.hears(2, append(4, previous, entries, 0)),
+            [(s(2), matched(4, last_new))],
+            "{context}"
+        );
+        assert_eq!((rig.terms(), rig.durable().2), (expected.to_vec(), expected.to_vec()), "{context}");
         let events = rig.events();
         let truncated = events.iter().find_map(|event| match event {
             Event::Truncated { from: LogIndex(from), last: LogIndex(last) } => Some((*from, *last)),
             _ => None,
         });
-        assert_eq!(truncated, removed, "{told}");
+        assert_eq!(truncated, removed, "{context}");
     }
 }
 

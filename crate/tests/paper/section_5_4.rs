@@ -30,11 +30,11 @@ fn a_vote_goes_only_to_a_candidate_whose_log_is_at_least_as_up_to_date() {
     for (log, last, expected) in tried {
         let mut rig = cluster_of(3).log(log).term(5).follower();
         let answer = if expected { granted(6) } else { refused(6) };
-        let told = format!("{log:?} is asked by one whose last entry is {last:?}");
-        assert_eq!(rig.hears(2, vote_request(6, last.0, last.1)), [(s(2), answer)], "{told}");
-        assert_eq!(rig.voted_for(), expected.then_some(s(2)), "{told}");
+        let context = format!("{log:?} is asked by one whose last entry is {last:?}");
+        assert_eq!(rig.hears(2, vote_request(6, last.0, last.1)), [(s(2), answer)], "{context}");
+        assert_eq!(rig.voted_for(), expected.then_some(s(2)), "{context}");
         let cited: &[Rule] = if expected { &[] } else { &[Rule::CandidateLogUpToDate] };
-        assert_eq!(rig.cited(), cited, "{told}");
+        assert_eq!(rig.cited(), cited, "{context}");
     }
 }
 

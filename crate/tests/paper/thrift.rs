@@ -4,7 +4,8 @@
 use raft_playground::raft::{Change, Message, Micros, NodeId, NodeSet, Settings};
 
 use super::messages::{
-    append, carried, conflict, granted, matched, pre_granted, pre_refused, refused, s, set, told, told_commit,
+    append, carried, commit_notice, conflict, granted, leader_commit, matched, pre_granted, pre_refused,
+    refused, s, set,
 };
 use super::node_rig::{Rig, Sent, Setup, cluster_of};
 
@@ -105,20 +106,20 @@ fn unchosen_followers_catch_up_in_one_message_with_their_heartbeat() {
     assert_eq!(rig.hears(4, matched(1, 4)), [], "and the next with the next one");
 }
 
-fn thrifty_and_telling(settings: &mut Settings) {
+fn thrifty_with_commit_notices(settings: &mut Settings) {
     thrifty(settings);
     settings.commit_at_once = true;
 }
 
 #[test]
 fn with_commit_at_once_unchosen_followers_catch_up_on_commit() {
-    let mut rig = led_by_s1(5, |setup| setup.settings(thrifty_and_telling));
+    let mut rig = led_by_s1(5, |setup| setup.settings(thrifty_with_commit_notices));
     assert_eq!(receivers(&rig.is_asked(1)), [s(2), s(3)]);
     assert_eq!(rig.hears(2, matched(1, 2)), []);
-    let (told, brought) = (told(1, (2, 1), 2), append(1, (1, 1), &[1], 2));
+    let (notice, brought) = (commit_notice(1, (2, 1), 2), append(1, (1, 1), &[1], 2));
     assert_eq!(
         rig.hears(3, matched(1, 2)),
-        [(s(2), told.clone()), (s(3), told), (s(4), brought.clone()), (s(5), brought)]
+        [(s(2), notice.clone()), (s(3), notice), (s(4), brought.clone()), (s(5), brought)]
     );
     assert_eq!([rig.hears(4, matched(1, 2)), rig.hears(5, matched(1, 2))], [vec![], vec![]]);
 }
@@ -139,7 +140,7 @@ fn a_follower_with_a_full_window_gets_a_committed_entry_after_its_next_answer() 
 #[test]
 fn with_commit_at_once_a_follower_without_room_is_skipped_for_one_with_room() {
     let one_by_one = |settings: &mut Settings| {
-        thrifty_and_telling(settings);
+        thrifty_with_commit_notices(settings);
         settings.window = 1;
     };
     let mut rig = led_by_s1(3, |setup| setup.settings(one_by_one));
@@ -150,14 +151,14 @@ fn with_commit_at_once_a_follower_without_room_is_skipped_for_one_with_room() {
 
 #[test]
 fn the_first_commit_of_a_term_also_reaches_followers_that_lack_new_entries_at_once() {
-    let mut rig = cluster_of(5).settings(thrifty_and_telling).leader();
+    let mut rig = cluster_of(5).settings(thrifty_with_commit_notices).leader();
     rig.waits(Micros::ZERO);
     rig.is_asked(1);
     rig.hears(2, matched(1, 1));
     let sent = rig.hears(3, matched(1, 1));
     let knows = |follower| {
-        let tells = |(to, message): &Sent| *to == s(follower) && told_commit(message) == Some(1);
-        sent.iter().any(tells)
+        let announces_commit = |(to, message): &Sent| *to == s(follower) && leader_commit(message) == Some(1);
+        sent.iter().any(announces_commit)
     };
     assert!(knows(2) && knows(3), "{sent:?}");
 }
@@ -305,8 +306,8 @@ fn a_transfer_target_gets_the_whole_log_at_once() {
     rig.hears(2, matched(1, 2));
     rig.hears(3, matched(1, 2));
     assert_eq!(entries(&rig.is_to_hand_over_to(5)), [(s(5), 1, 1)]);
-    let told = rig.hears(5, matched(1, 2));
-    assert!(matches!(told.as_slice(), [(to, Message::TimeoutNow { .. })] if *to == s(5)), "{told:?}");
+    let sent = rig.hears(5, matched(1, 2));
+    assert!(matches!(sent.as_slice(), [(to, Message::TimeoutNow { .. })] if *to == s(5)), "{sent:?}");
 }
 
 #[test]

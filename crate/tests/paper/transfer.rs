@@ -230,13 +230,13 @@ fn a_leader_that_loses_its_quorum_steps_down_during_a_transfer_too() {
 
 #[test]
 fn a_late_timeout_now_of_an_earlier_term_is_ignored() {
-    let told = |setup: Setup| {
+    let after_timeout_now = |setup: Setup| {
         let mut rig = setup.term(3).follower();
         rig.hears(2, timeout_now(2));
         (rig.role(), rig.term())
     };
-    assert_eq!(told(cluster_of(3)), (Role::Follower, 3), "§5.1");
-    assert_eq!(told(cluster_of(3).without(Rule::RefuseStaleTerm)), (Role::Candidate, 4));
+    assert_eq!(after_timeout_now(cluster_of(3)), (Role::Follower, 3), "§5.1");
+    assert_eq!(after_timeout_now(cluster_of(3).without(Rule::RefuseStaleTerm)), (Role::Candidate, 4));
 }
 
 #[test]

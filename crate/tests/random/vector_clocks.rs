@@ -49,9 +49,9 @@ impl Reader {
     }
 
     /// An event's clock is the host's previous clock, merged with the message's, plus one.
-    fn ticks(&mut self, event: &Event, told: Option<&Clock>) {
+    fn ticks(&mut self, event: &Event, sender_clock: Option<&Clock>) {
         let known = self.hosts.entry(event.host.clone()).or_default();
-        for (host, &count) in told.into_iter().flatten() {
+        for (host, &count) in sender_clock.into_iter().flatten() {
             let before = known.entry(host.clone()).or_default();
             *before = count.max(*before);
         }
@@ -68,11 +68,11 @@ impl Reader {
         for (_, envelope) in cluster.post().fresh() {
             let Envelope { id, from, to, copy, body, .. } = envelope;
             let words = format!("{from} sends {} to {to}: ", body.kind().name());
-            let told = |event: &&Event| event.text.starts_with(&words);
+            let has_words = |event: &&Event| event.text.starts_with(&words);
             let knows = match original {
                 Some(original) => self.sent.get(&original).cloned(),
-                None if *copy => events.clone().find(told).map(|event| event.clock.clone()),
-                None => events.find(told).map(|event| event.clock.clone()),
+                None if *copy => events.clone().find(has_words).map(|event| event.clock.clone()),
+                None => events.find(has_words).map(|event| event.clock.clone()),
             };
             self.copies += usize::from(*copy);
             self.sent.insert(*id, knows.expect("it is told that it is sent"));
@@ -96,8 +96,8 @@ impl Watcher for Reader {
                 "{}",
                 first.text
             );
-            let told = self.sent.remove(&envelope.id).expect("it was sent");
-            self.ticks(&first, Some(&told));
+            let sender_clock = self.sent.remove(&envelope.id).expect("it was sent");
+            self.ticks(&first, Some(&sender_clock));
             self.received += 1;
         }
         let rest: Vec<Event> = events.collect();

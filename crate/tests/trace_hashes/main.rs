@@ -26,7 +26,7 @@ fn files() -> BTreeSet<String> {
     FOLDERS
         .iter()
         .flat_map(|folder| {
-            let listing = fs::read_dir(place(folder)).expect("the folder is there");
+            let listing = fs::read_dir(path_of(folder)).expect("the folder is there");
             listing.map(move |entry| {
                 let name = entry.expect("the folder lists").file_name();
                 format!("{folder}/{}", name.to_str().expect("the name is UTF-8"))
@@ -36,12 +36,12 @@ fn files() -> BTreeSet<String> {
         .collect()
 }
 
-fn place(path: &str) -> PathBuf {
+fn path_of(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
 fn text(path: &str) -> String {
-    fs::read_to_string(place(path)).expect("the file is there")
+    fs::read_to_string(path_of(path)).expect("the file is there")
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn every_scenario_matches_its_recorded_trace() {
     let lines: Vec<String> = stored.chain(new).collect();
     let found = lines.join("\n") + "\n";
     if std::env::var_os("RECORD").is_some() {
-        fs::write(place("tests/trace_hashes.txt"), found).expect("the file can be written");
+        fs::write(path_of("tests/trace_hashes.txt"), found).expect("the file can be written");
         return;
     }
     let recorded = text("tests/trace_hashes.txt");
@@ -68,24 +68,24 @@ fn every_scenario_matches_its_recorded_trace() {
 
 /// The records that actions caused in a run.
 #[derive(Default)]
-struct Told(Vec<What>);
+struct Recorder(Vec<What>);
 
-impl Watcher for Told {
+impl Watcher for Recorder {
     fn see(&mut self, _: &Cluster, records: &[Record]) {
         self.0.extend(records.iter().map(|record| record.what));
     }
 }
 
-impl Told {
+impl Recorder {
     fn has(&self, wanted: impl Fn(&What) -> bool) -> bool {
         self.0.iter().any(wanted)
     }
 }
 
 /// The headless run of a file of `tests/scenarios`, to its end.
-fn run(name: &str) -> Run<Told> {
+fn run(name: &str) -> Run<Recorder> {
     let scenario = read_any(&text(&format!("tests/scenarios/{name}.json"))).expect("it reads");
-    let mut run = Run::new(&scenario, Told::default());
+    let mut run = Run::new(&scenario, Recorder::default());
     run.run_until(scenario.end.unwrap_or(Micros(3_000_000)));
     run
 }
@@ -93,14 +93,14 @@ fn run(name: &str) -> Run<Told> {
 #[test]
 fn the_recorded_runs_cover_every_action_on_a_message() {
     for name in ["message-actions", "ties"] {
-        let told = run(name).watcher;
+        let recorder = run(name).watcher;
         for wanted in [Handled::Delivered, Handled::Delayed, Handled::Duplicated] {
-            let found = told.has(|what| matches!(what, What::Handled { how, .. } if *how == wanted));
+            let found = recorder.has(|what| matches!(what, What::Handled { how, .. } if *how == wanted));
             assert!(found, "no message of {name} is {wanted:?}");
         }
-        assert!(told.has(|what| matches!(what, What::MessageGone)), "no message of {name} is gone");
+        assert!(recorder.has(|what| matches!(what, What::MessageGone)), "no message of {name} is gone");
         let dropped = |what: &What| matches!(what, What::Ended { how: Outcome::Dropped, .. });
-        assert!(told.has(dropped), "no message of {name} is dropped");
+        assert!(recorder.has(dropped), "no message of {name} is dropped");
     }
 }
 
@@ -163,12 +163,12 @@ fn the_recorded_runs_cover_every_setting() {
 
 #[test]
 fn one_recorded_run_does_everything_with_snapshots_and_torn_writes() {
-    let told = run("snapshots").watcher;
+    let recorder = run("snapshots").watcher;
     for (name, found) in [
-        ("compacted", told.has(|what| matches!(what, What::Node(Event::Compacted { .. })))),
-        ("sent", told.has(|what| matches!(what, What::Node(Event::SnapshotSent { .. })))),
-        ("installed", told.has(|what| matches!(what, What::Node(Event::Installed { .. })))),
-        ("torn", told.has(|what| matches!(what, What::TornTailCut { .. }))),
+        ("compacted", recorder.has(|what| matches!(what, What::Node(Event::Compacted { .. })))),
+        ("sent", recorder.has(|what| matches!(what, What::Node(Event::SnapshotSent { .. })))),
+        ("installed", recorder.has(|what| matches!(what, What::Node(Event::Installed { .. })))),
+        ("torn", recorder.has(|what| matches!(what, What::TornTailCut { .. }))),
     ] {
         assert!(found, "nothing is {name}");
     }

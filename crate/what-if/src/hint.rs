@@ -73,13 +73,16 @@ impl Hinter<'_> {
         }
 
         // The search has the first word on the current position, so no argument can hide a way.
-        let obstacle_at = |kept| challenge.target.obstacle(&self.rules, &self.position(kept));
-        let earlier = (challenge.setup.len()..played).rev().filter(|&kept| obstacle_at(kept).is_none());
+        let obstacle_at =
+            |prefix_length| challenge.target.obstacle(&self.rules, &self.position(prefix_length));
+        let earlier = (challenge.setup.len()..played)
+            .rev()
+            .filter(|&prefix_length| obstacle_at(prefix_length).is_none());
         let prepared = [&challenge.setup[..], &challenge.solution].concat();
         let found = std::iter::once(played)
             .chain(earlier.take(EARLIER_POSITIONS))
-            .take_while(|&kept| !prepared.starts_with(&self.game.moves[..kept]))
-            .find_map(|kept| self.losing_run(kept, RUNS_FROM_POSITION, &is_reached));
+            .take_while(|&prefix_length| !prepared.starts_with(&self.game.moves[..prefix_length]))
+            .find_map(|prefix_length| self.losing_run(prefix_length, RUNS_FROM_POSITION, &is_reached));
 
         let mut hint = self.follow(&found.unwrap_or(prepared));
         if hint.undo == 0 {
@@ -123,44 +126,46 @@ impl Hinter<'_> {
         hint
     }
 
-    /// The cluster after the player's first `kept` moves.
-    fn position(&self, kept: usize) -> Cluster {
-        Cluster::new(self.game.replicas).after(&self.rules, &self.game.moves[..kept])
+    /// The cluster after the player's first `prefix_length` moves.
+    fn position(&self, prefix_length: usize) -> Cluster {
+        Cluster::new(self.game.replicas).after(&self.rules, &self.game.moves[..prefix_length])
     }
 
     /// How to get from the player's moves to `whole`. The caller adds the last sentence.
     fn follow(&self, whole: &[WhatIfMove]) -> WhatIfHint {
-        let kept = whole.iter().zip(&self.game.moves).take_while(|(a, b)| a == b).count();
-        let undo = self.game.moves.len() - kept;
+        let prefix_length = whole.iter().zip(&self.game.moves).take_while(|(a, b)| a == b).count();
+        let undo = self.game.moves.len() - prefix_length;
 
         let mut text = String::new();
         if undo > 0 {
             text += &format!("The search found no way from here, so undo {}. ", count_moves(undo));
         }
-        if let Some(first) = whole.get(kept).and_then(|&next| option(&self.rules, &self.position(kept), next))
+        if let Some(first) = whole
+            .get(prefix_length)
+            .and_then(|&next| option(&self.rules, &self.position(prefix_length), next))
         {
             if let WhatIfMove::Send { from, .. } = first.next {
                 text += &format!("Select {}. ", name(from));
             }
             text += &format!("{}. ", first.label);
         }
-        WhatIfHint { text, undo, moves: whole[kept..].to_vec(), ..WhatIfHint::default() }
+        WhatIfHint { text, undo, moves: whole[prefix_length..].to_vec(), ..WhatIfHint::default() }
     }
 
-    /// A whole run that starts with the player's first `kept` moves.
+    /// A whole run that starts with the player's first `prefix_length` moves.
     fn losing_run(
         &self,
-        kept: usize,
+        prefix_length: usize,
         runs: usize,
         is_wanted: &dyn Fn(&Cluster) -> bool,
     ) -> Option<Vec<WhatIfMove>> {
-        let position = self.position(kept);
+        let position = self.position(prefix_length);
         if position.loss.is_some() {
             return None;
         }
 
         let rest = shortest_loss(&self.rules, &position, runs, is_wanted)?;
-        (kept + rest.len() <= MAX_MOVES).then(|| [&self.game.moves[..kept], &rest].concat())
+        (prefix_length + rest.len() <= MAX_MOVES).then(|| [&self.game.moves[..prefix_length], &rest].concat())
     }
 
     /// A whole run that gets stuck. If possible, it only adds crashes to the player's moves.

@@ -204,9 +204,9 @@ impl Writer {
     fn replica(&mut self, replica: usize, old: &Replica, cluster: &Cluster) {
         let (member, new) = (name(replica), &cluster.replicas[replica]);
         if new.log != old.log {
-            let kept = new.log.shared_with(&old.log) as usize;
-            let entries = views::entries(&new.log.entries()[kept..]);
-            self.add("log", json!({"member": member, "from": kept + 1, "entries": entries}));
+            let unchanged = new.log.shared_with(&old.log) as usize;
+            let entries = views::entries(&new.log.entries()[unchanged..]);
+            self.add("log", json!({"member": member, "from": unchanged + 1, "entries": entries}));
         }
         // The empty text keeps the stage's own sentence from replacing the caption.
         let state = json!({

@@ -31,13 +31,17 @@ fn suggestions_include_the_length_already_typed() {
 fn a_search_reports_when_the_predicate_becomes_true_and_keeps_no_trace() {
     let mut page = Page::leader_crash();
     assert_eq!(page.get("begin_search", &["leader = S1".into()]), JsValue::FALSE);
-    let mut told = Vec::new();
+    let mut descriptions = Vec::new();
     for _ in 0..100 {
         page.step();
         if page.get("becomes_true", &[]) == JsValue::TRUE {
-            told.extend(page.get("describe_match", &[]).as_string());
+            descriptions.extend(page.get("describe_match", &[]).as_string());
         }
     }
-    assert_eq!(told, ["S1 wins term 1 with votes from S1, S2, S4"], "it becomes true once, and stays so");
+    assert_eq!(
+        descriptions,
+        ["S1 wins term 1 with votes from S1, S2, S4"],
+        "it becomes true once, and stays so"
+    );
     assert_eq!(get(&page.get("events", &[10.into()]), "length"), 0);
 }

@@ -88,8 +88,8 @@ fn command(nth: u64) -> [u8; 32] {
     bytes
 }
 
-fn write_digits(place: &mut [u8], mut number: u64) {
-    let mut digits = place.iter_mut().rev();
+fn write_digits(buffer: &mut [u8], mut number: u64) {
+    let mut digits = buffer.iter_mut().rev();
     while number > 0
         && let Some(digit) = digits.next()
     {

@@ -167,8 +167,8 @@ const KEYS: u64 = 100;
 /// The tag of a put in an encoded operation.
 const PUT: u8 = 1;
 
-fn write_digits(place: &mut [u8], mut number: u64) {
-    let mut digits = place.iter_mut().rev();
+fn write_digits(buffer: &mut [u8], mut number: u64) {
+    let mut digits = buffer.iter_mut().rev();
     while number > 0
         && let Some(digit) = digits.next()
     {

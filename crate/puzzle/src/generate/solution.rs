@@ -139,7 +139,7 @@ fn safe(puzzle: &Puzzle, logs: &[Log]) -> Solution {
         puzzle.names(winners.iter().copied()),
     );
     let lacking: Vec<usize> = (0..logs.len()).filter(|&replica| !logs[replica].starts_with(&safe)).collect();
-    let kept = if lacking.is_empty() {
+    let why_safe = if lacking.is_empty() {
         format!("Every replica has the same entries up to index {index}, so every later leader has them.")
     } else {
         format!(
@@ -161,7 +161,7 @@ fn safe(puzzle: &Puzzle, logs: &[Log]) -> Solution {
     let notes = vec![
         ranking(puzzle),
         PuzzleNote::new(can_win, winners.iter().map(|&winner| (winner, logs[winner].len()))),
-        PuzzleNote::new(kept, safety::copies(puzzle, &safe)),
+        PuzzleNote::new(why_safe, safety::copies(puzzle, &safe)),
         PuzzleNote::new(why_no_more, next),
     ];
     Solution {

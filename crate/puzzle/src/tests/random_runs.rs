@@ -84,8 +84,9 @@ fn check(seeds: std::ops::Range<u64>) -> Counts {
             if let Some(leader) = run.cluster().newest_leader() {
                 let is_new =
                     last.as_ref().is_none_or(|last: &Puzzle| leader.term().0 > last.highest_term().into());
-                let keeps = !is_new || logs_of(run.cluster())[leader.id().index()].starts_with(&safe);
-                assert!(keeps, "seed {seed}: a new leader lacks the safe entries {safe:?}");
+                let has_safe_entries =
+                    !is_new || logs_of(run.cluster())[leader.id().index()].starts_with(&safe);
+                assert!(has_safe_entries, "seed {seed}: a new leader lacks the safe entries {safe:?}");
             }
             let now = logs_of(run.cluster());
             if now == logs {

@@ -9,41 +9,41 @@ use crate::sim::{Run, describe};
 impl Asked {
     /// Checks the explanation of the newest event with these words.
     #[track_caller]
-    pub(super) fn tells_why(&self, words: &str, expected: &[&str]) {
+    pub(super) fn explains_event(&self, words: &str, expected: &[&str]) {
         self.says(&format!(r#"{{ "about": "event", "event": {} }}"#, self.event(words)), expected);
     }
 
     fn event(&self, words: &str) -> usize {
         let trace = &self.0.watcher.0;
-        let told = |number: &usize| {
+        let has_words = |number: &usize| {
             trace.get(*number).is_some_and(|record| describe(&record, self.0.cluster()).contains(words))
         };
-        (0..trace.len()).rev().find(told).unwrap_or_else(|| panic!("nothing has happened like {words}"))
+        (0..trace.len()).rev().find(has_words).unwrap_or_else(|| panic!("nothing has happened like {words}"))
     }
 }
 
 #[test]
 fn stepping_down_names_who_started_the_later_term_and_why() {
     let run = after(1400, &of_the_menu("minority-leader"));
-    run.tells_why("S1 steps down", &["1,293.346 ms: S1 steps down: term 2 has begun.", "Earlier, S1 was the leader, but S3 could not hear it: S1, S2 are cut off from the rest. <- 320.000 S1, S2 are cut off from the rest", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 485.134 S3 starts an election in term 2"]);
+    run.explains_event("S1 steps down", &["1,293.346 ms: S1 steps down: term 2 has begun.", "Earlier, S1 was the leader, but S3 could not hear it: S1, S2 are cut off from the rest. <- 320.000 S1, S2 are cut off from the rest", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 485.134 S3 starts an election in term 2"]);
 }
 
 #[test]
 fn later_events_do_not_explain_stepping_down() {
     let run = after(2500, &of_the_menu("returning-replica"));
-    run.tells_why("S1 steps down", &["1,552.242 ms: S1 steps down: term 6 has begun.", "Earlier, S1 was the leader, but S5 could not hear it: S5 is cut off from the rest. <- 400.000 S5 is cut off from the rest", "S5 had started that term. [StepDownOnHigherTerm, §5.1] <- 1,443.453 S5 starts an election in term 6"]);
+    run.explains_event("S1 steps down", &["1,552.242 ms: S1 steps down: term 6 has begun.", "Earlier, S1 was the leader, but S5 could not hear it: S5 is cut off from the rest. <- 400.000 S5 is cut off from the rest", "S5 had started that term. [StepDownOnHigherTerm, §5.1] <- 1,443.453 S5 starts an election in term 6"]);
 }
 
 #[test]
 fn a_transfer_explains_stepping_down() {
     let run = after(700, &of_the_menu("leadership-transfer"));
-    run.tells_why("S1 steps down", &["539.570 ms: S1 steps down: term 2 has begun.", "Earlier, S1 was the leader, and transferred leadership to S3. <- 500.000 S1 begins to hand over to S3", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 521.130 S3 starts an election in term 2"]);
+    run.explains_event("S1 steps down", &["539.570 ms: S1 steps down: term 2 has begun.", "Earlier, S1 was the leader, and transferred leadership to S3. <- 500.000 S1 begins to hand over to S3", "S3 had started that term. [StepDownOnHigherTerm, §5.1] <- 521.130 S3 starts an election in term 2"]);
 }
 
 #[test]
 fn losing_the_quorum_explains_why_the_others_did_not_answer() {
     let run = after(700, &of_the_menu("check-quorum"));
-    run.tells_why(
+    run.explains_event(
         "S1 steps down",
         &[
             "574.378 ms: S1 steps down in term 1: no majority answered within an election timeout, only S1, S2.",
@@ -59,14 +59,14 @@ fn an_election_explains_how_the_previous_leadership_ended() {
         500,
         r#"{ "at_ms": 200, "do": "crash", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" }"#,
     );
-    run.tells_why("S2 wins term 2", &["340.000 ms: S2 wins term 2 with votes from S2, S3.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 was the leader until it crashed. <- 200.000 S1 crashes"]);
-    run.tells_why("S1 wins term 1", &["90.000 ms: S1 wins term 1 with votes from S1, S2.", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2"]);
+    run.explains_event("S2 wins term 2", &["340.000 ms: S2 wins term 2 with votes from S2, S3.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 was the leader until it crashed. <- 200.000 S1 crashes"]);
+    run.explains_event("S1 wins term 1", &["90.000 ms: S1 wins term 1 with votes from S1, S2.", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2"]);
 }
 
 #[test]
 fn a_vote_is_explained_though_the_voter_has_voted_again_since() {
     let run = led(3, 500, r#"{ "at_ms": 300, "do": "time_out", "replica": "S2" }"#);
-    run.tells_why("S3 votes for S1", &["70.000 ms: S3 votes for S1 in term 1.", "S3 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S3 votes for S1 in term 1", "S1 ignores S3's late answer: its candidacy is over. [CountVotersOfThisTerm, §5.2] <- 90.000 S1 ignores S3's late answer: its candidacy is over"]);
+    run.explains_event("S3 votes for S1", &["70.000 ms: S3 votes for S1 in term 1.", "S3 had not voted for anyone else in term 1, and S1's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 70.000 S3 votes for S1 in term 1", "S1 ignores S3's late answer: its candidacy is over. [CountVotersOfThisTerm, §5.2] <- 90.000 S1 ignores S3's late answer: its candidacy is over"]);
 }
 
 #[test]
@@ -77,11 +77,11 @@ fn commit_loss_and_request_events_get_the_same_answer_as_a_direct_question() {
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "3" },
            { "at_ms": 290, "do": "cut", "links": [["S1", "S3"]] }"#,
     );
-    run.tells_why("S1 commits up to entry 2", &["Entry 2 of term 1, put x=3, is committed.", "S1 committed it at 300.000 ms. <- 300.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
-    run.tells_why("S2 commits up to entry 2", &["Entry 2 of term 1, put x=3, is committed.", "S2 took its commit index from S1, which it followed in term 1. [CommitToLastNewEntry, Figure 2] <- 480.000 S2 commits up to entry 2", "S1 committed it at 300.000 ms. <- 300.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
-    run.tells_why("to S3 is blocked by a cut link", &["470.000 ms: S1's heartbeat to S3 is blocked by a cut link.", "The link from S1 to S3 was cut when it was sent or when it was due. <- 290.000 The link from S1 to S3 is cut <- 470.000 S1's heartbeat to S3 is blocked by a cut link"]);
-    run.tells_why("S2's answer reaches C1: redirect", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 was the leader, and applied it. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
-    run.tells_why("C1 asks S2", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 was the leader, and applied it. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
+    run.explains_event("S1 commits up to entry 2", &["Entry 2 of term 1, put x=3, is committed.", "S1 committed it at 300.000 ms. <- 300.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
+    run.explains_event("S2 commits up to entry 2", &["Entry 2 of term 1, put x=3, is committed.", "S2 took its commit index from S1, which it followed in term 1. [CommitToLastNewEntry, Figure 2] <- 480.000 S2 commits up to entry 2", "S1 committed it at 300.000 ms. <- 300.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
+    run.explains_event("to S3 is blocked by a cut link", &["470.000 ms: S1's heartbeat to S3 is blocked by a cut link.", "The link from S1 to S3 was cut when it was sent or when it was due. <- 290.000 The link from S1 to S3 is cut <- 470.000 S1's heartbeat to S3 is blocked by a cut link"]);
+    run.explains_event("S2's answer reaches C1: redirect", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 was the leader, and applied it. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
+    run.explains_event("C1 asks S2", &["S1 answered C1's put x=3: ok, at 320.000 ms, 120.000 ms after the request.", "S1 was the leader, and applied it. <- 320.000 S1's answer reaches C1: ok", "S2 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
 }
 
 #[test]
@@ -95,16 +95,16 @@ fn self_explanatory_records_get_no_further_answer() {
 #[test]
 fn a_late_message_is_explained_with_its_content_and_the_current_state() {
     let run = after(3000, &of_the_menu("minority-leader"));
-    run.tells_why(
+    run.explains_event(
         "candidacy is over",
         &[
             "100.283 ms: S1 ignores S3's late answer: its candidacy is over.",
             "S3 answers in term 1, but S1 is no longer a candidate. [CountVotersOfThisTerm, §5.2]",
         ],
     );
-    after(2000, &of_the_menu("first-election")).tells_why("a newer one came first", &["1,752.732 ms: S3 ignores S1's late answer: a newer one came first.", "S1 acknowledges entries up to 6, but has already confirmed those up to 7. [MatchNeverFalls, Figure 2]"]);
+    after(2000, &of_the_menu("first-election")).explains_event("a newer one came first", &["1,752.732 ms: S3 ignores S1's late answer: a newer one came first.", "S1 acknowledges entries up to 6, but has already confirmed those up to 7. [MatchNeverFalls, Figure 2]"]);
     let run = led(3, 500, r#"{ "at_ms": 295, "do": "time_out", "replica": "S2" }"#);
-    run.tells_why(
+    run.explains_event(
         "that term is over",
         &[
             "330.000 ms: S1 ignores S3's late answer: that term is over.",
@@ -130,8 +130,9 @@ fn restored(millis: u64, more: &str) -> Asked {
 fn the_rejections_of_a_restored_follower_are_not_called_late() {
     let run = restored(2000, "");
     let trace = &run.0.watcher.0;
-    let told: Vec<String> = trace.iter_from(0).map(|record| describe(&record, run.0.cluster())).collect();
-    assert!(!told.iter().any(|text| text.contains("late refusal")), "{told:#?}");
+    let sentences: Vec<String> =
+        trace.iter_from(0).map(|record| describe(&record, run.0.cluster())).collect();
+    assert!(!sentences.iter().any(|text| text.contains("late refusal")), "{sentences:#?}");
     let number = run.event("S1 ignores S3's rejection: S3 has lost entries that it had acknowledged");
     for question in [
         format!(r#"{{ "about": "event", "event": {number} }}"#),

@@ -165,8 +165,8 @@ fn answered_by<'a>(envelope: &'a Envelope, cluster: &'a Cluster) -> Option<(&'a 
     let (Body::Answer { id, reply, .. }, Address::Client(client)) = (&envelope.body, envelope.to) else {
         return None;
     };
-    for &place in cluster.clients().inbox(client)?.open() {
-        let exchange = cluster.clients().history().get(place)?;
+    for &index in cluster.clients().inbox(client)?.open() {
+        let exchange = cluster.clients().history().get(index)?;
         if exchange.last_request().is_some_and(|(request, _)| request == *id) {
             return Some((exchange, reply));
         }

@@ -15,8 +15,8 @@ impl Handler<'_> {
     pub fn restart(&mut self) -> Result<(), Impossible> {
         // The log comes first, because the other lines can only read what is left of it.
         let whole_log = self.own().log;
-        let kept = self.number_within(Line::RestartLog, 0, whole_log.last_index());
-        self.own().log.truncate_after(kept);
+        let last_surviving = self.number_within(Line::RestartLog, 0, whole_log.last_index());
+        self.own().log.truncate_after(last_surviving);
 
         // An impossible move must change nothing.
         let term = self.new_term(Line::RestartTerm).inspect_err(|_| self.own().log = whole_log)?;

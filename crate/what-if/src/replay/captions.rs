@@ -110,7 +110,7 @@ impl Caption<'_> {
     fn receiver(&mut self, rpc: &Rpc) {
         let to = name(rpc.to);
         let (old, new) = (&self.before.replicas[rpc.to].log, &self.after.replicas[rpc.to].log);
-        let kept = old.shared_with(new) as usize;
+        let unchanged = old.shared_with(new) as usize;
         self.role(rpc.to);
         self.say(match (rpc.name, self.trace.refusal()) {
             (RpcName::RequestVote, None) => format!("{to} grants the vote."),
@@ -118,12 +118,16 @@ impl Caption<'_> {
             (RpcName::AppendEntries, Some(why)) => {
                 format!("{to} rejects the request, because {}.", reason(why))
             }
-            (RpcName::AppendEntries, None) => match (&old.entries()[kept..], &new.entries()[kept..]) {
-                ([], []) => format!("{to} accepts{}.", mistaken_entry(rpc, new).unwrap_or_default()),
-                ([], added) => format!("{to} appends {}.", commands(added)),
-                (deleted, []) => format!("{to} deletes {}.", commands(deleted)),
-                (deleted, added) => format!("{to} replaces {} with {}.", commands(deleted), commands(added)),
-            },
+            (RpcName::AppendEntries, None) => {
+                match (&old.entries()[unchanged..], &new.entries()[unchanged..]) {
+                    ([], []) => format!("{to} accepts{}.", mistaken_entry(rpc, new).unwrap_or_default()),
+                    ([], added) => format!("{to} appends {}.", commands(added)),
+                    (deleted, []) => format!("{to} deletes {}.", commands(deleted)),
+                    (deleted, added) => {
+                        format!("{to} replaces {} with {}.", commands(deleted), commands(added))
+                    }
+                }
+            }
         });
         self.applies(rpc.to, self.before.replicas[rpc.to].last_applied);
     }

@@ -23,14 +23,14 @@ pub struct LossSearch {
     /// How often each run of the corpus has been extended.
     uses: Vec<u32>,
     /// Where the corpus has a run with these features.
-    places: BTreeMap<u64, usize>,
+    index_by_features: BTreeMap<u64, usize>,
 }
 
 impl LossSearch {
     pub fn new(start: &Cluster, seed: u64) -> Self {
         let random = Random::new(seed, start.size);
         let corpus = vec![Walk::new(start)];
-        Self { start: *start, runs: 0, random, corpus, uses: vec![0], places: BTreeMap::new() }
+        Self { start: *start, runs: 0, random, corpus, uses: vec![0], index_by_features: BTreeMap::new() }
     }
 
     /// Tries up to `runs` more runs. Stops at the first loss, and returns it shrunk.
@@ -58,7 +58,7 @@ impl LossSearch {
                 continue;
             }
             if walk.cluster.loss.is_none() {
-                self.keep(&walk);
+                self.add_to_corpus(&walk);
             } else if is_wanted(&walk.cluster) {
                 self.start_over();
                 return Some(shrink(walk.moves, &|moves| is_wanted(&self.start.after(rules, moves))));
@@ -81,19 +81,19 @@ impl LossSearch {
     fn start_over(&mut self) {
         self.uses.truncate(1);
         self.corpus.truncate(1);
-        self.places.clear();
+        self.index_by_features.clear();
     }
 
     /// Keeps two runs for each set of features. A slightly longer run may replace one, for variety.
-    fn keep(&mut self, walk: &Walk) {
+    fn add_to_corpus(&mut self, walk: &Walk) {
         let key = features(&walk.cluster) * 2 + self.random.below(2) as u64;
-        let place = *self.places.entry(key).or_insert(self.corpus.len());
-        match self.corpus.get_mut(place) {
+        let index = *self.index_by_features.entry(key).or_insert(self.corpus.len());
+        match self.corpus.get_mut(index) {
             None => {
                 self.corpus.push(walk.clone());
                 self.uses.push(0);
             }
-            Some(kept) if walk.moves.len() <= kept.moves.len() + 2 => kept.copy_from(walk),
+            Some(stored) if walk.moves.len() <= stored.moves.len() + 2 => stored.copy_from(walk),
             Some(_) => {}
         }
     }

@@ -40,8 +40,8 @@ fn a_hint_leads_to_the_goal_and_says_why_it_must_go_back() {
         assert_eq!(hint.obstacle.map(|one| one.kind), obstacle, "{id}: {script}");
         assert_eq!(hint.undo > 0, obstacle.is_some(), "{id}: {script}");
 
-        let kept = &played.moves[..played.moves.len() - hint.undo];
-        assert!(reaches_goal(&challenge, &[kept, &hint.moves].concat()), "{id}: {script}");
+        let remaining = &played.moves[..played.moves.len() - hint.undo];
+        assert!(reaches_goal(&challenge, &[remaining, &hint.moves].concat()), "{id}: {script}");
     }
 }
 
