@@ -10,7 +10,7 @@ const CACHE = OURS + VERSION;
 const PAGE = 'index.html';
 
 /** The previous version stays for tabs that still show it and have not fetched all of its parts. */
-const KEPT = 2;
+const MAX_VERSIONS = 2;
 
 self.addEventListener('install', (event) => {
   event.waitUntil(store());
@@ -51,7 +51,9 @@ const others = async () => (await caches.keys()).filter((name) => name.startsWit
 
 async function takeOver() {
   const ours = await others();
-  await Promise.all(ours.slice(0, Math.max(0, ours.length + 1 - KEPT)).map((name) => caches.delete(name)));
+  await Promise.all(
+    ours.slice(0, Math.max(0, ours.length + 1 - MAX_VERSIONS)).map((name) => caches.delete(name)),
+  );
   await self.clients.claim();
 }
 

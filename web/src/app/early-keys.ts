@@ -10,23 +10,23 @@ interface Pressed {
 /** One entry per key: a user who repeats a key because nothing happened means it once. */
 const pressed = new Map<string, Pressed>();
 
-function keep(event: KeyboardEvent): void {
+function buffer(event: KeyboardEvent): void {
   if (event.repeat) return;
   // Deleting first moves the key to the end.
   pressed.delete(event.key);
   pressed.set(event.key, { event, played: playing.peek() });
 }
 
-export const bufferKeys = (): void => addEventListener('keydown', keep);
+export const bufferKeys = (): void => addEventListener('keydown', buffer);
 
 /**
  * Stops buffering and returns the keys in order. Drops a Space if the run has since started or paused by itself, as
  * most runs play once they load.
  */
 export function takeBufferedKeys(): KeyboardEvent[] {
-  removeEventListener('keydown', keep);
-  const kept = [...pressed.values()].filter(
+  removeEventListener('keydown', buffer);
+  const buffered = [...pressed.values()].filter(
     ({ event, played }) => event.key !== ' ' || played === playing.peek(),
   );
-  return kept.map(({ event }) => event);
+  return buffered.map(({ event }) => event);
 }

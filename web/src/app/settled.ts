@@ -48,9 +48,9 @@ export async function settled(): Promise<void> {
   await syncAddress(restoresFirst ? restoreActivity : undefined);
   if (frame.peek() === null) {
     // The link was refused. Opening a run clears errors, but this one explains why it is another run.
-    const told = notices.peek();
+    const earlierNotices = notices.peek();
     await open(FIRST_SCENARIO);
-    notices.value = told;
+    notices.value = earlierNotices;
   }
   if (embedded) return;
   syncSpeedToStorage();

@@ -55,13 +55,13 @@ const PACE = 100;
 export class Progress {
   #written = 0;
 
-  /** Like `tell`, but throttled. */
+  /** Like `write`, but throttled. */
   show(line: string): void {
-    if (performance.now() - this.#written >= PACE) this.tell(line);
+    if (performance.now() - this.#written >= PACE) this.write(line);
   }
 
   /** Overwrites the line. */
-  tell(line: string): void {
+  write(line: string): void {
     if (!process.stderr.isTTY) return;
     this.#written = performance.now();
     showsProgress = true;

@@ -38,7 +38,7 @@ export interface CheckCall {
   pool: Pool<Thread>;
   /** Aborted by a save during `--watch`. */
   signal: AbortSignal;
-  tell(activity: string): void;
+  reportActivity(activity: string): void;
 }
 
 export interface PreparedCheck {

@@ -45,7 +45,7 @@ export const puzzle = command({
     const logs = reading(file, () => read_puzzle(text));
     const notes = puzzle_notes(text);
     const progress = new Progress();
-    progress.tell(`solving ${file} …`);
+    progress.write(`solving ${file} …`);
     const answers = solve_puzzle(logs);
     progress.clear();
 

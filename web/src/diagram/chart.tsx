@@ -212,9 +212,10 @@ function point(
   box: HTMLElement,
 ): void {
   const place = event && now ? placeAt(canvas, now, event) : null;
-  const told = place && now ? describeAt(place, now) : null;
+  const description = place && now ? describeAt(place, now) : null;
   const { left, top } = box.getBoundingClientRect();
-  tip.value = told && event ? { ...told, x: event.clientX - left, y: event.clientY - top } : null;
+  tip.value =
+    description && event ? { ...description, x: event.clientX - left, y: event.clientY - top } : null;
   const pick = place && now ? pickAt(place, now) : null;
   if (JSON.stringify(pick) !== JSON.stringify(hovered.peek())) hovered.value = pick;
 }

@@ -45,9 +45,9 @@ export class Branches<Data> {
     return branch;
   }
 
-  /** Starts a branch that keeps the first `kept` actions, and makes it the current one. */
-  fork(from: Moment, kept: number, data: Data): void {
-    const [parent, actions] = [this.at(from).number, this.current.actions.slice(0, kept)];
+  /** Starts a branch that keeps the first `actionCount` actions, and makes it the current one. */
+  fork(from: Moment, actionCount: number, data: Data): void {
+    const [parent, actions] = [this.at(from).number, this.current.actions.slice(0, actionCount)];
     this.current = { ...data, number: this.#made++, parent, from, actions };
     this.all.set(this.current.number, this.current);
   }

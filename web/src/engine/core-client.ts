@@ -4,7 +4,7 @@ import { compiledCore } from './core-address';
 import type { coreCalls, Refusable } from './core-calls';
 import type { ExerciseAnswers, ExerciseQuestion } from './exercise-protocol';
 
-export type Told<A extends keyof ExerciseAnswers> = Refusable<ExerciseAnswers[A]>;
+export type ExerciseReply<A extends keyof ExerciseAnswers> = Refusable<ExerciseAnswers[A]>;
 
 export class CoreWorker extends Remote<typeof coreCalls> {
   constructor() {
@@ -17,7 +17,7 @@ export class CoreWorker extends Remote<typeof coreCalls> {
   }
 
   /** Asks about exercises. */
-  ask<A extends ExerciseQuestion['ask']>(question: ExerciseQuestion<A>): Promise<Told<A>> {
-    return this.call('exercise', [question as ExerciseQuestion]) as Promise<Told<A>>;
+  ask<A extends ExerciseQuestion['ask']>(question: ExerciseQuestion<A>): Promise<ExerciseReply<A>> {
+    return this.call('exercise', [question as ExerciseQuestion]) as Promise<ExerciseReply<A>>;
   }
 }

@@ -65,7 +65,7 @@ export interface CaptionMoment {
 export interface Found {
   at: number;
   processed: number;
-  told: string;
+  description: string;
 }
 
 export type InquiryAnswer =

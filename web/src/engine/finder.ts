@@ -40,6 +40,6 @@ export class Search extends SecondRun {
 
   #note(): void {
     const { now, processed } = this.queue;
-    this.#found.push({ at: now, processed, told: this.core.describe_match() });
+    this.#found.push({ at: now, processed, description: this.core.describe_match() });
   }
 }

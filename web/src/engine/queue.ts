@@ -281,26 +281,26 @@ export class Queue {
 
   /** The copy arrives with the original. It is shown slightly behind it, so that both are visible. */
   #duplicate(slot: number): void {
-    const place = this.#place(slot);
+    const progress = this.#progressOf(slot);
     this.#core.duplicate(slot);
     this.#collect();
     const copy = this.#words[this.#read(HEADER.OUTBOX) / WORD]!;
-    this.#setPlace(copy, Math.max(0, place - BEHIND));
+    this.#setProgress(copy, Math.max(0, progress - BEHIND));
   }
 
   /** The fraction of its path that a message has covered, from 0 to 1. */
-  #place(slot: number): number {
+  #progressOf(slot: number): number {
     const record = this.#recordOf(slot);
     const sent = record[FLIGHT.SENT]!;
     const arrives = record[FLIGHT.ARRIVES]!;
     return arrives > this.now ? (this.now - sent) / (arrives - sent) : 1;
   }
 
-  /** Sets the time of sending so that the message, at an even pace until its arrival, is at `place` now. */
-  #setPlace(slot: number, place: number): void {
+  /** Sets the time of sending so that the message, at an even pace until its arrival, is at `progress` now. */
+  #setProgress(slot: number, progress: number): void {
     const record = this.#recordOf(slot);
     const left = record[FLIGHT.ARRIVES]! - this.now;
-    if (place < 1) record[FLIGHT.SENT] = this.now - (place / (1 - place)) * left;
+    if (progress < 1) record[FLIGHT.SENT] = this.now - (progress / (1 - progress)) * left;
   }
 
   #drop(slot: number): void {

@@ -367,14 +367,14 @@ export class Session {
     }
   }
 
-  #restore({ text, settings }: Run, kept: Timeline | null, moment: Moment, reason: string): Reply {
-    const branches = kept?.branches ?? new Branches([], startingAt(BEGINNING));
+  #restore({ text, settings }: Run, previous: Timeline | null, moment: Moment, reason: string): Reply {
+    const branches = previous?.branches ?? new Branches([], startingAt(BEGINNING));
     const run = this.#start(text, settings.seed, branches, moment);
     const frame = this.#wholeFrame(run);
     this.#run = run;
     const { actions } = run.timeline.branch;
-    const told = restoredText(reason, run.queue.now);
-    return { type: 'restored', text: told, settings: run.settings, actions, frame };
+    const notice = restoredText(reason, run.queue.now);
+    return { type: 'restored', text: notice, settings: run.settings, actions, frame };
   }
 }
 

@@ -76,7 +76,7 @@ export class Timeline {
     if (processed < branch.end.processed || now < branch.end.now) return;
     branch.end = { now, processed };
     const last = branch.checkpoints.at(-1)?.held ?? branch.from;
-    if (processed - last.processed >= branch.apart) this.#keep();
+    if (processed - last.processed >= branch.apart) this.#addCheckpoint();
   }
 
   /** Whether the branch was run further than now. */
@@ -100,10 +100,10 @@ export class Timeline {
   seek(moment: Moment, to = this.branch): void {
     this.mark();
     const here = this.#queue;
-    const kept = this.#nearest(moment, to);
-    const ahead = to === this.branch && isUpTo(here, moment) && kept.held.processed <= here.processed;
+    const nearest = this.#nearest(moment, to);
+    const ahead = to === this.branch && isUpTo(here, moment) && nearest.held.processed <= here.processed;
     this.branches.current = to;
-    if (!ahead) this.#restore(kept);
+    if (!ahead) this.#restore(nearest);
     this.#runTo(moment);
     this.follow();
   }
@@ -156,13 +156,13 @@ export class Timeline {
   /** The last checkpoint up to a moment, on the branch or its ancestors. */
   #nearest(moment: Moment, { number, parent, from, checkpoints }: Branch & Checkpoints): Checkpoint {
     const visited = this.#visited.filter(({ branch }) => branch === number);
-    const kept = [...checkpoints, ...visited]
+    const latest = [...checkpoints, ...visited]
       .filter(({ held }) => isUpTo(held, moment))
       .reduce<Checkpoint | null>(
         (last, one) => (one.held.processed > (last?.held.processed ?? -1) ? one : last),
         null,
       );
-    if (kept !== null || parent === null) return kept ?? this.#beginning;
+    if (latest !== null || parent === null) return latest ?? this.#beginning;
     return this.#nearest(isUpTo(from, moment) ? from : moment, this.branches.all.get(parent)!);
   }
 
@@ -216,14 +216,14 @@ export class Timeline {
     this.#runTo(here);
   }
 
-  #keep(): void {
+  #addCheckpoint(): void {
     const { branch } = this;
     branch.checkpoints.push(this.#save());
     if (branch.checkpoints.length <= MAX_CHECKPOINTS) return;
-    const [kept, given]: [Checkpoint[], Checkpoint[]] = [[], []];
-    branch.checkpoints.forEach((checkpoint, nth) => (nth % 2 === 0 ? kept : given).push(checkpoint));
-    for (const checkpoint of given) this.#forget(checkpoint);
-    branch.checkpoints = kept;
+    const [retained, released]: [Checkpoint[], Checkpoint[]] = [[], []];
+    branch.checkpoints.forEach((checkpoint, nth) => (nth % 2 === 0 ? retained : released).push(checkpoint));
+    for (const checkpoint of released) this.#forget(checkpoint);
+    branch.checkpoints = retained;
     branch.apart *= 2;
   }
 }

@@ -128,8 +128,8 @@ function headerAt(directory: DataView<ArrayBuffer>, at: number): Header {
   // Zip64's extra field has those of the three numbers that do not fit in 32 bits.
   const zip64 = fieldOf(extras, EXTRA.zip64);
   let wide = -8;
-  const numberAt = (place: number): number =>
-    u32(directory, place) === 0xffffffff && zip64 ? u64(zip64, (wide += 8)) : u32(directory, place);
+  const numberAt = (position: number): number =>
+    u32(directory, position) === 0xffffffff && zip64 ? u64(zip64, (wide += 8)) : u32(directory, position);
   return {
     path: pathOf(unicodeName(name, extras) ?? name),
     size: numberAt(at + 24),

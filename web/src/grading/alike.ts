@@ -22,9 +22,9 @@ export function firstAlike(all: readonly Deeds[]): number[] {
     return index;
   };
   const seen = new Map<string, number>();
-  for (const [place, deeds] of all.entries()) {
+  for (const [index, deeds] of all.entries()) {
     for (const trait of traits(deeds)) {
-      const [one, other] = [firstOf(place), firstOf(seen.get(trait) ?? place)];
+      const [one, other] = [firstOf(index), firstOf(seen.get(trait) ?? index)];
       seen.set(trait, Math.min(one, other));
       firsts[Math.max(one, other)] = Math.min(one, other);
     }

@@ -26,12 +26,12 @@ export interface ShownReport extends FullReport {
 export function fullReportOf(found: FoundSchedule, files: Record<string, string> = {}): ShownReport | null {
   const [{ fault, harm, evidence, inTests }, protocol] = [found, protocolOf(found)];
   const schedule = { ...found, protocol: protocol.toCore(found) };
-  const told = refusable(full_report)(schedule, JSON.stringify({ fault, harm, evidence, files }));
-  if ('refused' in told) return null;
+  const reply = refusable(full_report)(schedule, JSON.stringify({ fault, harm, evidence, files }));
+  if ('refused' in reply) return null;
   const notes = [...(lacksConsequence(found) ? [NO_CONSEQUENCE] : []), ...(inTests ? [inTests.text] : [])];
-  const { logs } = told.answer;
+  const { logs } = reply.answer;
   return {
-    ...told.answer,
+    ...reply.answer,
     ...(logs && { logs: withEntriesAsOnStage(logs) }),
     cluster: protocol.cluster(found),
     notes,

@@ -98,9 +98,9 @@ export function placed(results: readonly Result[]): Placed[] {
   const firsts = firstAlike(results);
   const uploaders = uploadersOf(results);
   const doers = new Map<number, Set<string>>();
-  for (const [place, { tag, file }] of results.entries()) {
-    const first = firsts[place]!;
-    const who = uploaders[place]![0]?.key ?? `${folderOf(file)} ${keyOfName(tag)}`;
+  for (const [index, { tag, file }] of results.entries()) {
+    const first = firsts[index]!;
+    const who = uploaders[index]![0]?.key ?? `${folderOf(file)} ${keyOfName(tag)}`;
     doers.set(first, (doers.get(first) ?? new Set()).add(who));
   }
   return results.map((result, index) => {

@@ -8,9 +8,9 @@ import { linesOf, type Line, type OnProgress, type Report } from './report';
 
 export type SearchWorker = Pick<Remote<typeof coreCalls>, 'call' | 'isOpen' | 'close'>;
 
-function answerOf<T>(told: Refusable<T>): T {
-  if ('refused' in told) throw new Error(`${told.refused.place}: ${told.refused.message}`);
-  return told.answer;
+function answerOf<T>(reply: Refusable<T>): T {
+  if ('refused' in reply) throw new Error(`${reply.refused.place}: ${reply.refused.message}`);
+  return reply.answer;
 }
 
 export interface FoundScenario extends Report {

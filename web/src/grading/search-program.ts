@@ -166,6 +166,6 @@ export function planFor(found: Schedule & Partial<Report>, variables: Record<str
 
 /** A line for each action, or the first thing that a run cannot do. Skipping that would make the run look like a fix. */
 export function actionLinesOf(found: Schedule): ActionLine[] | BadInput {
-  const told = refusable(tell_schedule)({ ...found, protocol: protocolOf(found).toCore(found) });
-  return 'refused' in told ? told.refused : told.answer;
+  const reply = refusable(tell_schedule)({ ...found, protocol: protocolOf(found).toCore(found) });
+  return 'refused' in reply ? reply.refused : reply.answer;
 }

@@ -33,14 +33,16 @@ export const OTHER_FINDINGS =
 
 /** The findings that no report tells, in the order of time. */
 export function otherFindings({ groups, reports }: TestExplanation): (FindingReport & { group: number })[] {
-  const told = reports.flatMap(({ report }) => report.events.filter(({ kind }) => kind === 'consequence'));
-  const isTold = ({ name }: FindingReport): boolean =>
+  const consequences = reports.flatMap(({ report }) =>
+    report.events.filter(({ kind }) => kind === 'consequence'),
+  );
+  const isReported = ({ name }: FindingReport): boolean =>
     reports.some(({ report }) => report.title === name) ||
-    told.some(({ text }) => text.startsWith(`${name}: `));
+    consequences.some(({ text }) => text.startsWith(`${name}: `));
   const all = groups.flatMap(({ findings }, group) => findings.map((finding) => ({ ...finding, group })));
   all.sort((one, other) => one.at - other.at);
   // All groups run the same code, so one finding of each name is enough.
-  return all.filter((one, nth) => !isTold(one) && all.findIndex(({ name }) => name === one.name) === nth);
+  return all.filter((one, nth) => !isReported(one) && all.findIndex(({ name }) => name === one.name) === nth);
 }
 
 export function headingOfCalls({ topic, calls, earlier, withoutEffect }: ServiceCallList): string {

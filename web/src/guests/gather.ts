@@ -72,8 +72,8 @@ export async function gatherFolder(
   all: readonly Candidate[],
   skipped: readonly string[] = [],
 ): Promise<Gathered | NoProgram> {
-  const { kept, environments } = withoutTools(all, ({ path }) => path);
-  const language = otherLanguageOf(await samplesOf(kept));
+  const { included, environments } = withoutTools(all, ({ path }) => path);
+  const language = otherLanguageOf(await samplesOf(included));
   if (language !== undefined)
     return {
       place: 'program',
@@ -82,7 +82,7 @@ export async function gatherFolder(
     };
   const files: Loaded[] = [];
   let characters = 0;
-  for (const file of kept) {
+  for (const file of included) {
     if (!isSource(file.path, await startOf(file.content))) continue;
     files.push(await load(file));
     characters += files.at(-1)!.text.length;
@@ -91,7 +91,7 @@ export async function gatherFolder(
   const startable = files.filter(({ text }) => !startsPrograms(text));
   const main = mainOf(new Map(startable.map(({ path, text }) => [path, text])));
   const code = files.map(({ text }) => text).join('\n');
-  for (const file of kept)
+  for (const file of included)
     if (!isSource(file.path, '') && isDataOf(code, file.path)) files.push(await load(file, LARGEST_DATA));
   return gather(files, main, [...skipped, ...environments]);
 }

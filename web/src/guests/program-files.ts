@@ -18,14 +18,14 @@ export const isEnvironment = (names: readonly string[]): boolean =>
 export function withoutTools<T>(
   files: readonly T[],
   pathOf: (file: T) => string,
-): { kept: T[]; environments: string[] } {
+): { included: T[]; environments: string[] } {
   const own = files.filter((file) => !isOfTool(pathOf(file)));
   const shared = sharedFolder(own.map(pathOf));
   const marked = own.flatMap((file) => /^(.*\/)(?:pyvenv\.cfg$|conda-meta\/)/.exec(pathOf(file))?.[1] ?? []);
   // `python -m venv .` makes one of the program's own folder.
   const folders = [...new Set(marked)].filter((folder) => folder !== shared);
   return {
-    kept: own.filter((file) => !folders.some((folder) => pathOf(file).startsWith(folder))),
+    included: own.filter((file) => !folders.some((folder) => pathOf(file).startsWith(folder))),
     environments: folders.map((folder) => folder.slice(0, -1)),
   };
 }

@@ -39,8 +39,8 @@ import { isSolved, solve } from './progress';
 import { forbids } from '../state/offers';
 import { ACTIONS } from './actions';
 
-/** For a shrink exercise: which actions the student has kept. */
-export const keptActions = signal<boolean[]>([]);
+/** For a shrink exercise: which actions remain. */
+export const remainingActions = signal<boolean[]>([]);
 /** Keyed by question id. */
 export const answers = signal<Readonly<Record<string, string>>>({});
 export const tuning = signal<Tuned>({ election_timeout_ms: [150, 300], heartbeat_ms: 50 });
@@ -169,7 +169,7 @@ async function openExercise(of: ForWhom, { draftOf, back, said, replaces }: Open
 function showDraft(at: CurrentExercise, draft: ExerciseDraft, typed: typeof answers.value): void {
   const given = Object.fromEntries((draft.answers ?? []).map(({ question, answer }) => [question, answer]));
   answers.value = draft.answers && !draft.blank ? given : typed;
-  keptActions.value = keptIn(scriptOf(at), draft.actions ?? scriptOf(at));
+  remainingActions.value = remainingIn(scriptOf(at), draft.actions ?? scriptOf(at));
   tuning.value = draft.settings ?? settingsOf(at);
   namedRule.value = draft.rule ?? '';
   revealed.value = draft.revealed ?? false;
@@ -183,12 +183,12 @@ function showDraft(at: CurrentExercise, draft: ExerciseDraft, typed: typeof answ
 }
 
 /** Which actions of a script are left. They keep their order. */
-function keptIn(script: readonly TimedAction[], left: readonly TimedAction[]): boolean[] {
+function remainingIn(script: readonly TimedAction[], left: readonly TimedAction[]): boolean[] {
   let next = 0;
   return script.map((action) => {
-    const isKept = isSameJson(action, left[next]);
-    if (isKept) next += 1;
-    return isKept;
+    const remains = isSameJson(action, left[next]);
+    if (remains) next += 1;
+    return remains;
   });
 }
 
@@ -205,7 +205,7 @@ export function currentDraft(at: CurrentExercise): ExerciseDraft {
     case 'tune':
       return { ...common, settings: tuning.value, blank: !hasBegun(at) };
     case 'shrink':
-      return { ...common, actions: keptOf(at), blank: !hasBegun(at) };
+      return { ...common, actions: remainingOf(at), blank: !hasBegun(at) };
     case 'bug':
     case 'schedule': {
       const rule = namedRule.value;
@@ -248,7 +248,7 @@ export function hasBegun(at: CurrentExercise): boolean {
     case 'tune':
       return JSON.stringify(tuning.peek()) !== JSON.stringify(settingsOf(at));
     case 'shrink':
-      return keptActions.peek().includes(false);
+      return remainingActions.peek().includes(false);
     case 'bug':
     case 'schedule':
       return namedRule.peek() !== '' || actions.peek().length > 0 || !isOnStage.peek();
@@ -345,7 +345,9 @@ export function leaveExercise(): void {
 
 /** Removes an action from a shrink exercise, or puts it back. */
 export async function toggleAction(nth: number): Promise<void> {
-  keptActions.value = keptActions.value.map((kept, other) => (other === nth ? !kept : kept));
+  remainingActions.value = remainingActions.value.map((remains, other) =>
+    other === nth ? !remains : remains,
+  );
   await (playing.peek() ? playStage() : openStage());
 }
 
@@ -442,7 +444,7 @@ function settingsOf(of: OpenExercise): Tuned {
 
 function stageOf(of: CurrentExercise): string {
   const scenario = { ...scenarioOf(of), title: of.title };
-  if (of.kind === 'shrink') scenario.actions = keptOf(of);
+  if (of.kind === 'shrink') scenario.actions = remainingOf(of);
   if (of.predict) {
     const { shownUntilMs, questions } = of.predict;
     const last = Math.max(...questions.map(({ atMs }) => atMs));
@@ -461,7 +463,7 @@ function workOf(of: CurrentExercise): Done {
     case 'tune':
       return { settings: tuning.peek() };
     case 'shrink':
-      return { actions: keptOf(of) };
+      return { actions: remainingOf(of) };
     case 'bug': {
       const rule = namedRule.peek();
       return { ...attempted(now), ...(rule === '' ? {} : { rule }) };
@@ -476,7 +478,8 @@ const predictionsOf = ({ predict }: OpenExercise) =>
 
 const attempted = (now: number) => ({ actions: timed(actions.peek(), now), until_ms: now / 1000 });
 
-const keptOf = (of: OpenExercise): TimedAction[] => scriptOf(of).filter((_, nth) => keptActions.value[nth]);
+const remainingOf = (of: OpenExercise): TimedAction[] =>
+  scriptOf(of).filter((_, nth) => remainingActions.value[nth]);
 
 /** Keeps `goalProgress` up to date. Returns a function that stops it. */
 export function watchExercise(at: CurrentExercise): () => void {
@@ -594,16 +597,21 @@ async function storeRunOfBug(at: CurrentExercise): Promise<void> {
 /** Evaluates a shrunk run to its end at once, without waiting for the stage to play it. */
 const watchShrunkRun = (at: CurrentExercise) =>
   effect(() => {
-    const mine = keptActions.value;
-    const asked = { ask: 'progress', ...at.of, actions: keptOf(at), now_ms: at.budget?.timeMs ?? 0 } as const;
+    const mine = remainingActions.value;
+    const asked = {
+      ask: 'progress',
+      ...at.of,
+      actions: remainingOf(at),
+      now_ms: at.budget?.timeMs ?? 0,
+    } as const;
     void examine(asked).then((progress) => {
-      if (keptActions.peek() === mine) setProgress(at, progress);
+      if (remainingActions.peek() === mine) setProgress(at, progress);
     });
   });
 
 /** Judges every edit, so that neither the next one nor starting over can lose a solution. */
 function judgeEachEdit(at: CurrentExercise): () => void {
-  const work = computed(() => [keptActions.value, tuning.value]);
+  const work = computed(() => [remainingActions.value, tuning.value]);
 
   return work.subscribe(() => {
     clearVerdict();
@@ -675,15 +683,15 @@ async function refusalOf(at: CurrentExercise, action: Action): Promise<string | 
   // If an event has just happened, the action runs a microsecond later.
   const then = now + 1;
   const before = actions.peek().filter((done) => done.at <= now);
-  const told = await inquire({
+  const reply = await inquire({
     ask: 'permit',
     ...at.of,
     actions: timed([...before, { at: then, action }], then),
   });
-  if (told === null) return 'The page could not check whether this is allowed. Try again.';
+  if (reply === null) return 'The page could not check whether this is allowed. Try again.';
   // The engine reports invalid actions itself.
-  if ('refused' in told || told.answer === null) return null;
-  const { allowed, overBudget } = told.answer;
+  if ('refused' in reply || reply.answer === null) return null;
+  const { allowed, overBudget } = reply.answer;
   const isLate = then / 1000 > (budget?.timeMs ?? Infinity);
   const instead = isLate ? ' Go back on the timeline.' : ' Undo an action to try another.';
   return `"${title}" does not allow this. Allowed: ${allowed.replaceAll('_', ' ')}.${overBudget ? instead : ''}`;

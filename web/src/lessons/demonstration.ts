@@ -25,13 +25,13 @@ export const isDoneAt = async (lesson: Lesson, index: number, at: Position): Pro
   (await tasksDoneAt(lesson, at)).includes(index);
 
 export async function tasksDoneAt(lesson: Lesson, { actions, now }: Position): Promise<number[]> {
-  const told = await inquire({
+  const reply = await inquire({
     ask: 'progress',
     exercise: exerciseOf(lesson, actions),
     actions: timed(actions, now),
     now_ms: now / MS,
   });
-  const met = told !== null && 'answer' in told ? told.answer.met : [];
+  const met = reply !== null && 'answer' in reply ? reply.answer.met : [];
   return taskIndices(lesson).filter((_, nth) => met[nth]);
 }
 

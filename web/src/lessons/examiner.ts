@@ -1,6 +1,6 @@
 /** Asks the core about exercises. Permission checks block the stage, so they get their own worker. */
 import type { ExerciseAnswers, ExerciseQuestion } from '../engine/exercise-protocol';
-import { CoreWorker, type Told } from '../engine/core-client';
+import { CoreWorker, type ExerciseReply } from '../engine/core-client';
 import { notify } from '../state/notices';
 
 const workers: Record<'permits' | 'others', CoreWorker | null> = { permits: null, others: null };
@@ -8,7 +8,7 @@ const workers: Record<'permits' | 'others', CoreWorker | null> = { permits: null
 /** Returns the answer or the core's refusal. If the worker fails, shows an error and returns null. */
 export async function inquire<A extends ExerciseQuestion['ask']>(
   question: ExerciseQuestion<A>,
-): Promise<Told<A> | null> {
+): Promise<ExerciseReply<A> | null> {
   const which = question.ask === 'permit' ? 'permits' : 'others';
   const asked = (workers[which] ??= new CoreWorker());
   try {
@@ -30,7 +30,7 @@ export async function inquire<A extends ExerciseQuestion['ask']>(
 export async function examine<A extends ExerciseQuestion['ask']>(
   question: ExerciseQuestion<A>,
 ): Promise<ExerciseAnswers[A] | null> {
-  const told = await inquire<A>(question);
-  if (told && 'refused' in told) notify(`${told.refused.place}: ${told.refused.message}`, 'bad');
-  return told && 'answer' in told ? told.answer : null;
+  const reply = await inquire<A>(question);
+  if (reply && 'refused' in reply) notify(`${reply.refused.place}: ${reply.refused.message}`, 'bad');
+  return reply && 'answer' in reply ? reply.answer : null;
 }

@@ -26,7 +26,7 @@ import {
   judgement,
   watchExercise,
   leaveExercise,
-  keptActions,
+  remainingActions,
   partsOf,
   resumeStage,
   goalProgress,
@@ -212,7 +212,7 @@ function BudgetUsed({ exercise }: { exercise: CurrentExercise }) {
   const { kind, budget } = exercise;
   if (!budget || awaitsName(exercise)) return null;
   if (kind === 'shrink') {
-    const { length } = keptActions.value.filter(Boolean);
+    const { length } = remainingActions.value.filter(Boolean);
     return (
       <p class="budget">
         {length} of {budget.actions} actions are left

@@ -7,7 +7,7 @@ import { Questions } from './exercise-questions';
 import {
   tuning,
   clearVerdict,
-  keptActions,
+  remainingActions,
   namedRule,
   playStage,
   scriptOf,
@@ -62,8 +62,12 @@ function Script({ of }: { of: TimedAction[] }) {
     <ul class="script" aria-label="Actions">
       {of.map((action, nth) => (
         <li key={nth}>
-          <label class={keptActions.value[nth] ? '' : 'out'}>
-            <input type="checkbox" checked={keptActions.value[nth]} onChange={() => void toggleAction(nth)} />
+          <label class={remainingActions.value[nth] ? '' : 'out'}>
+            <input
+              type="checkbox"
+              checked={remainingActions.value[nth]}
+              onChange={() => void toggleAction(nth)}
+            />
             <span class="mono">{action.at_ms}</span> {describeAction(action)}
           </label>
         </li>

@@ -161,7 +161,7 @@ function currentStep(lesson: Lesson, actionCount: number): StepParts {
     </>
   );
 
-  const task = { lesson, step, place: index, done };
+  const task = { lesson, step, stepIndex: index, done };
   const isAtEnd = index + 1 === lesson.steps.length && (done || 'read' in step.task);
   return {
     lead,
@@ -187,12 +187,12 @@ function ownRun(back: () => void): StepParts {
   };
 }
 
-function StepBody({ lesson, step, place, done }: TaskProps) {
+function StepBody({ lesson, step, stepIndex, done }: TaskProps) {
   const before = useRef(done);
   return (
     <>
       <LessonProse of={step.text} />
-      <Task {...{ lesson, step, place, done }} />
+      <Task {...{ lesson, step, stepIndex, done }} />
       {/* The focus stays on the button that leads on, so a screen reader would otherwise skip the explanation. */}
       <div aria-live="polite">
         {done || 'read' in step.task ? <Reveal of={step.reveal} fresh={!before.current} /> : null}
@@ -231,21 +231,21 @@ function Steps({ lesson }: { lesson: Lesson }) {
 interface TaskProps {
   lesson: Lesson;
   step: LessonStep;
-  place: number;
+  stepIndex: number;
   done: boolean;
 }
 
-function Task({ lesson, step: { task }, place, done }: TaskProps) {
+function Task({ lesson, step: { task }, stepIndex, done }: TaskProps) {
   if ('predict' in task) {
-    return <Prediction {...task.predict} done={done} told={() => answer(lesson, place)} />;
+    return <Prediction {...task.predict} done={done} onAnswer={() => answer(lesson, stepIndex)} />;
   }
   if ('read' in task) return null;
-  return <TaskStatus lesson={lesson} place={place} done={done} />;
+  return <TaskStatus lesson={lesson} stepIndex={stepIndex} done={done} />;
 }
 
-function TaskStatus({ lesson, place, done }: Omit<TaskProps, 'step'>) {
+function TaskStatus({ lesson, stepIndex, done }: Omit<TaskProps, 'step'>) {
   // Progress in another run says nothing about this one, so wait for the first check.
-  if (done && doneInRun.value?.includes(place) === true) {
+  if (done && doneInRun.value?.includes(stepIndex) === true) {
     return (
       <p class="guide-task done" role="status">
         {lesson.steps.every((_, nth) => isDone(lesson, nth)) ? 'Done: you have finished this lesson' : 'Done'}
@@ -263,8 +263,8 @@ function TaskStatus({ lesson, place, done }: Omit<TaskProps, 'step'>) {
   return (
     <p class="guide-task lesson-hint" role="status">
       <span aria-live="off">
-        {done || playingTask.value === place ? null : (
-          <OpenTask isWatched={lesson.steps[place]!.task.by?.length === 0} />
+        {done || playingTask.value === stepIndex ? null : (
+          <OpenTask isWatched={lesson.steps[stepIndex]!.task.by?.length === 0} />
         )}
       </span>
     </p>
@@ -294,11 +294,11 @@ interface PredictionProps {
   options: string[];
   right: number;
   done: boolean;
-  told(): void;
+  onAnswer(): void;
 }
 
 /** Only the first answer counts, which makes students think first. The buttons then show the right one. */
-function Prediction({ options, right, done, told }: PredictionProps) {
+function Prediction({ options, right, done, onAnswer }: PredictionProps) {
   const said = useSignal<number | null>(null);
   // A presenter can take the answer back.
   useEffect(() => {
@@ -317,7 +317,7 @@ function Prediction({ options, right, done, told }: PredictionProps) {
             onClick={() => {
               if (done) return;
               said.value = nth;
-              told();
+              onAnswer();
             }}
           >
             {option}
@@ -360,18 +360,19 @@ function StepButton(props: TaskProps) {
   );
 }
 
-function mainAction({ lesson, step: { task }, place, done }: TaskProps): {
+function mainAction({ lesson, step: { task }, stepIndex, done }: TaskProps): {
   label: string;
   press?(): unknown;
 } {
-  if (playingTask.value === place) return nextMove();
-  if ('do' in task && !done) return { label: task.button ?? 'Show me', press: () => playTask(lesson, place) };
+  if (playingTask.value === stepIndex) return nextMove();
+  if ('do' in task && !done)
+    return { label: task.button ?? 'Show me', press: () => playTask(lesson, stepIndex) };
 
   const label = 'Next';
   if ('predict' in task && !done) return { label };
   const press = async (): Promise<void> => {
-    finish(lesson.id, place);
-    await goToStep(lesson, place + 1);
+    finish(lesson.id, stepIndex);
+    await goToStep(lesson, stepIndex + 1);
   };
   return { label, press };
 }

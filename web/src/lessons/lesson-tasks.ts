@@ -14,14 +14,14 @@ export const doneInRun = signal<readonly number[] | null>(null);
 
 /** Watches the run and marks steps as done. Returns a function that stops watching. */
 export function watchTasks(lesson: Lesson): () => void {
-  const places = taskIndices(lesson);
+  const stepIndices = taskIndices(lesson);
   doneInRun.value = null;
   return watchProgress({
     of: () => ({ exercise: exerciseOf(lesson, actions.peek()) }),
     stage: signal(lesson.scenario),
     done: (taken) => taken,
     onProgress: (progress) => {
-      doneInRun.value = progress && places.filter((_, nth) => progress.met[nth]);
+      doneInRun.value = progress && stepIndices.filter((_, nth) => progress.met[nth]);
       doneInRun.value?.forEach((index) => finish(lesson.id, index));
     },
   });

@@ -19,7 +19,7 @@ import { doneInRun, taskIndices } from './lesson-tasks';
 import { isRunOf } from './watch-progress';
 
 interface Playing {
-  place: number;
+  stepIndex: number;
   /** The times of its first action and of its result, in µs. */
   start: number;
   stop: number;
@@ -39,7 +39,7 @@ export const playingTask = computed(() => {
   const task = latest.value;
   if (task?.recording !== changes.value || task.isOver) return null;
   const now = frame.value?.now ?? 0;
-  return now >= task.start && now < task.stop ? task.place : null;
+  return now >= task.start && now < task.stop ? task.stepIndex : null;
 });
 
 effect(() => {
@@ -80,7 +80,7 @@ export async function playTask(lesson: Lesson, index: number): Promise<boolean> 
     ? { follower: Number(follower.slice(1)) - 1, from: shown.actions.at(-1)!.at }
     : undefined;
   begin({
-    place: index,
+    stepIndex: index,
     start: shown.now,
     stop: shown.stop,
     speed: lesson.speed,
@@ -180,7 +180,7 @@ export function followOwnActions(lesson: Lesson): () => void {
       const index = step.peek();
       const isJustDone = wasDone?.includes(index) === false && done?.includes(index) === true;
       wasDone = done;
-      const isByButton = latest.peek()?.recording === changes.peek() && latest.peek()?.place === index;
+      const isByButton = latest.peek()?.recording === changes.peek() && latest.peek()?.stepIndex === index;
       if (isJustDone && playing.peek() && !isByButton) void stopAtResult(lesson, index);
     }),
   ];
@@ -195,5 +195,5 @@ async function stopAtResult(lesson: Lesson, index: number): Promise<void> {
   const stop = await stopOf(lesson, index, taken, taken.at(-1)?.at ?? lesson.start);
   if (stop === null || !isMine() || playing.peek()) return;
   if (stop < now) await goTo(stop);
-  else begin({ place: index, start: now, stop, speed: lesson.speed, recording: changes.peek() });
+  else begin({ stepIndex: index, start: now, stop, speed: lesson.speed, recording: changes.peek() });
 }

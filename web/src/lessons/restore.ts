@@ -44,13 +44,13 @@ interface SavedRun {
 
 /** Saves the current lesson or exercise on `pagehide`. Returns a function that stops that. */
 export function saveOnPageHide(): () => void {
-  const keep = (): void => {
+  const save = (): void => {
     const of = currentTask();
-    const kept: Saved | null = of && { version: VERSION, of, run: runOf(stageNow()) };
-    storeOpenLesson(kept && JSON.stringify(kept));
+    const saved: Saved | null = of && { version: VERSION, of, run: runOf(stageNow()) };
+    storeOpenLesson(saved && JSON.stringify(saved));
   };
-  addEventListener('pagehide', keep);
-  return () => removeEventListener('pagehide', keep);
+  addEventListener('pagehide', save);
+  return () => removeEventListener('pagehide', save);
 }
 
 function currentTask(): Saved['of'] | null {
@@ -75,10 +75,10 @@ function runOf(text: string): SavedRun | null {
 }
 
 /** Restores the saved state. The URL's run is already on the stage, but may lack the latest actions. */
-export const restoreTask = (kept: string): Promise<void> => whileOpening(() => restore(kept));
+export const restoreTask = (json: string): Promise<void> => whileOpening(() => restore(json));
 
-async function restore(kept: string): Promise<void> {
-  const { version, of, run } = JSON.parse(kept) as Saved;
+async function restore(json: string): Promise<void> {
+  const { version, of, run } = JSON.parse(json) as Saved;
   if (version !== VERSION || hasBegun()) return;
   if (!('lesson' in of ? await reopenLesson(of) : await reopenExercise(of))) return;
   if (run !== null) await restoreRun(run);
@@ -109,10 +109,10 @@ async function reopenLesson({ lesson: id, step: at }: SavedLesson): Promise<bool
   return true;
 }
 
-async function reopenExercise(kept: SavedExercise): Promise<boolean> {
-  const opened = await examine({ ask: 'open', ...kept.exercise });
+async function reopenExercise(saved: SavedExercise): Promise<boolean> {
+  const opened = await examine({ ask: 'open', ...saved.exercise });
   if (!opened || hasBegun()) return false;
-  restoreExercise({ ...opened, of: kept.exercise }, kept.beside, kept.base ?? '');
+  restoreExercise({ ...opened, of: saved.exercise }, saved.beside, saved.base ?? '');
   // The run may have slowed down before the exercise loaded.
   if (transport.chosen === null) transport.leaveToRule();
   return true;

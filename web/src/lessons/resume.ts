@@ -17,7 +17,7 @@ import {
   isOnStage,
   matchesTag,
   judgement,
-  keptActions,
+  remainingActions,
   namedRule,
   pendingName,
   resumeStage,
@@ -33,7 +33,7 @@ import { goToStep } from './play-task';
 import { doneIn } from './progress';
 
 /** The state of an exercise apart from its run. These keys are stored, so they must not change. */
-const workSignals = { left: keptActions, answers, chosen: tuning, namedRule, revealed, hintsShown };
+const workSignals = { left: remainingActions, answers, chosen: tuning, namedRule, revealed, hintsShown };
 export type ExerciseWork = { [Name in keyof typeof workSignals]: (typeof workSignals)[Name]['value'] };
 
 export const currentWork = (): ExerciseWork =>
@@ -86,7 +86,7 @@ export async function goToExercise(of: ForWhom): Promise<void> {
 }
 
 /** For each lesson: the step, and the position of its run when it was last on the stage. */
-const savedLessons = new Map<string, { place: number; run: At }>();
+const savedLessons = new Map<string, { stepIndex: number; run: At }>();
 
 effect(() => {
   const at = lesson.value;
@@ -94,7 +94,7 @@ effect(() => {
   const run = isRunOf(at.scenario)
     ? { actions: [...actions.value], to: frame.value?.now ?? 0 }
     : savedLessons.get(at.id)?.run;
-  savedLessons.set(at.id, { place: step.value, run: run ?? {} });
+  savedLessons.set(at.id, { stepIndex: step.value, run: run ?? {} });
 });
 
 /** Opens a lesson at its first open step. Only the finished steps are stored, so their tasks are done again. */
@@ -118,14 +118,14 @@ export async function goToLesson(id: string): Promise<void> {
   if (!before) return continueLesson(id);
   const found = await fetched(() => loadLesson(id));
   const last = (found?.steps.length ?? 0) - 1;
-  if (!found || (!isHere && before.place === last && doneIn(id).includes(last))) return beginLesson(id);
+  if (!found || (!isHere && before.stepIndex === last && doneIn(id).includes(last))) return beginLesson(id);
   resetView();
   closeAllPanels();
   if (await openText(found.scenario, null, before.run)) return;
   batch(() => {
     exercise.value = null;
     lesson.value = found;
-    step.value = before.place;
+    step.value = before.stepIndex;
     showCard();
   });
 }

@@ -75,15 +75,15 @@ export function filesOfInput({ files }: HTMLInputElement): Found {
   };
 }
 
-async function takeFolder(folder: FileSystemDirectoryEntry, deepest: number, found: Scan): Promise<void> {
+async function takeFolder(folder: FileSystemDirectoryEntry, levelsLeft: number, found: Scan): Promise<void> {
   const entries: FileSystemEntry[] = [];
-  const isWhole = deepest >= 0 && (await readFolder(folder, entries));
+  const isWhole = levelsLeft >= 0 && (await readFolder(folder, entries));
   const names = entries.map(({ name }) => name);
-  if (deepest < MAX_DEPTH && found.enters?.(nameOf(folder), names) === false) return;
+  if (levelsLeft < MAX_DEPTH && found.enters?.(nameOf(folder), names) === false) return;
   if (!isWhole) found.unread.push(nameOf(folder));
   for (const entry of inOrder(entries)) {
     if (found.files.length > found.most) return;
-    if (entry.isDirectory) await takeFolder(entry as FileSystemDirectoryEntry, deepest - 1, found);
+    if (entry.isDirectory) await takeFolder(entry as FileSystemDirectoryEntry, levelsLeft - 1, found);
     else if (found.wants(entry.name)) found.files.push(fileOf(entry as FileSystemFileEntry));
     else if (!isSystemFile(entry.name)) found.skipped.push(nameOf(entry));
   }
@@ -94,8 +94,8 @@ async function readFolder(folder: FileSystemDirectoryEntry, entries: FileSystemE
   const reader = folder.createReader();
   // A reader returns entries in batches, and an empty batch at the end.
   for (;;) {
-    const some = await new Promise<FileSystemEntry[] | null>((tell) =>
-      reader.readEntries(tell, () => tell(null)),
+    const some = await new Promise<FileSystemEntry[] | null>((resolve) =>
+      reader.readEntries(resolve, () => resolve(null)),
     );
     if (some === null || some.length === 0) return some !== null;
     entries.push(...some);
@@ -104,7 +104,7 @@ async function readFolder(folder: FileSystemDirectoryEntry, entries: FileSystemE
 
 /** Each call is a round trip to another process, so callers run them concurrently. */
 async function fileOf(entry: FileSystemFileEntry): Promise<Dropped> {
-  const file = await new Promise<File | null>((tell) => entry.file(tell, () => tell(null)));
+  const file = await new Promise<File | null>((resolve) => entry.file(resolve, () => resolve(null)));
   return { name: nameOf(entry), file };
 }
 

@@ -123,7 +123,7 @@ async function tookFromElsewhere(files: readonly File[]): Promise<boolean> {
 async function tookProgram(files: readonly File[], environments: readonly string[] = []): Promise<boolean> {
   const sources: File[] = [];
   let [isReplica, isGo] = [false, false];
-  for (const file of withoutTools(files, ({ name }) => name).kept) {
+  for (const file of withoutTools(files, ({ name }) => name).included) {
     const start = await startOf(file);
     isGo ||= /\.go$/i.test(file.name) && /labrpc|raftpb"/.test(start);
     if (!isSource(file.name, start)) continue;

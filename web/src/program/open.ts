@@ -117,8 +117,8 @@ function openGathered({ main, texts, leftOut }: Gathered): void {
   openProgram();
   if (Object.keys(program.files).length > texts.size)
     notify(`Opened ${[...texts.keys()].join(', ')}. The program’s other files are unchanged.`);
-  const told = describeLeftOut(leftOut);
-  if (told !== null) notify(told);
+  const notice = describeLeftOut(leftOut);
+  if (notice !== null) notify(notice);
 }
 
 export const openProgramFile = (text: string, name?: string): Promise<boolean> =>

@@ -55,19 +55,19 @@ export function LogTip() {
   }, [shown]);
   const now = frame.peek();
   const state = shown && now ? standing(now, shown.row, shown.index) : '';
-  const told = shown?.entry;
+  const details = shown?.entry;
   return (
     <>
       <div class="log-tip" ref={root} hidden={!shown} aria-hidden="true">
         {shown ? (
           <>
-            <b>{told ? told.text : 'no entry'}</b>
-            {told ? (
+            <b>{details ? details.text : 'no entry'}</b>
+            {details ? (
               <span>
-                index {told.index}, term {told.term}, {state}
+                index {details.index}, term {details.term}, {state}
               </span>
             ) : null}
-            {told ? <span>on {told.on.join(', ')}</span> : null}
+            {details ? <span>on {details.on.join(', ')}</span> : null}
           </>
         ) : null}
       </div>
@@ -78,9 +78,9 @@ export function LogTip() {
   );
 }
 
-function spoken({ row, index, entry: told }: Tip, state: string): string {
+function spoken({ row, index, entry: details }: Tip, state: string): string {
   const place = `${replicaName(row)}, index ${index}`;
-  return told
-    ? `${place}: ${told.text}, term ${told.term}, ${state}, on ${told.on.join(', ')}`
+  return details
+    ? `${place}: ${details.text}, term ${details.term}, ${state}, on ${details.on.join(', ')}`
     : `${place}: no entry`;
 }

@@ -224,12 +224,12 @@ class ReplicaNode {
       : this.#roomy
         ? `down ${since}${yours}, crashed`
         : `down${yours}, crashed ${since}`;
-    const told = up
+    const status = up
       ? `${word}${trouble || deposed ? ` ${note}` : set && ` ${set}`}${yours}, term ${term < 0 ? 'unknown' : term}, up`
       : `${down}, term ${term < 0 ? 'unknown' : term}`;
     this.element.setAttribute(
       'aria-label',
-      `${this.#name}, ${told}${links && `, ${links}`}${violated ? ', violates an invariant' : ''}`,
+      `${this.#name}, ${status}${links && `, ${links}`}${violated ? ', violates an invariant' : ''}`,
     );
   }
 }

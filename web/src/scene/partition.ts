@@ -30,15 +30,15 @@ export function ringOrder(cuts: ArrayLike<number>): number[] {
   const sides = sidesOf(cuts);
   const rows = Array.from(cuts, (_, row) => row);
   const sideOf = (row: number) => sides.find((side) => side.includes(row))!;
-  const moved = (order: number[]) => order.filter((row, seat) => row !== seat).length;
+  const moved = (order: number[]) => order.filter((row, position) => row !== position).length;
   const orders = rows.map((start) => {
     const clockwise = rows.map((nth) => (start + nth) % rows.length);
     const owners = [...new Set(clockwise.map(sideOf))].flatMap((side) => side.map(() => side));
-    const ownerOf = (seat: number) => owners[clockwise.indexOf(seat)];
+    const ownerOf = (position: number) => owners[clockwise.indexOf(position)];
     const movers = rows.filter((row) => sideOf(row) !== ownerOf(row));
-    return rows.map((seat) => {
-      if (sideOf(seat) === ownerOf(seat)) return seat;
-      const mover = movers.findIndex((row) => sideOf(row) === ownerOf(seat));
+    return rows.map((position) => {
+      if (sideOf(position) === ownerOf(position)) return position;
+      const mover = movers.findIndex((row) => sideOf(row) === ownerOf(position));
       return movers.splice(mover, 1)[0]!;
     });
   });
@@ -49,8 +49,8 @@ export function ringOrder(cuts: ArrayLike<number>): number[] {
 export function wallsOf({ replicas, order, timerRadius }: Layout, sides: number[][]): Point[][] {
   const mean = (axis: 'x' | 'y') => replicas.reduce((sum, spot) => sum + spot[axis], 0) / replicas.length;
   const center = { x: mean('x'), y: mean('y') };
-  const gaps = order.flatMap((row, seat) => {
-    const next = order[(seat + 1) % order.length]!;
+  const gaps = order.flatMap((row, position) => {
+    const next = order[(position + 1) % order.length]!;
     if (sides.some((side) => side.includes(row) && side.includes(next))) return [];
     const [a, b] = [replicas[row]!, replicas[next]!];
     const middle = between(a, b, 0.5);

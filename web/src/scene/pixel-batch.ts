@@ -13,14 +13,14 @@ export interface Stamp {
 
 /** Colours are 32-bit words with alpha in the highest byte, like image data on little-endian machines. */
 export function stampOf(pixels: Uint32Array, width: number): Stamp {
-  const kept: number[] = [];
+  const visible: number[] = [];
   pixels.forEach((colour, i) => {
-    if (colour >>> 24 > 8) kept.push(i);
+    if (colour >>> 24 > 8) visible.push(i);
   });
   return {
-    x: Int16Array.from(kept, (i) => i % width),
-    y: Int16Array.from(kept, (i) => Math.floor(i / width)),
-    colour: Uint32Array.from(kept, (i) => pixels[i]!),
+    x: Int16Array.from(visible, (i) => i % width),
+    y: Int16Array.from(visible, (i) => Math.floor(i / width)),
+    colour: Uint32Array.from(visible, (i) => pixels[i]!),
   };
 }
 

@@ -15,7 +15,7 @@ import { defencesOff } from '../state/defences';
 import { guard } from '../state/limits';
 import { ruleSentence } from '../state/rules';
 import { actions, playback, scenarioText, settings } from '../state/run';
-import { Choices, SearchPanel, Finding, KeptTests, Start } from './search-panel';
+import { Choices, SearchPanel, Finding, SavedTests, Start } from './search-panel';
 import {
   HOST_FAULTS,
   linesOfScenario,
@@ -182,9 +182,9 @@ function Page() {
       <Finding panel={panel} linesOf={linesOfScenario}>
         <p class="quiet-text">{panel.found.value?.setting}</p>
       </Finding>
-      <KeptTests panel={panel}>
+      <SavedTests panel={panel}>
         <p class="quiet-text">These tests use the same rules as the cluster on the stage.</p>
-      </KeptTests>
+      </SavedTests>
     </div>
   );
 }

@@ -1,4 +1,4 @@
-/** What both searches have on the page: progress, the report that was found, and the reports that are kept as tests. */
+/** What both searches have on the page: progress, the report that was found, and the reports that are saved as tests. */
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -41,13 +41,13 @@ interface Subject<Worker extends Closable, Found> {
   share(): Promise<void>;
   /** Whether `share` saves a file instead. */
   isFile?(): boolean;
-  /** Whether a kept test can run on what the person has now. By default all can. */
+  /** Whether a saved test can run on what the person has now. By default all can. */
   fits?(found: Found): boolean;
   /** A link to a line of the program. */
   linkTo?(place: SourceLocation): ComponentChildren;
 }
 
-/** What became of a kept test, and the report of how it fails now. */
+/** What became of a saved test, and the report of how it fails now. */
 type Result<Found> = Recheck & { found: Found | null };
 
 const MAX_WORKERS = 16;
@@ -98,7 +98,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
     return this.tests.value.filter((test) => this.subject.fits?.(test) ?? true);
   }
 
-  keep(tests: Found[]): void {
+  saveTests(tests: Found[]): void {
     this.tests.value = tests;
     writeStorage(this.#key, JSON.stringify(tests));
   }
@@ -358,21 +358,21 @@ export function Finding<Worker extends Closable, Found extends Report>({
           </li>
         ))}
       </ol>
-      <KeepAndShare panel={panel} found={found} />
+      <SaveAndShare panel={panel} found={found} />
     </section>
   );
 }
 
-export function KeepAndShare<Worker extends Closable, Found extends Report>({
+export function SaveAndShare<Worker extends Closable, Found extends Report>({
   panel,
   found,
 }: Props<Worker, Found> & { found: Found }) {
   const { subject, tests } = panel;
-  const isKept = tests.value.some((test) => JSON.stringify(test) === JSON.stringify(found));
+  const isSaved = tests.value.some((test) => JSON.stringify(test) === JSON.stringify(found));
   return (
     <div class="bench-row report-actions">
-      <button disabled={isKept} onClick={() => panel.keep([...tests.peek(), found])}>
-        {isKept ? 'Saved' : 'Save as a test'}
+      <button disabled={isSaved} onClick={() => panel.saveTests([...tests.peek(), found])}>
+        {isSaved ? 'Saved' : 'Save as a test'}
       </button>
       <button onClick={() => void panel.onStage(found, subject.share)}>
         {subject.isFile?.() ? 'Save as a file' : 'Copy link'}
@@ -381,7 +381,7 @@ export function KeepAndShare<Worker extends Closable, Found extends Report>({
   );
 }
 
-export function KeptTests<Worker extends Closable, Found extends Report>({
+export function SavedTests<Worker extends Closable, Found extends Report>({
   panel,
   children,
 }: Props<Worker, Found>) {
@@ -416,7 +416,7 @@ export function KeptTests<Worker extends Closable, Found extends Report>({
               <button
                 class="quiet square"
                 aria-label={`Remove ${test.fault.name}`}
-                onClick={() => panel.keep(panel.tests.peek().filter((other) => other !== test))}
+                onClick={() => panel.saveTests(panel.tests.peek().filter((other) => other !== test))}
               >
                 <Icon name="close" size={12} />
               </button>

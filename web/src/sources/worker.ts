@@ -14,10 +14,10 @@ export type Outcome = { opened: Opened } | { rebuilt: Rebuilt } | { refused: str
 async function outcomeOf(job: Job): Promise<Outcome> {
   if ('report' in job) return { rebuilt: rebuild(job.report, (await loadWasm())()) };
   const total = job.files.reduce((sum, { size }) => sum + size, 0);
-  let [read, told] = [0, 0];
+  let [read, reported] = [0, 0];
   const onRead = (bytes: number): void => {
     read += bytes;
-    if (read - told >= total / 50) globalThis.postMessage({ progress: (told = read) / total });
+    if (read - reported >= total / 50) globalThis.postMessage({ progress: (reported = read) / total });
   };
   const inputs = job.files.map((file) => ({ name: file.name, bytes: bytesOfBlob(file, onRead) }));
   const opened = await openSources(inputs, async (history) => {

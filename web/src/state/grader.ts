@@ -55,9 +55,12 @@ effect(() => {
   tallies.value = ofListed(tests.value, tallies.peek());
 });
 
-function ofListed(all: readonly CourseTest[], told: ReadonlyMap<string, Tally>): ReadonlyMap<string, Tally> {
+function ofListed(
+  all: readonly CourseTest[],
+  byTest: ReadonlyMap<string, Tally>,
+): ReadonlyMap<string, Tally> {
   const listed = new Set(all.map(({ id }) => id));
-  return new Map([...told].filter(([id]) => listed.has(id)));
+  return new Map([...byTest].filter(([id]) => listed.has(id)));
 }
 
 /** The progress of the tests; null if none are running. */
@@ -119,14 +122,16 @@ export async function run(which: readonly CourseTest[]): Promise<void> {
   });
   const own = profile.value;
   await mine.each(runsOf(which, seeds.value), async (worker, { test, seed }) => {
-    const told = await worker.call('gradeTest', [test.text, seed, own]).catch((why: unknown) => why as Error);
+    const reply = await worker
+      .call('gradeTest', [test.text, seed, own])
+      .catch((why: unknown) => why as Error);
     if (pool !== mine) return;
     const tally = fresh.get(test.id)!;
-    if ('answer' in told) fresh.set(test.id, withReport(tally, told.answer));
-    else if ('refused' in told)
-      trouble.value = `${test.name}: ${told.refused.place}: ${told.refused.message}`;
+    if ('answer' in reply) fresh.set(test.id, withReport(tally, reply.answer));
+    else if ('refused' in reply)
+      trouble.value = `${test.name}: ${reply.refused.place}: ${reply.refused.message}`;
     else {
-      trouble.value = `A worker stopped at ${test.name}, seed ${seed}: ${told.message}. The others are still running.`;
+      trouble.value = `A worker stopped at ${test.name}, seed ${seed}: ${reply.message}. The others are still running.`;
       fresh.set(test.id, { ...tally, lost: tally.lost + 1 });
     }
     done += 1;
@@ -182,8 +187,8 @@ export async function add(name: string, text: string): Promise<BadInput | null> 
 
 /** The graded run, as the text of a scenario; null if the worker failed. */
 export async function scenarioOf({ text }: CourseTest, seed: number): Promise<string | null> {
-  const told = await asScenario(text, seed);
-  return told && 'answer' in told ? told.answer : null;
+  const reply = await asScenario(text, seed);
+  return reply && 'answer' in reply ? reply.answer : null;
 }
 
 const asScenario = (text: string, seed: number) =>

@@ -65,6 +65,6 @@ async function checked(
 ): Promise<LinearizabilityReport> {
   if (!checker?.isOpen) checker = new CoreWorker();
   const options = initial === undefined ? {} : { initial };
-  const told = await checker.call('checkLinearizable', [{ operations }, options]).catch(() => null);
-  return told && 'answer' in told ? told.answer : { verdict: 'unknown', keys: [] };
+  const reply = await checker.call('checkLinearizable', [{ operations }, options]).catch(() => null);
+  return reply && 'answer' in reply ? reply.answer : { verdict: 'unknown', keys: [] };
 }

@@ -4,7 +4,7 @@ import type { Frame, Past } from '../engine/protocol';
 import { poll } from './poll';
 import { ask, changes, frame, playback } from './run';
 
-interface Kept {
+interface SyncOptions {
   /** While the run plays, fetches at most this often, in ms. */
   pace: number;
   /** Which recording the data belongs to, as counted by `changes`, and up to which time. */
@@ -16,7 +16,7 @@ interface Kept {
 }
 
 /** Fetches the data when the run has gone beyond it, or has become another one. Returns a function that stops it. */
-export function syncWithRun({ pace, known, wanted, fetch }: Kept): () => void {
+export function syncWithRun({ pace, known, wanted, fetch }: SyncOptions): () => void {
   return poll({
     pace,
     query: () => {

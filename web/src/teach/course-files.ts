@@ -11,7 +11,7 @@ import { readCourseFile } from '../share/course-link';
 import { kindOf } from '../share/format';
 import { beginningOf, type Dropped } from '../panels/dropped';
 import { spellingFor } from '../share/salt-spellings';
-import type { Told } from '../engine/core-client';
+import type { ExerciseReply } from '../engine/core-client';
 
 export interface DroppedCourse extends Course {
   file: string;
@@ -66,9 +66,9 @@ async function exerciseIn(text: string): Promise<{ id: string; text: string } | 
     const step = (await import('../grading/steps')).readStepFile(text);
     return 'place' in step ? step : { id: step.id, text };
   }
-  const told = await parseExercise(text);
-  if (told === null) return { place: 'file', message: 'it could not be read' };
-  return 'refused' in told ? told.refused : { id: told.answer.id, text };
+  const reply = await parseExercise(text);
+  if (reply === null) return { place: 'file', message: 'it could not be read' };
+  return 'refused' in reply ? reply.refused : { id: reply.answer.id, text };
 }
 
 export async function courseIn({ file }: Dropped): Promise<Course | BadInput> {
@@ -81,7 +81,7 @@ export async function courseIn({ file }: Dropped): Promise<Course | BadInput> {
 }
 
 /** Parses a custom exercise in the core. If the core fails, shows an error and returns null. */
-export async function parseExercise(text: string): Promise<Told<'open'> | null> {
+export async function parseExercise(text: string): Promise<ExerciseReply<'open'> | null> {
   // The core would treat any other text as the id of a bundled exercise.
   if (!text.trimStart().startsWith('{')) {
     return {

@@ -16,11 +16,11 @@ export function toggleStep(id: string): void {
 
 /** Bundled steps in their order, then the teacher's own in the order of adding. */
 export function stepsInOrder(): CourseStep[] {
-  const place = (step: CourseStep): number => {
+  const rank = (step: CourseStep): number => {
     const nth = STEPS.findIndex(({ id }) => id === idOfStep(step));
     return nth < 0 ? STEPS.length : nth;
   };
-  return steps.value.toSorted((one, other) => place(one) - place(other));
+  return steps.value.toSorted((one, other) => rank(one) - rank(other));
 }
 
 /** Adds the step in a program's file, replacing any with the same id. */

@@ -4,7 +4,7 @@ import type { Row } from '../grading/class/sheet';
 import { puzzleAnswersIn } from '../lessons/answers/puzzles';
 import { examine } from '../lessons/examiner';
 import { course, judgedWith, textOfHandIn } from './hand-ins';
-import { spellingKept } from './salts';
+import { storedSpelling } from './salts';
 import { textOfExercise } from './sheet-state';
 
 export interface AnsweredPuzzle {
@@ -16,7 +16,8 @@ export interface AnsweredPuzzle {
 export async function puzzlesOf({ file, exercise, tag }: Row): Promise<AnsweredPuzzle[] | null> {
   const salt = judgedWith.peek() ?? '';
   const key =
-    course.peek()?.key ?? (await examine({ ask: 'key', salt: spellingKept(salt) ?? salt.normalize('NFC') }));
+    course.peek()?.key ??
+    (await examine({ ask: 'key', salt: storedSpelling(salt) ?? salt.normalize('NFC') }));
   const text = await textOfHandIn(file);
   if (key === null || text === null) return null;
   const puzzles = await examine({ ask: 'puzzles', exercise: textOfExercise(exercise) ?? exercise, key, tag });

@@ -16,7 +16,7 @@ import { courseFilesIn, type DroppedCourse } from './course-files';
 import { countsLatest, forgetAccepted } from './grading-choices';
 import { judgeAll } from './judges';
 import { rostersAmong, setRoster, takeRoster } from './roster-state';
-import { isBlank, salt as saltSetUp, saltOf, spellingKept, spellingOfKey } from './salts';
+import { isBlank, salt as saltSetUp, saltOf, storedSpelling, spellingOfKey } from './salts';
 import { dependsOnSalt, tasksSetUp } from './set-up';
 import { withZipsOpened } from './zipped';
 
@@ -176,7 +176,7 @@ export async function judge(): Promise<void> {
   show();
   judgedWith.value = salt.value;
   const key = course.value?.key;
-  const spelling = key === undefined ? spellingKept(salt.value) : await spellingOfKey(key, salt.value);
+  const spelling = key === undefined ? storedSpelling(salt.value) : await spellingOfKey(key, salt.value);
   const why = saltError(spelling);
   wrongSalt.value = why;
   const texts = await ownTextsNow();

@@ -34,14 +34,14 @@ export async function judgeAll(
   const { judged, cancel } = judging;
   if (cancel.aborted) return;
   const pool = new Pool(spawn, Math.min(MAX_WORKERS, handIns.length));
-  const all = pool.each(handIns.entries(), async (judge, [place, handIn]) => {
+  const all = pool.each(handIns.entries(), async (judge, [index, handIn]) => {
     const result = await resultOf(judge, handIn, judging).catch((failure: unknown) =>
       unjudged(
         handIn.name,
         `the grader failed: ${failure instanceof Error ? failure.message : String(failure)}`,
       ),
     );
-    if (!cancel.aborted) judged(place, result);
+    if (!cancel.aborted) judged(index, result);
   });
   await Promise.race([all, new Promise((stop) => cancel.addEventListener('abort', stop))]);
   pool.close();
@@ -58,14 +58,14 @@ async function resultOf(
     const { judgeOnPage } = await import('./code-judge');
     return { file: name, ...(await judgeOnPage(hand_in, { salt: salts[0], own, cancel })) };
   }
-  const told = await judgedWithAny(
+  const reply = await judgedWithAny(
     salts,
     (salt) => judge.ask<'judge'>({ ask: 'judge', hand_in, salt, own: withoutSteps(own) }),
     (one) => 'answer' in one && one.answer.verdict === 'wrong-seed',
   );
-  return 'answer' in told
-    ? { file: name, ...told.answer }
-    : unjudged(name, `${told.refused.place}: ${told.refused.message}`);
+  return 'answer' in reply
+    ? { file: name, ...reply.answer }
+    : unjudged(name, `${reply.refused.place}: ${reply.refused.message}`);
 }
 
 /**

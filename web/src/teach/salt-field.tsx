@@ -2,7 +2,7 @@
 import { useId } from 'preact/hooks';
 import { MAX_SALT_LENGTH } from '../share/salt-spellings';
 import { AskFirst } from '../ui/fields';
-import { forgetSalts, freshSalt, publishedSalts, keepsAny } from './salts';
+import { forgetSalts, freshSalt, publishedSalts, hasStoredSalts } from './salts';
 
 interface SaltFieldProps {
   value: string;
@@ -45,7 +45,7 @@ export function SaltField({ value, set, explained, fresh = false }: SaltFieldPro
       </span>
       <p class="quiet-text salt-about">
         <span id={`${id}-about`}>{explained}</span>{' '}
-        {keepsAny() ? (
+        {hasStoredSalts() ? (
           <AskFirst look="go" question="Forget them for good?" loses={() => true} press={forget}>
             Forget all saved salts
           </AskFirst>

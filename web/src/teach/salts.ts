@@ -49,7 +49,7 @@ export function storeSalt(title: string, key: string, salt: string): void {
   writeWork(PUBLISHED_KEY, JSON.stringify([...each.set(key, its).values()].slice(-MAX_SALTS)));
 }
 
-export const keepsAny = (): boolean => salt.value !== '' || publishedSalts.value.length > 0;
+export const hasStoredSalts = (): boolean => salt.value !== '' || publishedSalts.value.length > 0;
 
 /** Clears all stored salts, for shared computers. */
 export function forgetSalts(): void {
@@ -62,7 +62,7 @@ export const saltOf = ({ key }: Course): string | undefined =>
   publishedSalts.value.find((one) => one.key === key)?.salt;
 
 /** The spelling of this salt in a course published from this browser. */
-export const spellingKept = (text: string): string | undefined =>
+export const storedSpelling = (text: string): string | undefined =>
   publishedSalts.value.findLast((one) => one.salt.trim().normalize() === text.trim().normalize())?.salt;
 
 /** The spelling of the salt that produces `key`. If the core fails, shows an error and assumes a match. */

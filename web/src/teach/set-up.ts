@@ -42,7 +42,7 @@ import {
 } from './course-form';
 import { courseIn, parseExercise } from './course-files';
 import { addStep, stepsInOrder } from './course-steps';
-import { isBlank, storeSalt, markSaltDownloaded, salt, saltOf, spellingKept } from './salts';
+import { isBlank, storeSalt, markSaltDownloaded, salt, saltOf, storedSpelling } from './salts';
 import { rememberShared, sharedVersion } from './shared-version';
 
 export interface FeedbackMessage {
@@ -104,13 +104,13 @@ export function toggle(chosen: typeof lessons, id: string): void {
 
 /** Adds a custom exercise, replacing any with the same id. Returns null if an error was already shown. */
 export async function addOwn(file: string, text: string): Promise<FeedbackMessage | null> {
-  const told = await parseExercise(text);
-  if (told === null) return null;
-  if ('refused' in told) {
-    const { place, message } = told.refused;
+  const reply = await parseExercise(text);
+  if (reply === null) return null;
+  if ('refused' in reply) {
+    const { place, message } = reply.refused;
     return { text: `${file}: ${place}: ${message}`, good: false };
   }
-  const { id, title: name } = told.answer;
+  const { id, title: name } = reply.answer;
   const before = own.value.find((other) => other.id === id);
   batch(() => {
     own.value = [...own.value.filter((other) => other.id !== id), { id, title: name, text }];
@@ -198,7 +198,7 @@ export async function addFiles(files: Iterable<File>): Promise<void> {
 /** Builds the course and stores its salt. Reports a missing key or exercise, and returns null. */
 export async function courseSetUp(): Promise<Course | null> {
   // Read the salt now: the field may change while the key is computed.
-  const its = spellingKept(salt.value) ?? salt.value.normalize('NFC');
+  const its = storedSpelling(salt.value) ?? salt.value.normalize('NFC');
   const all = await fetched(bundledExercises);
   if (all === null) return null;
   const key = isBlank(its) ? undefined : await examine({ ask: 'key', salt: its });

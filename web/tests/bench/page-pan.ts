@@ -14,12 +14,12 @@ const INTO = { counts: 3, arrows: 8 };
 export async function pan(page: Page): Promise<Record<string, number>> {
   await page.keyboard.press('0');
   const diagram = page.getByRole('region', { name: 'Space–time diagram' });
-  const told = diagram.getByRole('status');
+  const status = diagram.getByRole('status');
   const zoomIn = async (often: number): Promise<void> => {
     for (let nth = 0; nth < often; nth++) await diagram.getByRole('button', { name: 'Zoom in' }).click();
   };
   // Wait until the whole run has loaded.
-  await told.getByText('Too many messages').waitFor({ timeout: 120_000 });
+  await status.getByText('Too many messages').waitFor({ timeout: 120_000 });
   await diagram.getByRole('application').evaluate((chart, step) => {
     // Pan back and forth, so that it never reaches the end.
     const move = (time: number): void => {
@@ -34,7 +34,7 @@ export async function pan(page: Page): Promise<Record<string, number>> {
   const counts = await taskTime(page);
   await diagram.getByRole('button', { name: 'Follow' }).click();
   await zoomIn(INTO.arrows);
-  await told.getByText('Click an arrow').waitFor();
+  await status.getByText('Click an arrow').waitFor();
   const arrows = await taskTime(page);
   return {
     'pan-counts-ms': counts.task,

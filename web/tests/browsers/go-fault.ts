@@ -20,18 +20,18 @@ interface GoFault {
   at: number;
 }
 
-const KEPT = join(import.meta.dirname, '../../node_modules/.cache/go-fault.json');
+const CACHE_FILE = join(import.meta.dirname, '../../node_modules/.cache/go-fault.json');
 
 /** The suites of all three browsers need the fault, so it is kept until the site is built again. */
 export function goFault(): GoFault {
   const builtAt = statSync(CLI).mtimeMs;
-  if (existsSync(KEPT)) {
-    const kept = JSON.parse(readFileSync(KEPT, 'utf8')) as { builtAt: number; fault: GoFault };
-    if (kept.builtAt === builtAt) return kept.fault;
+  if (existsSync(CACHE_FILE)) {
+    const cached = JSON.parse(readFileSync(CACHE_FILE, 'utf8')) as { builtAt: number; fault: GoFault };
+    if (cached.builtAt === builtAt) return cached.fault;
   }
   const fault = search();
-  mkdirSync(dirname(KEPT), { recursive: true });
-  writeFileSync(KEPT, JSON.stringify({ builtAt, fault }));
+  mkdirSync(dirname(CACHE_FILE), { recursive: true });
+  writeFileSync(CACHE_FILE, JSON.stringify({ builtAt, fault }));
   return fault;
 }
 

@@ -41,10 +41,10 @@ export async function webkit(): Promise<Driver> {
   // The default of 30 s includes the time in which the page is busy.
   await call('POST', `${session}/timeouts`, { script: 300_000 });
   const run = async (expression: string): Promise<unknown> => {
-    const script = `const tell = arguments[0];
-      (async () => ${expression})().then((came) => tell({ came }), (why) => tell({ failure: String(why) }));`;
-    const told = await call('POST', `${session}/execute/async`, { script, args: [] });
-    const { came, failure } = told as { came?: unknown; failure?: string };
+    const script = `const resolve = arguments[0];
+      (async () => ${expression})().then((came) => resolve({ came }), (why) => resolve({ failure: String(why) }));`;
+    const reply = await call('POST', `${session}/execute/async`, { script, args: [] });
+    const { came, failure } = reply as { came?: unknown; failure?: string };
     if (failure !== undefined) throw new Error(failure);
     return came;
   };

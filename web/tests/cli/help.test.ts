@@ -46,11 +46,11 @@ test.each([
   ['explore --out --json', '--out needs a value (FILE), but --json follows it'],
   ['search --rule X --first', '--first is for your own code'],
   ['search replica.py --rule X', '--rule is for the built-in Raft'],
-])('"%s" is a mistake, and the message helps', async (line, told) => {
+])('"%s" is a mistake, and the message helps', async (line, expected) => {
   expect(await call(line.split(' '))).toEqual({
     status: 2,
     stdout: '',
-    stderr: expect.stringContaining(told) as string,
+    stderr: expect.stringContaining(expected) as string,
   });
 });
 

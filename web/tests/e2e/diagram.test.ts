@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from 'vitest';
-import { chart, standsOnDiagram, times, told } from '../parts/diagram';
+import { chart, standsOnDiagram, times, statusLine } from '../parts/diagram';
 import type { Person } from '../person';
 import { test } from './browser';
 
@@ -83,9 +83,9 @@ test('a playback with only messages has a diagram', async ({ visit }) => {
   await she.drops('run.jsonl', lines.map((line) => JSON.stringify(line)).join('\n'));
   await she.seesRun('Only messages');
   await she.page.keyboard.press('0');
-  await told(she).getByText('Click an arrow').waitFor();
+  await statusLine(she).getByText('Click an arrow').waitFor();
   await chart(she).press('ArrowDown');
-  await expect.poll(() => told(she).innerText()).toContain('a → b');
+  await expect.poll(() => statusLine(she).innerText()).toContain('a → b');
   // The PNG is drawn from the SVG, which proves that the SVG is well-formed.
   const saved = she.page.waitForEvent('download');
   await she.diagram.getByRole('button', { name: 'PNG' }).click();

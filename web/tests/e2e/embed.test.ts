@@ -53,7 +53,7 @@ test("an embed stores nothing, registers no service worker and leaves the host p
   await frame.getByRole('button', { name: /leader, term/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
   await expect.poll(() => new URL(frame.url()).hash).toMatch(/^#1\./);
-  const kept = await frame.evaluate(async () => ({
+  const stored = await frame.evaluate(async () => ({
     local: localStorage.length,
     session: sessionStorage.length,
     cookies: document.cookie,
@@ -62,7 +62,7 @@ test("an embed stores nothing, registers no service worker and leaves the host p
     databases: (await indexedDB.databases()).length,
     theme: document.documentElement.dataset['theme'],
   }));
-  expect(kept).toEqual({
+  expect(stored).toEqual({
     local: 0,
     session: 0,
     cookies: '',

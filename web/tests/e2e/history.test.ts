@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect } from 'vitest';
 import { ASKED } from '../clusters';
-import { chart, standsOnHistory, told } from '../parts/history';
+import { chart, standsOnHistory, statusLine } from '../parts/history';
 import type { Person } from '../person';
 import { test } from './browser';
 
@@ -30,7 +30,7 @@ test('a click goes to a moment, the wheel zooms and a drag pans', async ({ visit
   await bar.click({ force: true });
   await expect.poll(() => she.clock()).toBeLessThan(800);
   await she.standsStill();
-  await told(she)
+  await statusLine(she)
     .getByText(`sent at ${(await she.clock()).toFixed(3).slice(0, -2)} ms`)
     .waitFor();
 });

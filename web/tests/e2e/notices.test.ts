@@ -43,9 +43,11 @@ test('an error in a place or a dialog appears inside it, covers and moves nothin
     };
     await dialog.locator('input[type="file"]').first().setInputFiles([picture]);
     // The stage is hidden, also for screen readers.
-    const told = dialog.getByRole('status').filter({ hasText: 'photo.json' });
-    await told.waitFor();
-    await expect.poll(() => isBelow(told, dialog.locator('.place-body')), { message: `${width}` }).toBe(true);
+    const status = dialog.getByRole('status').filter({ hasText: 'photo.json' });
+    await status.waitFor();
+    await expect
+      .poll(() => isBelow(status, dialog.locator('.place-body')), { message: `${width}` })
+      .toBe(true);
     await expect.poll(top, { message: `${width}` }).toBe(before);
     await dialog.press('Escape');
     await dialog.waitFor({ state: 'detached' });

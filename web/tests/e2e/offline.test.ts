@@ -19,7 +19,7 @@ const test = base.extend<{ host: PlainHost }>({
 const before = (page: Page) => page.addInitScript(withoutDelays);
 
 /** Waits until the service worker has cached all files. */
-async function kept(she: Person): Promise<void> {
+async function waitUntilCached(she: Person): Promise<void> {
   await she.page.evaluate(async () => {
     const { active } = await navigator.serviceWorker.ready;
     if (active?.state === 'activated') return;
@@ -34,7 +34,7 @@ test('after one visit everything works offline, even from a host without a wasm 
   // The usual server lets the browser cache its files, which would hide one that the service worker missed.
   const she = await visit({ site: host.address, serviceWorkers: 'allow', before });
   await she.seesLeader();
-  await kept(she);
+  await waitUntilCached(she);
   await she.page.context().setOffline(true);
   await she.page.goto('about:blank');
   await she.page.goBack();
@@ -65,7 +65,7 @@ test('after one visit everything works offline, even from a host without a wasm 
 test('a new version is offered, and loads on request', async ({ visit, host }) => {
   const she = await visit({ site: host.address, serviceWorkers: 'allow', before });
   await she.seesLeader();
-  await kept(she);
+  await waitUntilCached(she);
   const versions = () => she.page.evaluate(async () => (await caches.keys()).length);
   await expect.poll(() => versions()).toBe(1);
 
@@ -98,7 +98,7 @@ test('a student with two open tabs gets a replaced site, and keeps her work', as
     await page.keyboard.type(text);
   };
   await she.picks('More', 'Theme: system');
-  await kept(she);
+  await waitUntilCached(she);
 
   host.publish(DIST);
   host.instead.set('service-worker.js', (file) => file.replace(/^const VERSION = "/, '$&next-'));

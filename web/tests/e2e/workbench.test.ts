@@ -96,7 +96,7 @@ test('the editor has room, a border that moves, search, replace and completion',
 test('a failure is said once, and leaves the stage with its code', async ({ visit }) => {
   const she = await visit(LAPTOP);
   const { page } = she;
-  const told = () =>
+  const visibleWarnings = () =>
     page
       .getByText(/does not respond to the/)
       .and(page.locator(':visible:not(.unseen)'))
@@ -106,7 +106,7 @@ test('a failure is said once, and leaves the stage with its code', async ({ visi
   await reads(she, '.bench-status', /The stage shows this run/);
   await page.locator('.finding .broke > button').press('Enter');
   await page.locator('.violation p').waitFor({ state: 'attached' });
-  await expect.poll(told).toBe(1);
+  await expect.poll(visibleWarnings).toBe(1);
   await expect
     .poll(() => page.locator('.replica:has(.yours)').getAttribute('aria-label'))
     .toMatch(/^0000, .*yours/);
@@ -115,7 +115,7 @@ test('a failure is said once, and leaves the stage with its code', async ({ visi
   await expect.poll(() => page.locator('.client:visible').count()).toBe(0);
   await isAccessible(she);
   await presses(she, 'Code');
-  await expect.poll(told).toBe(1);
+  await expect.poll(visibleWarnings).toBe(1);
   await hasRoom(she);
 
   const editor = page.locator('.cm-content');
@@ -126,7 +126,7 @@ test('a failure is said once, and leaves the stage with its code', async ({ visi
     content.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
   }, starter('javascript', 'complete').files['replica.js']);
   await reads(she, '.say', /This run used an earlier version of your code/);
-  await expect.poll(told).toBe(0);
+  await expect.poll(visibleWarnings).toBe(0);
   await presses(she, 'Bugs');
   await reads(she, '.bug-list', /Fixed/);
   await reads(she, '.open-bug', /about your code before the fix/);

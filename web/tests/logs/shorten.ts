@@ -12,9 +12,9 @@ export function shortened(log: string): string {
   const shapes = lines.map(shapeOf);
   const count = (shape: string, from: number, to?: number) =>
     shapes.slice(from, to).filter((other) => other === shape).length;
-  const kept = lines.filter((_, i) => {
+  const selected = lines.filter((_, i) => {
     const shape = shapes[i];
     return shape === undefined || count(shape, 0, i) < REPEATS || count(shape, i + 1) < REPEATS;
   });
-  return `${kept.slice(0, MAX_LINES).join('\n')}\n`;
+  return `${selected.slice(0, MAX_LINES).join('\n')}\n`;
 }

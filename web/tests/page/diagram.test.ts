@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { chart, standsOnDiagram, times, told } from '../parts/diagram';
+import { chart, standsOnDiagram, times, statusLine } from '../parts/diagram';
 import { test } from './page';
 
 test("keys move between messages, and go to a message's start and end", async ({ visit }) => {
@@ -12,10 +12,10 @@ test("keys move between messages, and go to a message's start and end", async ({
   await expect
     .poll(async () => {
       await she.page.keyboard.press('ArrowUp');
-      return told(she).innerText();
+      return statusLine(she).innerText();
     })
     .toContain('RequestVote, S1 → S2');
-  const [sent = NaN, arrived = NaN] = times(await told(she).innerText());
+  const [sent = NaN, arrived = NaN] = times(await statusLine(she).innerText());
   await she.page.keyboard.press('Enter');
   await expect.poll(() => she.clock()).toBe(sent);
   await she.page.keyboard.press('Shift+Enter');

@@ -19,7 +19,7 @@ const EVENTFUL = {
 
 const field = (she: Person) => she.find.getByRole('combobox', { name: /Predicate|Words/ });
 const moments = (she: Person) => she.find.getByRole('list', { name: 'Moments found' }).getByRole('button');
-const told = async (she: Person) =>
+const matches = async (she: Person) =>
   (await moments(she).allInnerTexts()).map((text) => text.replace(/\s+/g, ' '));
 const says = (she: Person) => she.find.getByRole('status');
 
@@ -38,7 +38,7 @@ test('Find lists the moments when a predicate becomes true, and keys step throug
   await field(she).fill('not S3.up');
   await field(she).press('Enter');
   await she.find.getByText('No later match so far.').waitFor();
-  await expect.poll(() => told(she)).toEqual(['300.0 ms S3 crashes', '500.0 ms S3 crashes']);
+  await expect.poll(() => matches(she)).toEqual(['300.0 ms S3 crashes', '500.0 ms S3 crashes']);
   await field(she).press('Shift+Enter');
   await expect.poll(() => she.clock()).toBe(500);
   await field(she).press('Shift+Enter');
@@ -58,7 +58,7 @@ test('Find searches words by default, and predicates are one click away', async 
   await field(she).fill('wins term 1');
   await field(she).press('Shift+Enter');
   await expect.poll(() => she.clock()).toBe(50);
-  await expect.poll(() => told(she)).toEqual(['50.0 ms S1 wins term 1 with votes from S1, S2, S3']);
+  await expect.poll(() => matches(she)).toEqual(['50.0 ms S1 wins term 1 with votes from S1, S2, S3']);
   await field(she).fill('not S3.up');
   await she.find.getByRole('button', { name: 'Treat it as a predicate' }).click();
   await expect.poll(() => she.clock()).toBe(300);

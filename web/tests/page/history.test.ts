@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import earlyRead from '../../../crate/scenarios/rules/read-after-own-commit.json';
 import { ASKED } from '../clusters';
-import { chart, standsOnHistory, told, verdict } from '../parts/history';
+import { chart, standsOnHistory, statusLine, verdict } from '../parts/history';
 import { test } from './page';
 
 test("the history shows the clients' operations and the faults during them", async ({ visit }) => {
@@ -23,9 +23,9 @@ test("keys move between operations, and Enter goes to an operation's moment", as
   const end = await she.hash();
   await chart(she).focus();
   await she.page.keyboard.press('ArrowRight');
-  await told(she).getByText('C1 put x=1, sent at 200.0 ms').waitFor();
+  await statusLine(she).getByText('C1 put x=1, sent at 200.0 ms').waitFor();
   await she.page.keyboard.press('ArrowDown');
-  await told(she).getByText('C2 get x → 1').waitFor();
+  await statusLine(she).getByText('C2 get x → 1').waitFor();
   await she.page.keyboard.press('Enter');
   await expect.poll(() => she.clock()).toBe(300);
   await she.standsStill();

@@ -7,14 +7,14 @@ test('a bug is found without a rule, is kept as a test, and is fixed with the ru
   await she.picks('Tools', 'Try random schedules');
   await she.seesRun('Found: LeaderCompleteness (a leader lacks a committed entry)');
   const press = (name: string) => she.page.getByRole('button', { name, exact: true }).click();
-  const kept = () => she.page.getByRole('region', { name: 'Saved tests' }).innerText();
+  const savedTests = () => she.page.getByRole('region', { name: 'Saved tests' }).innerText();
   await press('Save as a test');
   await press('Run again');
-  await expect.poll(kept).toContain('Still fails');
+  await expect.poll(savedTests).toContain('Still fails');
   await she.page.getByLabel('Rule to switch off').selectOption('');
-  await expect.poll(kept).not.toContain('Still fails');
+  await expect.poll(savedTests).not.toContain('Still fails');
   await press('Run again');
-  await expect.poll(kept).toContain('Fixed');
+  await expect.poll(savedTests).toContain('Fixed');
 });
 
 test('a canceled search says how far it got', async ({ visit }) => {

@@ -80,7 +80,7 @@ test('each changed setting is named in the event list', async ({ visit }) => {
   await she.standsAt(5, { ...ORDERLY, network: { latency_ms: [10, 20] }, actions: [] });
   await she.shows('settings');
   const newest = she.page.locator('.event .text').last();
-  const told = async (name: string) => {
+  const expectChangeLogged = async (name: string) => {
     await expect.poll(() => newest.textContent()).toMatch(new RegExp(`^${name}: .+ → `));
   };
   // Settings in other groups start a new run.
@@ -96,13 +96,13 @@ test('each changed setting is named in the event list', async ({ visit }) => {
     );
     await number.fill(String(Number(await number.inputValue()) + 1));
     await number.press('Enter');
-    await told(label.replace(/, (from|to|0 for .+)$/, ''));
+    await expectChangeLogged(label.replace(/, (from|to|0 for .+)$/, ''));
   }
   const switches = await groups.getByRole('switch').all();
   expect(switches.length).toBeGreaterThan(5);
   for (const one of switches) {
     await one.click();
-    await told(await one.evaluate((input: HTMLInputElement) => input.labels![0]!.textContent));
+    await expectChangeLogged(await one.evaluate((input: HTMLInputElement) => input.labels![0]!.textContent));
   }
 });
 

@@ -96,12 +96,12 @@ test('a bad link is reported, and the current run continues', async ({ visit }) 
   await she.seesLeader();
   const title = await she.scenario();
   const before = await she.clock();
-  for (const [fragment, told] of [
+  for (const [fragment, expected] of [
     ['#1.eJyrVkrOT0kFAAoYAkw', /link: is damaged or truncated/],
     ['#9.abc', /link: was made by a newer version of Raft Playground/],
   ] as const) {
     await she.page.evaluate((bad) => (location.hash = bad), fragment);
-    await she.seesNotice(told);
+    await she.seesNotice(expected);
   }
   await expect.poll(() => she.scenario()).toBe(title);
   await she.untilClock(before + 1);

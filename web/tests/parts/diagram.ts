@@ -4,12 +4,12 @@ import type { Person } from '../person';
 
 export const chart = (she: Person) => she.diagram.getByRole('application');
 
-export const told = (she: Person) => she.diagram.getByRole('status');
+export const statusLine = (she: Person) => she.diagram.getByRole('status');
 
 export async function standsOnDiagram(she: Person, ms: number): Promise<void> {
   await she.standsAt(ms, EVENTFUL);
   await she.page.keyboard.press('0');
-  await told(she).getByText('Click an arrow').waitFor();
+  await statusLine(she).getByText('Click an arrow').waitFor();
 }
 
 /** The times in a text, in ms. */

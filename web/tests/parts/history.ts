@@ -4,7 +4,7 @@ import type { Person } from '../person';
 
 export const verdict = (she: Person) => she.history.locator('.history-verdict');
 
-export const told = (she: Person) => she.history.locator('.history-told');
+export const statusLine = (she: Person) => she.history.locator('.history-told');
 
 export const chart = (she: Person) => she.history.getByRole('application');
 

@@ -41,7 +41,7 @@ test.each([
 test.each([
   [UNIX, 'Unix socket of 2021 and before'],
   ['print "up"', 'written for Python 2'],
-])('%j is told what it is written for, and earns no tiers', async (code, told) => {
+])('%j is told what it is written for, and earns no tiers', async (code, expected) => {
   const benchmarks = {
     total_msgs: [1, 2, 3],
     failures: [1, 2, 3],
@@ -49,7 +49,7 @@ test.each([
     median_latency: [1, 2, 3],
   };
   const { fault, report } = await judged(programOf('a.py', code), testFile({ tests: { benchmarks } }));
-  expect(fault?.text).toContain(told);
+  expect(fault?.text).toContain(expected);
   expect(report.figures.map(({ tier }) => tier)).toEqual(['none', 'none', 'none', 'none']);
 });
 

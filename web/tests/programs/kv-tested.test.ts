@@ -55,12 +55,12 @@ test.each(CASES)(
     for (const [bug, explanation] of explanations) {
       const { name, layer } = planted[bug]!.found;
       const report = expectConsistentExplanation(explanation).reports[0]?.report;
-      const told = `${report?.title}: ${report?.headline}`;
-      expect.soft(told, bug).toMatch(IN_OTHER_WORDS[name] ?? new RegExp(`^${name}:`));
+      const summary = `${report?.title}: ${report?.headline}`;
+      expect.soft(summary, bug).toMatch(IN_OTHER_WORDS[name] ?? new RegExp(`^${name}:`));
 
       // A panic is reported with its line, and without a layer. So is a run that does not clear Raft.
       const isRaftInDoubt = explanation.summary.some((line) => line.includes('Raft may still be the cause'));
-      if (name !== 'Error' && !isRaftInDoubt) expect.soft(told, bug).toContain(`In the ${layer}:`);
+      if (name !== 'Error' && !isRaftInDoubt) expect.soft(summary, bug).toContain(`In the ${layer}:`);
     }
   },
 );

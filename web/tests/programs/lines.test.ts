@@ -131,9 +131,11 @@ describe.each([
     const find = replayOf(program);
     const { at } = (await find({ file, line: 9 })).find(({ member }) => member === '0000')!;
     const [step] = await find({ member: '0000', at });
-    const told = step!.lines.map(({ place }, nth) => [place.line, ...effectsOf(step!, nth)].join(' '));
-    expect(told.filter((_, nth) => file.endsWith('js') || nth > 0).slice(0, start.length)).toEqual(start);
-    expect(told).toContain('17 sends x to FFFF');
+    const described = step!.lines.map(({ place }, nth) => [place.line, ...effectsOf(step!, nth)].join(' '));
+    expect(described.filter((_, nth) => file.endsWith('js') || nth > 0).slice(0, start.length)).toEqual(
+      start,
+    );
+    expect(described).toContain('17 sends x to FFFF');
     expect(step!.lines.find(({ place }) => place.line === 4)).toMatchObject({ locals: [['n', '2']] });
     expect(await find({ file, line: 16 })).toEqual([]);
   });
@@ -158,10 +160,10 @@ describe.each([
       ['changed', 13],
       ['removed', 14],
     ]);
-    const told = ({ lines }: Tape) =>
+    const electionsOf = ({ lines }: Tape) =>
       lines.map(({ text }) => text).filter((text) => text.startsWith('0000 becomes'));
-    expect(told(tape)).toEqual(['0000 becomes leader in term 1', '0000 becomes follower in term 4']);
+    expect(electionsOf(tape)).toEqual(['0000 becomes leader in term 1', '0000 becomes follower in term 4']);
     expect(tape.standingsAt(3e5)[0]).toMatchObject({ length: 1 });
-    expect(told(new Tape(tape.header, tape.events))).toEqual(told(tape));
+    expect(electionsOf(new Tape(tape.header, tape.events))).toEqual(electionsOf(tape));
   });
 });

@@ -130,14 +130,14 @@ test.each([
     '\ntime.sleep(0.1)\nwhile True:\n try:\n  while True: pass\n except: pass',
     'never yields control. (main.py:5)',
   ],
-])('a failure is told with its line: %j', async (code, told) => {
-  expect((await ran(code)).tape.violations[0]?.text).toContain(told);
+])('a failure is told with its line: %j', async (code, expected) => {
+  expect((await ran(code)).tape.violations[0]?.text).toContain(expected);
 });
 
 test.each([
   [false, 'synced flushed'],
   [true, 'synced'],
-])('a crash runs no handler and loses buffers; slow disk: %s', async (torn, kept) => {
+])('a crash runs no handler and loses buffers; slow disk: %s', async (torn, surviving) => {
   const player = await ran(`
 import os
 with open('state', 'a+') as file:
@@ -150,7 +150,7 @@ with open('state', 'a+') as file:
     except: print('caught')`);
   await player.request({ type: 'act', action: { do: 'crash', replica: 'S1', torn } });
   await player.request({ type: 'act', action: { do: 'restart', replica: 'S1' } });
-  expect(printed(player)).toEqual(['', kept]);
+  expect(printed(player)).toEqual(['', surviving]);
 });
 
 test('variables are noted after each step, down to a change inside an old entry', async () => {

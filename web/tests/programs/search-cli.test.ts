@@ -121,10 +121,10 @@ test.each([
   [{ do: 'cut', links: [['S1', '0001']] }, 'action.links[0][1]: "0001" is not a replica'],
   [{ do: 'request', client: 'C1', to: 'boss', op: 'get', key: 'x' }, 'action.to: "boss" is not a replica'],
   [{ do: 'tune', network: { los: 0.5 } }, 'action.network: unknown key "los"'],
-])('--again refuses %j and names the place', (action, told) => {
+])('--again refuses %j and names the place', (action, expected) => {
   writeStory(action);
   const { stderr, stdout, status } = cli('search --again story.json -- complete.js');
-  expect(stderr).toContain(`story.json: program.actions[0].${told}`);
+  expect(stderr).toContain(`story.json: program.actions[0].${expected}`);
   expect([stdout, status]).toEqual(['', 2]);
 });
 

@@ -72,14 +72,14 @@ function states(steps: Taken[], names?: string[]): Record<string, unknown>[] {
 
 /** The last process's outputs after its first step, as "what line function<caller". */
 function story(steps: Taken[]): string[] {
-  const tell = (output: Output): string[] => {
+  const describeOutput = (output: Output): string[] => {
     if (output[0] === 'reads-back' || output[0] === 'synced' || output[0] === 'print') return [];
     const what = output[0] === 'variables' ? output[1].map(({ name }) => name).join() : output[0];
     const places = output[2] ? [output[2], ...(output[2].callers ?? [])] : [];
     return [`${what} ${places.map((place) => `${place.function}:${place.line}`).join(' < ')}`];
   };
   const own = steps.filter(({ id }) => id === steps.at(-1)!.id);
-  return own.slice(1).flatMap(({ output }) => output.flatMap(tell));
+  return own.slice(1).flatMap(({ output }) => output.flatMap(describeOutput));
 }
 
 describe.each([
@@ -186,9 +186,9 @@ test.each([
     ),
     'stuck f:2 < tick:3',
   ],
-])('a failure has its function and callers, traced or not: %#', async (program, told) => {
+])('a failure has its function and callers, traced or not: %#', async (program, expected) => {
   for (const traces of [false, true])
-    expect(story(await run(program, { traces, records: traces }, 1))).toContain(told);
+    expect(story(await run(program, { traces, records: traces }, 1))).toContain(expected);
 });
 
 const LOOP = (term: string, log: string, indent = ''): string =>

@@ -97,7 +97,7 @@ class Student {
 
   async #shrink(tab: Tab): Promise<void> {
     await tab.enter('shrink-it');
-    await tab.toggleAction(this.#below(tab.keptActions.value.length));
+    await tab.toggleAction(this.#below(tab.remainingActions.value.length));
     await this.#finish(tab, 'shrink-it');
   }
 
@@ -227,8 +227,8 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 2)))(
       history.push({ name, list, texts: zip ? textsIn(zip) : [], changed: student.changed });
 
       const stored = tab.puzzleAnswersIn(tab.answerOf(tab.task(PUZZLES))?.text);
-      for (const [place, winners] of student.winners.entries())
-        expect(stored[place] ?? undefined, name).toEqual(winners && { question: 'winners', winners });
+      for (const [index, winners] of student.winners.entries())
+        expect(stored[index] ?? undefined, name).toEqual(winners && { question: 'winners', winners });
     }
 
     const elsewhere = await new StudentBrowser({}).open();

@@ -205,7 +205,7 @@ describe('a solution that was never checked', () => {
     const tab = await new StudentBrowser().open();
     await tab.enter('shrink-it');
     const stop = tab.watchExercise(tab.exercise.value!);
-    tab.keptActions.value = tab.keptActions.value.map((_, nth) => [0, 5, 6, 10, 11].includes(nth));
+    tab.remainingActions.value = tab.remainingActions.value.map((_, nth) => [0, 5, 6, 10, 11].includes(nth));
     await tab.toggleAction(11);
     await tab.startOver();
     stop();
@@ -249,7 +249,7 @@ describe('hidden answers', () => {
       }
       expect(labels).toEqual(['Needs a run', 'Needs the rule', 'Answered']);
 
-      const seen = JSON.stringify([...browser.storage, tab.page.told()]).replaceAll(rule, 'RULE');
+      const seen = JSON.stringify([...browser.storage, tab.page.noticeText()]).replaceAll(rule, 'RULE');
       tab.namedRule.value = other;
       expect(await tab.add(), 'another rule asks first').toBe(true);
       return seen;

@@ -262,20 +262,20 @@ describe('with too many arrows', () => {
 });
 
 describe('descriptions', () => {
-  const told = (message: Message) => sentence(describeArrow(stretch([message]), 0));
+  const sentenceOf = (message: Message) => sentence(describeArrow(stretch([message]), 0));
 
   test('a message has its kind, sender, receiver, times and outcome', () => {
-    expect(told({ kind: KIND.APPEND, note: 2, index: 7, sent: 1000, ends: 21_000 })).toBe(
+    expect(sentenceOf({ kind: KIND.APPEND, note: 2, index: 7, sent: 1000, ends: 21_000 })).toBe(
       'AppendEntries 7–8, S1 → S2; sent at 1.0 ms, arrived at 21.0 ms, after 20.0 ms; term 2',
     );
-    expect(told({ kind: KIND.VOTE, note: 0, outcome: OUTCOME.CUT, sent: 0, ends: 500 })).toBe(
+    expect(sentenceOf({ kind: KIND.VOTE, note: 0, outcome: OUTCOME.CUT, sent: 0, ends: 500 })).toBe(
       'vote denied, S1 → S2; sent at 0.0 ms, dropped at a cut link at 0.5 ms, after 0.50 ms; term 2',
     );
   });
 
   test('a request names its operation', () => {
     const request = { kind: KIND.CLIENT_REQUEST, from: CLIENT_BASE, to: 0, index: 1, sent: 100, ends: 200 };
-    expect(told(request)).toContain('put x=3, C1 → S1');
+    expect(sentenceOf(request)).toContain('put x=3, C1 → S1');
     const answer = {
       kind: KIND.CLIENT_ANSWER,
       from: 0,
@@ -285,7 +285,7 @@ describe('descriptions', () => {
       sent: 3,
       ends: 9,
     };
-    expect(told(answer)).toContain('put x=3: ok, S1 → C1');
+    expect(sentenceOf(answer)).toContain('put x=3: ok, S1 → C1');
   });
 
   test('a span has its role, term and duration', () => {

@@ -13,7 +13,7 @@ vi.mock('../../src/engine/core-client', () => ({
   },
 }));
 
-const kept = stubStorage('localStorage');
+const storage = stubStorage('localStorage');
 vi.stubGlobal('requestAnimationFrame', () => 0);
 vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined }));
 
@@ -26,7 +26,7 @@ const loaded = async (): Promise<typeof drafting> => {
 beforeAll(async () => {
   (await realCore())();
 });
-beforeEach(() => kept.clear());
+beforeEach(() => storage.clear());
 
 test('replaced drafts can be restored one by one', async () => {
   const { draft, replace, replaced, undoReplace } = await loaded();

@@ -63,10 +63,10 @@ describe('the search for a predicate', () => {
     const { found, done } = find(OFTEN);
     expect(done).toBe(true);
     expect(found.length).toBeGreaterThan(2);
-    for (const { at, processed, told } of found) {
+    for (const { at, processed, description } of found) {
       expect(processed).toBeLessThanOrEqual(events);
       expect(answered({ type: 'go', processed })).toMatchObject({ frame: { now: at } });
-      expect(told).toMatch(/commit/i);
+      expect(description).toMatch(/commit/i);
     }
   });
 

@@ -17,22 +17,22 @@ test('progress does not carry over when a run starts over', async () => {
   const { run } = await realPage();
   const { watchProgress } = await import('../../src/lessons/watch-progress');
   const done: AttemptProgress = { met: [true], used: 1, refused: null } as unknown as AttemptProgress;
-  const told: unknown[] = [];
+  const reported: unknown[] = [];
   const text = run.scenarioText.value!;
   const end = watchProgress({
     of: () => ({ exercise: 'x' }),
     stage: signal(text),
     done: (actions) => actions,
-    onProgress: (progress) => told.push(progress),
+    onProgress: (progress) => reported.push(progress),
   });
   await run.open(text);
   run.pause();
   asked.at(-1)!.answers(done);
   await new Promise((resolve) => setImmediate(resolve));
-  expect(told).toEqual([]);
+  expect(reported).toEqual([]);
 
   asked.at(-1)!.answers(done);
   await new Promise((resolve) => setImmediate(resolve));
-  expect(told).toEqual([done]);
+  expect(reported).toEqual([done]);
   end();
 });

@@ -28,11 +28,11 @@ afterAll(() => rm(folder, { recursive: true }));
 
 /** Standard output and standard error. */
 let printed = '';
-let told = '';
+let stderr = '';
 beforeEach(() => {
-  [printed, told] = ['', ''];
+  [printed, stderr] = ['', ''];
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => Boolean((printed += String(text))));
-  vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((told += String(text))));
+  vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((stderr += String(text))));
 });
 
 describe('in a folder', () => {
@@ -119,9 +119,9 @@ describe('results', () => {
     const names = shards.map((_, nth) => join(folder, `${nth}.ndjson`));
     for (const [nth, shard] of shards.entries()) await writeFile(names[nth]!, JSON.stringify(shard));
     await merge.run(names.slice(0, 2));
-    expect(told).toBe('');
+    expect(stderr).toBe('');
     await merge.run(names);
-    expect(told).toBe('a.json has conflicting results: the last one counts\n');
+    expect(stderr).toBe('a.json has conflicting results: the last one counts\n');
     expect(printed).toContain('1 submission: 1 unsolved');
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Judgement } from '../../src/engine/exercise-protocol';
-import type { Told } from '../../src/engine/core-client';
+import type { ExerciseReply } from '../../src/engine/core-client';
 import { asCsv, unjudged, type Result } from '../../src/grading/results';
 import { rowsOf } from '../../src/grading/class/sheet';
 import { sortedBy } from '../../src/teach/table';
@@ -112,7 +112,7 @@ function fakeJudges() {
     counts.spawned += 1;
     const judge = {
       isOpen: true,
-      ask: async ({ hand_in }: { hand_in: string }): Promise<Told<'judge'>> => {
+      ask: async ({ hand_in }: { hand_in: string }): Promise<ExerciseReply<'judge'>> => {
         if (!judge.isOpen) throw new Error('it is closed');
         counts.most = Math.max(counts.most, ++counts.now);
         await Promise.resolve();

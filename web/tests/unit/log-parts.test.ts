@@ -69,10 +69,10 @@ function partOf({ logs }: Truth, below: Below): Part {
     : chosen.map((log) => log.filter(({ at }) => at >= from && at <= to));
   // The logs of several members may have been fetched at different times.
   if (below(4) === 0) windows[0] = windows[0]!.slice(0, below(windows[0]!.length + 1));
-  const kept = windows
+  const selected = windows
     .map((log) => log.filter(({ text }) => filter.test(text)))
     .filter(({ length }) => length > 0);
-  const groups = prefixOf ? [kept.flat().sort((a, b) => a.at - b.at)] : kept;
+  const groups = prefixOf ? [selected.flat().sort((a, b) => a.at - b.at)] : selected;
   const files: Part['files'] = new Map();
   for (const origins of groups) {
     const texts = origins.map((line) => (prefixOf?.(line) ?? '') + edited(line.text));
@@ -81,7 +81,7 @@ function partOf({ logs }: Truth, below: Below): Part {
   const window = isByLine ? `from line ${start + 1}` : `from ${from} to ${to}`;
   return {
     description: `${window}, level ${level}, edit ${edit}, prefix ${prefix}`,
-    isBlended: prefix === 'time only' && kept.length > 1,
+    isBlended: prefix === 'time only' && selected.length > 1,
     files,
   };
 }

@@ -10,7 +10,7 @@ vi.mock('../../src/lessons/examiner', () => ({
 }));
 
 test('"Find the bug" waits for the student’s name whatever is pressed, and starts on play after that', async () => {
-  const { run, told } = await realPage();
+  const { run, noticeText } = await realPage();
   const exercise = await import('../../src/lessons/current-exercise');
   const { exercise: at } = await import('../../src/lessons/current');
   const stands = () => [run.playing.value, run.frame.value?.now];
@@ -20,12 +20,12 @@ test('"Find the bug" waits for the student’s name whatever is pressed, and sta
   };
   await exercise.beginExercise({ exercise: 'find-the-bug', key: '0'.repeat(64) });
   const end = exercise.watchExercise(at.value!);
-  expect([...stands(), told()]).toEqual([false, 0, '']);
+  expect([...stands(), noticeText()]).toEqual([false, 0, '']);
   run.play();
   await run.ask({ type: 'advance', to: 1000 });
   await settles();
   expect(stands()).toEqual([false, 0]);
-  expect(told()).toMatch(/Type your name or ID first/);
+  expect(noticeText()).toMatch(/Type your name or ID first/);
   await run.open(FIRST_SCENARIO, { to: 1000 });
   await settles();
   expect(run.frame.value?.now, 'another run is not held back').toBe(1000);

@@ -70,7 +70,7 @@ describe('in the browser', () => {
     own = await import('../../src/state/own-tests');
   }
 
-  const kept = () => own.ownTests.value.map(({ name, text }) => [name, text]);
+  const storedTests = () => own.ownTests.value.map(({ name, text }) => [name, text]);
 
   beforeEach(() => {
     stored = stubStorage('localStorage');
@@ -82,13 +82,13 @@ describe('in the browser', () => {
     own.storeTest('mine', '{"lifetime":5}');
     own.storeTest('other', '{"lifetime":6}');
     await loads();
-    expect(kept()).toEqual([
+    expect(storedTests()).toEqual([
       ['mine', '{"lifetime":5}'],
       ['other', '{"lifetime":6}'],
     ]);
     own.removeTest(own.ownTests.value[0]!.id);
     await loads();
-    expect(kept()).toEqual([['other', '{"lifetime":6}']]);
+    expect(storedTests()).toEqual([['other', '{"lifetime":6}']]);
   });
 
   test.each([
@@ -100,14 +100,14 @@ describe('in the browser', () => {
     '[{"name":"a","text":"{"}]',
   ])('stored text that is not a list of tests is left alone: %s', async (text) => {
     await loads(text);
-    expect(kept()).toEqual([]);
+    expect(storedTests()).toEqual([]);
   });
 
   test('the valid part of a damaged list is read', async () => {
     await loads(
       '[{"name":"a","text":"{}"},{"name":"b","text":"{\\"lifetime\\":5}"},{"name":"c","text":"7"}]',
     );
-    expect(kept()).toEqual([['b', '{"lifetime":5}']]);
+    expect(storedTests()).toEqual([['b', '{"lifetime":5}']]);
   });
 
   test('the oldest tests are evicted when storage is full', async () => {

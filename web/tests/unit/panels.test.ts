@@ -200,10 +200,10 @@ describe('starting over with another cluster', () => {
   });
 
   test('keeps the description only if the number of replicas is the same', () => {
-    const told = { ...now, about: 'Five replicas elect a leader.' };
+    const described = { ...now, about: 'Five replicas elect a leader.' };
     const about = (replicas: number) =>
-      (JSON.parse(scenarioWith({ ...cluster, replicas }, '{}', told)) as { about?: string }).about;
-    expect([about(5), about(7)]).toEqual([told.about, undefined]);
+      (JSON.parse(scenarioWith({ ...cluster, replicas }, '{}', described)) as { about?: string }).about;
+    expect([about(5), about(7)]).toEqual([described.about, undefined]);
   });
 
   test('drops the script if it names a removed replica', () => {

@@ -58,7 +58,7 @@ test('an action on a replica that is not allowed is refused, with advice', async
   expect(await page.run.act({ do: 'heal' })).not.toBeNull();
   expect(await page.run.act({ ...get, to: 'leader' })).not.toBeNull();
   expect(done()).toEqual([]);
-  expect(page.told()).toBe(
+  expect(page.noticeText()).toBe(
     [
       '"Own" does not allow this. Allowed: only links of S1: heal them one by one.',
       '"Own" does not allow this. Allowed: only to S1: choose a replica by name, not the leader.',
@@ -78,7 +78,7 @@ test('past actions are matched to allowances so that later ones still fit', asyn
   expect(await page.run.act({ do: 'cut', links: [['S1', 'S2']] })).toBeNull();
   expect(await page.run.act({ do: 'cut', links: [['S1', 'S3']] })).toBeNull();
   expect(await page.run.act({ do: 'cut', links: [['S2', 'S3']] })).not.toBeNull();
-  expect(page.told()).toBe(
+  expect(page.noticeText()).toBe(
     '"Own" does not allow this. Allowed: cut of S1, S2 at most 2 times. Undo an action to try another.',
   );
 });
@@ -93,13 +93,13 @@ test('of two simultaneous actions, the second is checked after the first', async
 
 test('an action during the opening of the run is checked too', async () => {
   const { exercise: at } = await import('../../src/lessons/current');
-  const early = new Promise<unknown>((tell) => {
+  const early = new Promise<unknown>((resolve) => {
     const off = at.subscribe((opened) => {
       if (opened === null) return;
       // By then the run has been requested, but has not arrived.
       queueMicrotask(() => {
         off();
-        tell(page.run.act({ do: 'isolate', replica: 'S1' }));
+        resolve(page.run.act({ do: 'isolate', replica: 'S1' }));
       });
     });
   });
@@ -153,7 +153,7 @@ test('no action is allowed after the time limit', async () => {
   await page.run.ask({ type: 'advance', to: 1_000_000 });
   expect(await page.run.act({ do: 'crash', replica: 'S1' })).not.toBeNull();
   // By then somebody leads, which solves it.
-  expect(page.told()).toContain(
+  expect(page.noticeText()).toContain(
     '"Own" does not allow this. Allowed: at most 1,000 ms. Go back on the timeline.',
   );
 });
@@ -167,7 +167,7 @@ test('meeting the whole goal solves the exercise without asking', async () => {
   expect(solved()).toBe(false);
   await page.run.ask({ type: 'advance', to: 1_000_000 });
   await expect.poll(solved).toBe(true);
-  await expect.poll(() => page.told()).toBe('You solved “Own”.');
+  await expect.poll(() => page.noticeText()).toBe('You solved “Own”.');
 });
 
 test('the network is cut into groups by cutting the links between them', async () => {
@@ -197,5 +197,5 @@ test('forbidden and used-up actions are disabled in advance, with the reason', a
   expect(forbids.value?.kinds('request', 'crash')).toBeUndefined();
   await page.run.act({ do: 'crash', replica: 'S1' });
   await expect.poll(() => crash('S2')).toContain('Undo');
-  expect(page.told()).toBe('');
+  expect(page.noticeText()).toBe('');
 });

@@ -48,7 +48,7 @@ test('every moment is reproduced, and unreported state is unknown', () => {
 });
 
 test('Find takes words and known fields', () => {
-  expect(findIn(tape, 'says "PLUM"')).toMatchObject([{ at: 20, told: 'a sends copy to b' }]);
+  expect(findIn(tape, 'says "PLUM"')).toMatchObject([{ at: 20, description: 'a sends copy to b' }]);
   expect(findIn(tape, 'a.term >= 2')).toMatchObject([{ at: 50 }]);
   expect(findIn(tape, 'S1.role = leader')).toMatchObject([{ at: 10 }]);
   expect(findIn(tape, 'leaders > 1')).toHaveProperty('message');

@@ -47,18 +47,18 @@ describe('before the student has answered', () => {
 
   test('playing pauses, with a notice that says why', async () => {
     await exercise.setName('ada');
-    const before = page.told();
+    const before = page.noticeText();
     page.run.play();
     await page.run.ask({ type: 'advance', to: SHOWN + 1 });
     expect(page.run.playing.value).toBe(false);
-    expect(page.told().replace(before, '').trim()).toBe('Answer first, then the run continues.');
+    expect(page.noticeText().replace(before, '').trim()).toBe('Answer first, then the run continues.');
   });
 
   test('a notice asks for her name first, since the run depends on it', async () => {
-    expect(page.told(), 'opening it is no attempt to play it').toBe('');
+    expect(page.noticeText(), 'opening it is no attempt to play it').toBe('');
     page.run.play();
     await page.run.ask({ type: 'advance', to: SHOWN + 1 });
-    expect(page.told()).toBe('Type your name or ID first: your run for "Who wins?" depends on it.');
+    expect(page.noticeText()).toBe('Type your name or ID first: your run for "Who wins?" depends on it.');
   });
 
   test('the run cannot be shared, even after the exercise closes, while other runs can', async () => {

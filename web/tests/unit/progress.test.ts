@@ -5,10 +5,10 @@ import type { Solvable } from '../../src/lessons/progress';
 import { stubStorage } from './stored';
 
 const STORAGE_KEY = 'raft-playground.lessons';
-let kept: Map<string, string>;
+let storage: Map<string, string>;
 
 beforeEach(() => {
-  kept = stubStorage('localStorage');
+  storage = stubStorage('localStorage');
 });
 afterEach(() => vi.unstubAllGlobals());
 
@@ -60,7 +60,7 @@ describe('lesson progress', () => {
   });
 
   it('is read from an earlier version’s storage', async () => {
-    kept.set(STORAGE_KEY, '{"exercise 5e5c2559":[0]}');
+    storage.set(STORAGE_KEY, '{"exercise 5e5c2559":[0]}');
     const { isSolved } = await loaded();
     expect(isSolved({ exercise: 'two-leaders', kind: 'schedule', key: 'a' })).toBe(true);
   });
@@ -87,7 +87,7 @@ describe('lesson progress', () => {
   it.each(['{', '[1]', 'null', '{"02-first-election":"all"}', '{"02-first-election":[0.5]}'])(
     'is empty if the storage holds %s',
     async (text) => {
-      kept.set(STORAGE_KEY, text);
+      storage.set(STORAGE_KEY, text);
       expect((await loaded()).doneIn('02-first-election')).toEqual([]);
     },
   );

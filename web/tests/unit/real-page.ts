@@ -17,7 +17,7 @@ export interface RealPage {
   opening: typeof opening;
   onScreen: typeof onScreen;
   hash(): string | undefined;
-  told(): string;
+  noticeText(): string;
 }
 
 /** A fresh page with the first scenario at its start. By default its clock stands still, so no time slice ends. */
@@ -32,7 +32,7 @@ export async function realPage(clock: () => number = () => 0, instance = load): 
     opening: await import('../../src/panels/share/opening'),
     onScreen: await import('../../src/panels/share/on-screen'),
     hash: () => page.run.frame.value?.hash,
-    told: () => page.notices.notices.value.map(({ text }) => text).join('\n'),
+    noticeText: () => page.notices.notices.value.map(({ text }) => text).join('\n'),
   };
   const session = new Session(instance, clock);
   await page.run.start(undefined, {

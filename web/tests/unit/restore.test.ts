@@ -11,7 +11,7 @@ vi.mock('../../src/lessons/examiner', () => {
 });
 
 let page: RealPage;
-let kept: string | null;
+let stored: string | null;
 let leaves: () => void;
 
 /** Reloads the page in the same tab. */
@@ -21,11 +21,11 @@ async function loaded(): Promise<void> {
 }
 
 beforeEach(async () => {
-  kept = null;
+  stored = null;
   const tab = new EventTarget();
   vi.stubGlobal('addEventListener', tab.addEventListener.bind(tab));
   vi.stubGlobal('removeEventListener', tab.removeEventListener.bind(tab));
-  vi.stubGlobal('sessionStorage', { setItem: (_: string, text: string) => (kept = text) });
+  vi.stubGlobal('sessionStorage', { setItem: (_: string, text: string) => (stored = text) });
   await loaded();
   const { beginExercise } = await import('../../src/lessons/current-exercise');
   const { saveOnPageHide } = await import('../../src/lessons/restore');
@@ -37,7 +37,7 @@ beforeEach(async () => {
   leaves();
 });
 
-const takenUp = async (): Promise<void> => (await import('../../src/lessons/restore')).restoreTask(kept!);
+const takenUp = async (): Promise<void> => (await import('../../src/lessons/restore')).restoreTask(stored!);
 
 test('the run is the same, and there is no notice', async () => {
   const hash = page.hash();
@@ -45,14 +45,14 @@ test('the run is the same, and there is no notice', async () => {
   await takenUp();
   expect(page.hash()).toBe(hash);
   expect(page.run.actions.value).toHaveLength(1);
-  expect(page.told()).toBe('');
+  expect(page.noticeText()).toBe('');
 });
 
 test('a notice says so if another version of the page gives a different run', async () => {
-  kept = kept!.replace(/"hash":"[0-9a-f]+"/, '"hash":"0"');
+  stored = stored!.replace(/"hash":"[0-9a-f]+"/, '"hash":"0"');
   await loaded();
   await takenUp();
-  expect(page.told()).toMatch(/has changed because the page was updated/);
+  expect(page.noticeText()).toMatch(/has changed because the page was updated/);
 });
 
 test('the speed is restored, even if the run was already open', async () => {

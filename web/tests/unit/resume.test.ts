@@ -50,11 +50,11 @@ describe('an exercise', () => {
 
   test('resumes after switching to another one, and so does the other', async () => {
     await list.goToExercise({ exercise: 'shrink-it' });
-    at.keptActions.value = at.keptActions.value.with(2, false);
+    at.remainingActions.value = at.remainingActions.value.with(2, false);
     await list.goToExercise({ exercise: 'two-leaders' });
     isAsSheLeftIt();
     await list.goToExercise({ exercise: 'shrink-it' });
-    expect(at.keptActions.value[2]).toBe(false);
+    expect(at.remainingActions.value[2]).toBe(false);
   });
 
   test('ignores actions on its run while it was closed', async () => {

@@ -48,7 +48,10 @@ test.skipIf(process.platform === 'win32')('the hint repeats the search, but writ
 test.skipIf(process.platform !== 'linux')('a kept result is only used for the same code and plan', () => {
   vi.stubEnv('XDG_CACHE_HOME', home);
   const keyOf = (code: string, seeds: number) =>
-    searchKey({ main: 'a.py', files: { 'a.py': code } }, { plan: { seeds } as SearchPlan, kept: undefined });
+    searchKey(
+      { main: 'a.py', files: { 'a.py': code } },
+      { plan: { seeds } as SearchPlan, savedSchedule: undefined },
+    );
   const result = { tried: 5, notes: ['two\nlines'] } as ProgramResult;
   expect(lastSearch(keyOf('pass', 5))).toBeUndefined();
   expect(storeSearch(keyOf('pass', 5), result)).toBe(true);
@@ -64,7 +67,8 @@ test.skipIf(process.platform !== 'linux')('a kept result is only used for the sa
 
 test('--all uses the result of a search without it, unless that ended early', () => {
   const planOf = (exhaustive: boolean) => ({ seeds: 300, exhaustive }) as SearchPlan;
-  const keyOf = (plan: SearchPlan) => searchKey({ main: 'a.py', files: {} }, { plan, kept: undefined });
+  const keyOf = (plan: SearchPlan) =>
+    searchKey({ main: 'a.py', files: {} }, { plan, savedSchedule: undefined });
   expect(keyOf(planOf(true))).toBe(keyOf(planOf(false)));
   const early = { tried: 1, isComplete: false } as ProgramResult;
   expect(goesFurther(planOf(true), early)).toBe(true);

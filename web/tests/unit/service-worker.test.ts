@@ -18,7 +18,7 @@ const SCOPE = 'https://host/raft/';
 const FILES = ['index.html', 'assets/index.js', 'manual/index.html', 'manual/logs.html'];
 
 /** A cached file: its name, and whether the host redirected the request. */
-interface Kept {
+interface Cached {
   name: string;
   redirected: boolean;
 }
@@ -27,7 +27,7 @@ class Response {
   readonly name: string;
   readonly redirected = false;
 
-  constructor(_: unknown, { name }: Kept) {
+  constructor(_: unknown, { name }: Cached) {
     this.name = name;
   }
 }
@@ -35,19 +35,19 @@ class Response {
 /** A browser that finds a newer version on each visit. */
 class Browser {
   /** The caches by name, oldest first, as a browser lists them. */
-  readonly #kept = new Map<string, Map<string, Kept>>();
+  readonly #stored = new Map<string, Map<string, Cached>>();
   readonly #registration: { scope: string; waiting: string | null } = { scope: SCOPE, waiting: null };
   readonly #redirects: boolean;
   #asks: ((event: Asks) => void) | undefined;
 
   readonly #caches = {
-    keys: () => Promise.resolve([...this.#kept.keys()]),
+    keys: () => Promise.resolve([...this.#stored.keys()]),
     open: (name: string) => {
-      const files = this.#kept.get(name) ?? new Map<string, Kept>();
-      this.#kept.set(name, files);
+      const files = this.#stored.get(name) ?? new Map<string, Cached>();
+      this.#stored.set(name, files);
       const at = (file: string | { url: string }) =>
         new URL(typeof file === 'string' ? file : file.url, SCOPE).pathname;
-      const put = (file: string, kept: Kept) => Promise.resolve(void files.set(at(file), kept));
+      const put = (file: string, cached: Cached) => Promise.resolve(void files.set(at(file), cached));
       return Promise.resolve({
         put,
         addAll: (all: { url: string }[]) =>
@@ -56,7 +56,7 @@ class Browser {
       });
     },
     match: () => Promise.resolve(undefined),
-    delete: (name: string) => Promise.resolve(this.#kept.delete(name)),
+    delete: (name: string) => Promise.resolve(this.#stored.delete(name)),
   };
 
   /** `redirects`: whether the host redirects index.html to its folder. */
@@ -66,7 +66,7 @@ class Browser {
 
   /** The cached versions. */
   get versions(): string[] {
-    return [...this.#kept.keys()].map((name) => name.split(' ').at(-1)!);
+    return [...this.#stored.keys()].map((name) => name.split(' ').at(-1)!);
   }
 
   /** The response for a URL within the page's scope while offline. */
@@ -78,8 +78,8 @@ class Browser {
         answer = given;
       },
     });
-    const kept = (await answer) as Kept;
-    return kept.redirected ? 'nothing, since it was redirected' : kept.name;
+    const cached = (await answer) as Cached;
+    return cached.redirected ? 'nothing, since it was redirected' : cached.name;
   }
 
   /** Installs a version, which then waits. Returns a function that activates it, as the user would. */

@@ -10,12 +10,12 @@ vi.mock('../../src/lessons/examiner', () => ({
   examine: ({ salt }: { salt: string }) => Promise.resolve(Buffer.from(salt).toString('hex').padEnd(64, '0')),
 }));
 
-let kept: Map<string, string>;
+let storage: Map<string, string>;
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined }));
-  kept = stubStorage('localStorage');
+  storage = stubStorage('localStorage');
 });
 
 /** Loads a fresh page. */
@@ -47,7 +47,7 @@ test('the chosen exercises and the salt survive a reload', async () => {
   expect(again.form.formNow()).toEqual(chosen);
   expect(again.salts.salt.value).toBe('between us');
   for (const odd of ['null', '[1]', '{"own":[null],"budgets":{"a":null},"lessons":"x"}', '{']) {
-    kept.set('raft-playground.set-up', odd);
+    storage.set('raft-playground.set-up', odd);
     expect((await loaded()).form.formNow().own, odd).toEqual([]);
   }
 });
@@ -69,7 +69,7 @@ test('sharing a course stores its salt with it, and asks the teacher to save the
   expect(again.salts.salt.value).toBe('between us');
   expect(again.setUp.feedback.value!.text).toBe('“Week 5” is open for editing.');
   for (const odd of ['null', '[1, null, {"key":1}]', '{']) {
-    kept.set('raft-playground.salts', odd);
+    storage.set('raft-playground.salts', odd);
     expect((await loaded()).salts.publishedSalts.value, odd).toEqual([]);
   }
 });
@@ -78,18 +78,18 @@ test('forgotten salts leave the browser, and no other tab brings them back', asy
   vi.stubGlobal('location', { href: 'https://page/' });
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.resolve() } });
   const { form, setUp, salts } = await loaded();
-  expect(salts.keepsAny()).toBe(false);
+  expect(salts.hasStoredSalts()).toBe(false);
   form.fillIn(chosen);
   salts.salt.value = 'between us';
   await setUp.copyLink();
   const other = await loaded();
   expect(other.salts.publishedSalts.value).toHaveLength(1);
-  expect(salts.keepsAny()).toBe(true);
+  expect(salts.hasStoredSalts()).toBe(true);
   salts.forgetSalts();
-  expect(salts.keepsAny()).toBe(false);
-  expect([...kept.values()].join()).not.toContain('between us');
+  expect(salts.hasStoredSalts()).toBe(false);
+  expect([...storage.values()].join()).not.toContain('between us');
   other.salts.storeSalt('Week 6', 'another key', 'next week');
-  expect([...kept.values()].join()).not.toContain('between us');
+  expect([...storage.values()].join()).not.toContain('between us');
   const again = await loaded();
   expect(again.salts.salt.value).toBe('');
   expect(again.salts.publishedSalts.value.map(({ salt }) => salt)).toEqual(['next week']);

@@ -212,7 +212,7 @@ describe('the run on screen outlives a bad link', () => {
     const hash = page.hash();
     expect(await page.opening.openShared(await readLink(changed(part)))).toBe(false);
     expect(page.hash()).toBe(hash);
-    return page.told();
+    return page.noticeText();
   }
 
   test('that is refused as it is read', async () => {
@@ -252,7 +252,7 @@ describe('seeking to a link’s moment is bounded', () => {
       moment: { ...RUN.moment, now: RUN_LIMITS.now, processed: 10 },
     });
     await page.opening.openShared(await readLink(link));
-    expect(page.told()).toMatch(/^link\.moment: reaching it takes more events than the link says/);
+    expect(page.noticeText()).toMatch(/^link\.moment: reaching it takes more events than the link says/);
     expect(page.run.frame.value?.counters.processed).toBeLessThan(60_000);
   });
 
@@ -268,14 +268,14 @@ describe('seeking to a link’s moment is bounded', () => {
     page.moment.goingTo.value = null;
     await way;
     expect(page.run.frame.value?.now).toBeLessThan(RUN_LIMITS.now);
-    expect(page.told()).toBe('');
+    expect(page.noticeText()).toBe('');
   });
 
   test('a run that diverges from the sender’s is reported', async () => {
     const page = await realPage();
     await page.opening.openShared(await readLink(changed({})));
     expect(page.run.frame.value?.counters.processed).toBe(60);
-    expect(page.told()).toMatch(/^This run differs from the one that was shared/);
+    expect(page.noticeText()).toMatch(/^This run differs from the one that was shared/);
   });
 });
 

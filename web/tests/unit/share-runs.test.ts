@@ -125,7 +125,7 @@ describe('an old link keeps working', () => {
     'to %s, at %s',
     async (_, hash, fragment) => {
       expect(await page.opening.openShared(await readLink(fragment))).toBe(true);
-      expect(page.told()).not.toContain('differs');
+      expect(page.noticeText()).not.toContain('differs');
       expect(page.hash()).toBe(hash);
     },
   );

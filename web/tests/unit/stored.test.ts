@@ -46,7 +46,7 @@ describe('a run', () => {
   async function leadsTo(run: SharedRun): Promise<string | undefined> {
     expect(await page.opening.openShared(run)).toBe(true);
     // Some of the course's own tests come with this remark.
-    expect(page.told().replace(/^test\.maximum_.* applies$/, '')).toBe('');
+    expect(page.noticeText().replace(/^test\.maximum_.* applies$/, '')).toBe('');
     return page.hash();
   }
 
@@ -146,7 +146,7 @@ describe('a course', () => {
     const exercises = course.exercises.map((exercise) => ({ ...exercise, ...added }));
     const later = { ...added, course: { ...course, ...added, exercises }, raft_playground_course: 1 };
     const browser = stubStorage('localStorage');
-    for (const [name, text] of keptBy('teacher')) browser.set(name, text);
+    for (const [name, text] of storedBy('teacher')) browser.set(name, text);
     const { setUp } = await pageOfTeacher();
     await setUp.addFiles([new File([JSON.stringify(later)], 'week-5.course.json')]);
     const again = (await (await pageOfTeacher()).setUp.courseSetUp())!;
@@ -172,7 +172,7 @@ describe('a hand-in', () => {
 });
 
 /** A student's or teacher's localStorage. */
-const keptBy = (whose: 'student' | 'teacher'): [string, string][] =>
+const storedBy = (whose: 'student' | 'teacher'): [string, string][] =>
   Object.entries(JSON.parse(stored(`browser-of-${whose}.json`)) as Record<string, string>);
 
 async function pageOfTeacher() {
@@ -189,7 +189,7 @@ describe('browser storage', () => {
   });
 
   const comesBack = (whose: 'student' | 'teacher') => {
-    for (const [name, text] of keptBy(whose)) browser.set(name, text);
+    for (const [name, text] of storedBy(whose)) browser.set(name, text);
   };
 
   test('restores a student’s course, name and solved exercises', async () => {

@@ -25,11 +25,11 @@ interface Written {
 
 const parsed = (text: string) => JSON.parse(text) as Written;
 const until = (holds: () => boolean) => vi.waitUntil(holds, { timeout: 60_000, interval: 1 });
-const isTold = () => tour.captions.value.length > 0 && tour.captions.value.every(({ at }) => at !== null);
+const hasEnded = () => tour.captions.value.length > 0 && tour.captions.value.every(({ at }) => at !== null);
 
 async function openStory(text: string): Promise<number[]> {
   await run.open(text, { to: 0 });
-  await until(isTold);
+  await until(hasEnded);
   return tour.captions.value.map(({ at }) => at!);
 }
 
@@ -78,7 +78,7 @@ test.for(stories)('no caption of $id survives a change (seed $seed)', async ({ t
     expect(exported.captions, action.do).toBeUndefined();
     expect(exported.actions!.at(-1)!.at_ms * 1000, action.do).toBeCloseTo(run.actions.value[0]!.at);
     await backToStory();
-    await until(isTold);
+    await until(hasEnded);
   }
   expect(accepted).toBeGreaterThan(10);
 
@@ -95,7 +95,7 @@ test.for(stories)('no caption of $id survives a change (seed $seed)', async ({ t
     await moment.goTo(at);
     expect([hasLeftStory.value, tour.captions.value]).toEqual([true, []]);
     await backToStory();
-    await until(isTold);
+    await until(hasEnded);
   }
 });
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ExerciseQuestion, TimedAction } from '../../src/engine/exercise-protocol';
-import type { Told } from '../../src/engine/core-client';
+import type { ExerciseReply } from '../../src/engine/core-client';
 import { askExercise } from '../../src/engine/ask-exercise';
 import { courseFileOf } from '../../src/share/course-link';
 import { filesOfDrop, filesOfInput, type Dropped } from '../../src/panels/dropped';
@@ -12,13 +12,13 @@ import * as salts from '../../src/teach/salts';
 import { zipOf } from '../zips';
 import { realCore } from './real-core';
 
-const judging = vi.hoisted(() => ({ told: (): void => undefined }));
+const judging = vi.hoisted(() => ({ onJudge: (): void => undefined }));
 
 vi.mock('../../src/engine/core-client', () => ({
   CoreWorker: class {
     isOpen = true;
-    ask(question: ExerciseQuestion): Promise<Told<ExerciseQuestion['ask']>> {
-      if (question.ask === 'judge') judging.told();
+    ask(question: ExerciseQuestion): Promise<ExerciseReply<ExerciseQuestion['ask']>> {
+      if (question.ask === 'judge') judging.onJudge();
       return Promise.resolve({ answer: askExercise(question) });
     }
     close(): void {
@@ -34,7 +34,7 @@ beforeAll(async () => {
   (await realCore())();
 });
 beforeEach(() => {
-  judging.told = () => undefined;
+  judging.onJudge = () => undefined;
   handIns.clear();
   handIns.typeSalt('between us');
   courseForm.own.value = [];
@@ -86,13 +86,13 @@ describe('hand-ins are judged', () => {
     };
     await take({ 'week-5.course.json': course(read('exercise.json')) });
     const without = ' Without it, puzzles, predictions, bug hunts and timeouts cannot be graded.';
-    for (const [salt, told] of [
+    for (const [salt, expected] of [
       ['', `Enter the salt for “Week 5”.${without}`],
       ['another', `This is not the salt for “Week 5”.${without}`],
     ] as const) {
       handIns.typeSalt(salt);
       await take(files);
-      expect(handIns.wrongSalt.value).toBe(told);
+      expect(handIns.wrongSalt.value).toBe(expected);
       expect(handIns.lacksSalt.value, 'it is said once').toBe(false);
       expect(verdicts()).toEqual(['tuned.json: unjudged', 'acted.json: solved']);
     }
@@ -221,14 +221,14 @@ describe('hand-ins are judged', () => {
 
   test('until cancelled, and the unjudged ones are counted', async () => {
     let judged = 0;
-    judging.told = () => {
+    judging.onJudge = () => {
       if (++judged === 3) handIns.cancel();
     };
     const text = handIn('two-leaders');
     await take(Object.fromEntries([1, 2, 3, 4, 5].map((nth) => [`${nth}.json`, text])));
     expect(handIns.results.value.length + handIns.notJudged.value).toBe(5);
     expect(handIns.notJudged.value).toBeGreaterThan(1);
-    judging.told = () => undefined;
+    judging.onJudge = () => undefined;
     await handIns.judge();
     expect(handIns.notJudged.value).toBe(0);
   });
@@ -239,12 +239,12 @@ const fileEntry = (name: string) => ({
   isFile: true,
   name,
   fullPath: `/week/${name}`,
-  file: (tell: (file: File) => void) => tell(new File([''], name)),
+  file: (resolve: (file: File) => void) => resolve(new File([''], name)),
 });
 function folderEntry(name: string, inside: object[], fails = false) {
   const parts = [inside, []];
-  const readEntries = (tell: (some: object[]) => void, fail: () => void) =>
-    fails && parts.length === 1 ? fail() : tell(parts.shift()!);
+  const readEntries = (resolve: (some: object[]) => void, fail: () => void) =>
+    fails && parts.length === 1 ? fail() : resolve(parts.shift()!);
   return { isDirectory: true, name, fullPath: `/${name}`, createReader: () => ({ readEntries }) };
 }
 

@@ -50,9 +50,9 @@ describe('a random run on the real core', () => {
       if (below(3) === 0) session.answer({ type: 'act', action: anything(below) });
     }
     // An action may run at the same time as a frame, so only later frames are comparable.
-    const told = seen.filter(({ now }, nth) => nth === 0 || now > seen[nth - 1]!.now + 1);
+    const candidates = seen.filter(({ now }, nth) => nth === 0 || now > seen[nth - 1]!.now + 1);
     for (let nth = 0; nth < 60; nth++) {
-      const { counters, hash, now, flights } = told[below(told.length)]!;
+      const { counters, hash, now, flights } = candidates[below(candidates.length)]!;
       const back = ask({ type: 'go', processed: counters.processed });
       expect([back.hash, back.counters.processed], `at ${now}`).toEqual([hash, counters.processed]);
       expect(back.flights, `in flight at ${now}`).toEqual(flights);

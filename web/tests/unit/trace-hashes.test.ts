@@ -35,8 +35,8 @@ describe('same scenario, seed and actions: same trace', () => {
     const queue = new Queue(core, instance.memory);
     const end = (core.settings().end_ms ?? WITHOUT_END) * 1000;
     while (queue.nextTime() <= end) queue.step();
-    const told = core.events(queue.events, undefined, undefined, ['election', 'vote', 'replication']);
-    const records = queue.events - told.filter(({ text }) => ASIDE.test(text)).length;
+    const events = core.events(queue.events, undefined, undefined, ['election', 'vote', 'replication']);
+    const records = queue.events - events.filter(({ text }) => ASIDE.test(text)).length;
     return `${file} ${queue.now} ${records} ${core.hash()}`;
   }
 

@@ -45,7 +45,7 @@ async function newTab() {
     type: (text: string) =>
       draft.change({ typed: true, files: { [draft.draft.value!.main]: code()! + text } }),
     all: () => works.works.value.map(({ program }) => codeOf(program.value)),
-    told: () => notices.value.map(({ text }) => text),
+    noticeTexts: () => notices.value.map(({ text }) => text),
     /** Returns false if the browser would ask before it closes the tab. */
     close: () => window.dispatchEvent(new Event('beforeunload', { cancelable: true })),
   };
@@ -175,7 +175,7 @@ describe('two tabs on one program', () => {
     }
     expect([one.code(), two.code()]).toEqual(['startab', 'startAB']);
     expect(new Set(await stored())).toEqual(new Set(['startab', 'startAB']));
-    expect([...one.told(), ...two.told()]).toEqual([
+    expect([...one.noticeTexts(), ...two.noticeTexts()]).toEqual([
       'Another tab changed replica.py too. Both versions are under “Steps and programs”.',
     ]);
   });
@@ -196,7 +196,7 @@ describe('two tabs on one program', () => {
     one.type(' one');
     await one.flush();
     await two.remove(two.openWork.value!);
-    expect(two.told()).toEqual([expect.stringContaining('not deleted')]);
+    expect(two.noticeTexts()).toEqual([expect.stringContaining('not deleted')]);
     expect(await stored()).toEqual(['start one']);
   });
 

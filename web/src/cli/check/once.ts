@@ -22,11 +22,11 @@ export async function checkOnce(
   signal = new AbortController().signal,
 ): Promise<number> {
   const progress = new Progress();
-  const tell = (activity: string): void => progress.tell(`  ...   ${activity}`);
+  const reportActivity = (activity: string): void => progress.write(`  ...   ${activity}`);
   const pool = startThreads(MAX_THREADS);
   signal.addEventListener('abort', () => pool.close());
 
-  const call = { ...settings, pool, signal, tell };
+  const call = { ...settings, pool, signal, reportActivity };
   try {
     return await checker.prepare(path, call, (prepared) => runAndPrint(prepared, call, isJson));
   } finally {
@@ -48,7 +48,7 @@ async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boo
     call.signal.throwIfAborted();
 
     if (!isJson) printRows(state);
-    call.tell(state.activity);
+    call.reportActivity(state.activity);
   };
   if (!isJson)
     await printColored(terminal.paragraph(`Checking ${main === '.' ? 'the current folder' : main}`));

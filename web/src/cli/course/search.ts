@@ -16,12 +16,12 @@ export const COURSE_SEARCH: ProgramKind = {
   secondsPerRun: 300,
   codeAt: (path, { main }) => Promise.resolve(pathOf(main, foldersAround(path, main), path)),
   read: (path) => readProgram([path], 'search'),
-  plan(values, seeds, kept, variables) {
+  plan(values, seeds, savedSchedule, variables) {
     const chosen = values.faults?.split(',').map((one) => one.trim()) as FaultKind[] | undefined;
     const unknown = chosen?.find((one) => !OFFERED_FAULTS.includes(one));
     if (unknown !== undefined)
       throw new Failure(`--faults has "${unknown}": choose from ${OFFERED_FAULTS.join(', ')}`);
-    if (kept) return planFor(kept.found, variables);
+    if (savedSchedule) return planFor(savedSchedule.found, variables);
     return COURSE.plan({
       ...{ faults: chosen ?? FAULTS, probes: !chosen, seeds, variables },
       ...{ amongOurs: values['among-ours'] === true, unputKeys: values['unput-keys'] === true },

@@ -203,8 +203,8 @@ function inThreads(
       const watched = { limit: SILENCE, onProgress: () => undefined };
       if (program)
         return thread.call('examine', [{ ...program, test: text, seed }, records], watched).catch(asFailure);
-      const told = await thread.call('gradeTest', [text, seed, profile]);
-      return 'answer' in told ? { answer: { report: told.answer } } : told;
+      const reply = await thread.call('gradeTest', [text, seed, profile]);
+      return 'answer' in reply ? { answer: { report: reply.answer } } : reply;
     },
   );
 }

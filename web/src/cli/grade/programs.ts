@@ -182,11 +182,11 @@ class Complaints {
   describe(): string[] {
     // Incorrect ones first, since they affect the grade.
     const kinds = [...this.#kinds.values()].sort((one, other) => one.what.localeCompare(other.what));
-    const told = kinds
+    const lines = kinds
       .slice(0, MAX_KINDS)
       .map(
         ({ what, first, times }) => `${what}${times > 1 ? `, the first of ${times} like it` : ''}: ${first}`,
       );
-    return kinds.length > MAX_KINDS ? [...told, `and ${kinds.length - MAX_KINDS} other kinds`] : told;
+    return kinds.length > MAX_KINDS ? [...lines, `and ${kinds.length - MAX_KINDS} other kinds`] : lines;
   }
 }

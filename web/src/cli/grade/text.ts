@@ -19,8 +19,8 @@ export function inWords(row: Row): string {
   ];
   for (const figure of tally.figures) lines.push(`  ${figureInWords(figure, row)}`);
   const latency = row.median('without redirects');
-  const told = latency === null ? '' : `, ${latency} s without redirects`;
-  lines.push(`  ${column('second opinion', 17)}${opinion(row)}${told}`);
+  const latencyText = latency === null ? '' : `, ${latency} s without redirects`;
+  lines.push(`  ${column('second opinion', 17)}${opinion(row)}${latencyText}`);
   for (const { seed, why } of row.failed) lines.push(`  seed ${seed}: ${why}`);
   for (const remark of [...row.remarks, ...tally.warnings]) lines.push(`  ${remark}`);
   return `${lines.join('\n')}\n`;
@@ -72,8 +72,8 @@ function invariants({ tally, seenInside, withBrokenRule }: Row): string {
 export function inMarkdown(all: readonly Row[], tests: readonly CourseTest[]): string {
   const seeds = all[0]?.tally.seeds ?? 0;
   const names = all[0]?.tally.figures.map(({ name }) => name) ?? [];
-  const told = names.map((name) => (name === LATENCY ? `${name} (model)` : name));
-  const head = ['test', 'passed', ...told, 'second opinion', 'below bonus, because'];
+  const headings = names.map((name) => (name === LATENCY ? `${name} (model)` : name));
+  const head = ['test', 'passed', ...headings, 'second opinion', 'below bonus, because'];
   const rows = all.map((row, index) => [
     row.name,
     `${row.tally.passed} of ${seeds}`,

@@ -37,17 +37,17 @@ export async function examineVirtually(
     : await withPlaces(service, setup, verdict, reportProgress);
 
   // The reason for the result comes first. The earliest finding may be about something else.
-  const told = problems.flatMap((problem) => linesOfProblem(problem, seed));
+  const messages = problems.flatMap((problem) => linesOfProblem(problem, seed));
   for (const { at, text, place } of [fault ?? [], laterError ?? [], droppedRequest ?? []].flat()) {
     const line = (known = place): string =>
       `seed ${seed}, at ${(at / 1e6).toFixed(3)} s: ${withPlace(text, known)}`;
-    if (text === problems[0]?.text) told[0] = line(place ?? problems[0].excerpt?.place);
-    else told.push(line());
+    if (text === problems[0]?.text) messages[0] = line(place ?? problems[0].excerpt?.place);
+    else messages.push(line());
   }
-  told.push(...warnings.map(({ text, place }) => withPlace(text, place)));
+  messages.push(...warnings.map(({ text, place }) => withPlace(text, place)));
 
   const header = { title: program.main, ...started, seed };
-  const all = [...told, ...(isTried ? remarks : [NOT_TRIED]).map((remark) => `seed ${seed}: ${remark}`)];
+  const all = [...messages, ...(isTried ? remarks : [NOT_TRIED]).map((remark) => `seed ${seed}: ${remark}`)];
   const playback = { header, events: parts.flat() };
   return { answer: { report, isTried, hasBrokenRule, remarks: all.map(plain), playback } };
 }

@@ -15,6 +15,6 @@ export const KV_SEARCH: ProgramKind = {
   read: async (path, variables) => buildRaft(await readService(path), variables),
   codeAt: (path) => readService(path).then(({ root, service }) => join(root, service!.folder)),
   foldersOf: (path) => readService(path).then(({ root }) => [root]),
-  plan: (_, seeds, kept) => (kept ? planFor(kept.found, {}) : KV.plan({ seeds })),
+  plan: (_, seeds, savedSchedule) => (savedSchedule ? planFor(savedSchedule.found, {}) : KV.plan({ seeds })),
   notes: notesOnVariables,
 };

@@ -55,7 +55,7 @@ export const lin = command({
     if (text.trim() === '') throw new Failure(`${file}: it is empty`);
     await loadCore();
     const progress = new Progress();
-    progress.tell(`checking ${file} …`);
+    progress.write(`checking ${file} …`);
     const [report, operations] = checked(file, text, options);
     progress.clear();
     const inJson = () => `${JSON.stringify({ ...report, operations })}\n`;

@@ -110,9 +110,9 @@ async function ofZip(path: string): Promise<Gathered | NoProgram> {
   const entries = (await entriesOf(await blobOf(path)))
     .filter(({ isLink }) => !isLink)
     .map((entry) => ({ ...entry, path: `${basename(path)}/${entry.path}` }));
-  const { kept, environments } = withoutTools(entries, (entry) => entry.path);
+  const { included, environments } = withoutTools(entries, (entry) => entry.path);
   // One more byte shows that a file is too large.
-  return gatherFolder(await unpack(kept, new Budget(), MAX_CHARACTERS + 1), environments);
+  return gatherFolder(await unpack(included, new Budget(), MAX_CHARACTERS + 1), environments);
 }
 
 /** Some releases of Node 24 have JSPI behind a flag, which takes effect in workers that start later. */

@@ -20,18 +20,18 @@ export const RAW_NODE_SEARCH: ProgramKind = {
   },
   codeAt: (path) => readRawNode(path).then(({ folder }) => folder),
   foldersOf: (path) => readRawNode(path).then(({ folder }) => [folder]),
-  plan(values, seeds, kept) {
+  plan(values, seeds, savedSchedule) {
     const part = RAW_NODE.parts.find(([one]) => one === values.part?.toUpperCase())?.[0];
     const network = (['in-order', 'any'] as const).find((one) => one === values.network);
     if (values.part !== undefined && part === undefined)
       throw new Failure(plain(`--part is "${values.part}": expected 2A, 2C or 3A`));
     if (values.network !== network)
       throw new Failure(plain(`--network is "${values.network!}": expected in-order or any`));
-    if (kept && (part ?? network) !== undefined)
+    if (savedSchedule && (part ?? network) !== undefined)
       throw new Failure(
         '--again runs the part and the network saved in its file, so it cannot be used with --part or --network',
       );
-    return kept ? planFor(kept.found, {}) : RAW_NODE.plan({ seeds, part, network });
+    return savedSchedule ? planFor(savedSchedule.found, {}) : RAW_NODE.plan({ seeds, part, network });
   },
   notes: ({ part, faults }) =>
     part !== undefined && !faults.includes('repetition') ? ['To try that as well, add --network any.'] : [],

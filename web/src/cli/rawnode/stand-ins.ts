@@ -45,8 +45,8 @@ export async function withStandIns(imports: string[], module: Module): Promise<O
   for (const path of new Set(imports)) {
     const [sources, replaced] = [await sourcesOf(folderOf(path, module)), new Set<string>()];
     const standIn = (line: string, start: string, other: string): string => {
-      const isKept = other.startsWith(`${module.path}/`) && !other.startsWith(`${module.path}/kv/`);
-      if (isKept || imports.includes(other)) return line;
+      const isRetained = other.startsWith(`${module.path}/`) && !other.startsWith(`${module.path}/kv/`);
+      if (isRetained || imports.includes(other)) return line;
       const own = `${path}/playground/${other.split('/').at(-1)!}`;
       replaced.add(own);
       return `${start}"${own}"`;

@@ -65,10 +65,10 @@ export const explore = command({
     const megabytes = whole('memory', values.memory ?? `${MEGABYTES}`, 10, 3000);
     const report = exploreToTheEnd(reading('--rule', () => new Explorer(bounds, rulesOff, megabytes)));
     const { fault, ...rest } = report;
-    const told = fault && { ...fault, scenario: JSON.parse(fault.scenario) as unknown };
+    const faultJson = fault && { ...fault, scenario: JSON.parse(fault.scenario) as unknown };
     await print(
       values.json
-        ? `${JSON.stringify({ ...rest, rulesOff, bounds, fault: told ?? null })}\n`
+        ? `${JSON.stringify({ ...rest, rulesOff, bounds, fault: faultJson ?? null })}\n`
         : inWords(report, rulesOff),
     );
     if (fault && values.out !== undefined) await writeText(values.out, `${fault.scenario.trimEnd()}\n`);

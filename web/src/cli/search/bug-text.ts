@@ -39,7 +39,7 @@ export function bugText(
     terminal.paragraph(text, {
       ...{ lead: `${(at / 1000).toFixed(3).padStart(11)} ms  `, leadColour: 'dim', colour: COLOURS[kind] },
     });
-  const told = events.map(eventText);
+  const eventLines = events.map(eventText);
   const story = report.story
     ? `\n${terminal.paragraph(`${report.story.heading}:`, INDENTED)}${report.story.lines.map(eventText).join('')}\n`
     : '';
@@ -59,7 +59,9 @@ export function bugText(
       terminal.paragraphs([...facts, ...waits], INDENTED),
     (rule === undefined ? '' : terminal.paragraph(rule, { ...INDENTED, colour: 'green' })) +
       terminal.paragraph(`More in the manual: ${manualLink(manual)}`, INDENTED),
-    told.length > 0 ? terminal.paragraph(`What happened, with ${cluster}`, INDENTED) + told.join('') : '',
+    eventLines.length > 0
+      ? terminal.paragraph(`What happened, with ${cluster}`, INDENTED) + eventLines.join('')
+      : '',
     logs ? logsText(logs, terminal) : '',
     terminal.paragraphs([...notes, ...(later.length > 0 ? followers : [])], INDENTED),
   ]

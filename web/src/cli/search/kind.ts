@@ -4,7 +4,7 @@ import type { MilestoneResult } from '../../guests/service';
 import type { Descriptor } from '../../protocols/descriptor';
 import type { Thread } from '../threads';
 import type { KindOption, SearchValues } from './options';
-import type { Kept } from './text';
+import type { SavedSchedule } from './text';
 
 /** What differs between the protocols. */
 export interface ProgramKind {
@@ -25,7 +25,7 @@ export interface ProgramKind {
   plan(
     values: SearchValues,
     seeds: number,
-    kept: Kept | undefined,
+    savedSchedule: SavedSchedule | undefined,
     variables: Record<string, string>,
   ): SearchPlan;
   /** Notes that name options of the command line. */

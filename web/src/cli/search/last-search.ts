@@ -13,15 +13,18 @@ const fileOfLast = (): string => inCache('last-search');
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 /** A search is deterministic, so its result only depends on the code, the plan and our own version. */
-export function searchKey(program: Program, { plan, kept }: Pick<Planned, 'plan' | 'kept'>): string {
+export function searchKey(
+  program: Program,
+  { plan, savedSchedule }: Pick<Planned, 'plan' | 'savedSchedule'>,
+): string {
   // npm gives all files the same time of modification, but an update sets the time of the last change.
   const { size, ctimeMs } = statSync(new URL(import.meta.url));
   // `--all` sets this, and must still find the search that ran without it.
   const shared = { ...plan, exhaustive: false };
-  return hashOf(JSON.stringify([import.meta.url, size, ctimeMs, program, shared, kept]));
+  return hashOf(JSON.stringify([import.meta.url, size, ctimeMs, program, shared, savedSchedule]));
 }
 
-/** Whether this plan may search on where the kept search ended early. */
+/** Whether this plan may search on where the cached search ended early. */
 export const goesFurther = (plan: Planned['plan'], result: ProgramResult): boolean =>
   plan.exhaustive === true && !result.isComplete && result.tried < plan.seeds;
 
@@ -35,7 +38,7 @@ export function lastSearch(key: string): ProgramResult | undefined {
   }
 }
 
-/** Returns whether the result could be kept. Another search may end at the same time, so the file appears whole. */
+/** Returns whether the result could be stored. Another search may end at the same time, so the file appears whole. */
 export function storeSearch(key: string, result: ProgramResult): boolean {
   try {
     const [file, json] = [fileOfLast(), JSON.stringify(result)];

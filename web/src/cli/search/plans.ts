@@ -9,12 +9,12 @@ import { Failure } from '../status';
 import type { ProgramKind } from './kind';
 import { planLike } from './like';
 import { KIND_OPTIONS, type SearchValues } from './options';
-import { scheduleIn, type Kept } from './text';
+import { scheduleIn, type SavedSchedule } from './text';
 
 export interface Planned {
   kind: ProgramKind;
   plan: SearchPlan;
-  kept: Kept | undefined;
+  savedSchedule: SavedSchedule | undefined;
   /** The variables that a person has pointed at, now or in the file of `--again`. */
   variables: Record<string, string>;
 }
@@ -59,14 +59,14 @@ async function kindAt(path: string): Promise<ProgramKind> {
 
 async function planned(kind: ProgramKind, values: SearchValues, seeds: number): Promise<Planned> {
   const { again, first = false, ignore = [] } = values;
-  const kept = again === undefined ? undefined : await scheduleIn(again, kind.protocol);
-  const variables = { ...kept?.variables, ...variablesOf(values.variables) };
-  const plan = planLike(kind.plan(values, seeds, kept, variables), values);
+  const savedSchedule = again === undefined ? undefined : await scheduleIn(again, kind.protocol);
+  const variables = { ...savedSchedule?.variables, ...variablesOf(values.variables) };
+  const plan = planLike(kind.plan(values, seeds, savedSchedule, variables), values);
   return {
     kind,
-    kept,
+    savedSchedule,
     variables,
-    plan: { ...plan, all: !first && !kept, exhaustive: values.all === true, ignore },
+    plan: { ...plan, all: !first && !savedSchedule, exhaustive: values.all === true, ignore },
   };
 }
 

@@ -40,7 +40,7 @@ interface Searched extends ProgramResult {
   code: Code;
   search: Search;
   /** Whether `--bug` and `--all` can print this result without a new search. */
-  isKept: boolean;
+  isCached: boolean;
 }
 
 type Outcome = Searched | Unsearched;
@@ -178,7 +178,7 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
   // A search that was stopped cannot be repeated, and neither can one of standard input.
   const isRepeatable = !result.wasStopped && path !== '-';
   const leavesBugsOut = process.stdout.isTTY && !hasRows && !json && result.bugs.length > 1;
-  const isKept =
+  const isCached =
     last !== undefined || (leavesBugsOut && isRepeatable && storeSearch(searchKey(program, search), result));
 
   if (!result.obstacle) result.notes.push(...((await kind.notes?.(result, plan, path)) ?? []));
@@ -193,12 +193,12 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
   } else if (result.found && out !== undefined)
     result.notes.push(`There is no bug ${bugToSave}, so ${out} was not written.`);
   else if (result.found && !saved) result.notes.push(`There is no bug ${bugToSave}.`);
-  return { ...result, program, code, search, isKept };
+  return { ...result, program, code, search, isCached };
 }
 
 /** Each program gets threads of its own, so that its memory is freed. Reading Python also sets a flag that they need. */
 async function searched(path: string, program: Program, search: Search): Promise<ProgramResult> {
-  const { kind, plan, kept, stage, interrupt } = search;
+  const { kind, plan, savedSchedule, stage, interrupt } = search;
   const why = `the search was stopped: one run took more than ${kind.secondsPerRun} seconds. There may be an infinite loop`;
   const limit = { ms: kind.secondsPerRun * 1000, why };
   const trial = (thread: Thread, job: TrialJob) => thread.call('trial', [program, job], { limit });
@@ -211,13 +211,16 @@ async function searched(path: string, program: Program, search: Search): Promise
     signal: interrupt,
   };
   // Among our replicas, the program's own milestones explain nothing.
-  if (basics && !search.values['among-ours'] && kept?.found.amongOurs !== true)
+  if (basics && !search.values['among-ours'] && savedSchedule?.found.amongOurs !== true)
     hooks.basics = () => pool.run((thread) => basics(program, thread));
   if (!search.hasRows && !search.values.json)
     hooks.onUnfinished = (unfinished) => warnOfUnfinished(path, unfinished);
 
   try {
-    return await searchProgram(pool, trial, plan, { ...hooks, ...(kept && { again: kept.found }) });
+    return await searchProgram(pool, trial, plan, {
+      ...hooks,
+      ...(savedSchedule && { again: savedSchedule.found }),
+    });
   } catch (failure) {
     return asFailure(failure);
   } finally {
@@ -245,12 +248,12 @@ function announcer(path: string, { plan, hasRows }: Search): (bugs: ProgramBug[]
 
 /** The number of the one bug to print in full, or undefined for all. */
 function onlyBug(
-  { search: { values, bugToSave, out }, bugs, isKept }: Searched,
+  { search: { values, bugToSave, out }, bugs, isCached }: Searched,
   terminal: Terminal,
 ): number | undefined {
   if (values.all || bugToSave > bugs.length) return undefined;
   const isAskedFor = values.bug !== undefined && out === undefined;
-  return isAskedFor || (terminal.isInteractive && isKept) ? bugToSave : undefined;
+  return isAskedFor || (terminal.isInteractive && isCached) ? bugToSave : undefined;
 }
 
 /** How to read the bugs that were not printed in full. The command is not wrapped, so that it can be copied. */
@@ -264,7 +267,7 @@ function hintText(path: string, { search, bugs }: Searched, shown: number, termi
 }
 
 async function printText(path: string, outcome: Searched): Promise<void> {
-  const { kind, kept, out, bugToSave, isVerbose } = outcome.search;
+  const { kind, savedSchedule, out, bugToSave, isVerbose } = outcome.search;
   const { result, obstacle, bugs, isAnotherBug, tried, part, isComplete, rulesOff, program } = outcome;
   const [terminal, notes] = [new Terminal(), notesOf(outcome, isVerbose)];
   const whose = `Searched ${outcome.code.path === '.' ? 'the current folder' : outcome.code.path} (${kind.title}).`;
@@ -276,7 +279,7 @@ async function printText(path: string, outcome: Searched): Promise<void> {
     return;
   }
   if (bugs.length > 0) {
-    const head = kept ? [`Still fails${isAnotherBug ? ', with another bug' : ''}.`] : [];
+    const head = savedSchedule ? [`Still fails${isAnotherBug ? ', with another bug' : ''}.`] : [];
     const last = kind.afterBug ? [kind.afterBug(bugToSave <= bugs.length ? out : undefined)] : [];
     // The report is worth more than its paths, if the folder has changed since.
     const own = (await kind.foldersOf?.(path).catch(() => undefined)) ?? [];
@@ -291,7 +294,7 @@ async function printText(path: string, outcome: Searched): Promise<void> {
         (only !== undefined && bugs.length > 1 ? hintText(path, outcome, only, terminal) : ''),
     );
   }
-  if (!kept) {
+  if (!savedSchedule) {
     const schedules = `${tried} schedule${tried === 1 ? '' : 's'}`;
     return say(`Nothing broke in ${schedules}${part ? `, up to part ${part}` : ''}.`, 'green');
   }

@@ -20,14 +20,14 @@ import { bugText, placeText, type Printing } from './bug-text';
 /** A bug in a scenario of our own replicas. */
 export function reportText(head: string, lines: Line[]): string {
   const terminal = new Terminal();
-  const told = lines.map(({ at, text, finding }) =>
+  const actionLines = lines.map(({ at, text, finding }) =>
     terminal.paragraph(finding ? `${finding.name}: ${text}` : text, {
       lead: `${String(at / 1000).padStart(9)} ms  `,
       colour: finding && 'red',
     }),
   );
   const about = lines.flatMap(({ finding }) => (finding ? aboutInvariant(finding.name) : []));
-  return terminal.paragraph(head) + told.join('') + terminal.paragraphs(about);
+  return terminal.paragraph(head) + actionLines.join('') + terminal.paragraphs(about);
 }
 
 /** The reports of all bugs or `only` of that number, each with an empty line after it. */
@@ -107,12 +107,12 @@ export function asJson(outcome: ProgramResult | Unsearched) {
 }
 
 /** What the file of `--again` holds. */
-export interface Kept {
+export interface SavedSchedule {
   found: FoundSchedule;
   variables: Record<string, string>;
 }
 
-export async function scheduleIn(file: string, protocol: Descriptor): Promise<Kept> {
+export async function scheduleIn(file: string, protocol: Descriptor): Promise<SavedSchedule> {
   const read = readProgramFile(await readText(file, LARGEST_PROGRAM_FILE));
   if (!('files' in read)) throw new Failure(`${file}: ${read.place}: ${read.message}`);
   const found = foundIn(read);

@@ -16,7 +16,7 @@ export function findIn(tape: Tape, predicate: string): Found[] | BadInput {
   return (
     matches
       ?.filter(({ at }, nth) => at !== matches[nth - 1]?.at)
-      .map(({ at, text }) => ({ at, processed: countBy(tape.events, at), told: text })) ?? WRONG
+      .map(({ at, text }) => ({ at, processed: countBy(tape.events, at), description: text })) ?? WRONG
   );
 }
 

@@ -138,7 +138,7 @@ export function eventChecker({ members, clients = [] }: Header): (event: unknown
   const member = oneOf(...members);
   const anyone = oneOf(...members, ...clients);
   const place = optional(PLACE);
-  const told = { text: optional(TEXT), inferred: optional(FLAG), place };
+  const commonFields = { text: optional(TEXT), inferred: optional(FLAG), place };
   const textOrNull = either(TEXT, NULL);
   const types: Record<PlaybackEvent['type'], Fields> = {
     state: {
@@ -150,7 +150,7 @@ export function eventChecker({ members, clients = [] }: Header): (event: unknown
       commitIndex: optional(WHOLE),
       membership: optional(oneOf('voter', 'learner', 'none')),
       voters: optional(listOf(listOf(member))),
-      ...told,
+      ...commonFields,
     },
     log: {
       member,
@@ -178,11 +178,11 @@ export function eventChecker({ members, clients = [] }: Header): (event: unknown
     receive: { id: WHOLE },
     lose: { id: WHOLE, why: oneOf('lost', 'cut', 'down', 'dropped') },
     delay: { id: WHOLE, arrives: WHOLE },
-    crash: { member, ...told },
-    restart: { member, ...told },
+    crash: { member, ...commonFields },
+    restart: { member, ...commonFields },
     pause: { member },
     resume: { member },
-    links: { cut: listOf(pairOf(member, member)), ...told },
+    links: { cut: listOf(pairOf(member, member)), ...commonFields },
     request: {
       id: WHOLE,
       client: oneOf(...clients),
@@ -202,7 +202,7 @@ export function eventChecker({ members, clients = [] }: Header): (event: unknown
       from: optional(member),
     },
     note: {
-      ...told,
+      ...commonFields,
       text: TEXT,
       member: optional(anyone),
       kind: optional(

@@ -61,7 +61,7 @@ export interface Operation extends Timed {
   doubt?: EventOf<'answer'>;
 }
 
-interface Told {
+interface EventDetails {
   at: number;
   text?: string;
   inferred?: boolean;
@@ -199,7 +199,7 @@ export class Tape {
         if (event.inferred !== true)
           this.faults.push({ what: 'band', at, until: event.until ?? Infinity, text: event.text });
         this.bands.push(event);
-        this.#tell('fault', event.member, event.text, event);
+        this.#addLine('fault', event.member, event.text, event);
         break;
       case 'send':
         this.#send(event);
@@ -214,7 +214,7 @@ export class Tape {
         this.#clientMessages.asks(event);
         if (!this.firstRequests.has(event.client)) this.firstRequests.set(event.client, at);
         this.#open.set(event.id, this.operations.at(-1)!);
-        this.#tell('client', event.client, `Client ${event.client} asks: ${requestText(event)}`, { at });
+        this.#addLine('client', event.client, `Client ${event.client} asks: ${requestText(event)}`, { at });
         break;
       case 'answer':
         this.#answer(event);
@@ -222,23 +222,23 @@ export class Tape {
       case 'note': {
         const { member, kind = 'output', text } = event;
         const said = kind === 'output' && member !== undefined ? `${member}: ${text}` : text;
-        this.#tell(kind, member, said, { ...event, text: said });
+        this.#addLine(kind, member, said, { ...event, text: said });
         break;
       }
       case 'violation': {
         const { members = [], text, place } = event;
         const replicas = members.map((name) => this.keyOf(name));
         this.violations.push({ invariant: event.name, at, text: text + placeText(place), replicas });
-        this.#tell('violation', members[0], text, event);
+        this.#addLine('violation', members[0], text, event);
       }
     }
   }
 
-  #tell(
+  #addLine(
     kind: EventKind,
     who: string | undefined,
     usual: string,
-    { at, text = usual, inferred, place }: Told,
+    { at, text = usual, inferred, place }: EventDetails,
   ): void {
     if (text === '') return;
     const said = `${text}${inferred === true ? ' (inferred)' : ''}${placeText(place)}`;
@@ -247,8 +247,8 @@ export class Tape {
     if (!['output', 'commit', 'network'].includes(kind)) this.captions.push(line);
   }
 
-  #change(member: string, state: MemberState, told: Told): void {
-    const { at } = told;
+  #change(member: string, state: MemberState, details: EventDetails): void {
+    const { at } = details;
     const standings = this.standings[this.addressOf(member)]!;
     const before = standings.at(-1)!;
     const now = { ...before, ...state, at };
@@ -263,13 +263,14 @@ export class Tape {
     if (commits) this.commits.push({ at, index: commitIndex });
     if (takesRole && role === 'leader') this.elections.push({ at, term });
     if (takesRole && role !== undefined && role !== 'follower') {
-      this.#tell('election', member, `${member} becomes ${role}${inTerm}`, told);
+      this.#addLine('election', member, `${member} becomes ${role}${inTerm}`, details);
     } else if (votedFor && votedFor !== member && (isNewTerm || changed.includes('votedFor'))) {
-      this.#tell('vote', member, `${member} votes for ${votedFor}${inTerm}`, told);
+      this.#addLine('vote', member, `${member} votes for ${votedFor}${inTerm}`, details);
     } else if (changed.includes('role') && before.role !== undefined) {
-      this.#tell('election', member, `${member} becomes follower${inTerm}`, told);
-    } else if (commits) this.#tell('commit', member, `${member} commits up to entry ${commitIndex}`, told);
-    else this.#tell('election', member, '', told);
+      this.#addLine('election', member, `${member} becomes follower${inTerm}`, details);
+    } else if (commits)
+      this.#addLine('commit', member, `${member} commits up to entry ${commitIndex}`, details);
+    else this.#addLine('election', member, '', details);
   }
 
   #write(
@@ -307,7 +308,7 @@ export class Tape {
     }
     this.standings[row]!.push(standing);
     this.faults.push({ what: type, at, replica: this.keyOf(member) });
-    this.#tell('fault', member, `${member} ${type === 'crash' ? 'crashes' : 'restarts'}`, event);
+    this.#addLine('fault', member, `${member} ${type === 'crash' ? 'crashes' : 'restarts'}`, event);
   }
 
   #pause({ at, type, member }: EventOf<'pause' | 'resume'>): void {
@@ -315,7 +316,7 @@ export class Tape {
     this.#endPause(row, at);
     if (isPaused) this.pauses.push({ row, at, until: Infinity });
     this.standings[row]!.push({ ...this.standings[row]!.at(-1)!, at, isPaused });
-    this.#tell('fault', member, `${member} ${isPaused ? 'is paused' : 'resumes'}`, { at });
+    this.#addLine('fault', member, `${member} ${isPaused ? 'is paused' : 'resumes'}`, { at });
   }
 
   #endPause(row: number, at: number): void {
@@ -340,7 +341,7 @@ export class Tape {
         : sides.size === 2 && cut.length === 2 * one.length * other.length
           ? `The network splits: ${one.join(', ')} cannot reach ${other.join(', ')}`
           : `Links are cut: ${cut.map((link) => link.join(' → ')).join(', ')}`;
-    this.#tell('fault', undefined, text, event);
+    this.#addLine('fault', undefined, text, event);
   }
 
   #send(event: EventOf<'send'>): void {
@@ -370,7 +371,7 @@ export class Tape {
     message.outcome = LOSSES[event.why];
     const { name, from, to } = message.event;
     if (event.why === 'lost' || event.why === 'dropped') {
-      this.#tell('network', from, `${name} from ${from} to ${to} is ${event.why}`, { at: event.at });
+      this.#addLine('network', from, `${name} from ${from} to ${to} is ${event.why}`, { at: event.at });
     }
   }
 
@@ -384,7 +385,7 @@ export class Tape {
       this.#count(at, outcome === 'ok' ? 'ok' : 'failed');
     } else if (event.error !== undefined) operation.doubt = event;
     const { request } = operation;
-    this.#tell(
+    this.#addLine(
       'client',
       request.client,
       `Client ${request.client} hears ${heardIn(event)} for ${requestText(request)}`,

@@ -37,7 +37,7 @@ export interface Part {
   stages: CheckStage[];
   /** A slow part is skipped while a later one is known to fail. */
   isSlow: boolean;
-  run(tell: (activity: string) => void): Promise<PartResult>;
+  run(reportActivity: (activity: string) => void): Promise<PartResult>;
   /** Tries an earlier failure again, unless it belongs to another part. `run` then reuses that work. */
   retry(earlier: SharedProgram): Promise<Retry | undefined>;
 }

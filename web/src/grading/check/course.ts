@@ -129,8 +129,8 @@ function milestonePart<Worker extends Closable>(check: CourseCheck<Worker>, runs
     stages: test.stages,
     isSlow: false,
 
-    async run(tell) {
-      tell(`milestones ${test.name}`);
+    async run(reportActivity) {
+      reportActivity(`milestones ${test.name}`);
       const { stages, text, problem, obstacle, warnings } = await judge();
       const failed = stages.find(({ status }) => status === 'failed');
       if (!failed || !problem) return { stages, warnings, problem, obstacle };
@@ -215,11 +215,11 @@ function testsPart<Worker extends Closable>(check: CourseCheck<Worker>): Part {
     stages: [{ ...stage, status: 'not-checked' }],
     isSlow: true,
 
-    async run(tell) {
+    async run(reportActivity) {
       if (knownFailure) return knownFailure;
 
       const failure = await pool.firstOf(tests.length, (worker, nth) => {
-        tell(`test ${nth + 1} of ${tests.length}, ${tests[nth]!.name}`);
+        reportActivity(`test ${nth + 1} of ${tests.length}, ${tests[nth]!.name}`);
         return failureOf(worker, tests[nth]!);
       });
       if (failure) return failure.result;

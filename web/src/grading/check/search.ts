@@ -34,19 +34,19 @@ export function searchPart<Worker extends Closable>(
     stages: [{ ...stage, status: 'not-checked' }],
     isSlow: true,
 
-    async run(tell) {
+    async run(reportActivity) {
       if (knownBug) return failure(knownBug);
 
       const timeLimit = new AbortController();
       let tried = 0;
       const onProgress: OnProgress = (now) => {
         if (!('tried' in now)) {
-          tell('simplifying a failing schedule');
+          reportActivity('simplifying a failing schedule');
           return;
         }
 
         tried = now.tried;
-        tell(`schedule ${tried} of ${plan.seeds}`);
+        reportActivity(`schedule ${tried} of ${plan.seeds}`);
         if (tried > 0 && isOutOfTime?.()) timeLimit.abort(new Error('the time is up'));
       };
 

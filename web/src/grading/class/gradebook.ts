@@ -187,8 +187,8 @@ function fileOf({ platform, header, delimiter, lineEnd, hasByteOrderMark }: Rost
   const written = (cell: string): string => (needsQuotes ? inQuotes(cell) : quoted(cell, separator));
 
   // The platforms take the first row for the header. Canvas may have a row of empty cells below it.
-  const isKept = (row: string[]): boolean => !isEmptyRow(row) || (row.length > 1 && !lastColumn);
-  const rows = platform ? all.slice(header).filter(isKept) : all;
+  const isIncluded = (row: string[]): boolean => !isEmptyRow(row) || (row.length > 1 && !lastColumn);
+  const rows = platform ? all.slice(header).filter(isIncluded) : all;
 
   const lines = rows.map((row) => row.map(written).join(separator) + lineEnd);
   return (hasByteOrderMark ? BYTE_ORDER_MARK : '') + lines.join('');

@@ -64,7 +64,7 @@ export function Moments({ said }: { said: string | null }) {
               aria-current={first + i === before - 1 && one.processed === present.value ? 'true' : undefined}
               onClick={() => void goToFound(one)}
             >
-              <span class="mono">{wallClock(one.at) ?? `${ms(one.at)} ms`}</span> {one.told}
+              <span class="mono">{wallClock(one.at) ?? `${ms(one.at)} ms`}</span> {one.description}
             </button>
           </li>
         ))}

@@ -56,8 +56,8 @@ function groupsOf(cuts: readonly number[]): number[][] {
   for (let a = 0; a < cuts.length; a++) {
     for (let b = 0; b < a; b++) {
       if (!passes(a, b) && !passes(b, a)) continue;
-      const [kept, joined] = [group[b], group[a]];
-      for (const [i, own] of group.entries()) if (own === joined) group[i] = kept!;
+      const [target, joined] = [group[b], group[a]];
+      for (const [i, own] of group.entries()) if (own === joined) group[i] = target!;
     }
   }
   return [...new Set(group)].map((own) => [...group.keys()].filter((i) => group[i] === own));

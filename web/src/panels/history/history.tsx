@@ -93,18 +93,18 @@ function Verdict() {
       <p>
         {text}{' '}
         {misplaced.slice(0, MAX_BUTTONS).map((operation) => {
-          const told = now.operations[operation];
-          return told ? (
+          const details = now.operations[operation];
+          return details ? (
             <button
               key={operation}
               class="go"
-              title={`Go to ${ms(told.invoked)} ms, when it was sent`}
+              title={`Go to ${ms(details.invoked)} ms, when it was sent`}
               onClick={() => {
                 moveCursor(operation);
-                void goTo(told.invoked);
+                void goTo(details.invoked);
               }}
             >
-              {clientText(told.client)} {operationText(told)}
+              {clientText(details.client)} {operationText(details)}
             </button>
           ) : null;
         })}

@@ -97,8 +97,8 @@ function layBars(bars: Bar[], drawn: Drawn, lane: Lane, y: number, span: Span, w
     const from = lane.from[i]!;
     if (from > span.to) break;
     const operation = lane.operations[i]!;
-    const { [operation]: told } = drawn.operations;
-    const look = lookOf(told!, drawn.misplaced.has(operation));
+    const { [operation]: details } = drawn.operations;
+    const look = lookOf(details!, drawn.misplaced.has(operation));
     const x = xOf(span, width, from);
     const end = Math.min(xOf(span, width, lane.to[i]!), width + OPEN_END);
     const bar: Bar = { look, x, width: end - x, y, operation, count: 1, text: '' };
@@ -108,8 +108,8 @@ function layBars(bars: Bar[], drawn: Drawn, lane: Lane, y: number, span: Span, w
       last.text = '';
       continue;
     }
-    bar.width = Math.max(bar.width, leastWidth(told!, look));
-    if (bar.width > DENSE) bar.text = textIn(told!, bar, width);
+    bar.width = Math.max(bar.width, leastWidth(details!, look));
+    if (bar.width > DENSE) bar.text = textIn(details!, bar, width);
     bars.push(bar);
     last = bar;
   }

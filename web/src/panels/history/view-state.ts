@@ -98,10 +98,10 @@ export function zoom(factor: number): void {
 
 /** Moves the keyboard cursor to an operation and scrolls it into view. */
 export function moveCursor(operation: number): void {
-  const told = drawn.value?.operations[operation];
-  if (!told) return;
+  const details = drawn.value?.operations[operation];
+  if (!details) return;
   cursor.value = operation;
-  const moved = showing(span.value, told.invoked, told.returned ?? told.invoked, limits.value);
+  const moved = showing(span.value, details.invoked, details.returned ?? details.invoked, limits.value);
   if (moved !== span.value) setSpan(moved);
 }
 

@@ -49,11 +49,11 @@ export function WrittenBy({ player: { tape, header }, now, replica, index }: Cel
   const histories = header.members.map((_, row) => historyOfCell(tape, row, now, index));
   const own = histories[rowOf(replica)] ?? [];
   // Bookkeeping must not push the write out of the list.
-  const told = own
+  const ownChanges = own
     .filter(({ what }, nth) => what !== 'changed' || nth === own.length - 1)
     .slice(-MAX_CHANGES);
   const rows = [
-    ...told.map((change) => ({ change, where: '' })),
+    ...ownChanges.map((change) => ({ change, where: '' })),
     ...histories.flatMap((history, row) =>
       history !== own && history.at(-1)?.what === 'removed'
         ? { change: history.at(-1)!, where: ` from ${header.members[row]}` }

@@ -120,9 +120,14 @@ function configuration({ configuration: by }: ReplicaView): Rows {
 
 function disk({ durable, unsynced, snapshot }: ReplicaView): Rows {
   const log = durable.lastIndex > 0 ? `index ${count(durable.lastIndex)}` : 'empty log';
-  const kept = durable.snapshot ?? snapshot;
-  const rows: Rows = kept
-    ? [['snapshot', `up to index ${count(kept.index)}, term ${kept.term}, ${plural(kept.bytes, 'byte')}`]]
+  const stored = durable.snapshot ?? snapshot;
+  const rows: Rows = stored
+    ? [
+        [
+          'snapshot',
+          `up to index ${count(stored.index)}, term ${stored.term}, ${plural(stored.bytes, 'byte')}`,
+        ],
+      ]
     : [];
   return [
     ...rows,

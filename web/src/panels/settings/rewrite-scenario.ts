@@ -30,8 +30,8 @@ export function scenarioWith(cluster: Cluster, text: string | null, now: Setting
 
 /** A changed scenario's text. What a story says about its own run is not true of this one. */
 function variation(scenario: Record<string, unknown>): string {
-  const { captions, shows: _shows, about: _about, ...untold } = scenario;
-  const text = JSON.stringify(captions ? untold : scenario, null, 2);
+  const { captions, shows: _shows, about: _about, ...withoutCaptions } = scenario;
+  const text = JSON.stringify(captions ? withoutCaptions : scenario, null, 2);
   noteVariation(text);
   return text;
 }

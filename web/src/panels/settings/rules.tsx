@@ -43,7 +43,7 @@ function Switches({ run }: { run: Settings }) {
         <ul>
           {run.rules.map(({ name, section, reason, on }) => (
             <li key={name}>
-              <Switch on={on} set={(kept) => void begin(name, kept)}>
+              <Switch on={on} set={(isOn) => void begin(name, isOn)}>
                 {ruleSentence({ rule: name })} <span class="quiet-text">{section}</span>
               </Switch>
               <details>
@@ -65,7 +65,7 @@ function Switches({ run }: { run: Settings }) {
         <ul>
           {DEFENCE_NAMES.map((name) => (
             <li key={name}>
-              <Switch on={!undefended.includes(name)} set={(kept) => void begin(name, kept)}>
+              <Switch on={!undefended.includes(name)} set={(isOn) => void begin(name, isOn)}>
                 {DEFENCES[name].sentence}
               </Switch>
               <p class="quiet-text">

@@ -27,7 +27,7 @@ export function follow(at: number): void {
 
 /** Returns a function that stops asking. */
 export function syncAnswer(question: Question): () => void {
-  let told = '';
+  let answeredHash = '';
   answer.value = null;
   wanted.value = true;
   held.value = false;
@@ -37,11 +37,11 @@ export function syncAnswer(question: Question): () => void {
       const now = frame.value;
       if (playing.value) held.value = false;
       if (playing.value && !wanted.value) return null;
-      return now === null || held.value || now.hash === told ? null : { hash: now.hash, at: now.now };
+      return now === null || held.value || now.hash === answeredHash ? null : { hash: now.hash, at: now.now };
     },
     ask: async ({ hash, at }, ended) => {
       const reply = await ask({ type: 'explain', question });
-      told = hash;
+      answeredHash = hash;
       if (ended()) return false;
       wanted.value = false;
       if (reply?.type === 'explained') answer.value = { at, explanation: reply.answer };

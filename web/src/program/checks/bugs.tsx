@@ -5,7 +5,7 @@ import { foundIn, type FoundSchedule } from '../../grading/found-schedule';
 import { ALSO_AT, blamedPlace } from '../../grading/report';
 import { showBottomPanel } from '../../panels/view';
 import { protocolOf } from '../../protocols/protocols';
-import { KeepAndShare, KeptTests, Notes, Outcome, Progress } from '../../search/search-panel';
+import { SaveAndShare, SavedTests, Notes, Outcome, Progress } from '../../search/search-panel';
 import { Badge } from '../../search/badge';
 import { goTo } from '../../state/moment';
 import { plural } from '../../ui/format';
@@ -45,7 +45,7 @@ export function Bugs() {
         {bugs.length > 0 ? <BugList bugs={bugs} /> : null}
         {open ? <OpenBug found={open} /> : null}
         {isStep() ? null : <Notes panel={searchPanel} folded={bugs.length > 0} />}
-        <KeptTests panel={searchPanel} />
+        <SavedTests panel={searchPanel} />
       </div>
     </div>
   );
@@ -249,7 +249,7 @@ function OpenBug({ found }: { found: FoundSchedule }) {
           {ALSO_AT} <PlaceLink place={place} />
         </p>
       ))}
-      <KeepAndShare panel={searchPanel} found={found} />
+      <SaveAndShare panel={searchPanel} found={found} />
     </section>
   );
 }

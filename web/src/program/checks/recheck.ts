@@ -1,4 +1,4 @@
-/** Follows the draft: after each edit, runs the schedules of its known bugs and kept tests again. */
+/** Follows the draft: after each edit, runs the schedules of its known bugs and saved tests again. */
 import { effect, signal, untracked } from '@preact/signals';
 import type { ObstacleReport } from '../../engine/pkg/raft_playground.js';
 import { headingOf } from '../../grading/report';
@@ -49,13 +49,13 @@ export function stopChecking(): void {
   isChecking.value = false;
 }
 
-/** A step has a check of its own, and the kept tests are from other programs. */
-const hasKeptTests = (): boolean => draft.peek()?.step === undefined && searchPanel.fittingTests.length > 0;
+/** A step has a check of its own, and the saved tests are from other programs. */
+const hasSavedTests = (): boolean => draft.peek()?.step === undefined && searchPanel.fittingTests.length > 0;
 
 function checkAfter(delay: number): void {
   stopChecking();
   // A search that is running calls `checkIfOutdated` at its end.
-  if (searchPanel.progress.peek() !== null || (knownBugs.peek().length === 0 && !hasKeptTests())) return;
+  if (searchPanel.progress.peek() !== null || (knownBugs.peek().length === 0 && !hasSavedTests())) return;
   isChecking.value = true;
   timer = setTimeout(() => void checkBugs().then(showOpenBug), delay);
 }
@@ -83,7 +83,7 @@ export async function checkBugs(): Promise<boolean> {
   obstacle.value = null;
   try {
     await checkEach(workers, now, isCurrent);
-    if (isCurrent() && hasKeptTests()) await searchPanel.checkTests(workers, isCurrent);
+    if (isCurrent() && hasSavedTests()) await searchPanel.checkTests(workers, isCurrent);
   } catch (failure) {
     if (isCurrent()) obstacle.value = { text: (failure as Error).message, version: now };
   }

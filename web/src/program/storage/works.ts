@@ -191,8 +191,9 @@ export function add(program: SharedProgram, isOwn = false): Work {
     if (isOwn) [work.isOwn, work.changedAt] = [true, now()];
     // `open` goes on building it.
     const { go } = work.program.peek()!;
-    const kept = go?.origin !== undefined && program.go ? { go: { ...program.go, origin: go.origin } } : {};
-    edit(work, { ...program, ...kept, typed });
+    const withOrigin =
+      go?.origin !== undefined && program.go ? { go: { ...program.go, origin: go.origin } } : {};
+    edit(work, { ...program, ...withOrigin, typed });
     list();
   } else {
     work = new Work({ id: newId(), file: '', isOwn, changedAt: now(), writer: THIS_PAGE }, null);

@@ -94,14 +94,16 @@ function storeCards(
     const held = pairs.filter(({ value, state }) => value !== '' || state === 'wrong');
     const nothing =
       store.applied === 0 ? 'empty' : `no ${shown.map((key) => shortened(key, letters)).join(', ')}`;
-    const told = all.map(({ key, value }) => `${shortened(key, 40)} is ${shortened(value || 'empty', 40)}`);
-    if (missed) told.push(missedText(store, missed, 40, 'roomy'));
-    else if (all.some(({ state }) => state === 'outdated')) told.push(`behind ${name(newest.replica)}`);
+    const phrases = all.map(
+      ({ key, value }) => `${shortened(key, 40)} is ${shortened(value || 'empty', 40)}`,
+    );
+    if (missed) phrases.push(missedText(store, missed, 40, 'roomy'));
+    else if (all.some(({ state }) => state === 'outdated')) phrases.push(`behind ${name(newest.replica)}`);
     cards.push({
       kind: 'store',
       owner: store.replica,
       look: { pairs: held, nothing, behind, note, inline: room === 'roomy' && !missed, letters },
-      sentence: `${name(store.replica)}'s store: ${told.join('; ')}.`,
+      sentence: `${name(store.replica)}'s store: ${phrases.join('; ')}.`,
       isWrong: missed !== undefined,
       isUnseen: room === 'crowded' && !missed,
     });
@@ -223,28 +225,28 @@ function clientCard(
 ): CardContent | null {
   const most = room === 'roomy' ? 26 : 18;
   const look: NoteLook = { lines: [], tone: 'client' };
-  const told: string[] = [];
+  const phrases: string[] = [];
   if (answer !== undefined) {
     const source = stale && from !== undefined && room === 'roomy' ? `${replicaName(from)} said: ` : '';
     look.lines.push(source + shortened(answer, most));
-    told.push(`last answer: ${shortened(answer, 100)}`);
+    phrases.push(`last answer: ${shortened(answer, 100)}`);
   }
   if (stale) {
     const pair = pairText(stale.key, stale.value);
     look.tone = 'bad';
     look.icon = 'cross';
     look.lines.push(`stale: should be ${pair}`);
-    told.push(`stale, because ${pair} was already committed`);
+    phrases.push(`stale, because ${pair} was already committed`);
   }
   if (waitsFor !== undefined) {
     // Where only one fits, an old "ok" must not hide a request that is stuck. A stale answer always shows.
     const waiting = `waiting: ${shortened(waitsFor, most)}`;
     if (!stale) look.lines = room === 'roomy' ? [waiting, ...look.lines] : [waiting];
     else if (room === 'roomy') look.lines.push(waiting);
-    told.push(`waiting for ${shortened(waitsFor, 100)}`);
+    phrases.push(`waiting for ${shortened(waitsFor, 100)}`);
   }
   if (look.lines.length === 0) return null;
-  const sentence = `${name}: ${told.join('; ')}.`;
+  const sentence = `${name}: ${phrases.join('; ')}.`;
   return {
     kind: 'client',
     owner: client,

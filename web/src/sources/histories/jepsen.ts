@@ -25,7 +25,7 @@ const ops: Readonly<Record<string, HistoryOperation['op']>> = {
  * A `:read` that returned nil is one of which nothing is known: the models of registers in Knossos take it so, since a read
  * is invoked with nil, and may come back with it. A `:get` is one of a store, which has found nothing.
  */
-const tellsNothing = (f: string, value: unknown): boolean => value === null && (f === 'read' || f === 'r');
+const isEmptyRead = (f: string, value: unknown): boolean => value === null && (f === 'read' || f === 'r');
 
 const types = ['invoke', 'ok', 'fail', 'info'] as const;
 
@@ -222,7 +222,7 @@ function operation([invocation, completion]: Pair, isKeyed: boolean, text: strin
   const returned = completion?.type === 'ok' ? completion.at : null;
   if (op === 'get' && returned !== null) {
     const found = answer(completion!, isKeyed, text);
-    if (tellsNothing(f, found)) return { ...of, returned, outcome: 'unknown' };
+    if (isEmptyRead(f, found)) return { ...of, returned, outcome: 'unknown' };
     return { ...of, result: textOf(found), returned, outcome: 'ok' };
   }
   const outcome = returned === null ? 'unknown' : 'ok';

@@ -53,7 +53,7 @@ function topicOf(line: Fact, product: Product): string {
 }
 
 /** One writer's lines, without those that only repeat a neighbor or tell of nothing but normal work. */
-function worthTelling(own: readonly Fact[]): Fact[] {
+function worthReporting(own: readonly Fact[]): Fact[] {
   const deaths = new Set(
     deathsIn(own.filter(({ kind, detail }) => kind.endsWith('dies') && detail === 'error')),
   );
@@ -202,7 +202,9 @@ export function annotationsOf(facts: readonly Fact[], product: Product): Annotat
   const signs = lastSigns(facts);
   const byLine = new Map<Fact, Annotated>();
   for (const own of grouped(facts, ({ self }) => self).values()) {
-    const topics = [...grouped(worthTelling(own), (line) => topicOf(line, product)).values()].flatMap(byTime);
+    const topics = [...grouped(worthReporting(own), (line) => topicOf(line, product)).values()].flatMap(
+      byTime,
+    );
     topics.sort((one, other) => one.at(-1)!.at - other.at(-1)!.at);
     for (const lines of topics.slice(-MAX_TOPICS))
       byLine.set(lines.at(-1)!, annotate(lines, own, signs, product));

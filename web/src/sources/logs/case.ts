@@ -32,7 +32,7 @@ export const lastOfEach = (lines: readonly Fact[]) => [
 ];
 export const namesOf = (members: readonly Member[]) => sorted(members.map(({ name }) => name));
 export const failuresOf = (members: readonly Member[]) =>
-  members.flatMap(({ failures }) => [...failures.values()].map(({ telling }) => telling));
+  members.flatMap(({ failures }) => [...failures.values()].map(({ clearest }) => clearest));
 
 /** A sentence for lines that their logs do not repeat up to the end, or else nothing. */
 export function ageOf({ members }: Scene, lines: readonly Fact[]): string {

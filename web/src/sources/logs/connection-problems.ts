@@ -115,19 +115,19 @@ export function cannotJoin(one: Case): Found[] {
   }));
 }
 
-/** A peer that does not answer, of which neither its own log, a lost leader nor a problem in `told` says more. */
-export function silentPeers(one: Case, told: readonly Found[]): Found[] {
+/** A peer that does not answer, of which neither its own log, a lost leader nor a problem in `reported` says more. */
+export function silentPeers(one: Case, reported: readonly Found[]): Found[] {
   const { cluster, members, losses } = one;
   const explained = new Set([
-    ...told.flatMap(({ evidence }) => evidence.map((line) => line?.peer)),
-    ...told.flatMap((found) => (found.severity === 'warning' ? [] : found.members)),
+    ...reported.flatMap(({ evidence }) => evidence.map((line) => line?.peer)),
+    ...reported.flatMap((found) => (found.severity === 'warning' ? [] : found.members)),
     ...losses.flatMap(({ cause, fault }) =>
       /^(?:crash|gone|shutdown)$/.test(cause) && fault?.to === undefined ? (fault?.members ?? []) : [],
     ),
     ...members.flatMap(({ name, down, removed }) => (down?.self === name || removed ? name : [])),
   ]);
-  const lasts = ({ ledAt }: Member, { first, last, telling }: Failure) => {
-    const { kind, peer, reason, text } = telling;
+  const lasts = ({ ledAt }: Member, { first, last, clearest }: Failure) => {
+    const { kind, peer, reason, text } = clearest;
     if (!kind.startsWith('peer-') || peer === undefined || explained.has(peer) || !hasError(text))
       return false;
     // The member itself has closed these connections.
@@ -143,7 +143,7 @@ export function silentPeers(one: Case, told: readonly Found[]): Found[] {
       ? []
       : [...member.failures.values()]
           .filter((failure) => lasts(member, failure))
-          .map(({ telling }) => telling),
+          .map(({ clearest }) => clearest),
   );
   if (lines.length === 0) return [];
   return [

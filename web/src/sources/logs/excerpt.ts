@@ -96,14 +96,14 @@ function opening(cluster: Cluster, all: readonly Annotated[], losses: readonly L
     .slice(0, MAX_WRITERS)
     .map((sign) => sentenceOn(sign, when(sign.line)));
   const named = all.filter(({ isNamed, problem }) => isNamed && problem);
-  const telling =
+  const clearest =
     named.findLast(({ line }) => line.kind.endsWith('dies'))?.why ??
     named.findLast(({ line }) => /^(?:separate-cluster|unlisted-address|other-id)$/.test(line.kind))?.why ??
     named.findLast(({ problem }) => problem!.severity === 'error')?.why ??
     all.findLast(({ line }) => isVaultLock(line))?.why ??
     losses.at(-1)?.why ??
     named.at(-1)?.why;
-  if (telling !== undefined) return [telling, ...states];
+  if (clearest !== undefined) return [clearest, ...states];
   if (states.length > 0) return states;
   return [
     (all.findLast(({ problem }) => problem) ?? all.at(-1))?.why ??
@@ -148,9 +148,9 @@ export function readExcerpt(cluster: Cluster) {
 
   const rank = (one: Annotated) =>
     Number(problems.has(one) && one.isNamed) + Number(problems.get(one)?.severity === 'error');
-  const kept = new Set(all.toSorted((one, other) => rank(one) - rank(other)).slice(-MAX_ANNOTATIONS));
+  const selected = new Set(all.toSorted((one, other) => rank(one) - rank(other)).slice(-MAX_ANNOTATIONS));
   const annotations = all
-    .filter((one) => kept.has(one))
+    .filter((one) => selected.has(one))
     .map((one) => annotationOf(one, problems.get(one), cluster));
   // The same advice is given once, at its last line.
   for (const [i, one] of annotations.entries())

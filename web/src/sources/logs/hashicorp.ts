@@ -118,7 +118,7 @@ const backendFails =
 /** The agents also log the signals that they survive, such as the hangup that reloads their settings. */
 const STOP_SIGNAL = /\b(?:terminated|interrupt)\b|"signal":(?:2|15)\b/;
 
-const toldToStop = (): Said => ({ kind: 'stops', detail: 'signal' });
+const stopSignal = (): Said => ({ kind: 'stops', detail: 'signal' });
 
 /** Many other programs in a machine's journal use the same words when they stop. */
 function isOfAgent(line: string, before: string): boolean {
@@ -129,7 +129,7 @@ function isOfAgent(line: string, before: string): boolean {
 }
 
 const caughtSignal: Reader = (line, before, after) =>
-  isOfAgent(line, before) && STOP_SIGNAL.test(after) ? toldToStop() : undefined;
+  isOfAgent(line, before) && STOP_SIGNAL.test(after) ? stopSignal() : undefined;
 
 export const hashicorp: Dialect = {
   name: 'HashiCorp’s raft',
@@ -283,9 +283,9 @@ export const hashicorp: Dialect = {
     'caught signal:': caughtSignal,
     'caught second signal': caughtSignal,
     'message":"caught"': (line) =>
-      /"@module":"agent"/.test(line) && STOP_SIGNAL.test(line) ? toldToStop() : undefined,
-    'vault shutdown triggered': toldToStop,
-    'graceful shutdown disabled. exiting': toldToStop,
+      /"@module":"agent"/.test(line) && STOP_SIGNAL.test(line) ? stopSignal() : undefined,
+    'vault shutdown triggered': stopSignal,
+    'graceful shutdown disabled. exiting': stopSignal,
     'requesting shutdown': (line, before) => (isOfAgent(line, before) ? { kind: 'stops' } : undefined),
     'gracefully shutting down agent': just('stops'),
     'shutting down server': (line) =>

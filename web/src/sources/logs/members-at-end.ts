@@ -11,8 +11,8 @@ export interface Failure {
   first: Fact;
   last: Fact;
   /** The newest that names a reason, or else the newest; and the first with that reason. */
-  telling: Fact;
-  firstTelling: Fact;
+  clearest: Fact;
+  firstClearest: Fact;
   /** The log goes on for long without it, but no line shows that it has ended. */
   isOld?: boolean;
 }
@@ -79,23 +79,23 @@ const FAILURES = new Set<Kind>([
   'cannot-join',
 ]);
 
-const isTelling = ({ kind, reason }: Fact) => reason !== undefined || !/^peer-|^cannot-join/.test(kind);
+const isSpecific = ({ kind, reason }: Fact) => reason !== undefined || !/^peer-|^cannot-join/.test(kind);
 
 function noteFailure({ failures }: Member, fact: Fact): void {
   const key = fact.peer ?? fact.kind;
   const known = failures.get(key);
   // A line without an error of its own does not replace one that has an error, however old.
-  const isNews = isTelling(fact) || hasNetworkError(fact.text);
+  const isNews = isSpecific(fact) || hasNetworkError(fact.text);
   if (!known || (isNews && fact.at - known.last.at > RECENT && !fact.followsRepeats)) {
-    failures.set(key, { first: fact, last: fact, telling: fact, firstTelling: fact });
+    failures.set(key, { first: fact, last: fact, clearest: fact, firstClearest: fact });
     return;
   }
-  const { telling } = known;
+  const { clearest } = known;
   known.last = fact;
-  if (!isTelling(fact) && isTelling(telling) && (!isNews || fact.at - telling.at <= RECENT)) return;
-  if (!isNews && hasNetworkError(telling.text)) return;
-  if (fact.kind !== telling.kind || fact.reason !== telling.reason) known.firstTelling = fact;
-  known.telling = fact;
+  if (!isSpecific(fact) && isSpecific(clearest) && (!isNews || fact.at - clearest.at <= RECENT)) return;
+  if (!isNews && hasNetworkError(clearest.text)) return;
+  if (fact.kind !== clearest.kind || fact.reason !== clearest.reason) known.firstClearest = fact;
+  known.clearest = fact;
 }
 
 function notePower(member: Member, fact: Fact): void {
@@ -152,7 +152,7 @@ function noteContact(member: Member, other: Member | undefined, { kind, peer, at
   if (kind === 'clock-drift' && failure && at - failure.last.at < NEAR) return;
   // A peer may well reach a member that cannot reach it, because of a wrong address or certificate.
   const isOneWay =
-    failure && (failure.telling.reason === 'loopback' || !failure.telling.kind.startsWith('peer-'));
+    failure && (failure.clearest.reason === 'loopback' || !failure.clearest.kind.startsWith('peer-'));
   if (!isOneWay || ANSWERS.has(kind)) member.failures.delete(key);
   if (!other || kind === 'clock-drift') return;
   other.heardAt = at;
@@ -265,15 +265,15 @@ function closedTo(
       if (!failure || heardAt > failure.last.at) return [];
       // An old refusal still explains why a member finds no majority, and nothing else.
       if (failure.isOld && other.seeking.length === 0) return [];
-      const { first, telling, firstTelling } = failure;
+      const { first, clearest, firstClearest } = failure;
       // A peer that is rejected for its certificate runs, though no line has its id.
       const rejected = other.failures.get('rejects-certificate')?.last;
-      if (rejected && rejected.at >= telling.at - PROBE && mayComeFromDialled(rejected, telling)) return [];
+      if (rejected && rejected.at >= clearest.at - PROBE && mayComeFromDialled(rejected, clearest)) return [];
       const isClosed = first.kind === 'peer-closed' && isAfter(first);
-      if (telling.reason === 'refused' && isAfter(firstTelling) && telling.at > alive)
-        return isClosed ? first : firstTelling;
+      if (clearest.reason === 'refused' && isAfter(firstClearest) && clearest.at > alive)
+        return isClosed ? first : firstClearest;
       const staysClosed =
-        program === etcd.name && !isTelling(telling) && other.last!.at - first.at > 3 * timeout;
+        program === etcd.name && !isSpecific(clearest) && other.last!.at - first.at > 3 * timeout;
       return isClosed && staysClosed ? first : [];
     })
     .sort((a, b) => a.at - b.at)[0];
@@ -288,7 +288,7 @@ export function seeksInVain({ seeking, beforeGap, failures, emptyTerms }: Member
   const signs = [...beforeGap, ...seeking];
   const count = (kind: Kind) => signs.filter((line) => line.kind === kind).length;
   const hasError = [...failures.values()].some(
-    ({ telling }) => isTelling(telling) && telling.reason !== 'refused',
+    ({ clearest }) => isSpecific(clearest) && clearest.reason !== 'refused',
   );
   return (
     signs.some(({ kind }) => !ELECTION.has(kind)) ||

@@ -134,11 +134,12 @@ function titlesOf(streams: readonly Stream[]): Map<Stream, string> {
   const partsOf = (path: string) =>
     path.replace(/(?:\.(?:log|txt|out|jsonl?)(?:[.-][\d-]+)?)?(?:\.gz)?$/, '').split(/[/\\]/);
   const paths = streams.map(({ file }) => partsOf(file));
-  const isTelling = (part: string) => !/^\d*$/.test(part) && !paths.every((path) => path.includes(part));
+  const isDistinctive = (part: string) => !/^\d*$/.test(part) && !paths.every((path) => path.includes(part));
   return new Map(
     streams.map((stream, i) => [
       stream,
-      (isMasked(stream.label) ? '' : partsOf(stream.label).at(-1)) || (paths[i]!.findLast(isTelling) ?? ''),
+      (isMasked(stream.label) ? '' : partsOf(stream.label).at(-1)) ||
+        (paths[i]!.findLast(isDistinctive) ?? ''),
     ]),
   );
 }

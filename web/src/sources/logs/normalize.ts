@@ -29,9 +29,9 @@ export function normalized(facts: Fact[]): Fact[] {
       for (const fact of own.slice(indexAt(own, at - INIT), indexAt(own, at + 0.001)))
         if (ELECTION.has(fact.kind)) dropped.add(fact);
   }
-  const kept = dropped.size > 0 ? facts.filter((fact) => !dropped.has(fact)) : facts;
+  const remaining = dropped.size > 0 ? facts.filter((fact) => !dropped.has(fact)) : facts;
   const byTime = (one: Fact, other: Fact) => one.at - other.at;
-  const all = added.length > 0 ? [...added, ...kept].sort(byTime) : kept;
+  const all = added.length > 0 ? [...added, ...remaining].sort(byTime) : remaining;
   return timePanics(all) ? all.sort(byTime) : all;
 }
 

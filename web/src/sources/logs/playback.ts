@@ -161,9 +161,9 @@ export function playbackOfLogs(cluster: Cluster, report: Report, notes: string[]
   const marked = facts.filter(
     (fact, i) => !NOTES[fact.kind] || revivals.has(fact) || i === 0 || i === facts.length - 1,
   );
-  const told = report.excerpt?.annotations ?? [...losses, ...report.problems];
+  const reported = report.excerpt?.annotations ?? [...losses, ...report.problems];
   const axis = new Axis(
-    [...marked, ...told.flatMap(({ evidence }) => evidence)]
+    [...marked, ...reported.flatMap(({ evidence }) => evidence)]
       .map(({ at }) => at)
       .filter((at) => at >= facts[0]!.at)
       .concat(losses.flatMap(momentsOf)),

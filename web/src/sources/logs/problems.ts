@@ -67,11 +67,11 @@ function blocking(one: Case, deaths: readonly Found[]): Found[] {
   const waiting = isNamed ? [] : noPeers(one);
   // Members that died of their own errors need no second problem which says that they are down.
   const died = new Set(deaths.flatMap(({ members }) => members));
-  const isTold = ({ members }: Found) => seekers.length === 0 && members.every((name) => died.has(name));
+  const isExplained = ({ members }: Found) => seekers.length === 0 && members.every((name) => died.has(name));
   const inferred =
     waiting.length > 0
       ? waiting
-      : [...(isNamed ? [] : nonVoters(one)), ...noMajority(one).filter((found) => !isTold(found))];
+      : [...(isNamed ? [] : nonVoters(one)), ...noMajority(one).filter((found) => !isExplained(found))];
   const joining = waiting.length > 0 ? [] : cannotJoin(one);
   const explained = new Set(
     [...full, ...joining].flatMap(({ members, isDoubtful }) => (isDoubtful ? [] : members)),

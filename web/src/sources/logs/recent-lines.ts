@@ -3,7 +3,7 @@ import type { Stamp } from './facts';
 import { labelOf, stampOf, unwrapped } from './lines';
 
 /** More than a server prints before it starts its Raft node. */
-const KEPT = 64;
+const MAX_LINES = 64;
 
 /** Characters of a line that are read. */
 export const LONGEST_LINE = 4000;
@@ -20,18 +20,18 @@ export class RecentLines {
   #count = 0;
 
   add(text: string, number: number): void {
-    const index = this.#count++ % KEPT;
+    const index = this.#count++ % MAX_LINES;
     this.#texts[index] = text;
     this.#numbers[index] = number;
   }
 
   /** The lines of one host or pod that have a time, newest first. */
   *#timed(label: string): Generator<TimedLine, undefined> {
-    for (let i = this.#count - 1; i >= Math.max(0, this.#count - KEPT); i--) {
+    for (let i = this.#count - 1; i >= Math.max(0, this.#count - MAX_LINES); i--) {
       // The space forces a copy. A mere slice would keep the whole piece of the file in memory.
-      const text = unwrapped(` ${this.#texts[i % KEPT]!.slice(0, LONGEST_LINE)}`);
+      const text = unwrapped(` ${this.#texts[i % MAX_LINES]!.slice(0, LONGEST_LINE)}`);
       const stamp = stampOf(text, text.slice(0, 100));
-      if (stamp && labelOf(text) === label) yield { stamp, number: this.#numbers[i % KEPT]!, text };
+      if (stamp && labelOf(text) === label) yield { stamp, number: this.#numbers[i % MAX_LINES]!, text };
     }
   }
 

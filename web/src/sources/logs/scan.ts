@@ -96,7 +96,7 @@ export class Scan {
   hasOmission = false;
   /** The files of one server that were not filtered by level. */
   readonly filesAtInfo = new Set<string>();
-  #kept = 0;
+  #factCount = 0;
   #lookups = 0;
   readonly #ids = new Map<string, string>();
 
@@ -255,7 +255,7 @@ export class Scan {
     for (const one of said) {
       one.self &&= this.#shared(one.self);
       one.peer &&= this.#shared(one.peer);
-      this.#keep(factOf(one, stamp, file.name, number, line, !own), stream);
+      this.#store(factOf(one, stamp, file.name, number, line, !own), stream);
     }
     return true;
   }
@@ -266,7 +266,7 @@ export class Scan {
     const fatal: Fatal = { fact, label, program, writer, neighbour: undefined };
     const stream = streamOfFatal(file, fatal);
     if (stream) {
-      this.#keep(fact, stream);
+      this.#store(fact, stream);
       return;
     }
     if (this.#lookups++ < MAX_LOOKUPS)
@@ -276,9 +276,9 @@ export class Scan {
     if (file.loose.push(fatal) > MAX_LOOSE) file.loose.shift();
   }
 
-  #keep(fact: Fact, stream: Stream): void {
+  #store(fact: Fact, stream: Stream): void {
     if (!stream.add(fact)) this.repeats++;
-    else if (++this.#kept > MAX_FACTS)
+    else if (++this.#factCount > MAX_FACTS)
       throw new TooMany('these logs have more than 600,000 lines about elections: open a shorter time range');
   }
 }

@@ -29,10 +29,10 @@ function steppedDown(line: Fact, before: readonly Fact[], product: Product): Sta
   const near = [...before.filter(({ at }) => line.at - at <= NEAR), line];
   const [kind, cause = 'unknown'] = REASONS.find(([one]) => near.some((fact) => fact.kind === one)) ?? [];
   const reason = near.findLast((fact) => fact.kind === kind);
-  const told = (one: Fact) =>
+  const describe = (one: Fact) =>
     statementOn({ line: one, who: one.self, whom: one.peer ?? 'a peer', product }).why;
-  const end = line.kind === 'follower' ? `${line.self} stopped being the leader.` : told(line);
-  const why = reason && reason !== line ? `${told(reason)} ${end}` : end;
+  const end = line.kind === 'follower' ? `${line.self} stopped being the leader.` : describe(line);
+  const why = reason && reason !== line ? `${describe(reason)} ${end}` : end;
   return { cause, why, leader: line.self, successor: undefined, lines: reason ? [reason, line] : [line] };
 }
 

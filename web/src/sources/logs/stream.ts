@@ -5,7 +5,7 @@ import type { Dialect, Fact, Kind } from './facts';
  * A sick cluster repeats its warnings and failed elections for days. Between two turning points of a member, only this
  * many of each kind are kept at each end.
  */
-const keptOf = (kind: Kind): number => (PLENTIFUL.has(kind) ? 10 : 100);
+const limitOf = (kind: Kind): number => (PLENTIFUL.has(kind) ? 10 : 100);
 const PLENTIFUL = new Set<Kind>([
   'slow-read',
   'slow-write',
@@ -41,10 +41,10 @@ export class Stream {
     if (TURNING_POINTS.has(fact.kind)) this.flush();
     let repeats = this.#repeats.get(fact.kind);
     if (!repeats) this.#repeats.set(fact.kind, (repeats = { count: 0, last: [] }));
-    const kept = keptOf(fact.kind);
-    if (repeats.count < kept) this.facts.push(fact);
-    else repeats.last[repeats.count % kept] = fact;
-    return ++repeats.count <= 2 * kept;
+    const limit = limitOf(fact.kind);
+    if (repeats.count < limit) this.facts.push(fact);
+    else repeats.last[repeats.count % limit] = fact;
+    return ++repeats.count <= 2 * limit;
   }
 
   flush(): void {

@@ -8,7 +8,7 @@ export interface Warning extends Pick<Fact, 'file' | 'line' | 'text'> {
 }
 
 /** A sick server may write thousands of different lines, and the answer must stay short. */
-const KEPT = 200;
+const MAX_WARNINGS = 200;
 const SHOWN = 8;
 
 /** The last line of each message. */
@@ -21,12 +21,12 @@ export class Warnings {
     // A map keeps the order of insertion, so the oldest comes first.
     this.#last.delete(shape);
     this.#last.set(shape, { file, line, text, message });
-    if (this.#last.size > KEPT) this.#last.delete(this.#last.keys().next().value!);
+    if (this.#last.size > MAX_WARNINGS) this.#last.delete(this.#last.keys().next().value!);
   }
 
   /** The newest, without the messages of the lines that are `quoted` elsewhere. */
   shown(quoted: readonly { text: string }[]): { warnings: Warning[]; hasMoreWarnings: boolean } {
-    const known = new Set(quoted.slice(-KEPT).map(({ text }) => shapeOf(messageIn(text))));
+    const known = new Set(quoted.slice(-MAX_WARNINGS).map(({ text }) => shapeOf(messageIn(text))));
     const all = [...this.#last].flatMap(([shape, warning]) => (known.has(shape) ? [] : warning));
     const warnings = all.slice(-SHOWN).sort((a, b) => a.file.localeCompare(b.file) || a.line - b.line);
     return { warnings, hasMoreWarnings: all.length > SHOWN };

@@ -37,8 +37,8 @@ export interface Report extends Omit<Cluster, 'facts' | 'product' | 'size' | 'la
 
 export function reportOn(cluster: Cluster, { lines, warnings }: Pick<Scan, 'lines' | 'warnings'>): Report {
   const answer: Answer = cluster.lacks.length > 0 ? readExcerpt(cluster) : verdictOn(cluster);
-  const told = answer.excerpt?.annotations ?? [...answer.losses, ...answer.problems];
-  const quoted = told.flatMap(({ evidence }) => evidence);
+  const reported = answer.excerpt?.annotations ?? [...answer.losses, ...answer.problems];
+  const quoted = reported.flatMap(({ evidence }) => evidence);
 
   const mentioned = new Set([
     ...quoted.map(({ member, at }) => `${member} ${at}`),
@@ -78,7 +78,7 @@ function verdictOn(cluster: Cluster): Answer {
   return {
     end,
     problems,
-    losses: losses.map((loss) => withoutRetelling(loss, problems, index)),
+    losses: losses.map((loss) => withoutRepetition(loss, problems, index)),
     summary: capitalized(losses.length > 0 ? summaryOf(losses) : withoutLoss(scene, end, problems)),
   };
 }
@@ -98,18 +98,18 @@ function unusedWarnings({ facts }: Cluster, quoted: readonly Quote[]): Fact[] {
 }
 
 /** A leader's death is a problem and a loss. The problem tells its error, and what to do. */
-function withoutRetelling(loss: Loss, problems: readonly Problem[], { last }: LineIndex): Loss {
+function withoutRepetition(loss: Loss, problems: readonly Problem[], { last }: LineIndex): Loss {
   const { leader, cause, at, earlier = [] } = loss;
   const isDeath = leader !== undefined && (cause === 'crash' || cause === 'disk-error');
   const death = isDeath ? last('dies', leader, at + NEAR) : undefined;
   const isItsLine = (quote: Quote) => quote.member === leader && Math.abs(quote.at - death!.at) <= NEAR;
-  const told =
+  const covering =
     death && loss.evidence.some(isItsLine) && problems.find(({ evidence }) => evidence.some(isItsLine));
-  if (!told) return { ...loss, why: capitalized(loss.why) };
+  if (!covering) return { ...loss, why: capitalized(loss.why) };
   const others = earlier.map(({ member }) => member);
   const down =
     others.length > 0 ? ` ${agreeing(others, 'was', 'were')} already down, so no majority was left.` : '';
-  const help = `See “${PROBLEMS[told.cause].label}” above.`;
+  const help = `See “${PROBLEMS[covering.cause].label}” above.`;
   return { ...loss, why: `The leader ${leader!} died.${down}`, help, docs: [] };
 }
 

@@ -104,9 +104,9 @@ export function watchDraft(): () => void {
 }
 
 async function read(text: string): Promise<void> {
-  const told = await parseExercise(text);
-  if (told === null || draft.peek() !== text) return;
-  validation.value = 'answer' in told ? { opened: told.answer } : { wrong: told.refused };
+  const reply = await parseExercise(text);
+  if (reply === null || draft.peek() !== text) return;
+  validation.value = 'answer' in reply ? { opened: reply.answer } : { wrong: reply.refused };
 }
 
 /** Previews the draft on the stage, as a student would practise it. */

@@ -44,8 +44,8 @@ export function ExpressionAt({ path, label, placeholder, predicate = false }: Ex
 }
 
 async function complete(text: string): Promise<Completion | null> {
-  const told = await inquire({ ask: 'complete', text, ...clusterSize.peek() });
-  return told && 'answer' in told ? told.answer : null;
+  const reply = await inquire({ ask: 'complete', text, ...clusterSize.peek() });
+  return reply && 'answer' in reply ? reply.answer : null;
 }
 
 /** The core prefixes an expression's error with its column. */

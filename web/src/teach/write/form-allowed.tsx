@@ -33,18 +33,18 @@ export function Allowed() {
 
 function Permitted({ name }: { name: ActionName }) {
   const all = permits();
-  const places = [...all.keys()].filter((nth) => isOf(all[nth]!, name));
+  const indices = [...all.keys()].filter((nth) => isOf(all[nth]!, name));
   const toggle = (): void => {
     const others = all.filter((permit) => !isOf(permit, name));
-    write(['allowed'], places.length > 0 ? others : [...all, { do: name }]);
+    write(['allowed'], indices.length > 0 ? others : [...all, { do: name }]);
   };
   return (
     <li>
       <label class="choice">
-        <input type="checkbox" checked={places.length > 0} onChange={toggle} />
+        <input type="checkbox" checked={indices.length > 0} onChange={toggle} />
         {ACTIONS[name].label}
       </label>
-      {places.map((nth) => (
+      {indices.map((nth) => (
         <Bounds key={nth} name={name} path={['allowed', nth]} />
       ))}
     </li>

@@ -151,7 +151,7 @@ export const watchSolution = (): (() => void) =>
     }
     const exercise = draft.peek();
     const asked = { ask: 'progress', exercise, actions: run.done, now_ms: run.untilMs } as const;
-    void inquire(asked).then((told) => {
-      if (draft.peek() === exercise) solved.value = told && 'answer' in told ? told.answer : null;
+    void inquire(asked).then((reply) => {
+      if (draft.peek() === exercise) solved.value = reply && 'answer' in reply ? reply.answer : null;
     });
   });

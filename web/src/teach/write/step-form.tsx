@@ -58,7 +58,7 @@ const form = signal<Draft>(
 const feedback = signal('');
 
 /** False if the browser refused to store the draft. */
-const isKept = signal(true);
+const isStored = signal(true);
 
 /** The stored draft as this tab last saw it. */
 let seen = readStorage(STORAGE_KEY);
@@ -75,7 +75,7 @@ function edit(parts: Partial<Draft>): void {
   const file = fileOf(form.peek());
   writeStorage(STORAGE_KEY, file);
   seen = readStorage(STORAGE_KEY);
-  isKept.value = seen === file;
+  isStored.value = seen === file;
 }
 
 /** A draft may hold the only copy of a solution, so save it as a program before `replace` runs. */
@@ -99,7 +99,7 @@ async function setAside(file: string, name: string, replace: () => void): Promis
 }
 
 function replaceDraft(parts: Partial<Draft>): void {
-  const isUntouched = seen === null && isKept.peek();
+  const isUntouched = seen === null && isStored.peek();
   if (isUntouched) edit(parts);
   else void setAside(fileOf(form.peek()), 'Your previous step', () => edit(parts));
 }
@@ -238,7 +238,7 @@ function State() {
           Add to the assignment
         </button>
       </div>
-      {isKept.value ? null : (
+      {isStored.value ? null : (
         <p role="alert">
           This browser cannot store your draft.{' '}
           <button

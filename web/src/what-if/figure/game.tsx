@@ -96,9 +96,9 @@ export function Game({ game, onMoves, setup = 0, challenge, onWon, hasHelp, head
     const hint = await hints.find();
     if (!hint || (hint.moves.length === 0 && !hint.stalls)) return;
 
-    const kept = without(hint.undo);
-    const moves = [...kept, ...hint.moves];
-    setMoves(moves, kept.length + Math.min(1, hint.moves.length));
+    const remaining = without(hint.undo);
+    const moves = [...remaining, ...hint.moves];
+    setMoves(moves, remaining.length + Math.min(1, hint.moves.length));
     if (hint.stalls) await stallCheck.check({ ...game, moves });
   };
   const onKeyDown = (event: KeyboardEvent): void => {

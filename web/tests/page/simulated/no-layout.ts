@@ -86,11 +86,11 @@ export function withoutLayout(window: typeof globalThis): void {
       return nullContext;
     },
     ResizeObserver: class {
-      readonly #tell: () => void;
-      constructor(tell: () => void) {
-        this.#tell = tell;
+      readonly #callback: () => void;
+      constructor(callback: () => void) {
+        this.#callback = callback;
       }
-      observe = () => window.requestAnimationFrame(this.#tell);
+      observe = () => window.requestAnimationFrame(this.#callback);
       disconnect = () => undefined;
     },
   });

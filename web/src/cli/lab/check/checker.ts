@@ -61,7 +61,7 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
   });
   const { folder, error } = await targetOf(path, settings.select);
 
-  call.tell('building the tests (the first build can take a minute)');
+  call.reportActivity('building the tests (the first build can take a minute)');
   const work =
     error === undefined
       ? await prepareWork(folder, workspace, settings, call.signal)
@@ -150,7 +150,8 @@ async function labSearchPart(search: Omit<GoSearch, 'kind'>, findings: Findings)
   return {
     ...part,
     // Once the check has said that a bug is still there, it must report that bug.
-    run: (tell) => (hasNothingFinished() && !stillFails ? Promise.resolve({ stages: [] }) : part.run(tell)),
+    run: (reportActivity) =>
+      hasNothingFinished() && !stillFails ? Promise.resolve({ stages: [] }) : part.run(reportActivity),
 
     async retry(earlier) {
       const retry = await part.retry(earlier);

@@ -104,7 +104,7 @@ class Reader {
         this.#clients.hears(event);
         break;
       case 'store':
-        this.#stores.tells(event);
+        this.#stores.reports(event);
         break;
       case 'variables':
         this.#stores.changes(event);

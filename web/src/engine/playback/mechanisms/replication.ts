@@ -176,14 +176,15 @@ function changesOf(
   after: Standing,
   index: number,
 ): Pick<Repair, 'removed' | 'removedEntries' | 'appended'> {
-  let kept = index;
-  while (kept < before.length && termAt(before, kept + 1) === termAt(after, kept + 1)) kept++;
-  const removed = before.log.slice(kept, Math.min(before.length, kept + MAX_REMOVED_SHOWN));
+  let unchanged = index;
+  while (unchanged < before.length && termAt(before, unchanged + 1) === termAt(after, unchanged + 1))
+    unchanged++;
+  const removed = before.log.slice(unchanged, Math.min(before.length, unchanged + MAX_REMOVED_SHOWN));
   return {
-    ...(kept < before.length && {
-      removed: [kept + 1, before.length],
+    ...(unchanged < before.length && {
+      removed: [unchanged + 1, before.length],
       removedEntries: removed.map(({ term, text }) => ({ term, text: entryText(text) })),
     }),
-    ...(kept < after.length && { appended: [kept + 1, after.length] }),
+    ...(unchanged < after.length && { appended: [unchanged + 1, after.length] }),
   };
 }

@@ -29,7 +29,7 @@ export class Stores {
   /** When a store was first seen. Before that, we do not know that the program has one. */
   #seenAt = Infinity;
   /** Whether the source reports its stores itself. */
-  #isTold = false;
+  #isReported = false;
 
   constructor(tape: Tape) {
     this.#tape = tape;
@@ -46,9 +46,9 @@ export class Stores {
     for (const changes of store.values.values()) changes.push({ at, text: '' });
   }
 
-  tells({ at, member, key, value = '', version, applied }: EventOf<'store'>): void {
+  reports({ at, member, key, value = '', version, applied }: EventOf<'store'>): void {
     const row = this.#tape.addressOf(member);
-    this.#isTold = true;
+    this.#isReported = true;
     if (applied !== undefined) this.#stores[row]!.applied.push({ at, index: applied });
     if (key !== undefined)
       this.#set(row, at, key, onStage(value) + (version === undefined ? '' : ` ver ${version}`));
@@ -56,7 +56,7 @@ export class Stores {
 
   /** A map that holds a client's value under that client's key is the store. */
   changes({ at, member, changes }: EventOf<'variables'>): void {
-    if (this.#isTold) return;
+    if (this.#isReported) return;
     const row = this.#tape.addressOf(member);
     for (const { name, items = [] } of changes) {
       if (WAITING.test(name)) continue;

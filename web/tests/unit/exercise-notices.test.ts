@@ -22,31 +22,31 @@ beforeEach(async () => {
 
 test('the next exercise dismisses "nothing to undo"', async () => {
   await page.moment.undo();
-  expect(page.told()).toBe('There is nothing to undo before this moment.');
+  expect(page.noticeText()).toBe('There is nothing to undo before this moment.');
   await opens('figure-8');
-  expect(page.told()).toBe('');
+  expect(page.noticeText()).toBe('');
 });
 
 test('the next exercise dismisses "nothing to jump to"', async () => {
   const { jumpTo } = await import('../../src/state/moment');
   await jumpTo(true);
-  expect(page.told()).toBe('There is no election before this moment.');
+  expect(page.noticeText()).toBe('There is no election before this moment.');
   await opens('figure-8');
-  expect(page.told()).toBe('');
+  expect(page.noticeText()).toBe('');
 });
 
 test('"not allowed" is dismissed, also when the exercise is closed', async () => {
   await page.run.act({ do: 'crash', replica: 'S1' });
-  expect(page.told()).toMatch(/^"Two leaders at once" does not allow this/);
+  expect(page.noticeText()).toMatch(/^"Two leaders at once" does not allow this/);
   (await import('../../src/lessons/current-exercise')).leaveExercise();
-  expect(page.told()).toBe('');
+  expect(page.noticeText()).toBe('');
 });
 
 test('the next exercise dismisses the notice about whose run it is', async () => {
   const { setName } = await import('../../src/lessons/current-exercise');
   await opens('find-the-bug');
   await setName('ada');
-  expect(page.told()).toMatch(/^“ada” gets a different run/);
+  expect(page.noticeText()).toMatch(/^“ada” gets a different run/);
   await opens('figure-8');
-  expect(page.told()).toBe('');
+  expect(page.noticeText()).toBe('');
 });
