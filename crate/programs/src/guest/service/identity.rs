@@ -49,6 +49,17 @@ fn operations_of_clerk<'a>(log: &'a ServiceLog, write: Access<'_>) -> Vec<&'a Op
     log.operations.values().filter(|one| one.invoked.clerk == clerk && one.op.is_some()).collect()
 }
 
+/// The keys and items of all maps that the servers show.
+fn table_items(log: &ServiceLog) -> BTreeSet<&(String, String)> {
+    let tables = log.servers.values().flat_map(|server| server.tables.values());
+    tables.flat_map(|table| &table.items).collect()
+}
+
+/// The names and values in Go's text of a map's item, such as `{Seq:3 Err:OK}`.
+fn words_of(item: &str) -> impl Iterator<Item = &str> {
+    item.split([' ', '{', '}', ':'])
+}
+
 /// The fields whose values the servers keep in their maps.
 #[derive(Default)]
 struct Remembered {
@@ -67,21 +78,25 @@ fn remembered(log: &ServiceLog, write: Access<'_>, may_own: &dyn Fn(&str) -> boo
         let Some(op) = &operation.op else { continue };
         requests.extend(log.attempts(operation).into_iter().map(|rpc| fields_of(rpc, op)));
     }
-    let tables = log.servers.values().flat_map(|server| server.tables.values());
-    let items = BTreeSet::from_iter(tables.flat_map(|table| &table.items));
+    let items = table_items(log);
 
     let mut found = Remembered::default();
     for fields in &requests {
         for (key, item) in &items {
             for (path, _) in fields.iter().filter(|(_, value)| *value == key) {
-                let is_in_item = |value: &str| item.split([' ', '{', '}', ':']).any(|word| word == value);
+                let is_in_item = |value: &str| words_of(item).any(|word| word == value);
                 let counters = Vec::from_iter(
                     fields.iter().filter(|(other, value)| *other != path && is_in_item(value)),
                 );
+
+                // A server with a bug may store a wrong number under a clerk's ID. That is no table of request IDs.
+                let is_constant = requests.iter().all(|other| other.get(path) == Some(key));
+                let may_be_clerk_id = is_constant && words_of(item).any(|word| word.parse::<i64>().is_ok());
+
                 if may_own(path) && !counters.is_empty() {
                     found.owners.insert(path.clone());
                     found.counters.extend(counters.into_iter().map(|(other, _)| other.clone()));
-                } else if key.len() >= LONG_ID {
+                } else if key.len() >= LONG_ID && !may_be_clerk_id {
                     found.counters.insert(path.clone());
                 }
             }
@@ -160,8 +175,67 @@ fn varying_within_a_clerk(log: &ServiceLog) -> BTreeSet<String> {
     varying
 }
 
-/// Another write that was sent with the same IDs, and those IDs.
+/// Another write that can make a server take this one for a duplicate, and the IDs that both were sent with.
 pub fn twin<'a>(log: &'a ServiceLog, write: Access<'_>) -> Option<(&'a Operation, String)> {
+    with_same_ids(log, write).or_else(|| with_same_clerk_id(log, write))
+}
+
+/// Another clerk's write with the same clerk ID and a later number. Most servers skip every number up to the last one.
+fn with_same_clerk_id<'a>(log: &'a ServiceLog, write: Access<'_>) -> Option<(&'a Operation, String)> {
+    let own = first_fields(log, write.operation)?;
+    let varying = varying_within_a_clerk(log);
+    let constants = Vec::from_iter(own.iter().filter(|(path, _)| !varying.contains(*path)));
+
+    // If any constant field tells two clerks apart, that field may be their ID.
+    let mut look_alikes = Vec::new();
+    for other in log.operations.values() {
+        if other.invoked.clerk == write.operation.invoked.clerk {
+            continue;
+        }
+        let Some(fields) = first_fields(log, other) else { continue };
+        if constants.iter().all(|&(path, value)| fields.get(path) == Some(value)) {
+            look_alikes.push((other, fields));
+        }
+    }
+
+    // A map must show that the servers keep a number from these requests under one of the constants.
+    let all_requests = Vec::from_iter(log.operations.values().filter_map(|one| first_fields(log, one)));
+    let was_sent = |counter: &String, word: &str| {
+        all_requests.iter().any(|fields| fields.get(counter).is_some_and(|value| value == word))
+    };
+
+    for (key, item) in table_items(log) {
+        let Some((owner, _)) = constants.iter().find(|(_, value)| *value == key) else { continue };
+
+        for counter in &varying {
+            if !words_of(item).any(|word| was_sent(counter, word)) {
+                continue;
+            }
+
+            let Some(own_number) = sequence_number(&own, counter) else { continue };
+            for (other, fields) in &look_alikes {
+                let can_come_first = is_write(other) && other.began < write.operation.ended;
+                let is_ahead = sequence_number(fields, counter).is_some_and(|number| number >= own_number);
+                if can_come_first && is_ahead {
+                    return Some((other, field_text(owner, key)));
+                }
+            }
+        }
+    }
+    None
+}
+
+/// A long number is probably a random ID, which has no order.
+fn sequence_number(fields: &Fields, path: &str) -> Option<i64> {
+    let value = fields.get(path)?;
+    if value.len() >= LONG_ID {
+        return None;
+    }
+    value.parse().ok()
+}
+
+/// Another write, by any clerk, in which all IDs are the same.
+fn with_same_ids<'a>(log: &'a ServiceLog, write: Access<'_>) -> Option<(&'a Operation, String)> {
     let mut ids = first_fields(log, write.operation)?;
 
     // If the maps show what the servers go by, another field only matters if it may be the clerk's ID.

@@ -69,6 +69,43 @@ fn each_bug_has_its_kind_and_layer_whatever_its_fields_and_errors_are_called() {
     }
 }
 
+/// The layer that is blamed when the servers skip the second of two clerks' Appends. Each argument is a clerk's ID and a
+/// number: those of the two Appends, and those that the servers' table holds at the end.
+fn second_write_skipped(first: (u64, u64), second: (u64, u64), item: (u64, u64)) -> Option<Layer> {
+    let result = diagnosed(include_str!("recordings/SameClerkID.jsonl"), true, |line| {
+        if let Some(args) = line.pointer_mut("/request/args") {
+            let (clerk, serial) = match args["Value"].as_str() {
+                Some("[1]") => first,
+                Some("[2]") => second,
+                _ => (first.0, first.1 + 1),
+            };
+            args["ClerkID"] = clerk.into();
+            args["Serial"] = serial.into();
+        }
+
+        if let Some(first_item) = line.pointer_mut("/service/state/tables/0") {
+            *first_item = vec![item.0.to_string(), item.1.to_string()].into();
+        }
+    });
+    result.diagnoses[0].layer
+}
+
+#[test]
+fn clerks_that_share_an_id_are_blamed_even_if_their_numbers_differ() {
+    for id in [0, 108, 77_123_456] {
+        assert_eq!(second_write_skipped((id, 5), (id, 1), (id, 5)), Some(Layer::Clerk), "ID {id}");
+    }
+}
+
+#[test]
+fn clerks_are_not_blamed_if_the_server_confuses_their_ids_or_stores_a_wrong_number() {
+    assert_eq!(second_write_skipped((0, 5), (1, 1), (0, 5)), Some(Layer::Service));
+
+    // The second number is higher, so a shared ID does not explain this.
+    let id = 77_123_456;
+    assert_eq!(second_write_skipped((id, 1), (id, 3), (id, 99)), Some(Layer::Service));
+}
+
 #[test]
 fn without_a_failure_a_lost_snapshot_and_a_second_install_are_leads() {
     for (recording, title, _) in BUGS {
