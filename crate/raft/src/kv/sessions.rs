@@ -198,10 +198,10 @@ mod tests {
         Mark { session: LogIndex(session), sequence: Sequence(sequence), unanswered: Sequence(unanswered) }
     }
 
-    fn open(count: u64, most: usize) -> Sessions {
+    fn open(count: u64, max: usize) -> Sessions {
         let mut sessions = Sessions::default();
         for index in 1..=count {
-            sessions.open(LogIndex(index), 0, most);
+            sessions.open(LogIndex(index), 0, max);
         }
         sessions
     }

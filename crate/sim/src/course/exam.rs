@@ -163,7 +163,7 @@ impl Exam {
                 // The id of another client's request is unknown to this client.
                 let id = if self.counters().asked_by(id) == Some(client) { id } else { RequestId(0) };
                 let (answer, by) = ((id, reply.clone()), sender.unwrap_or(NodeId(0)));
-                self.at_counter(|clients, counter| clients.receive(client, by, leader, answer, counter));
+                self.with_clients(|clients, context| clients.receive(client, by, leader, answer, context));
                 if self.counters().counts.incorrect > before {
                     output.incorrect = Some(self.why_incorrect(client, id, &reply));
                 }
@@ -281,7 +281,7 @@ impl Exam {
         let Participants { replicas, clients } = self.participants;
         match read_action(action, replicas, clients) {
             Ok(Action::Request { client, to, op, .. }) => {
-                self.at_counter(|clients, counter| clients.ask(client, to, op, None, counter));
+                self.with_clients(|clients, context| clients.ask(client, to, op, None, context));
             }
             Ok(Action::Crash(id) | Action::CrashTorn(id)) => self.end(id, &mut output),
             Ok(Action::Restart(id)) => {
@@ -334,8 +334,8 @@ impl Exam {
         if let Some((client, request)) = self.generator.draw(self.now, &self.clients) {
             let now = self.now;
             self.counters().generate(&request, now);
-            self.at_counter(|clients, counter| {
-                clients.ask(client, Target::Leader, request.op, None, counter);
+            self.with_clients(|clients, context| {
+                clients.ask(client, Target::Leader, request.op, None, context);
             });
         }
     }
@@ -396,7 +396,7 @@ impl Exam {
         self.now = self.now.max(Micros((ms * 1_000.0).round() as u64));
     }
 
-    fn at_counter(&mut self, work: impl FnOnce(&mut Clients, &mut ClientContext<'_>)) {
+    fn with_clients(&mut self, work: impl FnOnce(&mut Clients, &mut ClientContext<'_>)) {
         let helpful = self.living();
         let (post, records) = (&mut self.post, &mut self.records);
         work(&mut self.clients, &mut ClientContext { now: self.now, helpful, post, records });

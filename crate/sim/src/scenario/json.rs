@@ -40,13 +40,13 @@ impl Json {
         Self::parse_up_to(text, LONGEST_TEXT)
     }
 
-    /// Parses a text of at most `most` bytes.
+    /// Parses a text of at most `max` bytes.
     ///
     /// # Errors
     /// If the text is too long, or is not JSON. In the latter case the error has a line and column.
-    pub fn parse_up_to(text: &str, most: usize) -> Result<Self, BadInput> {
-        if text.len() > most {
-            let message = format!("{} bytes are not allowed: at most {most}", text.len());
+    pub fn parse_up_to(text: &str, max: usize) -> Result<Self, BadInput> {
+        if text.len() > max {
+            let message = format!("{} bytes are not allowed: at most {max}", text.len());
             return Err(BadInput::new("text".into(), message));
         }
         Self::parse_any_length(text)

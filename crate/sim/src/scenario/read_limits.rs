@@ -139,13 +139,13 @@ pub fn sessions_kept(item: Item<'_>) -> Result<usize, BadInput> {
 /// Human-readable text. Its length is counted in characters.
 ///
 /// # Errors If it is not a string, or is too long.
-pub fn prose(item: Item<'_>, most: usize) -> Result<String, BadInput> {
+pub fn prose(item: Item<'_>, max: usize) -> Result<String, BadInput> {
     let text = item.text(usize::MAX)?;
     // A string has at least as many bytes as characters, and its byte length is free.
-    if text.len() > most {
+    if text.len() > max {
         let length = text.chars().count();
-        if length > most {
-            return Err(item.complaint(format!("{length} characters are not allowed: at most {most}")));
+        if length > max {
+            return Err(item.complaint(format!("{length} characters are not allowed: at most {max}")));
         }
     }
     Ok(text.into())

@@ -145,11 +145,11 @@ impl<'a> Item<'a> {
     /// A string.
     ///
     /// # Errors
-    /// If it is not one, or is longer than `most` bytes.
-    pub fn text(self, most: usize) -> Result<&'a str, BadInput> {
+    /// If it is not one, or is longer than `max` bytes.
+    pub fn text(self, max: usize) -> Result<&'a str, BadInput> {
         let text = self.word().ok_or_else(|| self.refused("a string"))?;
-        if text.len() > most {
-            return Err(self.complaint(format!("{} bytes are not allowed: at most {most}", text.len())));
+        if text.len() > max {
+            return Err(self.complaint(format!("{} bytes are not allowed: at most {max}", text.len())));
         }
         Ok(text)
     }
@@ -169,13 +169,13 @@ impl<'a> Item<'a> {
     ///
     /// # Errors
     /// If it is not one.
-    pub fn whole(self, least: u64, most: u64) -> Result<u64, BadInput> {
+    pub fn whole(self, min: u64, max: u64) -> Result<u64, BadInput> {
         // All allowed integers are small enough for a float to hold them exactly.
         match self.float() {
-            Some(number) if number.fract() == 0.0 && (least as f64..=most as f64).contains(&number) => {
+            Some(number) if number.fract() == 0.0 && (min as f64..=max as f64).contains(&number) => {
                 Ok(number as u64)
             }
-            _ => Err(self.refused(&format!("a whole number from {least} to {most}"))),
+            _ => Err(self.refused(&format!("a whole number from {min} to {max}"))),
         }
     }
 
@@ -190,11 +190,11 @@ impl<'a> Item<'a> {
     ///
     /// # Errors
     /// If it is not one.
-    pub fn number(self, least: f64, most: f64) -> Result<f64, BadInput> {
+    pub fn number(self, min: f64, max: f64) -> Result<f64, BadInput> {
         match self.float() {
-            None => Err(self.refused(&format!("a number from {} to {}", plain(least), plain(most)))),
-            Some(number) if (least..=most).contains(&number) => Ok((number * DECIMALS).round() / DECIMALS),
-            Some(_) => Err(self.refused(&format!("{} to {}", plain(least), plain(most)))),
+            None => Err(self.refused(&format!("a number from {} to {}", plain(min), plain(max)))),
+            Some(number) if (min..=max).contains(&number) => Ok((number * DECIMALS).round() / DECIMALS),
+            Some(_) => Err(self.refused(&format!("{} to {}", plain(min), plain(max)))),
         }
     }
 
@@ -202,15 +202,15 @@ impl<'a> Item<'a> {
     ///
     /// # Errors
     /// If it is not a duration, out of range, or finer than a microsecond.
-    pub fn micros(self, unit: Unit, least: i64, most: i64) -> Result<i64, BadInput> {
+    pub fn micros(self, unit: Unit, min: i64, max: i64) -> Result<i64, BadInput> {
         let scale = f64::from(unit.micros);
         let range = || {
-            let ends = (plain(least as f64 / scale), plain(most as f64 / scale));
+            let ends = (plain(min as f64 / scale), plain(max as f64 / scale));
             self.refused(&format!("{} to {} {}", ends.0, ends.1, unit.name))
         };
         let number = self.float().ok_or_else(range)?;
         let micros = (number * scale).round();
-        if !(least as f64..=most as f64).contains(&micros) {
+        if !(min as f64..=max as f64).contains(&micros) {
             return Err(range());
         }
         // Decimals are rarely exact floats: 0.1 + 0.2 and 0.3 must be the same time.
@@ -226,8 +226,8 @@ impl<'a> Item<'a> {
     ///
     /// # Errors
     /// If it is not one, out of range, or finer than a microsecond.
-    pub fn time(self, unit: Unit, least: Micros, most: Micros) -> Result<Micros, BadInput> {
-        let micros = self.micros(unit, least.0.cast_signed(), most.0.cast_signed())?;
+    pub fn time(self, unit: Unit, min: Micros, max: Micros) -> Result<Micros, BadInput> {
+        let micros = self.micros(unit, min.0.cast_signed(), max.0.cast_signed())?;
         Ok(Micros(micros.cast_unsigned()))
     }
 
@@ -235,9 +235,9 @@ impl<'a> Item<'a> {
     ///
     /// # Errors
     /// If it is not a list of two times, or the greater one comes first.
-    pub fn times(self, unit: Unit, least: Micros, most: Micros) -> Result<(Micros, Micros), BadInput> {
+    pub fn times(self, unit: Unit, min: Micros, max: Micros) -> Result<(Micros, Micros), BadInput> {
         let [from, to] = self.exactly("a list of two times, minimum and maximum")?;
-        let range = (from.time(unit, least, most)?, to.time(unit, least, most)?);
+        let range = (from.time(unit, min, max)?, to.time(unit, min, max)?);
         if range.0 > range.1 {
             return Err(self.refused("the minimum first"));
         }

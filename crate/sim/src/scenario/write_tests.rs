@@ -20,8 +20,8 @@ fn moments() -> impl Strategy<Value = Micros> {
 }
 
 /// Shares and rates, to the nine decimals that are kept.
-fn decimals(most: u64) -> impl Strategy<Value = f64> {
-    prop_oneof![0..=most * 1_000_000_000, (0..=most * 100).prop_map(|cents| cents * 10_000_000)]
+fn decimals(max: u64) -> impl Strategy<Value = f64> {
+    prop_oneof![0..=max * 1_000_000_000, (0..=max * 100).prop_map(|cents| cents * 10_000_000)]
         .prop_map(|billionths| billionths as f64 / 1e9)
 }
 
@@ -64,15 +64,15 @@ fn ways() -> impl Strategy<Value = ReadWay> {
 fn values(kind: Kind) -> BoxedStrategy<SettingValue> {
     match kind {
         Kind::Flag => any::<bool>().prop_map(SettingType::value).boxed(),
-        Kind::Whole(least, most) => (least..=most).prop_map(|number| u64::from(number).value()).boxed(),
-        Kind::Time(least, most) => (least..=most).prop_map(|time| Micros(time.into()).value()).boxed(),
-        Kind::Range(least, most) => {
-            let ends = (least..=most, least..=most);
+        Kind::Whole(min, max) => (min..=max).prop_map(|number| u64::from(number).value()).boxed(),
+        Kind::Time(min, max) => (min..=max).prop_map(|time| Micros(time.into()).value()).boxed(),
+        Kind::Range(min, max) => {
+            let ends = (min..=max, min..=max);
             let ends = ends.prop_map(|(one, other)| (one.min(other).into(), one.max(other).into()));
             ends.prop_map(|(from, to)| (Micros(from), Micros(to)).value()).boxed()
         }
         Kind::Share => decimals(1).prop_map(SettingType::value).boxed(),
-        Kind::Rate(most) => decimals(most.into()).prop_map(SettingType::value).boxed(),
+        Kind::Rate(max) => decimals(max.into()).prop_map(SettingType::value).boxed(),
         Kind::Way => ways().prop_map(SettingType::value).boxed(),
         Kind::Disks => Just(SettingValue::Nothing).boxed(),
     }

@@ -35,7 +35,7 @@ fn describe_value(kind: Kind, words: &Words, value: Value) -> String {
     match (value, kind) {
         (Value::Whole(0) | Value::Time(Micros::ZERO), _) if !words.zero.is_empty() => words.zero.into(),
         (Value::Flag(on), _) => if on { "on" } else { "off" }.into(),
-        (Value::Range(least, most), _) => range(least, most),
+        (Value::Range(min, max), _) => range(min, max),
         (Value::Number(share), Kind::Share) => rounded(share * 100.0) + "%",
         (Value::Number(rate), _) => rounded(rate),
         (Value::Way(way), _) => describe_read_way(way).into(),
@@ -82,8 +82,8 @@ const fn describe_read_way(way: ReadWay) -> &'static str {
 }
 
 /// "10–20", or "10" where both ends are the same.
-fn range(least: Micros, most: Micros) -> String {
-    if least == most { millis(least) } else { format!("{}–{}", millis(least), millis(most)) }
+fn range(min: Micros, max: Micros) -> String {
+    if min == max { millis(min) } else { format!("{}–{}", millis(min), millis(max)) }
 }
 
 /// With three decimals at most.

@@ -133,14 +133,14 @@ impl Explorer {
     /// # Errors
     /// If a bound or the limit of memory is out of range.
     pub fn new(bounds: Bounds, rules: Rules, megabytes: u32) -> Result<Self, BadInput> {
-        let check = |name: &str, value: u32, least: u32, most: u32| {
+        let check = |name: &str, value: u32, min: u32, max: u32| {
             let refusal =
-                || BadInput::new(name.into(), format!("{value} is not allowed: expected {least} to {most}"));
-            if (least..=most).contains(&value) { Ok(()) } else { Err(refusal()) }
+                || BadInput::new(name.into(), format!("{value} is not allowed: expected {min} to {max}"));
+            if (min..=max).contains(&value) { Ok(()) } else { Err(refusal()) }
         };
         let limits = Bounds::MIN.numbers().into_iter().zip(Bounds::MAX.numbers());
-        for ((name, value), ((_, least), (_, most))) in bounds.numbers().into_iter().zip(limits) {
-            check(name, value.into(), least.into(), most.into())?;
+        for ((name, value), ((_, min), (_, max))) in bounds.numbers().into_iter().zip(limits) {
+            check(name, value.into(), min.into(), max.into())?;
         }
         check("memory", megabytes, *MEGABYTES.start(), *MEGABYTES.end())?;
         let is_modelled = rules.off().all(|rule| Bounds::preset(rule).is_ok());
