@@ -1,23 +1,26 @@
 /** The milestones of `check`, the causes that it shares with `grade` and `search`, and its command. */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { milestone_test, type ProblemReport } from '../../src/engine/pkg/raft_playground.js';
 import { runCheck, type CheckState, type Part } from '../../src/grading/check/check';
 import { courseParts, milestoneParts, type CourseCheck } from '../../src/grading/check/course';
 import { searchPart } from '../../src/grading/check/search';
+import { foundIn } from '../../src/grading/found-schedule';
 import { runTest } from '../../src/grading/run-test';
 import type { Program } from '../../src/guests/guest';
 import { starter } from '../../src/guests/starters';
 import { readProgramFile, type SharedProgram } from '../../src/share/shared-program';
 import { Pool, type Closable } from '../../src/workers/pool';
+import { expectConsistentBug } from './contradictions';
+import { CLI } from './open-lab';
 import { CORRECT } from './rafts/rafts';
 import { planForCourse, service, setupOf, testFile } from './run';
+import { runCli } from './run-cli';
 import { edited } from './wrong-solutions';
 
 const COMPLETE = starter('javascript', 'complete');
@@ -53,7 +56,12 @@ function checkOf(program: Program): CourseCheck<Closable> {
   };
 }
 
-const checked = (parts: Part[], earlier?: SharedProgram) => runCheck(parts, earlier, () => undefined);
+async function checked(parts: Part[], earlier?: SharedProgram) {
+  const state = await runCheck(parts, earlier, () => undefined);
+  if (state.replay) expectConsistentBug(state.replay, foundIn(state.replay));
+  return state;
+}
+
 const milestonesOf = (program: Program) => checked(milestoneParts(checkOf(program)));
 const idsWith = (status: string, { stages }: CheckState) =>
   stages.filter((stage) => stage.status === status).map(({ id }) => id);
@@ -331,13 +339,11 @@ test('a rule that was broken earlier comes after the reason for a failure', asyn
   });
 });
 
-const script = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const cwd = mkdtempSync(join(tmpdir(), 'raft-check-'));
 const env = { ...process.env, HOME: cwd, XDG_CACHE_HOME: cwd, LOCALAPPDATA: cwd };
 afterAll(() => rmSync(cwd, { recursive: true, maxRetries: 5 }));
 
-const cli = (...args: string[]) =>
-  spawnSync(process.execPath, [script, ...args], { cwd, env, encoding: 'utf8' });
+const cli = (...args: string[]) => runCli(args, cwd, env);
 const write = (name: string, { main, files }: Program): void => writeFileSync(join(cwd, name), files[main]!);
 
 test('the command prints one screen, keeps the run, and notices its fix on a save', async () => {
@@ -351,7 +357,7 @@ test('the command prints one screen, keeps the run, and notices its fix on a sav
   expect(lines.length).toBeLessThanOrEqual(24);
   expect(readProgramFile(readFileSync(lines.at(-1)!.trim(), 'utf8'))).toMatchObject({ main: 'replica.js' });
 
-  const child = spawn(process.execPath, [script, 'check', '--watch', '--json'], { cwd, env });
+  const child = spawn(process.execPath, [CLI, 'check', '--watch', '--json'], { cwd, env });
   const exited = once(child, 'exit');
   onTestFinished(async () => {
     child.kill();
@@ -396,7 +402,7 @@ test('a search stops if there is a leader, but no client is ever served', () => 
     'fails.js',
     edited('javascript', '// Gets go', "return this.send({ dst: src, type: 'fail', MID }); //"),
   );
-  const found = JSON.parse(cli('search', 'fails.js', '--json').stdout) as object;
+  const found = JSON.parse(cli('search', 'fails.js', '--json', '--out', 'fails.json').stdout) as object;
   expect(found).toMatchObject({
     result: 'broken',
     tried: 1,

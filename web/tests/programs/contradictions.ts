@@ -6,6 +6,7 @@ import type { FullReport, LogTable, TestExplanation } from '../../src/engine/pkg
 import type { FoundSchedule } from '../../src/grading/found-schedule';
 import { fullReportOf } from '../../src/grading/full-report';
 import type { Program } from '../../src/guests/guest';
+import { printedReports } from './printed-reports';
 
 interface Event {
   at: number;
@@ -215,4 +216,23 @@ export function expectConsistentExplanation(explanation: TestExplanation): TestE
   for (const { report, story } of [...explanation.reports, ...(explanation.leads ?? [])])
     expectConsistent(report, { summary, story: story?.lines });
   return explanation;
+}
+
+/** `test` and `check` put their explanations at different depths. */
+function explanationsIn(json: unknown): TestExplanation[] {
+  if (typeof json !== 'object' || json === null) return [];
+  if ('result' in json && json.result === 'explained') return [json as unknown as TestExplanation];
+  return Object.values(json).flatMap(explanationsIn);
+}
+
+/** Takes what `search`, `test` or `check` has printed, as text or with `--json`. */
+export function expectConsistentOutput(stdout: string): void {
+  if (!stdout.startsWith('{')) {
+    for (const { report, summary } of printedReports(stdout)) expectConsistent(report, { summary });
+    return;
+  }
+
+  // Several programs get one line each.
+  for (const json of stdout.split(/^(?=\{)/m))
+    explanationsIn(JSON.parse(json)).forEach(expectConsistentExplanation);
 }

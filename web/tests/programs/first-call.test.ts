@@ -1,5 +1,5 @@
 /** The first calls that a student or a teacher types. Go must be on the PATH. */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,12 +10,12 @@ import { starter } from '../../src/guests/starters';
 import { writeLab } from './lab-folders';
 import { CLI } from './open-lab';
 import { writeRawNode } from './rawnode-folders';
+import { runCli } from './run-cli';
 
 const top = mkdtempSync(join(tmpdir(), 'raft-first-'));
 afterAll(() => rmSync(top, { recursive: true }));
 
-const cli = (call: string, folder = '.') =>
-  spawnSync(process.execPath, [CLI, ...call.split(' ')], { cwd: join(top, folder), encoding: 'utf8' });
+const cli = (call: string, folder = '.') => runCli(call.split(' '), join(top, folder));
 
 function write(folder: string, file: string, text: string): void {
   mkdirSync(join(top, folder), { recursive: true });

@@ -4,11 +4,11 @@ import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { writeLab, type Edit, type Year } from './lab-folders';
+import { CLI } from './open-lab';
+import { runCli } from './run-cli';
 
-const script = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const cwd = fs.mkdtempSync(join(tmpdir(), 'raft-go-build-'));
 afterAll(() => fs.rmSync(cwd, { recursive: true }));
 
@@ -24,11 +24,7 @@ function add(files: Record<string, string>): void {
 }
 
 const search = (args: string[], env: NodeJS.ProcessEnv = {}) =>
-  spawnSync(process.execPath, [script, 'search', '--first', ...args], {
-    cwd,
-    encoding: 'utf8',
-    env: { ...process.env, ...env },
-  });
+  runCli(['search', '--first', ...args], cwd, { ...process.env, ...env });
 
 /** The rows of the table, as "result part". */
 const resultsOf = (...folders: string[]): string[] =>
@@ -132,7 +128,7 @@ func (p *Persister) Save(state, snapshot []byte) { p.raftstate, p.snapshot = sta
   const tells = '\tif rf.term > 0 {\n\t\tpanic("restored")\n\t}\n$&';
   write('sub', 2025, imported, ['\tgo rf.tick()', tells]);
   add({ 'sub/src/raft1/disk/disk.go': disk });
-  const { stdout } = search(['--json', '--', 'sub']);
+  const { stdout } = search(['--json', '--out', 'sub.json', '--', 'sub']);
   expect(JSON.parse(stdout)).toMatchObject({
     part: 'D',
     text: expect.stringContaining('panics: restored') as string,
@@ -169,7 +165,7 @@ func (p *Persister) Term() int { return p.terms["last"] }
   });
 
   for (const folder of ['extended', 'alias'])
-    expect(search(['--json', '--', folder]).stdout, folder).toContain('panics: restored');
+    expect(search(['--', folder]).stdout, folder).toContain('panics: restored');
 });
 
 test('a system call that WebAssembly lacks is left out if there is a fallback, and is never a compile error', () => {
@@ -239,7 +235,7 @@ test.skipIf(process.platform === 'win32')(
     fs.mkdirSync(at('tmp'));
     spawnSync('mkfifo', [at('pipe')]);
     const env = { ...process.env, TMPDIR: at('tmp'), PATH: [at('bin'), process.env['PATH']].join(delimiter) };
-    const child = spawn(process.execPath, [script, 'search', '--', 'stopped'], { cwd, env });
+    const child = spawn(process.execPath, [CLI, 'search', '--', 'stopped'], { cwd, env });
     const pipe = fs.createReadStream(at('pipe'));
     const ends = Promise.all([once(child, 'exit'), once(pipe, 'end')]);
     await once(pipe, 'data');

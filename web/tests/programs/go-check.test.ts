@@ -3,20 +3,19 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import type { FolderResult } from '../../src/cli/test/results';
 import { freshCache } from '../fresh-cache';
+import { CLI } from './open-lab';
+import { runCli } from './run-cli';
 import { writeTestedLab } from './tested-lab';
 
-const CLI = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const top = mkdtempSync(join(tmpdir(), 'raft-go-check-'));
 afterAll(() => rmSync(top, { recursive: true }));
 
 // The race detector needs a C compiler, and conda-forge's Go looks for one that it does not bring.
 const env = { ...process.env, CC: 'gcc', ...freshCache(join(top, 'cache')) };
-const cli = (...args: string[]) =>
-  spawnSync(process.execPath, [CLI, ...args], { cwd: top, env, encoding: 'utf8' });
+const cli = (...args: string[]) => runCli(args, top, env);
 
 test('check finds a bug that needs a long pause, explains it, and its Replay line repeats it', () => {
   // The sleep keeps the messages in order, unless a goroutine falls 20 ms behind.

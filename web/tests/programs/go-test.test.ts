@@ -11,6 +11,7 @@ import type { Playback } from '../../src/engine/playback/events';
 import { readPlayback } from '../../src/engine/playback/format';
 import { readRecordedTest } from '../../src/share/recorded-test';
 import { freshCache } from '../fresh-cache';
+import { expectConsistentOutput } from './contradictions';
 import { BUGS } from './lab-folders';
 import { writeTestedLab } from './tested-lab';
 
@@ -32,6 +33,7 @@ async function run(args: string[], stopsAt?: string) {
     if (stopsAt !== undefined && !child.killed && printed.stderr.includes(stopsAt)) child.kill('SIGINT');
   });
   const [status] = (await once(child, 'close')) as [number];
+  expectConsistentOutput(printed.stdout);
   return { status, ...printed };
 }
 

@@ -3,20 +3,15 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { BUGS, writeLab, type Edit, type Year } from './lab-folders';
+import { runCli } from './run-cli';
 
-const script = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const cwd = mkdtempSync(join(tmpdir(), 'raft-go-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
 const search = (call: string, env: NodeJS.ProcessEnv = {}) =>
-  spawnSync(process.execPath, [script, 'search', '--first', ...call.split(' ')], {
-    cwd,
-    encoding: 'utf8',
-    env: { ...process.env, ...env },
-  });
+  runCli(['search', '--first', ...call.split(' ')], cwd, { ...process.env, ...env });
 const write = (name: string, year: Year, ...edits: Edit[]): string =>
   writeLab(join(cwd, name), year, ...edits);
 const lineOf = (raft: string, text: string): number => raft.slice(0, raft.indexOf(text)).split('\n').length;

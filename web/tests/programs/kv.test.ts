@@ -1,9 +1,7 @@
 /** The search on a key-value service of MIT's lab. Go must be on the PATH, as under `cargo xtask test programs`. */
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { notesOnService, readService } from '../../src/cli/kv/folder';
 import { buildRaft } from '../../src/cli/lab/build';
@@ -23,13 +21,12 @@ import { SERVICE_BUGS, writeService, type Design, type ServiceBug } from './kv-f
 import type { Edit } from './lab-folders';
 import { asVariants, inVariant, VARIANT } from './lab-variants';
 import { goTo, searched, service, staged } from './run';
+import { runCli } from './run-cli';
 
-const script = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const cwd = mkdtempSync(join(tmpdir(), 'raft-kv-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
-const search = (call: string) =>
-  spawnSync(process.execPath, [script, 'search', '--first', ...call.split(' ')], { cwd, encoding: 'utf8' });
+const search = (call: string) => runCli(['search', '--first', ...call.split(' ')], cwd);
 
 /** Shrinking would take most of the time, and does not change what a bug is called. */
 async function firstBug(program: Program) {

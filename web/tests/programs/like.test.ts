@@ -1,9 +1,7 @@
 /** `search --like TEST`, and the limits of the lab's tests. Go must be on the PATH. */
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildRaft } from '../../src/cli/lab/build';
 import { readLab } from '../../src/cli/lab/folder';
@@ -14,19 +12,20 @@ import { starter } from '../../src/guests/starters';
 import { writeLab, type Edit } from './lab-folders';
 import { inVariant, VARIANT } from './lab-variants';
 import { planForLab, searched } from './run';
+import { runCli } from './run-cli';
 
-const script = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const cwd = mkdtempSync(join(tmpdir(), 'raft-like-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
-const search = (call: string) =>
-  spawnSync(process.execPath, [script, 'search', ...call.split(' ')], { cwd, encoding: 'utf8' });
+const search = (call: string) => runCli(['search', ...call.split(' ')], cwd);
 
 test('a test of the course decides the faults, and a bug says what its grader prints', () => {
   const { main, files } = starter('javascript', 'elections');
   writeFileSync(join(cwd, 'early.js'), files[main]!);
   expect(
-    JSON.parse(search('--first --json --seeds 2 --like configs/crash-3.json -- early.js').stdout),
+    JSON.parse(
+      search('--first --json --out early.json --seeds 2 --like configs/crash-3.json -- early.js').stdout,
+    ),
   ).toMatchObject({
     faults: ['crashes'],
     inTests: {

@@ -1,9 +1,7 @@
 /** `search` on a Raft with a RawNode. Go must be on the PATH, as under `cargo xtask test programs`. */
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { buildRawNode } from '../../src/cli/rawnode/build';
 import { readRawNode } from '../../src/cli/rawnode/folder';
@@ -12,17 +10,13 @@ import { RAW_NODE } from '../../src/protocols/rawnode/descriptor';
 import { freshCache } from '../fresh-cache';
 import { BUGS, writeRawNode, type Edit, type Library } from './rawnode-folders';
 import { goTo, searched, staged, testFile } from './run';
+import { runCli } from './run-cli';
 
-const script = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const cwd = mkdtempSync(join(tmpdir(), 'raft-rawnode-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
 const search = (call: string) =>
-  spawnSync(process.execPath, [script, 'search', '--first', ...call.split(' ')], {
-    cwd,
-    encoding: 'utf8',
-    env: { ...process.env, GOPROXY: 'off' },
-  });
+  runCli(['search', '--first', ...call.split(' ')], cwd, { ...process.env, GOPROXY: 'off' });
 const write = (name: string, library: Library, ...edits: Edit[]): string =>
   writeRawNode(join(cwd, name), library, ...edits);
 
@@ -83,8 +77,7 @@ test('a bug comes with its line, and its schedule runs again after the fix', () 
 test('check only searches, and the next check begins with the bug that it has found', () => {
   write('checked', 'tinykv', BUGS.voteNotLoaded.edit);
   const env = { ...process.env, ...freshCache(join(cwd, 'cache')), GOPROXY: 'off' };
-  const check = () =>
-    spawnSync(process.execPath, [script, 'check', 'checked'], { cwd, env, encoding: 'utf8' });
+  const check = () => runCli(['check', 'checked'], cwd, env);
 
   const { status, stdout } = check();
   expect(status, stdout).toBe(1);

@@ -1,23 +1,22 @@
 /** What `search` and `grade --virtual` say about a program. */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import type { Program } from '../../src/guests/guest';
 import { starter } from '../../src/guests/starters';
 import { programFile } from '../../src/share/shared-program';
+import { CLI } from './open-lab';
+import { runCli } from './run-cli';
 import { edited } from './wrong-solutions';
 
-const script = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const cwd = mkdtempSync(join(tmpdir(), 'raft-search-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
-const cli = (call: string) =>
-  spawnSync(process.execPath, [script, ...call.split(' ')], { cwd, encoding: 'utf8' });
+const cli = (call: string) => runCli(call.split(' '), cwd);
 const write = (name: string, text: string): void => writeFileSync(join(cwd, name), text);
 const sourceOf = ({ main, files }: Program): string => files[main]!;
 
@@ -86,7 +85,7 @@ test('two bugs are both reported, and a file that holds one tells it from the ot
 });
 
 test.skipIf(process.platform === 'win32')('Ctrl+C prints the bugs so far', async () => {
-  const child = spawn(process.execPath, [script, 'search', '--seeds', '1000000', '--', 'reads.js'], { cwd });
+  const child = spawn(process.execPath, [CLI, 'search', '--seeds', '1000000', '--', 'reads.js'], { cwd });
   child.stderr.once('data', () => child.kill('SIGINT'));
   const [stdout, [status]] = await Promise.all([
     textOf(child.stdout),

@@ -1,7 +1,10 @@
 /** The checker that every report of a planted bug passes through must be able to fail. Version 1.0.0 gave such reports. */
 import { expect, test } from 'vitest';
+import { bugText } from '../../src/cli/search/bug-text';
+import { Terminal } from '../../src/cli/terminal';
 import type { FullReport, ReportEvent } from '../../src/engine/pkg/raft_playground.js';
-import { contradictionsIn, expectConsistent } from '../programs/contradictions';
+import { contradictionsIn, expectConsistent, expectConsistentOutput } from '../programs/contradictions';
+import { printedReports } from '../programs/printed-reports';
 
 const DENIED: FullReport = {
   title: 'No progress',
@@ -77,4 +80,40 @@ test.each([
 ])('a headline must agree with the table: %s', (right, wrong) => {
   expect(contradictionsIn({ ...DENIED, headline: right, rule: '' })).toEqual([]);
   expect(contradictionsIn({ ...DENIED, headline: wrong, rule: '' })).toHaveLength(1);
+});
+
+function printed(label: string, report: FullReport): string {
+  const printing = { terminal: new Terminal({}), pathOf: (file: string) => file, isVerbose: false };
+  return bugText(label, { ...report, cluster: '3 peers.', notes: ['A note.'] }, [], printing);
+}
+
+test.each([
+  ['none', inHandler(1, 'Peer 2'), 0],
+  ['the timeline', { ...DENIED, events: [wins(0.4, 1), wins(9, 20)] }, 1],
+  ['the state and the request', inHandler(0, 'Peer 0'), 2],
+  ['the table', { ...DENIED, headline: 'Peer 0 commits entry 1, which only 1 of 3 replicas holds.' }, 1],
+])('a printed report keeps its contradictions: %s', (_, report, count) => {
+  const [read] = printedReports(printed('bug 1 of 1', report));
+
+  expect(read!.report.logs).toEqual(report.logs);
+  expect(contradictionsIn(read!.report)).toEqual(contradictionsIn(report));
+  expect(contradictionsIn(read!.report)).toHaveLength(count);
+});
+
+test("the command line's output fails with a contradiction, as text and as JSON", () => {
+  const report = { ...DENIED, headline: 'Nothing is committed.', rule: 'Look.', events: [wins(9, 20)] };
+  const summary = [
+    'From 1.000 s until the failure at 11.000 s, the cluster spent 10.000 s without a leader.',
+  ];
+  const text = printed('Finding 1 (possibly unrelated)', report);
+  const explanation = { result: 'explained', groups: [{}], summary, reports: [{ report }] };
+
+  expect(() => expectConsistentOutput(text)).not.toThrow();
+  expect(() => expectConsistentOutput(`Why T failed\n  ${summary[0]!}\n\n${text}`)).toThrow(
+    'contradicts itself',
+  );
+  expect(() => expectConsistentOutput(JSON.stringify({ failure: { explanation } }))).toThrow(
+    'contradicts itself',
+  );
+  expect(() => expectConsistentOutput(printed('Problem 1', report))).toThrow('cannot read');
 });
