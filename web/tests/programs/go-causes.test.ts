@@ -55,6 +55,11 @@ beforeAll(async () => {
     ),
     before('if index > rf.base {', 'snapshots at lastApplied', 'index = rf.applied'),
     before('rf.snapshot, rf.commitIndex, rf.applied = ', 'loses its base', 'rf.base = 0'),
+    // Our applier sends the snapshot first if it is behind it. The first of these does so only after an InstallSnapshot.
+    before('\trf.wait()\n\tgo rf.tick()', 'resets lastApplied', 'rf.applied, restored = 0, rf.base'),
+    before('\trf.wait()\n\tgo rf.tick()', 'sends its snapshot first', 'rf.applied = 0'),
+    ['if rf.applied < rf.base {', 'if rf.applied < rf.base && rf.base > restored {'],
+    ['type disk struct', 'var restored int\n\n$&'],
     before(
       'if rf.see(reply.Term); rf.term == args.Term',
       'takes old replies',
@@ -143,6 +148,7 @@ test.each([
   ['resets its vote', 'Vote forgotten', /loaded the saved state.*reset votedFor/],
   ['never saves its own entries', 'Committed entry lost', /committed it as leader, but restarted without/],
   ['keeps its old snapshot', 'Wrong snapshot', /received the snapshot with index \d+, but its disk/],
+  ['resets lastApplied', 'Error', /the restart set lastApplied to 0, although the saved snapshot covers/],
 ])('the report on a Raft that %s begins with that line', async (variant, title, cause) => {
   const found = (await search(variant)).found!;
   const { excerpts, events } = fullReportOf(found, program.files)!;
@@ -172,6 +178,10 @@ test('a snapshot index that a restart does not bring back is shown at its save',
     expect.stringContaining('did not get that value back'),
     { function: 'persist' },
   ]);
+});
+
+test('a Raft that restarts with lastApplied 0 and sends its snapshot first is correct', async () => {
+  expect((await search('sends its snapshot first', 10)).found).toBeNull();
 });
 
 test('a held reply still reaches its caller two elections later', async () => {

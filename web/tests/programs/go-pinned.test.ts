@@ -87,6 +87,7 @@ const DEPARTURES = {
     'go rf.send(to, method, args, func(success bool) {',
     'if rand.Intn(2) == 0 { return }\n$&\nif success { defer func() { rf.next[to] = rf.last() + 1 }() }',
   ),
+  denialResets: planted('RequestVote', '\treply.Term = rf.term', '\trf.wait()\n$&'),
   oldReplies: planted(
     'send',
     'rf.term == args.Term',
@@ -146,6 +147,7 @@ describe('a planted bug', () => {
     ['matchFalls', 'matchIndex not as acknowledged', 'replicate.func1'],
     ['nextFromLength', 'nextIndex not as acknowledged', 'replicate.func2.1'],
     ['oldReplies', 'Reply from an earlier term', 'replicate.func3'],
+    ['denialResets', 'Denied vote postpones the election', 'RequestVote'],
   ])('a recording of %s has a lead', (name, title, inFunction) => {
     expect(ofTest.get(name)).toMatchObject({ title, inFunction });
   });

@@ -31,7 +31,7 @@ const OF_LAB = [
   'linearizability',
 ];
 
-const MEANINGS = ['term', 'role', 'votedFor', 'commitIndex', 'log', 'match', 'next'];
+const MEANINGS = ['term', 'role', 'votedFor', 'commitIndex', 'log', 'match', 'next', 'lastApplied'];
 
 interface Instrumented {
   source: SourcePackage;

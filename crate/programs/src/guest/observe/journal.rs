@@ -58,7 +58,14 @@ pub enum Happening {
     /// The replica has saved something since it last changed its term, vote or log.
     Persists,
     /// A new process has set up its variables.
-    Initializes,
+    Initializes {
+        /// The last line that set the term, the vote or the log. A helper such as `readPersist` is preferred.
+        place: Option<Rc<SourceLocation>>,
+    },
+    InitializesField {
+        name: String,
+        place: Rc<SourceLocation>,
+    },
     Crashes,
     /// The observer has kept its finding of this number.
     Found(usize),
@@ -163,7 +170,13 @@ fn happening(observation: &Observation) -> Option<Happening> {
         Observation::VoteGranted { candidate, term, .. }
         | Observation::VoteGrantedAhead { candidate, term, .. } => Happening::Votes { candidate, term },
         Observation::Persisted => Happening::Persists,
-        Observation::Initialized(_) => Happening::Initializes,
+        Observation::Initialized(ref assignments) => {
+            let places = assignments.iter().map(|(_, place)| Rc::clone(place));
+            Happening::Initializes { place: places.max_by_key(|place| place.callers.len()) }
+        }
+        Observation::InitializedField { ref name, ref place } => {
+            Happening::InitializesField { name: name.clone(), place: Rc::clone(place) }
+        }
         Observation::SnapshotNotSaved { index, has_saved_state, ref place } => {
             Happening::SkipsSnapshot { index, has_saved_state, place: place.clone() }
         }

@@ -69,6 +69,8 @@ pub enum Observation {
     Accepts(Acceptance),
     Requests(SentRequest),
     Replies(SentReply),
+    /// The handler whose reply comes next has set a time or a timer. A guess is enough, since it accuses nobody.
+    SetsTime(Rc<SourceLocation>),
     /// The replica's call of AppendEntries or InstallSnapshot has returned with a reply.
     GetsReply {
         from: NodeId,
@@ -79,6 +81,11 @@ pub enum Observation {
     Hands(Handed),
     /// The assignments to the term, the vote and the log that a new process has made while it started, in order.
     Initialized(Vec<(Meaning, Rc<SourceLocation>)>),
+    /// Follows `Initialized`, for each assignment to a variable that may be lastApplied.
+    InitializedField {
+        name: String,
+        place: Rc<SourceLocation>,
+    },
     /// Comes with a change of state. The replica has saved something since it last changed its term, vote or log.
     Persisted,
     /// A new process has finished loading its state.

@@ -85,12 +85,13 @@ pub fn fit<'a>(meaning: Meaning, name: &str, mut texts: impl Iterator<Item = &'a
 }
 
 /// [`fit`] for a runtime that has to choose one field for each meaning before the baseline run. `meaning` may also be
-/// "match" or "next".
+/// "match", "next" or "lastApplied".
 pub fn fit_of_field(meaning: &str, name: &str) -> Option<Fit> {
     let word = letters(name);
     let meaning = match meaning {
         "match" => return PeerIndex::Match.fits(&word).then_some(Fit::Usual),
         "next" => return PeerIndex::Next.fits(&word).then_some(Fit::Usual),
+        "lastApplied" => return names_last_applied(&word).then_some(Fit::Possible),
         _ => Meaning::ALL.into_iter().find(|known| known.name() == meaning)?,
     };
     // A count of votes, or the leader's number, can pass for the vote or the role by chance.
@@ -98,6 +99,12 @@ pub fn fit_of_field(meaning: &str, name: &str) -> Option<Fit> {
     let is_count = of_counts.iter().any(|part| word.contains(part));
     let is_risky = meaning == Meaning::Role || meaning == Meaning::VotedFor && is_count;
     fit(meaning, &word, std::iter::empty()).filter(|&fit| fit == Fit::Usual || !is_risky)
+}
+
+/// No rule needs lastApplied. It only explains a finding, and its values have to fit that explanation too.
+pub fn names_last_applied(name: &str) -> bool {
+    let word = letters(name.rsplit('.').next().unwrap_or_default());
+    word.contains("appl") && !["term", "count", "applying"].iter().any(|part| word.contains(part))
 }
 
 /// `word` is in lower case, and has letters only.
@@ -151,6 +158,8 @@ mod tests {
             ("match", ".matchIndex.", Some(Fit::Usual)),
             ("next", ".nextHeartbeat.", None),
             ("match", ".ackedAt.", None),
+            ("lastApplied", ".applyIndex.", Some(Fit::Possible)),
+            ("lastApplied", ".lastAppliedTerm.", None),
         ] {
             assert_eq!(fit_of_field(meaning, name), fit, "{name}");
         }

@@ -34,6 +34,10 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
             "When a check of AppendEntries fails, reply and return. None of the later steps may run (Figure 2).",
         Explanation::TimerNotReset =>
             "Reset the election timer on every AppendEntries from the current leader, and make the timeout several times as long as the heartbeat interval (§5.2, §5.6).",
+        Explanation::TimerResetAtDenial =>
+            "Reset the election timer only when you hear from the leader, grant a vote or start an election. Adopting a higher term must not reset it, or a candidate with an old log keeps the others from starting an election (Figure 2).",
+        Explanation::AppliedBehindSnapshot { .. } =>
+            "After a restart, the log no longer has the entries that the snapshot covers. Set lastApplied to the snapshot's index once you have loaded it, or send the snapshot on applyCh before any entry (§7).",
         Explanation::SnapshotIndexLost { .. } =>
             "Save the index and the term of the snapshot's last entry together with the log, and load both on restart. The mistake may be in the save or in the load (§7).",
         Explanation::MisspelledType =>

@@ -9,7 +9,7 @@ use crate::guest::rules::description::Cluster;
 use crate::guest::rules::finding::{Explanation, Finding, Goroutine, Kind};
 use crate::guest::rules::key_value::Layer;
 use crate::guest::rules::list::MonitorRule;
-use crate::guest::rules::stalls::{LineOf, StallCause};
+use crate::guest::rules::stalls::{LineOf, Pattern, Stage, StallCause};
 
 use super::title::Title;
 
@@ -163,10 +163,12 @@ impl Bug {
 /// Whether an earlier release marked another line for this stall.
 const fn has_new_line(cause: &StallCause) -> bool {
     use LineOf::{CommitWithoutApply, CountsVote, DeniedFreeVote, Elected, KeptVote, WrongRequest};
-    matches!(
-        cause.line_of,
-        Some(CommitWithoutApply | CountsVote | DeniedFreeVote | Elected | KeptVote | WrongRequest)
-    )
+    use Stage::{CommitsWithoutApplying, NotApplied};
+
+    let Some(line_of) = cause.line_of else {
+        return matches!(cause.pattern, Pattern::Stuck { stage: NotApplied | CommitsWithoutApplying, .. });
+    };
+    matches!(line_of, CommitWithoutApply | CountsVote | DeniedFreeVote | Elected | KeptVote | WrongRequest)
 }
 
 impl Finding {
@@ -219,6 +221,11 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         Explanation::ChangedKey => "a server overwrote or deleted the key".into(),
         Explanation::WentOnAfterRejecting => "the handler rejected the request here, but went on and stored its entries".into(),
         Explanation::TimerNotReset => "accepting this message did not put off the election".into(),
+        Explanation::TimerResetAtDenial => "a replica set what seems to be its election timer while it denied a vote".into(),
+        Explanation::AppliedBehindSnapshot { value, snapshot, is_set_here } => {
+            let what = if is_set_here { "set lastApplied to" } else { "set up its state, but left lastApplied at" };
+            format!("the restart {what} {value}, although the saved snapshot covers the entries up to {snapshot}")
+        }
         Explanation::SnapshotIndexLost { index } =>
             format!("the snapshot with index {index} was saved here, but the variable that seems to hold its index did not get that value back in the restart"),
         Explanation::MisspelledType => "candidates get enough votes, but no message has the type that this line looks for".into(),

@@ -35,7 +35,7 @@ pub enum Departure {
         request_term: i64,
         own: i64,
     },
-    /// After it denied a vote, a replica started its election this long after it last had to reset its timer.
+    /// With a denied vote in between, a replica went this long without an election or a reason to reset its timer.
     DenialPostpones {
         waited: Micros,
         otherwise: Micros,

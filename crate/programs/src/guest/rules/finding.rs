@@ -58,10 +58,18 @@ pub enum Explanation {
     ChangedKey,
     WentOnAfterRejecting,
     TimerNotReset,
+    TimerResetAtDenial,
     MisspelledType,
     /// The variable for the index of this snapshot had its initial value again after a restart.
     SnapshotIndexLost {
         index: i64,
+    },
+    /// A restart has left lastApplied at `value`, and the applier went on from there. `is_set_here` says whether the line
+    /// assigns to it, or only sets up the rest of the state.
+    AppliedBehindSnapshot {
+        value: i64,
+        snapshot: i64,
+        is_set_here: bool,
     },
     /// A restart has set the term to that of the last entry, although a higher one had been saved.
     TermFromLog,
@@ -124,6 +132,8 @@ impl Explanation {
             | Self::OverstatedLog { .. }
             | Self::WentOnAfterRejecting
             | Self::TimerNotReset
+            | Self::TimerResetAtDenial
+            | Self::AppliedBehindSnapshot { .. }
             | Self::MisspelledType
             | Self::SnapshotIndexLost { .. }
             | Self::TermFromLog
@@ -186,7 +196,8 @@ impl Finding {
             return self;
         };
         (*why, self.place) = (Some(found.cause), found.place);
-        self.after(Explanation::AnsweredRepeat, found.answered_at)
+        self.after(Explanation::TimerResetAtDenial, found.timer_set_at)
+            .after(Explanation::AnsweredRepeat, found.answered_at)
     }
 
     pub const fn cause(&self) -> Option<Cause> {

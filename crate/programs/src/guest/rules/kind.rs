@@ -280,7 +280,7 @@ impl Kind {
                     .says(Title::StaleReply, move |who, cluster| format!("{who} leads term {own}, and sets its {} for {} to {value} when the reply to its request of term {request_term} arrives. Both logs may have changed since that term, so ignore a reply unless its request was sent in your current term (§5.3).", index.name(), cluster.name(follower))),
             Self::Lead(Departure::DenialPostpones { waited, otherwise }) =>
                 Is::other(Affects::Nothing)
-                    .says(Title::DenialPostpones, move |who, _| format!("{who} denies a vote, and goes {} ms without a leader's message or a granted vote before it starts an election. Without a denial in between, no replica waits longer than {} ms. Reset the election timer only when you hear from the leader, grant a vote or start an election (Figure 2).", waited.0 / 1_000, otherwise.0 / 1_000)),
+                    .says(Title::DenialPostpones, move |who, _| format!("{who} denies a vote, and goes {} ms without a leader's message, a granted vote or an election of its own. Without a denial in between, no replica waits longer than {} ms. Reset the election timer only when you hear from the leader, grant a vote or start an election (Figure 2).", waited.0 / 1_000, otherwise.0 / 1_000)),
 
             // Consequences.
             Self::TwoLeaders { other, term, message: None } =>

@@ -31,7 +31,7 @@ pub struct Leads {
     firsts: Vec<Finding>,
     /// The last term in which each candidate has misstated its log, and how.
     pub wrong_requests: BTreeMap<NodeId, (i64, Misstatement)>,
-    timers: Timers,
+    pub(super) timers: Timers,
     next_indexes: NextIndexes,
     terms: BTreeMap<NodeId, i64>,
     /// The term in which each replica's log last changed.

@@ -27,7 +27,7 @@ pub fn is_out_of_range(error: &str) -> bool {
 }
 
 /// Whether an index was out of range in a function whose name says that it applies entries.
-pub(super) fn fails_to_apply(finding: &Finding) -> bool {
+pub fn fails_to_apply(finding: &Finding) -> bool {
     let (Kind::Failed { text, .. }, Some(place)) = (&finding.kind, &finding.place) else { return false };
     let mut functions = place.callers.iter().chain([&**place]).filter_map(|frame| frame.function.as_ref());
     is_out_of_range(text) && functions.any(|name| name.to_ascii_lowercase().contains("appl"))

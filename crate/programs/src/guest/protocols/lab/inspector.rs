@@ -278,10 +278,17 @@ impl Inspector {
                 seen.extend(is_saved.then_some(Observation::Persisted));
                 return seen;
             }
-            Report::Made { ref assignments } => {
+            Report::Made { ref assignments, ref last_applied } => {
                 let known =
                     assignments.iter().filter_map(|&(meaning, place)| Some((meaning, process.line(place)?)));
-                return vec![Observation::Initialized(known.collect())];
+                let mut seen = vec![Observation::Initialized(known.collect())];
+                seen.extend(last_applied.iter().filter_map(|(name, place)| {
+                    Some(Observation::InitializedField { name: name.clone(), place: process.line(*place)? })
+                }));
+                return seen;
+            }
+            Report::SetsTime { place } => {
+                return Vec::from_iter(process.line(place).map(Observation::SetsTime));
             }
             Report::Misread {} => self.placement.is_lost = true,
             Report::Unsaved { snapshot: index, has_saved_state, place } => {

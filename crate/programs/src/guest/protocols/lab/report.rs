@@ -56,6 +56,13 @@ pub enum Report {
     /// The assignments to the term, the vote and the log that ran before `Make` returned, in order.
     Made {
         assignments: Vec<(Meaning, PlaceId)>,
+        /// The same for the fields that may be lastApplied, with their names.
+        #[serde(default)]
+        last_applied: Vec<(String, PlaceId)>,
+    },
+    /// The handler of a vote request has assigned to a time or a timer. Its `Reply` follows.
+    SetsTime {
+        place: PlaceId,
     },
     /// The next `State` has a log that we read wrongly: two slices of different lengths, or an unused slot at its end.
     Misread {},

@@ -91,7 +91,8 @@ fn is_known_cause(culprit: &Culprit) -> bool {
     let Kind::NoProgress { why, .. } = &culprit.finding.kind else { return culprit.is_linked };
     let names_mistake =
         |why: &StallCause| matches!(why.pattern, Pattern::MisstatedLog { .. } | Pattern::Unsent { .. });
-    culprit.is_linked && why.as_ref().is_some_and(names_mistake)
+    let has_cause_line = culprit.finding.earlier.as_ref().is_some_and(|earlier| earlier.what.is_cause());
+    culprit.is_linked && (has_cause_line || why.as_ref().is_some_and(names_mistake))
 }
 
 /// Whether a broken rule without a proven link is still the better place to start.
@@ -284,7 +285,10 @@ fn lack_of_progress(id: u32, group: &Group, symptom: &Symptom, replay: &Replay) 
         return Some(culprit);
     }
     let culprit = if is_awaited {
-        let link = "This is what happened while the test was waiting. Start at the line shown; the mistake may be near it.";
+        let mut link = String::from("This is what happened while the test was waiting.");
+        if stalled.finding.place.is_some() {
+            link.push_str(" Start at the line shown; the mistake may be near it.");
+        }
         Culprit::linked(Some(id), stalled.finding, link)
     } else {
         let link = "This happened just before the failure, but the run does not show that the test was waiting for it.";

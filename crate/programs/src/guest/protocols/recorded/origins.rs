@@ -58,7 +58,7 @@ impl Origins {
                     boot.replaced_at.get_or_insert(at);
                 }
             }
-            Report::Made { ref assignments } => {
+            Report::Made { ref assignments, .. } => {
                 if let Some(boot) = self.boots.iter_mut().rfind(|boot| boot.peer == peer) {
                     let places = assignments.iter().filter_map(|&(_, place)| line(place));
                     boot.place = places.max_by_key(|place| place.callers.len());

@@ -13,6 +13,7 @@ use crate::guest::rules::origins::is_out_of_range;
 use crate::raft::NodeId;
 use crate::sim::Address;
 
+use super::last_applied::BehindSnapshot;
 use super::past::Past;
 use super::subject::Subject;
 use super::{doubts, messages, moment};
@@ -52,11 +53,14 @@ pub fn of(
             let process = finding.process?;
             undelivered_snapshot(past, process, last, index, end)
                 .or_else(|| lost_snapshot_index(past, process, end))
+                .or_else(|| applied_behind_snapshot(past, finding, end))
         }
         (_, Kind::LogForgotten { .. }) => lost_snapshot_index(past, finding.process?, end),
         (_, Kind::Failed { text, .. }) if is_out_of_range(text) => {
             lost_snapshot_index(past, finding.process?, end)
+                .or_else(|| applied_behind_snapshot(past, finding, end))
         }
+        (_, Kind::Failed { .. }) => applied_behind_snapshot(past, finding, end),
         (
             _,
             Kind::AcceptedAfterConflict { .. }
@@ -218,6 +222,15 @@ fn lost_snapshot_index(past: &Past<'_>, process: Address, end: usize) -> Option<
         return None;
     }
     Some(Cause::at(saved, Explanation::SnapshotIndexLost { index }, place?))
+}
+
+fn applied_behind_snapshot(past: &Past<'_>, finding: &Finding, end: usize) -> Option<Cause> {
+    let behind = BehindSnapshot::find(past, finding.process?, end)?;
+    if !behind.explains(past, finding, end) {
+        return None;
+    }
+    let (moment, earlier) = behind.origin(past, end)?;
+    Some(Cause { earlier, moment: Some(moment) })
 }
 
 /// `Snapshot` has saved the bytes of `holds`, and has noted `index` as their index.

@@ -3,6 +3,7 @@
 mod causes;
 mod doubts;
 mod events;
+mod last_applied;
 mod logs;
 mod messages;
 mod misspelling;

@@ -156,7 +156,7 @@ pub fn of_earlier(
                 && ran_at(past, nth, &earlier.place, subject)
         }
         (Explanation::ResetAtStart { .. } | Explanation::TermFromLog, what) => {
-            matches!(what, Happening::Initializes) && Some(record.process) == finding.process
+            matches!(what, Happening::Initializes { .. }) && Some(record.process) == finding.process
         }
         (
             Explanation::VoteCleared
@@ -196,7 +196,7 @@ pub fn remarks(
     if past.records.get(end).is_none_or(|last| last.at != record.at) && !subject.is_stall {
         facts.push(format!("This line ran at {}.", past.ms(moment)));
     }
-    if matches!(record.what, Happening::Initializes) {
+    if matches!(record.what, Happening::Initializes { .. }) {
         return Remarks { label: Some("runs during the restart".into()), facts, ..Remarks::default() };
     }
     let is_sending = matches!(record.what, Happening::Sends(_)) && place.is_some();

@@ -15,6 +15,8 @@ pub struct Diagnosis {
     pub place: Option<Rc<SourceLocation>>,
     /// The line that answers a repeated request.
     pub answered_at: Option<Rc<SourceLocation>>,
+    /// The line that set a timer while its replica denied a vote.
+    pub timer_set_at: Option<Rc<SourceLocation>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -55,7 +55,12 @@ impl Window<'_> {
     }
 
     pub fn diagnosis(&self, pattern: Pattern, place: Option<Rc<SourceLocation>>) -> Diagnosis {
-        Diagnosis { cause: StallCause::new(self.from, self.to, pattern), place, answered_at: None }
+        Diagnosis {
+            cause: StallCause::new(self.from, self.to, pattern),
+            place,
+            answered_at: None,
+            timer_set_at: None,
+        }
     }
 
     /// The messages from one replica to another, in order.
@@ -120,6 +125,7 @@ impl Window<'_> {
             cause: StallCause::new(first.at, last.at, pattern),
             place: last.place.clone(),
             answered_at: answers.last()?.place.clone(),
+            timer_set_at: None,
         })
     }
 

@@ -79,7 +79,7 @@ impl<'a> Rejections<'a> {
         found.cause.rejection = Some(reason);
         found.cause.line_of = place.is_some().then_some(line_of);
         found.cause.samples = request.into_iter().chain([*response]).map(Sample::of).collect();
-        Diagnosis { cause: found.cause, place, answered_at: response.place.clone() }
+        Diagnosis { cause: found.cause, place, answered_at: response.place.clone(), timer_set_at: None }
     }
 
     /// Without numbered calls, this is the latest request before the response. Heartbeats come second, since a follower

@@ -175,7 +175,15 @@ impl Stall<'_> {
             (LineOf::Timer, trail.timer.clone()),
             (LineOf::VoteRequest, trail.asks_for_votes.clone()),
         ];
-        self.diagnosis(pattern, lines)
+        let mut found = self.diagnosis(pattern, lines);
+
+        // The sentence about a single marked line would not say which of the two it means.
+        found.timer_set_at =
+            denial.and_then(|one| self.monitor.leads.timers.held_at(one.from, self.window.from));
+        if found.timer_set_at.is_some() {
+            found.cause.line_of = None;
+        }
+        found
     }
 
     fn requests(&self, kind: RpcKind) -> impl Iterator<Item = &Exchange> {
@@ -351,6 +359,11 @@ impl Stall<'_> {
             lines.push((LineOf::Apply, trail.apply.clone()));
         }
         lines.extend(of_commit);
+        // The entry has reached a majority and is committed, so the line that sent it is correct.
+        if matches!(stage, Stage::NotApplied | Stage::CommitsWithoutApplying) {
+            lines.retain(|&(line_of, _)| line_of != LineOf::Call);
+        }
+
         let mut found = self.diagnosis(Pattern::Stuck { leader, peer, stage }, lines);
         if peer == leader && stage == Stage::NotCommitted {
             found.cause.held = self.held_entry(leader);

@@ -58,5 +58,5 @@ fn check_leader(monitor: &Monitor, leader: NodeId, all: NodeSet, now: Micros) ->
         StallCause::new(from, now, Pattern::Stuck { leader, peer: leader, stage: Stage::NotCommitted });
     cause.held = Some(held);
     cause.line_of = place.is_some().then_some(LineOf::Commit);
-    Some(Diagnosis { cause, place, answered_at: None })
+    Some(Diagnosis { cause, place, answered_at: None, timer_set_at: None })
 }

@@ -204,3 +204,26 @@ fn a_denied_vote_does_not_postpone_the_election() {
         assert_eq!(cluster.leads_after(Vec::new()).len(), usize::from(restarts_timer));
     }
 }
+
+#[test]
+fn denials_that_keep_setting_a_timer_are_a_lead_even_if_the_election_never_comes() {
+    const TIMEOUT: u32 = 1_000;
+    // A single reset is right for a replica that steps down.
+    for (resets, is_lead) in [(0, false), (1, false), (8, true)] {
+        let mut cluster = Cluster::of(3);
+        for term in 1..8 {
+            cluster.now += TIMEOUT;
+            cluster.see(A, request(RpcKind::RequestVote, term, (0, 0)));
+        }
+        for nth in 0..8 {
+            cluster.now += 900;
+            if nth < resets {
+                cluster.see(A, Observation::SetsTime(line(5).unwrap()));
+            }
+            cluster.see(A, refusal(RpcKind::RequestVote, 8 + nth, 8 + nth));
+        }
+
+        let marked = Vec::from_iter(cluster.monitor.leads.all().iter().map(explanation));
+        assert_eq!(marked, Vec::from_iter(is_lead.then_some(Some((Explanation::TimerResetAtDenial, 5)))));
+    }
+}
