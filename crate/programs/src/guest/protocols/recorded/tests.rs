@@ -478,6 +478,29 @@ fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
 }
 
 #[test]
+fn a_raft_without_an_applier_is_not_shown_the_line_that_sends_entries() {
+    let mut tape = Tape::new();
+    tape.lines.retain(|line| line["report"]["applied"].is_null());
+    tape.wait(20_000);
+    tape.append(0, "104");
+
+    let command = tape.peers[0].log[1].1.clone();
+    for round in 0..20 {
+        let numbers = json!({"term": 1, "leadercommit": if round == 0 { 1 } else { 2 }});
+        let args = json!({"numbers": numbers, "flags": {}, "command": command});
+        for follower in [1, 2] {
+            tape.call([0, follower], "AppendEntries", &args, &json!({"success": true}), |_| {});
+        }
+        tape.wait(100);
+    }
+
+    let explanation = tape.fail("one(104) failed to reach agreement");
+    assert_eq!(reports(&explanation), [("No progress", true, 0)]);
+    assert!(explanation.reports[0].report.headline.contains("the commit index in its messages increases"));
+    assert!(!explanation.reports[0].link.contains("the line shown"));
+}
+
+#[test]
 fn another_value_at_the_index_is_not_reported_as_nothing_applied() {
     let mut tape = Tape::new();
     tape.wait(20_000);

@@ -300,6 +300,14 @@ impl Stall<'_> {
     fn has_announced_commit(&self, leader: NodeId) -> Option<bool> {
         let sent = Vec::from_iter(self.requests(RpcKind::AppendEntries).filter(|one| one.from == leader));
         let (first, last) = (sent.first()?, sent.last()?);
+
+        // If the leader has never applied anything, it does not matter for which command the index has risen.
+        let has_applied_nothing =
+            self.monitor.sight.has(Need::Applies) && self.monitor.services.applied_by(leader) == 0;
+        if has_applied_nothing && first.commit.is_some() && last.commit > first.commit {
+            return Some(true);
+        }
+
         // A command that was on its way when the window began may have been committed before.
         let is_new = |one: &&&Exchange| {
             self.carries_late_command(one) && one.rpc.last_command != first.rpc.last_command
