@@ -74,7 +74,7 @@ pub enum Happening {
 pub struct Change {
     pub after: State,
     /// How many entries at the start of the log have stayed, and how many it had.
-    pub kept: usize,
+    pub unchanged: usize,
     pub length_before: usize,
     /// False if the adapter cannot read the log, or no longer can. The log in `after` then means nothing.
     pub sees_log: bool,
@@ -94,7 +94,7 @@ pub enum Part {
 impl Change {
     /// Whether it has written or removed this entry, counted from 1.
     pub fn touches(&self, entry: usize) -> bool {
-        self.sees_log && entry > self.kept && entry <= self.length_before.max(self.after.log.len())
+        self.sees_log && entry > self.unchanged && entry <= self.length_before.max(self.after.log.len())
     }
 }
 
@@ -157,7 +157,7 @@ fn change(before: &State, after: &State, lines: &Lines, sees_log: bool) -> Chang
         .flat_map(|(part, all)| all.iter().map(move |line| (part, Some(Rc::clone(&line.place)))));
     Change {
         after: after.clone(),
-        kept: common_prefix(&before.log, &after.log),
+        unchanged: common_prefix(&before.log, &after.log),
         length_before: before.log.len(),
         sees_log,
         lines: single.into_iter().map(|(part, line)| (part, line.clone())).chain(listed).collect(),

@@ -246,8 +246,8 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         Explanation::ResetAtStart { variable, loaded_in } =>
             format!("the restart loaded the saved state on line {loaded_in}, and then reset {}", variable.name()),
         Explanation::SnapshotNotSaved { replica, index, on_disk } => {
-            let kept = if on_disk == 0 { "still had no snapshot".into() } else { format!("kept the one with index {on_disk}") };
-            format!("{} received the snapshot with index {index}, but its disk {kept}", names.of(replica))
+            let on_its_disk = if on_disk == 0 { "still had no snapshot".into() } else { format!("kept the one with index {on_disk}") };
+            format!("{} received the snapshot with index {index}, but its disk {on_its_disk}", names.of(replica))
         }
         Explanation::OwnEntryNotSaved { leader, entry } =>
             format!("{} appended entry {entry} and later committed it as leader, but restarted without it", names.of(leader)),

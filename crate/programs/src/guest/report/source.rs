@@ -210,24 +210,24 @@ impl Source {
     /// With `shows_rest`, what follows the line matters too. So do the `others`, if they are in its function.
     pub fn excerpt(&self, number: usize, shows_rest: bool, others: &[u32]) -> Vec<SourceLine> {
         let Some(line) = self.line(number) else { return Vec::new() };
-        let mut kept = BTreeSet::from_iter(self.header(line));
+        let mut shown = BTreeSet::from_iter(self.header(line));
         if self.is_function(line) {
-            kept.extend(self.body(line).take(MAX_LINES));
-            return self.lines(&kept);
+            shown.extend(self.body(line).take(MAX_LINES));
+            return self.lines(&shown);
         }
         let blocks = self.blocks(line);
         let first = blocks.last().copied().unwrap_or(line);
         let others = Vec::from_iter(
             self.body(first).filter(|&one| others.iter().any(|&number| number as usize == one + 1)),
         );
-        kept.extend(others.iter().flat_map(|&other| self.blocks(other).into_iter().chain([other])));
+        shown.extend(others.iter().flat_map(|&other| self.blocks(other).into_iter().chain([other])));
         for &block in &blocks {
             let branches = self.earlier_branches(block).into_iter().take(3).chain([block]);
-            kept.extend(branches.flat_map(|one| self.header(one)));
+            shown.extend(branches.flat_map(|one| self.header(one)));
         }
-        let add = |lines: &mut dyn Iterator<Item = usize>, kept: &mut BTreeSet<usize>| {
-            if kept.len() < MAX_LINES {
-                kept.extend(lines);
+        let add = |lines: &mut dyn Iterator<Item = usize>, shown: &mut BTreeSet<usize>| {
+            if shown.len() < MAX_LINES {
+                shown.extend(lines);
             }
         };
         for (guard, exit) in self.guards(line, first) {
@@ -236,31 +236,31 @@ impl Source {
                     .header(guard)
                     .chain([exit])
                     .chain(Some(exit + 1).filter(|&end| self.code(end) == "}")),
-                &mut kept,
+                &mut shown,
             );
         }
         for _ in 0..2 {
-            for definition in self.definitions(&kept, first) {
-                add(&mut self.header(definition), &mut kept);
+            for definition in self.definitions(&shown, first) {
+                add(&mut self.header(definition), &mut shown);
             }
         }
         // What is missing from a function only shows if the function is whole.
         let is_short = self.body(first).nth(LINES_OF_SHORT_FUNCTION).is_none();
-        kept.extend(self.body(first).filter(|_| is_short));
-        kept.extend(
+        shown.extend(self.body(first).filter(|_| is_short));
+        shown.extend(
             self.above(line).take(1).chain(self.body(first).filter(|&one| one > line).take(if shows_rest {
                 MAX_LINES
             } else {
                 3
             })),
         );
-        self.lines(&kept)
+        self.lines(&shown)
     }
 
-    fn lines(&self, kept: &BTreeSet<usize>) -> Vec<SourceLine> {
+    fn lines(&self, shown: &BTreeSet<usize>) -> Vec<SourceLine> {
         // A mark for a gap takes a line too.
-        let gaps = kept.iter().zip(kept.iter().skip(1)).filter(|&(one, next)| next - one <= 3);
-        let all = BTreeSet::from_iter(gaps.flat_map(|(&one, &next)| one..next).chain(kept.iter().copied()));
+        let gaps = shown.iter().zip(shown.iter().skip(1)).filter(|&(one, next)| next - one <= 3);
+        let all = BTreeSet::from_iter(gaps.flat_map(|(&one, &next)| one..next).chain(shown.iter().copied()));
         let shared = all.iter().filter(|&&one| !self.0[one].is_empty()).map(|&one| self.indent(one)).min();
         let line = |&one: &usize| {
             let text =

@@ -91,7 +91,7 @@ impl Logs {
 
     /// `acknowledged` is the number of its entries that the replica had acknowledged before this step.
     pub(super) fn check(&mut self, step: &Transition<'_>, acknowledged: usize) -> Vec<Finding> {
-        let (old, new, same) = (&step.before.log, &step.after.log, step.kept);
+        let (old, new, same) = (&step.before.log, &step.after.log, step.unchanged);
         let mut findings = Vec::from_iter(check_snapshot(step));
         for (index, &entry) in new.iter().enumerate().skip(same) {
             if self.holders.len() <= index {
@@ -241,6 +241,6 @@ impl Logs {
 /// A snapshot that replaces a conflicting entry must take the rest of the log with it (Figure 13).
 fn check_snapshot(step: &Transition<'_>) -> Option<Finding> {
     let index = step.after.snapshot;
-    let has_kept = step.kept < index && step.after.log.get(index)? == step.before.log.get(index)?;
+    let has_kept = step.unchanged < index && step.after.log.get(index)? == step.before.log.get(index)?;
     has_kept.then(|| step.finding(Kind::KeptAfterConflict { index }, step.lines.of_removal(index)))
 }

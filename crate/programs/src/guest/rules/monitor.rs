@@ -158,7 +158,9 @@ impl Monitor {
             voters: self.voters[id.index()],
             before: before.as_ref().unwrap_or(state),
             after: state,
-            kept: before.as_ref().map_or(state.log.len(), |before| common_prefix(&before.log, &state.log)),
+            unchanged: before
+                .as_ref()
+                .map_or(state.log.len(), |before| common_prefix(&before.log, &state.log)),
             has_changed: before.is_some(),
             lines: &lines,
             observations: &observations,

@@ -57,8 +57,8 @@ impl Promises {
         if step.before.term != step.after.term {
             self.term_set_at.clone_from(&step.lines.term);
         }
-        self.entries_set_at.truncate(step.kept);
-        self.entries_set_at.extend((step.kept..log.len()).map(|index| step.lines.of_entry(index)));
+        self.entries_set_at.truncate(step.unchanged);
+        self.entries_set_at.extend((step.unchanged..log.len()).map(|index| step.lines.of_entry(index)));
         self.note_start(step);
         if self.is_loading {
             if !step.observations.iter().any(|one| matches!(one, Observation::Loaded)) {
@@ -74,8 +74,8 @@ impl Promises {
         if step.has_changed {
             self.is_saved = step.observations.iter().any(|one| matches!(one, Observation::Persisted));
         }
-        self.entries.truncate(step.kept);
-        self.entry_lines.truncate(step.kept);
+        self.entries.truncate(step.unchanged);
+        self.entry_lines.truncate(step.unchanged);
         for observation in step.observations {
             match *observation {
                 Observation::TermPromised(term) if Some(term) > self.term => {
@@ -139,9 +139,9 @@ impl Promises {
                 step.finding(Kind::VoteForgotten { term, candidate: vote.candidate }, vote.place.clone());
             return Some(self.with_reset(Meaning::VotedFor, found));
         }
-        let kept = common_prefix(&self.entries, &state.log);
-        let place = self.entry_lines.get(kept).filter(|_| step.sight.has(Need::LOG))?;
-        let found = step.finding(Kind::LogForgotten { entry: kept + 1 }, place.clone());
+        let remaining = common_prefix(&self.entries, &state.log);
+        let place = self.entry_lines.get(remaining).filter(|_| step.sight.has(Need::LOG))?;
+        let found = step.finding(Kind::LogForgotten { entry: remaining + 1 }, place.clone());
         // A line that only adds to the log cannot have emptied it.
         Some(if state.log.len() <= state.snapshot { self.with_reset(Meaning::Log, found) } else { found })
     }

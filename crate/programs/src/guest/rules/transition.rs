@@ -23,7 +23,7 @@ pub struct Transition<'a> {
     pub before: &'a State,
     pub after: &'a State,
     /// How many entries at the start of the log are the same before and after.
-    pub kept: usize,
+    pub unchanged: usize,
     pub has_changed: bool,
     pub lines: &'a Lines,
     /// All but the change of state.

@@ -27,11 +27,11 @@ pub fn add_evidence(bugs: &mut [BugReport], late: &[Finding], adapter: &dyn Adap
     let (names, sight) = (&observer.names, &observer.monitor.sight);
     let past =
         Past { records: &journal.records, files: &journal.files, names, sight, reader: &ByAdapter(adapter) };
-    let numbered = |told: &FindingReport| {
-        let kept =
+    let numbered = |report: &FindingReport| {
+        let stored =
             observer.findings().enumerate().map(|(nth, finding)| Numbered { finding, number: Some(nth) });
-        let mut all = kept.chain(late.iter().map(|finding| Numbered { finding, number: None }));
-        all.find(|one| FindingReport { layer: told.layer, ..one.finding.report(names) } == *told)
+        let mut all = stored.chain(late.iter().map(|finding| Numbered { finding, number: None }));
+        all.find(|one| FindingReport { layer: report.layer, ..one.finding.report(names) } == *report)
     };
     for bug in bugs {
         let consequence = bug.consequence.as_ref().and_then(numbered);

@@ -502,12 +502,12 @@ impl Run {
         match action {
             Action::Scenario(action) => self.perform_as_in_scenario(action)?,
             Action::GetAfterPut { to, key } if self.observer.monitor.history.has_acknowledged_put(key) => {
-                self.tell_adapter(&get(*to, key))?;
+                self.notify_adapter(&get(*to, key))?;
             }
             Action::GetAfterPut { .. } => return Err("no put of this key has been acknowledged".into()),
             Action::Puts { to, key, first, count } => {
                 for nth in *first..first.saturating_add(*count) {
-                    self.tell_adapter(&put(0, Target::Replica(*to), key, &format!("v{nth}")))?;
+                    self.notify_adapter(&put(0, Target::Replica(*to), key, &format!("v{nth}")))?;
                 }
             }
             Action::ConnectOnly { center, with } => {
@@ -570,17 +570,17 @@ impl Run {
     fn perform_as_in_scenario(&mut self, action: &sim::Action) -> Result<(), String> {
         let all = self.observer.names.all();
         match action {
-            sim::Action::Request { .. } => self.tell_adapter(action),
+            sim::Action::Request { .. } => self.notify_adapter(action),
             sim::Action::Crash(id) | sim::Action::CrashTorn(id) => match all.without(self.observer.down) {
                 up if !up.contains(*id) => Err("it is already down".into()),
                 up if up.len() == 1 => Err("the grader needs at least one running replica".into()),
-                _ => self.tell_adapter(action),
+                _ => self.notify_adapter(action),
             },
             sim::Action::Restart(id) if self.is_up(*id) => Err("it is already up".into()),
             sim::Action::Restart(id) => {
                 self.processes.get(*id).into_iter().for_each(|process| process.wake = self.now);
                 self.observer.restarted(self.now, *id);
-                self.tell_adapter(action)
+                self.notify_adapter(action)
             }
             sim::Action::Tune(tuning) => {
                 self.network.tune(tuning);
@@ -594,17 +594,17 @@ impl Run {
                 // The protocol can only end its own partition as a whole, so what is left of it becomes cuts.
                 self.network.links.cut_off(self.adapter.partition(), all);
                 self.network.links.change_links(action, all);
-                self.tell_adapter(&sim::Action::Course(CourseEvent::PartEnd))
+                self.notify_adapter(&sim::Action::Course(CourseEvent::PartEnd))
             }
             sim::Action::Message(id, handling) => {
                 self.network.handle(self.now, *id, *handling, &mut self.observer.tracer)
             }
-            _ if self.adapter.takes_orders() => self.tell_adapter(action),
+            _ if self.adapter.takes_orders() => self.notify_adapter(action),
             _ => Err(format!("programs do not support the action {}", action.name())),
         }
     }
 
-    fn tell_adapter(&mut self, action: &sim::Action) -> Result<(), String> {
+    fn notify_adapter(&mut self, action: &sim::Action) -> Result<(), String> {
         let routed = self.adapter.act(self.now, action)?;
         self.follow(routed, matches!(action, sim::Action::CrashTorn(_)));
         Ok(())

@@ -66,9 +66,9 @@ impl Observer {
 
     pub fn found(&mut self, finding: Finding) {
         let finding = self.monitor.explain(finding);
-        let told = finding.report(&self.names);
-        let (at, text, place, title) = (told.at, told.text, told.place, told.name);
-        let failed = told.replica.filter(|_| title == Title::Error);
+        let report = finding.report(&self.names);
+        let (at, text, place, title) = (report.at, report.text, report.place, report.name);
+        let failed = report.replica.filter(|_| title == Title::Error);
         let is_same = |(known, first): &(Title, Finding)| {
             *known == title && (failed.is_none() || first.process == finding.process)
         };

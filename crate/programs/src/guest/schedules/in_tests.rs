@@ -113,8 +113,9 @@ impl Tester {
                     }
                     Action::Client(ClientAction::HoldRequest(_)) => found.extend([Difference::LateRequest]),
                     Action::ConnectOnly { center, with } => {
-                        let is_kept = |one: NodeId, other| one == *center && with.contains(&other);
-                        let cut = all.links().filter(|&(from, to)| !is_kept(from, to) && !is_kept(to, from));
+                        let stays_up = |one: NodeId, other| one == *center && with.contains(&other);
+                        let cut =
+                            all.links().filter(|&(from, to)| !stays_up(from, to) && !stays_up(to, from));
                         links.change_links(&sim::Action::HealAll, all);
                         links.change_links(&sim::Action::Cut(cut.collect()), all);
                     }
@@ -156,7 +157,7 @@ impl Tester {
         (!(self.makes_partition)(&sizes)).then_some(Difference::Partition)
     }
 
-    pub fn tell(&self, symptom: &Symptom, differences: BTreeSet<Difference>) -> InTests {
+    pub fn describe(&self, symptom: &Symptom, differences: BTreeSet<Difference>) -> InTests {
         let (name, quoted) = (self.name, symptom.messages.iter().map(|message| format!("\"{message}\"")));
         let quoted = Vec::from_iter(quoted).join(" or ");
         let shown = match symptom {

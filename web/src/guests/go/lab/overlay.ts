@@ -71,15 +71,16 @@ export function callsFile(prepared: PreparedPackage, playground: string, persist
 
 /** The simulator's disk has only a state and a snapshot, so the fields that a solution has added go with the state. */
 function persisterMethods(
-  { state, snapshot, added, kept, hasMaker }: PersisterFields,
+  { state, snapshot, added, kept: saved, hasMaker }: PersisterFields,
   type: string,
 ): string[] {
-  const keptFields = kept.map((field) => `&p.${field}`).join(', ');
-  const savedState = kept.length > 0 ? `playgroundHost.JoinFields(p.${state}, ${keptFields})` : `p.${state}`;
+  const savedFields = saved.map((field) => `&p.${field}`).join(', ');
+  const savedState =
+    saved.length > 0 ? `playgroundHost.JoinFields(p.${state}, ${savedFields})` : `p.${state}`;
 
   const restore: string[] = [];
   if (added.length > 0 && hasMaker) restore.push(`*p = *Make${type}()`);
-  if (kept.length > 0) restore.push(`state = playgroundHost.SplitFields(state, ${keptFields})`);
+  if (saved.length > 0) restore.push(`state = playgroundHost.SplitFields(state, ${savedFields})`);
   restore.push(`p.${state}, ${snapshot ? `p.${snapshot}` : '_'} = state, snapshot`);
 
   const method = `func (p *${type})`;

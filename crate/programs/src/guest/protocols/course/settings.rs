@@ -248,7 +248,7 @@ impl Protocol for Course {
 
     fn in_tests(&self, bug: &BugReport, schedule: &Schedule) -> Option<InTests> {
         let differences = self.conditions(schedule).all_differences(schedule);
-        (!self.is_step()).then(|| TESTER.tell(&symptom(bug), differences))
+        (!self.is_step()).then(|| TESTER.describe(&symptom(bug), differences))
     }
 
     fn style(&self) -> Style {

@@ -222,7 +222,7 @@ impl Protocol for Kv {
 
     fn in_tests(&self, bug: &BugReport, schedule: &Schedule) -> Option<InTests> {
         let differences = self.conditions(schedule).all_differences(schedule);
-        Some(TESTER.tell(&symptom(bug, self.abilities.has_versions), differences))
+        Some(TESTER.describe(&symptom(bug, self.abilities.has_versions), differences))
     }
 
     /// Any move of an action changes the order of goroutines, so these runs are not robust.

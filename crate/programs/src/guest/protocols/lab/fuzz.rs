@@ -68,8 +68,8 @@ pub fn report(bytes: &mut Bytes<'_>) -> Value {
         _ => {
             let added =
                 Vec::from_iter((0..bytes.below(4)).map(|_| (bytes.pick(&NUMBERS), bytes.pick(&COMMANDS))));
-            let kept = bytes.pick(&[0, 1, 2, usize::MAX]);
-            json!({"state": {"term": one, "role": two, "vote": three, "commit": four, "end": two, "kept": kept, "added": added, "place": place}})
+            let unchanged = bytes.pick(&[0, 1, 2, usize::MAX]);
+            json!({"state": {"term": one, "role": two, "vote": three, "commit": four, "end": two, "kept": unchanged, "added": added, "place": place}})
         }
     }
 }

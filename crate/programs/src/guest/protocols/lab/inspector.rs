@@ -264,11 +264,22 @@ impl Inspector {
                 };
                 process.places.extend(lines.split_first().map(|lines| (id, Rc::new(whole(lines)))));
             }
-            Report::State { term, role, vote, commit, end, kept, ref added, place, ref lines, is_saved } => {
+            Report::State {
+                term,
+                role,
+                vote,
+                commit,
+                end,
+                kept: unchanged,
+                ref added,
+                place,
+                ref lines,
+                is_saved,
+            } => {
                 let (lines, mut slots) =
                     (process.lines(place, lines.as_ref()), std::mem::take(&mut process.variables.slots));
                 process.note_changes([term, role, vote], &lines, monitor.state(id).leads);
-                slots.truncate(kept);
+                slots.truncate(unchanged);
                 slots.extend(
                     added.iter().map(|slot| Entry { term: Some(slot.term), value: number_of(&slot.command) }),
                 );

@@ -286,7 +286,7 @@ impl Protocol for Lab {
         let of_limit = |limit: LabLimit| Symptom { messages: limit.recipe().messages, is_noticed: true };
         let limit = self.limit.filter(|_| bug.finding.name == Title::TooSlow);
         let differences = self.conditions(schedule).all_differences(schedule);
-        Some(TESTER.tell(&limit.map_or_else(|| symptom(bug, self.part()), of_limit), differences))
+        Some(TESTER.describe(&limit.map_or_else(|| symptom(bug, self.part()), of_limit), differences))
     }
 
     /// Any move of an action changes the order of goroutines, so these runs are not robust.

@@ -52,13 +52,14 @@ impl Shown {
                     |(name, text)| VariableChange { name, text: Some(text), ..VariableChange::default() };
                 return vec![variables(changes.iter().cloned().map(change).collect(), line(place))];
             }
-            Report::State { role, kept, ref added, place, .. } => {
+            Report::State { role, kept: unchanged, ref added, place, .. } => {
                 let is_first = self.follower.is_none();
                 self.follower.get_or_insert(role);
-                let has_changed = is_first || !added.is_empty() || kept != self.slots;
-                self.slots = kept.saturating_add(added.len());
+                let has_changed = is_first || !added.is_empty() || unchanged != self.slots;
+                self.slots = unchanged.saturating_add(added.len());
                 if has_changed && !self.log_name.is_empty() {
-                    events.push(variables(vec![self.change_of_log(kept, added, inspector)], line(place)));
+                    events
+                        .push(variables(vec![self.change_of_log(unchanged, added, inspector)], line(place)));
                 }
                 line(place)
             }
@@ -97,12 +98,12 @@ impl Shown {
         events
     }
 
-    fn change_of_log(&self, kept: usize, added: &[Slot], inspector: &Inspector) -> VariableChange {
+    fn change_of_log(&self, unchanged: usize, added: &[Slot], inspector: &Inspector) -> VariableChange {
         let item = |(nth, Slot { term, command }): (usize, &Slot)| {
             let command =
                 number_of(command).map_or_else(|| command.clone(), |number| inspector.label(number));
             let command = if command.is_empty() { String::new() } else { format!(", {command}") };
-            (Key::Index(kept.saturating_add(nth)), Some(format!("term {term}{command}")))
+            (Key::Index(unchanged.saturating_add(nth)), Some(format!("term {term}{command}")))
         };
         VariableChange {
             name: self.log_name.clone(),

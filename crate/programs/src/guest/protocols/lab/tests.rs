@@ -362,7 +362,7 @@ fn a_vote_for_an_older_log_names_the_line_that_gave_the_dummy_a_wrong_term() {
 }
 
 #[test]
-fn a_field_that_misbehaves_is_told_from_one_that_is_missing() {
+fn a_field_that_misbehaves_is_distinguished_from_one_that_is_missing() {
     let mut baseline = BaselineRun::default();
     let names = [(Meaning::Term, "currentTerm".into()), (Meaning::Log, String::new())].into();
     let polled = Report::Polled { term: 1, leads: false, is_fresh: true };

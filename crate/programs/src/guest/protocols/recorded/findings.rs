@@ -18,8 +18,8 @@ use crate::sim::Address;
 use super::failure::Symptom;
 
 /// Of each kind, we keep the first findings and the latest ones.
-const FIRST_KEPT: usize = 50;
-const MAX_KEPT: usize = 200;
+const FIRST_STORED: usize = 50;
+const MAX_STORED: usize = 200;
 
 pub struct Seen {
     pub finding: Finding,
@@ -186,7 +186,7 @@ impl Findings {
         if !seen.matches(symptom) && alike.iter().any(|&nth| is_same(&self.all[nth])) {
             return;
         }
-        if alike.len() >= MAX_KEPT {
+        if alike.len() >= MAX_STORED {
             let failing_entry = match *symptom {
                 Symptom::CommandsDiffer { index } => usize::try_from(index).ok(),
                 _ => None,
@@ -194,8 +194,8 @@ impl Findings {
             let matters = |known: &Seen| {
                 known.entries.as_ref().zip(failing_entry).is_some_and(|(all, entry)| all.contains(&entry))
             };
-            let unneeded = alike[FIRST_KEPT..].iter().find(|&&nth| !matters(&self.all[nth]));
-            self.all.remove(*unneeded.unwrap_or(&alike[FIRST_KEPT]));
+            let unneeded = alike[FIRST_STORED..].iter().find(|&&nth| !matters(&self.all[nth]));
+            self.all.remove(*unneeded.unwrap_or(&alike[FIRST_STORED]));
         }
         self.all.push(seen);
     }

@@ -17,7 +17,7 @@ use super::past::Past;
 use super::subject::Subject;
 use super::values;
 
-/// Of each sort of event, only the last ones are told.
+/// Of each sort of event, only the last ones are listed.
 const MAX_ELECTIONS: usize = 6;
 const MAX_OF_ENTRY: usize = 6;
 const MAX_VOTES: usize = 8;
@@ -163,7 +163,7 @@ fn elections(past: &Past<'_>, finding: &Finding, end: usize, until: usize) -> Ve
 
 fn votes(past: &Past<'_>, term: i64, end: usize) -> Vec<Placed> {
     let mut known = BTreeSet::new();
-    let told = |(nth, record): (usize, &Record)| {
+    let describe = |(nth, record): (usize, &Record)| {
         let text = match record.what {
             Happening::Stands if past.state(record.process, nth).term == Some(term) => {
                 format!("{} asks for votes in term {term}.", past.who(nth))
@@ -175,17 +175,17 @@ fn votes(past: &Past<'_>, term: i64, end: usize) -> Vec<Placed> {
         };
         known.insert(text.clone()).then_some((nth, EventKind::Election, text))
     };
-    past.records[..end].iter().enumerate().filter_map(told).collect()
+    past.records[..end].iter().enumerate().filter_map(describe).collect()
 }
 
 /// The replies to RequestVote that a candidate has received in its last election.
 fn counted(past: &Past<'_>, candidate: Address, end: usize) -> Vec<Placed> {
     let since = past.back_in(candidate, end).take_while(|(_, one)| !matches!(one.what, Happening::Stands));
-    let told = |(nth, record): (usize, &Record)| {
+    let describe = |(nth, record): (usize, &Record)| {
         let Happening::Receives(message) = &record.what else { return None };
         message.rpc.is_response_to(RpcKind::RequestVote).then(|| received(past, nth))
     };
-    since.filter_map(told).take(MAX_MESSAGES).collect()
+    since.filter_map(describe).take(MAX_MESSAGES).collect()
 }
 
 fn received(past: &Past<'_>, nth: usize) -> Placed {
@@ -229,7 +229,7 @@ fn of_entry(past: &Past<'_>, entry: usize, end: usize, until: usize) -> Vec<Plac
     // The finding's own sentence tells its step.
     let own = past.records.get(end).filter(|one| matches!(one.what, Happening::Found(_))).map(|one| one.step);
     deeds.retain(|deed| deed.who.len() > 1 || Some(past.records[deed.position].step) != own);
-    let told = |Deed { position, mut who, verb, rest }: Deed| {
+    let describe = |Deed { position, mut who, verb, rest }: Deed| {
         who.sort();
         (
             position,
@@ -238,7 +238,7 @@ fn of_entry(past: &Past<'_>, entry: usize, end: usize, until: usize) -> Vec<Plac
         )
     };
     let (before, after): (Vec<_>, Vec<_>) = deeds.into_iter().partition(|deed| deed.position < end);
-    last(MAX_OF_ENTRY, before).into_iter().chain(last(MAX_OF_ENTRY / 2, after)).map(told).collect()
+    last(MAX_OF_ENTRY, before).into_iter().chain(last(MAX_OF_ENTRY / 2, after)).map(describe).collect()
 }
 
 /// None if the replica has only loaded the entry from its disk, or has kept it.
@@ -267,7 +267,7 @@ fn deed(past: &Past<'_>, position: usize, change: &Change, entry: usize) -> Opti
 
 /// What a replica has last handed to its service, before the finding.
 fn applies(past: &Past<'_>, process: Address, end: usize) -> Vec<Placed> {
-    let told = |(nth, record): (usize, &Record)| {
+    let describe = |(nth, record): (usize, &Record)| {
         let text = match &record.what {
             Happening::Applies { index, command, value, .. } => {
                 format!("applies {} as index {index}", values::applied(past, command, *value))
@@ -278,7 +278,7 @@ fn applies(past: &Past<'_>, process: Address, end: usize) -> Vec<Placed> {
         };
         Some((nth, EventKind::Entry, format!("{} {text}.", past.who(nth))))
     };
-    past.back_in(process, end).filter_map(told).take(MAX_APPLIES).collect()
+    past.back_in(process, end).filter_map(describe).take(MAX_APPLIES).collect()
 }
 
 /// Whether a received message is an AppendEntries or a reply that went well, in a stall that is about rejected ones.

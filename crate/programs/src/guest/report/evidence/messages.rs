@@ -102,7 +102,7 @@ pub fn behind(
 }
 
 /// The sentences about a received message. `moment` is the position that they explain.
-pub fn tell(
+pub fn describe(
     past: &Past<'_>,
     receipt: usize,
     how: Certainty,

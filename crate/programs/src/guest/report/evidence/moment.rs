@@ -37,7 +37,7 @@ fn parts_at(past: &Past<'_>, position: usize, change: &Change, place: &SourceLoc
         Part::Term => before.term != after.term,
         Part::Role => before.leads != after.leads,
         Part::Vote => before.vote != after.vote,
-        Part::Log => change.touches(change.kept + 1),
+        Part::Log => change.touches(change.unchanged + 1),
         Part::Commit => before.commit != after.commit,
     };
     let of_line = change.lines.iter().filter(|(_, line)| line.as_deref() == Some(place));
@@ -205,7 +205,7 @@ pub fn remarks(
         _ => !subject.is_stall && (how == Certainty::JustReceived || !is_sending),
     });
     facts.extend(
-        received.iter().flat_map(|&(receipt, how)| messages::tell(past, receipt, how, moment, subject)),
+        received.iter().flat_map(|&(receipt, how)| messages::describe(past, receipt, how, moment, subject)),
     );
     let until = if step.contains(&end) && !subject.is_restart { end.max(moment + 1) } else { step.end };
     let state = state_between(past, record.process, step.start, until);
@@ -233,7 +233,7 @@ pub fn remarks(
 
 fn lines_of_log(past: &Past<'_>, positions: std::ops::Range<usize>, place: &SourceLocation) -> Vec<u32> {
     let changes = past.records[positions].iter().filter_map(|record| match &record.what {
-        Happening::Changes(change) if change.touches(change.kept + 1) => Some(change),
+        Happening::Changes(change) if change.touches(change.unchanged + 1) => Some(change),
         _ => None,
     });
     let lines = changes.flat_map(|change| &change.lines).filter(|(part, _)| *part == Part::Log);
@@ -246,15 +246,15 @@ fn label(past: &Past<'_>, moment: usize, place: &SourceLocation, subject: &Subje
     match what {
         Happening::Changes(change) => {
             let (before, after) = (past.state(*process, moment), &change.after);
-            let told = |part: Part| {
-                let [was, is] = [before, after].map(|state| value_of(past, part, state, change.kept));
+            let describe = |part: Part| {
+                let [was, is] = [before, after].map(|state| value_of(past, part, state, change.unchanged));
                 // A new term has cleared the old vote at another line.
                 if part == Part::Vote && before.term != after.term {
                     return format!("{} is now {is}", name_of(part));
                 }
                 format!("{} was {was}, is {is}", name_of(part))
             };
-            let parts = Vec::from_iter(parts_at(past, moment, change, place).into_iter().map(told));
+            let parts = Vec::from_iter(parts_at(past, moment, change, place).into_iter().map(describe));
             (!parts.is_empty()).then(|| parts.join("; "))
         }
         Happening::Tracks(one) if passes(&one.place, place) => {
@@ -296,7 +296,7 @@ const fn name_of(part: Part) -> &'static str {
     }
 }
 
-fn value_of(past: &Past<'_>, part: Part, state: &State, kept: usize) -> String {
+fn value_of(past: &Past<'_>, part: Part, state: &State, unchanged: usize) -> String {
     match part {
         Part::Term => state.term.map_or_else(|| "unknown".into(), |term| term.to_string()),
         Part::Role => if state.leads { "leader" } else { "not leader" }.into(),
@@ -305,7 +305,7 @@ fn value_of(past: &Past<'_>, part: Part, state: &State, kept: usize) -> String {
             Some(id) => id.0.to_string(),
             None => "nobody".into(),
         },
-        Part::Log => values::log(past, state, kept),
+        Part::Log => values::log(past, state, unchanged),
         Part::Commit => state.commit.to_string(),
     }
 }
@@ -316,7 +316,7 @@ fn state_between(past: &Past<'_>, process: Address, start: usize, end: usize) ->
         [start, end].map(|at| State { leads: past.leads(process, at), ..past.state(process, at).clone() });
     // A process that has just started had no state before.
     let before = if before.term.is_none() { &after } else { &before };
-    let kept = common_prefix(&before.log, &after.log);
+    let unchanged = common_prefix(&before.log, &after.log);
     let parts = [
         (Part::Term, Need::TERM),
         (Part::Role, Need::ROLE),
@@ -324,8 +324,8 @@ fn state_between(past: &Past<'_>, process: Address, start: usize, end: usize) ->
         (Part::Commit, Need::COMMIT),
         (Part::Log, Need::LOG),
     ];
-    let told = |&(part, _): &(Part, Need)| {
-        let [was, is] = [before, &after].map(|state| value_of(past, part, state, kept));
+    let describe = |&(part, _): &(Part, Need)| {
+        let [was, is] = [before, &after].map(|state| value_of(past, part, state, unchanged));
         let name = if part == Part::Role { String::new() } else { format!("{} ", name_of(part)) };
         name + &changed(&was, &is)
     };
@@ -336,7 +336,7 @@ fn state_between(past: &Past<'_>, process: Address, start: usize, end: usize) ->
     });
     let is_seen = |need: Need| if need == Need::LOG { sees_log } else { past.sight.has(need) };
     let seen = parts.iter().filter(|(_, need)| is_seen(*need) && after.term.is_some());
-    Vec::from_iter(seen.map(told).chain(snapshot)).join(", ")
+    Vec::from_iter(seen.map(describe).chain(snapshot)).join(", ")
 }
 
 fn changed(was: &str, is: &str) -> String {
@@ -389,7 +389,7 @@ pub(super) fn fields(past: &Past<'_>, process: Address, end: usize) -> BTreeMap<
 
 fn fields_between(past: &Past<'_>, process: Address, start: usize, end: usize) -> String {
     let (before, after) = (fields(past, process, start), fields(past, process, end));
-    let told = |(name, is): (&String, &String)| {
+    let describe = |(name, is): (&String, &String)| {
         format!("{} {}", values::cut(name, 40), changed_items(before.get(name).unwrap_or(is), is))
     };
     // Only a leader uses nextIndex and matchIndex.
@@ -397,7 +397,7 @@ fn fields_between(past: &Past<'_>, process: Address, start: usize, end: usize) -
     let hidden = if has_led { stale_indexes(past, process, end) } else { vec!["next", "match"] };
     let is_shown =
         |(name, _): &(&String, &String)| !hidden.iter().any(|word| name.to_lowercase().contains(word));
-    Vec::from_iter(after.iter().filter(is_shown).take(MAX_FIELDS).map(told)).join(", ")
+    Vec::from_iter(after.iter().filter(is_shown).take(MAX_FIELDS).map(describe)).join(", ")
 }
 
 /// Which of "next" and "match" have been assigned since the fields were last reported, as happens without a lock.
@@ -418,7 +418,7 @@ fn stale_indexes(past: &Past<'_>, process: Address, end: usize) -> Vec<&'static 
 /// When and where the leader of a stalled cluster has last changed its indexes for its slowest follower.
 pub fn last_tracked(past: &Past<'_>, subject: &Subject, end: usize) -> Vec<String> {
     let Some((leader, follower)) = subject.leader.zip(subject.slowest(past, end)) else { return Vec::new() };
-    let told = |index: PeerIndex| {
+    let describe = |index: PeerIndex| {
         let mut reports = past.back_in(leader.into(), end).filter_map(|(nth, record)| match &record.what {
             Happening::Tracks(one) if (one.index, one.follower) == (index, follower) => Some((nth, one)),
             _ => None,
@@ -434,7 +434,7 @@ pub fn last_tracked(past: &Past<'_>, subject: &Subject, end: usize) -> Vec<Strin
             at.unwrap_or_default()
         ))
     };
-    [PeerIndex::Next, PeerIndex::Match].into_iter().filter_map(told).collect()
+    [PeerIndex::Next, PeerIndex::Match].into_iter().filter_map(describe).collect()
 }
 
 /// For an index that was out of range: which entries the log in memory still held.

@@ -142,9 +142,9 @@ impl Subject {
     pub fn add_changed_entry(&mut self, past: &Past<'_>, moment: Option<usize>) {
         if let Some(Happening::Changes(change)) = moment.map(|moment| &past.records[moment].what)
             && self.entries.is_empty()
-            && change.touches(change.kept + 1)
+            && change.touches(change.unchanged + 1)
         {
-            self.entries.push(change.kept + 1);
+            self.entries.push(change.unchanged + 1);
         }
     }
 }
@@ -154,8 +154,9 @@ fn entry_with(value: &str, past: &Past<'_>, end: usize) -> Vec<usize> {
     let found = past.records[..end].iter().find_map(|record| {
         let Happening::Changes(change) = &record.what else { return None };
         let holds = |number: usize| past.reader.command(number) == value;
-        let nth = change.after.log[change.kept..].iter().position(|entry| entry.value.is_some_and(holds))?;
-        Some(change.kept + nth + 1)
+        let nth =
+            change.after.log[change.unchanged..].iter().position(|entry| entry.value.is_some_and(holds))?;
+        Some(change.unchanged + nth + 1)
     });
     Vec::from_iter(found)
 }

@@ -114,7 +114,7 @@ pub struct Conformance {
     /// The highest commit index that it can know of.
     commit: i64,
     /// The commit index that the last accepted AppendEntries gave it. Figure 2 lets that index fall.
-    told_commit: i64,
+    announced_commit: i64,
     votes: NodeSet,
     matches: BTreeMap<NodeId, i64>,
     heartbeats: BTreeMap<NodeId, Micros>,
@@ -145,7 +145,7 @@ impl Conformance {
             log: vec![Rc::default()],
             unsent: None,
             commit: 0,
-            told_commit: 0,
+            announced_commit: 0,
             votes: NodeSet::default(),
             matches: BTreeMap::new(),
             heartbeats: BTreeMap::new(),
@@ -166,7 +166,7 @@ impl Conformance {
     pub fn restart(&mut self, now: Micros) {
         self.crashed = Some(self.state());
         (self.role, self.leader, self.must_reset, self.may_reset) = (Role::Follower, None, None, now);
-        (self.told_commit, self.has_synced) = (0, false);
+        (self.announced_commit, self.has_synced) = (0, false);
         self.requests.clear();
         self.redirected.clear();
     }
@@ -241,9 +241,9 @@ impl Conformance {
             }
             "AppendEntries" => {
                 if let Some(response) = self.response(Check::Entries, from, message, sent) {
-                    let told_before = self.told_commit;
+                    let announced_before = self.announced_commit;
                     self.append(from, message, response);
-                    self.check_hint(response, told_before);
+                    self.check_hint(response, announced_before);
                 }
             }
             _ if term != Some(self.term) => {}

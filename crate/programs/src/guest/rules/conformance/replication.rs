@@ -83,14 +83,14 @@ impl Conformance {
                     .for_each(|pending| pending.was_sent_back = true);
             }
         }
-        self.told_commit = number(request, "leaderCommit").min(last);
-        self.commit = self.commit.max(self.told_commit);
+        self.announced_commit = number(request, "leaderCommit").min(last);
+        self.commit = self.commit.max(self.announced_commit);
     }
 
-    /// A follower's `rejectHint` is its commit index, which no other message shows. `told_before` is `told_commit`
+    /// A follower's `rejectHint` is its commit index, which no other message shows. `announced_before` is `announced_commit`
     /// before this AppendEntries: a replica may fill in its response before it takes the entries.
-    pub(super) fn check_hint(&mut self, response: &Message, told_before: i64) {
-        let least = told_before.min(self.told_commit);
+    pub(super) fn check_hint(&mut self, response: &Message, announced_before: i64) {
+        let least = announced_before.min(self.announced_commit);
         match response.fields.get("rejectHint").and_then(integer) {
             Some(said) if said > self.commit => {
                 self.fail(Check::Hints, Breach::HintTooHigh { said, known: self.commit });

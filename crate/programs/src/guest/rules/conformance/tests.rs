@@ -379,11 +379,11 @@ fn a_follower_commits_up_to_the_leaders_index_and_not_beyond_the_message() {
     assert_eq!(hints(follower(), 2), Some(Breach::HintTooHigh { said: 2, known: 1 }));
     // The response may have been filled in before the commit.
     assert_eq!([hints(follower(), 1), hints(follower(), 0)], [None, None]);
-    let told = || follower().after(from(1, append(2, at(2, 2), &[], 2)), &[to(1, accept(2, 2, 2))]);
-    assert_eq!(hints(told(), 0), Some(Breach::HintTooLow { said: 0, known: 1 }));
+    let informed = || follower().after(from(1, append(2, at(2, 2), &[], 2)), &[to(1, accept(2, 2, 2))]);
+    assert_eq!(hints(informed(), 0), Some(Breach::HintTooLow { said: 0, known: 1 }));
     // Figure 2 lets the index fall, and a replica may or may not keep it over a crash.
-    assert_eq!([hints(told(), 1), hints(told(), 2)], [None, None]);
-    assert_eq!([hints(told().restarted(), 0), hints(told().restarted(), 2)], [None, None]);
+    assert_eq!([hints(informed(), 1), hints(informed(), 2)], [None, None]);
+    assert_eq!([hints(informed().restarted(), 0), hints(informed().restarted(), 2)], [None, None]);
 }
 
 #[test]

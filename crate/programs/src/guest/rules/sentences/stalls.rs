@@ -350,7 +350,7 @@ fn last_handling(Handling { at, variable, is_removal, place }: &Handling) -> Str
 #[rustfmt::skip]
 pub fn who_holds(waiter: &str, holds: &[Hold]) -> String {
     let at = |place: &SourceLocation| format!("{}:{}", place.file, place.line);
-    let told = |Hold { lock, is_read, taken_at, holder }: &Hold| {
+    let describe = |Hold { lock, is_read, taken_at, holder }: &Hold| {
         let function = taken_at.function.as_ref().map_or_else(String::new, |function| format!(" in {function}"));
         let now = match holder {
             Holder::HasReturned => ", and returned without unlocking it".into(),
@@ -362,5 +362,5 @@ pub fn who_holds(waiter: &str, holds: &[Hold]) -> String {
         format!(" A goroutine took {lock}{}{function} at {}{now}.", if *is_read { " for reading" } else { "" }, at(taken_at))
     };
     let first = holds.first().map(|first| format!(" {waiter} waits for the lock {}.", first.lock));
-    first.into_iter().chain(holds.iter().map(told)).collect()
+    first.into_iter().chain(holds.iter().map(describe)).collect()
 }

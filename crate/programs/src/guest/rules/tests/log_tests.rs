@@ -156,6 +156,6 @@ fn a_match_index_from_an_earlier_term_names_the_election_that_kept_it() {
     cluster.see(A, Observation::Tracks(tracked));
     let cluster = cluster.given([(A, follower(2, "")), (A, leader(3, "")), (A, leader(3, "3b"))]);
     let finding = Finding::new(Micros::ZERO, A, Kind::CommitWithoutMajority { entry: 1, holders: 1 }, None);
-    let kept = Explanation::MatchNotReset { follower: B, value: 1, term: 1 };
-    assert_eq!(explanation(&cluster.monitor.explain(finding)), Some((kept, 4)));
+    let not_reset = Explanation::MatchNotReset { follower: B, value: 1, term: 1 };
+    assert_eq!(explanation(&cluster.monitor.explain(finding)), Some((not_reset, 4)));
 }
