@@ -24,6 +24,13 @@ pub fn is_tester_file(path: &str) -> bool {
     recorded::is_tester_file(path)
 }
 
+/// Whether the file belongs to `labrpc` or `labgob`.
+#[wasm_bindgen]
+#[must_use]
+pub fn is_lab_library(path: &str) -> bool {
+    recorded::is_lab_library(path)
+}
+
 /// Whether a data race counts as the student's bug.
 #[wasm_bindgen]
 pub fn is_students_race(race: &Ts<DataRace>) -> Result<bool, JsValue> {

@@ -12,7 +12,7 @@ import * as analysis from '../../src/cli/test/explain/analyze';
 import * as explain from '../../src/cli/test/explain/explain';
 import * as recorder from '../../src/cli/test/record';
 import type { FolderResult } from '../../src/cli/test/results';
-import type { CheckStage } from '../../src/engine/pkg/raft_playground.js';
+import type { CheckStage, FailureCause } from '../../src/engine/pkg/raft_playground.js';
 import { realCore } from '../unit/real-core';
 import { inEmptyFolders, write } from './scratch';
 
@@ -345,22 +345,21 @@ test('without a race detector, its stage says why and the others go on', async (
   expect(stdout).toMatch(/\? +shows no data race \(cannot tell: no C compiler\)\n {2}ok .* slow place/);
 });
 
-/** Lets each failure's explanation have one report, whose title depends on the test. */
-function explainWith(titleOf: (test: string) => string): void {
+/** Lets the cause in each failure's explanation depend on the test. */
+function explainWith(causeOf: (test: string) => FailureCause): void {
   vi.mocked(explain.explainFailure).mockImplementation(({ request: { test: name, seed } }) => {
-    const title = titleOf(name);
-    const reports = [{ isLinked: title !== 'Too slow', report: { title } }];
-    const json = { test: name, seed, result: 'explained', reports } as explain.ExplanationJson;
-    return Promise.resolve({ text: `Explained: ${title}\n`, json });
+    const cause = causeOf(name);
+    const json = { test: name, seed, result: 'explained', cause } as explain.ExplanationJson;
+    return Promise.resolve({ text: `Explained: ${cause}\n`, json });
   });
 }
 
 test.each([
-  ['No progress', true],
-  ['Two leaders', false],
-])('after a failure with the report "%s", check looks for a race: %s', async (title, looks) => {
+  ['unknown', true],
+  ['named', false],
+] as const)('after a failure whose cause is %s, check looks for a race: %s', async (cause, looks) => {
   behavior = ({ test: name }) => (name === 'TestAgree3B' ? failed('no agreement') : PASSED);
-  explainWith(() => title);
+  explainWith(() => cause);
   await withDetector(() => ({ ...PASSED, outcome: { kind: 'failed' }, output: studentsRace() }));
   const { status, stdout } = await run('check raft');
 
@@ -372,21 +371,21 @@ test.each([
 
 test.each([1, 3])('a count of RPCs that fails from seed %i on hides no other bug', async (firstSeed) => {
   tests.unshift('TestCount3A');
-  explainWith((name) => (name === 'TestCount3A' ? 'Too slow' : 'Two leaders'));
+  explainWith((name) => (name === 'TestCount3A' ? 'over-limit' : 'named'));
   const counting = ({ test: name, seed }: RunRequest): TestRun =>
     name === 'TestCount3A' && seed >= firstSeed ? failed('too many RPCs') : PASSED;
 
   behavior = counting;
   const alone = await run('check raft --minutes 1');
   expect(alone.status).toBe(1);
-  expect(alone.stdout).toMatch(/FAIL .*TestCount3A.*ok .* slow place.*Explained: Too slow/s);
+  expect(alone.stdout).toMatch(/FAIL .*TestCount3A.*ok .* slow place.*Explained: over-limit/s);
   expect(alone.stdout).not.toContain('Also');
 
   behavior = (request) =>
     request.test === 'TestElection3A' && slowIn(request) ? failed('apply error') : counting(request);
   const both = await run('check raft --minutes 1');
   expect(both.status).toBe(1);
-  expect(both.stdout).toMatch(/Explained: Two leaders.*Also, TestCount3A fails.*too many RPCs/s);
+  expect(both.stdout).toMatch(/Explained: named.*Also, TestCount3A fails.*too many RPCs/s);
 });
 
 test('check asks for one package, and finds the lab around the current folder', async () => {

@@ -1,6 +1,7 @@
 /** `--slow-places`: which place a seed makes slow. `recorded/slow_place.rs` in the core decides which failures count. */
 import { dirname, resolve, sep } from 'node:path';
 import {
+  is_tester_file,
   slow_place_step,
   type SlowPlaceRun,
   type SlowPlaceRuns,
@@ -15,18 +16,15 @@ import { isFailure, type Problem } from './results';
 /** The places of a test are those that it reaches with this seed, so that a seed means the same in every call. */
 export const SURVEY_SEED = 1;
 
-/** The runtime knows the lab's files by their own folder, which misses those further down. */
-const OF_TESTER = /\/tester1\//;
-
 export const keyOfPlace = ({ kind, file, line }: CodePlace): string => `${file}:${line} ${kind}`;
 
 /**
  * The places in the order in which seeds take them. New debug prints keep that order. A service's tests are not about
- * the Raft below it, so the places in the tested `folder` then get two turns.
+ * the Raft below it, so the places in the tested `folder` then get two turns. The core must be loaded.
  */
 export function turnsOf({ places = [] }: TestRun, folder: string): CodePlace[] {
   const unique = new Map(places.map((place) => [keyOfPlace(place), place]));
-  const all = [...unique.values()].filter(({ file }) => !OF_TESTER.test(file));
+  const all = [...unique.values()].filter(({ file }) => !is_tester_file(file));
 
   const isOwn = ({ file }: CodePlace): boolean => (resolve(dirname(file)) + sep).startsWith(folder + sep);
   const own = all.filter(isOwn);

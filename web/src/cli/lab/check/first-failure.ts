@@ -1,5 +1,5 @@
 /** Runs tests on all cores until one fails, and reports that failure as `test` does. */
-import type { CheckStage, TestReport } from '../../../engine/pkg/raft_playground.js';
+import type { CheckStage, FailureCause } from '../../../engine/pkg/raft_playground.js';
 import type { PartResult } from '../../../grading/check/check';
 import { Failure } from '../../status';
 import { Terminal } from '../../terminal';
@@ -11,10 +11,7 @@ import { requestOf, resultOfRun, runOnce, surveyOf, type Work } from '../../test
 import { SURVEY_SEED, type JudgedRun } from '../../test/slow-places';
 import { blockText } from '../../test/text';
 import { raceBehind } from './races';
-import type { BadRun, ExplainedFailure, Job, Session } from './session';
-
-/** Values of the core's `Title`. They never change, because stored schedules hold them. */
-const TITLES = { overLimit: 'Too slow', stall: 'No progress' };
+import type { ExplainedFailure, Job, Session } from './session';
 
 export interface EndedRun extends Job {
   run: JudgedRun;
@@ -118,16 +115,12 @@ export async function explainedFailure(
   };
 }
 
-const reportsOf = ({ explanation }: BadRun): TestReport[] =>
-  explanation?.result === 'explained' ? explanation.reports : [];
-
-/** A stall only says where the cluster is stuck. */
-const namesCause = ({ isLinked, report }: TestReport): boolean => isLinked && report.title !== TITLES.stall;
+const causeOf = ({ run: { explanation } }: ExplainedFailure): FailureCause | undefined =>
+  explanation?.result === 'explained' ? explanation.cause : undefined;
 
 /** Holds the failure back if it is only about a count of RPCs or bytes, so that it hides no broken rule. */
 export function holdBack({ findings }: Session, failure: ExplainedFailure): boolean {
-  const reports = reportsOf(failure.run);
-  if (reports.length === 0 || reports.some(({ report }) => report.title !== TITLES.overLimit)) return false;
+  if (causeOf(failure) !== 'over-limit') return false;
 
   findings.overLimit.push(failure);
   findings.passed = findings.passed.filter(({ test }) => test !== failure.job.test);
@@ -157,7 +150,7 @@ export async function failedStage(
   findings.badRun = failure.run;
   findings.report = reportOf(failure);
 
-  if (!reportsOf(failure.run).some(namesCause)) {
+  if (causeOf(failure) !== 'named') {
     const { text, race } = await raceBehind(session, failure.job, tell);
     findings.report += `\n${text}`;
     if (race) findings.badRun = { ...failure.run, race };

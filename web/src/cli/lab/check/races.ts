@@ -1,5 +1,5 @@
 /** Runs tests with Go's race detector: as a stage, and after a failure whose cause is unknown. */
-import { is_students_race, type TestExplanation } from '../../../engine/pkg/raft_playground.js';
+import { is_lab_library, is_students_race, type TestExplanation } from '../../../engine/pkg/raft_playground.js';
 import type { Part } from '../../../grading/check/check';
 import { reasonOf } from '../../../workers/serve';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
@@ -23,9 +23,6 @@ const SHARES = { stage: 0.2, cause: 0.15 };
 
 /** For each minute of the budget. The detector makes a test several times slower, and a run that we cut short still shows its races. */
 const SECONDS_PER_RUN = 4;
-
-/** A report shows the line that has called these libraries, and not their own. */
-const LIBRARY = /[/\\](labrpc|labgob)[/\\][^/\\]+$/;
 
 function isOfStudent({ accesses }: Race): boolean {
   return is_students_race({ accesses: accesses.map((frames) => frames.map(({ file }) => file)) });
@@ -137,7 +134,8 @@ async function explainRace(
 ): Promise<{ explanation: TestExplanation; paths: Record<string, string> }> {
   const paths: Record<string, string> = {};
   const failure = failureOf(run, message, (path) => {
-    if (!code.has(path) || LIBRARY.test(path)) return undefined;
+    // The report shows the line that has called a library, and not the library's own.
+    if (!code.has(path) || is_lab_library(path)) return undefined;
     paths[shortPath(path)] = path;
     return shortPath(path);
   });

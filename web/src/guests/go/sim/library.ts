@@ -3,6 +3,7 @@
  *
  * The result depends only on Go's version and the system, so Go's build cache keeps the compiled library.
  */
+import TESTER_FILES from '../../../../../crate/programs/src/guest/protocols/recorded/tester_files.txt?raw';
 import { addImports, applyPatches, begin, replace, type Patch } from './patch';
 
 /** Raise this whenever a seed gives another run than in the last release. Results record it. */
@@ -16,6 +17,13 @@ const ADDED_FILES = import.meta.glob<string>('./{runtime,time,os,net,gob}/*.go',
   import: 'default',
   eager: true,
 });
+
+/** The core's list of the tester's files, for `runtime/sim_files.go`. */
+function testerFilesInGo(): string {
+  const rows = [...TESTER_FILES.matchAll(/^(test|support|library) (\S+)/gm)];
+  const items = rows.map(([, role, text]) => `\t{"${role!}", "${text!}"},\n`);
+  return `package runtime\n\nvar simTesterFiles = [...]simTesterFile{\n${items.join('')}}\n`;
+}
 
 const cannot = (reason: string, call = 'simCannot'): string => `${call}("${reason}")`;
 
@@ -368,7 +376,7 @@ export type LibraryOverlay = { files: Record<string, string> } | { misfit: strin
 
 /** `system` is a GOOS. `textOf` reads a file of Go's `src`, and returns "" if it is missing. */
 export function simulatedLibrary(system: string, textOf: (path: string) => string): LibraryOverlay {
-  const files: Record<string, string> = {};
+  const files: Record<string, string> = { 'runtime/sim_tester_files.go': testerFilesInGo() };
   for (const [path, text] of Object.entries(ADDED_FILES))
     files[path.replace('./gob/', 'encoding/gob/').replace('./', '')] = text;
 

@@ -3,10 +3,13 @@
 use std::mem::discriminant;
 use std::rc::Rc;
 
+use serde::Serialize;
+
 use crate::guest::report::title::Title;
 use crate::guest::report::words::seconds;
 use crate::guest::rules::finding::{Finding, Kind};
 use crate::guest::rules::stalls::{Pattern, StallCause};
+use crate::guest::service::diagnosis::Diagnosis;
 use crate::raft::Micros;
 use crate::sim::Address;
 
@@ -44,6 +47,33 @@ impl Culprit {
 
     fn worded(self, title: &'static str, text: String) -> Self {
         Self { words: Some((title, text)), ..self }
+    }
+}
+
+/// How much the reports say about a failure. `check` goes on or looks for a data race, depending on this.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum FailureCause {
+    Named,
+    /// The test has only counted too many RPCs or bytes.
+    OverLimit,
+    Unknown,
+}
+
+impl FailureCause {
+    pub fn of(culprits: &[Culprit], of_service: &[Diagnosis]) -> Self {
+        // A stall only says where the cluster is stuck.
+        let names_cause = |one: &Culprit| one.is_linked && !matches!(one.finding.kind, Kind::NoProgress { .. });
+        if culprits.iter().any(names_cause) || of_service.iter().any(|one| one.is_linked) {
+            return Self::Named;
+        }
+
+        let is_count = |one: &Culprit| matches!(one.finding.kind, Kind::TooSlow { .. });
+        if !culprits.is_empty() && culprits.iter().all(is_count) && of_service.is_empty() {
+            return Self::OverLimit;
+        }
+        Self::Unknown
     }
 }
 

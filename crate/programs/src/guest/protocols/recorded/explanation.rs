@@ -20,7 +20,7 @@ use crate::guest::service::log::ServiceLog;
 use crate::raft::Micros;
 use crate::scenario::written;
 
-use super::culprits::{Culprit, ONLY_A_LEAD};
+use super::culprits::{Culprit, FailureCause, ONLY_A_LEAD};
 use super::failure::{FailureKind, Symptom, TestFailure};
 use super::group::Group;
 use super::replay::Replay;
@@ -44,6 +44,10 @@ pub struct TestExplanation {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     pub leads: Vec<TestReport>,
+    /// Missing if the test has passed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(target_arch = "wasm32", tsify(optional))]
+    pub cause: Option<FailureCause>,
     /// Whether Raft kept its rules, and where the time went.
     pub summary: Vec<String>,
     pub groups: Vec<GroupResult>,
@@ -507,6 +511,7 @@ impl TestExplanation {
         Self {
             reports,
             leads,
+            cause: failure.map(|_| FailureCause::of(culprits, &service.diagnoses)),
             summary,
             groups: replay.groups.values().map(result).collect(),
             service_calls: replay

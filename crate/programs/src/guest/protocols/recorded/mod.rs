@@ -42,4 +42,4 @@ pub use explainer::Explainer;
 pub use explanation::TestExplanation;
 pub use failure::TestFailure;
 pub use slow_place::{SlowPlaceRuns, SlowPlaceStep};
-pub use tester_files::{DataRace, is_tester_file};
+pub use tester_files::{DataRace, is_lab_library, is_tester_file};

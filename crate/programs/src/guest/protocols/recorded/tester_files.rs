@@ -2,31 +2,42 @@
 
 use serde::Deserialize;
 
-/// In 2025, the tester has packages of its own.
-const TESTER_PACKAGES: [&str; 6] =
-    ["tester1", "kvtest1", "models", "models1", "porcupine", "linearizability"];
+const FILES: &str = include_str!("tester_files.txt");
 
-const TESTER_FILES: [&str; 4] = ["config.go", "test.go", "kvtest.go", "persister.go"];
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Tester,
+    Library,
+}
 
-/// In these packages, the tester also brings the server that uses the student's code.
-const PACKAGES_WITH_TESTERS_SERVER: [&str; 2] = ["raft1", "rsm"];
+fn rows() -> impl Iterator<Item = (Role, &'static str)> {
+    FILES.lines().filter_map(|line| match line.split_once(' ')? {
+        ("test" | "support" | "transport", text) => Some((Role::Tester, text)),
+        ("library", text) => Some((Role::Library, text)),
+        _ => None,
+    })
+}
 
-/// These packages read and write what their caller has passed in.
-const LIBRARIES: [&str; 2] = ["labrpc", "labgob"];
-
-fn package_and_name(path: &str) -> (&str, &str) {
+fn role_of(path: &str) -> Option<Role> {
     let mut parts = path.rsplit(['/', '\\']);
     let name = parts.next().unwrap_or_default();
-    (parts.next().unwrap_or_default(), name)
+    let folder = parts.next().unwrap_or_default();
+
+    let ending = format!("/{folder}/{name}");
+    rows().find(|(_, text)| ending.contains(text)).map(|(role, _)| role)
 }
 
 pub fn is_tester_file(path: &str) -> bool {
-    let (package, name) = package_and_name(path);
-    if TESTER_PACKAGES.contains(&package) || TESTER_FILES.contains(&name) || name.ends_with("_test.go") {
-        return true;
-    }
+    role_of(path) == Some(Role::Tester)
+}
 
-    PACKAGES_WITH_TESTERS_SERVER.contains(&package) && matches!(name, "server.go" | "proxy.go")
+pub fn is_lab_library(path: &str) -> bool {
+    role_of(path) == Some(Role::Library)
+}
+
+/// The path must be one of the lab's, and not of Go's library.
+pub fn is_students_file(path: &str) -> bool {
+    role_of(path).is_none()
 }
 
 /// A report of Go's race detector.
@@ -41,25 +52,33 @@ impl DataRace {
     /// A race within the tester's files is not the student's bug.
     pub fn is_in_students_code(&self) -> bool {
         self.accesses.iter().any(|stack| {
-            let caller = stack.iter().find(|path| !LIBRARIES.contains(&package_and_name(path).0));
-            caller.is_some_and(|path| !is_tester_file(path))
+            let caller = stack.iter().find(|path| !is_lab_library(path));
+            caller.is_some_and(|path| is_students_file(path))
         })
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::DataRace;
+    use super::{DataRace, FILES, rows};
+
+    #[test]
+    fn every_line_of_the_list_has_a_known_role() {
+        let lines = FILES.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+        assert_eq!(rows().count(), lines.count());
+    }
 
     #[test]
     fn a_race_counts_if_the_students_code_makes_one_of_its_accesses() {
-        let cases: [(&[&str], bool); 7] = [
+        let cases: [(&[&str], bool); 9] = [
             (&["/src/raft/raft.go"], true),
             (&["/src/kvraft1/server.go"], true),
             (&["/src/labgob/labgob.go", "/src/raft/raft.go"], true),
             (&["/src/labgob/labgob.go", "/src/raft/config.go"], false),
             (&["/src/raft1/server.go", "/src/raft1/raft.go"], false),
             (&["C:\\src\\tester1\\group.go"], false),
+            (&["/src/tester1/demux/dmxclnt.go"], false),
+            (&["/tester1/src/raft/raft.go"], true),
             (&[], false),
         ];
 

@@ -34,8 +34,8 @@ func simFileOf(pc uintptr) string {
 func simIsInLibrary(file string) bool { return stringslite.HasPrefix(file, simLibrary) }
 
 type simCaller struct {
-	pc                 uintptr
-	counts, isStudents bool
+	pc                            uintptr
+	counts, isStudents, isTesters bool
 }
 
 // simCallers is a cache, because finding a file is slow.
@@ -47,7 +47,8 @@ func simCallerAt(pc uintptr) simCaller {
 		file := simFileOf(pc - 1)
 		// Cond.Wait releases and takes the program's lock.
 		counts := !simIsInLibrary(file) || file[len(simLibrary):] == "sync/cond.go"
-		*cached = simCaller{pc, counts, simIsStudentFile(file)}
+		role := simRoleOf(file)
+		*cached = simCaller{pc, counts, role == simStudentFile, role == simTestFile || role == simSupportFile}
 	}
 	return *cached
 }

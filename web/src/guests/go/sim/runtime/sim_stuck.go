@@ -114,16 +114,6 @@ func SimReplied(method string, reply []byte) []byte {
 	return reply
 }
 
-// SimIsTesterFile knows the files from which MIT's tests call a service.
-func SimIsTesterFile(path string) bool {
-	for _, end := range [...]string{"_test.go", "/test.go", "/config.go", "/kvtest.go", "/porcupine.go"} {
-		if len(path) >= len(end) && path[len(path)-len(end):] == end {
-			return true
-		}
-	}
-	return false
-}
-
 func simNoteFailure() {
 	if simStuck.failedAt == 0 {
 		simStuck.failedAt = simClock.now
