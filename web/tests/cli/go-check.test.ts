@@ -158,6 +158,16 @@ test('a timeout counts only if more time without pauses does not help', async ()
   expect(excused?.count).toBe(4);
 });
 
+test('a hang that may be a missed deadline leaves its stage without a verdict, and can be rerun', async () => {
+  const outcome: TestRun['outcome'] = { kind: 'hang', cause: 'deadlock', goroutines: [] };
+  behavior = (request) => (slowIn(request)?.line === 20 ? { ...PASSED, outcome, hasSeenTime: true } : PASSED);
+  const { status, stdout } = await run('check raft --run Election --minutes 1');
+
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/\? +passes with one slow place.*no verdict: the test hangs only with our pause/s);
+  expect(stdout).toMatch(/Pause: .*raft\.go:20.*Rerun: .* --seed 1 --slow-places\n/s);
+});
+
 test('a passing test suggests check, and neither pauses nor records', async () => {
   expect((await run('test raft --run Agree')).stdout).toMatch(/ check raft --run Agree\n$/);
   expect(requests.filter(({ delays, recording }) => delays ?? recording)).toEqual([]);

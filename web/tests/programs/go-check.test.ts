@@ -1,6 +1,6 @@
 /** Slow places and `check`, with the built command line and the real engine. cli/go-check.test.ts has the details. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -194,11 +194,51 @@ test("in a lab, a missed deadline is excused whatever the test's name, also if i
   const { stdout } = cli('test', 'deadlines', '--slow-places', '--count', '4', '--no-explain', '--json');
   const { tests } = JSON.parse(stdout) as FolderResult;
 
-  expect(tests.map(({ name, runs, excused }) => [name, runs.failed, excused?.count ?? 0])).toEqual([
-    ['TestSpeed3A', 0, 4],
-    ['TestRenamed', 0, 4],
-    ['TestTesterPanics', 0, 4],
-    ['TestShardLeftBehind', 0, 4],
-    ['TestHangsAfterRestart', 4, 0],
+  expect(tests.map(({ name, runs, excused }) => [name, runs.failed, runs.noVerdict, excused?.count ?? 0])).toEqual([
+    ['TestSpeed3A', 0, 0, 4],
+    ['TestRenamed', 0, 0, 4],
+    ['TestTesterPanics', 0, 0, 4],
+    ['TestShardLeftBehind', 0, 0, 4],
+    ['TestHangsAfterRestart', 0, 4, 0],
+  ]);
+});
+
+/** Writes a package from `rafts/slow-places`, and runs the tests that match with slow places. */
+function slowResults(pattern: string, ...options: string[]): FolderResult['tests'] {
+  cpSync(fileURLToPath(new URL('rafts/slow-places', import.meta.url)), join(top, 'slow'), { recursive: true });
+
+  const args = ['--run', pattern, '--slow-places', '--count', '12', '--no-explain', '--json', ...options];
+  return (JSON.parse(cli('test', 'slow/raft1', ...args).stdout) as FolderResult).tests;
+}
+
+test("a hang after a missed deadline has no verdict, but the program's own hangs are failures", () => {
+  const tests = slowResults('Hang', '--timeout', '20s');
+
+  expect(tests.map(({ name, groups }) => [name, ...groups.map(({ kind }) => kind)])).toEqual([
+    ['TestHangAfterTimer', 'no verdict'],
+    ['TestHangAfterSleep', 'no verdict'],
+    ['TestHangAfterTimeoutInCall', 'no verdict'],
+    ['TestHangBesideTicker', 'no verdict'],
+    ['TestHangOnLostWakeUp', 'hang'],
+    ['TestHangOnLockOrder', 'hang'],
+    ['TestHangOnLockLeftBehind', 'hang'],
+  ]);
+  expect(tests[0]!.groups[0]!.replay).toMatch(/--seed \d+ .*--slow-places/);
+  expect(tests.at(-1)!.groups[0]!.details[0]).toMatch(/took the lock at raft.go:\d+ in .*ended without unlocking/);
+});
+
+test("an apply error is excused only if the tester had killed the peer", () => {
+  const [killed, alive] = slowResults('Apply');
+
+  expect([killed!.runs.failed, killed!.excused?.message]).toEqual([0, expect.stringContaining('out of order')]);
+  expect(alive!.groups.map(({ message }) => message)).toEqual([expect.stringContaining('out of order')]);
+});
+
+test("a watchdog's exit shows its line, and the lock that was never released", () => {
+  expect(slowResults('Watchdog')[0]!.groups[0]!.details).toEqual([
+    'The process exited after it printed this.',
+    expect.stringMatching(/^The exit is at raft.go:\d+ in Watchdog/),
+    expect.stringMatching(/^A goroutine took the lock at raft.go:\d+ in \(\*Store\).Check,/),
+    expect.stringMatching(/^1 goroutine: sync.Mutex.Lock at raft.go:\d+ in \(\*Store\).Close/),
   ]);
 });

@@ -1,7 +1,7 @@
 /** Says why a run did not pass, from its outcome and the output of `go test -v`. */
 import type { Code } from './code';
 import { runsTest } from './engine/stuck';
-import type { Frame, Goroutine, Limits, Outcome, TestRun } from './engine/types';
+import type { Exit, Frame, Goroutine, Limits, Outcome, TestRun } from './engine/types';
 import type { Problem } from './results';
 
 const LONGEST_MESSAGE = 300;
@@ -20,7 +20,7 @@ export function problemOf(run: TestRun, code: Code, limits: Limits): Problem | u
     case 'skipped':
       return undefined;
     case 'failed':
-      return reportedIn(run, code) ?? unreportedIn(output.split(/\r?\n/));
+      return reportedIn(run, code) ?? unreportedIn(output.split(/\r?\n/), run.exit);
     case 'hang':
       return hangOf(outcome, run, code, limits);
     case 'limit reached':
@@ -80,11 +80,17 @@ const placeOf = ({ file, line }: Frame): string => `${nameOf(file)}:${line}`;
 const frameText = (frame: Frame): string =>
   `${placeOf(frame)} in ${nameOf(frame.function).replace(/^[^.]*\./, '')}`;
 
+const INCONCLUSIVE_HANG =
+  'the test hangs only with our pause. It uses the clock, so we cannot tell whether your code is stuck, ' +
+  'or the test has missed a deadline and then waits forever';
+
 function hangOf(hang: Extract<Outcome, { kind: 'hang' }>, run: TestRun, code: Code, limits: Limits): Problem {
-  const details = hangLines(hang);
+  const details = [...unreleasedLines(hang.goroutines), ...hangLines(hang)];
   // A test that has failed may then hang in its cleanup, and its message says more than the hang does.
   const earlier = reportedIn(run, code);
   if (earlier) return { ...earlier, details: shortened(['After this failure, the test hung:', ...details]) };
+  if (run.isInconclusive) return problem('no verdict', INCONCLUSIVE_HANG, undefined, details);
+
   switch (hang.cause) {
     case 'deadlock':
       return problem('hang', 'deadlock: every goroutine is blocked', undefined, details);
@@ -164,8 +170,8 @@ export function logOf({ outcome, output }: TestRun): string {
 }
 
 /** The test called `t.Fail`, or the process exited. */
-function unreportedIn(lines: string[]): Problem {
-  if (!lines.some((line) => line.includes('--- FAIL: '))) return exitIn(lines);
+function unreportedIn(lines: string[], exit: Exit | undefined): Problem {
+  if (!lines.some((line) => line.includes('--- FAIL: '))) return exitIn(lines, exit);
   const logged = lines.findLast((line) => FROM_TESTING.test(line));
   const details = logged === undefined ? [] : [cut(`Its last log line: ${logged.trim()}`)];
   return problem('failure', 'the test failed without a message', undefined, details);
@@ -174,14 +180,34 @@ function unreportedIn(lines: string[]): Problem {
 const LOG_PREFIX = /^(\d{4}\/\d\d\/\d\d )?(\d\d:\d\d:\d\d(\.\d+)? )?/;
 
 /** `log.Fatal` prints its message and exits. MIT's testers report an apply error that way. */
-function exitIn(lines: string[]): Problem {
+function exitIn(lines: string[], exit: Exit | undefined): Problem {
   const last = lines.filter((line) => line.trim() !== '' && !line.startsWith('=== ')).slice(-10);
   // A message may have several lines, and then only the first has a time.
   const message = last.findLast((line) => /^(\d{4}\/\d\d\/\d\d |\d\d:\d\d:\d\d)/.test(line)) ?? last.at(-1);
-  if (message === undefined) return problem('failure', 'the test exited without a message');
+  if (message === undefined)
+    return problem('failure', 'the test exited without a message', undefined, exitLines(exit));
+
   const text = message.replace(LOG_PREFIX, '');
-  const note = text.includes('apply error') ? [] : ['The process exited after it printed this.'];
-  return problem('failure', text, undefined, note);
+  if (text.includes('apply error')) return problem('failure', text);
+  return problem('failure', text, undefined, ['The process exited after it printed this.', ...exitLines(exit)]);
+}
+
+/** A watchdog often exits because of a lock that is never released. */
+function exitLines(exit: Exit | undefined): string[] {
+  if (!exit) return [];
+
+  const stack = exit.frames.slice(0, 2).map(frameText).join(', called from ');
+  const where = stack === '' ? [] : [`The exit is at ${stack}.`];
+  return [...where, ...unreleasedLines(exit.blocked), ...blockedLines(exit.blocked)];
+}
+
+/** A line for each place that has taken a lock which no goroutine is left to release. */
+function unreleasedLines(goroutines: readonly Goroutine[]): string[] {
+  const places = new Set<string>();
+  for (const { lock } of goroutines)
+    if (lock?.hasHolderEnded && lock.takenAt) places.add(frameText(lock.takenAt));
+
+  return [...places].map((place) => `A goroutine took the lock at ${place}, and ended without unlocking it.`);
 }
 
 /** What `t.Log`, `t.Error` and `t.Fatal` print. A print of the program's without a line end may come before it. */

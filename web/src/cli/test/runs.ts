@@ -173,6 +173,7 @@ async function runSeed(work: Work, test: SelectedTest, seed: number): Promise<Ju
     run: (delays) => binary.run({ ...request, delays }),
     problemOf: (run) => problemOf(run, code, settings.limits),
     code,
+    isLab: binary.isLab ?? false,
   });
 }
 

@@ -39,6 +39,7 @@ export interface Seeded {
   run(delays: Delays): Promise<TestRun>;
   problemOf(run: TestRun): Problem | undefined;
   code: Code;
+  isLab: boolean;
 }
 
 export interface JudgedRun extends TestRun {
@@ -54,7 +55,7 @@ export async function runWithSlowPlace(place: CodePlace, seeded: Seeded): Promis
   let processorMs = paused.processorMs;
 
   let step = slow_place_step(endings);
-  while (step.do !== 'count') {
+  while (step.do === 'run-shortened' || step.do === 'run-undelayed') {
     const name = step.do === 'run-shortened' ? 'shortened' : 'undelayed';
     const run = await seeded.run(step.do === 'run-shortened' ? { ...place, untilMs: step.untilMs } : 'none');
     runs[name] = run;
@@ -62,6 +63,8 @@ export async function runWithSlowPlace(place: CodePlace, seeded: Seeded): Promis
     processorMs += run.processorMs;
     step = slow_place_step(endings);
   }
+
+  if (step.do === 'no-verdict') return { ...runs[step.run]!, processorMs, isInconclusive: true };
 
   const excused = step.isExcused ? seeded.problemOf(paused) : undefined;
   return { ...runs[step.run]!, processorMs, ...(excused && { excused }) };
@@ -74,12 +77,21 @@ function endingOf(run: TestRun, seeded: Seeded): TestEnding {
   const { kind, message: text } = problem;
   if (kind === 'race') return { kind };
   if (kind === 'hang' && run.outcome.kind === 'hang')
-    return { kind, cause: run.outcome.cause, atMs: run.virtualMs, isGroupDown: run.isGroupDown ?? false };
+    return {
+      kind,
+      cause: run.outcome.cause,
+      atMs: run.virtualMs,
+      isLab: seeded.isLab,
+      isGroupDown: run.isGroupDown ?? false,
+      hasSeenTime: run.hasSeenTime ?? false,
+      hasUnansweredCall: run.hasUnansweredCall ?? false,
+      goroutines: run.outcome.goroutines,
+    };
 
   const failure = failureOf(run, text, (path) => (seeded.code.has(path) ? path : undefined));
   if (kind === 'panic') return { kind, text, file: failure?.place?.file };
   // A problem's message may be shortened.
-  return { kind: 'message', text: failure?.message ?? text, atMs: run.failedAtMs };
+  return { kind: 'message', text: failure?.message ?? text, atMs: run.failedAtMs, isAboutKilledPeer: run.exit?.readsKilledPeer ?? false };
 }
 
 const PAUSES: Record<CodePlace['kind'], (where: string) => string> = {

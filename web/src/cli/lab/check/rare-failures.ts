@@ -2,9 +2,10 @@
 import type { CheckStage } from '../../../engine/pkg/raft_playground.js';
 import type { Part, PartResult } from '../../../grading/check/check';
 import { cannotRun, noRetry } from '../../go/check';
-import { surveyOf, type Work } from '../../test/runs';
+import { Terminal } from '../../terminal';
+import { resultWithoutReplay, surveyOf, type Work } from '../../test/runs';
 import { keyOfPlace, placeOfSeed, turnsOf } from '../../test/slow-places';
-import { counted } from '../../test/text';
+import { blockText, counted } from '../../test/text';
 import {
   explainedFailure,
   failedRow,
@@ -70,9 +71,11 @@ async function runStage(
 ): Promise<PartResult> {
   const passed: Job[] = [];
   const undecided: string[] = [];
+  const inconclusive: EndedRun[] = [];
   const excused: string[] = [];
   const onRun = ({ test, seed, run, problem }: EndedRun): void => {
-    if (problem) undecided.push(problem.message);
+    if (run.isInconclusive) inconclusive.push({ test, seed, run, problem });
+    else if (problem) undecided.push(problem.message);
     else if (run.excused) excused.push(`${test.name}, seed ${seed}: ${run.excused.message}`);
     else {
       passed.push({ test, seed });
@@ -101,6 +104,7 @@ async function runStage(
   }
 
   if (heldBack) return { stages: [failedRow(stage, heldBack)] };
+  if (inconclusive.length > 0) return inconclusiveStage(session, work, stage, inconclusive, passed.length);
   if (passed.length === 0) return cannotRun(stage, undecided[0] ?? 'every run failed only with our pause');
 
   const notes = [counted(passed.length, 'run'), ...(await notesOn(passed))];
@@ -110,6 +114,22 @@ async function runStage(
     );
   if (undecided.length > 0) notes.push(`${undecided.length} more had no verdict`);
   return { stages: [{ ...stage, status: 'passed', note: notes.join('; ') }] };
+}
+
+/** Such a hang may be a bug, so the stage does not pass, and the student gets what they need to look at it. */
+function inconclusiveStage(
+  { findings }: Session,
+  work: Work,
+  stage: Stage,
+  hangs: readonly EndedRun[],
+  passedRuns: number,
+): PartResult {
+  const { test, seed, run } = hangs[0]!;
+  const result = resultWithoutReplay(work, test, seed, run);
+  findings.inconclusive ??= blockText([{ test: result, group: result.groups[0]! }], new Terminal()).trimStart();
+
+  const counts = `${counted(passedRuns, 'run')} passed, and ${hangs.length} hung only with our pause`;
+  return cannotRun(stage, `${counts}, such as ${test.name} with seed ${seed}`);
 }
 
 export function lastFailureParts(session: Session): Part[] {

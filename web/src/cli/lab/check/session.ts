@@ -67,6 +67,8 @@ export interface Findings {
   nextStep?: NextStep;
   /** The command for the first test that has reached a limit. Only `test` has options to raise those. */
   limitedRun?: string;
+  /** For the terminal: the first run that hung only with our pause, and has no verdict. */
+  inconclusive?: string;
   /** Reports the failure of an optional challenge, once the other stages have passed. */
   failedChallenge?: Part['run'];
   /** Tests that have failed only on a count of RPCs or bytes. The check goes on without them. */

@@ -17,13 +17,15 @@ export function labOutcomeText(
   printing: Printing,
 ): string {
   const { terminal } = printing;
-  const { report, leads, nextStep, passed, limitedRun, overLimit } = findings;
+  const { report, leads, nextStep, passed, limitedRun, overLimit, inconclusive } = findings;
 
   const blocks = [report ?? goProblemText(state, printing)];
   for (const { note, block } of overLimit)
     blocks.push(
       terminal.paragraph(`Also, ${note}. Its Replay command explains why.`, { colour: 'bold' }) + block,
     );
+
+  if (!state.problem && inconclusive !== undefined) blocks.push(inconclusive);
 
   for (const [nth, lead] of leads.slice(0, MAX_LEADS).entries())
     blocks.push(`${leadText(lead, nth, printing)}  ${terminal.paint(undefined, `Replay: ${lead.replay}`)}\n`);

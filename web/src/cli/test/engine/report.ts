@@ -13,7 +13,7 @@ export interface Report {
   outcome: Outcome | null;
   notes: Pick<
     TestRun,
-    'linesBeforeError' | 'lagMs' | 'repeats' | 'wasRepeating' | 'places' | 'failedAtMs' | 'isGroupDown'
+    'linesBeforeError' | 'lagMs' | 'repeats' | 'wasRepeating' | 'places' | 'failedAtMs' | 'isGroupDown' | 'hasSeenTime' | 'hasUnansweredCall' | 'exit'
   >;
   /** Missing if the process was killed or Go's runtime crashed. */
   summary: { virtualMs: number; processorMs: number; traceHash: string } | null;
@@ -35,6 +35,9 @@ export function readReport(printed: string): Report {
     if (kind === 'lag') notes.lagMs = Number(one);
     if (kind === 'failed') notes.failedAtMs = Number(one);
     if (kind === 'group down') notes.isGroupDown = true;
+    if (kind === 'saw time') notes.hasSeenTime = true;
+    if (kind === 'unanswered') notes.hasUnansweredCall = true;
+    if (kind === 'exit') notes.exit = { frames: [], readsKilledPeer: one === 'true', blocked: [] };
     if (kind === 'place') {
       const placeKind = PLACE_KINDS.find((known) => known === one);
       if (placeKind) (notes.places ??= []).push({ kind: placeKind, line: Number(two), file: three });
@@ -47,7 +50,13 @@ export function readReport(printed: string): Report {
     if (kind === 'end') end = [one, two];
     if (kind === 'goroutine')
       goroutines.push({ id: Number(one), state: two, waitedMs: Number(three), frames: [] });
-    if (kind === 'frame') goroutines.at(-1)?.frames.push({ function: one, line: Number(two), file: three });
+
+    const last = goroutines.at(-1);
+    const frame = { function: one, line: Number(two), file: three };
+    if (kind === 'frame') last?.frames.push(frame);
+    if (kind === 'holder' && last) last.lock = { holder: Number(one), hasHolderEnded: two === 'true' };
+    if (kind === 'taken' && last?.lock) last.lock.takenAt = frame;
+
     if (kind === 'summary')
       summary = {
         virtualMs: Number(one) / 1000,
@@ -55,6 +64,12 @@ export function readReport(printed: string): Report {
         traceHash: three.replace('0x', ''),
       };
   }
+
+  if (notes.exit) {
+    notes.exit.frames = shown(goroutines.slice(0, 1))[0]?.frames ?? [];
+    notes.exit.blocked = shown(goroutines.slice(1));
+  }
+
   if (end[1] === 'after failure')
     return { output: `${output}${ENDED_AFTER_FAILURE}\n`, outcome: { kind: 'failed' }, notes, summary };
   return { output, outcome: outcomeOfEnd(end, shown(goroutines)), notes, summary };

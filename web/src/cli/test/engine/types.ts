@@ -134,6 +134,25 @@ export interface Goroutine {
   waitedMs: number;
   /** Innermost first, without the frames of Go's library. Never empty. */
   frames: Frame[];
+  /** The lock on which it is blocked, if its holder is known. */
+  lock?: AwaitedLock;
+}
+
+export interface AwaitedLock {
+  /** The goroutine that has taken the lock. */
+  holder: number;
+  hasHolderEnded: boolean;
+  takenAt?: Frame;
+}
+
+/** A goroutine has ended the process, as `log.Fatal` does. */
+export interface Exit {
+  /** The stack of that goroutine, as in `Goroutine`. It may be empty. */
+  frames: Frame[];
+  /** Set if it is the tester's goroutine that reads `applyCh`, and the tester has killed that peer. */
+  readsKilledPeer: boolean;
+  /** The goroutines that have been waiting for a lock for at least a second. */
+  blocked: Goroutine[];
 }
 
 /**
@@ -181,6 +200,13 @@ export interface TestRun {
   isFullRun?: boolean;
   /** Set if the test hangs while it keeps a group of the sharded lab shut down. */
   isGroupDown?: boolean;
+  /** Set if the test hangs, and has looked at the time since the first pause of its slow place. */
+  hasSeenTime?: boolean;
+  /** Set if the test hangs, and has long been waiting for a call of a lab's service. */
+  hasUnansweredCall?: boolean;
+  /** Set if the core cannot tell whether this hang is a bug, or only a deadline that our pause made the test miss. */
+  isInconclusive?: boolean;
+  exit?: Exit;
   /** Those of the request. */
   delays?: Delays;
   /** The places that the run has reached, some of them several times. */

@@ -175,6 +175,9 @@ func (f *file) addSimulationCalls() {
 			if call, isKnown := groupCalls[node.Name.Name]; isKnown && receiverType(node) == "config" && node.Body != nil {
 				f.callAtStart(node.Body, call)
 			}
+			if call, isKnown := serverCalls[node.Name.Name]; isKnown && receiverType(node) == "rfsrv" && node.Body != nil {
+				f.callAtStart(node.Body, fmt.Sprintf("%s(%s)", call, f.receiver(node)))
+			}
 			if node.Name.Name == "Kill" && receiverType(node) == "Raft" && node.Body != nil {
 				f.insert(node.Body.Lbrace+1, " defer "+simRuntime+".SimAfterKill();")
 			}
@@ -187,6 +190,9 @@ func (f *file) addSimulationCalls() {
 
 // groupCalls has the methods with which the sharded lab's tester, up to 2024, stops and starts a whole group.
 var groupCalls = map[string]string{"ShutdownGroup": "SimGroupStops()", "StartGroup": "SimGroupStarts()"}
+
+// serverCalls has the methods with which the tester of 2025 reads a Raft's applyCh, and kills its server.
+var serverCalls = map[string]string{"applier": "SimReadsApplyCh", "applierSnap": "SimReadsApplyCh", "Kill": "SimKillsServer"}
 
 // countsToLimit matches loops such as `for i := 0; i < n; i++`.
 func countsToLimit(loop *ast.ForStmt) bool {

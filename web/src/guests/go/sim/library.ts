@@ -60,13 +60,13 @@ const RUNTIME: Patches = {
     begin('time_runtimeNow', 'return simWallClock()'),
     begin('(ts *timers) check', 'if !simScheduler.runsTimers { return simClock.now, 0, false }'),
     begin('timeSleep', 'simSleeps()'),
-    replace('gp.sleepWhen = when', 'gp.sleepWhen = simLate(when)'),
+    replace('gp.sleepWhen = when', 'gp.sleepWhen = simLate(when); gp.timer.simIsOfTest = simTestSleeps()'),
     begin('newTimer', 'when = simLate(when)'),
-    begin('resetTimer', 'when = simLate(when)'),
+    begin('resetTimer', 'when = simLate(when); t.simIsOfTest = t.simIsOfTest || simRunsForTest()'),
     // The goroutine of an AfterFunc belongs to the process that set the timer.
-    replace('type timer struct {', '$& sim simInherited;'),
-    replace('t := new(timeTimer)', '$&; t.sim = getg().sim.simInherited'),
-    replace('\tf(arg, seq, delay)', '\tgetg().sim.simInherited = t.sim; f(arg, seq, delay)'),
+    replace('type timer struct {', '$& sim simInherited; simIsOfTest bool;'),
+    replace('t := new(timeTimer)', '$&; t.sim = getg().sim.simInherited; t.simIsOfTest = simRunsForTest()'),
+    replace('\tf(arg, seq, delay)', '\tgetg().sim.simInherited = t.sim; simTimerFires(t); f(arg, seq, delay)'),
   ],
   'runtime/time_nofake.go': [replace('return nanotime1()', 'return simClock.now')],
   'runtime/rand.go': [

@@ -6,7 +6,11 @@
 use serde::{Deserialize, Serialize};
 
 use super::messages::{Complaint, complaint_in};
-use super::tester_files::is_tester_file;
+use super::tester_files::is_students_file;
+
+mod hang;
+
+use hang::HangingRun;
 
 /// The tester waits at least 10 s for agreement. The pauses of the first half second stay, since they may start the stall.
 const WAIT_FOR_AGREEMENT_MS: f64 = 9500.0;
@@ -29,6 +33,8 @@ pub enum TestEnding {
         text: String,
         /// Unknown if the process exited without marking the test as failed.
         at_ms: Option<f64>,
+        /// Whether the tester complains about what a peer has sent on `applyCh`, after it has killed that peer.
+        is_about_killed_peer: bool,
     },
     Panic {
         text: String,
@@ -36,26 +42,7 @@ pub enum TestEnding {
         file: Option<String>,
     },
     Race,
-    Hang {
-        cause: TestHang,
-        at_ms: f64,
-        /// Whether the test has shut down a group of the sharded lab, and has not started it again.
-        is_group_down: bool,
-    },
-}
-
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub enum TestHang {
-    #[serde(rename = "deadlock")]
-    Deadlock,
-    #[serde(rename = "stuck call")]
-    StuckCall,
-    #[serde(rename = "timeout")]
-    Timeout,
-    /// A timeout during which some goroutine was always running.
-    #[serde(rename = "busy loop")]
-    BusyLoop,
+    Hang(HangingRun),
 }
 
 /// The runs of one seed so far.
@@ -95,6 +82,10 @@ pub enum SlowPlaceStep {
         /// Whether the seed has failed only with the pause.
         is_excused: bool,
     },
+    /// The run hangs only with the pause, and may have missed a deadline.
+    NoVerdict {
+        run: SlowPlaceRun,
+    },
 }
 
 impl SlowPlaceRuns {
@@ -104,15 +95,25 @@ impl SlowPlaceRuns {
             return count(SlowPlaceRun::Paused);
         }
 
+        let mut doubtful = self.paused.is_final_hang().then_some(SlowPlaceRun::Paused);
         if let Some(until_ms) = self.paused.end_of_pauses() {
             let Some(shortened) = &self.shortened else { return SlowPlaceStep::RunShortened { until_ms } };
             if shortened.is_beyond_doubt() || shortened.repeats_stall(&self.paused) {
                 return count(SlowPlaceRun::Shortened);
             }
+            if shortened.hangs_again(&self.paused) {
+                doubtful = Some(SlowPlaceRun::Shortened);
+            }
         }
 
         let Some(undelayed) = &self.undelayed else { return SlowPlaceStep::RunUndelayed };
-        SlowPlaceStep::Count { run: SlowPlaceRun::Undelayed, is_excused: !undelayed.is_failure() }
+        if undelayed.is_failure() {
+            return count(SlowPlaceRun::Undelayed);
+        }
+        match doubtful {
+            Some(run) => SlowPlaceStep::NoVerdict { run },
+            None => SlowPlaceStep::Count { run: SlowPlaceRun::Undelayed, is_excused: true },
+        }
     }
 }
 
@@ -155,8 +156,8 @@ impl TestEnding {
     /// Whether this is a failure that no delay can excuse.
     fn is_beyond_doubt(&self) -> bool {
         match self {
-            // The sharded tests give a shard one second to move, and then shut its old group down for good.
-            Self::NoFailure | Self::Hang { is_group_down: true, .. } => false,
+            // The tester of 2025 credits a killed peer's late message to the restarted peer.
+            Self::NoFailure | Self::Message { is_about_killed_peer: true, .. } => false,
             Self::Race => true,
             Self::Message { text, .. } => matches!(delay_in(text), Delay::CannotCause),
             Self::Panic { text, file } => {
@@ -164,18 +165,27 @@ impl TestEnding {
                 let is_deadline = DEADLINE_WORDS.iter().any(|word| text.contains(word));
 
                 // A late goroutine can make the tester panic. In 2025, it calls `Snapshot` on a Raft that it has set to nil.
-                !is_deadline && file.as_deref().is_some_and(|file| !is_tester_file(file))
+                !is_deadline && file.as_deref().is_some_and(is_students_file)
             }
-            // The runtime stops pausing long before it calls a call stuck.
-            Self::Hang { cause, .. } => matches!(cause, TestHang::Deadlock | TestHang::StuckCall),
+            Self::Hang(hang) => self.is_final_hang() && hang.is_programs_fault(),
         }
+    }
+
+    /// Whether this is a hang that more time would not end, and that no known deadline explains.
+    const fn is_final_hang(&self) -> bool {
+        matches!(self, Self::Hang(hang) if hang.is_final() && !hang.is_group_down)
+    }
+
+    /// Whether this shortened run still hangs, although it had a whole timeout without pauses.
+    const fn hangs_again(&self, paused: &Self) -> bool {
+        matches!((self, paused), (Self::Hang(again), Self::Hang(_)) if !again.is_group_down)
     }
 
     /// When the pauses must end for a rerun to show whether this stall outlasts them. The timeout only starts then.
     fn end_of_pauses(&self) -> Option<f64> {
         let until_ms = match self {
-            Self::Hang { at_ms, is_group_down: false, .. } => at_ms.ceil(),
-            Self::Message { text, at_ms } => {
+            Self::Hang(hang) if !hang.is_final() && !hang.is_group_down => hang.at_ms.ceil(),
+            Self::Message { text, at_ms, .. } => {
                 let Delay::Stall { wait_ms } = delay_in(text) else { return None };
                 ((*at_ms)? - wait_ms).floor()
             }
@@ -187,10 +197,10 @@ impl TestEnding {
     /// Whether this shortened run has the stall of the paused one, after the whole wait without pauses.
     fn repeats_stall(&self, paused: &Self) -> bool {
         match (self, paused) {
-            (Self::Hang { is_group_down: false, .. }, Self::Hang { .. }) => true,
+            (Self::Hang(hang), _) => self.hangs_again(paused) && hang.is_programs_fault(),
             (
-                Self::Message { text, at_ms: Some(at_ms) },
-                Self::Message { text: first_text, at_ms: Some(first_at_ms) },
+                Self::Message { text, at_ms: Some(at_ms), .. },
+                Self::Message { text: first_text, at_ms: Some(first_at_ms), .. },
             ) => complaint_in(text) == complaint_in(first_text) && *at_ms >= first_at_ms - TOLERANCE_MS,
             _ => false,
         }

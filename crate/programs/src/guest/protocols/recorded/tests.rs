@@ -470,6 +470,7 @@ fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
     }
     let explanation = tape.fail("one(104) failed to reach agreement");
     assert_eq!(reports(&explanation), [("No progress", true, BACKS_UP)]);
+    assert_eq!(explanation.cause, Some(super::culprits::FailureCause::Unknown));
     assert!(explanation.reports[0].report.headline.contains("one entry"));
     let facts = explanation.reports[0].report.excerpts[0].facts.concat();
     assert!(facts.contains("Its nextIndex for Peer 2 last changed at"), "{facts}");

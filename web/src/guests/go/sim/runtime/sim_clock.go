@@ -45,6 +45,7 @@ func simElapsed() int64 { return simClock.now - simStartTime }
 func simWallClock() (seconds int64, nanoseconds int32, monotonic int64) {
 	if !simIsQuiet() {
 		simMeasureComputing()
+		simReadsClock()
 		simClock.reading = max(simClock.now, simClock.reading+simCostOfReading)
 		simClock.now = max(simClock.now, simClock.reading-simLongestLead)
 	}

@@ -67,13 +67,18 @@ func SimBeforeLock(mutex unsafe.Pointer, caller uintptr) bool {
 	simMayYield()
 	self := &getg().sim
 	self.hasLocked = true
+	self.awaitedLock = uintptr(mutex)
 	if simIsGlobal(mutex) {
 		self.globalLocks++
 	}
 	return true
 }
 
-func SimAfterLock(event int, mutex unsafe.Pointer, caller uintptr) { simTellLock(event, mutex, caller) }
+func SimAfterLock(event int, mutex unsafe.Pointer, caller uintptr) {
+	getg().sim.awaitedLock = 0
+	simNoteLocked(uintptr(mutex), caller, event == SimLocked)
+	simTellLock(event, mutex, caller)
+}
 
 // SimBeforeUnlock returns whether the operation counts. Only then does package sync call SimAfterUnlock.
 func SimBeforeUnlock(event int, mutex unsafe.Pointer, caller uintptr) bool {
@@ -81,6 +86,7 @@ func SimBeforeUnlock(event int, mutex unsafe.Pointer, caller uintptr) bool {
 		return false
 	}
 	SimMayPublish()
+	simNoteUnlocking(uintptr(mutex))
 	simTellLock(event, mutex, caller)
 	return true
 }

@@ -35,6 +35,12 @@ func simAwaitHang() {
 	if simGroupsDown > 0 {
 		print(simReportMark, "group down\n")
 	}
+	if simTestSawTime {
+		print(simReportMark, "saw time\n")
+	}
+	if simHasUnansweredCall() {
+		print(simReportMark, "unanswered\n")
+	}
 
 	switch {
 	case simEnding.isDeadlock:
@@ -92,6 +98,8 @@ func simPrintGoroutines() {
 
 func simPrintGoroutine(id uint64, state string, waited int64, stack []uintptr) {
 	print(simReportMark, "goroutine\t", id, "\t", state, "\t", waited/simMillisecond, "\n")
+	simPrintAwaitedLock(id)
+
 	frames := CallersFrames(stack)
 	for hasMore := len(stack) > 0; hasMore; {
 		var frame Frame
@@ -106,8 +114,30 @@ func simExits(status int) {
 	if status == 0 {
 		simFinish("passed")
 	} else {
+		simPrintExit()
 		simFinish("exit")
 	}
+}
+
+// simPrintExit lists the goroutine that exits, as in log.Fatal, and those that have long been waiting for a lock.
+func simPrintExit() {
+	const mainGoroutine, mostWaiters = 1, 100
+	self := &getg().sim
+	if simEnding.isFinished || self.id <= mainGoroutine {
+		return
+	}
+
+	print(simReportMark, "exit\t", self.readsKilledPeer, "\n")
+	stack := make([]uintptr, simDeepestStack)
+	simPrintGoroutine(self.id, "running", 0, stack[:callers(1, stack)])
+
+	count := 0
+	SimEachGoroutine(func(id, _ uint64, state string, waited int64, stack []uintptr) {
+		if count < mostWaiters && waited >= simSecond && simAwaitedLock(id) != nil {
+			simPrintGoroutine(id, state, waited, stack)
+			count++
+		}
+	})
 }
 
 // simFinish is called before every exit, including a panic.

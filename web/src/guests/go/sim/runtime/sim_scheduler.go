@@ -18,6 +18,11 @@ type simGoroutine struct {
 	waitingSince int64
 	// startsAt is set if the goroutine was started at the slow place.
 	startsAt int64
+	// awaitedLock is the address of the mutex that it is about to take, or 0.
+	awaitedLock uintptr
+	// readsFor is the address of the tester's server whose applyCh it reads, or 0.
+	readsFor        uintptr
+	readsKilledPeer bool
 	simWorkload
 }
 

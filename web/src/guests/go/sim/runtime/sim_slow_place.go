@@ -98,8 +98,10 @@ func simDrawPause(kind string, pc uintptr) int64 {
 		return 0
 	}
 	// If the test's call never returns, that must not be because we keep pausing it.
-	isStuck := len(simStuck.callers) > 0 && now-simStuck.since > simUntilRepeating
-	if simPausesAreOver() || isStuck || s.total > simSlowAllowance+simElapsed()/2 || !s.random.chance(simSlowChance) {
+	if simPausesAreOver() || simHasUnansweredCall() {
+		return 0
+	}
+	if s.total > simSlowAllowance+simElapsed()/2 || !s.random.chance(simSlowChance) {
 		return 0
 	}
 

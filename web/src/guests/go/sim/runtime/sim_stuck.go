@@ -60,6 +60,11 @@ func simEndServiceCall() {
 	simBeginWait()
 }
 
+// simHasUnansweredCall reports whether the test has long been waiting for the service.
+func simHasUnansweredCall() bool {
+	return len(simStuck.callers) > 0 && simClock.now-simStuck.since > simUntilRepeating
+}
+
 func simBeginWait() {
 	simStuck.since, simStuck.replies = simClock.now, simStuck.replies[:0]
 	simNoteNews()

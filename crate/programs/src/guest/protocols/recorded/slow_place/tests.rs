@@ -1,26 +1,40 @@
 use super::SlowPlaceRun::{Paused, Shortened, Undelayed};
-use super::SlowPlaceStep::{Count, RunShortened, RunUndelayed};
+use super::SlowPlaceStep::{Count, NoVerdict, RunShortened, RunUndelayed};
 use super::TestEnding::{NoFailure, Race};
-use super::TestHang::{BusyLoop, Deadlock, StuckCall, Timeout};
-use super::{SlowPlaceRun, SlowPlaceRuns, SlowPlaceStep, TestEnding, TestHang};
+use super::hang::TestHang::{BusyLoop, Deadlock, StuckCall, Timeout};
+use super::hang::{AwaitedLock, HangingFrame, HangingGoroutine, HangingRun, TestHang};
+use super::{SlowPlaceRun, SlowPlaceRuns, SlowPlaceStep, TestEnding};
 
 const NO_AGREEMENT: &str = "one(7) failed to reach agreement";
 const NO_LEADER: &str = "expected one leader, got none";
 
 fn message(text: &str, at_ms: f64) -> TestEnding {
-    TestEnding::Message { text: text.into(), at_ms: Some(at_ms) }
+    TestEnding::Message { text: text.into(), at_ms: Some(at_ms), is_about_killed_peer: false }
 }
 
 fn panic_in(file: &str, text: &str) -> TestEnding {
     TestEnding::Panic { text: text.into(), file: Some(file.into()) }
 }
 
-fn hang(cause: TestHang) -> TestEnding {
-    TestEnding::Hang { cause, at_ms: 600_000.2, is_group_down: false }
+/// In a test that has not looked at the time.
+const fn hanging(cause: TestHang) -> HangingRun {
+    HangingRun {
+        cause,
+        at_ms: 600_000.2,
+        is_lab: false,
+        is_group_down: false,
+        has_seen_time: false,
+        has_unanswered_call: false,
+        goroutines: Vec::new(),
+    }
+}
+
+const fn hang(cause: TestHang) -> TestEnding {
+    TestEnding::Hang(hanging(cause))
 }
 
 fn hang_with_group_down(cause: TestHang) -> TestEnding {
-    TestEnding::Hang { cause, at_ms: 600_000.2, is_group_down: true }
+    TestEnding::Hang(HangingRun { is_group_down: true, ..hanging(cause) })
 }
 
 fn counts(run: SlowPlaceRun) -> SlowPlaceStep {
@@ -110,7 +124,7 @@ fn other_endings_have_their_first_step() {
         (message(NO_AGREEMENT, 3000.0), RunUndelayed),
         // To the runtime, 0 means that the pauses never end.
         (message(NO_AGREEMENT, 9500.0), RunUndelayed),
-        (TestEnding::Message { text: NO_AGREEMENT.into(), at_ms: None }, RunUndelayed),
+        (TestEnding::Message { text: NO_AGREEMENT.into(), at_ms: None, is_about_killed_peer: false }, RunUndelayed),
     ] {
         assert_eq!(first_step(ending.clone()), step, "{ending:?}");
     }
@@ -145,4 +159,62 @@ fn the_run_without_delays_has_the_last_word() {
             SlowPlaceRuns { paused: message("late", 900.0), shortened: None, undelayed: Some(undelayed) };
         assert_eq!(runs.next_step(), Count { run: Undelayed, is_excused }, "{runs:?}");
     }
+}
+
+/// Every run with a pause ends alike.
+fn last_step(paused: TestEnding, undelayed: TestEnding) -> SlowPlaceStep {
+    SlowPlaceRuns { shortened: Some(paused.clone()), paused, undelayed: Some(undelayed) }.next_step()
+}
+
+#[test]
+fn an_apply_error_of_a_killed_peer_is_excused() {
+    let text = "apply error: server 0 apply out of order 55".into();
+    let late = TestEnding::Message { text, at_ms: None, is_about_killed_peer: true };
+    assert_eq!(last_step(late, NoFailure), Count { run: Undelayed, is_excused: true });
+}
+
+/// `holder` is the goroutine whose lock this one waits for. Goroutine 0 has ended.
+fn goroutine(id: u32, stack: &[(&str, &str)], holder: Option<u32>) -> HangingGoroutine {
+    let frame = |&(file, function): &(&str, &str)| HangingFrame {
+        function: format!("lab/raft.{function}"),
+        file: format!("/src/raft/{file}"),
+    };
+    let lock = holder.map(|holder| AwaitedLock { holder, has_holder_ended: holder == 0 });
+    HangingGoroutine { id, waited_ms: 5000.0, frames: stack.iter().map(frame).collect(), lock }
+}
+
+#[test]
+fn a_hang_of_a_test_with_a_clock_counts_only_if_the_program_is_stuck_by_itself() {
+    let (own, test) = (("raft.go", "(*Raft).run"), ("a_test.go", "TestA"));
+    let start = ("raft.go", "(*Raft).Start");
+    let cases = [
+        ("the test waits", true, vec![goroutine(1, &[test], None), goroutine(2, &[own], None)], false),
+        ("a cycle", false, vec![goroutine(1, &[own], Some(2)), goroutine(2, &[own], Some(1))], true),
+        ("its own lock", false, vec![goroutine(1, &[own], Some(1))], true),
+        ("a lock left behind", false, vec![goroutine(1, &[own], Some(0))], true),
+        ("the test's lock", false, vec![goroutine(1, &[test], Some(0))], false),
+        ("a holder may wait for the test", false, vec![goroutine(1, &[own], Some(2)), goroutine(2, &[own], None)], false),
+        ("Start blocks", true, vec![goroutine(1, &[own, start, test], None)], true),
+        ("Start outside a lab", false, vec![goroutine(1, &[start, test], None)], false),
+    ];
+
+    for (name, is_lab, goroutines, is_bug) in cases {
+        for (cause, run) in [(Deadlock, Paused), (Timeout, Shortened), (BusyLoop, Shortened)] {
+            let goroutines = goroutines.clone();
+            let ending = TestEnding::Hang(HangingRun { is_lab, has_seen_time: true, goroutines, ..hanging(cause) });
+
+            let expected = if is_bug { counts(run) } else { NoVerdict { run } };
+            assert_eq!(last_step(ending, NoFailure), expected, "{name}, {cause:?}");
+        }
+    }
+}
+
+#[test]
+fn a_doubtful_hang_counts_if_the_service_never_answers_or_the_seed_fails_without_delays() {
+    let doubtful = |cause| HangingRun { has_seen_time: true, ..hanging(cause) };
+    let unanswered = HangingRun { has_unanswered_call: true, ..doubtful(Timeout) };
+
+    assert_eq!(last_step(TestEnding::Hang(unanswered), NoFailure), counts(Shortened));
+    assert_eq!(last_step(TestEnding::Hang(doubtful(StuckCall)), NoFailure), counts(Paused));
+    assert_eq!(last_step(TestEnding::Hang(doubtful(Deadlock)), hang(Deadlock)), counts(Undelayed));
 }
