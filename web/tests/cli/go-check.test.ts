@@ -200,6 +200,20 @@ test('the next step is the first missing part, even if --run leaves that out', a
   expect((await run('check raft --run 3D')).stdout).toMatch(/Next step: part 3C.*never saves/s);
 });
 
+test('if the tests cannot be built, the search leaves out the parts that are not begun', async () => {
+  vi.mocked(engine.buildTests).mockResolvedValue({ kind: 'not tried', reason: 'no porcupine' });
+  write({ 'skeleton/raft.go': RAFT.replace(/.*campaign.*/, '') });
+
+  const { status, stdout } = await run('check skeleton');
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/next +survives a search.*Next step: part A.*never sends a RequestVote/s);
+  expect(search.buildRaft).not.toHaveBeenCalled();
+
+  const { next } = JSON.parse((await run('check raft --json')).stdout) as { next: unknown };
+  expect(next).toEqual({ part: 'C', reason: 'your Raft never saves its state' });
+  expect(search.buildRaft).toHaveBeenCalledOnce();
+});
+
 test('such a part hides no rare bug, and the next check tries that bug first', async () => {
   behavior = (request) => {
     if (request.test === 'TestPersist13C') return failed('no agreement');

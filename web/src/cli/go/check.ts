@@ -17,7 +17,7 @@ import type { Budget } from './budget';
 
 const SCHEDULES_PER_MINUTE = 100;
 
-const STAGE = { id: 'search', title: 'survives a search for rare faults' };
+export const SEARCH_STAGE = { id: 'search', title: 'survives a search for rare faults' };
 
 export interface GoSearch {
   kind: ProgramKind;
@@ -60,14 +60,14 @@ export function goSearchPart(search: GoSearch): Part {
 
   function rowOf(stage: CheckStage): CheckStage {
     const part = lastPart?.();
-    if (stage.status !== 'passed' || part === undefined) return { ...stage, ...STAGE };
+    if (stage.status !== 'passed' || part === undefined) return { ...stage, ...SEARCH_STAGE };
 
     const notes = [`only up to part ${part}`, stage.note ?? []].flat();
-    return { ...stage, ...STAGE, note: notes.join('; ') };
+    return { ...stage, ...SEARCH_STAGE, note: notes.join('; ') };
   }
 
   return goingOnAfterErrors(call.signal, {
-    stages: [{ ...STAGE, status: 'not-checked' }],
+    stages: [{ ...SEARCH_STAGE, status: 'not-checked' }],
     isSlow: true,
 
     async run(tell) {
@@ -115,9 +115,9 @@ function failureOrThrow(thrown: unknown): Failure {
 }
 
 function notSearched(failure: Failure, hasCompiled: boolean): PartResult {
-  if (!(failure instanceof CompileError)) return cannotRun(STAGE, failure.message);
+  if (!(failure instanceof CompileError)) return cannotRun(SEARCH_STAGE, failure.message);
   if (!hasCompiled) return doesNotCompile(failure.message);
-  return cannotRun(STAGE, `the tests compile, but the search's own build does not: ${failure.message}`);
+  return cannotRun(SEARCH_STAGE, `the tests compile, but the search's own build does not: ${failure.message}`);
 }
 
 export const doesNotCompile = (output: string): PartResult => ({

@@ -10,6 +10,7 @@ import {
   goSearchPart,
   needingOneVerdict,
   noRetry,
+  SEARCH_STAGE,
   type GoSearch,
 } from '../../go/check';
 import { readFolder } from '../../go/sources';
@@ -27,11 +28,11 @@ import { settingsOf } from '../../test/options';
 import type { Selector } from '../../test/pattern';
 import { raftNear, readLab } from '../folder';
 import { LAB_SEARCH } from '../search';
-import { isRaft, ownCodeIn } from './lab-parts';
+import { firstPartNotBegun, isRaft, ownCodeIn } from './lab-parts';
 import { lastBrokenRuleParts, passingRunsPart } from './passing-runs';
 import { racesPart } from './races';
 import { lastFailureParts, moreSeedsPart, slowPlacesPart } from './rare-failures';
-import type { Findings } from './session';
+import { hasNothingFinished, type Findings } from './session';
 import { failedChallengePart, overLimitPart, testParts } from './tests';
 import { labOutcomeText } from './text';
 
@@ -76,7 +77,7 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
     { path: folder, call, budget, hasCompiled: !('error' in work), variables: settings.variables },
     findings,
   );
-  if ('error' in work) parts.push(untestedPart(work), search);
+  if ('error' in work) parts.push(untestedPart(work, folder, findings), search);
   else {
     const session = { work, workspace, budget, findings };
     parts.push(...testParts(session), ...lastFailureParts(session), ...lastBrokenRuleParts(session));
@@ -122,14 +123,27 @@ async function targetOf(path: string, select: Selector): Promise<Target> {
   return { folder: folders[0]! };
 }
 
-function untestedPart({ result, error }: Untested): Part {
+function untestedPart({ result, error }: Untested, folder: string, findings: Findings): Part {
   const stage = { id: 'tests', title: 'passes its tests' };
   return {
     stages: [{ ...stage, status: 'not-checked' }],
     isSlow: false,
     retry: noRetry,
-    run: () =>
-      Promise.resolve(result === 'does not compile' ? doesNotCompile(error) : cannotRun(stage, error)),
+
+    async run() {
+      if (result === 'does not compile') return doesNotCompile(error);
+
+      // The search would report a missing part as a bug.
+      const missing = await firstPartNotBegun(folder).catch(() => undefined);
+      const { stages } = cannotRun(stage, error);
+      if (!missing) return { stages };
+
+      const { part, reason, partBefore } = missing;
+      findings.nextStep = { part: part ?? null, reason };
+      if (partBefore !== undefined) findings.lastPart = partBefore;
+      else stages.push({ ...SEARCH_STAGE, status: 'not-checked', note: 'not begun' });
+      return { stages };
+    },
   };
 }
 
@@ -144,14 +158,12 @@ async function labSearchPart(search: Omit<GoSearch, 'kind'>, findings: Findings)
   };
 
   const part = goSearchPart({ ...search, kind: isService ? KV_SEARCH : LAB_SEARCH, lastPart });
-  const hasNothingFinished = (): boolean => findings.nextStep !== undefined && findings.passed.length === 0;
   let stillFails = false;
 
   return {
     ...part,
     // Once the check has said that a bug is still there, it must report that bug.
-    run: (reportActivity) =>
-      hasNothingFinished() && !stillFails ? Promise.resolve({ stages: [] }) : part.run(reportActivity),
+    run: (tell) => (hasNothingFinished(findings) && !stillFails ? Promise.resolve({ stages: [] }) : part.run(tell)),
 
     async retry(earlier) {
       const retry = await part.retry(earlier);

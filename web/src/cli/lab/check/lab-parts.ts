@@ -36,7 +36,7 @@ export async function ownCodeIn(folder: string): Promise<string> {
 export const isRaft = (code: string): boolean => /^func\s+Make\s*\(/m.test(code);
 
 /**
- * What shows that a part is still as the lab hands it out, or undefined. Only ask this once one of its tests has failed.
+ * What shows that a part is still as the lab hands it out, or undefined. A part whose tests pass is begun, whatever this says.
  * In doubt a part counts as begun, so that its failure is explained. `allTests` includes those that `--run` leaves out.
  */
 export async function whyNotBegun(
@@ -57,6 +57,21 @@ export async function whyNotBegun(
   const isAboutSnapshots = allTests.find((test) => partOf(test) === name)?.includes('Snapshot');
   const takesSnapshots = /\.\w*Snapshot\w*\(|Encode\(|Marshal\(/.test(code);
   return isAboutSnapshots && !takesSnapshots ? 'your server never takes a snapshot' : undefined;
+}
+
+const RAFT_PARTS = ['A', 'B', 'C', 'D'];
+
+/** For a lab whose tests cannot run: its first part that is not begun, and the part before that. */
+export async function firstPartNotBegun(
+  folder: string,
+): Promise<{ part: string | undefined; reason: string; partBefore: string | undefined } | undefined> {
+  const parts = isRaft(await ownCodeIn(folder)) ? RAFT_PARTS : [undefined];
+
+  for (const [nth, part] of parts.entries()) {
+    const reason = await whyNotBegun({ name: part, tests: [] }, folder, []);
+    if (reason !== undefined) return { part, reason, partBefore: parts[nth - 1] };
+  }
+  return undefined;
 }
 
 function missingInRaft(letter: string | undefined, code: string): string | undefined {

@@ -21,13 +21,14 @@ export interface PassedTest {
   seeds: number[];
 }
 
-/** A part whose tests fail because it is not written yet. */
+/** A part that is not written yet. */
 export interface NextStep {
   part: string | null;
   /** What its code lacks. */
   reason: string;
-  test: string;
-  message: string;
+  /** One of its tests that fails, and how. Missing if the tests could not run. */
+  test?: string;
+  message?: string;
 }
 
 /** The run that has ended the check: its test has failed, or it has broken a rule. */
@@ -62,7 +63,7 @@ export interface Lead extends TestReport {
 
 export interface Findings {
   passed: PassedTest[];
-  /** The last part of which all selected tests have passed. */
+  /** The last part of which all selected tests have passed. If they could not run, the last part before `nextStep`. */
   lastPart?: string;
   nextStep?: NextStep;
   /** The command for the first test that has reached a limit. Only `test` has options to raise those. */
@@ -85,6 +86,9 @@ export interface Session {
   budget: Budget;
   findings: Findings;
 }
+
+export const hasNothingFinished = ({ nextStep, lastPart, passed }: Findings): boolean =>
+  nextStep !== undefined && lastPart === undefined && passed.length === 0;
 
 /** Each test's first run comes before any second one, and cheap tests come first. */
 export function passedJobs(passed: readonly PassedTest[], rounds: number): Job[] {

@@ -5,7 +5,7 @@ import { goProblemText } from '../../go/check';
 import type { Printing } from '../../search/bug-text';
 import type { Terminal } from '../../terminal';
 import { leadText } from '../../test/explain/text';
-import type { Findings, NextStep } from './session';
+import { hasNothingFinished, type Findings, type NextStep } from './session';
 
 const MAX_LEADS = 3;
 
@@ -17,7 +17,7 @@ export function labOutcomeText(
   printing: Printing,
 ): string {
   const { terminal } = printing;
-  const { report, leads, nextStep, passed, limitedRun, overLimit, inconclusive } = findings;
+  const { report, leads, nextStep, limitedRun, overLimit, inconclusive } = findings;
 
   const blocks = [report ?? goProblemText(state, printing)];
   for (const { note, block } of overLimit)
@@ -37,17 +37,16 @@ export function labOutcomeText(
         `  ${terminal.paint('bold', limitedRun)}\n`,
     );
 
-  const hasNothingFinished = nextStep !== undefined && passed.length === 0;
-  if (!state.problem && !hasNothingFinished) blocks.push(closing);
+  if (!state.problem && !hasNothingFinished(findings)) blocks.push(closing);
   if (!state.problem && nextStep) blocks.push(nextStepText(nextStep, terminal));
   return spaced(blocks);
 }
 
 function nextStepText({ part, reason, test, message }: NextStep, terminal: Terminal): string {
   const what = part === null ? 'this lab' : `part ${part}`;
-  return (
-    terminal.paragraph(`Next step: ${what}. It looks as if you have not begun it, because ${reason}.`, {
-      colour: 'bold',
-    }) + terminal.paragraph(`Until then, ${test} fails with: ${message}`, { lead: '  ' })
-  );
+  const heading = `Next step: ${what}. It looks as if you have not begun it, because ${reason}.`;
+  const text = terminal.paragraph(heading, { colour: 'bold' });
+
+  if (test === undefined) return text;
+  return text + terminal.paragraph(`Until then, ${test} fails with: ${message!}`, { lead: '  ' });
 }
