@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { call } from '../command-line';
 import * as search from '../../src/cli/lab/build';
-import { whyNotBegun } from '../../src/cli/lab/check/lab-parts';
+import { lastPartInReach, whyNotBegun, whyServiceIsOutOfReach } from '../../src/cli/lab/check/lab-parts';
 import { CompileError, Failure, NoCompiler } from '../../src/cli/status';
 import * as engine from '../../src/cli/test/engine/build';
 import type { CodePlace, RunRequest, SlowPlace, TestRun } from '../../src/cli/test/engine/types';
@@ -212,6 +212,31 @@ test('if the tests cannot be built, the search leaves out the parts that are not
   const { next } = JSON.parse((await run('check raft --json')).stdout) as { next: unknown };
   expect(next).toEqual({ part: 'C', reason: 'your Raft never saves its state' });
   expect(search.buildRaft).toHaveBeenCalledOnce();
+});
+
+test('a part is not begun even if the only test that --run chooses from it passes', async () => {
+  tests.push('TestFigure8Unreliable3C');
+  const { status, stdout } = await run('check raft --run Figure8');
+
+  expect([status, stdout]).toEqual([0, expect.stringContaining('Next step: part 3C')]);
+  expect(search.buildRaft).not.toHaveBeenCalled();
+});
+
+test("the search's last failure is only retried within the parts that are selected and begun", async () => {
+  (await realCore())();
+  expect(await lastPartInReach('raft', [{ name: 'TestElection3A' }])).toBe('A');
+  expect(await lastPartInReach('raft', [{ name: 'TestSnapshot3D' }])).toBe('B');
+});
+
+test('the search stays out of a service whose begun snapshots --run leaves out', async () => {
+  (await realCore())();
+  const all = ['TestBasic4A', 'TestSnapshotRPC4B'];
+  const server = 'package kv\nimport "lab/raft"\nfunc f() { kv.rf.Start(op) }\n';
+  write({ 'plain/server.go': server, 'begun/server.go': `${server}func g() { kv.rf.Snapshot(1, nil) }\n` });
+
+  expect(await whyServiceIsOutOfReach('begun', [{ name: all[0]! }], all)).toContain('part 4B');
+  expect(await whyServiceIsOutOfReach('begun', [{ name: all[1]! }], all)).toBeUndefined();
+  expect(await whyServiceIsOutOfReach('plain', [{ name: all[0]! }], all)).toBeUndefined();
 });
 
 test('such a part hides no rare bug, and the next check tries that bug first', async () => {
@@ -461,6 +486,8 @@ test.each([
   ['3C', 'func (rf *Raft) persist() {\n\tstorage.Write(rf.persister, rf.log)\n}', true],
   ['3D', 'func (rf *Raft) Snapshot(index int, data []byte) {}\nfunc f() {\n\tindex := 1\n}', false],
   ['3D', 'func (rf *Raft) Snapshot(index int, data []byte) { rf.cut(index) }', true],
+  ['3D', 'func (rf *Raft) Snapshot(index int, data []byte) { rf.log = rf.log[rf.commitIndex:] }', true],
+  ['3B', 'func (rf *Raft) Start(c any) (int, int, bool) {\n\treturn -1, -1, rf.role == leader\n}', false],
 ])('part %s with %j is begun: %s', async (name, code, isBegun) => {
   (await realCore())();
   write({ 'other/raft.go': `package raft\nfunc Make() {}\n${code}\n` });

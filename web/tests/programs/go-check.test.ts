@@ -194,7 +194,9 @@ test("in a lab, a missed deadline is excused whatever the test's name, also if i
   const { stdout } = cli('test', 'deadlines', '--slow-places', '--count', '4', '--no-explain', '--json');
   const { tests } = JSON.parse(stdout) as FolderResult;
 
-  expect(tests.map(({ name, runs, excused }) => [name, runs.failed, runs.noVerdict, excused?.count ?? 0])).toEqual([
+  expect(
+    tests.map(({ name, runs, excused }) => [name, runs.failed, runs.noVerdict, excused?.count ?? 0]),
+  ).toEqual([
     ['TestSpeed3A', 0, 0, 4],
     ['TestRenamed', 0, 0, 4],
     ['TestTesterPanics', 0, 0, 4],
@@ -205,7 +207,9 @@ test("in a lab, a missed deadline is excused whatever the test's name, also if i
 
 /** Writes a package from `rafts/slow-places`, and runs the tests that match with slow places. */
 function slowResults(pattern: string, ...options: string[]): FolderResult['tests'] {
-  cpSync(fileURLToPath(new URL('rafts/slow-places', import.meta.url)), join(top, 'slow'), { recursive: true });
+  cpSync(fileURLToPath(new URL('rafts/slow-places', import.meta.url)), join(top, 'slow'), {
+    recursive: true,
+  });
 
   const args = ['--run', pattern, '--slow-places', '--count', '12', '--no-explain', '--json', ...options];
   return (JSON.parse(cli('test', 'slow/raft1', ...args).stdout) as FolderResult).tests;
@@ -224,13 +228,18 @@ test("a hang after a missed deadline has no verdict, but the program's own hangs
     ['TestHangOnLockLeftBehind', 'hang'],
   ]);
   expect(tests[0]!.groups[0]!.replay).toMatch(/--seed \d+ .*--slow-places/);
-  expect(tests.at(-1)!.groups[0]!.details[0]).toMatch(/took the lock at raft.go:\d+ in .*ended without unlocking/);
+  expect(tests.at(-1)!.groups[0]!.details[0]).toMatch(
+    /took the lock at raft.go:\d+ in .*ended without unlocking/,
+  );
 });
 
-test("an apply error is excused only if the tester had killed the peer", () => {
+test('an apply error is excused only if the tester had killed the peer', () => {
   const [killed, alive] = slowResults('Apply');
 
-  expect([killed!.runs.failed, killed!.excused?.message]).toEqual([0, expect.stringContaining('out of order')]);
+  expect([killed!.runs.failed, killed!.excused?.message]).toEqual([
+    0,
+    expect.stringContaining('out of order'),
+  ]);
   expect(alive!.groups.map(({ message }) => message)).toEqual([expect.stringContaining('out of order')]);
 });
 

@@ -117,7 +117,10 @@ function failureOrThrow(thrown: unknown): Failure {
 function notSearched(failure: Failure, hasCompiled: boolean): PartResult {
   if (!(failure instanceof CompileError)) return cannotRun(SEARCH_STAGE, failure.message);
   if (!hasCompiled) return doesNotCompile(failure.message);
-  return cannotRun(SEARCH_STAGE, `the tests compile, but the search's own build does not: ${failure.message}`);
+  return cannotRun(
+    SEARCH_STAGE,
+    `the tests compile, but the search's own build does not: ${failure.message}`,
+  );
 }
 
 export const doesNotCompile = (output: string): PartResult => ({

@@ -189,7 +189,10 @@ function exitIn(lines: string[], exit: Exit | undefined): Problem {
 
   const text = message.replace(LOG_PREFIX, '');
   if (text.includes('apply error')) return problem('failure', text);
-  return problem('failure', text, undefined, ['The process exited after it printed this.', ...exitLines(exit)]);
+  return problem('failure', text, undefined, [
+    'The process exited after it printed this.',
+    ...exitLines(exit),
+  ]);
 }
 
 /** A watchdog often exits because of a lock that is never released. */

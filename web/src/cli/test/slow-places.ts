@@ -91,7 +91,12 @@ function endingOf(run: TestRun, seeded: Seeded): TestEnding {
   const failure = failureOf(run, text, (path) => (seeded.code.has(path) ? path : undefined));
   if (kind === 'panic') return { kind, text, file: failure?.place?.file };
   // A problem's message may be shortened.
-  return { kind: 'message', text: failure?.message ?? text, atMs: run.failedAtMs, isAboutKilledPeer: run.exit?.readsKilledPeer ?? false };
+  return {
+    kind: 'message',
+    text: failure?.message ?? text,
+    atMs: run.failedAtMs,
+    isAboutKilledPeer: run.exit?.readsKilledPeer ?? false,
+  };
 }
 
 const PAUSES: Record<CodePlace['kind'], (where: string) => string> = {

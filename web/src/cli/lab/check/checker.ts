@@ -2,6 +2,7 @@
 import { stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import type { Part } from '../../../grading/check/check';
+import { foundIn } from '../../../grading/found-schedule';
 import { Budget } from '../../go/budget';
 import {
   cannotRun,
@@ -25,10 +26,10 @@ import type { Terminal } from '../../terminal';
 import { prepareWork, type Untested } from '../../test/folder';
 import { foldersAt, severalPackages, type Target } from '../../test/folders';
 import { settingsOf } from '../../test/options';
-import type { Selector } from '../../test/pattern';
+import type { SelectedTest, Selector } from '../../test/pattern';
 import { raftNear, readLab } from '../folder';
 import { LAB_SEARCH } from '../search';
-import { firstPartNotBegun, isRaft, ownCodeIn } from './lab-parts';
+import { firstPartNotBegun, isRaft, lastPartInReach, ownCodeIn, whyServiceIsOutOfReach } from './lab-parts';
 import { lastBrokenRuleParts, passingRunsPart } from './passing-runs';
 import { racesPart } from './races';
 import { lastFailureParts, moreSeedsPart, slowPlacesPart } from './rare-failures';
@@ -76,6 +77,7 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
   const search = await labSearchPart(
     { path: folder, call, budget, hasCompiled: !('error' in work), variables: settings.variables },
     findings,
+    { selected: 'error' in work ? [] : work.tests, all: 'error' in work ? [] : work.binary.tests },
   );
   if ('error' in work) parts.push(untestedPart(work, folder, findings), search);
   else {
@@ -148,8 +150,13 @@ function untestedPart({ result, error }: Untested, folder: string, findings: Fin
 }
 
 /** Searches only the parts that are finished. */
-async function labSearchPart(search: Omit<GoSearch, 'kind'>, findings: Findings): Promise<Part> {
+async function labSearchPart(
+  search: Omit<GoSearch, 'kind'>,
+  findings: Findings,
+  tests: { selected: readonly SelectedTest[]; all: readonly string[] },
+): Promise<Part> {
   const isService = await holdsService(search.path);
+  const outOfReach = isService && (await whyServiceIsOutOfReach(search.path, tests.selected, tests.all));
   const isRaftItself = isRaft(await ownCodeIn(search.path).catch(() => ''));
   const lastPart = (): string | undefined => {
     const letter = findings.lastPart?.at(-1);
@@ -162,10 +169,21 @@ async function labSearchPart(search: Omit<GoSearch, 'kind'>, findings: Findings)
 
   return {
     ...part,
-    // Once the check has said that a bug is still there, it must report that bug.
-    run: (tell) => (hasNothingFinished(findings) && !stillFails ? Promise.resolve({ stages: [] }) : part.run(tell)),
+
+    async run(tell) {
+      // Once the check has said that a bug is still there, it must report that bug.
+      if (hasNothingFinished(findings) && !stillFails) return { stages: [] };
+      return outOfReach ? cannotRun(SEARCH_STAGE, outOfReach) : part.run(tell);
+    },
 
     async retry(earlier) {
+      if (outOfReach) return undefined;
+
+      // The earlier search may have covered a part that this check leaves out.
+      const earlierPart = foundIn(earlier)?.lab?.part ?? 'D';
+      if (isRaftItself && earlierPart > (await lastPartInReach(search.path, tests.selected)))
+        return undefined;
+
       const retry = await part.retry(earlier);
       stillFails = retry?.verdict === 'still fails';
       return retry;

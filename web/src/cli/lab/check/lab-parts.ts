@@ -1,5 +1,5 @@
 /** The parts of a lab, which the names of its tests give, and whether the student has begun them. */
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { is_tester_file } from '../../../engine/pkg/raft_playground.js';
 import { sourcesOf } from '../../go/sources';
 import { codeIn } from '../../kv/folder';
@@ -74,23 +74,52 @@ export async function firstPartNotBegun(
   return undefined;
 }
 
+/** The letter of the Raft's last part that is both selected and begun. "" if there is none. */
+export async function lastPartInReach(folder: string, selected: readonly SelectedTest[]): Promise<string> {
+  const missing = await firstPartNotBegun(folder);
+  const lastBegun = missing ? (missing.partBefore ?? '') : 'D';
+
+  const named = labPartsOf(selected).findLast(({ name }) => name !== undefined);
+  const lastSelected = named?.name?.at(-1) ?? 'D';
+  return lastSelected < lastBegun ? lastSelected : lastBegun;
+}
+
+/** The search runs the whole key-value service. Says why it must not, if the check is only about an earlier part. */
+export async function whyServiceIsOutOfReach(
+  folder: string,
+  selected: readonly SelectedTest[],
+  allTests: readonly string[],
+): Promise<string | undefined> {
+  if (basename(resolve(folder)) === 'rsm')
+    return 'the search needs the whole service, so check the folder above rsm';
+
+  const parts = labPartsOf(allTests.map((name) => ({ name })));
+  const snapshots = parts.find(
+    ({ name, tests }) => name !== undefined && tests[0]!.name.includes('Snapshot'),
+  );
+  if (!snapshots || selected.some(({ name }) => partOf(name) === snapshots.name)) return undefined;
+
+  // The search sees for itself if a service takes no snapshots at all.
+  if ((await whyNotBegun(snapshots, folder, allTests)) !== undefined) return undefined;
+  return `the search also tests the snapshots of part ${snapshots.name!}, which --run leaves out`;
+}
+
 function missingInRaft(letter: string | undefined, code: string): string | undefined {
   // The lab hands out one such call, in sendRequestVote.
   const sends = code.replace(methodPattern('sendRequestVote'), '');
   if (letter === 'A' && !/\.(Call|sendRequestVote)\b|RequestVoteArgs\s*\{/.test(sends))
     return 'your Raft never sends a RequestVote';
-  if (letter === 'B' && ignoresArgument(code, 'Start')) return 'Start does not use its command';
+  if (letter === 'B' && isStub(code, 'Start')) return 'Start does not use its command';
   if (letter === 'C' && isEmpty(code, 'persist') && !savesState(code))
     return 'your Raft never saves its state';
-  if (letter === 'D' && ignoresArgument(code, 'Snapshot')) return 'Snapshot does not use its index';
+  if (letter === 'D' && isStub(code, 'Snapshot')) return 'Snapshot does not use its index';
   return undefined;
 }
 
 const savesState = (code: string): boolean => /\.Save\w*\(|Encode\(|Marshal\(/.test(code);
 
 function missingInController(letter: string | undefined, code: string): string | undefined {
-  if (letter === 'A' && ignoresArgument(code, 'InitConfig'))
-    return 'InitConfig does not use its configuration';
+  if (letter === 'A' && isStub(code, 'InitConfig')) return 'InitConfig does not use its configuration';
   if (letter === 'B' && isEmpty(code, 'InitController')) return 'InitController is empty';
   return undefined;
 }
@@ -102,8 +131,12 @@ const methodPattern = (name: string): RegExp =>
 const isEmpty = (code: string, method: string): boolean =>
   methodPattern(method).exec(code)?.[2]?.trim() === '';
 
-function ignoresArgument(code: string, method: string): boolean {
+/** An assignment to a field, a send, or a call that stores something. */
+const CHANGES_STATE = /\.\w+\s*(=[^=]|\+\+|\+=)|<-|(append|persist|save|put)\w*\(/i;
+
+/** A method that does something without its argument is begun, and has a bug. */
+function isStub(code: string, method: string): boolean {
   const [, parameter, body] = methodPattern(method).exec(code) ?? [];
   if (!parameter || body === undefined) return false;
-  return !new RegExp(`\\b${parameter}\\b`).test(body);
+  return !new RegExp(`\\b${parameter}\\b`).test(body) && !CHANGES_STATE.test(body);
 }

@@ -1,5 +1,9 @@
 /** Runs tests with Go's race detector: as a stage, and after a failure whose cause is unknown. */
-import { is_lab_library, is_students_race, type TestExplanation } from '../../../engine/pkg/raft_playground.js';
+import {
+  is_lab_library,
+  is_students_race,
+  type TestExplanation,
+} from '../../../engine/pkg/raft_playground.js';
 import type { Part } from '../../../grading/check/check';
 import { reasonOf } from '../../../workers/serve';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
@@ -194,7 +198,11 @@ export async function raceBehind(
     case 'no verdict':
       return { text: terminal.paragraph(`We cannot tell whether there is a data race: ${outcome.reason}`) };
     case 'no race':
-      return { text: terminal.paragraph(`Go's race detector found no data race (${outcome.note}).`) };
+      return {
+        text: terminal.paragraph(
+          `A short look with Go's race detector found no data race (${outcome.note}).`,
+        ),
+      };
     case 'race': {
       const heading =
         'Also found, and may be the cause: a data race. We do not know that it led to this failure.';

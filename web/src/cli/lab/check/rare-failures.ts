@@ -126,7 +126,10 @@ function inconclusiveStage(
 ): PartResult {
   const { test, seed, run } = hangs[0]!;
   const result = resultWithoutReplay(work, test, seed, run);
-  findings.inconclusive ??= blockText([{ test: result, group: result.groups[0]! }], new Terminal()).trimStart();
+  findings.inconclusive ??= blockText(
+    [{ test: result, group: result.groups[0]! }],
+    new Terminal(),
+  ).trimStart();
 
   const counts = `${counted(passedRuns, 'run')} passed, and ${hangs.length} hung only with our pause`;
   return cannotRun(stage, `${counts}, such as ${test.name} with seed ${seed}`);

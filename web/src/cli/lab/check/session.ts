@@ -26,7 +26,7 @@ export interface NextStep {
   part: string | null;
   /** What its code lacks. */
   reason: string;
-  /** One of its tests that fails, and how. Missing if the tests could not run. */
+  /** One of its tests that fails, and how. Missing if none has failed. */
   test?: string;
   message?: string;
 }

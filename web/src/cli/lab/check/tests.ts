@@ -1,5 +1,6 @@
 /** The first stages of a lab's check: each test once, part by part. */
-import type { Part } from '../../../grading/check/check';
+import type { CheckStage } from '../../../engine/pkg/raft_playground.js';
+import type { Part, PartResult } from '../../../grading/check/check';
 import { cannotRun, noRetry } from '../../go/check';
 import { replayOf } from '../../test/runs';
 import { SURVEY_SEED } from '../../test/slow-places';
@@ -12,6 +13,7 @@ import {
   holdBack,
   reportOf,
   type EndedRun,
+  type FailedRun,
 } from './first-failure';
 import { labPartsOf, whyNotBegun, type LabPart } from './lab-parts';
 import type { ExplainedFailure, NextStep, Session } from './session';
@@ -76,6 +78,25 @@ async function missingBefore(
   return undefined;
 }
 
+/** Makes the part the student's next step, if they have not begun it. */
+async function asNextStep(
+  session: Session,
+  part: LabPart,
+  stage: Pick<CheckStage, 'id' | 'title'>,
+  failed?: FailedRun,
+): Promise<PartResult | undefined> {
+  const { work, findings } = session;
+  const reason = await whyNotBegun(part, work.binary.folder, work.binary.tests);
+  if (reason === undefined) return undefined;
+
+  const next = (await missingBefore(part, session)) ?? { part: part.name ?? null, reason };
+  findings.nextStep = { ...next, ...(failed && { test: failed.test.name, message: failed.problem.message }) };
+
+  // Some of its tests may pass by luck, and would then fail with another seed.
+  findings.passed = findings.passed.filter((one) => !part.tests.includes(one.test));
+  return { stages: [{ ...stage, status: 'not-checked', note: 'not begun' }] };
+}
+
 function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Part {
   const { work, findings } = session;
   const stage = { id: idOf(part), title: titleOf(part, all) };
@@ -118,15 +139,8 @@ function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Par
           return { stages: [] };
         }
 
-        const reason = await whyNotBegun(part, work.binary.folder, work.binary.tests);
-        if (reason !== undefined) {
-          const { test, problem } = failed;
-          const next = (await missingBefore(part, session)) ?? { part: part.name ?? null, reason };
-          findings.nextStep = { ...next, test: test.name, message: problem.message };
-          // Some of its tests may pass by luck, and would then fail with another seed.
-          findings.passed = findings.passed.filter((one) => !part.tests.includes(one.test));
-          return { stages: [{ ...stage, status: 'not-checked', note: 'not begun' }] };
-        }
+        const notBegun = await asNextStep(session, part, stage, failed);
+        if (notBegun) return notBegun;
 
         const failure = await explainedFailure(session, work, failed, tell);
         if (!holdBack(session, failure)) return failedStage(session, stage, failure, tell);
@@ -135,6 +149,15 @@ function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Par
         left.delete(failed.test);
         // The failure has stopped the runs that began after it.
         for (const test of left) work.surveys.delete(test);
+      }
+
+      // `--run` may have chosen only those tests of a part that pass without it.
+      const whole = labPartsOf(work.binary.tests.map((name) => ({ name }))).find(
+        ({ name }) => name === part.name,
+      );
+      if (part.name !== undefined && part.tests.length < whole!.tests.length) {
+        const notBegun = await asNextStep(session, part, stage);
+        if (notBegun) return notBegun;
       }
 
       if (part.name !== undefined) findings.lastPart = part.name;

@@ -13,7 +13,16 @@ export interface Report {
   outcome: Outcome | null;
   notes: Pick<
     TestRun,
-    'linesBeforeError' | 'lagMs' | 'repeats' | 'wasRepeating' | 'places' | 'failedAtMs' | 'isGroupDown' | 'hasSeenTime' | 'hasUnansweredCall' | 'exit'
+    | 'linesBeforeError'
+    | 'lagMs'
+    | 'repeats'
+    | 'wasRepeating'
+    | 'places'
+    | 'failedAtMs'
+    | 'isGroupDown'
+    | 'hasSeenTime'
+    | 'hasUnansweredCall'
+    | 'exit'
   >;
   /** Missing if the process was killed or Go's runtime crashed. */
   summary: { virtualMs: number; processorMs: number; traceHash: string } | null;

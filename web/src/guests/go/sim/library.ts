@@ -66,7 +66,10 @@ const RUNTIME: Patches = {
     // The goroutine of an AfterFunc belongs to the process that set the timer.
     replace('type timer struct {', '$& sim simInherited; simIsOfTest bool;'),
     replace('t := new(timeTimer)', '$&; t.sim = getg().sim.simInherited; t.simIsOfTest = simRunsForTest()'),
-    replace('\tf(arg, seq, delay)', '\tgetg().sim.simInherited = t.sim; simTimerFires(t); f(arg, seq, delay)'),
+    replace(
+      '\tf(arg, seq, delay)',
+      '\tgetg().sim.simInherited = t.sim; simTimerFires(t); f(arg, seq, delay)',
+    ),
   ],
   'runtime/time_nofake.go': [replace('return nanotime1()', 'return simClock.now')],
   'runtime/rand.go': [

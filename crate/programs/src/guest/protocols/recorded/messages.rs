@@ -56,7 +56,7 @@ const MESSAGES: [(Complaint, &[&str]); 15] = [
     (Complaint::NoLeader, &["expected one leader"]),
     (Complaint::UnexpectedLeader, &["expected no leader"]),
     (Complaint::UnstableTerm, &["servers disagree on term", "term changed too often"]),
-    (Complaint::TooManyRpcs, &["too many RPC"]),
+    (Complaint::TooManyRpcs, &["too many RPC", "too many or few RPC"]),
     (Complaint::StateTooLarge, &["Log size too large", "logs were not trimmed", "RaftStateSize()"]),
     (Complaint::TooSlow, &["took longer than", "too slowly"]),
     (

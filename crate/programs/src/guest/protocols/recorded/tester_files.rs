@@ -6,6 +6,7 @@ const FILES: &str = include_str!("tester_files.txt");
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Role {
+    Student,
     Tester,
     Library,
 }
@@ -13,31 +14,32 @@ enum Role {
 fn rows() -> impl Iterator<Item = (Role, &'static str)> {
     FILES.lines().filter_map(|line| match line.split_once(' ')? {
         ("test" | "support" | "transport", text) => Some((Role::Tester, text)),
+        ("student", text) => Some((Role::Student, text)),
         ("library", text) => Some((Role::Library, text)),
         _ => None,
     })
 }
 
-fn role_of(path: &str) -> Option<Role> {
+fn role_of(path: &str) -> Role {
     let mut parts = path.rsplit(['/', '\\']);
     let name = parts.next().unwrap_or_default();
     let folder = parts.next().unwrap_or_default();
 
     let ending = format!("/{folder}/{name}");
-    rows().find(|(_, text)| ending.contains(text)).map(|(role, _)| role)
+    rows().find(|(_, text)| ending.contains(text)).map_or(Role::Student, |(role, _)| role)
 }
 
 pub fn is_tester_file(path: &str) -> bool {
-    role_of(path) == Some(Role::Tester)
+    role_of(path) == Role::Tester
 }
 
 pub fn is_lab_library(path: &str) -> bool {
-    role_of(path) == Some(Role::Library)
+    role_of(path) == Role::Library
 }
 
 /// The path must be one of the lab's, and not of Go's library.
 pub fn is_students_file(path: &str) -> bool {
-    role_of(path).is_none()
+    role_of(path) == Role::Student
 }
 
 /// A report of Go's race detector.
@@ -70,7 +72,7 @@ mod tests {
 
     #[test]
     fn a_race_counts_if_the_students_code_makes_one_of_its_accesses() {
-        let cases: [(&[&str], bool); 9] = [
+        let cases: [(&[&str], bool); 10] = [
             (&["/src/raft/raft.go"], true),
             (&["/src/kvraft1/server.go"], true),
             (&["/src/labgob/labgob.go", "/src/raft/raft.go"], true),
@@ -79,6 +81,7 @@ mod tests {
             (&["C:\\src\\tester1\\group.go"], false),
             (&["/src/tester1/demux/dmxclnt.go"], false),
             (&["/tester1/src/raft/raft.go"], true),
+            (&["/src/raft1/config.go"], true),
             (&[], false),
         ];
 

@@ -78,6 +78,7 @@ fn a_message_that_a_delay_can_cause_needs_a_run_without_delays() {
         "test took longer than 120 seconds",
         "Put did not complete",
         "expected 5 completions with one shard dead; got 4",
+        "too many or few RPCs (60) to elect initial leader",
         "too many RPCs (61) for 10 entries",
         "logs were not trimmed (8100 > 8*1000)",
         "servers disagree on term",
