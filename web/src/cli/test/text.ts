@@ -119,7 +119,7 @@ export function groupsText(tests: readonly TestResult[], terminal: Terminal, isV
 
 const excusedText = (test: string, { count, seed, message }: Excused): string =>
   `${counted(count, 'run')} of ${test} failed only with our pause (seed ${seed}: ${message}). ` +
-  'A pause can make correct code miss a deadline, so the same seeds count without it.';
+  'A pause can make a test fail on correct code, so the same seeds count without it.';
 
 export function blockText(block: readonly GroupOfTest[], terminal: Terminal): string {
   const { group } = block[0]!;
