@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { outcomeOfExit, readReport } from '../../src/cli/test/engine/report';
+import { doubtAboutRace } from '../../src/cli/test/engine/shared-race';
 
 const line = (...fields: (string | number)[]): string => `\u001eraft-playground\t${fields.join('\t')}\n`;
 const SUMMARY = line('summary', 1500, 250, '0xab');
@@ -45,4 +46,15 @@ test('a report that was cut off anywhere is still read', () => {
   const whole = `out${line('end', 'hang', 'deadlock')}${line('frame', 'f', 1, 'a.go')}${SUMMARY}`;
   for (let length = 3; length <= whole.length; length++)
     expect(readReport(whole.slice(0, length)).output).toMatch(/^out/);
+});
+
+test("a race inside a call on a variable that the simulated servers share may be the simulation's", () => {
+  const frame = (place: string): string => `  lab.f()\n      /src/${place} +0x1\n`;
+  const race = (...places: string[]): string =>
+    `WARNING: DATA RACE\nRead at 0x1 by goroutine 7:\n${places.map(frame).join('')}\n`;
+  const calls = [{ file: 'raft.go', line: 9, name: 'rng' }];
+
+  expect(doubtAboutRace(race('rand/rng.go:1', 'raft1/raft.go:9'), calls)).toContain('variable rng');
+  expect(doubtAboutRace(race('rand/rng.go:1', 'raft1/raft.go:90'), calls)).toBeNull();
+  expect(doubtAboutRace(race('raft1/raft.go:9', 'raft1/raft.go:20'), calls)).toBeNull();
 });

@@ -78,6 +78,8 @@ export interface SimulatedPackage {
   debugSwitches: PlacedName[];
   /** The assignments to package-level variables outside `init` and the tests. */
   writtenGlobals: PlacedName[];
+  /** The calls of their methods. */
+  calledGlobals: PlacedName[];
 }
 
 export interface RecordedPackage {

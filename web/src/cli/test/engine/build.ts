@@ -85,6 +85,7 @@ export async function buildTests(
     folder,
     work: workspace.folder,
     doubt: shared ? sharesVariable(shared) : null,
+    sharedCalls: tester ? findings.calledGlobals : [],
   };
   return {
     kind: 'built',

@@ -2,11 +2,13 @@
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join, parse, relative, sep } from 'node:path';
+import type { PlacedName } from '../../../guests/go/instrument';
 import { why } from '../../files';
 import { removeSync } from '../../remove';
 import { Failure } from '../../status';
 import { runProcess, type ProcessEnd } from './process';
 import { outcomeOfExit, readReport, type Report } from './report';
+import { doubtAboutRace } from './shared-race';
 import { needsFullRun } from './stuck';
 import { DEFAULT_LIMITS, SCRATCH, type Limits, type Outcome, type RunRequest, type TestRun } from './types';
 import { writtenFiles } from './written';
@@ -20,6 +22,8 @@ export interface Executable {
   work: string;
   /** Why a failure could be the simulation's fault, or null. */
   doubt: string | null;
+  /** The calls on package-level variables, if real servers would each have their own. */
+  sharedCalls: PlacedName[];
 }
 
 const MEGABYTE = 1024 * 1024;
@@ -111,7 +115,7 @@ async function runInScratch(executable: Executable, request: RunRequest): Promis
 }
 
 async function runIn(scratch: string, executable: Executable, request: RunRequest): Promise<TestRun> {
-  const { path, isWasm, folder, doubt } = executable;
+  const { path, isWasm, folder, sharedCalls } = executable;
   const limits = { ...DEFAULT_LIMITS, ...request.limits };
   const { root } = parse(folder);
   const inside = relative(root, folder);
@@ -169,6 +173,7 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
   const report = readReport(printed);
   const outcome = outcomeOf(end, report, request.test, realMs >= limits.processorSeconds * 1000);
   const isCutAfterRace = outcome.kind === 'limit reached' && report.output.includes('WARNING: DATA RACE');
+  const doubt = executable.doubt ?? doubtAboutRace(report.output, sharedCalls);
   const isDoubtful =
     doubt !== null && (outcome.kind === 'failed' || outcome.kind === 'hang' || isCutAfterRace);
   return {

@@ -18,7 +18,7 @@ export const TEST_CHECK: SelfCheck = {
     const compiled = await compile({ go, folder, work, target: go.host, race: false, env, flags: [] }, {});
     if (compiled.kind !== 'compiled') return false;
 
-    const executable = { path: compiled.path, isWasm: false, folder, work, doubt: null };
+    const executable = { path: compiled.path, isWasm: false, folder, work, doubt: null, sharedCalls: [] };
     const run = (seed: number) => runTest(executable, { test: 'TestSelfCheck', seed });
     const runs = await Promise.all([run(1), run(1), run(2)]);
     const [first, again, other] = runs;

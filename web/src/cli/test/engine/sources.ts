@@ -43,13 +43,14 @@ export interface Findings {
   debugSwitches: PlacedName[];
   /** Only those outside the course's own packages. */
   writtenGlobals: PlacedName[];
+  calledGlobals: PlacedName[];
 }
 
 /** The packages that MIT hands out. We know that their variables may be shared between servers. */
 const COURSE_PACKAGES = ['labgob', 'labrpc', 'tester', 'kvtest', 'sockrpc', 'demux', 'models'];
 
 export async function instrument(sources: Sources, debug: boolean): Promise<Findings> {
-  const findings: Findings = { tests: [], debugSwitches: [], writtenGlobals: [] };
+  const findings: Findings = { tests: [], debugSwitches: [], writtenGlobals: [], calledGlobals: [] };
   for (const { name, folder, files } of sources.packages) {
     const { simulated } = await sources.instrumenter({
       sources: Object.fromEntries(files.map((path) => [basename(path), sources.read(path)])),
@@ -57,10 +58,13 @@ export async function instrument(sources: Sources, debug: boolean): Promise<Find
       isRaft: false,
       simulation: { debug },
     });
-    const { edited, tests, debugSwitches, writtenGlobals } = simulated!;
+    const { edited, tests, debugSwitches, writtenGlobals, calledGlobals } = simulated!;
     for (const [file, text] of Object.entries(edited)) sources.write(join(folder, file), text);
     findings.debugSwitches.push(...debugSwitches);
-    if (!COURSE_PACKAGES.includes(name)) findings.writtenGlobals.push(...writtenGlobals);
+    if (!COURSE_PACKAGES.includes(name)) {
+ findings.writtenGlobals.push(...writtenGlobals);
+ findings.calledGlobals.push(...calledGlobals);
+}
     // `files` has the internal tests before the external ones, which is also the order in which Go runs them.
     const position = ({ file }: PlacedName): number => files.indexOf(join(folder, file));
     findings.tests.push(

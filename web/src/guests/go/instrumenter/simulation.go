@@ -32,6 +32,8 @@ type simulatedPackage struct {
 	DebugSwitches []placedName      `json:"debugSwitches"`
 	// WrittenGlobals has the assignments to package-level variables outside init and the tests.
 	WrittenGlobals []placedName `json:"writtenGlobals"`
+	// CalledGlobals has the calls of their methods, which may change them too.
+	CalledGlobals []placedName `json:"calledGlobals"`
 }
 
 const simRuntime = "simruntime"
@@ -43,6 +45,7 @@ func simulate(sources map[string]string, asked simulationRequest) *simulatedPack
 		Tests:          []placedName{},
 		DebugSwitches:  []placedName{},
 		WrittenGlobals: []placedName{},
+		CalledGlobals:  []placedName{},
 	}
 	var files []*file
 	globals := map[string]bool{}
@@ -59,6 +62,7 @@ func simulate(sources map[string]string, asked simulationRequest) *simulatedPack
 			answer.Tests = append(answer.Tests, f.testFunctions()...)
 		} else {
 			answer.WrittenGlobals = append(answer.WrittenGlobals, f.writesTo(globals)...)
+			answer.CalledGlobals = append(answer.CalledGlobals, f.callsOn(globals)...)
 		}
 		f.timeServiceCalls()
 		f.addSimulationCalls()
@@ -113,15 +117,30 @@ func (f *file) writesTo(globals map[string]bool) (writes []placedName) {
 				targets = []ast.Expr{statement.X}
 			}
 			for _, target := range targets {
-				name := variableOf(target)
-				// The parser only resolves the names that are declared in the same file.
-				if name != nil && globals[name.Name] && (name.Obj == nil || name.Obj == f.tree.Scope.Lookup(name.Name)) {
+				if name := variableOf(target); f.isGlobal(name, globals) {
 					writes = append(writes, f.placeOfName(name))
 				}
 			}
 		}
 	}
 	return writes
+}
+
+// callsOn finds the calls of the variables' methods.
+func (f *file) callsOn(globals map[string]bool) (calls []placedName) {
+	for node := range ast.Preorder(f.tree) {
+		if call, is := node.(*ast.CallExpr); is {
+			if name := variableOf(call.Fun); f.isGlobal(name, globals) {
+				calls = append(calls, f.placeOfName(name))
+			}
+		}
+	}
+	return calls
+}
+
+func (f *file) isGlobal(name *ast.Ident, globals map[string]bool) bool {
+	// The parser only resolves the names that are declared in the same file.
+	return name != nil && globals[name.Name] && (name.Obj == nil || name.Obj == f.tree.Scope.Lookup(name.Name))
 }
 
 // variableOf returns the a of a.b[c], or nil.

@@ -81,6 +81,13 @@ func TestSimulationListsTests(t *testing.T) {
 	}
 }
 
+func TestSimulationFindsCalledGlobals(t *testing.T) {
+	answer, _ := simulateFile(t, "a.go", "var a, b T\nfunc f(b T) { a.Intn(1); b.Intn(1); f(a) }", false)
+	if names := namesOf(answer.CalledGlobals); !slices.Equal(names, []string{"a"}) {
+		t.Errorf("found %v", names)
+	}
+}
+
 func TestSimulationFindsWrittenGlobals(t *testing.T) {
 	code := "var a, b, c, d []int\nfunc init() { a = nil }\nfunc f(b []int) { b = nil; c[0]++; d := 1; d = 2 }"
 	answer, _ := simulateFile(t, "a.go", code, false)
