@@ -465,6 +465,11 @@ test('--variables, which the reports suggest, reaches the recorder, the search a
   expect(explain.explainFailure).toHaveBeenCalledWith(expect.objectContaining({ variables }));
 });
 
+test('a name in --variables that the Raft does not have gets a warning', async () => {
+  const { stdout } = await run('check raft --minutes 1 --variables log=log,term=nosuch');
+  expect(stdout).toContain('never mentions nosuch. Check --variables');
+});
+
 test('a check in which no stage can run is not a pass', async () => {
   behavior = () => ({ ...PASSED, outcome: { kind: 'not tried', reason: 'it sends a signal' } });
   const { stdout, status } = await run('check raft');

@@ -88,6 +88,7 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
   }
 
   const lab = await readLab(folder).catch(() => undefined);
+  const mistyped = await mistypedVariables(folder, settings.variables);
   const service = lab && (await serviceBeside(folder));
   const folders = lab
     ? [join(lab.root, lab.folder), lab.root]
@@ -99,7 +100,8 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
 
     outcomeText(state, printing) {
       const { terminal } = printing;
-      const outcome = labOutcomeText(state, findings, goOnText(state, path, call, terminal), printing);
+      const closing = mistypedText(mistyped, terminal) + goOnText(state, path, call, terminal);
+      const outcome = labOutcomeText(state, findings, closing, printing);
       const hasWorkLeft = state.problem !== undefined || findings.nextStep !== undefined;
       return hasWorkLeft ? outcome : outcome + serviceText(service, terminal);
     },
@@ -189,6 +191,25 @@ async function labSearchPart(
       return retry;
     },
   };
+}
+
+/** The names in `--variables` that the Raft's code never mentions. */
+async function mistypedVariables(folder: string, variables: Record<string, string> = {}): Promise<string[]> {
+  const names = Object.values(variables).flatMap((name) => name.match(/[A-Za-z_]\w*/g) ?? []);
+  if (names.length === 0) return [];
+
+  const lab = await readLab(folder)
+    .catch(async () => readLab((await raftNear(folder)) ?? folder))
+    .catch(() => undefined);
+  const words = new Set(lab ? codeIn(lab.sources).match(/\w+/g) : names);
+  return names.filter((name) => !words.has(name));
+}
+
+function mistypedText(names: readonly string[], terminal: Terminal): string {
+  if (names.length === 0) return '';
+
+  const text = `Your Raft's code never mentions ${names.join(' or ')}. Check --variables, because a wrong name turns rules off.`;
+  return terminal.paragraph(text, { colour: 'yellow' });
 }
 
 function serviceText(service: string | undefined, terminal: Terminal): string {

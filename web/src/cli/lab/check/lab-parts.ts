@@ -33,6 +33,8 @@ export async function ownCodeIn(folder: string): Promise<string> {
   return codeIn(Object.fromEntries(sources.filter(([name]) => !is_tester_file(join(folder, name)))));
 }
 
+const isRsm = (folder: string): boolean => basename(resolve(folder)) === 'rsm';
+
 export const isRaft = (code: string): boolean => /^func\s+Make\s*\(/m.test(code);
 
 /**
@@ -52,7 +54,8 @@ export async function whyNotBegun(
 
   const usesRaft = /"([^"\n]*\/)?(raft1?|rsm)"/.test(code);
   if (!usesRaft) return undefined;
-  if (!/\.(Start|Submit)\(/.test(code)) return 'your server never calls Start or Submit';
+  if (!/\.(Start|Submit)\(/.test(code))
+    return isRsm(folder) ? 'your Submit never calls Start' : 'your server never calls Start or Submit';
 
   const isAboutSnapshots = allTests.find((test) => partOf(test) === name)?.includes('Snapshot');
   const takesSnapshots = /\.\w*Snapshot\w*\(|Encode\(|Marshal\(/.test(code);
@@ -90,8 +93,7 @@ export async function whyServiceIsOutOfReach(
   selected: readonly SelectedTest[],
   allTests: readonly string[],
 ): Promise<string | undefined> {
-  if (basename(resolve(folder)) === 'rsm')
-    return 'the search needs the whole service, so check the folder above rsm';
+  if (isRsm(folder)) return 'the search needs the whole service, so check the folder above rsm';
 
   const parts = labPartsOf(allTests.map((name) => ({ name })));
   const snapshots = parts.find(

@@ -62,9 +62,9 @@ export async function instrument(sources: Sources, debug: boolean): Promise<Find
     for (const [file, text] of Object.entries(edited)) sources.write(join(folder, file), text);
     findings.debugSwitches.push(...debugSwitches);
     if (!COURSE_PACKAGES.includes(name)) {
- findings.writtenGlobals.push(...writtenGlobals);
- findings.calledGlobals.push(...calledGlobals);
-}
+      findings.writtenGlobals.push(...writtenGlobals);
+      findings.calledGlobals.push(...calledGlobals);
+    }
     // `files` has the internal tests before the external ones, which is also the order in which Go runs them.
     const position = ({ file }: PlacedName): number => files.indexOf(join(folder, file));
     findings.tests.push(
