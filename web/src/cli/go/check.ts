@@ -70,12 +70,12 @@ export function goSearchPart(search: GoSearch): Part {
     stages: [{ ...SEARCH_STAGE, status: 'not-checked' }],
     isSlow: true,
 
-    async run(tell) {
-      tell('building for the search');
+    async run(reportActivity) {
+      reportActivity('building for the search');
       const program = await build();
       if (program instanceof Failure) return notSearched(program, hasCompiled === true);
 
-      const result = await (stillFailing ?? partFor(program)).run(tell);
+      const result = await (stillFailing ?? partFor(program)).run(reportActivity);
       return { ...result, stages: result.stages.map(rowOf) };
     },
 
@@ -95,8 +95,8 @@ export function goSearchPart(search: GoSearch): Part {
 export const goingOnAfterErrors = (signal: AbortSignal, part: Part): Part => ({
   ...part,
 
-  run: (tell) =>
-    part.run(tell).catch((thrown: unknown) => {
+  run: (reportActivity) =>
+    part.run(reportActivity).catch((thrown: unknown) => {
       signal.throwIfAborted();
       return { stages: part.stages.flatMap((stage) => cannotRun(stage, reasonOf(thrown)).stages) };
     }),
@@ -139,8 +139,8 @@ export function needingOneVerdict(parts: Part[]): Part[] {
   let hasVerdict = false;
   const watched = parts.map((part): Part => ({
     ...part,
-    async run(tell) {
-      const result = await part.run(tell);
+    async run(reportActivity) {
+      const result = await part.run(reportActivity);
       if (result.stages.some(({ status }) => status !== 'unknown')) hasVerdict = true;
       return result;
     },

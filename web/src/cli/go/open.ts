@@ -118,18 +118,18 @@ class Builds {
       const [project, hasFailed] = [await this.#read(this.#project.folder), this.#news.length > 1];
       if (!hasFailed && project.code === this.#project.code) return;
       this.#project = project;
-      this.#tell({ state: 'building' });
-      this.#tell({ state: 'built', file: await fileOf(project) });
+      this.#notify({ state: 'building' });
+      this.#notify({ state: 'built', file: await fileOf(project) });
       await print('Built.\n');
     } catch (failure) {
       // A call to the system fails if the folder is replaced during a build. The next build has the new one.
       if (!(failure instanceof Failure || (failure instanceof Error && 'syscall' in failure))) throw failure;
-      this.#tell({ state: 'failed', text: failure.message });
+      this.#notify({ state: 'failed', text: failure.message });
       warn(failure.message);
     }
   }
 
-  #tell(news: BuildNews): void {
+  #notify(news: BuildNews): void {
     this.#news = news.state === 'built' ? [news] : [this.#news[0]!, news];
     for (const page of this.#pages) page.write(eventOf(news));
   }

@@ -96,7 +96,7 @@ const selfChecks = new Map<string, boolean>();
 
 const HOUR_MS = 3_600_000;
 
-function tellOnce(notice: string): void {
+function warnOnce(notice: string): void {
   if (!notices.has(notice)) warn(printable(notice));
   notices.add(notice);
 }
@@ -141,7 +141,7 @@ async function switchGo(
   const source = choice.mayDownload
     ? ', which Go downloads into its module cache the first time. GOTOOLCHAIN=local turns this off.'
     : ' from your PATH.';
-  tellOnce(
+  warnOnce(
     `Your Go is ${own.version}, and the search supports 1.${OLDEST} to 1.${NEWEST}. Using ${choice.name}${source}`,
   );
   // Without modules Go never switches. A GOROOT in the environment belongs to the user's own Go.
@@ -160,14 +160,14 @@ async function switchGo(
 /** The link is kept, because `test` compiles Go's library again for each new GOROOT. */
 function linkTo(installed: string, workspace: Workspace): string {
   const name = `goroot-${createHash('sha256').update(installed).digest('hex').slice(0, 16)}`;
-  const kept = inCache(name);
+  const link = inCache(name);
   try {
-    mkdirSync(dirname(kept), { recursive: true, mode: 0o700 });
-    symlinkSync(installed, kept, 'junction');
+    mkdirSync(dirname(link), { recursive: true, mode: 0o700 });
+    symlinkSync(installed, link, 'junction');
   } catch {
     // The link is there already, or the cache cannot be written.
   }
-  if (existsSync(kept) && realpathSync(kept) === realpathSync(installed)) return kept;
+  if (existsSync(link) && realpathSync(link) === realpathSync(installed)) return link;
   const temporary = join(workspace.folder, name);
   // Several builds may share the workspace.
   if (!existsSync(temporary)) symlinkSync(installed, temporary, 'junction');
@@ -196,7 +196,7 @@ function toolchainOf(installation: Installation, workspace: Workspace): Toolchai
 async function passesOnce(check: SelfCheck, go: Toolchain, workspace: Workspace): Promise<boolean> {
   const note = notePath('self-check', [go.version, go.host, check.subject(go)]);
   if (readNote(note) !== null) return true;
-  tellOnce(`Checking that ${go.version} works with the simulation, which is tested up to Go 1.${NEWEST}.`);
+  warnOnce(`Checking that ${go.version} works with the simulation, which is tested up to Go 1.${NEWEST}.`);
   // A failure may be the machine's fault, such as a full disk, so the next command checks again.
   const passes = selfChecks.get(note) ?? (await check.passes(go, workspace).catch(() => false));
   selfChecks.set(note, passes);
@@ -223,7 +223,7 @@ export async function findGo(folder: string, workspace: Workspace, check?: SelfC
   if (isTooOld(own.version))
     throw new NoCompiler(printable(`${NEEDS_GO}, and yours is ${own.version || 'older'}. ${other.obstacle}`));
   if (go === null) throw misfit(own.version, other.obstacle);
-  tellOnce(
+  warnOnce(
     `Building with ${own.version}, although it did not pass our self-check, so results may be wrong. ${other.obstacle}`,
   );
   return go;

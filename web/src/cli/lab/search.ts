@@ -29,13 +29,13 @@ export const LAB_SEARCH: ProgramKind = {
   read: async (path, variables) => buildRaft(await readLab(path), variables),
   codeAt: (path) => readLab(path).then(({ root, folder }) => join(root, folder)),
   foldersOf: (path) => readLab(path).then(({ root, folder }) => [join(root, folder)]),
-  plan(values, seeds, kept) {
+  plan(values, seeds, stored) {
     const given = values.part?.toUpperCase().replace(/^[23]/, '');
     const part = LAB.parts.find(([one]) => one === given)?.[0];
     if (given !== part) throw new Failure(plain(`--part is "${values.part!}": expected A, B, C or D`));
-    if (kept && part !== undefined)
+    if (stored && part !== undefined)
       throw new Failure('--again runs the part saved in its file, so it cannot be used with --part');
-    return kept ? planFor(kept.found, {}) : LAB.plan({ seeds, part });
+    return stored ? planFor(stored.found, {}) : LAB.plan({ seeds, part });
   },
   notes: async (result, _, path) => [
     ...notesOnVariables(result),

@@ -110,8 +110,8 @@ export class History {
     const known = this.#current(test);
     const settles = comparison?.verdict === 'fails less often' && runs.failed === 0;
     const fresh = { test: this.#keyOf(test), code: this.#code, runs, settles };
-    const kept = known && isMoreTelling(known.runs, runs) ? known : fresh;
-    this.#versions = [kept, ...this.#versions.filter((one) => one !== known)].slice(0, MAX_VERSIONS);
+    const stored = known && isBetterEvidence(known.runs, runs) ? known : fresh;
+    this.#versions = [stored, ...this.#versions.filter((one) => one !== known)].slice(0, MAX_VERSIONS);
   }
 
   save(): void {
@@ -135,7 +135,7 @@ export class History {
 }
 
 /** A sample with a failure beats one without, and otherwise the larger one wins. */
-function isMoreTelling(one: Tally, other: Tally): boolean {
+function isBetterEvidence(one: Tally, other: Tally): boolean {
   if (one.failed > 0 !== other.failed > 0) return one.failed > 0;
   return runsIn(one) > runsIn(other);
 }

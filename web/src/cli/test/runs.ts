@@ -123,11 +123,11 @@ export function resultWithoutReplay(work: Work, test: SelectedTest, seed: number
 }
 
 async function checkReplay(work: Work, progress: Progress, group: Group): Promise<void> {
-  const kept = work.longRuns.get(progress.test);
-  if (kept?.seed === firstSeed(group) && isStuck(kept.run)) {
-    const request = repeatOf(requestOf(work, progress.test, kept.seed), kept.run);
+  const stored = work.longRuns.get(progress.test);
+  if (stored?.seed === firstSeed(group) && isStuck(stored.run)) {
+    const request = repeatOf(requestOf(work, progress.test, stored.seed), stored.run);
     const start = await work.binary.run(request).catch(notStarted);
-    if (!work.interrupt.aborted) group.isReplayable = hasSameTrace(kept.run, start);
+    if (!work.interrupt.aborted) group.isReplayable = hasSameTrace(stored.run, start);
     return;
   }
 

@@ -39,8 +39,8 @@ export async function explainTopRun(context: Context): Promise<Explained | undef
   const seed = top ? firstSeed(top.group) : work.seeds[0]!;
   live.set(`Recording ${test.name} with seed ${seed}`);
   try {
-    const kept = work.longRuns.get(test);
-    const run = kept?.seed === seed ? kept.run : await runOnce(work, test, seed);
+    const stored = work.longRuns.get(test);
+    const run = stored?.seed === seed ? stored.run : await runOnce(work, test, seed);
     if (run === undefined) return undefined;
     return await explainFailure({
       folder: result.folder,

@@ -172,10 +172,10 @@ async function labSearchPart(
   return {
     ...part,
 
-    async run(tell) {
+    async run(reportActivity) {
       // Once the check has said that a bug is still there, it must report that bug.
       if (hasNothingFinished(findings) && !stillFails) return { stages: [] };
-      return outOfReach ? cannotRun(SEARCH_STAGE, outOfReach) : part.run(tell);
+      return outOfReach ? cannotRun(SEARCH_STAGE, outOfReach) : part.run(reportActivity);
     },
 
     async retry(earlier) {

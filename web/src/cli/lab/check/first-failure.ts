@@ -67,9 +67,9 @@ export async function explainedFailure(
   { workspace }: Session,
   work: Work,
   { test, seed, run, problem }: FailedRun,
-  tell: (activity: string) => void,
+  reportActivity: (activity: string) => void,
 ): Promise<ExplainedFailure> {
-  tell(`${test.name} fails with seed ${seed}. Looking for the cause`);
+  reportActivity(`${test.name} fails with seed ${seed}. Looking for the cause`);
   const result = await resultOfRun(work, test, seed, run);
   const group = result.groups[0]!;
   const terminal = new Terminal();
@@ -144,14 +144,14 @@ export async function failedStage(
   session: Session,
   stage: Pick<CheckStage, 'id' | 'title'>,
   failure: ExplainedFailure,
-  tell: (activity: string) => void,
+  reportActivity: (activity: string) => void,
 ): Promise<PartResult> {
   const { findings } = session;
   findings.badRun = failure.run;
   findings.report = reportOf(failure);
 
   if (causeOf(failure) !== 'named') {
-    const { text, race } = await raceBehind(session, failure.job, tell);
+    const { text, race } = await raceBehind(session, failure.job, reportActivity);
     findings.report += `\n${text}`;
     if (race) findings.badRun = { ...failure.run, race };
   }

@@ -32,7 +32,7 @@ export function lastRareFailure(folder: string): RareFailure | undefined {
   }
 }
 
-export function keepRareFailure(folder: string, failure: RareFailure): void {
+export function storeRareFailure(folder: string, failure: RareFailure): void {
   try {
     mkdirSync(dirname(fileOf(folder)), { recursive: true });
     replaceFile(fileOf(folder), JSON.stringify(failure));

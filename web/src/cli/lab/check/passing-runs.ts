@@ -12,7 +12,7 @@ import { problemOf } from '../../test/problem';
 import { buildRecorded, type BuiltForRecording } from '../../test/record';
 import { replayOf, requestOf } from '../../test/runs';
 import { counted } from '../../test/text';
-import { forgetRareFailure, keepRareFailure, lastRareFailure } from './last-failure';
+import { forgetRareFailure, storeRareFailure, lastRareFailure } from './last-failure';
 import { passedJobs, type Job, type PassedTest, type Session } from './session';
 
 type Stage = Pick<CheckStage, 'id' | 'title'>;
@@ -43,8 +43,8 @@ export function passingRunsPart(session: Session): Part {
   const { findings, budget } = session;
   const stage = { id: 'rules', title: 'keeps the rules in passing runs' };
 
-  return partOf(session, stage, (tell) =>
-    checkRuns(session, stage, jobsOf(findings.passed, budget.minutes), SHARES.rules, tell),
+  return partOf(session, stage, (reportActivity) =>
+    checkRuns(session, stage, jobsOf(findings.passed, budget.minutes), SHARES.rules, reportActivity),
   );
 }
 
@@ -59,12 +59,12 @@ export function lastBrokenRuleParts(session: Session): Part[] {
     id: 'last-failure',
     title: `keeps the rules in ${test.name}, which broke one in an earlier check`,
   };
-  const run: Part['run'] = async (tell) => {
+  const run: Part['run'] = async (reportActivity) => {
     if (!findings.passed.some((one) => one.test === test)) return { stages: [] };
 
     // Odd seeds stay odd, and so have none of our delays.
     const jobs = Array.from({ length: RETRIES }, (_, nth) => ({ test, seed: last.seed + 2 * nth }));
-    const result = await checkRuns(session, stage, jobs, SHARES.lastFailure, tell);
+    const result = await checkRuns(session, stage, jobs, SHARES.lastFailure, reportActivity);
     if (result.stages[0]?.status === 'passed') forgetRareFailure(work.folder);
     return result;
   };
@@ -76,12 +76,12 @@ async function checkRuns(
   stage: Stage,
   jobs: readonly Job[],
   share: number,
-  tell: (activity: string) => void,
+  reportActivity: (activity: string) => void,
 ): Promise<PartResult> {
   const { work, workspace, budget, findings } = session;
   if (jobs.length === 0) return { stages: [] };
 
-  tell('building the recorder');
+  reportActivity('building the recorder');
   const { variables } = work.settings;
   if (!builds.has(session)) builds.set(session, buildRecorded(work.folder, workspace, { variables }));
   const built = await builds.get(session)!;
@@ -95,7 +95,7 @@ async function checkRuns(
 
   for (const job of jobs) {
     if (isOutOfTime()) break;
-    tell(`checking the rules in ${job.test.name}, seed ${job.seed}`);
+    reportActivity(`checking the rules in ${job.test.name}, seed ${job.seed}`);
 
     await rm(recording, { force: true });
     const run = await built.binary.run(recordingRequest(requestOf(work, job.test, job.seed), recording));
@@ -146,7 +146,7 @@ function brokenRule(
   explanation: TestExplanation,
   paths: Record<string, string>,
 ): PartResult {
-  keepRareFailure(work.folder, { test: test.name, seed, isSlow: false, breaksRule: true });
+  storeRareFailure(work.folder, { test: test.name, seed, isSlow: false, breaksRule: true });
 
   const terminal = new Terminal();
   const replay = `${replayOf(work, test, seed)} --open`;

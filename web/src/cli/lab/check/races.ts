@@ -62,9 +62,9 @@ async function firstRace(
   session: Session,
   jobs: readonly Job[],
   share: number,
-  tell: (activity: string) => void,
+  reportActivity: (activity: string) => void,
 ): Promise<Outcome> {
-  tell('building with the race detector (the first build can take a minute)');
+  reportActivity('building with the race detector (the first build can take a minute)');
   if (!builds.has(session)) builds.set(session, buildWithDetector(session).catch(reasonOf));
   const work = await builds.get(session)!;
   session.work.interrupt.throwIfAborted();
@@ -77,7 +77,7 @@ async function firstRace(
 
   for (const job of jobs) {
     if (isOutOfTime()) break;
-    tell(`looking for data races in ${job.test.name}, seed ${job.seed}`);
+    reportActivity(`looking for data races in ${job.test.name}, seed ${job.seed}`);
 
     const run = await runOnce(work, job.test, job.seed);
     work.interrupt.throwIfAborted();
@@ -157,14 +157,14 @@ export function racesPart(session: Session): Part {
     isSlow: true,
     retry: noRetry,
 
-    async run(tell) {
+    async run(reportActivity) {
       if (findings.passed.length === 0) return { stages: [] };
 
       const outcome = await firstRace(
         session,
         passedJobs(findings.passed, budget.minutes),
         SHARES.stage,
-        tell,
+        reportActivity,
       );
       if (outcome.kind === 'no verdict') return cannotRun(stage, outcome.reason);
       if (outcome.kind === 'no race') return { stages: [{ ...stage, status: 'passed', note: outcome.note }] };
@@ -183,10 +183,10 @@ export function racesPart(session: Session): Part {
 export async function raceBehind(
   session: Session,
   failed: Job,
-  tell: (activity: string) => void,
+  reportActivity: (activity: string) => void,
 ): Promise<{ text: string; race?: BadRun }> {
   const others = builds.has(session) ? [] : passedJobs(session.findings.passed, 1);
-  const outcome = await firstRace(session, [failed, ...others], SHARES.cause, tell).catch(
+  const outcome = await firstRace(session, [failed, ...others], SHARES.cause, reportActivity).catch(
     (thrown: unknown): Outcome => {
       session.work.interrupt.throwIfAborted();
       return { kind: 'no verdict', reason: reasonOf(thrown) };

@@ -14,7 +14,7 @@ import {
   holdBack,
   type EndedRun,
 } from './first-failure';
-import { forgetRareFailure, keepRareFailure, lastRareFailure } from './last-failure';
+import { forgetRareFailure, storeRareFailure, lastRareFailure } from './last-failure';
 import { withSlowPlaces, type ExplainedFailure, type Job, type PassedTest, type Session } from './session';
 
 /** Of the processor time that is left when each stage begins. */
@@ -55,7 +55,8 @@ function partOf(session: Session, stage: Stage, run: Part['run']): Part {
     stages: [{ ...stage, status: 'not-checked' }],
     isSlow: true,
     retry: noRetry,
-    run: (tell) => (session.findings.passed.length > 0 ? run(tell) : Promise.resolve({ stages: [] })),
+    run: (reportActivity) =>
+      session.findings.passed.length > 0 ? run(reportActivity) : Promise.resolve({ stages: [] }),
   };
 }
 
@@ -65,7 +66,7 @@ async function runStage(
   work: Work,
   stage: Stage,
   jobs: Generator<Job>,
-  tell: (activity: string) => void,
+  reportActivity: (activity: string) => void,
   notesOn: (passed: readonly Job[]) => string[] | Promise<string[]>,
   onPass?: (job: Job) => void,
 ): Promise<PartResult> {
@@ -81,7 +82,7 @@ async function runStage(
       passed.push({ test, seed });
       onPass?.({ test, seed });
     }
-    tell(`${stage.title}: ${counted(passed.length, 'run')}`);
+    reportActivity(`${stage.title}: ${counted(passed.length, 'run')}`);
   };
 
   const stillPasses = ({ test }: Job): boolean => session.findings.passed.some((one) => one.test === test);
@@ -96,10 +97,10 @@ async function runStage(
     if (!failed) break;
 
     const isSlow = work.settings.plan.slowPlaces === true;
-    keepRareFailure(work.folder, { test: failed.test.name, seed: failed.seed, isSlow });
+    storeRareFailure(work.folder, { test: failed.test.name, seed: failed.seed, isSlow });
 
-    const failure = await explainedFailure(session, work, failed, tell);
-    if (!holdBack(session, failure)) return failedStage(session, stage, failure, tell);
+    const failure = await explainedFailure(session, work, failed, reportActivity);
+    if (!holdBack(session, failure)) return failedStage(session, stage, failure, reportActivity);
     heldBack ??= failure;
   }
 
@@ -141,7 +142,7 @@ export function lastFailureParts(session: Session): Part[] {
   if (!last || !test || last.breaksRule) return [];
 
   const stage = { id: 'last-failure', title: `passes ${test.name}, which failed in an earlier check` };
-  const run: Part['run'] = async (tell) => {
+  const run: Part['run'] = async (reportActivity) => {
     const passed = session.findings.passed.find((one) => one.test === test);
     if (!passed) return { stages: [] };
 
@@ -151,7 +152,7 @@ export function lastFailureParts(session: Session): Part[] {
     const turns = { passed, runs: 0, mostRuns: RETRIES, seedOf: (nth: number) => last.seed + nth * step };
     const jobs = inTurn([turns], session.budget.allow(SHARES.lastFailure));
 
-    return runStage(session, work, stage, jobs, tell, () => {
+    return runStage(session, work, stage, jobs, reportActivity, () => {
       forgetRareFailure(work.folder);
       return ['a rare failure may still remain'];
     });
@@ -163,7 +164,7 @@ export function moreSeedsPart(session: Session): Part {
   const { work, budget, findings } = session;
   const stage = { id: 'seeds', title: 'passes with more seeds' };
 
-  return partOf(session, stage, (tell) => {
+  return partOf(session, stage, (reportActivity) => {
     // Odd seeds have none of our delays, so here a missed deadline is the code's own.
     const seedOf = (nth: number): number => 3 + 2 * nth;
     const all = findings.passed.map((passed) => ({
@@ -173,10 +174,18 @@ export function moreSeedsPart(session: Session): Part {
       seedOf,
     }));
 
-    const keepSeed = ({ test, seed }: Job): void => {
+    const storeSeed = ({ test, seed }: Job): void => {
       findings.passed.find((one) => one.test === test)!.seeds.push(seed);
     };
-    return runStage(session, work, stage, inTurn(all, budget.allow(SHARES.seeds)), tell, () => [], keepSeed);
+    return runStage(
+      session,
+      work,
+      stage,
+      inTurn(all, budget.allow(SHARES.seeds)),
+      reportActivity,
+      () => [],
+      storeSeed,
+    );
   });
 }
 
@@ -188,7 +197,7 @@ export function slowPlacesPart(session: Session): Part {
   const work = withSlowPlaces(session.work);
   const stage = { id: 'slow-places', title: 'passes with one slow place per seed' };
 
-  return partOf(session, stage, async (tell) => {
+  return partOf(session, stage, async (reportActivity) => {
     const all: Turns[] = [];
     const reached = new Set<string>();
     for (const passed of findings.passed) {
@@ -207,7 +216,7 @@ export function slowPlacesPart(session: Session): Part {
       work,
       stage,
       inTurn(all, budget.allow(SHARES.slowPlaces)),
-      tell,
+      reportActivity,
       async (runs) => {
         const covered = new Set<string>();
         for (const job of runs) covered.add(keyOfPlace(placeOfSeed(await placesOf(work, job), job.seed)!));

@@ -44,7 +44,7 @@ export const failedChallengePart = ({ findings }: Session): Part => ({
   stages: [],
   isSlow: false,
   retry: noRetry,
-  run: (tell) => findings.failedChallenge?.(tell) ?? Promise.resolve({ stages: [] }),
+  run: (reportActivity) => findings.failedChallenge?.(reportActivity) ?? Promise.resolve({ stages: [] }),
 });
 
 function idOf({ name, isOptional }: LabPart): string {
@@ -106,14 +106,14 @@ function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Par
     isSlow: false,
     retry: noRetry,
 
-    async run(tell) {
+    async run(reportActivity) {
       // Later parts build on the one that is missing.
       if (findings.nextStep) return { stages: [] };
 
       const left = new Set(part.tests);
       function* jobs() {
         for (const test of left) {
-          tell(test.name);
+          reportActivity(test.name);
           yield { test, seed: SURVEY_SEED };
         }
       }
@@ -134,16 +134,21 @@ function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Par
         if (!failed) break;
 
         if (part.isOptional && all.length > 1) {
-          findings.failedChallenge = async (tellLater) =>
-            failedStage(session, stage, await explainedFailure(session, work, failed, tellLater), tellLater);
+          findings.failedChallenge = async (reportLater) =>
+            failedStage(
+              session,
+              stage,
+              await explainedFailure(session, work, failed, reportLater),
+              reportLater,
+            );
           return { stages: [] };
         }
 
         const notBegun = await asNextStep(session, part, stage, failed);
         if (notBegun) return notBegun;
 
-        const failure = await explainedFailure(session, work, failed, tell);
-        if (!holdBack(session, failure)) return failedStage(session, stage, failure, tell);
+        const failure = await explainedFailure(session, work, failed, reportActivity);
+        if (!holdBack(session, failure)) return failedStage(session, stage, failure, reportActivity);
 
         heldBack ??= failure;
         left.delete(failed.test);

@@ -169,7 +169,7 @@ impl Replay {
         }
         if let Some(mode) = entry.network.filter(|mode| *mode != self.network) {
             self.network = mode;
-            self.groups.values_mut().for_each(|group| tell_network(group, now.at, mode));
+            self.groups.values_mut().for_each(|group| note_network(group, now.at, mode));
         }
     }
 
@@ -183,7 +183,7 @@ impl Replay {
             let mut group = Group::new(servers.to_vec(), self.plan.profile.clone(), survey, is_shown);
             group.collect_evidence_for(self.plan.wanted.remove(&id).unwrap_or_default());
             if !self.network.reliable || self.network.long_reordering {
-                tell_network(&mut group, self.now, self.network);
+                note_network(&mut group, self.now, self.network);
             }
             self.groups.insert(id, group);
         }
@@ -339,7 +339,7 @@ impl Replay {
     }
 }
 
-fn tell_network(group: &mut Group, at: Micros, mode: NetworkMode) {
+fn note_network(group: &mut Group, at: Micros, mode: NetworkMode) {
     let text = match (mode.reliable, mode.long_reordering) {
         (true, false) => "The network is reliable now.",
         (true, true) => "The network now delays most replies by up to 2.2 s.",

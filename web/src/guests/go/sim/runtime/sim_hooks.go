@@ -84,7 +84,7 @@ func simFlushRecording() {
 	}
 }
 
-func simTellLock(event int, mutex unsafe.Pointer, caller uintptr) {
+func simNotifyLock(event int, mutex unsafe.Pointer, caller uintptr) {
 	if SimHooks.Lock != nil {
 		SimBeginQuiet()
 		SimHooks.Lock(event, mutex, caller)
@@ -92,7 +92,7 @@ func simTellLock(event int, mutex unsafe.Pointer, caller uintptr) {
 	}
 }
 
-func simTellChannel(hook func(channel, element unsafe.Pointer), channel *hchan, element unsafe.Pointer) {
+func simNotifyChannel(hook func(channel, element unsafe.Pointer), channel *hchan, element unsafe.Pointer) {
 	if hook != nil && channel != nil && element != nil && !simIsQuiet() {
 		SimBeginQuiet()
 		hook(unsafe.Pointer(channel), noescape(element))
@@ -101,30 +101,30 @@ func simTellChannel(hook func(channel, element unsafe.Pointer), channel *hchan, 
 }
 
 func simSends(channel *hchan, element unsafe.Pointer) {
-	simTellChannel(SimHooks.Send, channel, element)
+	simNotifyChannel(SimHooks.Send, channel, element)
 }
 
 func simReceived(channel *hchan, element unsafe.Pointer, hasValue bool) {
 	if hasValue {
-		simTellChannel(SimHooks.Receive, channel, element)
+		simNotifyChannel(SimHooks.Receive, channel, element)
 	}
 }
 
-// simIsTellingPrint keeps a hook that prints from calling itself.
-var simIsTellingPrint bool
+// simIsInPrintHook keeps a hook that prints from calling itself.
+var simIsInPrintHook bool
 
 // SimPrints is called by package os.
 func SimPrints(text []byte) {
-	if SimHooks.Print != nil && !simIsTellingPrint {
-		simIsTellingPrint = true
+	if SimHooks.Print != nil && !simIsInPrintHook {
+		simIsInPrintHook = true
 		SimBeginQuiet()
 		SimHooks.Print(unsafe.Slice((*byte)(noescape(unsafe.Pointer(unsafe.SliceData(text)))), len(text)))
 		SimEndQuiet()
-		simIsTellingPrint = false
+		simIsInPrintHook = false
 	}
 }
 
-func simTellKill(process int32) {
+func simNotifyKill(process int32) {
 	if SimHooks.Kill != nil {
 		SimBeginQuiet()
 		SimHooks.Kill(process)
@@ -132,7 +132,7 @@ func simTellKill(process int32) {
 	}
 }
 
-func simTellPause(begins bool) {
+func simNotifyPause(begins bool) {
 	if SimHooks.Pause != nil {
 		SimBeginQuiet()
 		SimHooks.Pause(begins)
@@ -148,7 +148,7 @@ func SimTestFails() {
 	}
 }
 
-func simTellEnd(how string) {
+func simNotifyEnd(how string) {
 	if SimHooks.End != nil {
 		SimBeginQuiet()
 		SimHooks.End(how)

@@ -62,7 +62,7 @@ func SimBeforeLock(mutex unsafe.Pointer, caller uintptr) bool {
 		return false
 	}
 	simMayPreempt(simAtLock, caller)
-	simTellLock(SimLocking, mutex, caller)
+	simNotifyLock(SimLocking, mutex, caller)
 	simClock.now += simCostOfLock
 	simMayYield()
 	self := &getg().sim
@@ -77,7 +77,7 @@ func SimBeforeLock(mutex unsafe.Pointer, caller uintptr) bool {
 func SimAfterLock(event int, mutex unsafe.Pointer, caller uintptr) {
 	getg().sim.awaitedLock = 0
 	simNoteLocked(uintptr(mutex), caller, event == SimLocked)
-	simTellLock(event, mutex, caller)
+	simNotifyLock(event, mutex, caller)
 }
 
 // SimBeforeUnlock returns whether the operation counts. Only then does package sync call SimAfterUnlock.
@@ -87,7 +87,7 @@ func SimBeforeUnlock(event int, mutex unsafe.Pointer, caller uintptr) bool {
 	}
 	SimMayPublish()
 	simNoteUnlocking(uintptr(mutex))
-	simTellLock(event, mutex, caller)
+	simNotifyLock(event, mutex, caller)
 	return true
 }
 

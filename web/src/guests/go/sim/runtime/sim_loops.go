@@ -77,9 +77,9 @@ func SimWork(nanoseconds int64) {
 // simPause lets virtual time pass for a goroutine that still counts as running.
 func simPause(nanoseconds int64) {
 	self := &getg().sim
-	simTellPause(true)
+	simNotifyPause(true)
 	self.isPayingForWork = true
 	timeSleep(nanoseconds)
 	self.isPayingForWork = false
-	simTellPause(false)
+	simNotifyPause(false)
 }

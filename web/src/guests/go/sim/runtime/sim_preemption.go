@@ -60,7 +60,7 @@ func SimAfterKill() {
 	}
 	deadline := max(simClock.now, simSlow.end) + 4*simLongestPreemption
 	simDelays.resumeAt = deadline
-	simTellPause(true)
+	simNotifyPause(true)
 	timeSleep(simDelays.end - simClock.now)
 	// A timer is late in proportion to its length, so a long pause can outlast that sleep.
 	for simSlow.sleepers > 0 && simClock.now < deadline {
@@ -69,6 +69,6 @@ func SimAfterKill() {
 	for simOthersCanRun() && simClock.now < deadline {
 		simGosched()
 	}
-	simTellPause(false)
+	simNotifyPause(false)
 	simDelays.resumeAt = 0
 }

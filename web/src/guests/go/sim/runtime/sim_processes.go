@@ -29,7 +29,7 @@ func SimJoinProcess(process int32) {
 func SimKill(process int32) {
 	if !simProcesses.isKilled[process] {
 		simProcesses.isKilled[process] = true
-		simTellKill(process)
+		simNotifyKill(process)
 		if SimSystem.CloseSockets != nil {
 			SimSystem.CloseSockets(process)
 		}

@@ -149,7 +149,7 @@ func simFinish(how string) {
 	simEnding.isFinished = true
 	simUpdateLag()
 	print(simReportMark, "lag\t", simComputing.longestLag/simMillisecond, "\n")
-	simTellEnd(how)
+	simNotifyEnd(how)
 	simFlushRecording()
 	virtual, processor := simElapsed()/simMicrosecond, simProcessorTime()/simMicrosecond
 	print(simReportMark, "summary\t", virtual, "\t", processor, "\t", hex(simScheduler.traceHash), "\n")

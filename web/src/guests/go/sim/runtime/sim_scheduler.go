@@ -225,9 +225,9 @@ func simGosched() {
 // simMayYield stands for another core that gets ahead of this goroutine.
 func simMayYield() {
 	if simOthersCanRun() && simSchedule.chance(simScheduler.yieldChance) {
-		simTellPause(true)
+		simNotifyPause(true)
 		goyield()
-		simTellPause(false)
+		simNotifyPause(false)
 	}
 }
 

@@ -149,7 +149,7 @@ func simHolds(gp *g) bool {
 
 // simStartHeld starts the goroutines that are due. It returns the next start or timer, whichever comes first, or 0.
 func simStartHeld(nextTimer int64) int64 {
-	s, kept := &simSlow, 0
+	s, remaining := &simSlow, 0
 	for _, held := range s.held[:s.heldCount] {
 		startsAt := held.ptr().sim.startsAt
 		if startsAt <= simClock.now {
@@ -157,12 +157,12 @@ func simStartHeld(nextTimer int64) int64 {
 			continue
 		}
 
-		s.held[kept] = held
-		kept++
+		s.held[remaining] = held
+		remaining++
 		if nextTimer == 0 || startsAt < nextTimer {
 			nextTimer = startsAt
 		}
 	}
-	s.heldCount = kept
+	s.heldCount = remaining
 	return nextTimer
 }

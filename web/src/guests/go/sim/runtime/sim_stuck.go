@@ -49,14 +49,14 @@ func SimServiceCall() func() {
 }
 
 func simEndServiceCall() {
-	s, kept := &simStuck, 0
+	s, remaining := &simStuck, 0
 	for _, id := range s.callers {
 		if id != getg().sim.id {
-			s.callers[kept] = id
-			kept++
+			s.callers[remaining] = id
+			remaining++
 		}
 	}
-	s.callers = s.callers[:kept]
+	s.callers = s.callers[:remaining]
 	simBeginWait()
 }
 
