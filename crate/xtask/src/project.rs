@@ -39,7 +39,8 @@ pub fn go_module() -> PathBuf {
 }
 
 /// Its packages that compile on their own. web/tests/programs/go-vet.test.ts checks the others.
-pub const GO_PACKAGES: [&str; 5] = ["./host", "./instrumenter", "./lab/...", "./observe", "./recorder"];
+pub const GO_PACKAGES: [&str; 6] =
+    ["./host", "./instrumenter", "./lab/...", "./names", "./observe", "./recorder"];
 
 /// The files and folders in a folder, sorted. A missing folder has none.
 pub fn entries(folder: &Path) -> Vec<PathBuf> {

@@ -48,6 +48,8 @@ const BUGS = [
   ['SnapshotLacksData', /^Data lost in a snapshot: .* restarts from a snapshot/, 'rf.Snapshot('],
   ['SnapshotLacksDataBeforeMove', /^Data lost in a snapshot: .* of group 1 restarts/, 'rf.Snapshot('],
   ['SnapshotLacksTable', /^Write applied twice: .* In between, .* restarts from a snapshot/, '+= op.Value'],
+  ['SnapshotLacksTable', /^Write applied twice: .* lacks the values that the field seen had/, 'rf.Snapshot('],
+  ['SnapshotLacksShardState', /^Stuck call: .* of group 2 lacks .* the field serving had/, 'rf.Snapshot('],
   ['RepeatsText', /^Write applied twice: .* at indexes 2 and 4/, '+= op.Value'],
   ['SnapshotUnwanted', /^Unwanted snapshot: /, 'rf.Snapshot('],
   ['MissesWakeUp', /^Stuck call: .* its own command at that index, but the handler missed it/, 'select {'],
@@ -182,8 +184,10 @@ test('a stuck run and a failed one end early, and a slow one passes', () => {
 test.each([
   ['InstallsAgain', ['Shard installed twice']],
   ['SnapshotLacksData', ['Snapshot not restored']],
-  // The first restores its store, and the second moves its shard there and back.
-  ['SnapshotLacksTable', []],
+  ['SnapshotLacksTable', ['Snapshot not restored']],
+  ['SnapshotLacksShardState', ['Snapshot not restored']],
+  // The first leaves a counter and a cache out of its snapshots, and the second moves its shard there and back.
+  ['SnapshotIsComplete', []],
   ['MergesShard', []],
   ['WrongExpectation', []],
 ])('if its test had passed, %s would have the leads %j', async (bug, titles) => {
@@ -191,6 +195,18 @@ test.each([
   const { explanation } = await analyze({ recording, failure: undefined, files, wantsPlayback: false });
   expect((explanation.leads ?? []).map(({ report }) => report.title)).toEqual(titles);
   expect(explanation.reports).toEqual([]);
+});
+
+test("a lost field is a lead even while Raft's rules are off", async () => {
+  const recording = join(top, 'rules-off');
+  const original = readFileSync(join(top, 'SnapshotLacksTable'), 'utf8');
+  writeFileSync(recording, original.replace('"boots":{"snapshot":0', '"boots":{"snapshot":-1'));
+
+  const { explanation } = await analyze({ recording, failure: undefined, files, wantsPlayback: false });
+  expect(explanation.summary.join(' ')).toMatch(/rules were off/);
+  expect(explanation.leads?.map(({ report }) => report.headline)).toEqual([
+    expect.stringContaining('field seen'),
+  ]);
 });
 
 test('correct answers get no report', async () => {

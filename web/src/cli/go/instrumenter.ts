@@ -41,7 +41,11 @@ export async function instrumenterOf(go: Toolchain, workspace: Workspace): Promi
 }
 
 async function build(go: Toolchain, folder: string): Promise<string> {
-  for (const [name, text] of Object.entries(INSTRUMENTER)) writeFileSync(join(folder, name), text);
+  for (const [path, text] of Object.entries(INSTRUMENTER)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+
   const program = join(folder, `instrumenter${EXTENSION}`);
   const { isOk, output } = await go.run(['build', '-ldflags=-s -w', '-o', program], {
     cwd: folder,

@@ -1,21 +1,13 @@
 /** The sign and the label of a message between a client and a replica. */
 import { KIND } from '../protocol';
 import type { EventOf } from './events';
-import { fieldLike, fieldsOf, type Fields, type Sign } from './messages';
+import { fieldsOf, type Fields, type Sign } from './messages';
+import { guessReply } from './service-names';
 import { onStage, readText, requestText, type Asked } from './words';
 
 type Drawn = Sign & { label?: string };
 
 const textIn = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
-
-/** Whether a reply of a Go service serves the request. Undefined if its fields do not tell, as with a numeric Err. */
-function serves(fields: Fields): boolean | undefined {
-  const error = fieldLike(fields, /^(err|error|errmsg|status)$/);
-  if (fieldLike(fields, /wrongleader|notleader/) === true) return false;
-  if (typeof error === 'string') return /^(ok|success|errnokey|)$/i.test(error);
-  const flag = fieldLike(fields, /^(ok|success|isleader)$/);
-  return typeof flag === 'boolean' ? flag : undefined;
-}
 
 export class ClientMessages {
   /** The request that each client made last. A clerk has one at a time, and may send it to several servers. */
@@ -63,16 +55,16 @@ export class ClientMessages {
   }
 
   #reply(clerk: string, fields: Fields): Drawn {
-    const isServed = serves(fields);
+    const { isServed, error, value, version } = guessReply(fields);
     // The plain sign of a client's message says neither yes nor no.
     if (isServed === undefined) return { kind: KIND.CLIENT_REQUEST, note: 0, term: 0 };
-    const error = textIn(fieldLike(fields, /^err(or)?$/)) ?? '';
-    const [asked, value] = [this.#latest.get(clerk), textIn(fieldLike(fields, /^value$/))];
-    const version = fieldLike(fields, /^version$/);
+
+    const asked = this.#latest.get(clerk);
     let label = isServed ? 'OK' : undefined;
-    if (!/^(ok|)$/i.test(error)) label = error.slice(0, 24);
+    if (error !== undefined) label = error.slice(0, 24);
     else if (isServed && asked?.op === 'get' && value !== undefined)
-      label = readText(asked.key, value, typeof version === 'number' ? version : undefined);
+      label = readText(asked.key, value, version);
+
     return {
       kind: KIND.CLIENT_ANSWER,
       note: Number(isServed),

@@ -1,4 +1,5 @@
 /** The instrumenter is a Go program that adds our calls to a package of a lab. These are its sources and its interface. */
+import names from './names/names.go?raw';
 
 const SOURCES = import.meta.glob<string>(['./instrumenter/*.go', '!**/*_test.go'], {
   query: '?raw',
@@ -6,9 +7,10 @@ const SOURCES = import.meta.glob<string>(['./instrumenter/*.go', '!**/*_test.go'
   eager: true,
 });
 
-/** The files of its module, by name. */
+/** The files of its module, by their paths. */
 export const INSTRUMENTER: Record<string, string> = {
-  'go.mod': 'module instrumenter\n\ngo 1.24\n',
+  'go.mod': 'module playground\n\ngo 1.24\n',
+  'names/names.go': names,
   ...Object.fromEntries(Object.entries(SOURCES).map(([path, text]) => [path.split('/').at(-1)!, text])),
 };
 

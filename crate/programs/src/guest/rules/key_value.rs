@@ -93,9 +93,11 @@ pub enum Hint {
     },
     /// Two commands have this same field.
     EqualField(String),
+    /// Unless it `is_total`, a part of the field has come back.
     Forgotten {
         server: NodeId,
         field: String,
+        is_total: bool,
     },
     /// `is_saved` tells the snapshot of a restart from one on applyCh.
     NotRestored {

@@ -83,6 +83,8 @@ pub struct Diagnosis {
     /// Whether the run shows that this has led to the failure, and the sentence that says why.
     pub is_linked: bool,
     pub link: String,
+    /// Whether it holds even if some of Raft's rules could not be checked.
+    pub is_independent_of_raft: bool,
 }
 
 impl Diagnosis {

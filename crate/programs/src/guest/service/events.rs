@@ -6,8 +6,10 @@ use serde::Deserialize;
 use crate::guest::engine::process::SourceLocation;
 use crate::scenario::Json;
 
+use super::fields::Content;
+
 #[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
+#[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum ServiceEvent {
     Invoked(Invoked),
     Completed {
@@ -35,6 +37,21 @@ pub enum ServiceEvent {
     Snapshot {
         index: i64,
         place: Option<SourceLocation>,
+    },
+    Fields {
+        changed: Vec<(String, Content)>,
+        place: Option<SourceLocation>,
+    },
+    TooManyValues {},
+    TakesSnapshot {
+        index: i64,
+        sum: i64,
+        has_values: bool,
+        place: Option<SourceLocation>,
+    },
+    Restores {
+        sum: i64,
+        is_saved: bool,
     },
     State {
         text: String,
@@ -71,6 +88,9 @@ pub struct Stored {
     /// Whether the field holds the key several times, with different values.
     #[serde(default)]
     pub has_copies: bool,
+    /// Whether another goroutine than the reader of `applyCh` has made the change. A search does not say.
+    #[serde(default)]
+    pub is_by_other: bool,
     pub place: Option<SourceLocation>,
 }
 

@@ -5,77 +5,41 @@ use crate::guest::rules::key_value::Layer;
 
 use super::diagnosis::Diagnosis;
 use super::key::{Change, changes};
-use super::log::{Server, ServiceLog, When};
+use super::log::{ServiceLog, When};
+use super::restores::{self, Need};
 use super::story::holding;
 
 /// Returns at most one lead of each kind.
 pub fn find(log: &ServiceLog) -> Vec<Diagnosis> {
-    let restarted = Vec::from_iter(
-        log.servers
-            .iter()
-            .filter(|(id, server)| has_had_to_restore(log, **id, server))
-            .map(|(_, server)| server),
-    );
-    if restarted.is_empty() && !log.is_sharded() {
-        return Vec::new();
-    }
+    not_restored(log).into_iter().chain(installed_twice(log)).collect()
+}
 
+fn not_restored(log: &ServiceLog) -> Option<Diagnosis> {
+    let comparisons = restores::compare(log);
+    let first_loss = |need| comparisons.iter().find_map(|one| one.mistakes(log, need));
+    let loss = [Need::Store, Need::Duplicates, Need::Shards].into_iter().find_map(first_loss)?;
+
+    let mut diagnosis =
+        Diagnosis::new("Snapshot not restored", loss.sentence(log)).blaming(Layer::Service, restores::ADVICE);
+    loss.mark_lines(log, &mut diagnosis);
+
+    // The checksum shows that Raft has handed over the bytes which the service gave it.
+    diagnosis.is_independent_of_raft = true;
+    Some(Diagnosis {
+        at: loss.comparison.restore.when.at,
+        group: Some(loss.comparison.server.group),
+        ..diagnosis
+    })
+}
+
+fn installed_twice(log: &ServiceLog) -> Option<Diagnosis> {
+    if !log.is_sharded() {
+        return None;
+    }
     let first_deliveries = log.first_deliveries();
-    let mut unrestored = None;
-    let mut installed_twice = None;
-    for key in log.stored.keys() {
-        let changes = changes(log, &first_deliveries, key, When::NEVER);
-        unrestored = unrestored
-            .or_else(|| restarted.iter().find_map(|server| not_restored(log, key, &changes, server)));
-        installed_twice = installed_twice.or_else(|| second_install(log, key, &changes));
-    }
-    unrestored.into_iter().chain(installed_twice).collect()
-}
-
-/// Whether a server has started from a snapshot, and has finished a command without getting another snapshot.
-fn has_had_to_restore(log: &ServiceLog, id: u32, server: &Server) -> bool {
-    let has_only_commands = server.deliveries.iter().all(|one| one.command.is_some());
-    let has_answered = || log.rpcs.values().any(|rpc| rpc.handler == Some(id) && log.was_applied(rpc));
-    server.boot_index > 0 && has_only_commands && (server.deliveries.len() > 1 || has_answered())
-}
-
-/// The snapshot had to hold a key, but the restarted server begins without it.
-fn not_restored(log: &ServiceLog, key: &str, changes: &[Change<'_>], server: &Server) -> Option<Diagnosis> {
-    let of_group = changes.iter().filter(|one| one.server.group == server.group && one.is_by_command());
-    let saved =
-        of_group.clone().filter(|one| one.index() <= server.boot_index).max_by_key(|one| one.index())?;
-    if saved.value().is_empty() {
-        return None;
-    }
-
-    // We may first see the store after a command has changed the key. Only an Append then shows what was there before.
-    let lacks_key = match changes.iter().find(|one| one.is_on(server)) {
-        None => of_group.clone().all(|one| one.index() <= server.boot_index),
-        Some(first) => of_group.clone().any(|other| {
-            let is_append = other.value().strip_prefix(saved.value()) == Some(first.value());
-            first.place.is_some() && first.is_by_command() && other.index() == first.index() && is_append
-        }),
-    };
-    // A service may move a shard out of its store without a command.
-    let is_dropped = changes
-        .iter()
-        .any(|one| one.server.group == server.group && one.after.is_none() && one.when > saved.when);
-    if !lacks_key || is_dropped {
-        return None;
-    }
-
-    let headline = format!(
-        "{} restarts from a snapshot with index {}, but without key {}, which was stored by index {}.",
-        log.server_name(server),
-        server.boot_index,
-        quoted(key),
-        saved.index()
-    );
-    let advice = "A snapshot must hold the whole store, and the service must restore it at its start (§7).";
-    let diagnosis = Diagnosis::new("Snapshot not restored", headline)
-        .blaming(Layer::Service, advice)
-        .with_line("takes the snapshots", log.snapshot_place.as_ref());
-    Some(Diagnosis { at: server.started.at, group: Some(server.group), ..diagnosis })
+    log.stored
+        .keys()
+        .find_map(|key| second_install(log, key, &changes(log, &first_deliveries, key, When::NEVER)))
 }
 
 /// A shard's data takes a key back to the value with which that shard arrived, although it has been written since.

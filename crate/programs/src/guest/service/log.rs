@@ -14,6 +14,7 @@ use crate::scenario::Json;
 use super::bodies::{go_text, has_text};
 use super::diagnosis::StoryLine;
 use super::events::{Invoked, ServiceRequest, Stored, Table, Wait};
+use super::fields::FieldHistory;
 use super::linearizable::Returned;
 use super::names;
 
@@ -159,6 +160,35 @@ pub struct Delivery {
     pub place: Option<SourceLocation>,
 }
 
+/// A call of `Snapshot`.
+pub struct TakenSnapshot {
+    pub when: When,
+    pub index: i64,
+    /// A checksum of its bytes.
+    pub sum: i64,
+    /// Whether written values are visible in its bytes.
+    pub has_values: bool,
+    pub place: Option<SourceLocation>,
+}
+
+/// A snapshot that a service has to restore.
+pub struct Restore {
+    pub when: When,
+    pub sum: i64,
+    /// The saved one after a restart, and not one from `applyCh`.
+    pub is_saved: bool,
+    /// The line that restores it, or else the one where that is due. Only a search has this.
+    pub place: Option<SourceLocation>,
+    /// The last line that has changed each field while the service restored it. Only a recording has these.
+    pub field_lines: BTreeMap<String, SourceLocation>,
+}
+
+impl Restore {
+    pub const fn new(when: When, sum: i64, is_saved: bool) -> Self {
+        Self { when, sum, is_saved, place: None, field_lines: BTreeMap::new() }
+    }
+}
+
 /// One instance of a server, from its start to its crash.
 #[derive(Default)]
 pub struct Server {
@@ -177,6 +207,9 @@ pub struct Server {
     pub state: Option<String>,
     /// Its maps as they were last seen, by their names.
     pub tables: BTreeMap<String, Rc<Table>>,
+    pub fields: FieldHistory,
+    pub snapshots: Vec<TakenSnapshot>,
+    pub restores: Vec<Restore>,
 }
 
 impl Server {
@@ -190,6 +223,12 @@ impl Server {
             Some(last) => Some(last.index).filter(|&index| index > 0),
             None => Some(self.boot_index).filter(|&index| index >= 0),
         }
+    }
+
+    /// A restore lasts until the next message on `applyCh`.
+    pub fn open_restore(&mut self) -> Option<&mut Restore> {
+        let last = self.deliveries.last();
+        self.restores.last_mut().filter(|restore| last.is_none_or(|last| last.when <= restore.when))
     }
 
     pub fn command_at(&self, index: i64) -> Option<&Delivery> {

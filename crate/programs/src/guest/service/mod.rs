@@ -9,6 +9,7 @@
 //! - [`replies`], [`identity`]: what a reply means, and which fields identify a request.
 //! - [`linearizable`], [`answer`], [`key`]: the first impossible answer, and all that happened to its key.
 //! - [`mistakes`], [`story`]: why that answer is wrong, and the lines that tell it.
+//! - [`fields`], [`restores`]: which of a server's fields are replicated, and which of them a snapshot has lost.
 //! - [`waits`], [`trimming`]: why a call does not return, and why a log is not trimmed.
 //! - [`leads`]: what a service does wrong before any answer shows it.
 //! - [`diagnosis`]: the result of each of these.
@@ -17,6 +18,7 @@ mod answer;
 pub mod bodies;
 pub mod diagnosis;
 pub mod events;
+pub mod fields;
 mod identity;
 pub mod key;
 pub mod leads;
@@ -25,6 +27,7 @@ pub mod log;
 mod mistakes;
 pub mod names;
 pub mod replies;
+pub mod restores;
 pub mod story;
 pub mod trimming;
 pub mod waits;

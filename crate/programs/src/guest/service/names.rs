@@ -2,7 +2,9 @@
 //!
 //! A name decides nothing alone. [`super::replies`] weighs it against what the clerks and servers have done. Elsewhere it
 //! only chooses the words of a report, or which line comes first. The fields that identify a request are never guessed.
-//! The recorder's `names.go` has the few guesses that need Go's types.
+//!
+//! Two modules have the guesses that cannot wait for the core, or run without it. `web/src/guests/go/names/names.go`
+//! chooses what is recorded, and `web/src/engine/playback/service-names.ts` labels the replies in a playback.
 
 use crate::scenario::Json;
 
@@ -55,6 +57,11 @@ pub fn is_of_controller(method: &str) -> bool {
 /// Whether an RPC between groups seems to be about a whole shard.
 pub fn moves_shard(method: &str, args: &Json) -> bool {
     method.starts_with("ShardKV.") && args.get("Key").is_none()
+}
+
+/// The key in a request of the lab's own `GetArgs` or `PutArgs`.
+pub fn key_in(args: &Json) -> Option<&str> {
+    text_of(args.get("Key")?)
 }
 
 pub fn holds_key(field: &str) -> bool {

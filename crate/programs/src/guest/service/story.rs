@@ -122,7 +122,14 @@ fn result_around(answer: Access<'_>, write: Option<Access<'_>>) -> String {
     }
 }
 
-pub fn outcome_of(rpc: &Rpc) -> String {
+fn is_retried_after_reply(log: &ServiceLog, rpc: &Rpc) -> bool {
+    let (Some(reply), Some(operation)) = (&rpc.reply, log.operations.get(&rpc.request.operation)) else {
+        return false;
+    };
+    log.attempts(operation).last().is_some_and(|last| last.sent > reply.when)
+}
+
+pub fn outcome_of(log: &ServiceLog, rpc: &Rpc) -> String {
     let index =
         rpc.proposal.as_ref().map(|one| format!("gets index {}, and ", one.index)).unwrap_or_default();
     let end = match (&rpc.reply, rpc.error()) {
@@ -130,6 +137,7 @@ pub fn outcome_of(rpc: &Rpc) -> String {
         (None, _) => "has no reply".into(),
         _ if !rpc.is_heard => "loses its reply".into(),
         (_, Some(error)) => format!("returns {error}"),
+        (_, None) if is_retried_after_reply(log, rpc) => "receives a reply, but the clerk tries again".into(),
         (_, None) => "receives a reply".to_owned(),
     };
     index + &end
@@ -181,7 +189,11 @@ impl Lines<'_> {
         for run in attempts.chunk_by(|one, next| is_idle(one) && is_idle(next)) {
             let (first, method) = (run[0], format!("{whose}{}", access.operation.invoked.method));
             let text = if let [only] = run {
-                format!("{method} attempt {number}, to {}, {}.", log.receiver_name(only), outcome_of(only))
+                format!(
+                    "{method} attempt {number}, to {}, {}.",
+                    log.receiver_name(only),
+                    outcome_of(log, only)
+                )
             } else {
                 let errors =
                     BTreeSet::from_iter(run.iter().map(|rpc| rpc.error().unwrap_or("not delivered")));

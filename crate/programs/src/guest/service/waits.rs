@@ -9,7 +9,7 @@ use crate::raft::{Micros, NodeId, NodeSet};
 use super::bodies::go_text;
 use super::diagnosis::Blame;
 use super::events::Wait;
-use super::log::{Delivery, Operation, Outcome, Proposal, Rpc, Server, ServiceLog};
+use super::log::{Delivery, Operation, Outcome, Proposal, Rpc, Server, ServiceLog, When};
 
 /// What has lasted this long counts as lasting for ever. In the lab's network, a call can take 7 s to fail.
 pub const LONG: Micros = Micros(10_000_000);
@@ -86,6 +86,14 @@ pub fn fate_of<'a>(log: &'a ServiceLog, proposal: &Proposal) -> Option<(&'a Deli
         Some(_) => Some(Fate::OtherCommand),
     };
     Some((delivery, fate))
+}
+
+/// The first command that a server's `Start` has accepted from a time on, and whose index no `applyCh` of its group has
+/// reached. Returns when that was, and the index.
+pub fn first_undelivered(log: &ServiceLog, server: &Server, from: Micros) -> Option<(When, i64)> {
+    let of_group = log.servers.values().filter(|one| one.group == server.group);
+    let newest = of_group.flat_map(|one| &one.deliveries).map(|one| one.index).max();
+    server.accepted.iter().copied().find(|&(when, index)| when.at >= from && Some(index) > newest)
 }
 
 /// The replies have to be decoded first.

@@ -5,9 +5,10 @@ import (
 	"go/ast"
 	"go/token"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"playground/names"
 )
 
 // What the recorder needs of a service above Raft: the test's calls, the lines that may change a store, and the lines
@@ -122,7 +123,7 @@ func (f *file) recordChange(statement ast.Stmt) {
 		})
 	case *ast.ExprStmt:
 		if call, isCall := statement.X.(*ast.CallExpr); isCall {
-			mayChangeStore = slices.Contains([]string{"delete", "clear", "Copy", "DeleteFunc", "Decode"}, lastName(call.Fun))
+			mayChangeStore = names.MayChangeArguments(lastName(call.Fun))
 		}
 	}
 	if mayChangeStore {
@@ -142,8 +143,6 @@ func lastName(expression ast.Expr) string {
 	}
 	return ""
 }
-
-var errorName = regexp.MustCompile(`^(Err[A-Z_]|ERR_)\w+$`)
 
 // recordError passes on a constant such as ErrWrongGroup with its value, since a reply may hold it as a number.
 func (f *file) recordError(statement ast.Stmt) {
@@ -176,7 +175,7 @@ func (f *file) recordError(statement ast.Stmt) {
 				name = strings.Trim(value.Value, "\"`")
 			}
 		}
-		if errorName.MatchString(name) {
+		if names.IsError(name) {
 			constant := strings.Join(strings.Fields(f.source(values[nth].Pos(), values[nth].End())), "")
 			f.insert(statement.Pos(), fmt.Sprintf("playgroundRecorder.ChoosingError(%q, %s); ", name, constant))
 			return

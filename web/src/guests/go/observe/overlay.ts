@@ -9,10 +9,10 @@ const SOURCES = import.meta.glob<string>(['./*.go', '!./*_test.go'], {
 });
 
 /**
- * Only a build with a key-value service or the recorder has this file. Its map draws a random number when a process
- * starts, which would change the runs of a plain Raft.
+ * Only a build with a key-value service or the recorder has these files. The map in the first draws a random number when
+ * a process starts, which would change the runs of a plain Raft.
  */
-const TEXT = './text.go';
+const FOR_SERVICES = ['./text.go', './tables.go'];
 
 /** Like `withHost`, and with the package `observe` beside `host`. `playground` is the import path of the folder above them. */
 export function withObserve(files: Record<string, string>, playground: string, hasText: boolean): Overlay {
@@ -24,7 +24,7 @@ export function withObserve(files: Record<string, string>, playground: string, h
   // A relative path, as in the lab of 2020, starts from the importing folder.
   const host = JSON.stringify(playground.startsWith('.') ? '../host' : `${playground}/host`);
   for (const [path, text] of Object.entries(SOURCES))
-    if (hasText || path !== TEXT)
+    if (hasText || !FOR_SERVICES.includes(path))
       overlay[path.replace('./', 'playground/observe/')] = text.replace('"playground/host"', () => host);
   return overlay;
 }

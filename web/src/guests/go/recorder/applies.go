@@ -127,6 +127,7 @@ func (l *life) reportInstalled(index int, data []byte) {
 		holds = l.snapshotOf(sum).index
 	}
 	l.report("installed", "index", index, "holds", holds, "wasAsked", rec.AsksBeforeInstall, "place", l.number(l.snapshotSentAt))
+	l.recordRestore(sum, false)
 }
 
 // Asking is called at the start of CondInstallSnapshot, and its result at the end.

@@ -67,15 +67,15 @@ type applied struct {
 }
 
 // The names of one group.
-type names struct {
+type commandNames struct {
 	count   int
 	ofEntry map[entry][]*name
 	// The latest name of each command at each index, and the name under which it was first applied there.
 	ofCreated, ofApplied map[applied]*name
 }
 
-func newNames() names {
-	return names{ofEntry: map[entry][]*name{}, ofCreated: map[applied]*name{}, ofApplied: map[applied]*name{}}
+func newCommandNames() commandNames {
+	return commandNames{ofEntry: map[entry][]*name{}, ofCreated: map[applied]*name{}, ofApplied: map[applied]*name{}}
 }
 
 // nameAt returns the name of an entry at exactly this index, which may be a new one.

@@ -44,7 +44,7 @@ type server struct {
 
 // A group is the servers of one Raft cluster.
 type group struct {
-	names
+	commandNames
 	id      int
 	servers []*server
 	// The latest life of each peer.
@@ -78,12 +78,12 @@ func groupOf(servers []*server) *group {
 		return known
 	}
 	g := &group{
-		names:     newNames(),
-		id:        len(rec.groups),
-		servers:   servers,
-		lives:     make([]*life, len(servers)),
-		links:     map[[2]int]bool{},
-		snapshots: map[checksum][]int{},
+		commandNames: newCommandNames(),
+		id:           len(rec.groups),
+		servers:      servers,
+		lives:        make([]*life, len(servers)),
+		links:        map[[2]int]bool{},
+		snapshots:    map[checksum][]int{},
 	}
 	rec.groups = append(rec.groups, g)
 	var texts []string

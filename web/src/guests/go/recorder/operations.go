@@ -11,6 +11,7 @@ import (
 	"unsafe"
 
 	"playground/host"
+	"playground/names"
 	"playground/observe"
 )
 
@@ -241,7 +242,7 @@ func (t *task) errorIn(reply reflect.Value, l *life) (found chosenError) {
 	}
 	for nth, name := range observe.ExportedNames(reply.Type()) {
 		field := reply.Field(nth)
-		isCode := mayHoldErrorCode(name)
+		isCode := names.MayHoldErrorCode(name)
 		for _, one := range candidates {
 			isText := field.Kind() == reflect.String && one.value != ""
 			if one.name != "" && one.when >= max(t.began, found.when) && (isCode || isText) && observe.TextOf(field) == one.value {

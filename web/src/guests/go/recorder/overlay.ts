@@ -1,5 +1,6 @@
 /** The recorder's packages, and what an instrumented package needs to call them. This does no I/O. */
 import hostWithoutWasm from '../host/calls_native.go?raw';
+import names from '../names/names.go?raw';
 import { withObserve } from '../observe/overlay';
 import type { RecordedPackage } from '../instrument';
 import type { Overlay } from '../library-patches';
@@ -27,10 +28,13 @@ export interface Settings {
 export function overlayOfRecorder(importPath: string, settings: Settings): Record<string, string> {
   const files = Object.entries(SOURCES).map(([path, text]): [string, string] => [
     path.replace('./', 'playground/'),
-    text.replace('//go:build playground_sim', '//go:build go1.21'),
+    text
+      .replace('//go:build playground_sim', '//go:build go1.21')
+      .replace('"playground/names"', () => JSON.stringify(`${importPath}/names`)),
   ]);
   const overlay: Overlay = {
     ...withObserve(Object.fromEntries(files), importPath, true),
+    'playground/names/names.go': names,
     'playground/settings.go': settingsFile(settings),
     // The recorder only uses the host's JSON, and no host answers it in WebAssembly either.
     'playground/host/calls_wasip1.go': null,

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unsafe"
 
+	"playground/names"
 	"playground/observe"
 )
 
@@ -53,6 +54,7 @@ func reportServiceWaits() {
 	for _, l := range rec.living {
 		wanted[l.service.applier] = &task{}
 		l.compareStore(nil)
+		l.compareFields(nil)
 		tellService(l, "state", nil, "text", shardState(l.service.root), "tables", tableItems(l.service.root))
 	}
 	for _, t := range rec.tasks {
@@ -98,7 +100,7 @@ func shardState(root reflect.Value) string {
 				key := reflect.ValueOf(shard).Convert(value.Type().Key())
 				walk(value.MapIndex(key), field, observe.TextOf(key)+":", depth+1)
 			}
-		case value.Kind() == reflect.Bool || observe.IsScalar(value) && isAboutShards(field):
+		case value.Kind() == reflect.Bool || observe.IsScalar(value) && names.IsAboutShards(field):
 			if values[field] == nil {
 				fields = append(fields, field)
 			}

@@ -59,6 +59,7 @@ func (l *life) boot(given any) {
 		l.saved, l.savedBytes = l.snapshotOf(checksumOf(data)), data
 	}
 	l.report("boots", "snapshot", l.saved.index)
+	l.recordRestore(l.saved.checksum, true)
 }
 
 // releaseStorage is called once nothing that a killed life saves can reach the next one.
@@ -179,6 +180,7 @@ func (Calls) Snapshotting(raft any, index int, data []byte) func() {
 		if l := lifeOf(raft); l != nil {
 			call = l.beginVisit()
 			l.noteSnapshot(index, data)
+			l.recordSnapshot(index, data)
 			l.report("snapshot", "index", index, "returned", false)
 		} else if killed := killedLifeOf(raft); killed != nil {
 			killed.noteSnapshot(index, data)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"playground/host"
+	"playground/names"
 	"playground/observe"
 )
 
@@ -25,6 +26,7 @@ type service struct {
 	// The last command had a shard's data, and the line that handles it was already recorded.
 	hasShard, hasToldInstall bool
 	lastError                chosenError
+	fields                   fieldsOfService
 }
 
 type storedKey struct{ field, key string }
@@ -53,6 +55,11 @@ func (Calls) Changed(statement string, breaks int) {
 			tellService(l, "installs", at())
 		}
 		l.compareStore(at)
+
+		if s := &l.service; s.fields.statementsToWatch > 0 && goroutine() == s.applier {
+			s.fields.statementsToWatch--
+			l.compareFields(at())
+		}
 	})
 }
 
@@ -100,6 +107,9 @@ func (l *life) compareStore(at func() *place) {
 		if hasCopies[where] {
 			fields = append(fields, "hasCopies", true)
 		}
+		if at != nil && s.applier != 0 && goroutine() != s.applier {
+			fields = append(fields, "isByOther", true)
+		}
 		tellService(l, "stored", line, fields...)
 	}
 	s.stored = current
@@ -143,30 +153,30 @@ func eachStored(value reflect.Value, field string, number, depth int, visit func
 // request the server goes by.
 func tableItems(root reflect.Value) host.Raw {
 	var items []string
-	var walk func(value reflect.Value, depth int)
-	walk = func(value reflect.Value, depth int) {
-		if value = observe.Dereferenced(value); depth > maxValueDepth {
+	eachField(root, func(name string, field reflect.Value) {
+		table, isTable := observe.TableIn(name, field)
+		if !isTable || table.MayLock() {
 			return
 		}
-		switch value.Kind() {
-		case reflect.Struct:
-			for nth := 0; nth < value.NumField() && isOwnState(value.Type()); nth++ {
-				if inner := value.Field(nth); !isServer(inner) {
-					walk(inner, depth+1)
-				}
+		table.Read(maxKeys, func(key, value reflect.Value) {
+			// The values of the store are long, and say nothing about requests.
+			if text := observe.TextOfAll(key); !rec.isKey[text] || key.Kind() != reflect.String {
+				items = append(items, string(texts([]string{text, shortened(observe.TextOfAll(value))})))
 			}
-		case reflect.Map:
-			for each := value.MapRange(); value.Len() <= maxKeys && each.Next(); {
-				// The values of the store are long, and say nothing about requests.
-				if key := observe.TextOfAll(each.Key()); !rec.isKey[key] || each.Key().Kind() != reflect.String {
-					items = append(items, string(texts([]string{key, shortened(observe.TextOfAll(each.Value()))})))
-				}
-			}
-		}
-	}
-	walk(root, 0)
+		})
+	})
 	slices.Sort(items)
 	return list(items)
+}
+
+// eachField visits nothing if the service is not known.
+func eachField(root reflect.Value, visit func(name string, field reflect.Value)) {
+	isOwn := func(inner reflect.Value) bool {
+		return isOwnState(inner.Type()) && rec.byRaft[inner.Addr().UnsafePointer()] == nil
+	}
+	if root = observe.Dereferenced(root); root.Kind() == reflect.Struct && root.CanAddr() {
+		observe.EachField(root, isOwn, visit)
+	}
 }
 
 // isServer recognizes a pointer back to a service, or to its Raft.
@@ -187,7 +197,7 @@ func eachKeyIn(store reflect.Value, visit func(key string, item reflect.Value)) 
 		return
 	}
 	for _, key := range rec.keys {
-		if item := store.MapIndex(reflect.ValueOf(key).Convert(store.Type().Key())); item.IsValid() {
+		if item := observe.ItemOf(store, key); item.IsValid() {
 			visit(key, item)
 		}
 	}
@@ -257,8 +267,8 @@ func mayHoldKeys(of reflect.Type) bool {
 
 // isOwnState is false for the structs that a service only uses.
 func isOwnState(of reflect.Type) bool {
-	isUsed := slices.Contains([]string{"Raft", "RSM", "Clerk", "Clnt", "ClientEnd", "Persister", "Logger"}, of.Name())
-	return !isUsed && !slices.Contains([]string{"sync", "time", "os", "context", "testing"}, of.PkgPath())
+	isOfGo := slices.Contains([]string{"sync", "time", "os", "context", "testing"}, of.PkgPath())
+	return !isOfGo && !names.IsOnlyUsed(of.Name())
 }
 
 // carriedKeys lists the test's keys that a message or a command has as part of a store: in a map, or encoded in bytes.
@@ -306,6 +316,8 @@ func (l *life) tellDelivery(message reflect.Value, isCommand bool, sentAt *place
 		return
 	}
 	l.compareStore(nil)
+	l.compareFields(nil)
+	s.fields.statementsToWatch = 0
 	s.applier, s.hasShard, s.hasToldInstall = goroutine(), false, false
 	if isCommand {
 		if keys := carriedKeys(message.FieldByName("Command")); len(keys) > 0 {
@@ -318,11 +330,12 @@ func (l *life) tellDelivery(message reflect.Value, isCommand bool, sentAt *place
 	isSnapshot, index := false, 0
 	eachBytes(message, 0, func([]byte) { isSnapshot = true })
 	for nth, name := range observe.FieldNames(message.Type()) {
-		if mayHoldSnapshotIndex(name) && observe.IsInteger(message.Field(nth)) {
+		if names.MayHoldSnapshotIndex(name) && observe.IsInteger(message.Field(nth)) {
 			index = max(index, observe.Integer(message.Field(nth)))
 		}
 	}
 	if isSnapshot {
+		s.fields.statementsToWatch = maxRestoringStatements
 		tellService(l, "snapshot", sentAt, "index", index)
 	}
 }

@@ -45,6 +45,15 @@ type ShardKV struct {
 	copies    map[int]map[string]string
 	persister *raft.Persister
 	applyCh   chan raft.ApplyMsg
+	// No snapshot needs these: a counter, and a cache of the replies by their indexes.
+	applied int
+	replies map[int]Reply
+}
+
+type image struct {
+	Data    map[string]string
+	Seen    map[int]int
+	Serving bool
 }
 
 func (kv *ShardKV) Do(args *Args, reply *Reply) {
@@ -164,6 +173,8 @@ func (kv *ShardKV) run(in chan raft.ApplyMsg) {
 			w.done <- reply
 		}
 		if strings.HasPrefix(bug, "Snapshot") && op.Kind == "Append" {
+			kv.applied++
+			kv.replies[message.CommandIndex] = reply
 			kv.rf.Snapshot(message.CommandIndex, kv.snapshot())
 		}
 		delete(kv.waiting, message.CommandIndex)
@@ -175,22 +186,25 @@ func (kv *ShardKV) run(in chan raft.ApplyMsg) {
 }
 
 func (kv *ShardKV) snapshot() []byte {
-	state := Reply{Data: kv.data, Seen: kv.seen}
+	state := image{kv.data, kv.seen, kv.serving}
 	if strings.HasPrefix(bug, "SnapshotLacksData") {
 		state.Data = map[string]string{}
 	} else if bug == "SnapshotLacksTable" {
 		state.Seen = map[int]int{}
 	}
-	image, _ := json.Marshal(state)
-	return image
+	encoded, _ := json.Marshal(state)
+	return encoded
 }
 
-func (kv *ShardKV) restore(image []byte) {
+func (kv *ShardKV) restore(encoded []byte) {
 	kv.mu.Lock()
 	defer kv.mu.Unlock()
-	var state Reply
-	if json.Unmarshal(image, &state) == nil {
+	var state image
+	if json.Unmarshal(encoded, &state) == nil {
 		kv.data, kv.seen = state.Data, state.Seen
+		if bug != "SnapshotLacksShardState" {
+			kv.serving = state.Serving
+		}
 	}
 }
 
@@ -208,6 +222,7 @@ func StartServer(peers []*labrpc.ClientEnd, me int, persister *raft.Persister, g
 	if bug == "MergesShard" {
 		kv.copies = map[int]map[string]string{0: kv.data}
 	}
+	kv.replies = map[int]Reply{}
 	kv.persister, kv.applyCh = persister, make(chan raft.ApplyMsg)
 	kv.restore(persister.ReadSnapshot())
 	kv.rf = raft.Make(peers, me, persister, kv.applyCh)

@@ -238,8 +238,30 @@ func TestSnapshotLacksDataBeforeMove(t *testing.T) {
 	expect(t, ck, "[1]")
 }
 
+func TestSnapshotLacksShardState(t *testing.T) {
+	cfg, ck := start(t)
+	ck.Append("a", "[1]")
+	ck.Move()
+	ck.Append("a", "[2]")
+	time.Sleep(time.Second)
+	cfg.restart(2)
+	expect(t, ck, "[1][2]")
+}
+
+// This service is correct. The test fails so that it is recorded.
+func TestSnapshotIsComplete(t *testing.T) {
+	cfg, ck := start(t)
+	ck.Append("a", "[1]")
+	ck.Append("a", "[2]")
+	time.Sleep(time.Second)
+	cfg.restart(1)
+	ck.Append("a", "[3]")
+	expect(t, ck, "never written")
+}
+
 func TestSnapshotLacksTable(t *testing.T) {
 	cfg, ck := start(t)
+	ck.Append("b", "[0]")
 	ck.losesReply = func() {
 		time.Sleep(time.Second)
 		cfg.restart(1)

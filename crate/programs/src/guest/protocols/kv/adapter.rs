@@ -145,7 +145,6 @@ impl KvAdapter {
                     operation,
                     to,
                     method,
-                    sent: at,
                     arrived: None,
                     index: None,
                     has_reply: false,
@@ -219,6 +218,7 @@ impl KvAdapter {
             }
             ServiceReport::DeliveredSnapshot { index, sum, place } => {
                 server_log::deliver(log, id, index, None, servers.line(id, place));
+                server_log::begin_restore(log, id, sum, false);
                 servers.offered(at, id, index, sum, place, observer);
             }
             ServiceReport::Refused {} => {
@@ -227,10 +227,12 @@ impl KvAdapter {
             }
             ServiceReport::Snapshots { index, sum, has_values, place } => {
                 servers.snapshots(at, id, index, sum, place, observer);
-                servers.note_content(sum, has_values);
+                server_log::take_snapshot(log, id, index, sum, has_values, servers.calling_line(id, place));
             }
-            ServiceReport::Reads { place } => servers.note_reader(id, place),
-            ServiceReport::Assigns { place } => servers.note_assignment(id, place),
+            ServiceReport::Reads { place } => {
+                server_log::note_reader(log, id, servers.service_line(id, place));
+            }
+            ServiceReport::Assigns { place } => server_log::note_assignment(log, id, servers.line(id, place)),
             ServiceReport::Stored { key, value, place } => {
                 observer.tracer.record(|names| ProgramEvent::Store {
                     at: at.0,
@@ -239,15 +241,12 @@ impl KvAdapter {
                     value: values_in(&value).collect(),
                     version: version_in(&value).filter(|_| self.clerks.history.has_versions),
                 });
-                server_log::store(log, id, key, &value, servers.storing_line(id, place));
+                server_log::store(log, id, key, &value, servers.line(id, place));
             }
             ServiceReport::Table { name, size, items } => {
                 let table = Rc::new(Table { size, items });
                 observer.tracer.record(|names| shown(at, names.of(id), &name, &table));
-                if let Some(server) = server_log::process(log, id) {
-                    server.tables.insert(name.clone(), Rc::clone(&table));
-                }
-                servers.processes[id.index()].tables.insert(name, table);
+                server_log::note_table(log, id, name, table);
             }
             ServiceReport::Waits { handlers, applier, has_unread } => {
                 let waits =
@@ -372,6 +371,12 @@ impl Adapter for KvAdapter {
             };
         };
         let boots = matches!(report, AnyReport::Raft(Report::Boots { .. }));
+        if let AnyReport::Raft(Report::Boots { snapshot: sum }) = report
+            && sum != 0
+        {
+            server_log::begin_restore(&mut self.clerks.log, id, sum, true);
+        }
+
         let message = match report {
             AnyReport::Raft(report) => self.servers.take(at, id, report, text, observer),
             AnyReport::Service(report) => self.of_service(at, id, report, observer),

@@ -1,7 +1,7 @@
-//! Turns what `guest::service` has found into a finding of the search. A search also sees each service's tables and what
-//! `applyCh` has done wrong, which can give a better line or another layer.
+//! Turns what `guest::service` has found into a finding of the search. A search also sees what `applyCh` has done wrong,
+//! which can give another layer.
 
-use crate::guest::rules::finding::{Explanation, Finding, Kind};
+use crate::guest::rules::finding::{Finding, Kind};
 use crate::guest::rules::key_value::{ClerkOp, Hint, Layer, ServiceBug, Wrong};
 use crate::guest::service::diagnosis::Blame;
 use crate::guest::service::log::ServiceLog;
@@ -23,7 +23,7 @@ pub fn wrong_answer(
     let unexplained =
         || Blame::new(Wrong::Unexplained { stored: None }, answering.unwrap_or(NodeId(0)), None);
 
-    let blame = with_snapshots(diagnosis.blame.unwrap_or_else(unexplained), servers);
+    let blame = diagnosis.blame.unwrap_or_else(unexplained);
     Some(finding(blame, now, servers, answering, Some((op, result))))
 }
 
@@ -49,32 +49,5 @@ pub fn finding(
     match blame.earlier {
         Some((what, place)) => finding.after(what, place),
         None => finding,
-    }
-}
-
-/// A snapshot that is not restored gives the line, and after a loss so does one that forgets the store.
-fn with_snapshots(mut blame: Blame, servers: &Servers) -> Blame {
-    let (Address::Replica(server), Wrong::Twice { .. } | Wrong::Lost { .. } | Wrong::Unexplained { .. }) =
-        (blame.who, &blame.wrong)
-    else {
-        return blame;
-    };
-
-    let unrestored = &servers.unrestored;
-    if let Some(found) = unrestored.iter().find(|one| one.server == server).or(unrestored.first()) {
-        blame.hints.push(Hint::NotRestored { server: found.server, is_saved: found.is_saved });
-        return Blame { place: found.place.clone().or(blame.place), ..blame };
-    }
-
-    let is_loss = !matches!(blame.wrong, Wrong::Twice { .. });
-    let mut forgotten = servers.forgotten.iter().filter(|one| one.is_store == is_loss);
-    let Some(found) = forgotten.clone().find(|one| one.server == server).or_else(|| forgotten.next()) else {
-        return blame;
-    };
-    blame.hints.push(Hint::Forgotten { server: found.server, field: found.field.clone() });
-    if is_loss {
-        Blame { place: found.place.clone(), ..blame }
-    } else {
-        blame.after(Explanation::TookSnapshot, found.place.clone())
     }
 }

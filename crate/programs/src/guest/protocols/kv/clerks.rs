@@ -36,7 +36,6 @@ pub struct Call {
     pub operation: Option<usize>,
     pub to: NodeId,
     pub method: String,
-    pub sent: Micros,
     pub arrived: Option<Micros>,
     /// The index that `Start` has returned for it.
     pub index: Option<i64>,

@@ -4,7 +4,7 @@
 //! the protocol `lab`. What happens above it arrives as a [`report::ServiceReport`].
 //!
 //! - [`adapter`]: hands each report to the file that it concerns.
-//! - [`numbering`], [`servers`]: what Raft holds and delivers, and each service's store and tables.
+//! - [`numbering`], [`servers`]: what Raft holds and delivers.
 //! - [`clerks`], [`history`]: the clerks' calls and operations, and when an answer is in doubt.
 //! - [`server_log`]: fills the log from which `guest::service` says why a history is wrong, or why a clerk is not served.
 //! - [`blame`], [`stalls`], [`layers`]: make findings of that, and say whose bug each one is.

@@ -1,13 +1,17 @@
 //! Adds what the servers report to the service's log. [`super::clerks`] adds the operations and their RPCs.
 
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use crate::guest::engine::process::SourceLocation;
-use crate::guest::service::events::{Stored, Wait};
-use crate::guest::service::log::{Delivery, Proposal, Server, ServiceLog};
+use crate::guest::service::events::{Stored, Table, Wait};
+use crate::guest::service::fields::{Content, FieldKind};
+use crate::guest::service::log::{Delivery, Proposal, Restore, Server, ServiceLog, TakenSnapshot};
+use crate::guest::service::names;
 use crate::raft::{Micros, NodeId};
 
-use super::report::{CallId, values_in};
+use super::history::KEYS;
+use super::report::{CallId, Checksum, values_in};
 use super::servers::Servers;
 
 /// A search has one group.
@@ -42,8 +46,69 @@ pub fn deliver(
 
 /// `CondInstallSnapshot` has refused the last snapshot.
 pub fn refuse_snapshot(log: &mut ServiceLog, id: NodeId) {
+    if let Some(server) = process(log, id)
+        && let Some(refused) = server.deliveries.pop_if(|last| last.command.is_none())
+    {
+        server.restores.pop_if(|last| last.when == refused.when);
+    }
+}
+
+pub fn take_snapshot(
+    log: &mut ServiceLog,
+    id: NodeId,
+    index: i64,
+    sum: Checksum,
+    has_values: bool,
+    place: Option<Rc<SourceLocation>>,
+) {
+    let snapshot =
+        TakenSnapshot { when: log.now, index, sum, has_values, place: place.map(Rc::unwrap_or_clone) };
     if let Some(server) = process(log, id) {
-        server.deliveries.pop_if(|last| last.command.is_none());
+        server.snapshots.push(snapshot);
+    }
+}
+
+/// The service has started with a saved snapshot, or has received one.
+pub fn begin_restore(log: &mut ServiceLog, id: NodeId, sum: Checksum, is_saved: bool) {
+    let restore = Restore::new(log.now, sum, is_saved);
+    if let Some(server) = process(log, id) {
+        server.restores.push(restore);
+    }
+}
+
+fn open_restore(log: &mut ServiceLog, id: NodeId) -> Option<&mut Restore> {
+    process(log, id)?.open_restore()
+}
+
+/// Near this line the service has to restore its state.
+pub fn note_reader(log: &mut ServiceLog, id: NodeId, place: Option<Rc<SourceLocation>>) {
+    if let Some(restore) = open_restore(log, id)
+        && restore.place.is_none()
+    {
+        restore.place = place.map(Rc::unwrap_or_clone);
+    }
+}
+
+/// An assignment in a function whose name says that it restores is a better line than the reader's.
+pub fn note_assignment(log: &mut ServiceLog, id: NodeId, place: Option<Rc<SourceLocation>>) {
+    if let Some(restore) = open_restore(log, id)
+        && let Some(place) = place
+        && place.function.as_deref().is_some_and(names::restores_snapshot)
+    {
+        restore.place = Some(Rc::unwrap_or_clone(place));
+    }
+}
+
+pub fn note_table(log: &mut ServiceLog, id: NodeId, name: String, table: Rc<Table>) {
+    let mut hasher = DefaultHasher::new();
+    table.items.hash(&mut hasher);
+    let is_store = table.items.iter().any(|(key, _)| KEYS.contains(&key.as_str()));
+    let kind = if is_store { FieldKind::Store } else { FieldKind::Table };
+
+    let when = log.now;
+    if let Some(server) = process(log, id) {
+        server.fields.note(when, name.clone(), Content { kind, size: table.size, sum: hasher.finish() });
+        server.tables.insert(name, table);
     }
 }
 
@@ -71,12 +136,16 @@ pub fn propose(
 pub fn store(log: &mut ServiceLog, id: NodeId, key: String, text: &str, place: Option<Rc<SourceLocation>>) {
     let Some(instance) = log.instance_of(id.0) else { return };
     let value = String::from_iter(values_in(text));
+
+    // A line that restores a snapshot has not made the value.
+    let place = if open_restore(log, id).is_some() { None } else { place };
     let stored = Stored {
         field: String::new(),
         key,
         text: (!value.is_empty()).then_some(value),
         extends: false,
         has_copies: false,
+        is_by_other: false,
         place: place.map(Rc::unwrap_or_clone),
     };
     log.store(instance, stored);

@@ -1,4 +1,4 @@
-//! Follows each server: what its Raft delivers, and what its service makes of that.
+//! Follows each server: what its Raft saves, and what it delivers to its service.
 //!
 //! Many services survive a gap, a repeat or an old snapshot on `applyCh`. So such a finding is kept back, and only takes the
 //! blame for what then goes wrong on that server.
@@ -17,52 +17,17 @@ use crate::guest::rules::finding::{Finding, Kind};
 use crate::guest::rules::key_value::{Layer, ServiceBug, Wrong};
 use crate::guest::run::adapter::Adapter;
 use crate::guest::run::observer::Observer;
-use crate::guest::service::events::Table;
-use crate::guest::service::names;
 use crate::raft::{Micros, NodeId};
 
 use super::history::KEYS;
 use super::numbering::{CommandId, Numbering};
 use super::report::{CallId, Checksum, values_in};
 
-type Tables = BTreeMap<String, Rc<Table>>;
-
 /// The snapshots with the same bytes. A Get may leave those as they were.
 struct Snapshot {
     indexes: BTreeSet<i64>,
     by: NodeId,
-    tables: Tables,
-    has_values: bool,
     place: Option<Rc<SourceLocation>>,
-}
-
-/// A snapshot that the service is restoring.
-#[derive(Default)]
-struct Restoring {
-    sum: Checksum,
-    /// The service's tables before.
-    before: Tables,
-    /// A service may rightly ignore a snapshot that is not newer than its state.
-    is_old: bool,
-    is_saved: bool,
-    /// The last assignment in a function whose name says that it restores, or else the line where the snapshot is due.
-    place: Option<Rc<SourceLocation>>,
-}
-
-/// A snapshot that holds the store, but from which a server has restored nothing.
-pub struct Unrestored {
-    pub server: NodeId,
-    /// The saved one after a restart, and not one from `applyCh`.
-    pub is_saved: bool,
-    pub place: Option<Rc<SourceLocation>>,
-}
-
-/// A table that a server lacks after it has restored a snapshot, and the line that took that snapshot.
-pub struct Forgotten {
-    pub server: NodeId,
-    pub field: String,
-    pub is_store: bool,
-    pub place: Option<Rc<SourceLocation>>,
 }
 
 /// Where the goroutines of a server wait.
@@ -95,7 +60,6 @@ pub struct Process {
     /// The first command that its `Start` has accepted.
     first_start: Option<FirstStart>,
 
-    pub tables: Tables,
     pub waits: Option<Waits>,
     /// The snapshot that the Raft has saved, and the index that was last passed on for it.
     saved: Checksum,
@@ -103,7 +67,6 @@ pub struct Process {
     has_received: bool,
     /// A snapshot from `applyCh` that `CondInstallSnapshot` may still refuse.
     offered: Option<(i64, Checksum, Option<Rc<SourceLocation>>)>,
-    restoring: Option<Restoring>,
 }
 
 #[derive(Default)]
@@ -121,16 +84,10 @@ pub struct Servers {
     /// The first command that was delivered at each index; none for one that was never started.
     pub log: BTreeMap<i64, Option<CommandId>>,
 
-    pub forgotten: Vec<Forgotten>,
-    pub unrestored: Vec<Unrestored>,
     /// The start of the names of the Raft's files.
     pub raft_folder: String,
     servers: Vec<Server>,
     snapshots: BTreeMap<Checksum, Snapshot>,
-    /// The tables of the first server that was done with each index.
-    tables_at: BTreeMap<i64, (NodeId, Tables)>,
-    /// The tables that two servers have filled alike. The others may be bookkeeping that no snapshot needs.
-    replicated: BTreeSet<String>,
     /// Whether a Raft has saved the service's bytes as they are. Some add a header.
     pub saves_plain_bytes: bool,
     /// Whether a clerk has completed an operation.
@@ -139,19 +96,14 @@ pub struct Servers {
 
 impl Servers {
     pub fn new(raft: LabAdapter, count: u8) -> Self {
-        let (log, forgotten, raft_folder, snapshots, tables_at, replicated) = Default::default();
         Self {
             raft,
             numbering: Numbering::new(count),
             processes: (0..count).map(|_| Process::default()).collect(),
             servers: (0..count).map(|_| Server::default()).collect(),
-            log,
-            forgotten,
-            unrestored: Vec::new(),
-            raft_folder,
-            snapshots,
-            tables_at,
-            replicated,
+            log: BTreeMap::new(),
+            raft_folder: String::new(),
+            snapshots: BTreeMap::new(),
             saves_plain_bytes: false,
             has_served: false,
         }
@@ -173,6 +125,12 @@ impl Servers {
             callers: whole.callers[first + 1..].to_vec(),
             ..whole.callers[first].clone()
         }))
+    }
+
+    /// The service's own line at a place, which may lie in Raft.
+    pub fn service_line(&self, id: NodeId, place: PlaceId) -> Option<Rc<SourceLocation>> {
+        let own = self.line(id, place).filter(|line| !self.is_in_raft(line));
+        own.or_else(|| self.calling_line(id, place))
     }
 
     pub fn newest_index(&self) -> i64 {
@@ -223,11 +181,6 @@ impl Servers {
         let mut command_name = None;
         match &mut report {
             Report::Boots { snapshot } => {
-                process.restoring = (*snapshot != 0).then(|| Restoring {
-                    sum: *snapshot,
-                    is_saved: true,
-                    ..Restoring::default()
-                });
                 *snapshot = self.note_saved(id, *snapshot);
                 self.processes[id.index()].last = (*snapshot).max(0);
             }
@@ -356,7 +309,6 @@ impl Servers {
     /// The service is done with its last message from `applyCh`. `follows` is the index that the next one builds on.
     fn before_delivery(&mut self, at: Micros, id: NodeId, follows: i64, observer: &mut Observer) {
         self.install(at, id, observer);
-        self.compare_tables(id);
         let process = &mut self.processes[id.index()];
         process.last_at = at;
         let may_start_there =
@@ -434,19 +386,13 @@ impl Servers {
         place: PlaceId,
         observer: &mut Observer,
     ) {
-        // Some Rafts hand over the saved snapshot on `applyCh`, so the service need not have restored it yet.
-        let is_first = self.processes[id.index()].restoring.take_if(|one| one.is_saved).is_some();
         self.before_delivery(at, id, index, observer);
         let place = self.line(id, place);
-        let process = &mut self.processes[id.index()];
-        let (before, is_old) = (process.tables.clone(), !is_first && index <= process.last);
-        process.offered = Some((index, sum, place));
-        process.restoring = Some(Restoring { sum, before, is_old, ..Restoring::default() });
+        self.processes[id.index()].offered = Some((index, sum, place));
     }
 
     pub fn refused(&mut self, id: NodeId) {
-        let process = &mut self.processes[id.index()];
-        (process.offered, process.restoring) = (None, None);
+        self.processes[id.index()].offered = None;
     }
 
     /// The last index that the service has received, with a snapshot that is not refused so far.
@@ -493,80 +439,11 @@ impl Servers {
         observer: &mut Observer,
     ) {
         self.install(at, id, observer);
-        let (place, process) = (self.calling_line(id, place), &mut self.processes[id.index()]);
-        process.snapshot_called = Some(index);
-        let new = || Snapshot {
-            indexes: BTreeSet::new(),
-            by: id,
-            tables: process.tables.clone(),
-            has_values: false,
-            place,
-        };
+        self.processes[id.index()].snapshot_called = Some(index);
+
+        let place = self.calling_line(id, place);
+        let new = || Snapshot { indexes: BTreeSet::new(), by: id, place };
         self.snapshots.entry(sum).or_insert_with(new).indexes.insert(index);
         self.pass_on(at, id, Report::Snapshot { index, returned: false }, "", observer);
-    }
-
-    pub fn note_content(&mut self, sum: Checksum, has_values: bool) {
-        if let Some(snapshot) = self.snapshots.get_mut(&sum) {
-            snapshot.has_values = has_values;
-        }
-    }
-
-    pub fn note_reader(&mut self, id: NodeId, place: PlaceId) {
-        let own = self.line(id, place).filter(|line| !self.is_in_raft(line));
-        let line = own.or_else(|| self.calling_line(id, place));
-        if let Some(restoring) = &mut self.processes[id.index()].restoring {
-            restoring.place = restoring.place.take().or(line);
-        }
-    }
-
-    pub fn note_assignment(&mut self, id: NodeId, place: PlaceId) {
-        let restores =
-            |line: &Rc<SourceLocation>| line.function.as_deref().is_some_and(names::restores_snapshot);
-        let line = self.line(id, place).filter(restores);
-        if let Some(restoring) = self.processes[id.index()].restoring.as_mut().filter(|_| line.is_some()) {
-            restoring.place = line;
-        }
-    }
-
-    /// The line that has stored a value. None while the server restores a snapshot.
-    pub fn storing_line(&self, id: NodeId, place: PlaceId) -> Option<Rc<SourceLocation>> {
-        if self.processes[id.index()].restoring.is_some() { None } else { self.line(id, place) }
-    }
-
-    fn compare_tables(&mut self, id: NodeId) {
-        let process = &mut self.processes[id.index()];
-        let Some(Restoring { sum, before, is_old, is_saved, place }) = process.restoring.take() else {
-            let (first, tables) =
-                self.tables_at.entry(process.last).or_insert_with(|| (id, process.tables.clone()));
-            let is_alike =
-                |(name, table): &(&String, &Rc<Table>)| table.size > 0 && tables.get(*name) == Some(table);
-            self.replicated.extend(
-                process.tables.iter().filter(is_alike).filter(|_| *first != id).map(|(name, _)| name.clone()),
-            );
-            return;
-        };
-        let Some(snapshot) = self.snapshots.get(&sum).filter(|_| !is_old) else { return };
-        let is_due = |(field, saved): &(&String, &Rc<Table>)| {
-            let is_kept = before.get(*field) == Some(saved) && process.tables.get(*field) == Some(saved);
-            self.replicated.contains(*field) && saved.size > 0 && !is_kept
-        };
-        let is_missing = |(field, saved): &(&String, &Rc<Table>)| {
-            let now = process.tables.get(*field);
-            now != Some(saved) && (now.is_none_or(|now| now.size == 0) || now == before.get(*field))
-        };
-        let is_store = |table: &Table| table.items.iter().any(|(key, _)| KEYS.contains(&key.as_str()));
-        let due = snapshot.tables.iter().filter(is_due);
-        let lacks_all = due.clone().all(|one| is_missing(&one));
-        if snapshot.has_values && lacks_all && due.clone().any(|(_, table)| is_store(table)) {
-            self.unrestored.push(Unrestored { server: id, is_saved, place });
-            return;
-        }
-        self.forgotten.extend(due.filter(is_missing).map(|(field, saved)| Forgotten {
-            server: id,
-            field: field.clone(),
-            is_store: is_store(saved),
-            place: snapshot.place.clone(),
-        }));
     }
 }

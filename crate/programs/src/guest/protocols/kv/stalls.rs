@@ -13,7 +13,7 @@ use crate::guest::service::waits::{self, Calm, LONG};
 use crate::raft::{Micros, NodeId, NodeSet};
 
 use super::blame::finding;
-use super::clerks::{Call, Clerks, number_in_log};
+use super::clerks::{Clerks, number_in_log};
 use super::servers::Servers;
 
 pub struct Stall<'a> {
@@ -108,14 +108,22 @@ impl Stall<'_> {
         let (servers, newest) = (self.servers, self.servers.newest_index());
         let lags = self.newest_earlier > self.newest_at_end
             && all.iter().any(|id| servers.reached(id) < self.newest_earlier);
-        let is_uncommitted = |call: &Call| {
-            let is_at_leader =
-                self.leader.is_none_or(|(leader, since)| call.to == leader && call.sent >= since);
-            let is_late = call.sent > self.round.faults_end && self.is_old(call.sent);
-            is_at_leader && is_late && call.index > Some(newest)
-        };
         let has_no_leader = servers.raft.inspector.leaders().next().is_none() && newest == self.newest_at_end;
-        lags || has_no_leader || self.clerks.calls.values().any(is_uncommitted)
+        lags || has_no_leader || all.iter().any(|id| self.has_undelivered_command(id))
+    }
+
+    /// If there is one leader, only the commands that it has accepted as that leader count.
+    fn has_undelivered_command(&self, id: NodeId) -> bool {
+        let from = match self.leader {
+            Some((leader, _)) if leader != id => return false,
+            Some((_, since)) => since.max(self.round.faults_end),
+            None => self.round.faults_end,
+        };
+
+        let log = &self.clerks.log;
+        let Some(instance) = log.instance_of(id.0) else { return false };
+        waits::first_undelivered(log, &log.servers[&instance], from)
+            .is_some_and(|(when, _)| self.is_old(when.at))
     }
 
     fn of_operation(&self, nth: usize) -> Option<Blame> {

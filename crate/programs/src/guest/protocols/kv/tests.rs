@@ -8,13 +8,13 @@ use crate::guest::observe::sight::Sight;
 use crate::guest::protocols::lab::{Profile, Slot};
 use crate::guest::report::title::Title;
 use crate::guest::rules::finding::{Finding, Kind};
-use crate::guest::rules::key_value::Layer;
+use crate::guest::rules::key_value::{Hint, Layer};
 use crate::guest::run::adapter::Adapter;
 use crate::guest::run::observer::Observer;
 use crate::guest::schedules::in_tests::Difference;
 use crate::guest::service::replies;
 use crate::guest::service::waits::{self, Calm};
-use crate::raft::{Micros, NodeId};
+use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::{Address, ClientId};
 
 use super::adapter::{KvAdapter, names};
@@ -181,6 +181,58 @@ fn names_and_unused_fields_do_not_move_the_blame_for_a_second_write() {
             }
         }
     }
+}
+
+/// All servers apply an Append, and the first one restarts from a snapshot of that. Then it applies the retry too.
+fn hints_after_restart(restored_item: Option<&str>) -> Vec<Hint> {
+    const APPEND: &str = "{Key:x Value:v1; C:7 N:4}";
+    let table =
+        |name: &str, item: &str| format!(r#"{{"table":{{"name":"{name}","size":1,"items":[[{item}]]}}}}"#);
+    let store = table("a", r#""x","v1;""#);
+
+    let mut service = Service::new(false);
+    service.invokes(Verb::Append);
+    service.tries(APPEND, 1, "{Err:ErrTimeout}");
+    for id in NodeSet::first(3).iter() {
+        if id.0 > 0 {
+            service.reports(
+                id.into(),
+                &format!(r#"{{"delivered":{{"index":1,"command":"{APPEND}","place":-1}}}}"#),
+            );
+        }
+        service.reports(id.into(), r#"{"stored":{"key":"x","value":"v1;","place":-1}}"#);
+        service.reports(id.into(), &store);
+        service.reports(id.into(), &table("b", r#""7","{seq:4}""#));
+        service.reports(id.into(), r#"{"snapshots":{"index":1,"sum":5,"hasValues":true,"place":-1}}"#);
+    }
+
+    service.adapter.crashed(NodeId(0));
+    service.reports(SERVER, r#"{"boots":{"snapshot":5}}"#);
+    service.reports(SERVER, r#"{"stored":{"key":"x","value":"v1;","place":-1}}"#);
+    service.reports(SERVER, &store);
+    if let Some(item) = restored_item {
+        service.reports(SERVER, &table("b", item));
+    }
+    service.tries(APPEND, 2, "{Err:OK}");
+    service.reports(SERVER, r#"{"stored":{"key":"x","value":"v1;v1;","place":-1}}"#);
+    service.returns("", 0, "");
+
+    service.invokes(Verb::Get);
+    service.tries("{Key:x C:7 N:5}", 3, "{Err:OK Value:v1;v1;}");
+    service.returns("v1;v1;", 0, "");
+    let hints = service.observer.findings().find_map(|finding| match &finding.kind {
+        Kind::Service(bug) => Some(bug.hints.clone()),
+        _ => None,
+    });
+    hints.unwrap()
+}
+
+#[test]
+fn a_second_write_names_the_table_that_a_snapshot_has_lost_or_emptied() {
+    let lost = |is_total| vec![Hint::Forgotten { server: NodeId(0), field: "b".into(), is_total }];
+    assert_eq!(hints_after_restart(None), lost(true));
+    assert_eq!(hints_after_restart(Some(r#""7","{seq:0}""#)), lost(false));
+    assert_eq!(hints_after_restart(Some(r#""7","{seq:4}""#)), []);
 }
 
 #[test]

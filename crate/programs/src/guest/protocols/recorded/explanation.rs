@@ -231,15 +231,17 @@ fn report_of_service(
     }
 }
 
-/// None unless Raft is cleared, since a wrong snapshot or command would look the same.
+/// Most leads need a Raft that is cleared, since a wrong snapshot or command would look the same.
 fn lead_of_service(
     lead: &Diagnosis,
     log: &ServiceLog,
     replay: &Replay,
     files: &BTreeMap<String, String>,
 ) -> Option<TestReport> {
-    if RaftVerdict::of(replay) != RaftVerdict::Cleared {
-        return None;
+    match RaftVerdict::of(replay) {
+        RaftVerdict::Cleared => {}
+        RaftVerdict::RulesOff if lead.is_independent_of_raft => {}
+        RaftVerdict::RulesOff | RaftVerdict::Broken => return None,
     }
     let (report, _) = service_report(lead, RaftVerdict::Cleared, log, files);
     Some(TestReport {

@@ -189,7 +189,10 @@ pub fn hint(hint: &Hint, names: &Names) -> String {
         Hint::ChangedField { first, later } =>
             format!("One attempt has {first}, and a later one has {later}. The run does not show that the servers identify a request by that field. If they do, the clerk must keep it the same."),
         Hint::EqualField(field) => format!("Both commands have {field}."),
-        Hint::Forgotten { server, field } => format!("{} restored a snapshot without its field {field}.", names.of(*server)),
+        Hint::Forgotten { server, field, is_total: true } =>
+            format!("{} restored a snapshot without its field {field}.", names.of(*server)),
+        Hint::Forgotten { server, field, is_total: false } =>
+            format!("{} restored a snapshot without some of the values in its field {field}.", names.of(*server)),
         Hint::NotRestored { server, is_saved: true } =>
             format!("After its restart, {} did not restore its state from the saved snapshot, which holds the store.", names.of(*server)),
         Hint::NotRestored { server, is_saved: false } =>

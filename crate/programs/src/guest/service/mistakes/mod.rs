@@ -3,6 +3,7 @@
 mod clerks;
 mod duplicates;
 mod early_replies;
+mod lost_fields;
 mod lost_writes;
 mod moves;
 mod stale_reads;
@@ -25,6 +26,7 @@ use crate::raft::NodeId;
 use clerks::{not_from_reply, rejected_but_applied};
 use duplicates::applied_twice;
 use early_replies::premature_reply;
+use lost_fields::add_lost_fields;
 use lost_writes::missing_write;
 use undone_writes::old_snapshot;
 use wrong_values::{not_from_store, unknown, wrong_version_check};
@@ -43,7 +45,7 @@ pub fn find<'a>(trace: &KeyTrace<'a>) -> Mistake<'a> {
     let answering = trace.accepted(trace.answer).and_then(|rpc| {
         Some(Answering { server: trace.log.handler_of(rpc)?, when: rpc.reply.as_ref()?.when })
     });
-    not_from_reply(trace, trace.answer)
+    let mistake = not_from_reply(trace, trace.answer)
         .or_else(|| old_snapshot(trace, answering?))
         .or_else(|| rejected_but_applied(trace))
         .or_else(|| applied_twice(trace, answering))
@@ -51,7 +53,8 @@ pub fn find<'a>(trace: &KeyTrace<'a>) -> Mistake<'a> {
         .or_else(|| premature_reply(trace, trace.answer))
         .or_else(|| not_from_store(trace, answering?))
         .or_else(|| wrong_version_check(trace))
-        .unwrap_or_else(|| unknown(trace, answering))
+        .unwrap_or_else(|| unknown(trace, answering));
+    add_lost_fields(trace, mistake)
 }
 
 fn line(place: Option<&SourceLocation>) -> Option<Rc<SourceLocation>> {

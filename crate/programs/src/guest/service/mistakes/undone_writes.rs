@@ -1,6 +1,5 @@
 //! A group had a write, and a server loses it: to a snapshot, to a shard's data or to another command.
 
-use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::key_value::{cut, quoted};
 use crate::guest::report::title::Title;
 use crate::guest::report::words::seconds;
@@ -9,7 +8,8 @@ use crate::guest::rules::key_value::{Hint, Layer, Wrong};
 use crate::guest::service::answer::Access;
 use crate::guest::service::diagnosis::{Blame, Diagnosis};
 use crate::guest::service::key::{Change, KeyTrace};
-use crate::guest::service::log::{Server, ServiceLog, When};
+use crate::guest::service::log::{Server, When};
+use crate::guest::service::restores::restoring_line;
 use crate::guest::service::story::{Mistake, holding};
 use crate::raft::NodeId;
 
@@ -51,17 +51,6 @@ pub(super) fn restored_since(server: &Server, from: When, to: When) -> Option<(W
     let received = server.delivered_by(to).iter().rfind(|one| one.command.is_none());
     let booted = (server.boot_index != 0).then_some((server.started, "restarts from a snapshot"));
     received.map(|one| (one.when, "receives a snapshot")).or(booted).filter(|(when, _)| *when > from)
-}
-
-/// A line that has changed any key while a server restored a snapshot from `applyCh`.
-fn restoring_line(log: &ServiceLog) -> Option<&SourceLocation> {
-    log.stored.values().flatten().find_map(|(when, server, stored)| {
-        let last = log.servers.get(server)?.delivered_by(*when).last()?;
-        if last.command.is_some() {
-            return None;
-        }
-        stored.place.as_ref()
-    })
 }
 
 fn loses(trace: &KeyTrace<'_>, change: &Change<'_>, write: Access<'_>) -> bool {

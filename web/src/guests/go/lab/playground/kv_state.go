@@ -6,7 +6,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 	"unsafe"
 
 	"playground/host"
@@ -18,16 +17,10 @@ import (
 // The store is any map with one of these keys. KEYS in crate/programs/src/guest/protocols/kv/history.rs has the same.
 var keys = [...]string{"x", "y", "z"}
 
-// A table is a map of plain data in the service, such as its store or its table of duplicates.
-type table struct {
-	name  string
-	value reflect.Value
-}
-
 var state struct {
 	root reflect.Value
 	// A restore may replace the struct that holds a table, so each change of a pointer makes us look for them anew.
-	tables   []table
+	tables   []observe.Table
 	pointers []pointerField
 	// What was last reported: the value of each key, and the items of each table.
 	values     [len(keys)]string
@@ -68,32 +61,14 @@ func watchService(service reflect.Value) {
 
 // visitFields visits the fields of the service, and those of the structs in it that are neither Raft's nor Go's.
 func visitFields(visit func(name string, field reflect.Value)) {
-	seen := []unsafe.Pointer{state.root.Addr().UnsafePointer()}
-	var walk func(outer reflect.Value, prefix string)
-	walk = func(outer reflect.Value, prefix string) {
-		for nth := 0; nth < outer.NumField(); nth++ {
-			// Without this detour, reflection refuses to call the methods of a field that is not exported.
-			field := reflect.NewAt(outer.Field(nth).Type(), outer.Field(nth).Addr().UnsafePointer()).Elem()
-			name, inner := prefix+outer.Type().Field(nth).Name, observe.Dereferenced(field)
-			visit(name, field)
-			if inner.Kind() != reflect.Struct || !inner.CanAddr() || !isOfService(inner.Type()) || strings.Count(name, ".") > 2 {
-				continue
-			}
-			if at := inner.Addr().UnsafePointer(); field.Kind() == reflect.Struct || !slices.Contains(seen, at) {
-				seen = append(seen, at)
-				walk(inner, name+".")
-			}
-		}
-	}
-	walk(state.root, "")
+	observe.EachField(state.root, isOfService, visit)
 }
 
-func isOfService(of reflect.Type) bool {
+func isOfService(inner reflect.Value) bool {
+	of := inner.Type()
 	isIn := func(folder string) bool { return strings.HasSuffix("/"+of.PkgPath(), "/"+folder) }
 	return of.Name() == "" || slices.ContainsFunc(kv.Folders[1:], isIn)
 }
-
-var syncMap = reflect.TypeOf(sync.Map{})
 
 func findTables() {
 	state.tables, state.pointers = nil, nil
@@ -101,39 +76,10 @@ func findTables() {
 		if field.Kind() == reflect.Pointer || field.Kind() == reflect.Interface {
 			state.pointers = append(state.pointers, pointerField{field, targetOf(field)})
 		}
-		if value := reflect.Indirect(field); value.Kind() == reflect.Map && isPlain(value.Type().Elem(), 0) || value.IsValid() && value.Type() == syncMap {
-			state.tables = append(state.tables, table{name, value})
+		if table, isTable := observe.TableIn(name, field); isTable {
+			state.tables = append(state.tables, table)
 		}
 	})
-}
-
-// isPlain is false for the items of a map of waiting handlers, which no snapshot holds.
-func isPlain(of reflect.Type, depth int) bool {
-	switch of.Kind() {
-	case reflect.Chan, reflect.Func:
-		return false
-	case reflect.Pointer, reflect.Slice, reflect.Map:
-		return depth > 4 || isPlain(of.Elem(), depth+1)
-	case reflect.Struct:
-		for nth := 0; nth < of.NumField(); nth++ {
-			if !isPlain(of.Field(nth).Type, depth+1) {
-				return false
-			}
-		}
-		return of.Name() != "Cond"
-	}
-	return true
-}
-
-func (t table) valueOf(key string) reflect.Value {
-	if t.value.Kind() != reflect.Map {
-		found, _ := t.value.Addr().Interface().(*sync.Map).Load(key)
-		return reflect.ValueOf(found)
-	}
-	if of := t.value.Type().Key(); of.Kind() == reflect.String {
-		return t.value.MapIndex(reflect.ValueOf(key).Convert(of))
-	}
-	return reflect.Value{}
 }
 
 // ServiceAssigned is called after each assignment to a field or an item. Its statement begins that many line breaks above.
@@ -165,7 +111,7 @@ func reportStore(isAssigned bool, breaks int) {
 	for nth, key := range keys {
 		text := ""
 		for _, one := range state.tables {
-			text += observe.TextOfAll(one.valueOf(key))
+			text += observe.TextOfAll(one.Item(key))
 		}
 		if text != state.values[nth] {
 			at := noPlace
@@ -182,23 +128,11 @@ func reportStore(isAssigned bool, breaks int) {
 // Of a larger table, only the size is reported.
 const maxItems = 40
 
-func (t table) items() (size int, items []string) {
-	add := func(key, value reflect.Value) {
+func itemsOf(table observe.Table) (size int, items []string) {
+	size = table.Read(maxItems, func(key, value reflect.Value) {
 		item := host.AppendValue(append(host.AppendValue([]byte{'['}, observe.TextOfAll(key)), ','), observe.TextOfAll(value))
 		items = append(items, string(append(item, ']')))
-	}
-	if t.value.Kind() != reflect.Map {
-		t.value.Addr().Interface().(*sync.Map).Range(func(key, value any) bool {
-			if size++; size <= maxItems {
-				add(reflect.ValueOf(key), reflect.ValueOf(value))
-			}
-			return true
-		})
-	} else if size = t.value.Len(); size <= maxItems {
-		for each := t.value.MapRange(); each.Next(); {
-			add(each.Key(), each.Value())
-		}
-	}
+	})
 	if size > maxItems {
 		return size, nil
 	}
@@ -213,11 +147,11 @@ func reportTables() {
 	reportStore(false, 0)
 	state.hasChanged = false
 	for _, one := range state.tables {
-		size, items := one.items()
+		size, items := itemsOf(one)
 		list := "[" + strings.Join(items, ",") + "]"
-		if text := string(host.AppendValue([]byte(list), size)); text != state.items[one.name] {
-			state.items[one.name] = text
-			report("table", "name", one.name, "size", size, "items", host.Raw(list))
+		if text := string(host.AppendValue([]byte(list), size)); text != state.items[one.Name] {
+			state.items[one.Name] = text
+			report("table", "name", one.Name, "size", size, "items", host.Raw(list))
 		}
 	}
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::guest::protocols::recorded::failure::{Symptom, TestFailure};
 use crate::guest::report::evidence::EventKind;
 use crate::guest::report::key_value::cut;
-use crate::guest::service::bodies::{go_text, text_of};
+use crate::guest::service::bodies::go_text;
 use crate::guest::service::diagnosis::{Diagnosis, Story, StoryLine};
 use crate::guest::service::log::{Operation, Rpc, ServiceLog, When};
 use crate::guest::service::names;
@@ -44,7 +44,7 @@ pub fn find(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnosis> {
         let first = log.rpcs.get(operation.rpcs.first()?)?;
         let next = clients.len() + 1;
         let client = *clients.entry(operation.invoked.clerk).or_insert(next);
-        Some(LockCall { operation, key: text_of(first.request.args.get("Key")?)?, client })
+        Some(LockCall { operation, key: names::key_in(&first.request.args)?, client })
     }));
 
     if failure.symptom() == Symptom::Unfinished { never_free(log, &calls) } else { two_holders(log, &calls) }

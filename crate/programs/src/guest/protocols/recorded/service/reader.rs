@@ -11,7 +11,7 @@ use crate::guest::rules::key_value::ClerkOp;
 use crate::guest::service::bodies::{number_of, text_of};
 use crate::guest::service::events::{Invoked, ServiceEvent, Table};
 use crate::guest::service::linearizable::Returned;
-use crate::guest::service::log::{Delivery, Proposal, Reply, Server, ServiceLog};
+use crate::guest::service::log::{Delivery, Proposal, Reply, Restore, Server, ServiceLog, TakenSnapshot};
 use crate::scenario::Json;
 use crate::sim::ClientId;
 
@@ -185,6 +185,22 @@ impl ServiceReader {
             }
             (ServiceEvent::Snapshot { index, place }, Some((_, server))) => {
                 server.deliveries.push(Delivery { when, index, command: None, keys: Vec::new(), place });
+            }
+            (ServiceEvent::Fields { changed, place }, Some((_, server))) => {
+                for (name, content) in changed {
+                    if let (Some(restore), Some(place)) = (server.open_restore(), &place) {
+                        restore.field_lines.insert(name.clone(), place.clone());
+                    }
+                    server.fields.note(when, name, content);
+                }
+            }
+            (ServiceEvent::TooManyValues {}, Some((_, server))) => server.fields.ends = Some(when),
+            (ServiceEvent::TakesSnapshot { index, sum, has_values, place }, Some((_, server))) => {
+                let place = place.and_then(|place| caller_of("Snapshot", &place));
+                server.snapshots.push(TakenSnapshot { when, index, sum, has_values, place });
+            }
+            (ServiceEvent::Restores { sum, is_saved }, Some((_, server))) => {
+                server.restores.push(Restore::new(when, sum, is_saved));
             }
             (ServiceEvent::State { text, tables }, Some((_, server))) => {
                 server.state = Some(text);

@@ -40,7 +40,7 @@ pub fn rejected_error(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnos
     }
 
     let line = |(nth, rpc): (usize, &&Rpc)| {
-        let text = format!("Attempt {}, to {}, {}.", nth + 1, log.receiver_name(rpc), outcome_of(rpc));
+        let text = format!("Attempt {}, to {}, {}.", nth + 1, log.receiver_name(rpc), outcome_of(log, rpc));
         log.line(rpc.sent, rpc.request.group, EventKind::Message, &text)
     };
     let mut lines = Vec::from_iter(

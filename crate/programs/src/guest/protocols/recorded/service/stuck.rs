@@ -14,6 +14,7 @@ use crate::guest::service::events::Wait;
 use crate::guest::service::key::arrivals;
 use crate::guest::service::log::{Operation, Proposal, Rpc, Server, ServiceLog, When};
 use crate::guest::service::names;
+use crate::guest::service::restores::{self, Need};
 use crate::guest::service::waits::{self, BlockedApplier, Calm};
 use crate::raft::Micros;
 use crate::scenario::Json;
@@ -141,6 +142,7 @@ impl<'a> Stuck<'a> {
             self.last_move();
             self.other_callers();
             self.states();
+            self.lost_fields();
         }
         self.diagnosis.story.lines.sort_by_cached_key(|line| line.at);
     }
@@ -397,19 +399,17 @@ impl<'a> Stuck<'a> {
     /// A group that applies nothing cannot serve, nor take part in a move. Its replies are then only a consequence.
     fn idle_groups(&mut self) {
         let log = self.log;
-        let mut idle =
-            Vec::from_iter(log.servers.values().filter(|one| one.state.is_some()).filter_map(|server| {
-                let of_group =
-                    log.servers.values().filter(|one| one.group == server.group && one.state.is_some());
-                let last_index = of_group.flat_map(|one| &one.deliveries).map(|one| one.index).max();
-                let &(when, index) = server.accepted.iter().find(|(_, index)| Some(*index) > last_index)?;
-                let is_leading = server.accepted.last()?.0.at >= self.since;
-                (is_leading && when.at.after(LONGER_THAN_ELECTION) < log.now.at).then_some((
-                    server.group,
-                    when,
-                    index,
-                ))
-            }));
+        let mut idle = Vec::new();
+        for server in log.servers.values().filter(|one| one.state.is_some()) {
+            let is_leading = server.accepted.last().is_some_and(|(when, _)| when.at >= self.since);
+            if let Some((when, index)) = waits::first_undelivered(log, server, Micros::ZERO)
+                && is_leading
+                && when.at.after(LONGER_THAN_ELECTION) < log.now.at
+            {
+                idle.push((server.group, when, index));
+            }
+        }
+
         idle.sort_by_cached_key(|&(group, ..)| u64::from(Some(group) != self.diagnosis.group));
         let Some(&(group, when, index)) = idle.first() else { return };
         let text = format!(
@@ -498,6 +498,15 @@ impl<'a> Stuck<'a> {
             {
                 self.diagnosis.add_line(format!("keeps replying {error} to {sender}"), reply.place.as_ref());
             }
+        }
+    }
+
+    /// A group that forgets the state of its shards may never serve them, or never send them.
+    fn lost_fields(&mut self) {
+        let mut comparisons = restores::compare(self.log);
+        comparisons.sort_by_cached_key(|one| u64::from(Some(one.server.group) != self.diagnosis.group));
+        if let Some(loss) = comparisons.iter().find_map(|one| one.mistakes(self.log, Need::Shards)) {
+            loss.add_to(self.log, &mut self.diagnosis);
         }
     }
 

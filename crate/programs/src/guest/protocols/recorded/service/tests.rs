@@ -9,7 +9,9 @@ use crate::guest::rules::key_value::Layer;
 
 use super::{ServiceReader, ServiceResult, diagnose};
 
-const BUGS: [(&str, &str, Layer); 8] = [
+const LACKS_TABLE: &str = include_str!("recordings/SnapshotLacksTable.jsonl");
+
+const BUGS: [(&str, &str, Layer); 9] = [
     (include_str!("recordings/TableNotMoved.jsonl"), "Write applied twice", Layer::Service),
     (include_str!("recordings/NewSerial.jsonl"), "Retry as a new request", Layer::Clerk),
     (include_str!("recordings/SameClerkID.jsonl"), "Write lost", Layer::Clerk),
@@ -18,6 +20,7 @@ const BUGS: [(&str, &str, Layer); 8] = [
     (include_str!("recordings/NoErrMaybe.jsonl"), "ErrVersion after a retry", Layer::Clerk),
     (include_str!("recordings/InstallsAgain.jsonl"), "Shard overwritten", Layer::Service),
     (include_str!("recordings/SnapshotLacksData.jsonl"), "Data lost in a snapshot", Layer::Service),
+    (LACKS_TABLE, "Write applied twice", Layer::Service),
 ];
 
 fn diagnosed(recording: &str, has_failed: bool, edit: impl Fn(&mut Value)) -> ServiceResult {
@@ -112,10 +115,39 @@ fn without_a_failure_a_lost_snapshot_and_a_second_install_are_leads() {
         let lead = match title {
             "Shard overwritten" => Some("Shard installed twice"),
             "Data lost in a snapshot" => Some("Snapshot not restored"),
+            _ if recording == LACKS_TABLE => Some("Snapshot not restored"),
             _ => None,
         };
         let result = diagnosed(recording, false, |_| {});
         assert!(result.diagnoses.is_empty());
         assert_eq!(Vec::from_iter(result.leads.iter().map(|one| one.title)), Vec::from_iter(lead), "{title}");
+    }
+}
+
+#[test]
+fn a_lost_table_is_named_whatever_it_is_called_and_a_cache_or_a_counter_is_not() {
+    for name in ["seen", "cache"] {
+        let recording = LACKS_TABLE.replace(r#"["seen","#, &format!(r#"["{name}","#));
+        let expected = format!("lacks the values that the field {name} had when");
+
+        let facts = &diagnosed(&recording, true, |_| {}).diagnoses[0].facts;
+        assert!(facts.iter().any(|fact| fact.contains(&expected)), "{facts:?}");
+        let lead = &diagnosed(&recording, false, |_| {}).leads[0].headline;
+        assert!(lead.contains(&expected), "{lead}");
+    }
+}
+
+#[test]
+fn a_lost_table_is_no_lead_if_the_run_leaves_a_doubt() {
+    let doubts = [
+        // Another goroutine applies the commands.
+        (r#""stored":{"#, r#""stored":{"isByOther":true,"#),
+        // The real table of duplicates may be one that we cannot read.
+        (r#"["waiting.clerk",["table""#, r#"["waiting.clerk",["unreadable""#),
+        // No call of `Snapshot` has had these bytes.
+        (r#""restores":{"sum":"#, r#""restores":{"sum":-"#),
+    ];
+    for (from, to) in doubts {
+        assert!(diagnosed(&LACKS_TABLE.replace(from, to), false, |_| {}).leads.is_empty(), "{to}");
     }
 }
