@@ -98,14 +98,14 @@ function storeRecordings(): void {
   );
   for (const file of readdirSync(folder)) {
     const calls = new Set<string>();
-    const isKept = (line: string): boolean => {
+    const remains = (line: string): boolean => {
       const [, kind, call] = /"(request|handle|response|returned|lost)":\{"call":(\d+)/.exec(line) ?? [];
       if (kind === 'request' && /"operation":[1-9]|"keys":\["/.test(line)) calls.add(call!);
       if (call) return calls.has(call);
       return /"(group|made|command|service|boots|applied)":\{/.test(line) && !line.includes('"waits":');
     };
     const lines = readFileSync(join(top, file.replace('.jsonl', '')), 'utf8').split('\n');
-    writeFileSync(new URL(file, folder), `${lines.filter(isKept).join('\n')}\n`);
+    writeFileSync(new URL(file, folder), `${lines.filter(remains).join('\n')}\n`);
   }
 }
 
@@ -121,14 +121,14 @@ async function explain(bug: string, edit = (lines: string[]) => lines, message?:
 
 test.each(BUGS)('%s gets its kind, its line and a short story', async (bug, start, line) => {
   const { report, story, isLinked } = (await explain(bug)).reports[0]!;
-  const told = story?.lines.map(({ text }) => text) ?? [];
-  expect([`${report.title}:`, report.headline, ...report.facts, ...told].join(' ')).toMatch(start);
+  const sentences = story?.lines.map(({ text }) => text) ?? [];
+  expect([`${report.title}:`, report.headline, ...report.facts, ...sentences].join(' ')).toMatch(start);
   const marked = report.excerpts.map(
     ({ place, lines }) => lines.find((one) => one.number === place.line)?.text,
   );
   expect(marked).toContainEqual(expect.stringContaining(line));
   expect(isLinked).toBe(true);
-  expect(told.length).toBeLessThanOrEqual(15);
+  expect(sentences.length).toBeLessThanOrEqual(15);
 });
 
 test('the story has both attempts with the move between them, and ends where the page opens', async () => {
@@ -227,8 +227,8 @@ test("the service is not blamed while Raft's rules are off", async () => {
 
 test('a recording that lacks some of its lines still gives an explanation', async () => {
   for (const [nth, [bug]] of BUGS.slice(0, 9).entries()) {
-    const isKept = (line: string, at: number): boolean =>
+    const remains = (line: string, at: number): boolean =>
       !/"(service|request|response)"/.test(line) || at % 5 !== nth % 5;
-    expect((await explain(bug, (lines) => lines.filter(isKept))).groups, bug).toHaveLength(3);
+    expect((await explain(bug, (lines) => lines.filter(remains))).groups, bug).toHaveLength(3);
   }
 });

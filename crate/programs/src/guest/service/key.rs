@@ -57,11 +57,11 @@ impl Change<'_> {
     }
 
     pub fn is_effect_of(&self, write: Access<'_>) -> bool {
-        let kept = if write.op.verb == Verb::Append { self.old() } else { "" };
+        let prefix = if write.op.verb == Verb::Append { self.old() } else { "" };
         self.is_since(write)
             && self.is_by_command()
             && !self.is_by_shard()
-            && self.after.as_ref().is_some_and(|after| after.strip_suffix(&write.op.value) == Some(kept))
+            && self.after.as_ref().is_some_and(|after| after.strip_suffix(&write.op.value) == Some(prefix))
     }
 }
 
@@ -274,9 +274,9 @@ pub fn changes<'a>(
         let delivery = server.delivered_by(*when).last();
         let last = last_of_server.get(id).map(|&nth| &mut all[nth]);
         let before = last.as_ref().and_then(|last| last.after.clone());
-        let kept = before.as_deref().filter(|_| stored.extends).unwrap_or_default();
-        let after = stored.text.as_ref().map(|text| Rc::from(format!("{kept}{text}")));
-        bytes += kept.len();
+        let prefix = before.as_deref().filter(|_| stored.extends).unwrap_or_default();
+        let after = stored.text.as_ref().map(|text| Rc::from(format!("{prefix}{text}")));
+        bytes += prefix.len();
         match last {
             // One command may clear a store and then fill it.
             Some(last)

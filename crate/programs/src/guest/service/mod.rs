@@ -67,7 +67,7 @@ pub fn check_answers(log: &mut ServiceLog, only_key: Option<&str>) -> Answers {
         op: trace.answer.op.clone(),
         result: trace.answer.result(),
         peer: trace.accepted(trace.answer).and_then(|rpc| rpc.request.peer),
-        diagnosis: story::tell(&trace, mistakes::find(&trace)),
+        diagnosis: story::describe(&trace, mistakes::find(&trace)),
     });
     Answers { wrong, linearizable: None }
 }

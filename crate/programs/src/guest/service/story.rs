@@ -69,7 +69,7 @@ struct Lines<'a> {
     all: Vec<(Importance, When, StoryLine)>,
 }
 
-pub fn tell<'a>(
+pub fn describe<'a>(
     trace: &'a KeyTrace<'a>,
     Mistake { diagnosis, write, cause, since }: Mistake<'a>,
 ) -> Diagnosis {
@@ -79,8 +79,8 @@ pub fn tell<'a>(
         accepted.or_else(|| trace.log.attempts(answer.operation).pop()).and_then(|rpc| rpc.request.group);
     let source = accepted.map(|rpc| format!(" from {}", trace.log.receiver_name(rpc))).unwrap_or_default();
     let result = result_around(answer, write);
-    let told = format!("{}'s {} returns {result}{source}.", answer.operation.clerk(), answer.text());
-    lines.add(Importance::Essential, ended, group, EventKind::Bug, &told);
+    let sentence = format!("{}'s {} returns {result}{source}.", answer.operation.clerk(), answer.text());
+    lines.add(Importance::Essential, ended, group, EventKind::Bug, &sentence);
     if let Some((when, group, text)) = &cause {
         lines.add(Importance::Essential, *when, Some(*group), EventKind::Cause, text);
     }

@@ -101,13 +101,13 @@ func onReceive(channel, element unsafe.Pointer) {
 	held := message.FieldByName("Command")
 	if l.isKilled {
 		if isCommand {
-			tell(l, "lateApply", "index", index, "text", shortened(observe.TextOf(held)))
+			emit(l, "lateApply", "index", index, "text", shortened(observe.TextOf(held)))
 		}
 		return
 	}
 	at := l.takeSend(message)
 	l.observeBeforeMessage(at)
-	l.tellDelivery(message, isCommand, at)
+	l.emitDelivery(message, isCommand, at)
 	if covered, data, isSnapshot := observe.SnapshotIn(message); isSnapshot {
 		if l.snapshotSentAt = at; !rec.AsksBeforeInstall {
 			l.reportInstalled(covered, data)

@@ -70,7 +70,7 @@ func onPrint(text []byte) {
 		one := host.AppendText(nil, line)
 		quoted = append(quoted, one[1:len(one)-1]...)
 	}
-	tell(ownLife(), "print", "text", host.Raw(append(quoted, '"')))
+	emit(ownLife(), "print", "text", host.Raw(append(quoted, '"')))
 }
 
 // onFail is called when the test fails, and when the process ends in any other way than by passing.
@@ -84,7 +84,7 @@ func onFail(how string) {
 		reportWaits()
 		reportServiceWaits()
 	})
-	tellLast(ownLife(), "failed", "how", how)
+	emitLast(ownLife(), "failed", "how", how)
 }
 
 func onEnd(how string) {
@@ -95,7 +95,7 @@ func onEnd(how string) {
 	for len(rec.gaps) > 0 {
 		rec.gaps[0].life.closeGap()
 	}
-	tellLast(nil, "ended")
+	emitLast(nil, "ended")
 	rec.isOn = false
 }
 
@@ -120,7 +120,7 @@ func reportWaits() {
 		l.report("blocked", "goroutines", list(waits[l]))
 		for _, one := range l.state.locks {
 			if one.holder != nobody {
-				tell(l, "held", "lock", one.Name, "goroutine", int(one.holder), "since", int(one.since/1000),
+				emit(l, "held", "lock", one.Name, "goroutine", int(one.holder), "since", int(one.since/1000),
 					"place", l.number(one.takenAt), "sendsAt", l.number(l.sendOf(one.holder)), "waiters", len(one.waiters))
 			}
 		}

@@ -77,7 +77,7 @@ func (l *life) compareFields(at *place) {
 	})
 	if reader.values > maxValues {
 		fields.isTooLarge = true
-		tellService(l, "tooManyValues", nil)
+		emitService(l, "tooManyValues", nil)
 		return
 	}
 
@@ -100,7 +100,7 @@ func (l *life) compareFields(at *place) {
 	fields.contents = reader.contents
 	if len(changed) > 0 {
 		slices.Sort(changed)
-		tellService(l, "fields", at, "changed", list(changed))
+		emitService(l, "fields", at, "changed", list(changed))
 	}
 }
 
@@ -223,7 +223,7 @@ func (l *life) recordSnapshot(index int, data []byte) {
 		return
 	}
 	l.compareFields(nil)
-	tellService(l, "takesSnapshot", here(), "index", index, "sum", checksumOf(data).number(), "hasValues", l.hasValues(data))
+	emitService(l, "takesSnapshot", here(), "index", index, "sum", checksumOf(data).number(), "hasValues", l.hasValues(data))
 }
 
 // hasValues says whether a snapshot visibly holds a value of the store. Gob and JSON keep strings as they are.
@@ -240,6 +240,6 @@ func (l *life) hasValues(snapshot []byte) bool {
 // recordRestore is called when the service starts with a saved snapshot, or has to install one from applyCh.
 func (l *life) recordRestore(sum checksum, isSaved bool) {
 	if len(rec.tasks) > 0 && sum.length > 0 {
-		tellService(l, "restores", nil, "sum", sum.number(), "isSaved", isSaved)
+		emitService(l, "restores", nil, "sum", sum.number(), "isSaved", isSaved)
 	}
 }

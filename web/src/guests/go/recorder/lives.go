@@ -89,10 +89,10 @@ func newLife(ends []*end, me int) *life {
 		l.offers, l.isRestart = []snapshot{earlier.saved}, true
 	}
 	g.lives[me], rec.lives, rec.living = l, append(rec.lives, l), append(rec.living, l)
-	tell(l, "made", "group", g.id, "peer", me, "restart", l.isRestart)
+	emit(l, "made", "group", g.id, "peer", me, "restart", l.isRestart)
 	for _, one := range ends {
 		one.owner = l
-		one.tellLink()
+		one.emitLink()
 	}
 	return l
 }
@@ -147,7 +147,7 @@ func (l *life) kill() {
 	isThis := func(one *life) bool { return one == l }
 	rec.living, rec.changed = slices.DeleteFunc(rec.living, isThis), slices.DeleteFunc(rec.changed, isThis)
 	l.isKilled, l.state = true, nil
-	tell(l, "killed")
+	emit(l, "killed")
 }
 
 // A visit is a call of one of the Raft's methods from outside. Meanwhile the goroutine works for that Raft.
@@ -252,7 +252,7 @@ func (l *life) started(open *start, index, term int, leads bool) {
 		open.name = l.group.nameAt(entry{Term: term, Command: open.command}, index)
 	}
 	l.report("started", "command", open.name.text, "index", index, "term", term, "leads", true)
-	l.tellProposal(index, open.name.text)
+	l.emitProposal(index, open.name.text)
 	// Some tests never call GetState. No test checks the term that Start returns, so that only counts if it is the Raft's.
 	isKnown := l.polled.term == term && l.polled.leads && l.polled.isFresh
 	if !isKnown && term == l.state.Values[observe.Term] {

@@ -103,18 +103,18 @@ func (Calls) Enabled(endName any, isEnabled bool) {
 	record(func() {
 		changed := endOf(endName)
 		changed.isEnabled = isEnabled
-		changed.tellLink()
+		changed.emitLink()
 	})
 }
 
-func (e *end) tellLink() {
+func (e *end) emitLink() {
 	l := e.owner
 	if l == nil || l.group.lives[l.peer] != l || e.server.peer == l.peer {
 		return
 	}
 	if link := [2]int{l.peer, e.server.peer}; l.group.links[link] != e.isEnabled {
 		l.group.links[link] = e.isEnabled
-		tell(nil, "link", "group", l.group.id, "from", link[0], "to", link[1], "up", e.isEnabled)
+		emit(nil, "link", "group", l.group.id, "from", link[0], "to", link[1], "up", e.isEnabled)
 	}
 }
 
@@ -153,6 +153,6 @@ func (Calls) SetLongReordering(yes bool) { record(func() { setMode(&rec.hasLongR
 func setMode(mode *bool, isOn bool) {
 	if *mode != isOn {
 		*mode = isOn
-		tell(nil, "network", "reliable", !rec.isUnreliable, "longDelays", rec.hasLongDelays, "longReordering", rec.hasLongReordering)
+		emit(nil, "network", "reliable", !rec.isUnreliable, "longDelays", rec.hasLongDelays, "longReordering", rec.hasLongReordering)
 	}
 }

@@ -84,12 +84,12 @@ func ownTask() *task {
 	return nil
 }
 
-// tellService records an event of the service. The place may be nil.
-func tellService(l *life, kind string, at *place, keysAndValues ...any) {
+// emitService records an event of the service. The place may be nil.
+func emitService(l *life, kind string, at *place, keysAndValues ...any) {
 	if at != nil {
 		keysAndValues = append(keysAndValues, "place", at.WithCallers())
 	}
-	tell(l, "service", kind, object(keysAndValues...))
+	emit(l, "service", kind, object(keysAndValues...))
 }
 
 // Invoking is called at the start of a clerk's method, and its result at the end, with pointers to the results.
@@ -114,7 +114,7 @@ func (Calls) Invoking(clerk any, method string, args ...any) func(results ...any
 			if len(results) > 0 {
 				at = open.returnsAt
 			}
-			tellService(nil, "completed", at, "operation", open.operation, "results", wholeValues(results))
+			emitService(nil, "completed", at, "operation", open.operation, "results", wholeValues(results))
 		})
 	}
 }
@@ -143,7 +143,7 @@ func invoke(clerk reflect.Value, method string, args []any, callers []uintptr) *
 	if from == "" {
 		if hasKey && method != "Get" && !rec.isForeign[key] {
 			rec.isForeign[key] = true
-			tellService(nil, "foreignWrite", nil, "key", key)
+			emitService(nil, "foreignWrite", nil, "key", key)
 		}
 		return nil
 	}
@@ -162,7 +162,7 @@ func invoke(clerk reflect.Value, method string, args []any, callers []uintptr) *
 	}
 	open := beginTask(len(rec.tasks)+1, 0)
 	open.isOfLock = method == "Acquire" || method == "Release"
-	tellService(nil, "invoked", nil, "operation", open.operation, "clerk", rec.clerks[address], "method", method,
+	emitService(nil, "invoked", nil, "operation", open.operation, "clerk", rec.clerks[address], "method", method,
 		"args", wholeValues(args), "from", from, "isMain", isMain, "network", len(rec.networks))
 	return open
 }
@@ -204,10 +204,10 @@ func wholeValues(values []any) host.Raw {
 	return list(items)
 }
 
-// tellProposal links an entry to the task that has called Start for it.
-func (l *life) tellProposal(index int, command string) {
+// emitProposal links an entry to the task that has called Start for it.
+func (l *life) emitProposal(index int, command string) {
 	if t := ownTask(); t != nil && !t.isOver {
-		tellService(l, "proposed", here(), "operation", t.operation, "call", t.call, "index", index, "command", command)
+		emitService(l, "proposed", here(), "operation", t.operation, "call", t.call, "index", index, "command", command)
 	}
 }
 

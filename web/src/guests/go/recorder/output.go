@@ -29,8 +29,8 @@ type gap struct {
 	isOpen        bool
 }
 
-// tell records a line. The life may be nil.
-func tell(l *life, kind string, keysAndValues ...any) {
+// emit records a line. The life may be nil.
+func emit(l *life, kind string, keysAndValues ...any) {
 	line := beginLine(now(), l, kind)
 	rec.add(append(host.AppendObject(line, keysAndValues...), "}\n"...))
 }
@@ -128,27 +128,27 @@ func (r *recording) write(lines []byte) {
 }
 
 // withoutRaft leaves out prints, and the reports that do not concern the service.
-func withoutRaft(lines []byte) (kept []byte) {
+func withoutRaft(lines []byte) (remaining []byte) {
 	const longestHead = 60
 	for _, line := range bytes.SplitAfter(lines, []byte("\n")) {
 		has := func(kind string) bool { return bytes.Contains(line[:min(len(line), longestHead)], []byte(kind)) }
 		if !has(`"print":`) && !has(`"report":`) || has(`"applied":`) || has(`"started":`) || has(`"boots":`) {
-			kept = append(kept, line...)
+			remaining = append(remaining, line...)
 		}
 	}
-	return kept
+	return remaining
 }
 
 // cut ends the recording early.
 func (r *recording) cut(why string) {
 	if r.isOn {
 		r.isOn, r.gaps = false, nil
-		tellLast(nil, "cut", "why", why)
+		emitLast(nil, "cut", "why", why)
 	}
 }
 
-// tellLast records one of the few lines that also follow a cut.
-func tellLast(l *life, kind string, keysAndValues ...any) {
+// emitLast records one of the few lines that also follow a cut.
+func emitLast(l *life, kind string, keysAndValues ...any) {
 	line := append(host.AppendObject(beginLine(now(), l, kind), keysAndValues...), "}\n"...)
 	if len(rec.gaps) > 0 {
 		rec.add(line)

@@ -248,7 +248,7 @@ func TestLifeEndsWhenTheTesterCopiesItsPersister(t *testing.T) {
 	expect(t, recorded(t, "command killed call", "text"), "command before", "killed")
 }
 
-func TestEqualRequestsOfAServerProcessAreToldApart(t *testing.T) {
+func TestEqualRequestsOfAServerProcessAreDistinguished(t *testing.T) {
 	begin(1 << 20)
 	p := boot(0, &testPersister{})
 	for number := int64(1); number <= 2; number++ {
@@ -298,9 +298,9 @@ func TestReportsRebuildALogThatChangesAtRandom(t *testing.T) {
 		var terms, want []string
 		for _, state := range recorded(t, "state", "kept", "added") {
 			words := strings.Fields(strings.NewReplacer("[", "", "]", "").Replace(state))
-			var kept int
-			fmt.Sscan(words[1], &kept)
-			terms = append(terms[:kept], slices.DeleteFunc(words[2:], func(word string) bool { return word[0] == 'v' })...)
+			var unchanged int
+			fmt.Sscan(words[1], &unchanged)
+			terms = append(terms[:unchanged], slices.DeleteFunc(words[2:], func(word string) bool { return word[0] == 'v' })...)
 		}
 		for _, one := range p.log {
 			want = append(want, fmt.Sprint(one.Term))

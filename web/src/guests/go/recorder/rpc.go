@@ -77,7 +77,7 @@ func (Calls) Calling(endName any, method string, args any) func(ok *bool) {
 			c.sender = via.owner
 			c.reportCall(reflect.ValueOf(args))
 		} else {
-			c.tellRequest(reflect.ValueOf(args))
+			c.emitRequest(reflect.ValueOf(args))
 		}
 	})
 	return func(ok *bool) {
@@ -128,7 +128,7 @@ func (g *group) nameOfLastEntry(args, item reflect.Value) string {
 	return ""
 }
 
-func (c *call) tellRequest(args reflect.Value) {
+func (c *call) emitRequest(args reflect.Value) {
 	observeFinishedJobs()
 	self, target := goroutine(), c.end.server
 	if rec.clients[self] == 0 {
@@ -150,7 +150,7 @@ func (c *call) tellRequest(args reflect.Value) {
 	if keys := carriedKeys(args); len(keys) > 0 {
 		fields = append(fields, "keys", texts(keys))
 	}
-	tell(c.sender, "request", fields...)
+	emit(c.sender, "request", fields...)
 }
 
 // Sending is called once a request has the channel for its reply.
@@ -242,7 +242,7 @@ func (c *call) lose(why string) {
 	}
 	if !c.isOver {
 		c.isOver = true
-		tell(c.sender, "lost", "call", c.id, "what", what, "why", why)
+		emit(c.sender, "lost", "call", c.id, "what", what, "why", why)
 	}
 }
 
@@ -255,7 +255,7 @@ func (c *call) finish(ok bool) {
 	case c.isOver:
 	case ok:
 		c.isOver = true
-		tell(c.sender, "returned", "call", c.id)
+		emit(c.sender, "returned", "call", c.id)
 	case c.end.server.isDeleted:
 		c.lose("down")
 	case !c.end.isEnabled:
@@ -315,7 +315,7 @@ func (h *handling) begin(handler Handler, receiver, args reflect.Value) {
 		h.call = nil
 		return
 	}
-	tell(l, "handle", "call", h.call.id)
+	emit(l, "handle", "call", h.call.id)
 	h.firstLine = rec.places.OfFunction(handler.function)
 	if !h.call.isOfRaft {
 		h.task = beginTask(0, h.call.id)
@@ -333,7 +333,7 @@ func (h *handling) begin(handler Handler, receiver, args reflect.Value) {
 	l.state.BeginRequest(request, args)
 }
 
-func (h *handling) tellResponse(reply reflect.Value) {
+func (h *handling) emitResponse(reply reflect.Value) {
 	h.task.end()
 	fields, at := []any{"call", h.call.id, "reply", bodyOf(reply)}, h.firstLine
 	if chosen := h.task.errorIn(reply, h.life); chosen.name != "" {
@@ -345,7 +345,7 @@ func (h *handling) tellResponse(reply reflect.Value) {
 	if keys := carriedKeys(reply); len(keys) > 0 {
 		fields = append(fields, "keys", texts(keys))
 	}
-	tell(h.life, "response", fields...)
+	emit(h.life, "response", fields...)
 }
 
 func (h *handling) finish(reply reflect.Value) {
@@ -356,7 +356,7 @@ func (h *handling) finish(reply reflect.Value) {
 	case !c.isOfRaft:
 		observeFinishedJobs()
 		c.hasReply = true
-		h.tellResponse(reply)
+		h.emitResponse(reply)
 	case isAlive:
 		l.state.EndInstall(h.firstLine)
 		l.observeBeforeMessage(nil)

@@ -55,7 +55,7 @@ func reportServiceWaits() {
 		wanted[l.service.applier] = &task{}
 		l.compareStore(nil)
 		l.compareFields(nil)
-		tellService(l, "state", nil, "text", shardState(l.service.root), "tables", tableItems(l.service.root))
+		emitService(l, "state", nil, "text", shardState(l.service.root), "tables", tableItems(l.service.root))
 	}
 	for _, t := range rec.tasks {
 		if !t.isOver {
@@ -72,7 +72,7 @@ func reportServiceWaits() {
 		if holder := rec.lockHolder[rec.awaitedLock[id]]; holder.takenAt != nil {
 			fields = append(fields, "holder", int(holder.goroutine), "takenAt", holder.takenAt.WithCallers())
 		}
-		tellService(l, "waits", placeOfCallers(callers), fields...)
+		emitService(l, "waits", placeOfCallers(callers), fields...)
 	})
 }
 

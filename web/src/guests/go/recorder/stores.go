@@ -24,9 +24,9 @@ type service struct {
 	// The goroutine that last received from applyCh.
 	applier uint64
 	// The last command had a shard's data, and the line that handles it was already recorded.
-	hasShard, hasToldInstall bool
-	lastError                chosenError
-	fields                   fieldsOfService
+	hasShard, hasEmittedInstall bool
+	lastError                   chosenError
+	fields                      fieldsOfService
 }
 
 type storedKey struct{ field, key string }
@@ -50,9 +50,9 @@ func (Calls) Changed(statement string, breaks int) {
 		case goroutine() != s.applier:
 		case !s.hasShard:
 			rec.isOrdinary[statement] = true
-		case !s.hasToldInstall && !rec.isOrdinary[statement]:
-			s.hasToldInstall = true
-			tellService(l, "installs", at())
+		case !s.hasEmittedInstall && !rec.isOrdinary[statement]:
+			s.hasEmittedInstall = true
+			emitService(l, "installs", at())
 		}
 		l.compareStore(at)
 
@@ -110,7 +110,7 @@ func (l *life) compareStore(at func() *place) {
 		if at != nil && s.applier != 0 && goroutine() != s.applier {
 			fields = append(fields, "isByOther", true)
 		}
-		tellService(l, "stored", line, fields...)
+		emitService(l, "stored", line, fields...)
 	}
 	s.stored = current
 }
@@ -309,8 +309,8 @@ func texts(items []string) host.Raw {
 	return list(quoted)
 }
 
-// tellDelivery is called when the service has received from applyCh, before that is reported.
-func (l *life) tellDelivery(message reflect.Value, isCommand bool, sentAt *place) {
+// emitDelivery is called when the service has received from applyCh, before that is reported.
+func (l *life) emitDelivery(message reflect.Value, isCommand bool, sentAt *place) {
 	s := &l.service
 	if len(rec.tasks) == 0 {
 		return
@@ -318,11 +318,11 @@ func (l *life) tellDelivery(message reflect.Value, isCommand bool, sentAt *place
 	l.compareStore(nil)
 	l.compareFields(nil)
 	s.fields.statementsToWatch = 0
-	s.applier, s.hasShard, s.hasToldInstall = goroutine(), false, false
+	s.applier, s.hasShard, s.hasEmittedInstall = goroutine(), false, false
 	if isCommand {
 		if keys := carriedKeys(message.FieldByName("Command")); len(keys) > 0 {
 			s.hasShard = true
-			tellService(l, "shard", nil, "keys", texts(keys))
+			emitService(l, "shard", nil, "keys", texts(keys))
 		}
 		return
 	}
@@ -336,6 +336,6 @@ func (l *life) tellDelivery(message reflect.Value, isCommand bool, sentAt *place
 	}
 	if isSnapshot {
 		s.fields.statementsToWatch = maxRestoringStatements
-		tellService(l, "snapshot", sentAt, "index", index)
+		emitService(l, "snapshot", sentAt, "index", index)
 	}
 }

@@ -89,11 +89,11 @@ impl Numbering {
     }
 
     /// Takes the change of a slice.
-    pub fn change(&mut self, replica: NodeId, kept: usize, added: &[Slot]) {
+    pub fn change(&mut self, replica: NodeId, unchanged: usize, added: &[Slot]) {
         self.dummies.get_or_insert(added.len());
         let added = Vec::from_iter(added.iter().map(|slot| (slot.term, self.id_of(&slot.command))));
         let slots = &mut self.slices[replica.index()].slots;
-        slots.truncate(kept);
+        slots.truncate(unchanged);
         slots.extend(added);
     }
 
@@ -125,12 +125,12 @@ impl Numbering {
         (first..).zip(slots).all(fits).then_some(first + slots.len() as i64 - 1)
     }
 
-    /// The last change as the lab reports it: how many slots stay, and the new ones. `kept` is that of the change.
-    pub fn renumber(&mut self, replica: NodeId, kept: usize, snapshot: i64) -> (usize, Vec<Slot>) {
+    /// The last change as the lab reports it: how many slots stay, and the new ones. `unchanged` is that of the change.
+    pub fn renumber(&mut self, replica: NodeId, unchanged: usize, snapshot: i64) -> (usize, Vec<Slot>) {
         let (first, mut slice) =
             (self.first_index(replica, snapshot), std::mem::take(&mut self.slices[replica.index()]));
         let same = if slice.snapshot == snapshot {
-            kept.min(slice.numbered.len()).min(slice.slots.len())
+            unchanged.min(slice.numbered.len()).min(slice.slots.len())
         } else {
             0
         };
@@ -138,15 +138,16 @@ impl Numbering {
         for (index, &(term, id)) in (first..).zip(&slice.slots).skip(same) {
             numbered.push((term, id.map(|id| self.number_in_log(replica, id, index))));
         }
-        let kept = numbered.iter().zip(&slice.numbered).take_while(|(now, before)| now == before).count();
+        let unchanged =
+            numbered.iter().zip(&slice.numbered).take_while(|(now, before)| now == before).count();
         let slot = |&(term, number): &(i64, Option<usize>)| Slot {
             term,
             command: number.map(|number| format!("v{number}")).unwrap_or_default(),
         };
-        let added = numbered[kept..].iter().map(slot).collect();
+        let added = numbered[unchanged..].iter().map(slot).collect();
         (slice.numbered, slice.snapshot) = (numbered, snapshot);
         self.slices[replica.index()] = slice;
-        (kept, added)
+        (unchanged, added)
     }
 
     fn number_in_log(&mut self, replica: NodeId, id: CommandId, index: i64) -> usize {

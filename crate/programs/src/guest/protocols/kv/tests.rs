@@ -340,8 +340,8 @@ fn a_command_gets_another_number_only_by_another_start() {
             0,
             &Vec::from_iter(names.iter().map(|&name| Slot { term: 1, command: name.into() })),
         );
-        let (kept, added) = numbering.renumber(replica, 0, snapshot);
-        (kept, Vec::from_iter(added.into_iter().map(|slot| slot.command)).join(" "))
+        let (unchanged, added) = numbering.renumber(replica, 0, snapshot);
+        (unchanged, Vec::from_iter(added.into_iter().map(|slot| slot.command)).join(" "))
     };
     numbers(&mut numbering, leader, &[""], 0);
     (0..2).for_each(|_| numbering.starts(leader, "a".into(), String::new()));
@@ -352,7 +352,7 @@ fn a_command_gets_another_number_only_by_another_start() {
 }
 
 #[test]
-fn values_are_told_from_ids() {
+fn values_are_distinguished_from_ids() {
     assert_eq!(Vec::from_iter(values_in("{Id:av3x; Value:v1;v22; v; 7; év3;")), ["v1;", "v22;", "v3;"]);
 }
 

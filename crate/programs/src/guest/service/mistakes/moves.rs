@@ -156,8 +156,8 @@ impl<'a> Move<'_, 'a> {
         if !trace.changes.iter().any(had_write) {
             return Some(self.outdated_copy(sent, arrival));
         }
-        let kept = trace.changes.iter().rfind(|one| one.server.group == group && one.index() <= index);
-        let outcome = match stored.or_else(|| kept.filter(|one| one.after.is_some())) {
+        let earlier = trace.changes.iter().rfind(|one| one.server.group == group && one.index() <= index);
+        let outcome = match stored.or_else(|| earlier.filter(|one| one.after.is_some())) {
             Some(change) => holding(change.after.as_deref()),
             None => "does not store the key".into(),
         };

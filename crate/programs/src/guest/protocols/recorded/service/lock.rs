@@ -222,6 +222,6 @@ fn never_free(log: &ServiceLog, calls: &[LockCall<'_>]) -> Option<Diagnosis> {
     add_sender(&mut diagnosis, "sends the Put that took effect", suspect, suspect.write(log));
     add_sender(&mut diagnosis, "sends its last RPC", suspect, rpcs.pop());
 
-    let told = if writer.is_open() { vec![writer] } else { vec![writer, suspect] };
-    Some(with_story(log, diagnosis, &told, log.now.at))
+    let shown = if writer.is_open() { vec![writer] } else { vec![writer, suspect] };
+    Some(with_story(log, diagnosis, &shown, log.now.at))
 }

@@ -23,9 +23,9 @@ pub fn rejected_error(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnos
         return None;
     }
     let (returned, attempts) = (operation.returned.as_ref()?, log.attempts(operation));
-    let told = format!("{}'s {} returns {}", operation.clerk(), operation.call_text(), returned.err);
+    let sentence = format!("{}'s {} returns {}", operation.clerk(), operation.call_text(), returned.err);
     let mut diagnosis =
-        Diagnosis::new("Unexpected error", format!("{told}, which the test does not accept here."))
+        Diagnosis::new("Unexpected error", format!("{sentence}, which the test does not accept here."))
             .with_line(format!("returns {}", returned.err), returned.place.as_deref());
 
     // The lab defines what a clerk may return. Any other error of a server is for the clerk to handle.
@@ -47,7 +47,7 @@ pub fn rejected_error(log: &ServiceLog, failure: &TestFailure) -> Option<Diagnos
         attempts.iter().enumerate().skip(attempts.len().saturating_sub(MAX_ATTEMPTS)).map(line),
     );
     let group = attempts.last().and_then(|rpc| rpc.request.group);
-    lines.push(log.line(operation.ended, group, EventKind::Bug, &format!("{told}.")));
+    lines.push(log.line(operation.ended, group, EventKind::Bug, &format!("{sentence}.")));
     Some(Diagnosis {
         story: Story { heading: format!("What happened to {}", operation.call_text()), lines },
         at: operation.ended.at,

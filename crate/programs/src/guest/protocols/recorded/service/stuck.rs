@@ -109,7 +109,7 @@ struct Stuck<'a> {
 }
 
 impl<'a> Stuck<'a> {
-    fn tell(&mut self, when: When, group: Option<u32>, kind: EventKind, text: &str) {
+    fn add_event(&mut self, when: When, group: Option<u32>, kind: EventKind, text: &str) {
         self.diagnosis.story.lines.push(self.log.line(when, group, kind, text));
     }
 
@@ -117,7 +117,7 @@ impl<'a> Stuck<'a> {
         let (log, operation) = (self.log, self.operation);
         let call = operation.call_text();
         self.diagnosis.story.heading = format!("What happened to {}", operation.invoked.method);
-        self.tell(operation.began, None, EventKind::Action, &format!("The test calls {call}."));
+        self.add_event(operation.began, None, EventKind::Action, &format!("The test calls {call}."));
         let rpcs = log.rpcs_of(operation);
         let repeats = self.repeats(rpcs.iter().copied());
         let is_blocked = |rpc: &&&Rpc| {
@@ -133,7 +133,7 @@ impl<'a> Stuck<'a> {
         };
         self.diagnosis.headline = format!("{call} does not return: {reason}.");
         for (nth, repeat) in repeats.iter().take(MAX_REPEATS).enumerate() {
-            self.tell_repeat("The call", repeat, if nth == 0 { EventKind::Bug } else { EventKind::Message });
+            self.add_repeat("The call", repeat, if nth == 0 { EventKind::Bug } else { EventKind::Message });
         }
         self.blocked_applier();
         self.idle_groups();
@@ -191,7 +191,7 @@ impl<'a> Stuck<'a> {
             .map_or_else(|| self.log.receiver_name(rpc), |group| self.log.group_name(group).into())
     }
 
-    fn tell_repeat(&mut self, sender: &str, Repeat { last, count, .. }: &Repeat<'_>, kind: EventKind) {
+    fn add_repeat(&mut self, sender: &str, Repeat { last, count, .. }: &Repeat<'_>, kind: EventKind) {
         let outcome = match (&last.reply, last.error()) {
             (_, Some(error)) => format!("gets {error}"),
             (Some(reply), None) => format!("gets {}", cut(&go_text(&reply.body))),
@@ -203,7 +203,7 @@ impl<'a> Stuck<'a> {
         } else {
             format!(" ({count} times since {})", seconds(self.since))
         };
-        self.tell(
+        self.add_event(
             last.sent,
             last.request.group,
             kind,
@@ -257,7 +257,7 @@ impl<'a> Stuck<'a> {
     fn blocked_handler(&mut self, rpc: &Rpc) -> String {
         let (method, server) = (rpc.method(), self.log.receiver_name(rpc));
         self.diagnosis.group = rpc.request.group;
-        self.tell(
+        self.add_event(
             rpc.sent,
             rpc.request.group,
             EventKind::Bug,
@@ -273,7 +273,7 @@ impl<'a> Stuck<'a> {
         self.blocked("the call", wait, operation.proposal.as_ref());
         if let Some(last) = self.log.rpcs_of(operation).pop() {
             self.diagnosis.group = last.request.group;
-            self.tell_repeat(
+            self.add_repeat(
                 "The call",
                 &Repeat { last, count: 1, peers: BTreeSet::new() },
                 EventKind::Message,
@@ -312,7 +312,12 @@ impl<'a> Stuck<'a> {
         let (server, index) = (&self.log.servers[&proposal.server], proposal.index);
         let (name, group) = (self.log.server_name(server), Some(server.group));
         self.diagnosis.group = group;
-        self.tell(proposal.when, group, EventKind::Entry, &format!("Start on {name} returns index {index}."));
+        self.add_event(
+            proposal.when,
+            group,
+            EventKind::Entry,
+            &format!("Start on {name} returns index {index}."),
+        );
         let Some((delivery, fate)) = waits::fate_of(self.log, proposal) else {
             let why = if server.state.is_none() && !self.log.is_cut {
                 " The test has killed that server."
@@ -336,7 +341,12 @@ impl<'a> Stuck<'a> {
             Some(Fate::OtherCommand) => "another command at",
             None => "a later command, without",
         };
-        self.tell(delivery.when, group, EventKind::Entry, &format!("{name} receives {what} index {index}."));
+        self.add_event(
+            delivery.when,
+            group,
+            EventKind::Entry,
+            &format!("{name} receives {what} index {index}."),
+        );
         if is_awaited {
             let (what, advice) = fate_of_index(fate);
             self.diagnosis.facts.push(format!("Start returned index {index}, and {what}."));
@@ -366,7 +376,7 @@ impl<'a> Stuck<'a> {
             return;
         };
         let text = format!("{} accepts a command as the leader.", self.log.server_name(leader));
-        self.tell(when, Some(former.group), EventKind::Cause, &text);
+        self.add_event(when, Some(former.group), EventKind::Cause, &text);
         self.diagnosis.advice = ADVICE;
     }
 
@@ -388,7 +398,7 @@ impl<'a> Stuck<'a> {
             log.server_name(server),
             wait.state
         );
-        self.tell(when, Some(server.group), EventKind::Cause, &text);
+        self.add_event(when, Some(server.group), EventKind::Cause, &text);
         let headline = &mut self.diagnosis.headline;
         *headline = format!("{headline} {} has stopped reading applyCh.", log.server_name(server));
         self.diagnosis.advice =
@@ -416,7 +426,7 @@ impl<'a> Stuck<'a> {
             "Start returns index {index} in {}, but no server ever gets it from applyCh.",
             log.group_name(group)
         );
-        self.tell(when, Some(group), EventKind::Cause, &text);
+        self.add_event(when, Some(group), EventKind::Cause, &text);
         let headline = &mut self.diagnosis.headline;
         *headline = format!("{headline} Meanwhile, {} has stopped applying commands.", log.group_name(group));
     }
@@ -441,7 +451,7 @@ impl<'a> Stuck<'a> {
         let Some(arrival) = arrivals(self.log, &op.key, self.log.now).pop() else { return };
         let (name, index) = (self.log.group_name(arrival.group), arrival.delivery.index);
         let text = format!("{name} is the last to receive the key's shard, at index {index}.");
-        self.tell(arrival.delivery.when, Some(arrival.group), EventKind::Entry, &text);
+        self.add_event(arrival.delivery.when, Some(arrival.group), EventKind::Entry, &text);
         let is_rejected = self
             .log
             .attempts(self.operation)
@@ -488,7 +498,7 @@ impl<'a> Stuck<'a> {
         for (nth, repeat) in repeats.iter().take(MAX_REPEATS).enumerate() {
             let sender =
                 self.sender_group(repeat.last).map_or("the controller", |group| log.group_name(group));
-            self.tell_repeat(sender, repeat, EventKind::Message);
+            self.add_repeat(sender, repeat, EventKind::Message);
 
             // A caller meets followers on its way to a leader that works.
             let is_on_the_way = repeat.last.is_from_follower() && self.has_served(repeat.last.request.group);
