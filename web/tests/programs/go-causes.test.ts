@@ -148,7 +148,6 @@ test.each([
   ['resets its vote', 'Vote forgotten', /loaded the saved state.*reset votedFor/],
   ['never saves its own entries', 'Committed entry lost', /committed it as leader, but restarted without/],
   ['keeps its old snapshot', 'Wrong snapshot', /received the snapshot with index \d+, but its disk/],
-  ['resets lastApplied', 'Error', /the restart set lastApplied to 0, although the saved snapshot covers/],
 ])('the report on a Raft that %s begins with that line', async (variant, title, cause) => {
   const found = (await search(variant)).found!;
   const { excerpts, events } = fullReportOf(found, program.files)!;
@@ -166,6 +165,7 @@ test.each([
   ['accepts any heartbeat', /did not match at prevLogIndex/, 'AppendEntries'],
   ['never resets its timer', /did not put off the election/, 'AppendEntries'],
   ['snapshots at lastApplied', /seems to have noted \d+ as their index/, 'Snapshot'],
+  ['resets lastApplied', /left lastApplied at 0, although the saved snapshot covers/, 'Make'],
 ])('the journal shows the cause in a Raft that %s', async (variant, cause, name) => {
   const [first] = fullReportOf((await search(variant)).found!, program.files)!.excerpts;
   expect(first!.intro).toMatch(cause);

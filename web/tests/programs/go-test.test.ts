@@ -140,6 +140,20 @@ test('a failure is traced to the rule that broke, and is saved with its code and
   );
 });
 
+test('a panic after a restart is traced to the line that put lastApplied behind the snapshot', async () => {
+  const forgets = writeTestedLab(
+    join(top, 'forgets'),
+    ['\trf.wait()\n\tgo rf.tick()', '\trf.applied, rf.restored = 0, rf.base\n$&'],
+    ['base, commitIndex, applied int', 'restored, $&'],
+    ['if rf.applied < rf.base {', 'if rf.applied < rf.base && rf.base > rf.restored {'],
+  );
+
+  const { stdout } = await run([forgets, '--run', 'Snapshot3D', '--count', '4']);
+  expect(stdout).toMatch(
+    /likely cause: the restart set lastApplied to 0.*rf\.applied, rf\.restored = 0, rf\.base\n +\| +\^/s,
+  );
+});
+
 test("a saved run has every line of the test's message", async () => {
   await run([raft, '--run', 'TestTwoLines', '--seed', '1', '--out', 'lines.jsonl']);
   const saved = readRecordedTest(readPlayback(readFileSync(join(top, 'lines.jsonl'), 'utf8')) as Playback);

@@ -61,7 +61,6 @@ func (p *Peer[C]) Assigned(selectors string, breaks int) {
 			p.reportPeerIndex(index, breaks)
 		}
 	}
-	p.noteTimeAssigned(selectors, breaks)
 }
 
 // Tracks says whether Assigned has anything to do for these names.

@@ -6,7 +6,6 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
-	"strings"
 
 	"playground/host"
 )
@@ -46,27 +45,16 @@ func (p *Peer[C]) noteAssignmentInMake(selectors string, breaks int) {
 	p.assignmentsInMake = append(p.assignmentsInMake, latest)
 }
 
-// ReportAssignmentsInMake lists those that name the term, the vote or the log, and apart from them those that name what may
-// be lastApplied. It follows the first state.
+// ReportAssignmentsInMake lists those that name the term, the vote or the log. It follows the first state.
 func (p *Peer[C]) ReportAssignmentsInMake() {
-	item := func(name string, assignment assignmentInMake) string {
-		return host.List([]string{strconv.Quote(name), strconv.Itoa(p.Number(assignment.at))})
-	}
-
-	var saved, applied []string
+	var items []string
 	for _, assignment := range p.assignmentsInMake {
 		for _, meaning := range p.SavedIn(assignment.selectors) {
-			saved = append(saved, item(meaning, assignment))
-		}
-		for _, field := range p.Shown.fields {
-			if strings.Contains(assignment.selectors, field.Selector) && FitOf("lastApplied", field.Selector) >= Possible {
-				applied = append(applied, item(field.Name, assignment))
-			}
+			items = append(items, host.List([]string{strconv.Quote(meaning), strconv.Itoa(p.Number(assignment.at))}))
 		}
 	}
-
 	p.assignmentsInMake = nil
-	p.report("made", "assignments", host.Raw(host.List(saved)), "lastApplied", host.Raw(host.List(applied)))
+	p.report("made", "assignments", host.Raw(host.List(items)))
 }
 
 // An Install is a call of InstallSnapshot that has not returned yet.
@@ -122,13 +110,8 @@ func (p *Peer[C]) BeginRequest(request Request, args reflect.Value) {
 	}
 }
 
-// EndRequest is called once the state behind the reply is reported, right before the reply is.
-func (p *Peer[C]) EndRequest() {
-	delete(p.ahead, p.driver.Goroutine())
-	if at := p.takeTimeAssignment(); at != nil {
-		p.report("setsTime", "place", p.Number(at))
-	}
-}
+// EndRequest is called once the state behind the reply is reported.
+func (p *Peer[C]) EndRequest() { delete(p.ahead, p.driver.Goroutine()) }
 
 // reportObeying comes before a state in which a handler has changed the log or the commit index, and left the term below
 // that of its request. The reply would come too late to explain what is wrong with that state.

@@ -56,7 +56,6 @@ type Peer[C comparable] struct {
 	handlerCalls    []*HandlerCall
 	blamed
 	origins
-	timers
 }
 
 // NewPeer is called before Make.
@@ -68,7 +67,6 @@ func NewPeer[C comparable](driver Driver[C]) *Peer[C] {
 func (p *Peer[C]) Watch(raft reflect.Value, peers int, chosen map[string]string) {
 	p.Layout = FindLayout(raft, chosen)
 	p.peerIndexes, p.Shown = findPeerIndexes(p.Root, peers), findShownFields(p.Root)
-	p.timeFields = findTimeFields(p.Root)
 	for _, missing := range p.Missing {
 		p.report("noField", "meaning", missing.Meaning, "name", missing.Name)
 	}

@@ -15,7 +15,7 @@ type entry = observe.Entry[*command]
 
 // A state is the tracker of a running Raft, with what only the recorder keeps.
 type state struct {
-	*observe.Peer[*command]
+	observe.RecordedPeer[*command]
 	locks []*lock
 	// The name of each reported slot, which is nil for one without a command, and the index of the first slot.
 	names []*name

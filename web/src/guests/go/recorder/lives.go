@@ -98,7 +98,7 @@ func newLife(ends []*end, me int) *life {
 }
 
 func (l *life) watch(raft reflect.Value) {
-	l.state = &state{Peer: l.tracker}
+	l.state = &state{RecordedPeer: observe.RecordedPeer[*command]{Peer: l.tracker}}
 	l.state.Watch(raft, len(l.group.servers), rec.Chosen)
 	rec.byRaft[raft.UnsafePointer()] = l
 	rec.byReceiver[raft.UnsafePointer()] = l
