@@ -194,14 +194,14 @@ test.each<[string, Edit[], RegExp]>([
     [['\tfor {\n\t\ttime', '\tplaygroundLoop := 1\n\t_ = playgroundLoop\n$&']],
     /not with the calls/,
   ],
-])('a Raft with %s is not tried, and told why', (name, edits, told) => {
+])('a Raft with %s is not tried, and told why', (name, edits, message) => {
   write(name, 2025, ...edits);
   add({
     [`${name}/src/labrpc/more.go`]: 'package labrpc\n\nfunc (*ClientEnd) CallTwice() {}\n',
     [`${name}/src/raft1/dstest.py`]: 'import sys\n',
   });
   const { stdout, stderr, status } = search(['--', name]);
-  expect(stdout + stderr).toMatch(told);
+  expect(stdout + stderr).toMatch(message);
   expect(status).toBe(2);
 });
 

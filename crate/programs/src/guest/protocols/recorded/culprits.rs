@@ -64,7 +64,8 @@ pub enum FailureCause {
 impl FailureCause {
     pub fn of(culprits: &[Culprit], of_service: &[Diagnosis]) -> Self {
         // A stall only says where the cluster is stuck.
-        let names_cause = |one: &Culprit| one.is_linked && !matches!(one.finding.kind, Kind::NoProgress { .. });
+        let names_cause =
+            |one: &Culprit| one.is_linked && !matches!(one.finding.kind, Kind::NoProgress { .. });
         if culprits.iter().any(names_cause) || of_service.iter().any(|one| one.is_linked) {
             return Self::Named;
         }

@@ -125,7 +125,10 @@ fn other_endings_have_their_first_step() {
         (message(NO_AGREEMENT, 3000.0), RunUndelayed),
         // To the runtime, 0 means that the pauses never end.
         (message(NO_AGREEMENT, 9500.0), RunUndelayed),
-        (TestEnding::Message { text: NO_AGREEMENT.into(), at_ms: None, is_about_killed_peer: false }, RunUndelayed),
+        (
+            TestEnding::Message { text: NO_AGREEMENT.into(), at_ms: None, is_about_killed_peer: false },
+            RunUndelayed,
+        ),
     ] {
         assert_eq!(first_step(ending.clone()), step, "{ending:?}");
     }
@@ -194,7 +197,12 @@ fn a_hang_of_a_test_with_a_clock_counts_only_if_the_program_is_stuck_by_itself()
         ("its own lock", false, vec![goroutine(1, &[own], Some(1))], true),
         ("a lock left behind", false, vec![goroutine(1, &[own], Some(0))], true),
         ("the test's lock", false, vec![goroutine(1, &[test], Some(0))], false),
-        ("a holder may wait for the test", false, vec![goroutine(1, &[own], Some(2)), goroutine(2, &[own], None)], false),
+        (
+            "a holder may wait for the test",
+            false,
+            vec![goroutine(1, &[own], Some(2)), goroutine(2, &[own], None)],
+            false,
+        ),
         ("Start blocks", true, vec![goroutine(1, &[own, start, test], None)], true),
         ("Start outside a lab", false, vec![goroutine(1, &[start, test], None)], false),
     ];
@@ -202,7 +210,8 @@ fn a_hang_of_a_test_with_a_clock_counts_only_if_the_program_is_stuck_by_itself()
     for (name, is_lab, goroutines, is_bug) in cases {
         for (cause, run) in [(Deadlock, Paused), (Timeout, Shortened), (BusyLoop, Shortened)] {
             let goroutines = goroutines.clone();
-            let ending = TestEnding::Hang(HangingRun { is_lab, has_seen_time: true, goroutines, ..hanging(cause) });
+            let ending =
+                TestEnding::Hang(HangingRun { is_lab, has_seen_time: true, goroutines, ..hanging(cause) });
 
             let expected = if is_bug { counts(run) } else { NoVerdict { run } };
             assert_eq!(last_step(ending, NoFailure), expected, "{name}, {cause:?}");
