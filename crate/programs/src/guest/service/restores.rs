@@ -339,5 +339,18 @@ impl Loss<'_> {
     pub fn add_to(&self, log: &ServiceLog, diagnosis: &mut Diagnosis) {
         diagnosis.facts.push(self.sentence(log));
         self.mark_lines(log, diagnosis);
+
+        // The mistake is then often a call that is missing, which has no line to mark.
+        if self.comparison.is_ignored() {
+            let which = if self.comparison.restore.is_saved {
+                "the saved snapshot when it starts"
+            } else {
+                "each snapshot that applyCh delivers"
+            };
+            diagnosis.facts.push(format!(
+                "That snapshot contains stored values, but the server has restored nothing from it. So the \
+                marked code may be correct. Check that the service decodes {which}."
+            ));
+        }
     }
 }

@@ -151,3 +151,23 @@ fn a_lost_table_is_no_lead_if_the_run_leaves_a_doubt() {
         assert!(diagnosed(&LACKS_TABLE.replace(from, to), false, |_| {}).leads.is_empty(), "{to}");
     }
 }
+
+#[test]
+fn the_marked_lines_are_doubted_only_if_a_server_restores_nothing_from_a_full_snapshot() {
+    const FIRST_RESTARTED_LIFE: u64 = 10;
+    let recording = include_str!("recordings/SnapshotLacksData.jsonl");
+    let has_doubt = |result: ServiceResult| {
+        let facts = &result.diagnoses[0].facts;
+        facts.iter().any(|fact| fact.contains("decodes the saved snapshot when it starts"))
+    };
+    assert!(!has_doubt(diagnosed(recording, true, |_| {})));
+
+    let full = recording.replace(r#""hasValues":false"#, r#""hasValues":true"#);
+    assert!(has_doubt(diagnosed(&full, true, |line| {
+        if line["life"].as_u64() >= Some(FIRST_RESTARTED_LIFE)
+            && let Some(changed) = line.pointer_mut("/service/fields/changed")
+        {
+            *changed = Value::Array(Vec::new());
+        }
+    })));
+}
