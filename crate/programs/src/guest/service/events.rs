@@ -6,8 +6,6 @@ use serde::Deserialize;
 use crate::guest::engine::process::SourceLocation;
 use crate::scenario::Json;
 
-use super::fields::Content;
-
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum ServiceEvent {
@@ -132,6 +130,30 @@ pub struct ServiceRequest {
     #[serde(default)]
     pub keys: Vec<String>,
     pub line: Option<SourceLocation>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum FieldKind {
+    /// One flag or text. No driver reports a single number, since that may be a counter which no snapshot needs.
+    #[default]
+    Single,
+    /// The items of a map or a list.
+    Table,
+    /// A table that has texts under the test's keys.
+    Store,
+    /// A table that the driver cannot read.
+    Unreadable,
+}
+
+/// What a field holds. The default stands for an empty one.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
+pub struct Content {
+    pub kind: FieldKind,
+    /// The number of its values.
+    pub size: usize,
+    /// A checksum of those values, with their keys.
+    pub sum: u64,
 }
 
 /// The size and the items of a map in a service, as texts. A large one has no items.

@@ -3,62 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Deserialize;
-
+use super::events::FieldKind;
 use super::log::{Delivery, Server, ServiceLog, When};
-
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub enum FieldKind {
-    /// One flag or text. No driver reports a single number, since that may be a counter which no snapshot needs.
-    #[default]
-    Single,
-    /// The items of a map or a list.
-    Table,
-    /// A table that has texts under the test's keys.
-    Store,
-    /// A table that the driver cannot read.
-    Unreadable,
-}
-
-/// What a field holds. The default stands for an empty one.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]
-pub struct Content {
-    pub kind: FieldKind,
-    /// The number of its values.
-    pub size: usize,
-    /// A checksum of those values, with their keys.
-    pub sum: u64,
-}
-
-/// The changes of one server's fields. A driver reports them before each message on `applyCh`, and before `Snapshot`.
-#[derive(Default)]
-pub struct FieldHistory {
-    changes: BTreeMap<String, Vec<(When, Content)>>,
-    /// From then on the state was too large to be read.
-    pub ends: Option<When>,
-}
-
-impl FieldHistory {
-    pub fn note(&mut self, when: When, name: String, content: Content) {
-        let content = if content.size == 0 { Content::default() } else { content };
-        self.changes.entry(name).or_default().push((when, content));
-    }
-
-    pub fn names(&self) -> impl Iterator<Item = &str> {
-        self.changes.keys().map(String::as_str)
-    }
-
-    pub fn is_known_at(&self, when: When) -> bool {
-        self.ends.is_none_or(|end| when < end)
-    }
-
-    pub fn at(&self, name: &str, when: When) -> Content {
-        let changes = self.changes.get(name).map_or(&[][..], Vec::as_slice);
-        let earlier = &changes[..changes.partition_point(|(at, _)| *at <= when)];
-        earlier.last().map(|&(_, content)| content).unwrap_or_default()
-    }
-}
 
 /// What a run shows about one field, in all servers. The numbers count commands.
 #[derive(Clone, Copy, Default)]

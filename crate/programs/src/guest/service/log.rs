@@ -13,8 +13,7 @@ use crate::scenario::Json;
 
 use super::bodies::{go_text, has_text};
 use super::diagnosis::StoryLine;
-use super::events::{Invoked, ServiceRequest, Stored, Table, Wait};
-use super::fields::FieldHistory;
+use super::events::{Content, Invoked, ServiceRequest, Stored, Table, Wait};
 use super::linearizable::Returned;
 use super::names;
 
@@ -186,6 +185,35 @@ pub struct Restore {
 impl Restore {
     pub const fn new(when: When, sum: i64, is_saved: bool) -> Self {
         Self { when, sum, is_saved, place: None, field_lines: BTreeMap::new() }
+    }
+}
+
+/// The changes of one server's fields. A driver reports them before each message on `applyCh`, and before `Snapshot`.
+#[derive(Default)]
+pub struct FieldHistory {
+    changes: BTreeMap<String, Vec<(When, Content)>>,
+    /// From then on the state was too large to be read.
+    pub ends: Option<When>,
+}
+
+impl FieldHistory {
+    pub fn note(&mut self, when: When, name: String, content: Content) {
+        let content = if content.size == 0 { Content::default() } else { content };
+        self.changes.entry(name).or_default().push((when, content));
+    }
+
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.changes.keys().map(String::as_str)
+    }
+
+    pub fn is_known_at(&self, when: When) -> bool {
+        self.ends.is_none_or(|end| when < end)
+    }
+
+    pub fn at(&self, name: &str, when: When) -> Content {
+        let changes = self.changes.get(name).map_or(&[][..], Vec::as_slice);
+        let earlier = &changes[..changes.partition_point(|(at, _)| *at <= when)];
+        earlier.last().map(|&(_, content)| content).unwrap_or_default()
     }
 }
 

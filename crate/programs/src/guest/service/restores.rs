@@ -10,7 +10,8 @@ use crate::guest::engine::process::SourceLocation;
 use crate::guest::report::words::{list, seconds};
 
 use super::diagnosis::Diagnosis;
-use super::fields::{self, Content, FieldKind, Usage, done_with};
+use super::events::{Content, FieldKind};
+use super::fields::{self, Usage, done_with};
 use super::log::{Restore, Server, ServiceLog, TakenSnapshot, When};
 
 pub const ADVICE: &str = "A snapshot must hold all state that later commands depend on: the store, the table of \

@@ -4,8 +4,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use crate::guest::engine::process::SourceLocation;
-use crate::guest::service::events::{Stored, Table, Wait};
-use crate::guest::service::fields::{Content, FieldKind};
+use crate::guest::service::events::{Content, FieldKind, Stored, Table, Wait};
 use crate::guest::service::log::{Delivery, Proposal, Restore, Server, ServiceLog, TakenSnapshot};
 use crate::guest::service::names;
 use crate::raft::{Micros, NodeId};
