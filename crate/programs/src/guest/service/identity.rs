@@ -89,7 +89,7 @@ fn remembered(log: &ServiceLog, write: Access<'_>, may_own: &dyn Fn(&str) -> boo
                     fields.iter().filter(|(other, value)| *other != path && is_in_item(value)),
                 );
 
-                // A server with a bug may store a wrong number under a clerk's ID. That is no table of request IDs.
+                // A constant key with a number is probably a clerk's ID, even if the server has stored a wrong number.
                 let is_constant = requests.iter().all(|other| other.get(path) == Some(key));
                 let may_be_clerk_id = is_constant && words_of(item).any(|word| word.parse::<i64>().is_ok());
 

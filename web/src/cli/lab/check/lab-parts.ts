@@ -38,7 +38,7 @@ const isRsm = (folder: string): boolean => basename(resolve(folder)) === 'rsm';
 export const isRaft = (code: string): boolean => /^func\s+Make\s*\(/m.test(code);
 
 /**
- * What shows that a part is still as the lab hands it out, or undefined. A part whose tests pass is begun, whatever this says.
+ * What shows that a part is still as the lab hands it out, or undefined. Don't ask once all its tests have passed.
  * In doubt a part counts as begun, so that its failure is explained. `allTests` includes those that `--run` leaves out.
  */
 export async function whyNotBegun(
