@@ -18,13 +18,14 @@ import { parse, type Command } from './command';
 import { print, warn } from './output';
 import { serve } from './serve';
 import { PROGRAM_NAME } from './shell';
+import { show } from './show/show';
 import { verify } from './teach/verify';
 import { whatIf } from './what-if';
 import { why } from './why';
 
 /** The commands by who needs them, in the order of the help. */
 const GROUPS: Record<string, Command[]> = {
-  'For students who write Raft': [check, test, search, grade, open],
+  'For students who write Raft': [check, test, show, search, grade, open],
   'For learners': [serve, puzzle, whatIf],
   'For teachers': [verify, merge, gradescope],
   'For engineers': [why, lin, run, trace, explore],

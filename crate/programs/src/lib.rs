@@ -4,7 +4,7 @@
 //! runtimes in `web/runtimes` do the stepping. A *step* is what one process does between two waits.
 //!
 //! Each folder imports only from those before it, which `crate/tests/boundaries.rs` enforces:
-//! [`engine`], [`observe`], [`rules`], [`report`], [`service`], [`run`], [`schedules`], [`protocols`], [`search`].
+//! [`engine`], [`observe`], [`rules`], [`report`], [`show`], [`service`], [`run`], [`schedules`], [`protocols`], [`search`].
 //!
 //! Programs stay out of `sim::Cluster`, which is synchronous and is cloned for checkpoints.
 //!
@@ -24,6 +24,7 @@ pub mod run;
 pub mod schedules;
 pub mod search;
 pub mod service;
+pub mod show;
 
 use playground_raft::{kv, raft};
 use playground_sim::{check, course, grader, scenario, sim};

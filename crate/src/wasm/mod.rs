@@ -42,6 +42,7 @@ mod rest;
 mod room;
 mod search;
 pub mod settings_view;
+mod show;
 mod simulation;
 mod stalls;
 mod types;

@@ -1,9 +1,10 @@
 /** The report of a bug in a program, for a terminal or a pipe. */
 import type { EventKind, Excerpt, LogTable, ReportEvent } from '../../src/engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../../src/engine/playback/events';
-import { followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../src/grading/full-report';
+import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../src/grading/full-report';
 import { MAY_FOLLOW, placeWithCallers } from '../../src/grading/report';
 import { plain } from '../output';
+import { nextText } from '../show/next-text';
 import { padded, widthOf, withoutTabs, type Colour, type Terminal } from '../terminal';
 import { manualLink } from './paths';
 
@@ -64,6 +65,7 @@ export function bugText(
       : '',
     logs ? logsText(logs, terminal) : '',
     terminal.paragraphs([...notes, ...(later.length > 0 ? followers : [])], INDENTED),
+    nextText(report.next ?? [], printing),
   ]
     .filter((part) => part !== '')
     .join('\n');
@@ -77,17 +79,25 @@ export function placeText(place: SourceLocation, { pathOf }: Printing): string {
 export function excerptText(
   { intro, place, lines, label, facts, sentAt }: Excerpt,
   printing: Printing,
+  marksLine = true,
 ): string {
   const { terminal } = printing;
   const digits = String(lines.at(-1)?.number ?? '').length;
-  const margin = (number: number | ''): string => `  ${String(number).padStart(digits)} |  `;
+  const countWidth = Math.max(0, ...lines.map((line) => (line.count === undefined ? 0 : countText(line).length + 2)));
+  const margin = (number: number | '', count = ''): string =>
+    `${count.padStart(countWidth)}  ${String(number).padStart(digits)} |  `;
   const origin = sentAt ? [`The message was sent at ${placeText(sentAt, printing)}`] : [];
-  const rows = lines.map(({ number, text: source }, nth) => {
-    const text = plain(withoutTabs(source));
-    const isMarked = number === place.line;
-    const gap = followsGap(lines, nth) ? `${terminal.paint('blue', '…'.padStart(digits + 2))}\n` : '';
-    const row = terminal.paint('blue', margin(number)) + terminal.paint(isMarked ? 'bold' : undefined, text);
-    return `${gap}${row.trimEnd()}\n${isMarked ? markText(margin(''), text, label, terminal) : ''}`;
+
+  const rows = lines.map((line, nth) => {
+    const { number, note = '' } = line;
+    const code = plain(withoutTabs(line.text));
+    const isMarked = marksLine && number === place.line;
+
+    const hasGap = marksLine && followsGap(lines, nth);
+    const gap = hasGap ? `${terminal.paint('blue', '…'.padStart(countWidth + digits + 2))}\n` : '';
+    const underline = isMarked ? markText(margin(''), code, label, terminal) : '';
+    const colour = isMarked ? 'bold' : undefined;
+    return gap + notedRow({ margin: margin(number, countText(line)), code, note, colour }, terminal, underline);
   });
   return (
     (intro === undefined ? '' : `\n${terminal.paragraph(intro, INDENTED)}`) +
@@ -95,6 +105,22 @@ export function excerptText(
     (rows.join('') || terminal.paragraphs(label === undefined ? [] : [label], { lead: '      ' })) +
     terminal.paragraphs([...facts, ...origin], { ...INDENTED, hang: 4 })
   );
+}
+
+/** A line of code with what a replay has seen there: beside it if that fits, and otherwise below. */
+export function notedRow(
+  { margin, code, note, colour }: { margin: string; code: string; note: string; colour: Colour | undefined },
+  terminal: Terminal,
+  underline = '',
+): string {
+  const row = (terminal.paint('blue', margin) + terminal.paint(colour, code)).trimEnd();
+  if (note === '') return `${row}\n${underline}`;
+
+  const beside = `  » ${note}`;
+  if (terminal.fits(widthOf(margin + code + beside))) return `${row}${terminal.paint('yellow', beside)}\n${underline}`;
+
+  const lead = margin.replace(/[^|]/g, ' ') + ' '.repeat(code.length - code.trimStart().length);
+  return `${row}\n${underline}${terminal.paragraph(`» ${note}`, { lead, leadColour: 'blue', colour: 'yellow' })}`;
 }
 
 /** The carets under a line, and what it did: beside them if that fits, and otherwise below. */

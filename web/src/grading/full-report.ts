@@ -42,6 +42,12 @@ export function fullReportOf(found: FoundSchedule, files: Record<string, string>
 export const followsGap = (lines: SourceLine[], nth: number): boolean =>
   nth > 0 && lines[nth]!.number > lines[nth - 1]!.number + 1;
 
+/** How often a line ran. Empty if no replay has counted that. */
+export function countText({ count }: SourceLine): string {
+  if (count === undefined) return '';
+  return count === 0 ? 'never' : `${count.toLocaleString('en-US')}×`;
+}
+
 export const LOGS_LEGEND =
   'The numbered columns are log indexes, counted from 1. A cell has the entry’s term and command: t3 is term 3.';
 

@@ -65,9 +65,21 @@ pub struct FullReport {
     pub events: Vec<ReportEvent>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub logs: Option<LogTable>,
+    /// Empty unless `show` can replay the run.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub next: Vec<NextQuestion>,
 }
 
-#[derive(Debug, Serialize)]
+/// A call of `show` that is worth trying.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct NextQuestion {
+    pub arguments: Vec<String>,
+    /// What its answer shows.
+    pub about: String,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct Excerpt {
@@ -86,6 +98,12 @@ pub struct Excerpt {
     /// The line that sent that message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sent_at: Option<SourceLocation>,
+}
+
+impl Excerpt {
+    pub const fn new(place: SourceLocation, lines: Vec<SourceLine>) -> Self {
+        Self { intro: None, place, lines, label: None, facts: Vec::new(), sent_at: None }
+    }
 }
 
 /// Splits off the first sentence. A full stop within quotes or brackets ends none.
@@ -156,6 +174,7 @@ impl StoredBug {
             manual: manual_section(&fault.name),
             events: self.timeline(actions, events, headline),
             logs,
+            next: Vec::new(),
         }
     }
 

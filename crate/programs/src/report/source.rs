@@ -3,20 +3,26 @@
 
 use std::collections::BTreeSet;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// An excerpt gets no more guards and definitions once it has this many lines.
 const MAX_LINES: usize = 18;
 const LONGEST_LINE: usize = 200;
 const LINES_OF_SHORT_FUNCTION: usize = 12;
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct SourceLine {
     /// From 1. Lines are left out wherever the numbers jump.
     pub number: usize,
     /// Without tabs, and without the indentation that all lines share.
     pub text: String,
+    /// How often the line ran, if a replay has counted that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub count: Option<u64>,
+    /// The line's outcomes and values in that replay: "always false; last 3 > 3".
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
 }
 
 /// Lines count from 0 here.
@@ -202,6 +208,11 @@ impl Source {
         self.lines(&own.filter(|one| nearby.contains(one)).collect())
     }
 
+    /// The lines with these numbers, and any short gaps between them.
+    pub fn numbered(&self, numbers: &[u32]) -> Vec<SourceLine> {
+        self.lines(&numbers.iter().filter_map(|&number| self.line(number as usize)).collect())
+    }
+
     fn line(&self, number: usize) -> Option<usize> {
         number.checked_sub(1).filter(|&line| line < self.0.len())
     }
@@ -266,7 +277,8 @@ impl Source {
             let text =
                 self.0[one].get(shared.unwrap_or_default()..).unwrap_or_else(|| self.0[one].trim_start());
             let more = text.chars().nth(LONGEST_LINE).map(|_| '…');
-            SourceLine { number: one + 1, text: text.chars().take(LONGEST_LINE).chain(more).collect() }
+            let text = text.chars().take(LONGEST_LINE).chain(more).collect();
+            SourceLine { number: one + 1, text, count: None, note: None }
         };
         all.iter().map(line).collect()
     }

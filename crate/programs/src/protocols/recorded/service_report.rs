@@ -76,6 +76,7 @@ pub fn service_report(
     let shows_lines = may_blame || is_intact || diagnosis.is_stuck_call;
     let layer = diagnosis.layer.filter(|_| may_blame).map_or("", in_layer);
     let report = FullReport {
+        next: Vec::new(),
         title: diagnosis.title.into(),
         headline: format!("{layer}{}", diagnosis.headline),
         excerpts: diagnosis.lines.iter().filter(|_| shows_lines).map(excerpt).collect(),

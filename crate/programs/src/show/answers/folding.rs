@@ -1,0 +1,117 @@
+//! Shortens a step's passes: first the repeated rounds of loops, and then calls that write no field.
+
+use std::ops::Range;
+
+use crate::report::words::counted;
+use crate::show::facts::SitePass;
+use crate::show::sites::{Code, SiteKind};
+
+#[derive(Clone, PartialEq, Eq)]
+pub enum Fold {
+    Shown,
+    Hidden,
+    /// This text stands for the pass, and for the hidden ones after it.
+    Summary(String),
+}
+
+/// One entry for each pass.
+pub fn fold(code: &Code, passes: &[SitePass], room: usize, always_folds_loops: bool) -> Vec<Fold> {
+    let mut folds = vec![Fold::Shown; passes.len()];
+    let fits = |folds: &[Fold]| folds.iter().filter(|fold| **fold != Fold::Hidden).count() <= room;
+
+    if always_folds_loops || !fits(&folds) {
+        fold_loops(code, passes, &mut folds);
+    }
+    for call in calls_without_writes(code, passes) {
+        if fits(&folds) {
+            break;
+        }
+        if folds[call.start] == Fold::Shown {
+            let name = &code.sites[passes[call.start].site].text;
+            let text = format!("{} in {name}", counted(call.len(), "line"));
+            replace(&mut folds[call], text);
+        }
+    }
+    folds
+}
+
+fn replace(folds: &mut [Fold], text: String) {
+    folds.fill(Fold::Hidden);
+    folds[0] = Fold::Summary(text);
+}
+
+/// A round stays if it is the last one, or takes another path than all rounds before it.
+fn fold_loops(code: &Code, passes: &[SitePass], folds: &mut [Fold]) {
+    let path = |round: &Range<usize>| passes[round.clone()].iter().map(|pass| (pass.site, pass.outcome));
+    let mut is_done = vec![false; passes.len()];
+
+    for start in 0..passes.len() {
+        if is_done[start] || folds[start] != Fold::Shown {
+            continue;
+        }
+
+        let rounds = rounds_from(code, passes, start);
+        let mut repeats = Vec::new();
+        for (nth, round) in rounds.iter().enumerate() {
+            is_done[round.start] = true;
+            let is_repeat = rounds[..nth].iter().any(|earlier| path(earlier).eq(path(round)));
+            if is_repeat && nth + 1 < rounds.len() {
+                repeats.push(round.clone());
+            }
+        }
+
+        for run in repeats.chunk_by(|one, next| one.end == next.start) {
+            let text = format!("{} of the loop", counted(run.len(), "more round"));
+            replace(&mut folds[run[0].start..run[run.len() - 1].end], text);
+        }
+    }
+}
+
+/// Empty unless the pass at `start` is the first statement in a loop's body.
+fn rounds_from(code: &Code, passes: &[SitePass], start: usize) -> Vec<Range<usize>> {
+    let first = &passes[start];
+    let is_its_loop =
+        |&parent: &usize| code.kind(parent) == SiteKind::Loop && code.body(parent).next() == Some(first.site);
+    let Some(the_loop) = code.sites[first.site].parent.filter(is_its_loop) else { return Vec::new() };
+
+    let mut rounds: Vec<Range<usize>> = Vec::new();
+    for (nth, pass) in passes.iter().enumerate().skip(start) {
+        let is_level = pass.depth == first.depth;
+        // A loop without a condition has a pass only when it starts over.
+        let has_ended = pass.site == the_loop && pass.outcome != Some(true);
+        let is_inside = code.outward(pass.site).any(|outer| outer == the_loop) && !has_ended;
+        if pass.depth < first.depth || (is_level && !is_inside) {
+            break;
+        }
+
+        match rounds.last_mut() {
+            Some(round) if !(is_level && pass.site == first.site) => round.end = nth + 1,
+            _ => rounds.push(nth..nth + 1),
+        }
+    }
+    rounds
+}
+
+/// Calls without a branch come first, and then the shorter ones, since those are mostly helpers.
+fn calls_without_writes(code: &Code, passes: &[SitePass]) -> Vec<Range<usize>> {
+    let begins_call = |pass: &SitePass| code.kind(pass.site) == SiteKind::Function && !pass.is_return;
+    let writes_field = |pass: &SitePass| code.sites[pass.site].writes.iter().any(|path| path.contains('.'));
+
+    let mut calls = Vec::new();
+    for (start, call) in passes.iter().enumerate().filter(|(_, pass)| begins_call(pass)) {
+        let is_inside =
+            |pass: &&SitePass| pass.depth > call.depth || (pass.depth == call.depth && !begins_call(pass));
+        let length = 1 + passes[start + 1..].iter().take_while(is_inside).count();
+
+        let is_most_of_step = 2 * length > passes.len();
+        if length > 1 && !is_most_of_step && !passes[start..start + length].iter().any(writes_field) {
+            calls.push(start..start + length);
+        }
+    }
+
+    calls.sort_by_cached_key(|call| {
+        let has_branch = passes[call.clone()].iter().any(|pass| pass.outcome.is_some());
+        usize::from(has_branch) * passes.len() + call.len()
+    });
+    calls
+}

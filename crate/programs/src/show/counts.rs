@@ -1,0 +1,177 @@
+//! Adds up a replay's tallies, and writes them beside the lines of an excerpt.
+
+use std::collections::BTreeSet;
+
+use crate::report::full::Excerpt;
+
+use super::facts::SiteTally;
+use super::sites::{Code, SiteId, SiteKind};
+use super::words::{LONGEST_VALUE, cut, number, times};
+
+pub struct Counts<'a> {
+    pub code: &'a Code,
+    /// Nothing is known about any other site.
+    watched: BTreeSet<SiteId>,
+    by_site: Vec<Vec<&'a SiteTally>>,
+}
+
+impl<'a> Counts<'a> {
+    pub fn new(code: &'a Code, watched: &[SiteId], tallies: &'a [SiteTally]) -> Self {
+        let mut by_site = vec![Vec::new(); code.sites.len()];
+        for tally in tallies {
+            by_site[tally.site].push(tally);
+        }
+        Self { code, watched: watched.iter().copied().collect(), by_site }
+    }
+
+    /// With any outcome, unless one is given.
+    fn tallies(&self, id: SiteId, outcome: Option<bool>) -> impl Iterator<Item = &'a SiteTally> {
+        self.by_site[id].iter().copied().filter(move |tally| outcome.is_none() || tally.outcome == outcome)
+    }
+
+    pub fn total(&self, id: SiteId) -> u64 {
+        self.tallies(id, None).fold(0, |sum, tally| sum.saturating_add(tally.count))
+    }
+
+    pub fn with(&self, id: SiteId, outcome: bool) -> u64 {
+        self.tallies(id, Some(outcome)).fold(0, |sum, tally| sum.saturating_add(tally.count))
+    }
+
+    pub fn last(&self, id: SiteId, outcome: Option<bool>) -> Option<&'a SiteTally> {
+        self.tallies(id, outcome).max_by_key(|tally| (tally.when.at, tally.when.step))
+    }
+
+    /// A loop or a call may have begun before the filter's time, so the statements inside it count too.
+    pub fn was_active(&self, id: SiteId) -> bool {
+        self.total(id) > 0 || self.code.body(id).any(|child| self.was_active(child))
+    }
+
+    fn last_outcome(&self, id: SiteId) -> Option<bool> {
+        let decided = self.tallies(id, None).filter(|tally| tally.outcome.is_some());
+        decided.max_by_key(|tally| (tally.when.at, tally.when.step))?.outcome
+    }
+
+    /// "always false", or "true 3 of 40 times"
+    fn frequency(&self, id: SiteId, outcome: bool) -> String {
+        match (self.with(id, outcome), self.with(id, !outcome)) {
+            (1, 0) => outcome.to_string(),
+            (_, 0) => format!("always {outcome}"),
+            (own, other) => format!("{outcome} {} of {}", number(own), times(own.saturating_add(other))),
+        }
+    }
+
+    /// The values of the tests that had this outcome in a step.
+    fn deciding(&self, id: SiteId, outcome: bool, step: u64) -> String {
+        let tests = Vec::from_iter(self.code.tests_of(id).into_iter().filter(|&test| self.total(test) > 0));
+        let last = tests.iter().filter_map(|&test| self.last(test, Some(outcome)));
+        let deciding = Vec::from_iter(last.filter(|tally| tally.when.step == step));
+
+        let is_named = deciding.len() < tests.len();
+        let texts = deciding.iter().map(|tally| self.code.test_text(tally.site, &tally.values, is_named));
+        Vec::from_iter(texts.filter(|text| !text.is_empty())).join(", ")
+    }
+
+    /// "always false; last 3 > 3". If a condition went both ways, this describes the `wanted` outcome.
+    pub fn note(&self, id: SiteId, wanted: Option<bool>) -> Option<String> {
+        let outcome = wanted.filter(|&wanted| self.with(id, wanted) > 0).or_else(|| self.last_outcome(id));
+        let last = self.last(id, outcome)?;
+        let lead = if self.total(id) > 1 { "last " } else { "" };
+
+        let Some(outcome) = outcome else {
+            let values = self.code.values_text(id, &last.values, LONGEST_VALUE);
+            let is_news =
+                values.chars().count() <= LONGEST_VALUE && !self.code.source_line(id).contains(&values);
+            return is_news.then(|| format!("{lead}{values}"));
+        };
+
+        let values = match self.code.kind(id) {
+            SiteKind::Test => self.code.values_text(id, &last.values, LONGEST_VALUE),
+            _ => self.deciding(id, outcome, last.when.step),
+        };
+        let frequency = self.frequency(id, outcome);
+        Some(if values.is_empty() { frequency } else { format!("{frequency}; {lead}{values}") })
+    }
+
+    /// A sentence for each test of a statement that its note does not cover, and for each test that its helpers return.
+    pub fn details(&self, id: SiteId) -> Vec<String> {
+        let code = self.code;
+        let mut tests = code.tests_of(id);
+        tests.retain(|&test| self.total(test) > 0);
+        if tests.len() == 1 && self.last_outcome(id).is_some() {
+            tests.clear();
+        }
+
+        if code.kind(id) == SiteKind::If {
+            let inside = code.callees(id).into_iter().flat_map(|helper| code.statements(helper));
+            let returns = inside.filter(|&statement| code.sites[statement].exit.is_some());
+            tests.extend(returns.flat_map(|statement| code.tests_of(statement)));
+        }
+
+        let sentence = |test: SiteId| {
+            let helper = code.place(test).function.filter(|_| code.sites[test].parent != Some(id));
+            let origin = helper.map(|name| format!(", in all calls of {name},")).unwrap_or_default();
+            let source = cut(&code.sites[test].text, 2 * LONGEST_VALUE);
+            Some(format!("`{source}`{origin} was {}.", self.note(test, None)?))
+        };
+        tests.into_iter().filter_map(sentence).collect()
+    }
+
+    /// The outcome of a condition that leads to a site inside it.
+    fn outcome_toward(&self, condition: SiteId, target: SiteId) -> Option<bool> {
+        let sites = &self.code.sites;
+        let child = self.code.outward(target).find(|&outer| sites[outer].parent == Some(condition))?;
+        Some(!sites[child].is_else)
+    }
+
+    pub fn annotate(&self, excerpt: &mut Excerpt) {
+        let code = self.code;
+        let file = &excerpt.place.file;
+        let marked = code.at_line(file, excerpt.place.line);
+
+        for line in &mut excerpt.lines {
+            let sites = code.on_line(file, line.number as u32);
+            let Some(&first) = sites.first().filter(|first| self.watched.contains(first)) else { continue };
+            if self.total(first) == 0 && self.was_active(first) {
+                continue;
+            }
+
+            let described = sites.iter().copied().find(|&id| code.kind(id) == SiteKind::If).unwrap_or(first);
+            let wanted = marked.and_then(|marked| self.outcome_toward(described, marked));
+            line.count = Some(self.total(first));
+            line.note = self.note(described, wanted);
+        }
+    }
+
+    /// An annotated excerpt that marks a site, and shows these lines of its file.
+    pub fn excerpt(&self, id: SiteId, numbers: &[u32]) -> Excerpt {
+        let place = self.code.place(id);
+        let lines = self.code.sources.get(&place.file).map(|source| source.numbered(numbers));
+
+        let mut excerpt = Excerpt::new(place, lines.unwrap_or_default());
+        self.annotate(&mut excerpt);
+        excerpt
+    }
+
+    /// The lines of a statement, of the blocks around it, and of the statements that set its local variables.
+    pub fn context(&self, id: SiteId) -> Vec<u32> {
+        const MAX_BLOCKS: usize = 2;
+        const MAX_DEFINITIONS: usize = 3;
+        const MAX_CONTINUATIONS: u32 = 7;
+
+        let code = self.code;
+        let site = &code.sites[id];
+        let mut numbers =
+            Vec::from_iter(site.line..=site.last.min(site.line.saturating_add(MAX_CONTINUATIONS)));
+        let blocks = code.outward(id).skip(1).take(MAX_BLOCKS);
+        numbers.extend(blocks.map(|outer| code.sites[outer].line));
+
+        let is_separator = |letter: char| !letter.is_alphanumeric() && !"_.".contains(letter);
+        let names = Vec::from_iter(code.source_line(id).split(is_separator));
+        let mut earlier = code.function_of(id).map(|function| code.statements(function)).unwrap_or_default();
+        earlier.retain(|&other| {
+            other < id && code.sites[other].writes.iter().any(|name| names.contains(&name.as_str()))
+        });
+        numbers.extend(earlier.iter().rev().take(MAX_DEFINITIONS).map(|&other| code.sites[other].line));
+        numbers
+    }
+}

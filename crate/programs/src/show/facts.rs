@@ -1,0 +1,193 @@
+//! What a replay is asked to observe, and what it reports. Times are in µs.
+
+use serde::{Deserialize, Serialize};
+
+use crate::engine::process::SourceLocation;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct RunFilter {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replica: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub from: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub to: Option<u64>,
+}
+
+/// `replica`, `from` and `to` limit everything else. Both times are included.
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct ReplayWatch {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replica: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub from: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub to: Option<u64>,
+    /// Asks for the tallies of these sites.
+    pub count: Vec<usize>,
+    /// Asks for the last passes through these sites.
+    pub trace: Vec<usize>,
+    /// Asks for the first passes of this step, through any site.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub step: Option<u64>,
+    /// Asks for this variable's last writes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub variable: Option<String>,
+    /// Asks for the replicas' states at this time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub state_at: Option<u64>,
+    /// Asks for the first sightings of this text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub value: Option<String>,
+    /// The limit for passes, for writes and for sightings.
+    pub keep: usize,
+}
+
+impl ReplayWatch {
+    pub(super) fn within(filter: &RunFilter) -> Self {
+        Self { replica: filter.replica.clone(), from: filter.from, to: filter.to, ..Self::default() }
+    }
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct ReplayFacts {
+    pub tallies: Vec<SiteTally>,
+    pub passes: Vec<SitePass>,
+    pub writes: Vec<VariableWrite>,
+    pub sightings: Vec<ValueSighting>,
+    pub states: Vec<ProcessState>,
+    /// How many facts were beyond the watch's limit.
+    pub dropped: u64,
+    /// Sentences about what the runtime could not observe.
+    pub notes: Vec<String>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct When {
+    pub at: u64,
+    /// The same in every replay of the run.
+    pub step: u64,
+    /// Empty for code that belongs to no replica.
+    pub replica: String,
+    /// The message that began the step.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub message: Option<String>,
+}
+
+/// How often a site ran with one outcome. `when` and `values` describe the last time.
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct SiteTally {
+    pub site: usize,
+    #[serde(default)]
+    pub outcome: Option<bool>,
+    pub count: u64,
+    pub when: When,
+    #[serde(default)]
+    pub values: Vec<(String, String)>,
+}
+
+/// One time that a site ran.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct SitePass {
+    pub site: usize,
+    #[serde(default)]
+    pub outcome: Option<bool>,
+    pub when: When,
+    /// Names with their values, written as in the program's language.
+    #[serde(default)]
+    pub values: Vec<(String, String)>,
+    /// How many of the program's calls were open.
+    #[serde(default)]
+    pub depth: usize,
+    /// Marks a function's second pass, which has its results.
+    #[serde(default)]
+    pub is_return: bool,
+    /// The passes through this site's tests. A runtime may instead list them before this pass.
+    #[serde(default)]
+    pub tests: Vec<SitePass>,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct VariableWrite {
+    pub when: When,
+    #[serde(default)]
+    pub site: Option<usize>,
+    pub name: String,
+    #[serde(default)]
+    pub before: Option<String>,
+    pub value: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum SightingKind {
+    Sent,
+    Received,
+    Entered,
+    Left,
+    /// The replica crashed while it had the value.
+    Crashed,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct ValueSighting {
+    pub when: When,
+    #[serde(default)]
+    pub site: Option<usize>,
+    pub kind: SightingKind,
+    /// A message's type, or a variable's name.
+    pub holder: String,
+    /// The other end of a message.
+    #[serde(default)]
+    pub peer: Option<String>,
+    /// The message, or the item that has the value.
+    #[serde(default)]
+    pub text: Option<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct ProcessState {
+    pub replica: String,
+    #[serde(default)]
+    pub is_down: bool,
+    #[serde(default)]
+    pub variables: Vec<(String, String)>,
+    #[serde(default)]
+    pub threads: Vec<WaitingThread>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct WaitingThread {
+    /// What it waits in, such as "chan receive".
+    pub state: String,
+    pub place: SourceLocation,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since: Option<u64>,
+}
+
+impl ReplayFacts {
+    /// Facts come from the process that runs a student's code, so their site numbers are not trusted.
+    pub(super) fn without_unknown_sites(mut self, sites: usize) -> Self {
+        self.tallies.retain(|tally| tally.site < sites && tally.count > 0);
+        self.passes.retain(|pass| pass.site < sites && pass.tests.iter().all(|test| test.site < sites));
+        self.writes.retain(|write| write.site.is_none_or(|site| site < sites));
+        self.sightings.retain(|sighting| sighting.site.is_none_or(|site| site < sites));
+        self
+    }
+}

@@ -1,0 +1,20 @@
+//! Answers questions about a failed run, in any language.
+//!
+//! A language's runtime lists the [`sites`] of a program. A [`question`] becomes a [`facts::ReplayWatch`], the runtime replays
+//! the run with that watch, and `answers` turns the resulting facts into an [`answer::RunAnswer`]. A [`report`] uses the same
+//! facts. Nothing here knows Raft.
+
+pub mod answer;
+mod answers;
+mod blockers;
+mod counts;
+pub mod facts;
+mod passes;
+pub mod question;
+pub mod report;
+pub mod sites;
+#[cfg(test)]
+mod tests;
+mod words;
+
+pub use sites::Code;

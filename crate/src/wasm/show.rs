@@ -1,0 +1,49 @@
+//! Questions about a failed run. `web/runtimes/asked-run.ts` is the other side.
+
+use tsify::Ts;
+use wasm_bindgen::prelude::*;
+
+use crate::programs::show::Code;
+use crate::programs::show::answer::RunAnswer;
+use crate::programs::show::facts::{ReplayFacts, ReplayWatch};
+use crate::programs::show::question::RunQuestion;
+use crate::programs::show::report::{ReportFacts, ReportFocus};
+use crate::programs::show::sites::RunOutline;
+
+use super::convert::{bad, internal, shown};
+
+/// A question that makes no sense for this code throws a `BadInput`.
+#[wasm_bindgen]
+pub struct AskedCode(Code);
+
+#[wasm_bindgen]
+impl AskedCode {
+    #[wasm_bindgen(constructor)]
+    pub fn new(outline: &Ts<RunOutline>) -> Result<Self, JsValue> {
+        Ok(Self(Code::new(internal(outline)?)))
+    }
+
+    pub fn watch(&self, question: &Ts<RunQuestion>) -> Result<Ts<ReplayWatch>, JsValue> {
+        shown(&self.0.watch(&internal(question)?).map_err(|why| bad("question", why))?)
+    }
+
+    pub fn answer(
+        &self,
+        question: &Ts<RunQuestion>,
+        facts: &Ts<ReplayFacts>,
+    ) -> Result<Ts<RunAnswer>, JsValue> {
+        shown(&self.0.answer(&internal(question)?, internal(facts)?).map_err(|why| bad("question", why))?)
+    }
+
+    pub fn watch_report(&self, focus: &Ts<ReportFocus>) -> Result<Ts<ReplayWatch>, JsValue> {
+        shown(&self.0.watch_report(&internal(focus)?))
+    }
+
+    pub fn report(
+        &self,
+        focus: &Ts<ReportFocus>,
+        facts: &Ts<ReplayFacts>,
+    ) -> Result<Ts<ReportFacts>, JsValue> {
+        shown(&self.0.report(&internal(focus)?, internal(facts)?))
+    }
+}

@@ -1,0 +1,4 @@
+import type { FailureOpener } from './open-failure';
+
+/** How to open each kind of stored failure. */
+export const OPENERS = new Map<string, FailureOpener<never>>();

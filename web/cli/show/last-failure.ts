@@ -1,0 +1,62 @@
+/** Remembers each folder's last failure for `show`. */
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
+import { inCache, readCached, writeCached } from '../user-cache';
+
+/** Everything that a replay needs, including the code that failed. `kind` picks a row in `failures.ts`. */
+export interface StoredFailure {
+  kind: string;
+}
+
+interface FailureFile {
+  version: number;
+  folder: string;
+  failure: StoredFailure;
+}
+
+const VERSION = 1;
+
+/** Ends with a separator, so that one folder contains another if its path begins the other's. */
+const canonical = (folder: string): string => join(existsSync(folder) ? realpathSync(folder) : resolve(folder), sep);
+
+/** Returns whether it was stored. */
+export function rememberFailure<Failure extends StoredFailure>(folder: string, failure: Failure): boolean {
+  const file: FailureFile = { version: VERSION, folder: canonical(folder), failure };
+  const name = createHash('sha256').update(file.folder).digest('hex').slice(0, 12);
+  return writeCached(inCache('show', `${name}.json`), JSON.stringify(file));
+}
+
+/** The newest failure in or below this folder, or else the newest one in a folder above it. */
+export function lastFailureNear(folder: string): StoredFailure | undefined {
+  const here = canonical(folder);
+  let above: StoredFailure | undefined;
+
+  for (const path of newestFirst()) {
+    const file = read(path);
+    if (file?.folder.startsWith(here)) return file.failure;
+    if (file && here.startsWith(file.folder)) above ??= file.failure;
+  }
+  return above;
+}
+
+function newestFirst(): string[] {
+  try {
+    const paths = readdirSync(inCache('show')).map((name) => inCache('show', name));
+    const files = paths.map((path) => ({ path, time: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }));
+    return files.sort((one, other) => other.time - one.time).map(({ path }) => path);
+  } catch {
+    return [];
+  }
+}
+
+/** Undefined if the file is damaged, or from another version. */
+function read(path: string): FailureFile | undefined {
+  try {
+    const file = JSON.parse(readCached(path)) as FailureFile;
+    const isWhole = typeof file.folder === 'string' && typeof file.failure.kind === 'string';
+    return isWhole && file.version === VERSION ? file : undefined;
+  } catch {
+    return undefined;
+  }
+}

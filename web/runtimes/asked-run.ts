@@ -1,0 +1,45 @@
+/** Asks a failed run, in any language. `crate/programs/src/show` decides what to observe, and what the facts mean. */
+import { refusable } from '../src/engine/core';
+import {
+  AskedCode,
+  type ReplayFacts,
+  type ReplayWatch,
+  type ReportFacts,
+  type ReportFocus,
+  type RunAnswer,
+  type RunOutline,
+  type RunQuestion,
+} from '../src/engine/pkg/raft_playground.js';
+
+export interface AskedRun extends RunOutline {
+  /** Throws if the replay's trace hash differs from the run's. */
+  replay(watch: ReplayWatch): Promise<ReplayFacts>;
+}
+
+/** Says what is wrong with a question. */
+export interface Unanswered {
+  error: string;
+}
+
+const codeOf = ({ sites, files, replicas, end }: AskedRun) => new AskedCode({ sites, files, replicas, end });
+
+export async function answer(run: AskedRun, question: RunQuestion): Promise<RunAnswer | Unanswered> {
+  const code = codeOf(run);
+  try {
+    const watch = refusable(() => code.watch(question))();
+    if ('refused' in watch) return { error: watch.refused.message };
+
+    return code.answer(question, await run.replay(watch.answer));
+  } finally {
+    code.free();
+  }
+}
+
+export async function reportFacts(run: AskedRun, focus: ReportFocus): Promise<ReportFacts> {
+  const code = codeOf(run);
+  try {
+    return code.report(focus, await run.replay(code.watch_report(focus)));
+  } finally {
+    code.free();
+  }
+}
