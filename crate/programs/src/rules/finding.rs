@@ -45,6 +45,12 @@ pub enum Explanation {
         index: i64,
         term: i64,
     },
+    /// The leader has sent one of its entries at a position that stands for another index. Both count from 1.
+    ContradictsOwnLog {
+        in_request: usize,
+        in_log: usize,
+        previous: i64,
+    },
     SentSnapshot,
     /// The replica has saved the leader's snapshot, and its service has not received that yet.
     SnapshotNotDelivered {
@@ -130,6 +136,7 @@ impl Explanation {
             | Self::SentWithoutWinning
             | Self::WrongLastTerm
             | Self::OverstatedLog { .. }
+            | Self::ContradictsOwnLog { .. }
             | Self::WentOnAfterRejecting
             | Self::TimerNotReset
             | Self::TimerResetAtDenial

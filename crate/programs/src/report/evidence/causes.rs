@@ -16,7 +16,7 @@ use crate::sim::Address;
 use super::last_applied::BehindSnapshot;
 use super::past::Past;
 use super::subject::Subject;
-use super::{doubts, messages, moment};
+use super::{doubts, messages, moment, sender};
 
 /// The line that holds the mistake or explains the finding, and the position at which it ran.
 pub struct Cause {
@@ -67,7 +67,10 @@ pub fn of(
             | Kind::Misplaced { .. }
             | Kind::LeaderOverwrites { .. }
             | Kind::CommittedOverwritten { .. },
-        ) => rejection_without_return(past, finding.place.as_deref()?, moment?),
+        ) => rejection_without_return(past, finding.place.as_deref()?, moment?).or_else(|| {
+            let (earlier, sent) = sender::wrong_entries(past, finding, moment?)?;
+            Some(Cause { earlier, moment: Some(sent) })
+        }),
         _ => None,
     }
 }

@@ -9,6 +9,7 @@ mod messages;
 mod misspelling;
 mod moment;
 mod past;
+mod sender;
 mod subject;
 mod values;
 
@@ -39,6 +40,9 @@ pub struct Evidence {
     pub rule: Option<String>,
     /// Why the finding's own line may well be correct, if the run shows that. It introduces that line.
     pub surfaced: Option<String>,
+    /// The report's excerpts with a replay's counts, as JSON. Only `check` adds them.
+    #[serde(skip_serializing)]
+    pub counted: String,
     /// When the earlier line ran, in µs, if it holds the mistake.
     #[serde(skip)]
     pub caused_at: Option<u64>,
@@ -122,6 +126,7 @@ impl Evidence {
             kept_conflict: doubts::kept_conflict(past, finding, moment, end),
             caused_at: cause.map(|position| past.records[position].at.0),
             traced,
+            counted: String::new(),
         }
     }
 }

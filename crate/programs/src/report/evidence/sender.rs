@@ -1,0 +1,116 @@
+//! Compares a request's entries with its sender's log. A follower that stores a wrong request faithfully is not at fault.
+
+use std::rc::Rc;
+
+use crate::engine::process::SourceLocation;
+use crate::engine::rpc::RpcKind;
+use crate::observe::journal::Happening;
+use crate::observe::naming::deciding_line;
+use crate::rules::finding::{Earlier, Explanation, Finding, Kind};
+use crate::scenario::Json;
+
+use super::doubts;
+use super::past::Past;
+
+/// How many earlier requests are read to learn how a program counts its entries.
+const MAX_EXAMPLES: usize = 20;
+
+/// An entry of a request that we can find in the sender's log. Both positions count from 1.
+#[derive(Clone, Copy)]
+struct Carried {
+    in_request: usize,
+    in_log: usize,
+    previous: i64,
+}
+
+impl Carried {
+    /// In a correct request, this is 0 if the program counts entries from 1, and 1 if it counts from 0.
+    fn offset(self) -> i64 {
+        (self.in_log as i64 - self.in_request as i64).saturating_sub(self.previous)
+    }
+}
+
+fn mentions(json: &Json, command: &str) -> bool {
+    match json {
+        Json::Text(text) => text.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == command),
+        Json::List(items) => items.iter().any(|item| mentions(item, command)),
+        Json::Object(fields) => fields.iter().any(|(_, field)| mentions(field, command)),
+        _ => false,
+    }
+}
+
+/// None unless the record at `sent` sends an AppendEntries of the sender's current term.
+fn carried(past: &Past<'_>, sent: usize) -> Option<Vec<Carried>> {
+    let Happening::Sends(request) = &past.records[sent].what else { return None };
+    if !request.rpc.is_request(RpcKind::AppendEntries) {
+        return None;
+    }
+
+    let last_command = request.rpc.last_command.as_ref()?;
+    let state = past.state(past.records[sent].process, sent);
+    if state.term != request.rpc.term || !past.sees_logs(sent) {
+        return None;
+    }
+
+    let body = past.reader.describe(request);
+    let append = request.rpc.append(&body);
+    let (previous, count) = (append.previous_index?, append.entries?);
+
+    let commands =
+        Vec::from_iter(state.log.iter().map(|entry| entry.value.map(|value| past.reader.command(value))));
+    let locate = |in_request: usize, is_it: &dyn Fn(&str) -> bool| {
+        let mut found = (1..).zip(&commands).filter(|(_, command)| command.as_deref().is_some_and(is_it));
+        let (in_log, _) = found.next().filter(|_| found.next().is_none())?;
+        Some(Carried { in_request, in_log, previous })
+    };
+
+    // Go's commands can have any type, so only the harness can name one.
+    if request.rpc.call.is_some() {
+        return Some(vec![locate(count, &|command| command == last_command.name())?]);
+    }
+
+    let Json::Object(fields) = &body else { return None };
+    let entries = fields.iter().find_map(|(_, field)| match field {
+        Json::List(items) if items.len() == count => Some(items),
+        _ => None,
+    })?;
+    Some(
+        (1..)
+            .zip(entries)
+            .filter_map(|(nth, entry)| locate(nth, &|command| mentions(entry, command)))
+            .collect(),
+    )
+}
+
+/// The offsets that a correct request of this program may have.
+fn usual_offsets(past: &Past<'_>, sent: usize) -> Vec<i64> {
+    let earlier = past.back(past.step_around(sent).start).filter_map(|(nth, _)| carried(past, nth));
+    let seen = Vec::from_iter(earlier.take(MAX_EXAMPLES).flatten().map(Carried::offset));
+
+    let is_usual = |&offset: &i64| 2 * seen.iter().filter(|&&other| other == offset).count() > seen.len();
+    [0, 1].into_iter().find(is_usual).map_or_else(|| vec![0, 1], |offset| vec![offset])
+}
+
+/// `moment` is the position at which the follower changed its log. Also returns the position of the sending.
+pub fn wrong_entries(past: &Past<'_>, finding: &Finding, moment: usize) -> Option<(Earlier, usize)> {
+    let (receipt, request) = doubts::handled(past, finding, moment, RpcKind::AppendEntries)?;
+    let sent = past.sending_of(receipt)?;
+    let entries = carried(past, sent)?;
+    let usual = usual_offsets(past, sent);
+
+    let is_out_of_order = entries.windows(2).any(|pair| pair[0].offset() != pair[1].offset());
+    let is_stored_as_sent = |one: &Carried| match finding.kind {
+        Kind::Misplaced { entry, at } => {
+            one.in_log == entry && usual.contains(&Carried { in_log: at, ..*one }.offset())
+        }
+        _ => false,
+    };
+    let wrong = || entries.iter().copied().filter(|one| !usual.contains(&one.offset()));
+    let Carried { in_request, in_log, previous } =
+        wrong().find(is_stored_as_sent).or_else(|| wrong().find(|_| is_out_of_order))?;
+
+    let what = Explanation::ContradictsOwnLog { in_request, in_log, previous };
+    // Its callers decide when to send, but not what.
+    let place = SourceLocation { callers: Vec::new(), ..Rc::unwrap_or_clone(deciding_line(request)?) };
+    Some((Earlier { what, place: Rc::new(place) }, sent))
+}
