@@ -80,7 +80,7 @@ function listOfCommands(): string {
     lines.push(`${heading}:`);
     for (const { about } of commands) lines.push(`  ${about.name.padEnd(12)}${about.summary}`);
   }
-  lines.push('', `For a command's options and examples, run: ${PROGRAM_NAME} help COMMAND`);
+  lines.push(`For a command's options and examples, run: ${PROGRAM_NAME} help COMMAND`);
   return `${lines.join('\n')}\n`;
 }
 

@@ -1,5 +1,6 @@
 import type { CheckState, Part } from '../src/grading/check/check';
 import type { Program } from '../runtimes/guest';
+import type { SharedProgram } from '../src/share/shared-program';
 import type { Pool } from '../src/workers/pool';
 import type { Printing } from './search/bug-text';
 import type { ProgramKind } from './search/kind';
@@ -48,6 +49,8 @@ export interface PreparedCheck {
   parts: Part[];
   /** What follows the rows, if that is more than `check/text.ts` knows about. */
   outcomeText?(state: CheckState, printing: Printing): string;
+  /** Stores a failing run for `show`, and returns its folder unless that fails. */
+  remember?(replay: SharedProgram): string | undefined;
   /** Further keys for `--json`. */
   json?(): object;
 }

@@ -38,6 +38,8 @@ async function threadCalls(reportProgress: () => void) {
     examine: (setup: Setup, records: boolean) => examineVirtually(service, setup, records, reportProgress),
     runTest: (setup: Setup, explainsTiers: boolean) => runTest(service, setup, explainsTiers),
     milestones: service.milestones.bind(service),
+    ask: service.ask.bind(service),
+    annotate: service.annotate.bind(service),
     trial: service.trial.bind(service),
   };
 }

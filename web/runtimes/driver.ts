@@ -1,14 +1,19 @@
 /** Steps the processes of a program as the core asks for it. `crate/programs/src` decides everything else. */
 import type { Launch, ProcessCall, ProgramNames } from '../src/engine/pkg/raft_playground.js';
 import type { Guest, Process, Step } from './guest';
+import type { StepCall } from './replay/trace';
+
+type OnStep = (call: StepCall, step: Step) => void;
 
 export class Driver {
   readonly #guest: Guest;
   readonly #names: ProgramNames;
   readonly #options: Launch;
+  readonly #onStep: OnStep | undefined;
   readonly #processes = new Map<number, Process>();
 
-  constructor(guest: Guest, names: ProgramNames, options: Launch) {
+  constructor(guest: Guest, names: ProgramNames, options: Launch, onStep?: OnStep) {
+    this.#onStep = onStep;
     [this.#guest, this.#names, this.#options] = [guest, names, options];
   }
 
@@ -24,7 +29,9 @@ export class Driver {
           this.#processes.set(process, this.#guest.start({ ...this.#options, id, peers, seed, now }));
         }
         const step = this.#processes.get(process)!.step(now, datagram);
-        took(step instanceof Promise ? await step : step);
+        const taken = step instanceof Promise ? await step : step;
+        this.#onStep?.(call, taken);
+        took(taken);
       }
     }
   }

@@ -70,7 +70,7 @@ export interface Launch {
   traces?: boolean;
   /** For a Raft with a RawNode: the µs between two ticks, and the choices of its application. */
   application?: { tick: number; settings: string };
-  /** Whether its steps may come with a probe. Not together with `traces`. */
+  /** Whether this is a replay. Its steps may then come with a probe, or with `traces` it reports every change in its own step. */
   probes?: boolean;
   /** In the lab, the service takes a snapshot after this many commands, or never if it is 0. */
   snapshotEvery?: number;

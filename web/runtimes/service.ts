@@ -8,13 +8,18 @@ import type {
   ProblemReport,
   ProgramNames,
   ProgramVerdict,
+  ReportFacts,
+  ReportFocus,
+  RunAnswer,
+  RunQuestion,
   RunSetup,
   TrialJob,
   TrialOutcome,
 } from '../src/engine/pkg/raft_playground.js';
 import type { Progress } from '../src/engine/playback/player';
 import type { Action, BadInput } from '../src/engine/protocol';
-import { recordPaths, reportsOf } from './causes';
+import { answer, reportFacts, type AskedRun, type Unanswered } from './asked-run';
+import { inquire, recordPaths, reportsOf } from './causes';
 import { Driver } from './driver';
 import { compiled } from './go/built';
 import { goGuest } from './go/process';
@@ -23,6 +28,9 @@ import { languageOf, type CompilerWarning, type Guest, type Program, type Step }
 import { javascriptGuest } from './javascript/runtime';
 import { Prober, type ProbedStep, type Query } from './probe';
 import type { Python } from './python/runtime';
+import { askedRun, traceOf, unlessDifferent, type RecordedRun, type ScriptedRun } from './replay/replay';
+import { addToTrace, emptyTrace, type RunTrace } from './replay/trace';
+import type { WatchableGuest } from './replay/watchable';
 
 export type Verdict = ProgramVerdict;
 
@@ -39,9 +47,15 @@ export interface Setup extends RunSetup {
 export interface MilestoneResult extends MilestoneVerdict {
   /** The test that was judged. */
   text: string;
+  trace: RunTrace;
   problem: ProblemReport | undefined;
   /** The compiler's, and those of the milestones. */
   warnings: CompilerWarning[];
+}
+
+export interface Annotated {
+  trace: RunTrace;
+  facts: ReportFacts[];
 }
 
 /** A run of milestones ends once they are decided, which is tested this often, in µs. */
@@ -58,6 +72,8 @@ export class Service {
   #python: Promise<Python> | undefined;
   #lastBaseline: { key: string; outcome: TrialOutcome } | undefined;
   #current: { run: ProgramRun; driver: Driver } | undefined;
+  /** Only for a run that keeps what `explain` needs. */
+  #trace: RunTrace | undefined;
   #prober = new Prober();
 
   /** The core must be loaded. */
@@ -65,12 +81,22 @@ export class Service {
     this.#loadPython = loadPython;
   }
 
-  /** Ends the last run, and loads a program for the next. */
-  async #guestOf(program: Program): Promise<Guest> {
+  async #endRun(): Promise<void> {
     await this.#current?.driver.close();
     this.#current?.run.free();
     this.#current = undefined;
-    if (program.go) return (program.go.library ? rawNodeGuest : goGuest)(await compiled(program.go));
+  }
+
+  /** Ends the last run, and loads a program for the next. */
+  async #guestOf(program: Program): Promise<Guest> {
+    if (!program.go) return this.#watchableGuestOf(program);
+
+    await this.#endRun();
+    return (program.go.library ? rawNodeGuest : goGuest)(await compiled(program.go));
+  }
+
+  async #watchableGuestOf(program: Program): Promise<WatchableGuest> {
+    await this.#endRun();
     return languageOf(program) === 'python'
       ? (await (this.#python ??= this.#loadPython())).guest(program)
       : javascriptGuest(program);
@@ -90,7 +116,10 @@ export class Service {
       { ...setup, ...(baseline && { baseline }) },
       records,
     );
-    if (explains) this.#current?.run.keep_transcript();
+    if (explains) {
+      this.#current?.run.keep_transcript();
+      this.#trace = emptyTrace();
+    }
     return started;
   }
 
@@ -109,7 +138,11 @@ export class Service {
     const made = refusable(() => new ProgramRun(protocol, setup, records))();
     if ('refused' in made) return made.refused;
     const [run, names] = [made.answer, made.answer.names()];
-    this.#current = { run, driver: new Driver(guest, names, run.launch()) };
+    const driver = new Driver(guest, names, run.launch(), (call, step) => {
+      if (this.#trace) addToTrace(this.#trace, call, step);
+    });
+    this.#current = { run, driver };
+    this.#trace = undefined;
     return names;
   }
 
@@ -148,10 +181,37 @@ export class Service {
   }
 
   /** Why the finished test has failed or lost credit. `setup` is the one that started it. This ends the run. */
-  explain(setup: Setup): Promise<ProblemReport[]> {
+  async explain(setup: Setup): Promise<ProblemReport[]> {
     const causes = new Causes();
     causes.judge_test(this.#current!.run);
-    return this.#withLines(causes, setup);
+    const { report, isTried } = this.#current!.run.verdict();
+    return this.#withLines(causes, setup, isTried && !report.passed ? await this.trace() : undefined);
+  }
+
+  /** The trace so far of a run that was started with `explains`. */
+  trace(): Promise<RunTrace> {
+    return Promise.resolve({ ...this.#trace!, end: this.#current!.run.progress().now });
+  }
+
+  #asked(run: RecordedRun): Promise<AskedRun> {
+    return askedRun(() => this.#watchableGuestOf(run.setup.program), run);
+  }
+
+  async ask(run: RecordedRun, question: RunQuestion): Promise<RunAnswer | Unanswered> {
+    return answer(await this.#asked(run), question);
+  }
+
+  /** Traces a run up to `end`, and finds the facts for each part of its report. */
+  async annotate(run: ScriptedRun, end: number, parts: ReportFocus[]): Promise<Annotated> {
+    const trace = await traceOf(await this.#guestOf(run.setup.program), run, end);
+    const asked = await this.#asked({ ...run, trace });
+
+    const facts: ReportFacts[] = [];
+    for (const part of parts) {
+      const found = await unlessDifferent(reportFacts(asked, part));
+      facts.push(found ?? { excerpts: part.excerpts, blockers: [], next: [] });
+    }
+    return { trace, facts };
   }
 
   /** Runs the `nth` test of milestones until they are decided. If its fault spares the leader, it starts again. */
@@ -164,15 +224,16 @@ export class Service {
       verdict = await this.#judgeMilestones(causes, setup, nth, false);
     }
 
-    const reports = await this.#withLines(causes, setup);
+    const trace = await this.trace();
     const hasFailed = verdict.stages.some(({ status }) => status === 'failed');
+    const reports = await this.#withLines(causes, setup, hasFailed && !verdict.obstacle ? trace : undefined);
     const problem = hasFailed || verdict.obstacle ? reports.shift() : undefined;
 
     // The compiler would say the same for every run.
     const warnings = nth === 0 ? await this.warnings(setup.program) : [];
     for (const { text, excerpt } of reports)
       warnings.push({ text, ...(excerpt && { place: excerpt.place }) });
-    return { ...verdict, text: setup.test, problem, warnings };
+    return { ...verdict, text: setup.test, trace, problem, warnings };
   }
 
   async #judgeMilestones(
@@ -200,13 +261,18 @@ export class Service {
     }
   }
 
-  /** Ends the run, and frees `causes`. */
-  async #withLines(causes: Causes, { program, protocol, ...setup }: Setup): Promise<ProblemReport[]> {
+  /** Ends the run, and frees `causes`. With the trace of a failed run, the first report also gets its facts. */
+  async #withLines(causes: Causes, whole: Setup, trace: RunTrace | undefined): Promise<ProblemReport[]> {
+    const { program, protocol, ...setup } = whole;
     const guest = await this.#guestOf(program);
     const replay = new ProgramRun(protocol, setup, false);
     try {
       await recordPaths(causes, guest, replay);
-      return reportsOf(causes, program);
+      for (const [name, text] of Object.entries(program.files)) causes.add_file(name, text);
+
+      if (trace)
+        await unlessDifferent(inquire(causes, await this.#asked({ setup: whole, actions: [], trace })));
+      return reportsOf(causes);
     } finally {
       replay.free();
       causes.free();
@@ -262,6 +328,8 @@ export type Runner = Pick<
   | 'act'
   | 'verdict'
   | 'explain'
+  | 'trace'
+  | 'annotate'
   | 'milestones'
   | 'trial'
   | 'transcribe'

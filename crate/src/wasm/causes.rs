@@ -6,14 +6,18 @@ use wasm_bindgen::prelude::*;
 use crate::programs::engine::work::Work;
 use crate::programs::protocols::cs3700::adapter::CourseAdapter;
 use crate::programs::protocols::cs3700::causes::failures;
+use crate::programs::protocols::cs3700::causes::inquiry::Inquiry;
 use crate::programs::protocols::cs3700::causes::lookup::Paths;
 use crate::programs::protocols::cs3700::causes::problem::{Problem, ProblemReport};
 use crate::programs::protocols::cs3700::causes::view::View;
 use crate::programs::protocols::cs3700::milestones::list::{MilestoneTest, MilestoneVerdict, RUNS};
 use crate::programs::report::findings::BugReport;
 use crate::programs::report::source::Source;
+use crate::programs::show::Code;
+use crate::programs::show::facts::{ReplayFacts, ReplayWatch};
+use crate::programs::show::sites::RunOutline;
 
-use super::convert::{bad, object, shown, whole};
+use super::convert::{bad, internal, object, shown, whole};
 use super::guest::ProgramRun;
 
 /// The `nth` run that shows milestones; none after the last.
@@ -50,6 +54,8 @@ impl ProgramRun {
 pub struct Causes {
     problems: Vec<Problem>,
     paths: Paths,
+    /// About the first problem.
+    inquiry: Option<Inquiry>,
 }
 
 #[wasm_bindgen]
@@ -85,7 +91,8 @@ impl Causes {
     }
 
     /// `lines` is JSON. A path that cannot be read marks no line.
-    pub fn add_path(&mut self, step: usize, lines: &str) {
+    pub fn add_path(&mut self, step: usize, replica: String, at: f64, lines: &str) {
+        self.paths.moments.insert(step, (replica, at as u64));
         if let Ok(lines) = serde_json::from_str(lines) {
             self.paths.by_step.insert(step, lines);
         }
@@ -95,8 +102,30 @@ impl Causes {
         self.paths.sources.insert(name, Source::new(text));
     }
 
+    /// Starts to ask the run about its first problem. Call it once all paths and files are added.
+    pub fn inquire(&mut self, outline: &Ts<RunOutline>) -> Result<(), JsValue> {
+        let code = Code::new(internal(outline)?);
+        self.inquiry = self.problems.first_mut().map(|problem| Inquiry::new(problem, &self.paths, code));
+        Ok(())
+    }
+
+    /// What the next replay has to observe, if one is needed.
+    pub fn watch(&self) -> Result<Option<Ts<ReplayWatch>>, JsValue> {
+        self.inquiry.as_ref().and_then(Inquiry::watch).as_ref().map(shown).transpose()
+    }
+
+    pub fn add_facts(&mut self, facts: &Ts<ReplayFacts>) -> Result<(), JsValue> {
+        if let Some(inquiry) = &mut self.inquiry {
+            inquiry.take(internal(facts)?, &self.paths);
+        }
+        Ok(())
+    }
+
     /// None after the last problem.
     pub fn report(&self, nth: usize) -> Result<Option<Ts<ProblemReport>>, JsValue> {
+        if let (0, Some(inquiry)) = (nth, &self.inquiry) {
+            return shown(&inquiry.report).map(Some);
+        }
         self.problems.get(nth).map(|problem| shown(&problem.report(&self.paths))).transpose()
     }
 }

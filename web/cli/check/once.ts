@@ -5,6 +5,8 @@ import type { CheckCall, Checker, CheckOption, PreparedCheck } from '../protocol
 import type { Printing } from '../search/bug-text';
 import { warningsText } from '../search/problem-text';
 import { STATUS } from '../search/table';
+import { askedFromHere } from '../show/last-failure';
+import { nextText } from '../show/next-text';
 import { Terminal } from '../terminal';
 import { asFailure, MAX_THREADS, startThreads } from '../threads';
 import { forgetFailure, storeFailure, lastFailure } from './last-failure';
@@ -60,13 +62,16 @@ async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boo
   const replay = state.replay && storeFailure(main, state.replay);
   if (state.result === 'nothing broke') forgetFailure(main);
 
+  const folder = state.replay && prepared.remember?.(state.replay);
+  const next = folder === undefined ? [] : askedFromHere(state.problem?.next ?? [], folder);
+
   if (isJson) {
     const { result, stages, problem = null, previous = null, warnings, advice } = state;
     const json = { result, path: main, stages, problem, previous, warnings, advice, replay: replay ?? null };
     await print(`${JSON.stringify({ ...json, ...prepared.json?.() })}\n`);
   } else {
     const outcome = prepared.outcomeText?.(state, printing) ?? outcomeText(state, printing);
-    await printColored(outcome + footerText(state, replay, terminal));
+    await printColored(outcome + nextText(next, printing) + footerText(state, replay, terminal));
   }
   return STATUS[state.result!];
 }

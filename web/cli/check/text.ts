@@ -2,7 +2,7 @@
 import type { CheckStage, StageStatus } from '../../src/engine/pkg/raft_playground.js';
 import { NOTHING_TO_FIX, type CheckState } from '../../src/grading/check/check';
 import { headingOf } from '../../src/grading/report';
-import type { Printing } from '../search/bug-text';
+import { bugText, type Printing } from '../search/bug-text';
 import { problemText } from '../search/problem-text';
 import { programCall } from '../shell';
 import type { Colour, Terminal } from '../terminal';
@@ -35,7 +35,9 @@ export function outcomeText(state: CheckState, printing: Printing): string {
   const { result, problem, advice } = state;
   const blocks: string[] = [];
 
-  if (problem) {
+  if (problem?.bug) {
+    blocks.push(bugText('Bug', problem.bug, [], printing));
+  } else if (problem) {
     const isObstacle = result === 'not tried' || result === 'does not compile';
     const text = isObstacle ? `${headingOf(result)}: ${problem.text}` : problem.text;
     blocks.push(problemText({ ...problem, text }, printing));

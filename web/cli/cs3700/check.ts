@@ -7,6 +7,7 @@ import { programAt, readProgram } from '../programs/read-program';
 import type { Checker } from '../protocol';
 import { foldersAround, pathOf } from '../search/paths';
 import type { Thread } from '../threads';
+import { rememberCourseFailure } from './show';
 
 export const limit = {
   ms: 300_000,
@@ -21,6 +22,7 @@ function inThreads(program: Program, pool: Pool<Thread>): CourseCheck<Thread> {
     tests: courseTests,
     milestones: (thread, ...args) => thread.call('milestones', args, { limit }),
     test: (thread, ...args) => thread.call('runTest', args, { limit }),
+    annotate: (thread, ...args) => thread.call('annotate', args, { limit }),
     trial: (thread, job) => thread.call('trial', [program, job], { limit }),
   };
 }
@@ -35,6 +37,7 @@ export const COURSE_CHECK: Checker = {
     return use({
       main: pathOf(program.main, folders, path),
       pathOf: (file) => pathOf(file, folders),
+      remember: (replay) => rememberCourseFailure(path, replay),
       parts: courseParts(inThreads(program, pool)),
     });
   },

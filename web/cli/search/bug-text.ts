@@ -1,7 +1,13 @@
 /** The report of a bug in a program, for a terminal or a pipe. */
 import type { EventKind, Excerpt, LogTable, ReportEvent } from '../../src/engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../../src/engine/playback/events';
-import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../src/grading/full-report';
+import {
+  countText,
+  followsGap,
+  hasEntries,
+  LOGS_LEGEND,
+  type ShownReport,
+} from '../../src/grading/full-report';
 import { MAY_FOLLOW, placeWithCallers } from '../../src/grading/report';
 import { plain } from '../output';
 import { nextText } from '../show/next-text';
@@ -83,7 +89,10 @@ export function excerptText(
 ): string {
   const { terminal } = printing;
   const digits = String(lines.at(-1)?.number ?? '').length;
-  const countWidth = Math.max(0, ...lines.map((line) => (line.count === undefined ? 0 : countText(line).length + 2)));
+  const countWidth = Math.max(
+    0,
+    ...lines.map((line) => (line.count === undefined ? 0 : countText(line).length + 2)),
+  );
   const margin = (number: number | '', count = ''): string =>
     `${count.padStart(countWidth)}  ${String(number).padStart(digits)} |  `;
   const origin = sentAt ? [`The message was sent at ${placeText(sentAt, printing)}`] : [];
@@ -97,7 +106,9 @@ export function excerptText(
     const gap = hasGap ? `${terminal.paint('blue', '…'.padStart(countWidth + digits + 2))}\n` : '';
     const underline = isMarked ? markText(margin(''), code, label, terminal) : '';
     const colour = isMarked ? 'bold' : undefined;
-    return gap + notedRow({ margin: margin(number, countText(line)), code, note, colour }, terminal, underline);
+    return (
+      gap + notedRow({ margin: margin(number, countText(line)), code, note, colour }, terminal, underline)
+    );
   });
   return (
     (intro === undefined ? '' : `\n${terminal.paragraph(intro, INDENTED)}`) +
@@ -117,7 +128,8 @@ export function notedRow(
   if (note === '') return `${row}\n${underline}`;
 
   const beside = `  » ${note}`;
-  if (terminal.fits(widthOf(margin + code + beside))) return `${row}${terminal.paint('yellow', beside)}\n${underline}`;
+  if (terminal.fits(widthOf(margin + code + beside)))
+    return `${row}${terminal.paint('yellow', beside)}\n${underline}`;
 
   const lead = margin.replace(/[^|]/g, ' ') + ' '.repeat(code.length - code.trimStart().length);
   return `${row}\n${underline}${terminal.paragraph(`» ${note}`, { lead, leadColour: 'blue', colour: 'yellow' })}`;

@@ -3,7 +3,10 @@ import type { ProblemReport } from '../../src/engine/pkg/raft_playground.js';
 import type { CompilerWarning } from '../../runtimes/guest';
 import { excerptText, placeText, type Printing } from './bug-text';
 
-export function problemText({ text, excerpt, details }: ProblemReport, printing: Printing): string {
+export function problemText(
+  { text, excerpt, more = [], details }: ProblemReport,
+  printing: Printing,
+): string {
   const { terminal } = printing;
   const withPlace = (detail: ProblemReport): string =>
     detail.excerpt
@@ -13,6 +16,7 @@ export function problemText({ text, excerpt, details }: ProblemReport, printing:
   return (
     terminal.paragraph(text, { colour: 'bold' }) +
     (excerpt ? excerptText(excerpt, printing) : '') +
+    more.map((other) => excerptText(other, printing)).join('') +
     terminal.paragraphs(details.map(withPlace), { lead: '  ' })
   );
 }

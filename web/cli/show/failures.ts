@@ -1,4 +1,5 @@
+import { openCourseFailure } from '../cs3700/show';
 import type { FailureOpener } from './open-failure';
 
 /** How to open each kind of stored failure. */
-export const OPENERS = new Map<string, FailureOpener<never>>();
+export const OPENERS = new Map<string, FailureOpener<never>>([['cs3700', openCourseFailure]]);

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
+import type { NextQuestion } from '../../src/engine/pkg/raft_playground.js';
 import { inCache, readCached, writeCached } from '../user-cache';
 
 /** Everything that a replay needs, including the code that failed. `kind` picks a row in `failures.ts`. */
@@ -18,10 +19,11 @@ interface FailureFile {
 const VERSION = 1;
 
 /** Ends with a separator, so that one folder contains another if its path begins the other's. */
-const canonical = (folder: string): string => join(existsSync(folder) ? realpathSync(folder) : resolve(folder), sep);
+const canonical = (folder: string): string =>
+  join(existsSync(folder) ? realpathSync(folder) : resolve(folder), sep);
 
 /** Returns whether it was stored. */
-export function rememberFailure<Failure extends StoredFailure>(folder: string, failure: Failure): boolean {
+export function rememberFailure(folder: string, failure: StoredFailure): boolean {
   const file: FailureFile = { version: VERSION, folder: canonical(folder), failure };
   const name = createHash('sha256').update(file.folder).digest('hex').slice(0, 12);
   return writeCached(inCache('show', `${name}.json`), JSON.stringify(file));
@@ -40,10 +42,19 @@ export function lastFailureNear(folder: string): StoredFailure | undefined {
   return above;
 }
 
+/** The questions about a folder's failure, as they have to be asked in the current folder. */
+export function askedFromHere(next: NextQuestion[], folder: string): NextQuestion[] {
+  if (canonical(folder).startsWith(canonical('.'))) return next;
+  return next.map((one) => ({ ...one, arguments: [...one.arguments, '--folder', folder] }));
+}
+
 function newestFirst(): string[] {
   try {
     const paths = readdirSync(inCache('show')).map((name) => inCache('show', name));
-    const files = paths.map((path) => ({ path, time: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }));
+    const files = paths.map((path) => ({
+      path,
+      time: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0,
+    }));
     return files.sort((one, other) => other.time - one.time).map(({ path }) => path);
   } catch {
     return [];

@@ -13,7 +13,9 @@ export function nextText(next: readonly NextQuestion[], { terminal }: { terminal
     const about = `  # ${next[nth]!.about}`;
     const forms = [padded(call, width), call];
     const fitting = forms.find((form) => terminal.fits(widthOf(form + about)));
-    return terminal.paint('bold', fitting ?? call) + (fitting === undefined ? '' : terminal.paint('dim', about));
+    return (
+      terminal.paint('bold', fitting ?? call) + (fitting === undefined ? '' : terminal.paint('dim', about))
+    );
   });
   return `Look closer:\n${rows.join('\n')}\n`;
 }

@@ -12,4 +12,7 @@ export interface OpenFailure {
 }
 
 /** The failure only answers until `use` has ended. Throws a `Failure` if it cannot be replayed. */
-export type FailureOpener<Stored> = <T>(stored: Stored, use: (failure: OpenFailure) => Promise<T>) => Promise<T>;
+export type FailureOpener<Stored> = <T>(
+  stored: Stored,
+  use: (failure: OpenFailure) => Promise<T>,
+) => Promise<T>;

@@ -13,7 +13,8 @@ import { answerText } from './text';
 
 const MAX_ROWS = 10_000;
 
-const EDITED = 'You have edited the code since. This answer and its line numbers are about the code that failed.';
+const EDITED =
+  'You have edited the code since. This answer and its line numbers are about the code that failed.';
 
 export const show = command({
   name: 'show',
@@ -53,7 +54,8 @@ export const show = command({
 
       const stored = lastFailureNear(folder);
       const open = stored && OPENERS.get(stored.kind);
-      if (!open) throw new Failure('There is no failure to ask about in this folder. Run check or test first.');
+      if (!open)
+        throw new Failure('There is no failure to ask about in this folder. Run check or test first.');
 
       await loadCore();
       progress.write('Replaying the run');

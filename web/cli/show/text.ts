@@ -64,7 +64,9 @@ function eventsText(events: AnswerEvent[], terminal: Terminal): string {
 }
 
 function tableText(table: string[][], terminal: Terminal): string {
-  const rows = aligned(table).map((row, nth) => terminal.paint(nth === 0 ? 'blue' : undefined, row.trimEnd()));
+  const rows = aligned(table).map((row, nth) =>
+    terminal.paint(nth === 0 ? 'blue' : undefined, row.trimEnd()),
+  );
   return rows.map((row) => `  ${row}\n`).join('');
 }
 

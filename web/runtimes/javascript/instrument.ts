@@ -2,7 +2,7 @@
  * Rewrites a JavaScript program so that it reports where it is. Loops count their turns, since nothing else can
  * interrupt JavaScript. All lines keep their numbers.
  */
-import { parse, type AnyNode, type Function as FunctionNode, type Node } from 'acorn';
+import { parse, type AnyNode, type Function as FunctionNode, type Node, type Program } from 'acorn';
 import { fullAncestor, simple } from 'acorn-walk';
 
 /** What the rewritten program calls. The first counts turns, `Memory` has the last three, and `Observer` the others. */
@@ -11,6 +11,8 @@ export const HOOKS = '$turn, $enter, $at, $leave, $finally, $adds, $holds, $glob
 /** A statement, a part of a loop's head, the head of a function, or an arrow function's expression. */
 export interface Site {
   kind: 'statement' | 'loop' | 'function' | 'expression' | 'program';
+  /** Its position in the source. */
+  start: number;
   line: number;
   /** Its last line, not counting a body. */
   last: number;
@@ -25,7 +27,13 @@ export interface Site {
   locals: string[];
 }
 
-const MUTATORS = new Set(
+/** Text to put around an expression. It may close nothing but parentheses, so that it nests with the other hooks. */
+export interface Wrapper extends Pick<Node, 'start' | 'end'> {
+  opens: string;
+  closes: string;
+}
+
+export const MUTATORS = new Set(
   'add assign clear copyWithin defineProperty delete fill pop push reverse set shift sort splice unshift'.split(
     ' ',
   ),
@@ -35,7 +43,7 @@ const MUTATORS = new Set(
 const ADDERS = new Set(['add', 'push', 'set', 'splice', 'unshift']);
 
 /** A function or a class takes its name from where it is assigned, so it must not be wrapped. */
-const NAMED_BY_PLACE = /^((Arrow)?Function|Class)Expression$/;
+export const NAMED_BY_PLACE = /^((Arrow)?Function|Class)Expression$/;
 
 /** The expressions whose values a node stores, each with the hook that measures it. */
 function storedBy(node: AnyNode): { value: AnyNode; hook: '$adds' | '$holds' }[] {
@@ -60,10 +68,10 @@ function storedBy(node: AnyNode): { value: AnyNode; hook: '$adds' | '$holds' }[]
   return [{ value: node.right, hook: isItem ? '$adds' : '$holds' }];
 }
 
-const isFunction = (node: AnyNode): node is AnyNode & FunctionNode =>
+export const isFunction = (node: AnyNode): node is AnyNode & FunctionNode =>
   /Function(Declaration|Expression)$/.test(node.type);
 
-function nameOf(node: FunctionNode, parent: AnyNode | undefined): string | undefined {
+export function nameOf(node: FunctionNode, parent: AnyNode | undefined): string | undefined {
   const named =
     node.id ??
     (parent && 'key' in parent ? parent.key : parent?.type === 'VariableDeclarator' ? parent.id : undefined);
@@ -100,7 +108,7 @@ function writeOf(node: AnyNode): string | undefined {
 }
 
 /** The last line of a node, not counting its body or that of a function in it. */
-function lastLineOf(node: AnyNode): number {
+export function lastLineOf(node: AnyNode): number {
   if (isFunction(node)) return node.body.loc!.start.line;
   if (node.type === 'IfStatement' || node.type === 'WhileStatement') return lastLineOf(node.test);
   if (node.type === 'ForInStatement' || node.type === 'ForOfStatement') return lastLineOf(node.right);
@@ -110,7 +118,7 @@ function lastLineOf(node: AnyNode): number {
   return last;
 }
 
-function namesIn(pattern: AnyNode | null | undefined): string[] {
+export function namesIn(pattern: AnyNode | null | undefined): string[] {
   switch (pattern?.type) {
     case 'Identifier':
       return [pattern.name];
@@ -152,10 +160,14 @@ function declarationsIn(tree: Node): Map<Node, string[]> {
 /** These run nothing, or must stay as they are. */
 const SILENT = /^(Block|Empty|Try)Statement$|^(Function|Class|Export\w+)Declaration$/;
 
+export const parsed = (source: string): Program =>
+  parse(source, { ecmaVersion: 'latest', sourceType: 'module', locations: true });
+
 export function instrument(
   source: string,
   withLocals: boolean,
   onImport: (line: number) => never,
+  wrappers: readonly Wrapper[] = [],
 ): { text: string; sites: Site[] } {
   const sites: Site[] = [];
   // Children are visited first, so what a parent opens goes in front, and what it closes behind.
@@ -169,7 +181,9 @@ export function instrument(
   /** Writes that no site has claimed yet. */
   const writes: { at: number; key: string }[] = [];
 
-  const tree = parse(source, { ecmaVersion: 'latest', sourceType: 'module', locations: true });
+  for (const wrapper of wrappers) wrap(wrapper, wrapper.opens, wrapper.closes);
+
+  const tree = parsed(source);
   const declared = withLocals ? declarationsIn(tree) : new Map<Node, string[]>();
   fullAncestor(tree, (node, _, ancestors) => {
     /** Adds a site, and returns the hook's arguments for it. */
@@ -185,6 +199,7 @@ export function instrument(
       const locals = [...new Set(scopes.flatMap((scope) => declared.get(scope) ?? []))];
       const site: Site = {
         kind,
+        start: part.start,
         line,
         last: Math.max(line, lastLineOf(part)),
         locals,
@@ -267,6 +282,7 @@ export function instrument(
 
   const start = sites.push({
     kind: 'program',
+    start: -1,
     line: 0,
     last: 0,
     locals: [],

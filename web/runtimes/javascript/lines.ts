@@ -82,8 +82,10 @@ export function allLines(
   };
 }
 
-function localsOf({ site, locals }: Frame): Line['locals'] {
+export function localsOf({ site, locals }: Frame, names = site.locals): Line['locals'] {
   return (locals?.() ?? []).flatMap((read, nth): Line['locals'] => {
+    if (!names.includes(site.locals[nth]!)) return [];
+
     try {
       const value = read();
       return typeof value === 'function' ? [] : [[site.locals[nth]!, textOf(value)]];

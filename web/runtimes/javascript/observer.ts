@@ -33,6 +33,8 @@ interface Report {
 
 export class Observer {
   sites: readonly Site[] = [];
+  /** Hears each statement and each call that begins. */
+  onReach: ((frame: Frame) => void) | undefined;
   readonly #launch: Launch;
   readonly #file: string;
   readonly #output: () => readonly Output[];
@@ -84,6 +86,7 @@ export class Observer {
 
   #reach(frame: Frame, isResumed = false): void {
     this.#frame = frame;
+    if (!isResumed) this.onReach?.(frame);
     const listener = this.#listener;
     if (listener !== undefined) this.#unobserved(() => listener.reach(frame, isResumed));
     if (this.#writesLeft === 0 || frame.site.writes.length === 0) return;
@@ -184,7 +187,7 @@ export class Observer {
   /** The step's output, with the changes of variables in their order. */
   endStep(root: object, output: Output[], hasInput: boolean): Output[] {
     const reportsAll = this.#launch.records && (hasInput || output.length > 0);
-    const all = this.merged(output, reportsAll);
+    const all = this.merged(output, reportsAll || this.#launch.probes === true);
     this.#root = root;
     const changes = reportsAll ? this.#watcher.changes(root) : this.#watcher.watchedChanges(root);
     if (changes.length > 0) all.push(['variables', changes]);

@@ -1,18 +1,13 @@
 /** JavaScript programs as guests: a class `Replica` that extends `Server`. `web/docs/programs.md` documents it. */
-import type { SourceLocation } from '../../src/engine/playback/events';
-import {
-  seeded,
-  type Cause,
-  type Process,
-  type Guest,
-  type Launch,
-  type Output,
-  type Program,
-} from '../guest';
-import { HOOKS, instrument, type Site } from './instrument';
+import type { SourceLocation, VariableChange } from '../../src/engine/playback/events';
+import { seeded, type Cause, type Process, type Launch, type Output, type Program } from '../guest';
+import type { WatchableGuest } from '../replay/watchable';
+import { Recorder } from './facts';
+import { HOOKS, instrument, parsed, type Site, type Wrapper } from './instrument';
 import { Memory, MAX_MEGABYTES } from './memory';
 import { Observer } from './observer';
-import { textOf } from './variables';
+import { SiteList } from './sites';
+import { textOf, Watcher } from './variables';
 
 /** A process counts as stuck after this many turns of loops, or this much output, in one step. */
 const MAX_TURNS = 20_000_000;
@@ -27,6 +22,10 @@ const SOURCE = 'guest-program';
 interface Replica {
   receive?(message: unknown): void;
   tick?(): void;
+}
+
+interface InspectedProcess extends Process {
+  variables(): VariableChange[];
 }
 
 interface Compiled {
@@ -79,36 +78,57 @@ function causeOf(thrown: unknown): [Cause] | [] {
   return lacksName ? ['unsupported'] : [];
 }
 
-export function javascriptGuest({ files, main }: Program): Guest {
+export function javascriptGuest({ files, main }: Program): WatchableGuest {
+  const source = files[main] ?? '';
+  const processes = new Map<string, InspectedProcess>();
+  let recorder: Recorder | undefined;
   const disks = new Map<string, Disk>();
   let once: Compiled | undefined;
   const compiled = ({ probes = false }: Launch): Compiled => {
     try {
-      return (once ??= compile(main, files[main] ?? '', probes));
+      return (once ??= compile(main, source, probes, recorder?.list.wrappers));
     } catch (thrown) {
       // Only here: `JSON.parse` throws a SyntaxError, too.
       throw thrown instanceof SyntaxError && !causes.has(thrown) ? withCause(thrown, 'syntax') : thrown;
     }
   };
+  const siteList = () => new SiteList(main, source, statementsIn(source));
+
   return {
     start(launch) {
       const disk = disks.get(launch.id) ?? {};
       disks.set(launch.id, disk);
-      return processOf(() => compiled(launch), main, launch, disk);
+
+      const process = processOf(() => compiled(launch), main, launch, disk, recorder);
+      processes.set(launch.id, process);
+      return process;
     },
+    sites: () => siteList().sites,
+    watch: (watch) => (recorder = new Recorder(siteList(), watch)),
+    inspect: (id) => ({ variables: processes.get(id)!.variables(), threads: [] }),
   };
 }
 
-function compile(file: string, source: string, withLocals: boolean): Compiled {
-  const { text, sites } = instrument(source, withLocals, (line) => {
+/** Empty after a syntax error, which the run itself reports. */
+function statementsIn(source: string) {
+  try {
+    return parsed(source).body;
+  } catch {
+    return [];
+  }
+}
+
+function compile(file: string, source: string, withLocals: boolean, wrappers?: Wrapper[]): Compiled {
+  const onImport = (line: number): never => {
     throw Object.assign(
       refusal(new SyntaxError(`a program is one file, without imports: ${adviceForNode(file)}`)),
       {
         loc: { line },
       },
     );
-  });
-  const scope = `{ Server, console, Math, Date, performance, setTimeout, setInterval, require, ${HOOKS} }`;
+  };
+  const { text, sites } = instrument(source, withLocals, onImport, wrappers);
+  const scope = `{ Server, console, Math, Date, performance, setTimeout, setInterval, require, $facts, ${HOOKS} }`;
   // Unlike `new Function`, this adds no lines in front.
   // oxlint-disable-next-line no-eval -- Running the student's code is the point, and this is the sandbox.
   const factory = (0, eval)(
@@ -117,7 +137,13 @@ function compile(file: string, source: string, withLocals: boolean): Compiled {
   return { factory, sites };
 }
 
-function processOf(compiled: () => Compiled, file: string, launch: Launch, disk: Disk): Process {
+function processOf(
+  compiled: () => Compiled,
+  file: string,
+  launch: Launch,
+  disk: Disk,
+  recorder: Recorder | undefined,
+): InspectedProcess {
   const { id, peers, records } = launch;
   const random = seeded(launch.seed);
   let { now } = launch;
@@ -130,6 +156,7 @@ function processOf(compiled: () => Compiled, file: string, launch: Launch, disk:
   const ms = (): number => now / 1000;
 
   const observer = new Observer(launch, file, () => output);
+  observer.onReach = recorder?.reach.bind(recorder);
 
   /** Ends the process with this output. The core stops there, even if the program catches the error. */
   const stop = (why: Output): never => {
@@ -197,6 +224,7 @@ function processOf(compiled: () => Compiled, file: string, launch: Launch, disk:
     Server,
     ...observer.hooks,
     ...memory.hooks,
+    $facts: recorder?.hooks,
     $turn(line: number): void {
       if (++turns < MAX_TURNS && output.length < MAX_OUTPUT) return;
       stop(['stuck', 'never yields control', { ...observer.place(), file, line }]);
@@ -244,6 +272,10 @@ function processOf(compiled: () => Compiled, file: string, launch: Launch, disk:
       if (readsBack) output.unshift(['reads-back']);
       readsBack = false;
       return { wake, output, work: Math.min(turns / MAX_TURNS, 1), ...observer.probed() };
+    },
+    variables() {
+      const timer = wake < Infinity ? `due at ${(wake / 1e6).toFixed(3)} s` : 'not set';
+      return [...new Watcher().changes(replica ?? {}), { name: '(timer)', text: timer }];
     },
     kill(slowDisk) {
       disk.written = disk.synced = slowDisk ? disk.synced : disk.written;

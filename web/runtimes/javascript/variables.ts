@@ -20,9 +20,17 @@ const isHuge = (value: object): boolean =>
 
 function entriesOf(value: object): [number | string, unknown][] {
   if (Array.isArray(value) || value instanceof Set) return [...[...(value as Iterable<unknown>)].entries()];
-  return value instanceof Map
-    ? Array.from(value, ([key, item]) => [textOf(key), item])
-    : Object.entries(value);
+  return value instanceof Map ? Array.from(value, ([key, item]) => [textOf(key), item]) : fieldsOf(value);
+}
+
+/** Skips getters, which would run the program's code. */
+function fieldsOf(object: object): [string, unknown][] {
+  const fields: [string, unknown][] = [];
+  for (const key of Object.keys(object)) {
+    const field = Object.getOwnPropertyDescriptor(object, key)!;
+    if ('value' in field) fields.push([key, field.value]);
+  }
+  return fields;
 }
 
 export function textOf(value: unknown, depth = 0): string {
@@ -52,7 +60,11 @@ function addParts(value: unknown, parts: unknown[], depth = 0): unknown[] {
   // Nothing equals NaN, so a Map or a Set always counts as changed.
   parts.push(value instanceof Map || value instanceof Set ? NaN : value);
   if (!isCompound(value) || depth === MAX_DEPTH || isHuge(value)) return parts;
-  for (const item of Object.values(value)) addParts(item, parts, depth + 1);
+
+  const fields = fieldsOf(value);
+  // This keeps `afterSame` from reading a getter.
+  if (fields.length < Object.keys(value).length) parts[parts.length - 1] = NaN;
+  for (const [, item] of fields) addParts(item, parts, depth + 1);
   parts.push(END);
   return parts;
 }
@@ -80,7 +92,7 @@ function isRecord(value: object, depth = 0): boolean {
   const keys = Object.keys(value);
   if (keys.length > MAX_FIELDS_OF_RECORD || depth === MAX_DEPTH) return false;
   if (!keys.every((key) => /^(?!src$|dst$)[a-z_$][\w$]*$/i.test(key))) return false;
-  return Object.entries(value).some(([key, item]: [string, unknown]) =>
+  return fieldsOf(value).some(([key, item]) =>
     isCompound(item) && classOf(item) === 'Object'
       ? isRecord(item, depth + 1)
       : typeof item !== 'string' && STATE.test(key.replaceAll('_', '').toLowerCase()),
@@ -125,7 +137,7 @@ export class Watcher {
     const changes: VariableChange[] = [];
     const names = new Set(this.#watched.keys());
     const visit = (object: object, prefix: string, parents: object[]): void => {
-      for (const [key, value] of Object.entries(object) as [string, unknown][]) {
+      for (const [key, value] of fieldsOf(object)) {
         if (typeof value === 'function' || parents.includes(value as object)) continue;
         const name = prefix + key;
         const opens = this.#watched.has(name) ? isInstance(value) : hasFields(value);

@@ -3,8 +3,9 @@
  * suspended while it waits. `_playground` is the Python side.
  */
 import type { loadPyodide, PyodideAPI } from 'pyodide';
-import type { CompilerWarning, Process, Guest, Launch, Output, Program, Step } from '../guest';
+import type { CompilerWarning, Process, Launch, Output, Program, Step } from '../guest';
 import type { Probed } from '../probe';
+import type { RecordedSites, WatchableGuest } from '../replay/watchable';
 import { FileLimits, limitMemory } from './limits';
 import { watchReads, type FileNode } from './reads-back';
 
@@ -27,6 +28,10 @@ interface Loaded {
   inherited(id: string): string;
   /** `probe` is JSON. */
   ask(id: string, probe: string): void;
+  /** These three are as in `WatchableGuest`, but with JSON. */
+  sites(): string;
+  watch(watch: string): { set_label: (label: string) => void; finish(): string; destroy(): void };
+  inspect(id: string): string;
   run: { callPromising(id: string, thread: number): Promise<void> };
   kill(id: string, slowDisk: boolean): void;
   destroy(): void;
@@ -91,11 +96,26 @@ export class Python {
   }
 
   /** All processes of the guest before must have been killed. */
-  guest({ files, main }: Program): Guest {
+  guest({ files, main }: Program): WatchableGuest {
     this.#loaded?.destroy();
     this.#files.beginRun();
     const loaded = (this.#loaded = this.#module.Program(JSON.stringify(files), main));
-    return { start: (launch) => this.#process(loaded, launch) };
+    return {
+      start: (launch) => this.#process(loaded, launch),
+      sites: () => JSON.parse(loaded.sites()) as ReturnType<WatchableGuest['sites']>,
+      inspect: (id) => JSON.parse(loaded.inspect(id)) as ReturnType<WatchableGuest['inspect']>,
+      watch(watch) {
+        const recorder = loaded.watch(JSON.stringify(watch));
+        return {
+          setLabel: recorder.set_label,
+          finish() {
+            const recorded = JSON.parse(recorder.finish()) as RecordedSites;
+            recorder.destroy();
+            return recorded;
+          },
+        };
+      },
+    };
   }
 
   #process(loaded: Loaded, launch: Launch): Process {

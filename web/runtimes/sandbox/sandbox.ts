@@ -162,6 +162,13 @@ export class Sandbox implements Runner {
 
   explain: Runner['explain'] = (setup) => this.#call('explain', setup);
 
+  trace: Runner['trace'] = () => this.#call('trace');
+
+  annotate: Runner['annotate'] = async (run, end, parts) => {
+    await this.#prepare(run.setup.program);
+    return this.#call('annotate', run, end, parts);
+  };
+
   milestones: Runner['milestones'] = async (setup, nth) => {
     await this.#prepare(setup.program);
     return this.#call('milestones', setup, nth);
@@ -173,7 +180,9 @@ export class Sandbox implements Runner {
   }
 
   #call<Method extends keyof Runner>(method: Method, ...args: Parameters<Runner[Method]>) {
-    const ms = ['start', 'startProbed', 'trial', 'transcribe', 'explain', 'milestones'].includes(method)
+    const ms = ['start', 'startProbed', 'trial', 'transcribe', 'explain', 'annotate', 'milestones'].includes(
+      method,
+    )
       ? TIME_LIMITS.start
       : TIME_LIMITS.other;
     return this.#worker.call(method, args, { limit: limitOf(ms) });

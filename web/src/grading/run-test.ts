@@ -1,9 +1,11 @@
 /** Runs one of the course's tests on a program, and words the causes of its result. */
 import type { ProblemReport } from '../engine/pkg/raft_playground.js';
+import type { RunTrace } from '../../runtimes/replay/trace';
 import type { Runner, Setup, Verdict } from '../../runtimes/service';
 
 export interface TestResult {
   verdict: Verdict;
+  trace: RunTrace;
   /** Why the test has failed, or else why it earns less than full credit. */
   problems: ProblemReport[];
 }
@@ -15,6 +17,7 @@ export async function runTest(runner: Runner, setup: Setup, explainsTiers: boole
   while (!(await runner.run(Infinity, false)).over);
 
   const verdict = await runner.verdict();
+  const trace = await runner.trace();
   const isWanted = explainsTiers || !verdict.report.passed;
-  return { verdict, problems: isWanted ? await runner.explain(setup) : [] };
+  return { verdict, trace, problems: isWanted ? await runner.explain(setup) : [] };
 }

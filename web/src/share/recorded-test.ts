@@ -50,10 +50,10 @@ function headerOf(test: RecordedTest, group: number, seed: number | undefined): 
 
 const TEXTS = listOf(TEXT);
 
-const EXCERPT = objectOf({
+export const EXCERPT = objectOf({
   intro: optional(TEXT),
   place: PLACE,
-  lines: listOf(objectOf({ number: WHOLE, text: TEXT })),
+  lines: listOf(objectOf({ number: WHOLE, text: TEXT, count: optional(WHOLE), note: optional(TEXT) })),
   label: optional(TEXT),
   facts: TEXTS,
   sentAt: optional(PLACE),

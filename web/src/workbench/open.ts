@@ -177,6 +177,7 @@ function show(program: SharedProgram): void {
   forgetRun();
   replace(program);
   if (program.test?.fault !== undefined) tab.value = 'Bugs';
+  else if (program.test?.report !== undefined) tab.value = 'Progress';
   openProgram();
 }
 

@@ -3,6 +3,8 @@ import { computed, effect, signal } from '@preact/signals';
 import type { Player, Source } from '../engine/playback/player';
 import type { Tape } from '../engine/playback/tape';
 import { variablesIn, type Meanings } from '../engine/playback/variables';
+import { savedReportIn } from '../grading/check/saved-failure';
+import { fingerprintOf } from '../grading/found-schedule';
 import { codeIn } from '../../runtimes/guest';
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import type { ShownFinding, Setup, Verdict } from '../../runtimes/service';
@@ -109,7 +111,20 @@ export function forgetRun(): void {
 export function run(): Promise<void> {
   const [program, stage] = [draftOnStage(), onStage.peek()];
   const startsOver = stage !== null && isSameCode(stage.program, program);
-  return start(startsOver ? { ...program, now: 0, actions: scriptOf(program) } : program, null);
+  return start(
+    startsOver ? { ...program, now: 0, actions: scriptOf(program) } : program,
+    savedFinding(program),
+  );
+}
+
+/** The problem that a check has found in this very run. */
+function savedFinding(program: SharedProgram): ShownFinding | null {
+  const saved = savedReportIn(program);
+  if (!saved || program.test?.code !== fingerprintOf(program.files) || program.actions.length > 0)
+    return null;
+
+  const { at, text, excerpt } = saved.problem;
+  return { at, text, ...(excerpt && { place: excerpt.place }) };
 }
 
 /** A found schedule is nothing without its actions. Other runs start over without theirs. */

@@ -87,6 +87,13 @@ test('Check names the next thing to fix, shows its run, and notices the fix', as
   await presses(she, 'Watch this run');
   await reads(she, '.bench-status', /The stage shows this run/);
 
+  // The run is now stored with its report.
+  await she.page.reload();
+  await presses(she, 'Progress');
+  await reads(she, '.check-page mark', /\d×.*type: 'ok'/);
+  await she.page.locator('.check-page .bug-time').first().click();
+  await reads(she, '.bench-status', /The stage shows this run/);
+
   await she.drops('replica.js', starter('javascript', 'replication').files['replica.js']!);
   await reads(she, '.check-page', /You changed the code/);
   await presses(she, 'Check');

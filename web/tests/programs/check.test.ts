@@ -52,6 +52,7 @@ function checkOf(program: Program): CourseCheck<Closable> {
     pool: new Pool(() => ({ isOpen: true, close() {} }), 1),
     milestones: (_, setup, nth) => service.milestones(setup, nth),
     test: (_, setup, explainsTiers) => runTest(service, setup, explainsTiers),
+    annotate: (_, ...args) => service.annotate(...args),
     trial: (_, job) => service.trial(program, job),
   };
 }
@@ -101,7 +102,7 @@ const UNFINISHED: [milestone: string, right: string, wrong: string, sentence: Re
   ['answers', 'this.store.set(key, value)', 'this.store.set(value, key)', /answers a get of .* with ""/, "type: 'ok'"],
   ['overwrites', "if (op === 'put') this", "if (op === 'put' && this.store.has(key)) continue;\n$&", /no reply at all.*already exists/, 'this.store.has(key)'],
   ['elects-again', ...NO_SECOND_ELECTION, /Nobody starts an election/, 'this.leader === null'],
-  ['keeps-data', "if (op === 'put') this", "if (op === 'put' && this.role === 'leader') this", /crashes.*answers a get/, "type: 'ok'"],
+  ['keeps-data', "if (op === 'put') this", "if (op === 'put' && this.role === 'leader') this", /crashes.*answers a get/, "this.role === 'leader'"],
   ['repairs-log', 'this.log.splice(', 'if (index < this.log.length) this.log.truncate();\n$&', /with a partition: .*TypeError/, 'truncate'],
 ];
 
@@ -333,8 +334,8 @@ test.each([
 test('a rule that was broken earlier comes after the reason for a failure', async () => {
   const { problem } = await checked(onlyTests(starter('javascript', 'elections')));
   expect(problem?.text).toContain('answers a get of');
-  expect(problem?.details[0]).toMatchObject({
-    text: expect.stringContaining('A rule was broken') as string,
+  expect(problem?.details.at(-1)).toMatchObject({
+    text: expect.stringMatching(/^A rule was (also )?broken/) as string,
     excerpt: { place: { file: 'replica.js' } },
   });
 });

@@ -8,7 +8,7 @@ export interface PrintedReport {
 }
 
 /** A report is its first line, and the indented or empty lines that follow. */
-const REPORT = /^(?:bug \d+ of \d+|Finding \d+[^,\n]*), ([^:\n]+): (.*)\n((?: .*\n|\n)*)/gm;
+const REPORT = /^(?:Bug|bug \d+ of \d+|Finding \d+[^,\n]*), ([^:\n]+): (.*)\n((?: .*\n|\n)*)/gm;
 const SUMMARY = /^Why .*\n((?: .*\n)*)/m;
 const MANUAL = /^ {2}More in the manual: /gm;
 
@@ -20,7 +20,7 @@ function excerptsIn(lines: string[]): Excerpt[] {
       const hasIntro = lines[nth - 2] === '' && lines[nth - 1] !== '';
       const intro = hasIntro && { intro: lines[nth - 1]!.trim() };
       excerpts.push({ ...intro, place: { file, line: Number(number) }, lines: [], facts: [] });
-    } else if (/^ {2}[A-Z\d]/.test(line) && !/^ +\d+ \|/.test(line)) {
+    } else if (/^ {2}[A-Z\d]/.test(line) && !/^ +([\d,]+× +)?\d+ \|/.test(line)) {
       excerpts.at(-1)?.facts.push(line.trim());
     }
   }

@@ -136,7 +136,8 @@ impl StoredBug {
     /// `actions` are those of its schedule.
     pub fn report(self, actions: Vec<ActionLine>) -> FullReport {
         let evidence = self.evidence.as_ref().and_then(|json| serde_json::from_str(json).ok());
-        let Evidence { own, mut earlier, events, logs, rule, surfaced, .. } = evidence.unwrap_or_default();
+        let Evidence { own, mut earlier, events, logs, rule, surfaced, counted, .. } =
+            evidence.unwrap_or_default();
         let (fault, mut facts, mut excerpts) = (&self.fault, Vec::new(), Vec::new());
         if earlier.facts == own.facts {
             (earlier.facts, earlier.sent_at) = Default::default();
@@ -167,7 +168,7 @@ impl StoredBug {
         FullReport {
             title: fault.name.clone(),
             headline: format!("{}{headline}", fault.layer.map_or("", in_layer)),
-            excerpts,
+            excerpts: serde_json::from_str(&counted).unwrap_or(excerpts),
             facts,
             goroutines: fault.goroutines.clone(),
             rule: rule.or_else(|| rest.map(String::from)),

@@ -29,6 +29,7 @@ pub struct Stepped<'a> {
     pub output: &'a [Output],
     /// How many of its messages left before its first sync; none if it has not synced.
     pub sent_before_sync: Option<usize>,
+    pub wake: Micros,
 }
 
 /// Only `route`, `ended` and `act` have no default.

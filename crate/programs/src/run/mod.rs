@@ -320,6 +320,7 @@ impl Run {
             sent: &sent,
             output: &[],
             sent_before_sync: step.sent_before_sync(),
+            wake: step.wake(),
         };
         self.adapter.before_sending(&Stepped { output: &step.output, ..stepped }, &mut self.observer);
         let mut messages = sent.iter();

@@ -129,7 +129,16 @@ impl<'a> Counts<'a> {
         let marked = code.at_line(file, excerpt.place.line);
 
         for line in &mut excerpt.lines {
-            let sites = code.on_line(file, line.number as u32);
+            let number = line.number as u32;
+            let mut sites = code.on_line(file, number);
+            if sites.is_empty() {
+                // The line may continue a long condition with one test.
+                sites = code.find(&|site| site.line == number && site.file == *file);
+                if sites.len() > 1 {
+                    continue;
+                }
+            }
+
             let Some(&first) = sites.first().filter(|first| self.watched.contains(first)) else { continue };
             if self.total(first) == 0 && self.was_active(first) {
                 continue;

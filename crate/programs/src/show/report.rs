@@ -22,6 +22,10 @@ pub enum MissingStep {
     /// A write to this variable.
     Variable(String),
     Place(SourceLocation),
+    /// This line, reached through exactly its callers.
+    Path(SourceLocation),
+    /// Any of these sites.
+    Sites(Vec<usize>),
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -48,10 +52,22 @@ impl Code {
         self.at_line(&place.file, place.line)
     }
 
+    /// In `if (ready) send();` this is the call.
+    fn statement_at(&self, SourceLocation { file, line, .. }: &SourceLocation) -> Option<SiteId> {
+        self.on_line(file, *line).pop().or_else(|| self.at_line(file, *line))
+    }
+
     fn missing_sites(&self, focus: &ReportFocus) -> Vec<SiteId> {
         match &focus.missing {
             Some(MissingStep::Variable(name)) => self.writers(name),
             Some(MissingStep::Place(place)) => Vec::from_iter(self.at_line(&place.file, place.line)),
+            Some(MissingStep::Path(place)) => {
+                let frames = place.callers.iter().rev().chain([place]);
+                frames.filter_map(|frame| self.statement_at(frame)).collect()
+            }
+            Some(MissingStep::Sites(sites)) => {
+                sites.iter().copied().filter(|&id| id < self.sites.len()).collect()
+            }
             None => Vec::new(),
         }
     }
@@ -69,12 +85,30 @@ impl Code {
 
     /// `facts` must come from a replay with [`Code::watch_report`].
     pub fn report(&self, focus: &ReportFocus, facts: ReplayFacts) -> ReportFacts {
-        let facts = facts.without_unknown_sites(self.sites.len());
+        self.arranged_report(focus, facts, &|_| {})
+    }
+
+    /// `arrange` may drop and reorder the excerpts, before the first one decides the next questions.
+    pub fn arranged_report(
+        &self,
+        focus: &ReportFocus,
+        facts: ReplayFacts,
+        arrange: &dyn Fn(&mut ReportFacts),
+    ) -> ReportFacts {
+        let facts = self.checked(facts);
         let counts = Counts::new(self, &self.watch_report(focus).count, &facts.tallies);
 
-        let found = counts.blockers(&self.missing_sites(focus));
-        let mut blockers =
-            Vec::from_iter(found.iter().take(MAX_BLOCKERS).map(|one| counts.blocker_excerpt(one)));
+        let mut targets = self.missing_sites(focus);
+        if matches!(focus.missing, Some(MissingStep::Path(_))) {
+            // The outer calls may have begun before the filter's time.
+            let is_running =
+                |&id: &SiteId| self.function_of(id).is_some_and(|function| counts.was_active(function));
+            targets.retain(|id| is_running(id) && !counts.was_active(*id));
+            targets.truncate(1);
+        }
+
+        let found = counts.blockers(&targets);
+        let blockers = Vec::from_iter(found.iter().take(MAX_BLOCKERS).map(|one| counts.blocker_excerpt(one)));
 
         let mut excerpts = focus.excerpts.clone();
         for excerpt in &mut excerpts {
@@ -82,6 +116,10 @@ impl Code {
             let details = self.marked(excerpt).map(|id| counts.details(id));
             excerpt.facts.extend(details.unwrap_or_default());
         }
+
+        let mut report = ReportFacts { excerpts, blockers, next: Vec::new() };
+        arrange(&mut report);
+        let ReportFacts { mut excerpts, mut blockers, .. } = report;
 
         let scope = focus.filter.phrase();
         let has_counts = |excerpt: &&mut Excerpt| excerpt.lines.iter().any(|line| line.count.is_some());

@@ -7,6 +7,8 @@ use serde::Deserialize;
 use crate::engine::process::SourceLocation;
 use crate::report::source::Source;
 
+use super::facts::ReplayFacts;
+
 /// An index into a program's sites.
 pub type SiteId = usize;
 
@@ -205,7 +207,22 @@ impl Code {
         self.find(&|site| site.writes.iter().any(|path| format!(".{path}.").starts_with(&wanted)))
     }
 
-    pub(super) fn place(&self, id: SiteId) -> SourceLocation {
+    /// `matches` also gets the site's source, without its body.
+    pub fn sites_where(&self, matches: &dyn Fn(&Site, &str) -> bool) -> Vec<SiteId> {
+        const MAX_LINES: usize = 20;
+
+        self.find(&|site| {
+            let Some(source) = self.sources.get(&site.file) else { return false };
+            let lines = (site.line..=site.last).take(MAX_LINES).map(|line| source.code_at(line as usize));
+            matches(site, &String::from_iter(lines))
+        })
+    }
+
+    pub fn checked(&self, facts: ReplayFacts) -> ReplayFacts {
+        facts.without_unknown_sites(self.sites.len())
+    }
+
+    pub fn place(&self, id: SiteId) -> SourceLocation {
         let Site { file, line, .. } = &self.sites[id];
         let function = self.function_of(id).map(|function| self.sites[function].text.clone());
         SourceLocation { file: file.clone(), line: *line, function, callers: Vec::new() }

@@ -19,9 +19,13 @@ _private: dict[str, tuple[ModuleSpec, CodeType | None]] = {}
 # Each is called with the code of one of the program's files before it runs.
 before_running: list[Callable[[CodeType], None]] = []
 
+# In a replay, these run instead of the program's files.
+rewritten: dict[str, CodeType] = {}
+
 
 def run(code: CodeType, module: ModuleType) -> None:
     if code.co_filename.startswith(PROGRAM):
+        code = rewritten.get(code.co_filename, code)
         for prepare in before_running:
             prepare(code)
     exec(code, vars(module))
@@ -36,6 +40,7 @@ def swap(modules: dict[str, ModuleType]) -> dict[str, ModuleType]:
 
 
 def forget_program() -> None:
+    rewritten.clear()
     for name, (spec, _) in list(_private.items()):
         if _is_of_program(spec):
             del _private[name]

@@ -6,6 +6,7 @@ does not count toward the limit at which a process is stuck.
 
 import json
 import sys
+from math import inf
 from types import CodeType, FrameType
 from typing import NamedTuple
 
@@ -35,6 +36,9 @@ class Observer:
     def __init__(self, options: Options, output: Output) -> None:
         self.traces = options.traces
         self._records = options.records
+        self._is_replay = options.probes
+        # In a replay, where each thread last waited and since when, by the thread's number.
+        self._waits: dict[int, tuple[Stack, int]] = {}
         self.roots = Roots()
         self._watcher = Watcher(options.watch, options.records, self.roots)
         self._output = output
@@ -50,8 +54,10 @@ class Observer:
         self._held: dict[object, tuple[Change, Place | None]] = {}
 
     @uncounted
-    def waits(self, thread: int) -> None:
+    def waits(self, thread: int, now: int) -> None:
         """Call it before a thread waits: the frames of a suspended thread cannot be walked."""
+        if self._is_replay:
+            self._waits[thread] = stack_of(sys._getframe()), now
         if not self.roots.is_settled:
             self._frames[thread] = list(program_frames(sys._getframe()))
         if self._pending:
@@ -61,6 +67,20 @@ class Observer:
     def sends(self, text: str) -> tuple[object, ...]:
         self._flush()
         return "send", text, place_of(sys._getframe())
+
+    def state(self, deadlines: dict[int, float]) -> str:
+        """All variables and waiting threads, as JSON. `deadlines` has the timeout of each thread that is alive."""
+        threads = [
+            {
+                "state": "waiting without a timeout" if deadlines[number] == inf else "waiting with a timeout",
+                "place": place_with_callers(stack),
+                "since": since,
+            }
+            for number, (stack, since) in self._waits.items()
+            if stack and number in deadlines
+        ]
+        variables = Watcher([], records=True, roots=self.roots).changes()
+        return json.dumps({"variables": variables, "threads": threads})
 
     def before_write(self, write: writes.Write, frame: FrameType) -> None:
         self._writes += 1
@@ -100,7 +120,7 @@ class Observer:
             changes = []
         if self.traces:
             self._writes = 0
-            output = self._merged(reports_all)
+            output = self._merged(reports_all or self._is_replay)
         if changes:
             output.append(("variables", changes))
         return json.dumps(output) if output else ""

@@ -78,6 +78,7 @@ class Program:
         self._path = PROGRAM + main
         sys.path[:] = [os.path.dirname(self._path), PROGRAM, *_LIBRARY]
         self._given = dict(contents)
+        self._code = {name: content for name, content in contents.items() if name == main or name.endswith(".py")}
         self._source = contents.pop(main)
         Program.sources = [self._source, *(content for name, content in contents.items() if name.endswith(".py"))]
         self._data = {name: content for name, content in contents.items() if not name.endswith(".py")}
@@ -109,6 +110,24 @@ class Program:
     def ask(self, own: str, question: str) -> None:
         """Sets a probe for the process's next step."""
         self._processes[own].question = question
+
+    def sites(self) -> str:
+        # Only a replay needs this module, and compiling it would slow down every start.
+        from .facts import sites_in
+
+        return sites_in(self._code)
+
+    def watch(self, watch: str) -> object:
+        """Call it before the first process starts."""
+        from .facts import Recorder
+
+        return Recorder(self._code, json.loads(watch))
+
+    def inspect(self, own: str) -> str:
+        process = self._processes[own]
+        assert process.observer
+        process.enter()
+        return process.observer.state({thread.number: thread.deadline for thread in process.threads})
 
     def _main(self, module: ModuleType) -> None:
         # `compile` gives neither the file nor the line for this error.

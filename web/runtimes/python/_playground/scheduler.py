@@ -202,7 +202,7 @@ class Process:
         me.ready, me.earliest, me.deadline = ready, earliest, deadline
         me.work_left, me.has_read_clock = me.slice, False
         if self.observer:
-            self.observer.waits(me.number)
+            self.observer.waits(me.number, self.clock)
         if self.probe:
             lines.waits()
         following = self.next_thread()

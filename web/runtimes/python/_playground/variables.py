@@ -32,7 +32,7 @@ def text_of(value: Any, depth: int = 0) -> str:
         return f"{kind.__name__}.{value.name}"
     if isinstance(value, (type, *CODE)):
         return value.__name__
-    if isinstance(value, (datetime, timedelta)):
+    if isinstance(value, (datetime, timedelta, range)):
         return str(value)
     if depth == MAX_DEPTH:
         return "…"
@@ -44,7 +44,9 @@ def text_of(value: Any, depth: int = 0) -> str:
         form, parts = "{%s}", (f"{text_of(k, depth + 1)}: {text_of(v, depth + 1)}" for k, v in dict.items(value))
     elif isinstance(value, (tuple, *SEQUENCES, *SETS)):
         form = "(%s)" if isinstance(value, tuple) else "{%s}" if isinstance(value, SETS) else "[%s]"
-        parts = (text_of(item, depth + 1) for item in value)
+        # A subclass may have an `__iter__` of its own.
+        base: Any = next(base for base in (tuple, *SEQUENCES, *SETS) if isinstance(value, base))
+        parts = (text_of(item, depth + 1) for item in base.__iter__(value))
     else:
         return f"<{kind.__name__}>"
     shown = list(islice(parts, MAX_INLINE_ITEMS))

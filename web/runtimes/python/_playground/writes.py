@@ -7,7 +7,7 @@ from opcode import opname
 from types import CodeType
 from typing import NamedTuple
 
-_MUTATORS = frozenset(
+MUTATORS = frozenset(
     "add append appendleft clear difference_update discard extend extendleft insert intersection_update".split()
     + "move_to_end pop popitem popleft remove reverse rotate setdefault sort subtract update".split()
     + "symmetric_difference_update __setitem__ __delitem__ __setattr__".split()
@@ -61,9 +61,9 @@ def _writes_in(source: bytes) -> dict[tuple[object, ...], Write]:
             writes["operator", node.end_lineno, node.end_col_offset] = write
         elif isinstance(node, ast.Call):
             key, called = ("call", node.end_lineno, node.end_col_offset), node.func
-            if isinstance(called, ast.Name) and called.id in _MUTATORS - methods:
+            if isinstance(called, ast.Name) and called.id in MUTATORS - methods:
                 writes[key] = Write(frozenset())
-            elif isinstance(called, ast.Attribute) and called.attr in _MUTATORS:
+            elif isinstance(called, ast.Attribute) and called.attr in MUTATORS:
                 if not (_is_self(called.value) and called.attr in methods):
                     writes[key] = _write_to(called.value)
     return writes

@@ -27,17 +27,24 @@ export async function withBrokenRule(
     protocol,
     plan: { ...job.plan, setup: { ...setup, baseline }, purpose: 'Search', until: problem.at, traces: true },
   });
-  const finding = bugs
+  const broken = bugs
     .map((bug) => bug.finding)
-    .find(({ rule }) => rule !== undefined && !SYMPTOMS.includes(rule));
+    .filter(({ rule }) => rule !== undefined && !SYMPTOMS.includes(rule));
+  const linked = broken.find(({ at }) => problem.linkedTimes?.includes(at));
+  const finding = linked ?? broken[0];
   if (!finding) return problem;
+
+  const time = `${(finding.at / 1e6).toFixed(3)} s`;
+  const lead = linked
+    ? `A rule was broken at ${time}, in a step that handled this value, so it may be the cause`
+    : `A rule was also broken at ${time}, but we found no link to this failure`;
 
   const place = blamedPlace(finding);
   const detail = {
     at: finding.at,
-    text: `A rule was broken at ${(finding.at / 1e6).toFixed(3)} s, which may be the cause: ${finding.text}`,
+    text: `${lead}: ${finding.text}`,
     ...(place && { excerpt: { place, lines: [], facts: [] } }),
     details: [],
   };
-  return { ...problem, details: [detail, ...problem.details] };
+  return { ...problem, details: [...problem.details, detail] };
 }

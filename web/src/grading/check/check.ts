@@ -10,12 +10,13 @@ import type {
 } from '../../engine/pkg/raft_playground.js';
 import type { CompilerWarning } from '../../../runtimes/guest';
 import type { SharedProgram } from '../../share/shared-program';
+import type { ShownReport } from '../full-report';
 
 /** What a part has shown. */
 export interface PartResult {
   stages: CheckStage[];
-  /** What to fix. It ends the check. */
-  problem?: ProblemReport | undefined;
+  /** What to fix. It ends the check. A bug of the search may come with its whole report. */
+  problem?: (ProblemReport & { bug?: ShownReport }) | undefined;
   /** The run that shows the problem, as the page opens it. */
   replay?: SharedProgram | undefined;
   /** Set if the problem says nothing about the program's Raft. */

@@ -8,7 +8,7 @@ import {
 } from '../../engine/pkg/raft_playground.js';
 import { ownSeed } from '../../engine/test-file';
 import type { Program } from '../../../runtimes/guest';
-import type { MilestoneResult, Setup } from '../../../runtimes/service';
+import type { Annotated, MilestoneResult, Runner, Setup } from '../../../runtimes/service';
 import { COURSE } from '../../protocols/cs3700/descriptor';
 import { UNPLAYED, type SharedProgram } from '../../share/shared-program';
 import type { Closable, Pool } from '../../workers/pool';
@@ -16,6 +16,7 @@ import { FAULTS } from '../found-schedule';
 import type { TestResult } from '../run-test';
 import { withBrokenRule } from './broken-rule';
 import type { Part, PartResult } from './check';
+import { withFailure } from './saved-failure';
 import { searchPart } from './search';
 
 /** The first schedules of a search include every targeted case. */
@@ -47,6 +48,7 @@ export interface CourseCheck<Worker extends Closable> {
   milestones(worker: Worker, setup: Setup, nth: number): Promise<MilestoneResult>;
   test(worker: Worker, setup: Setup, explainsTiers: boolean): Promise<TestResult>;
   trial(worker: Worker, job: TrialJob): Promise<TrialOutcome>;
+  annotate(worker: Worker, ...args: Parameters<Runner['annotate']>): Promise<Annotated>;
 }
 
 export function courseParts<Worker extends Closable>(check: CourseCheck<Worker>): Part[] {
@@ -131,17 +133,19 @@ function milestonePart<Worker extends Closable>(check: CourseCheck<Worker>, runs
 
     async run(reportActivity) {
       reportActivity(`milestones ${test.name}`);
-      const { stages, text, problem, obstacle, warnings } = await judge();
+      const { stages, text, trace, problem, obstacle, warnings } = await judge();
       const failed = stages.find(({ status }) => status === 'failed');
       if (!failed || !problem) return { stages, warnings, problem, obstacle };
 
       const judgedTest = { name: nameOfRun(failed.id), text };
       const needsRules = OF_LOGS.includes(failed.id);
+      const whole = needsRules ? await withRules(check, pool.workers[0]!, judgedTest, problem) : problem;
+      const run = replayAt(program, judgedTest, ownSeed(text), problem);
       return {
         stages,
         warnings,
-        problem: needsRules ? await withRules(check, pool.workers[0]!, judgedTest, problem) : problem,
-        replay: replayAt(program, judgedTest, ownSeed(text), problem),
+        problem: whole,
+        replay: withFailure(run, trace, { stage: failed, problem: whole }),
       };
     },
 
@@ -191,10 +195,16 @@ function testsPart<Worker extends Closable>(check: CourseCheck<Worker>): Part {
       unlucky.add(test);
       return null;
     }
+
+    const failed = { ...stage, status: 'failed' as const, note: `${test.name} fails with seed ${seed}` };
+    const whole = await withRules(check, worker, test, problem);
     return {
-      stages: [{ ...stage, status: 'failed', note: `${test.name} fails with seed ${seed}` }],
-      problem: await withRules(check, worker, test, problem),
-      replay: replayAt(program, test, seed, problem),
+      stages: [failed],
+      problem: whole,
+      replay: withFailure(replayAt(program, test, seed, problem), result.trace, {
+        stage: failed,
+        problem: whole,
+      }),
     };
   }
 

@@ -1,34 +1,43 @@
 /** The last part of the check, in any protocol: a short search that stops at its first bug. */
 import type { ProblemReport, TrialJob, TrialOutcome } from '../../engine/pkg/raft_playground.js';
 import type { Program } from '../../../runtimes/guest';
+import type { Annotated, Runner } from '../../../runtimes/service';
 import type { Closable, Pool } from '../../workers/pool';
 import { foundIn, replayOf, type FoundSchedule } from '../found-schedule';
 import { fullReportOf } from '../full-report';
 import type { OnProgress } from '../report';
 import { actionLinesOf, planFor, searchProgram, type SearchPlan } from '../search-program';
 import type { Part, PartResult } from './check';
+import { withCounts } from './counted-bug';
 
 interface Searcher<Worker extends Closable> {
   program: Program;
   variables: Record<string, string>;
   pool: Pool<Worker>;
   trial: (worker: Worker, job: TrialJob) => Promise<TrialOutcome>;
+  /** Only for programs that `show` can replay. */
+  annotate?: (worker: Worker, ...args: Parameters<Runner['annotate']>) => Promise<Annotated>;
   /** Ends the search early, unless it has found a bug. */
   isOutOfTime?: () => boolean;
 }
 
 export function searchPart<Worker extends Closable>(
-  { program, variables, pool, trial, isOutOfTime }: Searcher<Worker>,
+  { program, variables, pool, trial, annotate, isOutOfTime }: Searcher<Worker>,
   plan: SearchPlan,
 ): Part {
   const stage = { id: 'search', title: `survives ${plan.seeds} schedules of rare faults` };
   let knownBug: FoundSchedule | null = null;
 
-  const failure = (found: FoundSchedule): PartResult => ({
-    stages: [{ ...stage, status: 'failed', note: found.fault.name }],
-    problem: problemOf(found, program),
-    replay: { ...program, ...replayOf(found, program.files), meanings: variables },
-  });
+  async function failure(found: FoundSchedule): Promise<PartResult> {
+    const result: PartResult = {
+      stages: [{ ...stage, status: 'failed', note: found.fault.name }],
+      problem: problemOf(found, program),
+      replay: { ...program, ...replayOf(found, program.files), meanings: variables },
+    };
+    if (!annotate) return result;
+
+    return pool.run((worker) => withCounts(result, found, (...args) => annotate(worker, ...args)));
+  }
 
   return {
     stages: [{ ...stage, status: 'not-checked' }],

@@ -3,10 +3,11 @@ import type { ComponentChildren } from 'preact';
 import { adopt } from '../../adopt';
 import type { Excerpt, LogTable, StoryLine } from '../../engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../../engine/playback/events';
-import { followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
+import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
 import { MAY_FOLLOW } from '../../grading/report';
 import { count } from '../../ui/format';
 import css from './report-view.css?inline';
+import { TimedText, type GoTo } from './timed-text';
 
 adopt(css);
 
@@ -55,7 +56,7 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
       ) : null}
       {report.link === undefined ? null : <p class="bug-link">{report.link}</p>}
       {excerpts.map((excerpt, nth) => (
-        <Source key={nth} excerpt={excerpt} linkTo={linkTo} />
+        <Source key={nth} excerpt={excerpt} linkTo={linkTo} onGoTo={onGoTo} />
       ))}
       <Facts all={facts} linkTo={linkTo} />
       {excerpts.length === 0 ? children : null}
@@ -103,21 +104,25 @@ const Facts = ({
   all,
   sentAt,
   linkTo,
+  onGoTo,
 }: {
   all: string[];
   sentAt?: SourceLocation | undefined;
   linkTo: LinkTo;
+  onGoTo?: GoTo;
 }) =>
   all.length === 0 ? null : (
     <ul class="bug-facts">
       {all.map((fact, nth) => (
-        <li key={nth}>{fact}</li>
+        <li key={nth}>
+          <TimedText text={fact} onGoTo={onGoTo} />
+        </li>
       ))}
       {sentAt ? <li>The message was sent at {linkTo(sentAt)}</li> : null}
     </ul>
   );
 
-export function Source({ excerpt, linkTo }: { excerpt: Excerpt; linkTo: LinkTo }) {
+export function Source({ excerpt, linkTo, onGoTo }: { excerpt: Excerpt; linkTo: LinkTo; onGoTo?: GoTo }) {
   const { intro, place, lines, label, facts, sentAt } = excerpt;
   return (
     <>
@@ -126,11 +131,22 @@ export function Source({ excerpt, linkTo }: { excerpt: Excerpt; linkTo: LinkTo }
         <figcaption class="finding-place">{linkTo(place)}</figcaption>
         {lines.length > 0 ? (
           <pre tabIndex={0} role="group" aria-label={`The code around line ${place.line}`}>
-            {lines.map(({ number, text }, nth) => {
+            {lines.map((line, nth) => {
+              const { number, text, count: times, note } = line;
               const Line = number === place.line ? 'mark' : 'span';
               return (
                 <Line key={number} data-line={number} data-gap={followsGap(lines, nth) || undefined}>
+                  {times === undefined ? null : (
+                    <small class="bug-count" data-never={times === 0 || undefined}>
+                      {countText(line)}{' '}
+                    </small>
+                  )}
                   {`${text}\n`}
+                  {note === undefined ? null : (
+                    <small class="bug-note" style={{ marginLeft: `${text.search(/\S|$/)}ch` }}>
+                      {note}
+                    </small>
+                  )}
                 </Line>
               );
             })}
@@ -138,11 +154,11 @@ export function Source({ excerpt, linkTo }: { excerpt: Excerpt; linkTo: LinkTo }
         ) : null}
         {label === undefined ? null : (
           <p>
-            <b>Line {place.line}:</b> {label}
+            <b>Line {place.line}:</b> <TimedText text={label} onGoTo={onGoTo} />
           </p>
         )}
       </figure>
-      <Facts all={facts} sentAt={sentAt} linkTo={linkTo} />
+      <Facts all={facts} sentAt={sentAt} linkTo={linkTo} onGoTo={onGoTo} />
     </>
   );
 }

@@ -1,9 +1,10 @@
 /** Runs the check on the draft, with the same parts as the command line. */
-import { computed, signal } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import { loadCoreOnPage } from '../../engine/core-on-page';
 import { variablesIn } from '../../engine/playback/variables';
 import { runCheck, type CheckState } from '../../grading/check/check';
 import { courseParts } from '../../grading/check/course';
+import { savedReportIn } from '../../grading/check/saved-failure';
 import { headingOf } from '../../grading/report';
 import { runTest } from '../../grading/run-test';
 import { codeIn } from '../../../runtimes/guest';
@@ -43,6 +44,29 @@ programsOpened.subscribe(() => {
   lastFailure = undefined;
 });
 
+// A failure that was saved opens with its report.
+effect(() => {
+  const program = draft.value;
+  if (program === null || checkState.value !== null || isCheckRunning.peek()) return;
+
+  const saved = savedReportIn(program);
+  if (!saved) return;
+
+  const { stage, problem } = saved;
+  const replay = { ...program, now: program.now || problem.at };
+  lastFailure = replay;
+  checkedVersion.value = program.test?.code ?? '';
+  checkState.value = {
+    result: 'broken',
+    stages: [stage],
+    problem,
+    replay,
+    activity: '',
+    warnings: [],
+    advice: [],
+  };
+});
+
 export async function checkDraft(): Promise<void> {
   cancelCheck();
   const program = codeIn(draft.peek()!);
@@ -66,6 +90,7 @@ export async function checkDraft(): Promise<void> {
       tests: bundledTests.peek(),
       milestones: (sandbox, setup, nth) => sandbox.milestones(setup, nth),
       test: runTest,
+      annotate: (sandbox, ...args) => sandbox.annotate(...args),
       trial: (sandbox, job) => sandbox.trial(program, job),
     });
     const { result, replay } = await runCheck(parts, lastFailure, (state) => {

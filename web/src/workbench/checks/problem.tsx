@@ -1,18 +1,32 @@
 /** The cause of a failed milestone, a failed test or a lost tier, with links into the editor. */
 import type { ProblemReport } from '../../engine/pkg/raft_playground.js';
 import { Source } from '../../panels/report/report-view';
+import { TimedText, type GoTo } from '../../panels/report/timed-text';
 import { PlaceLink } from '../walk/place';
 
-export function Problem({ problem: { text, excerpt, details } }: { problem: ProblemReport }) {
+export function Problem({ problem, onGoTo }: { problem: ProblemReport; onGoTo?: GoTo }) {
+  const { text, excerpt, more = [], details } = problem;
+  const excerpts = excerpt ? [excerpt, ...more] : [];
+
   return (
     <div class="bug-report">
-      <p>{text}</p>
-      {excerpt && <Source excerpt={excerpt} linkTo={(place) => <PlaceLink place={place} alone />} />}
+      <p>
+        <TimedText text={text} onGoTo={onGoTo} />
+      </p>
+      {excerpts.map((one, nth) => (
+        <Source
+          key={nth}
+          excerpt={one}
+          linkTo={(place) => <PlaceLink place={place} alone />}
+          onGoTo={onGoTo}
+        />
+      ))}
       {details.length > 0 && (
         <ul class="bug-facts">
           {details.map((detail, nth) => (
             <li key={nth}>
-              {detail.text} {detail.excerpt && <PlaceLink place={detail.excerpt.place} alone />}
+              <TimedText text={detail.text} onGoTo={onGoTo} />{' '}
+              {detail.excerpt && <PlaceLink place={detail.excerpt.place} alone />}
             </li>
           ))}
         </ul>

@@ -4,9 +4,11 @@ import type { CheckStage, ProblemReport, StageStatus } from '../../engine/pkg/ra
 import { NOTHING_TO_FIX, retryText, type CheckState } from '../../grading/check/check';
 import { headingOf } from '../../grading/report';
 import type { SharedProgram } from '../../share/shared-program';
+import { goTo } from '../../state/moment';
+import { actions as actionsOnStage } from '../../state/run';
 import { Icon } from '../../ui/icons';
-import { tab } from '../draft';
-import { openSchedule } from '../running';
+import { isSameCode, tab } from '../draft';
+import { isSameRun, onStage, openSchedule } from '../running';
 import { PlaceLink } from '../walk/place';
 import { checkError, checkState, isCheckOutdated, isCheckRunning } from './checking';
 import { openBugOfDraft } from './known-bugs';
@@ -64,7 +66,9 @@ function Result({ state }: { state: CheckState }) {
       {previous && (
         <p class={previous.verdict === 'fixed' ? 'passes' : 'quiet-text'}>{retryText(previous)}</p>
       )}
-      {problem && <Problem problem={problem} />}
+      {problem && (
+        <Problem problem={problem} onGoTo={replay && ((at) => void goToMoment(replay, problem, at))} />
+      )}
       {warnings.map(({ text, place }, nth) => (
         <p key={nth}>
           {text} {place && <PlaceLink place={place} />}
@@ -99,6 +103,15 @@ function Stage({ stage: { title, status, note } }: { stage: CheckStage }) {
       {note !== undefined && <small>{note}</small>}
     </li>
   );
+}
+
+function goToMoment(replay: SharedProgram, problem: ProblemReport, now: number): Promise<void> {
+  const stage = onStage.peek();
+  const isOnStage = stage !== null && isSameRun(stage.program, replay) && isSameCode(stage.program, replay);
+
+  // After the user's own action, the stage shows another run.
+  const isUntouched = actionsOnStage.peek().length === replay.actions.length;
+  return isOnStage && isUntouched ? goTo(now) : watch({ ...replay, now }, problem);
 }
 
 async function watch(

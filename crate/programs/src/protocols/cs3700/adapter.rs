@@ -125,11 +125,11 @@ impl CourseAdapter {
 
     /// `heard` is the datagram that the grader has just read.
     fn routed(&mut self, output: ExamOutput, heard: Option<&Message>) -> Routed {
-        let has_text_value = heard.is_some_and(|heard| text_in(&heard.fields, "value").is_some());
+        let has_value = heard.is_some_and(|heard| heard.fields.get("value").is_some());
         let mut routed = Routed {
             kill: output.kill.iter().filter_map(|name| self.names.replica(name)).collect(),
             complaint: output.incorrect.map(|why| {
-                let is_wrong_value = has_text_value && why.place == "datagram.value";
+                let is_wrong_value = has_value && why.place == "datagram.value";
                 if is_wrong_value { Complaint::WrongValue } else { Complaint::Malformed(why) }
             }),
             deadline: output.deadline.map(|ms| Micros((ms * 1_000.0).round() as u64)),

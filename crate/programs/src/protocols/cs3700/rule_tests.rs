@@ -100,6 +100,7 @@ impl Cluster {
             SourceLocation { file: String::new(), line: self.steps, function: None, callers: Vec::new() };
         let output = [Output::Variables { changes, place: Some(place) }];
         let step = Stepped {
+            wake: Micros::NEVER,
             at: Micros::ZERO,
             process: NodeId(replica).into(),
             received,

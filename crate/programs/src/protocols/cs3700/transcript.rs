@@ -38,6 +38,8 @@ pub struct StepRecord {
     pub at: Micros,
     pub replica: NodeId,
     pub input: Input,
+    /// When the replica wants to wake up, unless a message arrives first.
+    pub wake: Micros,
     /// Indexes into [`Transcript::messages`].
     pub sent: std::ops::Range<usize>,
 }
@@ -63,6 +65,8 @@ pub struct MessageRecord {
     pub length: usize,
     /// Whether a field may hold a value, in any encoding.
     pub has_room_for_value: bool,
+    /// Whether its field `value` is a string.
+    pub has_text_value: bool,
     pub leader: Option<NodeId>,
     /// Whether it has the MID of a request.
     pub has_request: bool,
@@ -90,6 +94,7 @@ pub struct ErrorRecord {
     pub failure: Failure,
     /// False if only one thread has ended.
     pub is_fatal: bool,
+    pub is_stuck: bool,
 }
 
 #[derive(Default)]
@@ -108,6 +113,8 @@ pub struct Transcript {
     pub majority_side: NodeSet,
     /// The step in which each replica first received a message with each value in it.
     receipts: BTreeMap<String, BTreeMap<NodeId, usize>>,
+    /// The same for messages from replicas alone.
+    copies: BTreeMap<String, BTreeMap<NodeId, usize>>,
     attempt_by_id: BTreeMap<String, usize>,
     /// The weak reference keeps another message from getting the same address.
     in_flight: BTreeMap<*const Message, (Weak<Message>, usize)>,
@@ -152,10 +159,10 @@ impl Transcript {
         Some(self.steps[step].at)
     }
 
-    /// The step in which each replica first received this value, the earliest first.
-    pub fn first_receipts(&self, value: &str) -> Vec<usize> {
+    /// The step in which each replica first received this value from another replica, the earliest first.
+    pub fn first_copies(&self, value: &str) -> Vec<usize> {
         let mut steps =
-            Vec::from_iter(self.receipts.get(value).into_iter().flat_map(BTreeMap::values).copied());
+            Vec::from_iter(self.copies.get(value).into_iter().flat_map(BTreeMap::values).copied());
         steps.sort_unstable();
         steps
     }
@@ -169,7 +176,7 @@ impl Transcript {
         let mut input = Input::Timer;
         if let Some(message) = step.received {
             input = self.add_arrival(message, history);
-            self.add_receipts(replica, &message.text);
+            self.add_receipts(replica, input, &message.text);
         }
 
         let first = self.messages.len();
@@ -185,12 +192,19 @@ impl Transcript {
                         step: self.steps.len(),
                         failure: failure.clone(),
                         is_fatal,
+                        is_stuck: matches!(output, Output::Stuck(_)),
                     });
                 }
             }
         }
 
-        self.steps.push(StepRecord { at: step.at, replica, input, sent: first..self.messages.len() });
+        self.steps.push(StepRecord {
+            at: step.at,
+            replica,
+            input,
+            wake: step.wake,
+            sent: first..self.messages.len(),
+        });
         if self.steps.len().is_multiple_of(1_000) {
             self.in_flight.retain(|_, (message, _)| message.strong_count() > 0);
         }
@@ -216,11 +230,14 @@ impl Transcript {
         Input::Request(attempt)
     }
 
-    fn add_receipts(&mut self, replica: NodeId, text: &str) {
+    fn add_receipts(&mut self, replica: NodeId, input: Input, text: &str) {
         let words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
         for word in words.filter(|word| word.len() == VALUE_LENGTH) {
             if let Some(receivers) = self.receipts.get_mut(word) {
                 receivers.entry(replica).or_insert(self.steps.len());
+                if matches!(input, Input::Message(_)) {
+                    self.copies.entry(word.into()).or_default().entry(replica).or_insert(self.steps.len());
+                }
             }
         }
     }
@@ -276,6 +293,7 @@ impl Transcript {
             leader: message.leader,
             length: message.text.len(),
             has_room_for_value: has_room_for_value(message),
+            has_text_value: matches!(message.fields.get("value"), Some(Json::Text(_))),
             has_request: attempt.is_some(),
             is_of_election,
             is_response,

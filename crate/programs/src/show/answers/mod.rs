@@ -60,7 +60,7 @@ impl Code {
     /// `facts` must come from a replay with [`Code::watch`].
     pub fn answer(&self, question: &RunQuestion, facts: ReplayFacts) -> Result<RunAnswer, String> {
         let query = self.read(question)?;
-        let facts = facts.without_unknown_sites(self.sites.len());
+        let facts = self.checked(facts);
         let counts = Counts::new(self, &self.watch_query(&query).count, &facts.tallies);
 
         let mut draft = Draft {

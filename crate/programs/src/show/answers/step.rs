@@ -1,5 +1,7 @@
 //! One step, line by line.
 
+use std::collections::BTreeSet;
+
 use crate::report::words::counted;
 use crate::show::answer::WalkRow;
 use crate::show::facts::SitePass;
@@ -28,7 +30,7 @@ pub fn answer(draft: &mut Draft<'_>, step: u64) {
     draft.answer.summary =
         format!("Step @{step} began{replica} at {}{}.", time(when.at), message.unwrap_or_default());
 
-    show_walk(draft, &passes);
+    show_walk(draft, &without_repeated_values(&passes));
     show_effects(draft);
     if facts.dropped > 0 {
         draft.leave_out(format!(
@@ -45,13 +47,23 @@ pub fn answer(draft: &mut Draft<'_>, step: u64) {
     draft.answer.next.push(ask_state(when.at));
 }
 
+/// A message is passed from call to call, and its text would fill the walk.
+fn without_repeated_values(passes: &[SitePass]) -> Vec<SitePass> {
+    let mut seen = BTreeSet::new();
+    let mut passes = passes.to_vec();
+    for pass in &mut passes {
+        pass.values.retain(|value| value.1.len() <= LONGEST_VALUE || seen.insert(value.clone()));
+    }
+    passes
+}
+
 fn show_walk(draft: &mut Draft<'_>, passes: &[SitePass]) {
     let code = draft.code;
     let room = draft.limit.unwrap_or(ROWS);
     let top = passes.iter().map(|pass| pass.depth).min().unwrap_or_default();
     let folded = |depth, text| WalkRow { place: None, depth, text, note: String::new() };
 
-    let mut rows = Vec::new();
+    let mut rows: Vec<WalkRow> = Vec::new();
     for (pass, fold) in passes.iter().zip(fold(code, passes, room, draft.limit.is_none())) {
         let depth = pass.depth - top;
         match fold {
@@ -65,7 +77,19 @@ fn show_walk(draft: &mut Draft<'_>, passes: &[SitePass]) {
                 };
                 let note =
                     code.pass_text(pass, if draft.limit.is_some() { EVENT_ROOM } else { LONGEST_VALUE });
-                rows.push(WalkRow { place: Some(code.place(pass.site)), depth, text, note });
+                let row = WalkRow { place: Some(code.place(pass.site)), depth, text, note };
+
+                // `if (ready) send();` takes one row.
+                let is_in_if =
+                    code.sites[pass.site].parent.is_some_and(|parent| code.kind(parent) == SiteKind::If);
+                match rows
+                    .last_mut()
+                    .filter(|last| is_in_if && last.place == row.place && last.depth == depth)
+                {
+                    Some(_) if row.note.is_empty() => {}
+                    Some(last) => last.note += &format!("; {}", row.note),
+                    None => rows.push(row),
+                }
             }
         }
     }

@@ -1,15 +1,13 @@
 //! Explains why no replica becomes the leader, or why no leader lasts.
 
-use crate::protocols::cs3700::transcript::{Input, MessageRecord, Purpose};
+use crate::protocols::cs3700::transcript::{Input, MessageRecord, Purpose, StepRecord};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::words::{counted, seconds};
 
 use super::lookup::Lookup;
+use super::missing::Missing;
 use super::problem::Problem;
-use super::view::{MAX_PROBED_STEPS, View};
-
-/// Usual election timeouts have expired after this long.
-const ELECTION_TIMEOUT: Micros = Micros(2_000_000);
+use super::view::View;
 
 /// The responses to a request have arrived after this long.
 const ROUND: Micros = Micros(50_000);
@@ -90,10 +88,14 @@ pub fn waits_for_clients(view: &View<'_>) -> Option<Problem> {
          election timer also when no message arrives.",
         seconds(first.at)
     );
-    let idle = view.steps_of(first.from, start + 1).rfind(|&step| step < first.step);
-    let label = "without a message, the replica does not get past this line";
-    let divergence = Lookup::Divergence { success: view.sending(first), failed: Vec::from_iter(idle), label };
-    Some(Problem::new(first.at, text).marking([divergence]).marking(view.sender(first)))
+    let mut problem = Problem::new(first.at, text).marking(view.sender(first));
+    if let Some(idle) = view.steps_of(first.from, start + 1).rfind(|&step| step < first.step) {
+        problem.misses(
+            Missing::Message(view.sending(first)),
+            view.scope(first.from, Micros::ZERO, steps[idle].at),
+        );
+    }
+    Some(problem)
 }
 
 fn wakes_up(view: &View<'_>, replica: NodeId) -> bool {
@@ -198,7 +200,10 @@ impl<'a> Election<'a> {
 
             // A candidate that miscounts may take an earlier vote for the deciding one, and ignore the rest.
             let votes = self.vote_steps.iter().map(|&step| (step, view.handling(step)));
-            return Problem::new(request.at, text).marking([Lookup::Furthest(votes.collect())]);
+            let mut problem = Problem::new(request.at, text).marking([Lookup::Furthest(votes.collect())]);
+            problem
+                .misses(Missing::Leadership, view.scope(request.from, request.at, request.at.after(ROUND)));
+            return problem;
         }
 
         if let Some(refusal) = self.refusal {
@@ -215,36 +220,19 @@ impl<'a> Election<'a> {
 }
 
 fn no_election(view: &View<'_>, since: Micros) -> Problem {
-    let steps = &view.transcript.steps;
     let text = "Nobody starts an election: no running replica gets a message from another.";
     let mut problem = Problem::new(since, text);
     let Some(replica) = view.adapter.names.all().iter().find(|&id| view.is_up(id)) else { return problem };
 
-    let overdue = since.after(ELECTION_TIMEOUT);
-    let late = Vec::from_iter(view.steps_of(replica, 0).filter(|&step| steps[step].at >= overdue));
-    let timers = late.iter().filter(|&&step| steps[step].input == Input::Timer);
-
-    // A timer that is not set again fires only once.
-    let is_early_timer =
-        |&step: &usize| steps[step].input == Input::Timer && (since..overdue).contains(&steps[step].at);
-    let early_timer = view.steps_of(replica, 0).rfind(is_early_timer);
-    let failed = Vec::from_iter(
-        early_timer.iter().chain(timers.take(3)).chain(&late).take(MAX_PROBED_STEPS / 2).copied(),
-    );
-
     let first_election =
         view.transcript.messages.iter().find(|one| one.purpose == Purpose::ToReplicas && one.at < since);
-    if let Some(request) = first_election.filter(|one| !one.is_claim) {
-        let label = "the first election got past this condition, and this replica does not";
-        problem.lookups.push(Lookup::Divergence { success: view.sending(request), failed, label });
-    }
+    let example =
+        first_election.filter(|one| !one.is_claim).map(|request| Missing::Message(view.sending(request)));
+    problem.misses(example.unwrap_or(Missing::Election), view.scope(replica, since, view.run.now));
 
-    let last_timer = late.iter().rfind(|&&step| {
-        steps[step].input == Input::Timer && steps[step].at <= overdue.after(ELECTION_TIMEOUT)
-    });
-    problem.lookups.extend(last_timer.map(|&step| Lookup::Timeout(step)));
-
-    if !wakes_up(view, replica) {
+    if let Some(text) = restarted_waits(view, replica, since) {
+        problem.text.push_str(&text);
+    } else if !wakes_up(view, replica) {
         problem.text.push_str(&format!(" No timeout ever wakes {} up.", view.name(replica)));
         if let Some(start) = view.steps_of(replica, 0).next() {
             problem.lookups.extend(view.blocked(start));
@@ -252,4 +240,31 @@ fn no_election(view: &View<'_>, since: Micros) -> Problem {
         }
     }
     problem
+}
+
+/// None unless a replica always waits with a timeout, and requests keep that timeout from expiring.
+fn restarted_waits(view: &View<'_>, replica: NodeId, since: Micros) -> Option<String> {
+    let own = view.steps_of(replica, 0).map(|step| &view.transcript.steps[step]);
+    let own = Vec::from_iter(own.filter(|step| step.at > since.after(ROUND)));
+
+    let is_restart =
+        |step: &&StepRecord| matches!(step.input, Input::Request(_)) && step.wake != Micros::NEVER;
+    if !own.iter().all(is_restart) || own.first()?.wake > own.last()?.at {
+        return None;
+    }
+
+    let timeout = own.iter().map(|step| step.wake.0.saturating_sub(step.at.0)).min()?;
+    let silence = own.windows(2).map(|pair| pair[1].at.0 - pair[0].at.0).max()?;
+
+    let answers = own.iter().flat_map(|step| &view.transcript.messages[step.sent.clone()]);
+    let is_redirecting = 2 * answers.filter(|one| one.purpose == Purpose::Redirect).count() > own.len();
+    Some(format!(
+        " {} {} gets {}, and each one restarts its wait. Its shortest timeout is {} ms, and the longest silence between \
+         those requests is {} ms.",
+        if is_redirecting { "Redirected clients keep coming back:" } else { "Clients keep asking:" },
+        view.name(replica),
+        counted(own.len(), "request"),
+        timeout / 1_000,
+        silence.div_ceil(1_000),
+    ))
 }

@@ -41,7 +41,13 @@ pub fn of_error(view: &View<'_>, error: &ErrorRecord) -> Problem {
     let step = &view.transcript.steps[error.step];
     let finding = Finding::failed(step.at, step.replica.into(), error.failure.clone());
     let lookup = error.failure.place.clone().map_or(Lookup::Exit(error.step), Lookup::Known);
-    of_finding(view, &finding).marking([lookup])
+    let mut problem = of_finding(view, &finding).marking([lookup]);
+
+    // Replaying an endless loop or a full memory would take long.
+    if error.failure.cause.is_none() && !error.is_stuck {
+        problem.scope = Some(view.scope(step.replica, step.at, step.at));
+    }
+    problem
 }
 
 /// An exception is often about a field of a message, so the mistake may be at the sender.

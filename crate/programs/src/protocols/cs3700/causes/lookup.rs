@@ -24,6 +24,8 @@ pub struct PathLine {
 #[derive(Default)]
 pub struct Paths {
     pub by_step: BTreeMap<usize, Vec<PathLine>>,
+    /// The replica and the time of each of those steps.
+    pub moments: BTreeMap<usize, (String, u64)>,
     pub sources: BTreeMap<String, Source>,
 }
 
@@ -44,8 +46,6 @@ pub enum Lookup {
     Wait(usize),
     /// The last line that ran, if the last of these steps could not run any.
     Blocked(Vec<usize>),
-    /// The last condition about time whose body did not run in a step.
-    Timeout(usize),
     /// The last line that put something into a collection.
     Storage(usize),
     /// The last line that ran for a message of this type, and not in the `unrelated` steps.
@@ -56,21 +56,23 @@ pub enum Lookup {
     },
     /// The lookups of whichever step ran the most lines. In a tie, those of the last one.
     Furthest(Vec<(usize, Vec<Lookup>)>),
-    /// The last condition on the way to `success` that the `failed` steps also reached.
-    Divergence {
-        success: Sending,
-        failed: Vec<usize>,
-        label: &'static str,
-    },
 }
 
 pub struct Mark {
     pub place: SourceLocation,
     pub label: Option<String>,
+    /// The step in which the line ran.
+    pub step: Option<usize>,
+    /// Whether the line itself stops the program: it waits, or raises an exception.
+    pub is_cause: bool,
 }
 
 fn mark(place: &SourceLocation, label: &str) -> Option<Mark> {
-    Some(Mark { place: place.clone(), label: Some(label.into()) })
+    Some(Mark { place: place.clone(), label: Some(label.into()), step: None, is_cause: false })
+}
+
+fn cause(place: &SourceLocation, label: &str) -> Option<Mark> {
+    Some(Mark { is_cause: true, ..mark(place, label)? })
 }
 
 impl Lookup {
@@ -80,16 +82,12 @@ impl Lookup {
             Self::Sender(Sending { step, .. })
             | Self::Exit(step)
             | Self::Wait(step)
-            | Self::Timeout(step)
             | Self::Storage(step) => vec![*step],
             Self::Blocked(steps) => steps.clone(),
             Self::Furthest(choices) => {
                 choices.iter().flat_map(|(_, lookups)| lookups).flat_map(Self::steps).collect()
             }
-            Self::HandlingEnd { step, unrelated: others, .. }
-            | Self::Divergence { success: Sending { step, .. }, failed: others, .. } => {
-                [&[*step], &others[..]].concat()
-            }
+            Self::HandlingEnd { step, unrelated: others, .. } => [&[*step], &others[..]].concat(),
         }
     }
 
@@ -99,10 +97,18 @@ impl Lookup {
             return None;
         }
 
+        let steps = self.steps();
+        let step = if matches!(self, Self::Blocked(_)) { steps.last() } else { steps.first() };
+        self.pick(paths).map(|mark| Mark { step: mark.step.or(step.copied()), ..mark })
+    }
+
+    fn pick(&self, paths: &Paths) -> Option<Mark> {
         match self {
-            Self::Known(place) => Some(Mark { place: place.clone(), label: None }),
+            Self::Known(place) => {
+                Some(Mark { place: place.clone(), label: None, step: None, is_cause: false })
+            }
             Self::Sender(sending) => {
-                let place = Some(Rc::new(paths.up_to(*sending)?.last()?.place.clone()));
+                let place = Some(Rc::new(paths.sender(*sending)?.clone()));
                 let decided = deciding_line(&Message { place, ..Message::new("", "") })?;
                 mark(&decided, "sends this message")
             }
@@ -113,16 +119,15 @@ impl Lookup {
                 if !["recv", "select"].iter().any(|call| paths.code(last).contains(call)) {
                     return None;
                 }
-                mark(last, "waits here until a message arrives")
+                cause(last, "waits here until a message arrives")
             }
             Self::Blocked(steps) => {
                 if !paths.of(*steps.last()?).is_empty() {
                     return None;
                 }
                 let last = steps.iter().rev().find_map(|&step| paths.of(step).last())?;
-                mark(&last.place, "waits here, and reads no more messages")
+                cause(&last.place, "waits here, and reads no more messages")
             }
-            Self::Timeout(step) => paths.unmet_timeout(*step),
             Self::Storage(step) => {
                 let last = paths.of(*step).iter().rfind(|line| line.stores)?;
                 mark(&last.place, "the last line that stores something before the wait")
@@ -131,28 +136,6 @@ impl Lookup {
             Self::Furthest(choices) => {
                 let (_, lookups) = choices.iter().max_by_key(|(step, _)| paths.distinct_lines(*step))?;
                 lookups.iter().find_map(|lookup| lookup.find(paths))
-            }
-            Self::Divergence { success, failed, label } => {
-                let (sender, before) = paths.up_to(*success)?.split_last()?;
-                if paths.has_run(&sender.place, failed) {
-                    return None;
-                }
-                let shared = before.iter().rfind(|line| {
-                    paths.begins_with(&line.place, &["if", "elif", "else", "case", "while", "for"])
-                        && paths.has_run(&line.place, failed)
-                })?;
-
-                // A loop that sends the results of a handler is empty because of a condition in that handler.
-                let is_loop = paths.begins_with(&shared.place, &["for"]);
-                let decides = |pair: &&[PathLine]| {
-                    let condition = &pair[0].place;
-                    condition.callers.len() > shared.place.callers.len()
-                        && paths.begins_with(condition, &["if", "elif"])
-                        && paths.has_run(condition, failed)
-                        && !paths.has_run(&pair[1].place, failed)
-                };
-                let in_handler = before.windows(2).rfind(|pair| is_loop && decides(pair));
-                mark(&in_handler.map_or(shared, |pair| &pair[0]).place, label)
             }
         }
     }
@@ -168,10 +151,8 @@ impl Paths {
         BTreeSet::from_iter(lines).len()
     }
 
-    fn up_to(&self, Sending { step, nth }: Sending) -> Option<&[PathLine]> {
-        let path = self.of(step);
-        let sender = path.iter().position(|line| line.sent > nth)?;
-        Some(&path[..=sender])
+    pub fn sender(&self, Sending { step, nth }: Sending) -> Option<&SourceLocation> {
+        self.of(step).iter().find(|line| line.sent > nth).map(|line| &line.place)
     }
 
     /// A place includes its callers, so a helper counts anew for each line that calls it.
@@ -203,19 +184,6 @@ impl Paths {
     fn is_condition_about(&self, place: &SourceLocation, parts: &[&str]) -> bool {
         let code = self.code(place).to_lowercase();
         self.begins_with(place, &["if", "elif", "case"]) && parts.iter().any(|part| code.contains(part))
-    }
-
-    fn unmet_timeout(&self, step: usize) -> Option<Mark> {
-        let is_unmet = |line: &&PathLine| {
-            self.is_condition_about(&line.place, &["time", "deadline", "elapsed"])
-                && !self.code(&line.place).contains("select(")
-                && !self.body(&line.place).is_empty()
-                && self.branch(step, &line.place).is_empty()
-        };
-        let unmet = || self.of(step).iter().filter(is_unmet);
-        let of_election = unmet().rfind(|line| self.is_condition_about(&line.place, &["elect"]));
-        let condition = of_election.or_else(|| unmet().next_back())?;
-        mark(&condition.place, "this condition is still false after more than 2 s")
     }
 
     /// The conditions in a step that name this type of message.
@@ -295,7 +263,7 @@ impl Paths {
         }
 
         let label = format!("raises an exception, which goes to line {}", path[raiser + 1].place.line);
-        mark(&path[raiser].place, &label)
+        cause(&path[raiser].place, &label)
     }
 
     /// Such a line is rarely where a handler stops, although it may be the last to run.

@@ -4,12 +4,15 @@ use serde::Serialize;
 
 use crate::engine::process::SourceLocation;
 use crate::raft::Micros;
-use crate::report::full::Excerpt;
+use crate::report::full::{Excerpt, NextQuestion};
+use crate::show::facts::RunFilter;
 
 use super::lookup::{Lookup, Mark, Paths};
+use super::lost_value::LostValue;
+use super::missing::Missing;
 
 /// An excerpt keeps this many lines before and after the marked one, so that a report fits a screen.
-const LINES_BEFORE: usize = 4;
+const LINES_BEFORE: usize = 3;
 const LINES_AFTER: usize = 2;
 
 pub struct Problem {
@@ -18,9 +21,14 @@ pub struct Problem {
     /// The first one that finds a line counts.
     pub lookups: Vec<Lookup>,
     pub details: Vec<Problem>,
+    /// Where and when to count lines. By default, that is the marked line's replica up to its step.
+    pub scope: Option<RunFilter>,
+    pub missing: Option<Missing>,
+    pub lost: Option<LostValue>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct ProblemReport {
     /// The moment to watch, in µs.
@@ -28,12 +36,34 @@ pub struct ProblemReport {
     pub text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub excerpt: Option<Excerpt>,
+    /// The excerpts after the first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub more: Vec<Excerpt>,
     pub details: Vec<ProblemReport>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub next: Vec<NextQuestion>,
+    /// A rule that broke at one of these times has touched the lost value.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub linked_times: Vec<u64>,
 }
 
 impl Problem {
     pub fn new(at: Micros, text: impl Into<String>) -> Self {
-        Self { at, text: text.into(), lookups: Vec::new(), details: Vec::new() }
+        Self {
+            at,
+            text: text.into(),
+            lookups: Vec::new(),
+            details: Vec::new(),
+            scope: None,
+            missing: None,
+            lost: None,
+        }
+    }
+
+    /// Names the step that should have happened within `scope`.
+    pub fn misses(&mut self, missing: Missing, scope: RunFilter) {
+        self.missing = Some(missing);
+        self.scope = Some(scope);
     }
 
     #[must_use]
@@ -51,27 +81,32 @@ impl Problem {
 
     /// The steps whose lines [`Problem::report`] needs.
     pub fn steps(&self) -> Vec<usize> {
-        let own = self.lookups.iter().flat_map(Lookup::steps);
+        let own =
+            self.lookups.iter().flat_map(Lookup::steps).chain(self.missing.and_then(Missing::example_step));
         own.chain(self.details.iter().flat_map(Self::steps)).collect()
     }
 
+    pub fn mark(&self, paths: &Paths) -> Option<Mark> {
+        self.lookups.iter().find_map(|lookup| lookup.find(paths))
+    }
+
     pub fn report(&self, paths: &Paths) -> ProblemReport {
-        let mark = self.lookups.iter().find_map(|lookup| lookup.find(paths));
         ProblemReport {
             at: self.at.0,
             text: self.text.clone(),
-            excerpt: mark.map(|mark| excerpt(mark, paths)),
+            excerpt: self.mark(paths).map(|mark| excerpt(mark, paths)),
             details: self.details.iter().map(|detail| detail.report(paths)).collect(),
+            ..ProblemReport::default()
         }
     }
 }
 
-fn excerpt(Mark { mut place, label }: Mark, paths: &Paths) -> Excerpt {
+pub fn excerpt(Mark { mut place, label, .. }: Mark, paths: &Paths) -> Excerpt {
     // The call that starts the program tells nothing.
     place.callers.retain(|caller: &SourceLocation| caller.function.as_deref() != Some("<module>"));
 
     let number = place.line as usize;
     let source = paths.sources.get(&place.file);
     let lines = source.map(|source| source.around(number, LINES_BEFORE, LINES_AFTER)).unwrap_or_default();
-    Excerpt { intro: None, place, lines, label, facts: Vec::new(), sent_at: None }
+    Excerpt { label, ..Excerpt::new(place, lines) }
 }

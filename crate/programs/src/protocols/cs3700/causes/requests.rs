@@ -6,12 +6,16 @@ use crate::report::words::{counted, seconds, short};
 use crate::rules::clients::check_read;
 use crate::rules::finding::Kind;
 
-use super::lookup::Lookup;
+use super::lost_value::LostValue;
+use super::missing::Missing;
 use super::problem::Problem;
 use super::view::{MAX_PROBED_STEPS, View};
 
 /// A leader that batches entries sends them within this time.
 const LONGEST_BATCH: Micros = Micros(1_000_000);
+
+/// A report quotes this many characters of a value that is not a string.
+const LONGEST_JSON: usize = 80;
 
 /// Explains the larger group among operations without an `ok`: those that are turned away, or those without any reply.
 pub fn unserved(view: &View<'_>, operations: &[usize]) -> Option<Problem> {
@@ -105,7 +109,7 @@ fn arrivals_of_value(view: &View<'_>, attempt: &Attempt) -> Vec<usize> {
     let request = &steps[attempt.step];
     let value = view.operation(attempt.operation).request.value.as_deref().unwrap_or_default();
 
-    let mut arrivals = view.transcript.first_receipts(value);
+    let mut arrivals = view.transcript.first_copies(value);
     arrivals.retain(|&step| {
         let is_passed_on = |one: &MessageRecord| one.from == request.replica && one.step >= attempt.step;
         view.received(step).is_some_and(is_passed_on) && steps[step].at <= request.at.after(LONGEST_BATCH)
@@ -118,13 +122,13 @@ fn stops_at_replica(view: &View<'_>, attempt: &Attempt, problem: &mut Problem) {
     let leads = view.leader_at(attempt.step) == Some(view.transcript.steps[attempt.step].replica);
     if let Some(value) = view.operation(attempt.operation).request.value.as_deref()
         && leads
-        && view.transcript.first_receipts(value).iter().all(|&step| view.received(step).is_none())
+        && view.transcript.first_copies(value).is_empty()
     {
         problem.text.push_str(" No message brings the value to another replica in readable form.");
     }
 
     problem.lookups.extend(view.blocked(attempt.step));
-    problem.lookups.extend(divergence(view, attempt));
+    misses_answer(view, attempt, problem);
     problem.lookups.extend(view.handling(attempt.step));
 }
 
@@ -160,7 +164,7 @@ fn follow_request(view: &View<'_>, attempt: &Attempt, problem: &mut Problem) {
         problem.lookups.extend(view.sender(refusals[0]));
     } else {
         problem.text.push_str(&format!(", and the response is {}.", responses[0].name));
-        problem.lookups.extend(divergence(view, attempt));
+        misses_answer(view, attempt, problem);
 
         // The response that completes a majority should lead to the answer.
         let mut returned = Vec::from_iter(responses.iter().flat_map(|one| &one.arrivals).copied());
@@ -175,27 +179,34 @@ fn reached(view: &View<'_>, arrivals: &[usize]) -> usize {
     NodeSet::from_iter(arrivals.iter().map(|&step| view.transcript.steps[step].replica)).len()
 }
 
-/// Compares an unanswered request with an answered one of the same type.
-fn divergence(view: &View<'_>, attempt: &Attempt) -> Option<Lookup> {
-    let op = |one: &Attempt| view.operation(one.operation).request.op();
-    let replica = view.transcript.steps[attempt.step].replica;
+/// Asks what kept the leader from answering. An answered request of the same type shows the way.
+fn misses_answer(view: &View<'_>, attempt: &Attempt, problem: &mut Problem) {
+    let steps = &view.transcript.steps;
+    let request = &steps[attempt.step];
 
     // A follower rightly takes another path than the leader.
-    if view.leader_at(attempt.step) != Some(replica) {
-        return None;
+    if view.leader_at(attempt.step) != Some(request.replica) {
+        return;
     }
 
+    let op = |one: &Attempt| view.operation(one.operation).request.op();
     let alike = view.transcript.attempts.iter().filter(|other| op(other) == op(attempt));
     let answers = alike.filter_map(|other| view.answer(other)).filter(|answer| answer.purpose == Purpose::Ok);
-    let answer = answers.min_by_key(|answer| answer.step.abs_diff(attempt.step))?;
+    let Some(answer) = answers.min_by_key(|answer| answer.step.abs_diff(attempt.step)) else {
+        return problem.misses(
+            Missing::Answer,
+            view.scope(request.replica, request.at, request.at.after(LONGEST_BATCH)),
+        );
+    };
 
     // Without a step of the kind that answers, the paths would part at the dispatch, which is correct.
     let failed = aftermath(view, attempt.step);
-    if !failed.iter().any(|&step| view.input_name(step) == view.input_name(answer.step)) {
-        return None;
+    if let Some(&last) = failed.iter().rfind(|&&step| view.input_name(step) == view.input_name(answer.step)) {
+        problem.misses(
+            Missing::Message(view.sending(answer)),
+            view.scope(request.replica, request.at, steps[last].at),
+        );
     }
-    let label = "an answered request goes the other way here";
-    Some(Lookup::Divergence { success: view.sending(answer), failed, label })
 }
 
 /// The first of these operations that reads a value which no order of the puts explains.
@@ -210,30 +221,17 @@ pub fn wrong_value(view: &View<'_>, operations: &[usize]) -> Option<Problem> {
             "{} answers a get of {} with {}, but {} acknowledged the value {} at {}.",
             view.name(answer.from),
             short(&missed.key),
-            short(read),
+            if answer.has_text_value { short(read) } else { read.chars().take(LONGEST_JSON).collect() },
             view.name(missed.by),
             short(&missed.value),
             seconds(missed.acknowledged),
         );
         let mut problem = Problem::new(answer.at, text).marking(view.sender(answer));
-        if answer.from != missed.by {
-            problem.details.push(whereabouts(view, answer, &missed.value));
-        }
+        problem.lost = Some(LostValue {
+            value: missed.value,
+            answerer: view.name(answer.from).into(),
+            acknowledger: view.name(missed.by).into(),
+        });
         Some(problem)
     })
-}
-
-/// Says whether the replica that gave a wrong answer had received the right value.
-fn whereabouts(view: &View<'_>, answer: &MessageRecord, value: &str) -> Problem {
-    let replica = view.name(answer.from);
-    match view.transcript.receipt(answer.from, value).filter(|&at| at <= answer.at) {
-        Some(at) => {
-            let text = format!(
-                "{replica} received that value at {}. So it did not store the entry, removed it later, or answered before applying it.",
-                seconds(at)
-            );
-            Problem::new(at, text)
-        }
-        None => Problem::new(answer.at, format!("No message to {replica} had that value in readable form.")),
-    }
 }

@@ -5,6 +5,7 @@ use crate::protocols::cs3700::adapter::CourseAdapter;
 use crate::protocols::cs3700::transcript::{Attempt, Input, MessageRecord, Purpose, Transcript};
 use crate::raft::{Micros, NodeId};
 use crate::run::Run;
+use crate::show::facts::RunFilter;
 
 use super::lookup::{Lookup, Sending};
 
@@ -28,6 +29,14 @@ impl<'a> View<'a> {
 
     pub fn name(&self, replica: NodeId) -> &str {
         self.adapter.names.of(replica)
+    }
+
+    pub fn scope(&self, replica: NodeId, from: Micros, to: Micros) -> RunFilter {
+        RunFilter {
+            replica: Some(self.name(replica).into()),
+            from: Some(from.0),
+            to: Some(to.min(self.run.now).0),
+        }
     }
 
     pub fn majority(&self) -> usize {

@@ -1,0 +1,66 @@
+/** A failing run's file also holds its trace for `show`, and its report for the page. */
+import type { CheckStage, ProblemReport } from '../../engine/pkg/raft_playground.js';
+import {
+  fitsRule,
+  listOf,
+  objectOf,
+  oneOf,
+  optional,
+  TEXT,
+  WHOLE,
+  type Rule,
+} from '../../engine/playback/rules';
+import { codeIn } from '../../../runtimes/guest';
+import type { RecordedRun, ScriptedRun } from '../../../runtimes/replay/replay';
+import type { RunTrace } from '../../../runtimes/replay/trace';
+import { COURSE } from '../../protocols/cs3700/descriptor';
+import { EXCERPT } from '../../share/recorded-test';
+import type { SharedProgram } from '../../share/shared-program';
+import { fingerprintOf } from '../found-schedule';
+
+export interface SavedReport {
+  stage: CheckStage;
+  problem: ProblemReport;
+}
+
+const TRACE = objectOf({ end: WHOLE, steps: WHOLE, hashes: listOf(WHOLE) });
+
+const DETAIL = { at: WHOLE, text: TEXT, excerpt: optional(EXCERPT) };
+
+const REPORT = objectOf({
+  seed: WHOLE,
+  stage: objectOf({ id: TEXT, title: TEXT, status: oneOf('failed'), note: optional(TEXT) }),
+  problem: objectOf({ ...DETAIL, more: optional(listOf(EXCERPT)), details: listOf(objectOf(DETAIL)) }),
+});
+
+/** Undefined if the text is missing or damaged. */
+function read(json: string | undefined, rule: Rule): unknown {
+  try {
+    const value: unknown = JSON.parse(json ?? '');
+    return fitsRule(value, rule) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function withFailure(run: SharedProgram, trace: RunTrace, report?: SavedReport): SharedProgram {
+  const test = { ...run.test!, code: fingerprintOf(run.files), trace: JSON.stringify(trace) };
+  return { ...run, test: report ? { ...test, report: JSON.stringify({ ...report, seed: run.seed }) } : test };
+}
+
+/** The user may have chosen another seed for the same test since. */
+export function savedReportIn({ test, seed, amongOurs }: SharedProgram): SavedReport | undefined {
+  const saved = read(test?.report, REPORT) as (SavedReport & { seed: number }) | undefined;
+  return saved?.seed === seed && !amongOurs ? saved : undefined;
+}
+
+export function scriptedRunIn(saved: SharedProgram): ScriptedRun {
+  const { test, seed, amongOurs, actions } = saved;
+  const protocol = COURSE.toCore(COURSE.fromTest(test!, amongOurs));
+  return { setup: { program: codeIn(saved), protocol, test: test!.text, seed }, actions };
+}
+
+export function recordedRunIn(saved: SharedProgram): RecordedRun | undefined {
+  const trace = read(saved.test?.trace, TRACE) as RunTrace | undefined;
+  return trace && { ...scriptedRunIn(saved), trace };
+}
