@@ -174,8 +174,8 @@ test('a follower that has redirected a put also counts as reached by its entry',
   expect(text).toContain('which reaches 4 replicas');
 });
 
-test("entries that contradict the leader's log are blamed on the leader", async () => {
-  const program = edited('javascript', 'first + BATCH)', '$&.reverse()');
+test.each(['reverse()', 'slice(-1)'])('entries that are sent after %s are blamed on the leader', async (call) => {
+  const program = edited('javascript', 'first + BATCH)', `$&.${call}`);
   const { found } = await searched(program, planForCourse({ seeds: 5 }));
   expect(blamedPlace(found!.fault)?.function).toBe('sendEntries');
 });

@@ -20,7 +20,7 @@ const fn of_cause(explanation: Explanation) -> Option<&'static str> {
             "When a snapshot has replaced the whole log, the last log term is the term of the snapshot's last entry (§7).",
         Explanation::OverstatedLog { .. } =>
             "A candidate sends the index and the term of its last log entry, or those of its snapshot if no entry follows it (§5.4.1).",
-        Explanation::ContradictsOwnLog { .. } =>
+        Explanation::SentOutOfOrder { .. } | Explanation::SentAtWrongIndex { .. } =>
             "A leader sends the entries that directly follow prevLogIndex in its log, in order and without gaps (§5.3).",
         Explanation::MatchTooHigh { .. } =>
             "Raise matchIndex only after a successful reply to a request of your current term, and only to that request's last entry: your log and nextIndex may have grown since. If the value comes from the reply, check the follower, which may only name entries that it has compared with yours. A new leader starts from 0 (§5.3).",

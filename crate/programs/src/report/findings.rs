@@ -228,8 +228,10 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         Explanation::WrongLastTerm => "the log slot that represents its snapshot got the wrong term".into(),
         Explanation::OverstatedLog { candidate, index, term } =>
             format!("{} asked for votes with lastLogIndex {index} and lastLogTerm {term}, which is newer than its log and would deserve the vote", names.of(candidate)),
-        Explanation::ContradictsOwnLog { in_request, in_log, previous } =>
+        Explanation::SentAtWrongIndex { in_request, in_log, previous } =>
             format!("the leader's request contradicts its own log. Its entry {in_log} does not belong at position {in_request} after prevLogIndex {previous}"),
+        Explanation::SentOutOfOrder { in_request: [first, second], in_log: [one, other] } =>
+            format!("the leader's request contradicts its own log. It has the leader's entry {one} at position {first}, and entry {other} at position {second}"),
         Explanation::SentSnapshot => "it sent a snapshot".into(),
         Explanation::SnapshotNotDelivered { index } => format!("it saved the leader's snapshot with index {index}"),
         Explanation::TookLock => "this goroutine took the lock".into(),

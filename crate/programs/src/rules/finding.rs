@@ -46,10 +46,15 @@ pub enum Explanation {
         term: i64,
     },
     /// The leader has sent one of its entries at a position that stands for another index. Both count from 1.
-    ContradictsOwnLog {
+    SentAtWrongIndex {
         in_request: usize,
         in_log: usize,
         previous: i64,
+    },
+    /// Two entries have another order or distance in a request than in its sender's log.
+    SentOutOfOrder {
+        in_request: [usize; 2],
+        in_log: [usize; 2],
     },
     SentSnapshot,
     /// The replica has saved the leader's snapshot, and its service has not received that yet.
@@ -136,7 +141,8 @@ impl Explanation {
             | Self::SentWithoutWinning
             | Self::WrongLastTerm
             | Self::OverstatedLog { .. }
-            | Self::ContradictsOwnLog { .. }
+            | Self::SentOutOfOrder { .. }
+            | Self::SentAtWrongIndex { .. }
             | Self::WentOnAfterRejecting
             | Self::TimerNotReset
             | Self::TimerResetAtDenial

@@ -14,6 +14,7 @@ mod puzzles;
 mod quick;
 mod samples;
 mod search;
+mod show;
 mod slow_places;
 mod what_if;
 mod work;
@@ -34,7 +35,7 @@ struct Options {
 
 type Bench = (&'static str, fn(&Options) -> Outcome);
 
-const BENCHES: [Bench; 16] = [
+const BENCHES: [Bench; 17] = [
     ("work", work::run),
     ("length", length::run),
     ("page", page::run),
@@ -43,6 +44,7 @@ const BENCHES: [Bench; 16] = [
     ("mistakes", mistakes::run),
     ("check", check::run),
     ("go-test", go_test::run),
+    ("show", show::run),
     ("slow-places", slow_places::run),
     ("explore", explore::run),
     ("puzzles", puzzles::run),

@@ -149,7 +149,7 @@ class Recorder:
         self._is_of_step = "step" in watch
         self._traced: Container[int] = range(sys.maxsize) if self._is_of_step else set(watch["trace"])
         watched = self._traced if self._is_of_step else {*watch["count"], *watch["trace"]}
-        self._sites, trees = _rewritten(sources if watched else {}, watched)
+        self._sites, trees = _rewritten(sources if watched or "value" in watch else {}, watched)
 
         self._label = ""
         self._passes: deque[Pass] = deque(maxlen=watch["keep"])

@@ -82,6 +82,11 @@ class Observer:
         variables = Watcher([], records=True, roots=self.roots).changes()
         return json.dumps({"variables": variables, "threads": threads})
 
+    def ignores(self, write: writes.Write, frame: FrameType) -> bool:
+        """Whether a write needs no more events. Only a replay may switch them off, since it has its own code."""
+        is_rewritten = frame.f_code.co_filename in modules.rewritten
+        return is_rewritten and write.binds and self.roots.is_never_bound_by(write.names, frame)
+
     def before_write(self, write: writes.Write, frame: FrameType) -> None:
         self._writes += 1
         if self._writes > MAX_WRITES_PER_STEP or len(self._reports) > MAX_REPORTS_PER_STEP:
@@ -194,7 +199,10 @@ def _on_instruction(code: CodeType, offset: int) -> object:
             return sys.monitoring.DISABLE
         Tracing.found[id(code), offset] = write
         if Tracing.observer:
-            Tracing.observer.before_write(write, sys._getframe(2))
+            frame = sys._getframe(2)
+            if modules.rewritten and Tracing.observer.ignores(write, frame):
+                return sys.monitoring.DISABLE
+            Tracing.observer.before_write(write, frame)
     except RecursionError:
         # The program must hit the limit itself, in its own line.
         pass

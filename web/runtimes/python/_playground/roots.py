@@ -166,6 +166,11 @@ class Roots:
         """Whether a frame that binds these names may change a variable. Most only set their own locals."""
         return frame in self._frames or not names.issubset(frame.f_code.co_varnames)
 
+    def is_never_bound_by(self, names: frozenset[str], frame: FrameType) -> bool:
+        """Whether these names are plain locals in every call of the frame's function."""
+        has_state = any(own.f_code is frame.f_code for own in self._frames)
+        return self.is_settled and not has_state and names.issubset(frame.f_code.co_varnames)
+
     def locate(self, threads: list[list[FrameType]], has_received: bool) -> bool:
         """Call it at the end of each step until it is settled, with each thread's frames, innermost first. Returns
         whether it has found something new."""

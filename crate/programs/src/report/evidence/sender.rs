@@ -20,13 +20,14 @@ const MAX_EXAMPLES: usize = 20;
 struct Carried {
     in_request: usize,
     in_log: usize,
-    previous: i64,
+    /// None if we do not recognize the name of prevLogIndex.
+    previous: Option<i64>,
 }
 
 impl Carried {
     /// In a correct request, this is 0 if the program counts entries from 1, and 1 if it counts from 0.
-    fn offset(self) -> i64 {
-        (self.in_log as i64 - self.in_request as i64).saturating_sub(self.previous)
+    fn offset(self) -> Option<i64> {
+        Some((self.in_log as i64 - self.in_request as i64).saturating_sub(self.previous?))
     }
 }
 
@@ -54,7 +55,7 @@ fn carried(past: &Past<'_>, sent: usize) -> Option<Vec<Carried>> {
 
     let body = past.reader.describe(request);
     let append = request.rpc.append(&body);
-    let (previous, count) = (append.previous_index?, append.entries?);
+    let (previous, count) = (append.previous_index, append.entries?);
 
     let commands =
         Vec::from_iter(state.log.iter().map(|entry| entry.value.map(|value| past.reader.command(value))));
@@ -85,10 +86,36 @@ fn carried(past: &Past<'_>, sent: usize) -> Option<Vec<Carried>> {
 /// The offsets that a correct request of this program may have.
 fn usual_offsets(past: &Past<'_>, sent: usize) -> Vec<i64> {
     let earlier = past.back(past.step_around(sent).start).filter_map(|(nth, _)| carried(past, nth));
-    let seen = Vec::from_iter(earlier.take(MAX_EXAMPLES).flatten().map(Carried::offset));
+    let seen = Vec::from_iter(earlier.take(MAX_EXAMPLES).flatten().filter_map(Carried::offset));
 
     let is_usual = |&offset: &i64| 2 * seen.iter().filter(|&&other| other == offset).count() > seen.len();
     [0, 1].into_iter().find(is_usual).map_or_else(|| vec![0, 1], |offset| vec![offset])
+}
+
+fn out_of_order(entries: &[Carried]) -> Option<Explanation> {
+    let pair = entries
+        .windows(2)
+        .find(|pair| pair[0].in_log + pair[1].in_request != pair[1].in_log + pair[0].in_request)?;
+    Some(Explanation::SentOutOfOrder {
+        in_request: [pair[0].in_request, pair[1].in_request],
+        in_log: [pair[0].in_log, pair[1].in_log],
+    })
+}
+
+/// The follower has stored an entry where the request says, and the leader has it elsewhere.
+fn at_wrong_index(entries: &[Carried], kind: &Kind, usual: &[i64]) -> Option<Explanation> {
+    let &Kind::Misplaced { entry, at } = kind else { return None };
+    let sent = *entries.iter().find(|one| one.in_log == entry)?;
+    let stored = Carried { in_log: at, ..sent };
+
+    if usual.contains(&sent.offset()?) || !usual.contains(&stored.offset()?) {
+        return None;
+    }
+    Some(Explanation::SentAtWrongIndex {
+        in_request: sent.in_request,
+        in_log: entry,
+        previous: sent.previous?,
+    })
 }
 
 /// `moment` is the position at which the follower changed its log. Also returns the position of the sending.
@@ -96,20 +123,9 @@ pub fn wrong_entries(past: &Past<'_>, finding: &Finding, moment: usize) -> Optio
     let (receipt, request) = doubts::handled(past, finding, moment, RpcKind::AppendEntries)?;
     let sent = past.sending_of(receipt)?;
     let entries = carried(past, sent)?;
-    let usual = usual_offsets(past, sent);
+    let what = out_of_order(&entries)
+        .or_else(|| at_wrong_index(&entries, &finding.kind, &usual_offsets(past, sent)))?;
 
-    let is_out_of_order = entries.windows(2).any(|pair| pair[0].offset() != pair[1].offset());
-    let is_stored_as_sent = |one: &Carried| match finding.kind {
-        Kind::Misplaced { entry, at } => {
-            one.in_log == entry && usual.contains(&Carried { in_log: at, ..*one }.offset())
-        }
-        _ => false,
-    };
-    let wrong = || entries.iter().copied().filter(|one| !usual.contains(&one.offset()));
-    let Carried { in_request, in_log, previous } =
-        wrong().find(is_stored_as_sent).or_else(|| wrong().find(|_| is_out_of_order))?;
-
-    let what = Explanation::ContradictsOwnLog { in_request, in_log, previous };
     // Its callers decide when to send, but not what.
     let place = SourceLocation { callers: Vec::new(), ..Rc::unwrap_or_clone(deciding_line(request)?) };
     Some((Earlier { what, place: Rc::new(place) }, sent))
