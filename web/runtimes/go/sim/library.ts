@@ -217,6 +217,9 @@ const RANDOM: Patches = {
 };
 
 const GOB: Patches = {
+  'encoding/gob/type.go': [
+    replace('\tRegisterName(name, value)', '\tRegisterName(simPortableName(name, rt), value)'),
+  ],
   'encoding/gob/decoder.go': [
     replace('type Decoder struct {', '$& simHistory *simHistory;'),
     replace('dec := new(Decoder)', '$&; dec.simHistory = simNewHistory()'),
