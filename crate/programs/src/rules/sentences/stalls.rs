@@ -38,6 +38,7 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
     // The first sentence becomes the headline.
     if let (Pattern::Stuck { peer, .. }, Some(Rejection::BacksUpByOne(steps))) =
         (&cause.pattern, cause.rejection)
+        && cause.interruptions == 0
     {
         return format!(" {}{about_line}", backs_up_by_one(names.of(*peer), steps));
     }
@@ -122,6 +123,14 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
         Pattern::Elections { terms, led } => format!(
             "the replicas hold elections in {terms} terms, and {led} of those have a leader. A leader's heartbeats must keep \
              the others from starting elections (§5.2)."
+        ),
+        &Pattern::Stuck { peer, stage: Stage::Repairing { rejections }, .. } if cause.interruptions > 0 => format!(
+            "{} rejects {rejections} AppendEntries, and starts {} elections less than {} ms after it heard from its leader. \
+             Each election restarts the repair of its log. An AppendEntries from the current leader must reset the election \
+             timer, even if the follower rejects it (§5.2).",
+            names.of(peer),
+            cause.interruptions,
+            SHORTEST_TIMEOUT.0 / 1_000
         ),
         &Pattern::Stuck { leader, peer, stage } => match cause.held {
             Some(held) => not_committed(names.of(leader), held),
@@ -251,7 +260,7 @@ fn why_rejected(rejection: Rejection) -> String {
 }
 
 /// A stall is something that does not happen, so no line is certain to be its mistake. The sentence says so.
-fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
+pub fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
     let Some(line) = line else { return String::new() };
     let what = match line {
         LineOf::Unsent => return " The marked line sent a message that lost this value.".into(),

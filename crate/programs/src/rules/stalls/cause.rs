@@ -26,6 +26,8 @@ pub struct StallCause {
     pub pattern: Pattern,
     /// Only if the pattern is about a follower that rejects entries.
     pub rejection: Option<Rejection>,
+    /// How many elections that follower has started right after it answered its leader, if that happened repeatedly.
+    pub interruptions: usize,
     /// Only if the pattern is about a leader that does not commit, and the logs show the entry.
     pub held: Option<HeldEntry>,
     /// None if there is no line, or the pattern says what its line does.
@@ -43,6 +45,7 @@ impl StallCause {
             to,
             pattern,
             rejection: None,
+            interruptions: 0,
             held: None,
             line_of: None,
             samples: Vec::new(),

@@ -37,6 +37,29 @@ fn previous_term(request: &Exchange) -> Option<i64> {
     request.rpc.numbers.of_append().previous_term
 }
 
+/// The request's prevLogIndex if the two logs match there, whether the program counts its entries from 0 or from 1.
+pub(super) fn matching_index(
+    monitor: &Monitor,
+    leader: NodeId,
+    follower: NodeId,
+    request: &Exchange,
+) -> Option<i64> {
+    let log = &monitor.state(leader).log;
+    let mut shared = 0;
+    if monitor.sight.has(Need::LOG) && monitor.sight.has(Need::TermsOfEntries) {
+        shared = common_prefix(log, &monitor.state(follower).log);
+    }
+
+    let (previous, term) = (previous_index(request)?, previous_term(request));
+    let next_term = log.get(shared).and_then(|entry| entry.term);
+    let names_last_shared = match shared {
+        0 => term == Some(0) && next_term > Some(0),
+        // The lab counts from 1, and the term rules out that this program means the next entry.
+        _ => request.rpc.call.is_some() && term == log[shared - 1].term && term != next_term,
+    };
+    (previous < shared as i64 || previous == shared as i64 && names_last_shared).then_some(previous)
+}
+
 impl<'a> Rejections<'a> {
     pub fn new(window: &'a Window<'a>, monitor: &'a Monitor, leader: NodeId, follower: NodeId) -> Self {
         let (responses, others): (Vec<_>, Vec<_>) = window
@@ -130,7 +153,11 @@ impl<'a> Rejections<'a> {
         if snapshots >= MIN_SNAPSHOTS {
             return Rejection::AfterSnapshot { snapshots };
         }
-        if let Some(previous) = self.matching_index() {
+        // The follower's log may have changed during the stall, so only the latest requests count.
+        let mut latest = self.requests.iter().rev().take(MIN_REPEATS);
+        if let Some(previous) =
+            latest.find_map(|one| matching_index(self.monitor, self.leader, self.follower, one))
+        {
             return Rejection::LogsMatch { previous };
         }
         // A leader that has started over, or has stopped at one index, is not just slow.
@@ -146,24 +173,6 @@ impl<'a> Rejections<'a> {
             return Rejection::NeverBacksUp;
         }
         Rejection::Unknown
-    }
-
-    /// A rejected prevLogIndex at which the logs match, whether the program counts its entries from 0 or from 1.
-    fn matching_index(&self) -> Option<i64> {
-        let mut shared = 0;
-        if self.monitor.sight.has(Need::LOG) && self.monitor.sight.has(Need::TermsOfEntries) {
-            shared =
-                common_prefix(&self.monitor.state(self.leader).log, &self.monitor.state(self.follower).log);
-        }
-        // The follower's log may have changed during the stall, so only the latest requests count.
-        self.requests.iter().rev().take(MIN_REPEATS).find_map(|request| {
-            let previous = previous_index(request)?;
-            let is_start_of_log = previous == 0
-                && previous_term(request) == Some(0)
-                && shared == 0
-                && self.monitor.state(self.leader).log.first().is_some_and(|first| first.term > Some(0));
-            (previous < shared as i64 || is_start_of_log).then_some(previous)
-        })
     }
 
     fn are_all_the_same(&self) -> bool {

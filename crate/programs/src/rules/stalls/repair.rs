@@ -5,10 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::engine::rpc::{Rpc, RpcKind};
 use crate::observe::activity::Exchange;
 use crate::raft::{Micros, NodeId};
+use crate::rules::monitor::Monitor;
 
 use super::cause::{Diagnosis, LineOf, Pattern, Rejection, Sample, SmallSteps, Stage};
-use super::messages::Window;
-use super::trail::Trail;
+use super::heartbeats::SHORTEST_TIMEOUT;
+use super::messages::{MIN_ELECTIONS, MIN_REPEATS, Window};
+use super::rejections::matching_index;
 
 /// A few rejections are normal after every change of leader.
 const MIN_REJECTIONS: usize = 5;
@@ -21,11 +23,22 @@ pub(super) struct Repair<'a> {
     /// The microseconds that it has taken, without those between two leaders.
     length: u64,
     is_finished: bool,
+    /// A rejected prevLogIndex before the first entry, where all logs match.
+    rejected_start: Option<i64>,
+    /// How many elections the follower has started right after a rejection.
+    own_elections: usize,
 }
 
 impl<'a> Repair<'a> {
     const fn new(follower: NodeId) -> Self {
-        Self { follower, rejections: Vec::new(), length: 0, is_finished: false }
+        Self {
+            follower,
+            rejections: Vec::new(),
+            length: 0,
+            is_finished: false,
+            rejected_start: None,
+            own_elections: 0,
+        }
     }
 
     /// Elections and rejections go together, so the time that each has taken decides which one is the cause.
@@ -38,8 +51,15 @@ impl<'a> Repair<'a> {
         let is_mostly_led = time_with_leader(window) >= half;
         let all = window.up.iter().flat_map(|follower| Self::all_of(window, follower));
         all.filter(|one| one.rejections.len() >= MIN_REJECTIONS)
-            .filter(|one| one.length >= half || !one.is_finished && is_mostly_led)
+            .filter(|one| {
+                one.length >= half || !one.is_finished && (is_mostly_led || one.interruptions() > 0)
+            })
             .max_by_key(|one| (!one.is_finished, one.rejections.len()))
+    }
+
+    /// A single one may have lost the race with a heartbeat.
+    const fn interruptions(&self) -> usize {
+        if self.own_elections < MIN_ELECTIONS { 0 } else { self.own_elections }
     }
 
     fn all_of(window: &Window<'a>, follower: NodeId) -> Vec<Self> {
@@ -48,6 +68,12 @@ impl<'a> Repair<'a> {
         let mut own_term = None;
         for sent in window.exchanges.iter().filter(|one| one.from == follower) {
             let rpc = &sent.rpc;
+            let has_just_answered =
+                open.rejections.last().is_some_and(|last| sent.at < last.at.after(SHORTEST_TIMEOUT));
+            if rpc.is_request(RpcKind::RequestVote) && rpc.term > own_term && has_just_answered {
+                open.own_elections += 1;
+            }
+
             if rpc.kind != RpcKind::PreVote {
                 own_term = own_term.max(rpc.term);
             }
@@ -56,9 +82,8 @@ impl<'a> Repair<'a> {
                 continue;
             }
             if rpc.refuses() {
-                // All logs match before their first entry, so this follower rejects for another reason.
                 if answers_start_of_log(rpc) {
-                    return Vec::new();
+                    open.rejected_start = rpc.numbers.of_append().previous_index;
                 }
                 if let Some(last) = open.rejections.last().filter(|last| last.rpc.term == rpc.term) {
                     open.length += sent.at.0.saturating_sub(last.at.0);
@@ -70,6 +95,11 @@ impl<'a> Repair<'a> {
             }
         }
         all.push(open);
+
+        // Such a follower is not being repaired. `Rejections` explains it, unless its elections keep changing the leader.
+        if all.iter().any(|one| one.rejected_start.is_some()) {
+            all.retain(|one| one.interruptions() > 0);
+        }
         all
     }
 
@@ -89,26 +119,48 @@ impl<'a> Repair<'a> {
         }
     }
 
-    pub fn diagnosis(&self, window: &Window<'_>, trail: &Trail) -> Option<Diagnosis> {
+    pub fn diagnosis(&self, window: &Window<'_>, monitor: &Monitor) -> Option<Diagnosis> {
         let (first, last) = (self.rejections.first()?, self.rejections.last()?);
         let leader = last.to.iter().next()?;
         let request = window.between(leader, self.follower).rfind(|one| {
             one.rpc.is_request(RpcKind::AppendEntries) && one.at <= last.at && one.rpc.call == last.rpc.call
         });
-        let reason = self.reason();
-        let lowered = trail.links.get(&(leader, self.follower)).and_then(|link| link.lowered.clone());
+        let reason = self.needless_rejection(monitor).unwrap_or_else(|| self.reason());
+        let lowered = monitor.trail.links.get(&(leader, self.follower)).and_then(|link| link.lowered.clone());
         let (line_of, place) = match lowered {
-            Some(line) if reason != Rejection::NeverBacksUp => (LineOf::LowersNextIndex, Some(line)),
+            Some(line) if !matches!(reason, Rejection::NeverBacksUp | Rejection::LogsMatch { .. }) => {
+                (LineOf::LowersNextIndex, Some(line))
+            }
             _ => (LineOf::RejectedCall, request.and_then(|one| one.place.clone())),
         };
         let stage = Stage::Repairing { rejections: self.rejections.len() };
         let mut found = window.diagnosis(Pattern::Stuck { leader, peer: self.follower, stage }, place);
         (found.cause.from, found.cause.to) = (first.at, last.at);
         found.cause.rejection = Some(reason);
+        found.cause.interruptions = self.interruptions();
         found.cause.line_of = found.place.is_some().then_some(line_of);
         found.cause.samples = request.into_iter().chain([*last]).map(Sample::of).collect();
         found.answered_at.clone_from(&last.place);
         Some(found)
+    }
+
+    /// The logs are those at the end of the stall, so they say nothing about a repair that has finished.
+    fn needless_rejection(&self, monitor: &Monitor) -> Option<Rejection> {
+        let snapshot = monitor.services.of_replicas[self.follower.index()].saved;
+        let latest = self
+            .rejections
+            .iter()
+            .rev()
+            .take(MIN_REPEATS)
+            .filter(|one| !self.is_finished && one.rpc.call.is_some());
+
+        let mut matching =
+            latest.filter_map(|one| matching_index(monitor, one.to.iter().next()?, self.follower, one));
+        let previous = matching.find(|&previous| previous >= snapshot);
+        previous
+            .or(self.rejected_start)
+            .filter(|&previous| previous >= snapshot || snapshot == 0)
+            .map(|previous| Rejection::LogsMatch { previous })
     }
 
     fn reason(&self) -> Rejection {

@@ -135,7 +135,7 @@ impl Stall<'_> {
         if other.is_some_and(|other| repair.yields_to(other)) {
             return None;
         }
-        repair.diagnosis(self.window, &self.monitor.trail)
+        repair.diagnosis(self.window, self.monitor)
     }
 
     /// Takes the first of these lines that is known.
