@@ -14,6 +14,8 @@ function hashOf(files: readonly { name: string; text: string }[]): string {
 
 export class Code {
   readonly #paths: Set<string>;
+  /** By absolute paths. */
+  readonly texts: Record<string, string>;
   /** The same on every machine, wherever the folder lies and whichever line ends Git has given it. */
   readonly hash: string;
   /** The same for the `_test.go` files alone. */
@@ -23,6 +25,7 @@ export class Code {
     const files = Object.entries(texts)
       .map(([path, text]) => ({ path, name: slashed(relative(folder, path)), text }))
       .sort((one, other) => (one.name < other.name ? -1 : 1));
+    this.texts = texts;
     this.hash = hashOf(files);
     this.testsHash = hashOf(files.filter(({ name }) => name.endsWith('_test.go')));
     this.#paths = new Set(files.map(({ path }) => slashed(path)));

@@ -6,7 +6,14 @@ import { callsFile, overlayOfRecorder, RECORDER } from '../../runtimes/go/record
 import { printable } from '../go/toolchain';
 import type { Workspace } from '../go/workspace';
 import { buildTests } from './engine/build';
-import type { BuildOptions, SourcePackage, Sources, TestBinary } from './engine/types';
+import {
+  DEFAULT_LIMITS,
+  type BuildOptions,
+  type RunRequest,
+  type SourcePackage,
+  type Sources,
+  type TestBinary,
+} from './engine/types';
 
 /** A longer recording ends with a line that says so. It is below the engine's limit, which would end the run. */
 export const MAX_RECORDED_MEGABYTES = 60;
@@ -19,7 +26,7 @@ export type BuiltForRecording =
   | { kind: 'not recorded'; reason: string; isNoLab?: true };
 
 /** The lab's own packages. No line in them is the student's. */
-const OF_LAB = [
+export const OF_LAB = [
   'labrpc',
   'labgob',
   'tester',
@@ -69,6 +76,14 @@ export async function buildRecorded(
     if (failure instanceof NotRecorded) return { kind: 'not recorded', reason: printable(failure.message) };
     throw failure;
   }
+}
+
+/** The recorder's own work and output must not end a run that has fit the limits. */
+export function recordingRequest(request: RunRequest, recording: string): RunRequest {
+  const limits = { ...DEFAULT_LIMITS, ...request.limits };
+  limits.processorSeconds *= 3;
+  limits.outputMegabytes += MAX_MEGABYTES_WITH_SERVICE;
+  return { ...request, limits, recording };
 }
 
 /** Returns the student's files. */

@@ -8,6 +8,7 @@ import type { Live } from './live';
 import type { TestValues } from './options';
 import { firstSeed, groupsOf, type FolderResult } from './results';
 import { requestOf, runOnce, type Work } from './runs';
+import { goFailureOf, rememberGoFailure } from './show/failure';
 
 interface Context {
   result: FolderResult;
@@ -24,7 +25,7 @@ export async function explainTopRun(context: Context): Promise<Explained | undef
   const { open = false, out } = values;
   const wantsPlayback = open || out !== undefined;
   if (work.interrupt.aborted) return undefined;
-  if (!wantsPlayback && (values['no-explain'] || result.shard)) return undefined;
+  if (!wantsPlayback && result.shard) return undefined;
 
   const top = groupsOf(result.tests).find(({ group }) => group.isReplayable);
   const hasOnePassingRun = result.result === 'passed' && work.tests.length === 1 && work.seeds.length === 1;
@@ -42,6 +43,13 @@ export async function explainTopRun(context: Context): Promise<Explained | undef
     const stored = work.longRuns.get(test);
     const run = stored?.seed === seed ? stored.run : await runOnce(work, test, seed);
     if (run === undefined) return undefined;
+
+    const replayed = goFailureOf(work, test, seed, run);
+    if (!wantsPlayback && values['no-explain']) {
+      rememberGoFailure(replayed);
+      return undefined;
+    }
+
     return await explainFailure({
       folder: result.folder,
       workspace,
@@ -49,6 +57,7 @@ export async function explainTopRun(context: Context): Promise<Explained | undef
       variables: work.settings.variables,
       request: requestOf(work, test, seed),
       run,
+      replayed,
       kind: top?.group.kind ?? 'failure',
       message: top?.group.message ?? '',
       details: top?.group.details ?? [],

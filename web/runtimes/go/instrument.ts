@@ -1,4 +1,5 @@
 /** The instrumenter is a Go program that adds our calls to a package of a lab. These are its sources and its interface. */
+import type { Site } from '../../src/engine/pkg/raft_playground.js';
 import names from './names/names.go?raw';
 
 const SOURCES = import.meta.glob<string>(['./instrumenter/*.go', '!**/*_test.go'], {
@@ -37,6 +38,8 @@ export interface PackageRequest {
   isRecording?: boolean;
   /** Only `outline` is returned. */
   wantsOutline?: boolean;
+  /** Adds the sites of `show`, after the edits of `simulation`. Only `probed` is returned. */
+  probing?: { firstSite: number; readsValues: boolean };
 }
 
 export interface TypeName {
@@ -102,6 +105,28 @@ export interface RecordedPackage {
   callsCondInstall: boolean;
 }
 
+/** The core's site, with what it takes to read the site's facts. */
+export interface GoSite extends Site {
+  /** The names of the values that it reports, and of those that a function reports at its end. */
+  names?: string[];
+  namesAtEnd?: string[];
+  /** A test inside `!(…)` reports the opposite of its `text`. */
+  isNegated?: boolean;
+  /** Such a loop reports each iteration as true. */
+  hasNoCondition?: boolean;
+  /** The statement reports before its tests do. */
+  reportsFirst?: boolean;
+  /** The RPC handlers that it names in a string. */
+  handlers?: string[];
+}
+
+export interface ProbedPackage {
+  /** The files that have changed, by name. */
+  edited: Record<string, string>;
+  sites: GoSite[];
+  ownFiles: string[];
+}
+
 /** One declaration at the top level of a file. */
 export interface Declaration {
   /** Its name, if it is a function without a receiver. */
@@ -163,4 +188,5 @@ export interface PreparedPackage {
   simulated?: SimulatedPackage;
   recorded?: RecordedPackage;
   outline?: PackageOutline;
+  probed?: ProbedPackage;
 }

@@ -2,12 +2,12 @@
  * Measures `test` against plain `go test` on our own lab, and prints a line for each figure: a name and a number. Both
  * sides run one test at a time, and neither pays for its build. It needs Go, sh, and a Node that runs TypeScript.
  */
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { writeTestedLab } from '../programs/tested-lab.ts';
+import { costOf } from './cost.ts';
 
 const PARTS = [
   { name: 'suite', pattern: 'Election|Agree|Persist|Figure8|Snapshot', seeds: 40 },
@@ -19,30 +19,16 @@ const cli = fileURLToPath(new URL('../../dist/cli.mjs', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'raft-go-test-'));
 const cwd = writeTestedLab(folder);
 
-/** The seconds that a command takes by the clock, and on the processor with all that it starts. Throws if it fails. */
-function costOf(...command: string[]): { clock: number; processor: number } {
-  const began = performance.now();
-  const times = execFileSync('sh', ['-c', '"$@" >/dev/null && times', '-', ...command], {
-    cwd,
-    encoding: 'utf8',
-  });
-  const clock = (performance.now() - began) / 1000;
-  let processor = 0;
-  for (const [, minutes, seconds] of times.matchAll(/(\d+)m([\d.]+)s/g))
-    processor += 60 * Number(minutes) + Number(seconds);
-  return { clock, processor };
-}
-
 const ours = (pattern: string, count: number) =>
-  costOf(process.execPath, cli, 'test', '--run', pattern, '--count', String(count), '--jobs', '1');
+  costOf(cwd, process.execPath, cli, 'test', '--run', pattern, '--count', String(count), '--jobs', '1');
 
 try {
   const plainBinary = join(folder, 'plain.test');
-  costOf('go', 'test', '-c', '-o', plainBinary);
+  costOf(cwd, 'go', 'test', '-c', '-o', plainBinary);
   // The first build may have to compile Go's library.
   ours('Election', 1);
   for (const { name, pattern, seeds } of PARTS) {
-    const plain = costOf(plainBinary, '-test.run', pattern, '-test.count', String(PLAIN_RUNS));
+    const plain = costOf(cwd, plainBinary, '-test.run', pattern, '-test.count', String(PLAIN_RUNS));
     const withBuild = ours(pattern, 1);
     const withMoreSeeds = ours(pattern, 1 + seeds);
     for (const kind of ['clock', 'processor'] as const) {

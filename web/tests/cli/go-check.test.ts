@@ -269,6 +269,7 @@ async function recordingsShow(key: 'leads' | 'reports'): Promise<void> {
   if (built.kind === 'built') vi.mocked(recorder.buildRecorded).mockResolvedValue({ ...built, files: {} });
   vi.spyOn(analysis, 'analyze').mockResolvedValue({
     explanation,
+    plans: [],
     events: [],
   });
 }
@@ -358,7 +359,7 @@ async function withDetector(behave: (request: RunRequest) => TestRun): Promise<v
     return { ...plain, binary: { ...plain.binary, run: (request) => Promise.resolve(behave(request)) } };
   });
   const explanation = { reports: [], summary: [], groups: [], notChecked: [], end: 0 };
-  vi.spyOn(analysis, 'analyze').mockResolvedValue({ explanation, events: [] });
+  vi.spyOn(analysis, 'analyze').mockResolvedValue({ explanation, plans: [], events: [] });
 }
 
 const testersRace = () => raceOf(['raft/config.go'], ['raft/a_test.go']);

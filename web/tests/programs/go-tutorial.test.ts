@@ -5,12 +5,18 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { blocksIn, quoted, TUTORIAL, unpackLab } from '../tutorial/go-tutorial';
 
+/** Moves a line's values below it, as a narrow terminal does. */
+const noteBelow = (_: string, margin: string, code: string, note: string): string =>
+  `${margin}${code}\n${margin.replace(/[^|]/g, ' ')}${note}`;
+
 /** Breaks long lines to fit the manual's column. A note under a line of code keeps its margin. */
 const wrapped = (text: string): string =>
-  text.replace(
-    /^(?=.{91})(.{60,89}(?:\),|\.)|.{60,90}) /gm,
-    (_, start: string) => `${start}\n${/^ +\| +/.exec(start)?.[0] ?? ''}`,
-  );
+  text
+    .replace(/^(.*?\| +)(.*) {2}(» .*)/gm, noteBelow)
+    .replace(
+      /^(?=.{91})(.{60,89}(?:\),|\.)|.{60,90}) /gm,
+      (_, start: string) => `${start}\n${/^ +\| +/.exec(start)?.[0] ?? ''}`,
+    );
 
 /** The first match of each pattern, with an ellipsis for what lies between them. */
 function excerpt(output: string, ...patterns: RegExp[]): string {

@@ -17,6 +17,7 @@ import { FOR_WASM } from '../../cli/go/build';
 import { overlayOfGo, type Overlay } from '../../runtimes/go/library-patches';
 import { overlayOfRawNode } from '../../runtimes/go/rawnode/overlay';
 import { simulatedLibrary } from '../../runtimes/go/sim/library';
+import { PROBE_PACKAGE } from '../../runtimes/go/sim/probe/overlay';
 import { writeRawNode } from './rawnode-folders';
 
 const top = mkdtempSync(join(tmpdir(), 'raft-vet-'));
@@ -106,7 +107,7 @@ test('the search’s patches of Go’s library pass go vet', () => {
 test('the simulation’s patches of Go’s library, and the files that call them, pass go vet', () => {
   const simulated = simulatedLibrary(go(['env', 'GOOS'], top).trim(), inLibrary);
   if ('misfit' in simulated) throw new Error(`${simulated.misfit} has changed`);
-  const { options, packages } = patched(simulated.files);
+  const { options, packages } = patched({ ...simulated.files, ...PROBE_PACKAGE });
   const cwd = join(top, 'callers');
   write(cwd, {
     'go.mod': 'module callers\ngo 1.24\n',

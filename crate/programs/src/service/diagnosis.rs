@@ -76,6 +76,8 @@ pub struct Diagnosis {
     pub lines: Vec<(String, SourceLocation)>,
     pub facts: Vec<String>,
     pub story: Story,
+    /// The value of the write that the story is about, if it is short enough to type.
+    pub value: Option<String>,
     /// Where the page opens.
     pub at: Micros,
     pub group: Option<u32>,

@@ -71,7 +71,7 @@ struct Lines<'a> {
 
 pub fn describe<'a>(
     trace: &'a KeyTrace<'a>,
-    Mistake { diagnosis, write, cause, since }: Mistake<'a>,
+    Mistake { mut diagnosis, write, cause, since }: Mistake<'a>,
 ) -> Diagnosis {
     let (answer, mut lines) = (trace.answer, Lines { trace, all: Vec::new() });
     let (ended, accepted) = (answer.operation.ended, trace.accepted(answer));
@@ -88,6 +88,7 @@ pub fn describe<'a>(
     if let Some(write) = write {
         from = write.operation.began;
         lines.add_operation(write);
+        diagnosis.value = Some(write.op.value.clone()).filter(|value| (1..=60).contains(&value.len()));
     } else {
         let until = cause.as_ref().map_or(ended, |(when, ..)| *when);
         let may_count =

@@ -8,6 +8,8 @@ use super::facts::SiteTally;
 use super::sites::{Code, SiteId, SiteKind};
 use super::words::{LONGEST_VALUE, cut, number, times};
 
+const MAX_TESTS_OF_HELPERS: usize = 5;
+
 pub struct Counts<'a> {
     pub code: &'a Code,
     /// Nothing is known about any other site.
@@ -39,6 +41,10 @@ impl<'a> Counts<'a> {
 
     pub fn last(&self, id: SiteId, outcome: Option<bool>) -> Option<&'a SiteTally> {
         self.tallies(id, outcome).max_by_key(|tally| (tally.when.at, tally.when.step))
+    }
+
+    pub fn is_unordered(&self, id: SiteId) -> bool {
+        self.tallies(id, None).any(|tally| tally.is_unordered)
     }
 
     /// A loop or a call may have begun before the filter's time, so the statements inside it count too.
@@ -73,6 +79,10 @@ impl<'a> Counts<'a> {
 
     /// "always false; last 3 > 3". If a condition went both ways, this describes the `wanted` outcome.
     pub fn note(&self, id: SiteId, wanted: Option<bool>) -> Option<String> {
+        if self.is_unordered(id) {
+            return Some("a map, so in random order".into());
+        }
+
         let outcome = wanted.filter(|&wanted| self.with(id, wanted) > 0).or_else(|| self.last_outcome(id));
         let last = self.last(id, outcome)?;
         let lead = if self.total(id) > 1 { "last " } else { "" };
@@ -81,7 +91,12 @@ impl<'a> Counts<'a> {
             let values = self.code.values_text(id, &last.values, LONGEST_VALUE);
             let is_news =
                 values.chars().count() <= LONGEST_VALUE && !self.code.source_line(id).contains(&values);
-            return is_news.then(|| format!("{lead}{values}"));
+
+            // In `fresh := a > b || c > d`, the tests say why.
+            let result = last.values.first().and_then(|(_, text)| text.to_lowercase().parse().ok());
+            let why = result.map(|result| self.deciding(id, result, last.when.step)).unwrap_or_default();
+            let separator = if why.is_empty() { "" } else { ": " };
+            return is_news.then(|| format!("{lead}{values}{separator}{why}"));
         };
 
         let values = match self.code.kind(id) {
@@ -92,7 +107,7 @@ impl<'a> Counts<'a> {
         Some(if values.is_empty() { frequency } else { format!("{frequency}; {lead}{values}") })
     }
 
-    /// A sentence for each test of a statement that its note does not cover, and for each test that its helpers return.
+    /// A sentence for each test of a statement that its note does not cover, and for each test that decides what its helpers return.
     pub fn details(&self, id: SiteId) -> Vec<String> {
         let code = self.code;
         let mut tests = code.tests_of(id);
@@ -103,8 +118,13 @@ impl<'a> Counts<'a> {
 
         if code.kind(id) == SiteKind::If {
             let inside = code.callees(id).into_iter().flat_map(|helper| code.statements(helper));
-            let returns = inside.filter(|&statement| code.sites[statement].exit.is_some());
-            tests.extend(returns.flat_map(|statement| code.tests_of(statement)));
+            let decides = |&statement: &SiteId| {
+                let has_exit =
+                    code.statements(statement).iter().any(|&inner| code.sites[inner].exit.is_some());
+                has_exit && code.kind(statement) != SiteKind::Loop
+            };
+            let of_helpers = inside.filter(decides).flat_map(|statement| code.tests_of(statement));
+            tests.extend(of_helpers.filter(|&test| self.total(test) > 0).take(MAX_TESTS_OF_HELPERS));
         }
 
         let sentence = |test: SiteId| {

@@ -89,6 +89,9 @@ pub struct SiteTally {
     #[serde(default)]
     pub outcome: Option<bool>,
     pub count: u64,
+    /// Whether this is a loop that has taken its items in random order.
+    #[serde(default, rename = "isUnordered")]
+    pub is_unordered: bool,
     pub when: When,
     #[serde(default)]
     pub values: Vec<(String, String)>,

@@ -9,6 +9,7 @@ mod answers;
 mod blockers;
 mod counts;
 pub mod facts;
+pub mod missing;
 mod passes;
 pub mod question;
 pub mod report;

@@ -4,37 +4,30 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::engine::process::SourceLocation;
 use crate::report::full::{Excerpt, NextQuestion};
 
 use super::counts::Counts;
 use super::facts::{ReplayFacts, ReplayWatch, RunFilter};
+use super::missing::MissingStep;
 use super::sites::{Code, SiteId};
 use super::words::{ask_state, ask_step};
 
-const MAX_BLOCKERS: usize = 3;
-
-/// What should have happened in a stall.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub enum MissingStep {
-    /// A write to this variable.
-    Variable(String),
-    Place(SourceLocation),
-    /// This line, reached through exactly its callers.
-    Path(SourceLocation),
-    /// Any of these sites.
-    Sites(Vec<usize>),
-}
-
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct ReportFocus {
     pub filter: RunFilter,
     pub excerpts: Vec<Excerpt>,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub missing: Option<MissingStep>,
+    /// The handler that should have taken the missing step, if that is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub inside: Option<String>,
+    /// A function that is right to refuse its work during a stall.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub except: Option<String>,
+    /// Whether the excerpts mark lines that are known to have run, if only before the filter's time.
+    #[serde(default, rename = "haveRun")]
+    pub have_run: bool,
 }
 
 #[derive(Debug, Serialize)]
@@ -52,28 +45,9 @@ impl Code {
         self.at_line(&place.file, place.line)
     }
 
-    /// In `if (ready) send();` this is the call.
-    fn statement_at(&self, SourceLocation { file, line, .. }: &SourceLocation) -> Option<SiteId> {
-        self.on_line(file, *line).pop().or_else(|| self.at_line(file, *line))
-    }
-
-    fn missing_sites(&self, focus: &ReportFocus) -> Vec<SiteId> {
-        match &focus.missing {
-            Some(MissingStep::Variable(name)) => self.writers(name),
-            Some(MissingStep::Place(place)) => Vec::from_iter(self.at_line(&place.file, place.line)),
-            Some(MissingStep::Path(place)) => {
-                let frames = place.callers.iter().rev().chain([place]);
-                frames.filter_map(|frame| self.statement_at(frame)).collect()
-            }
-            Some(MissingStep::Sites(sites)) => {
-                sites.iter().copied().filter(|&id| id < self.sites.len()).collect()
-            }
-            None => Vec::new(),
-        }
-    }
-
     pub fn watch_report(&self, focus: &ReportFocus) -> ReplayWatch {
-        let mut sites: BTreeSet<SiteId> = self.leading_to(&self.missing_sites(focus));
+        let targets = focus.missing.as_ref().map(|missing| self.sites_of(missing));
+        let mut sites: BTreeSet<SiteId> = self.leading_to(&targets.unwrap_or_default());
         for excerpt in &focus.excerpts {
             let shown =
                 excerpt.lines.iter().flat_map(|line| self.on_line(&excerpt.place.file, line.number as u32));
@@ -98,20 +72,23 @@ impl Code {
         let facts = self.checked(facts);
         let counts = Counts::new(self, &self.watch_report(focus).count, &facts.tallies);
 
-        let mut targets = self.missing_sites(focus);
-        if matches!(focus.missing, Some(MissingStep::Path(_))) {
-            // The outer calls may have begun before the filter's time.
-            let is_running =
-                |&id: &SiteId| self.function_of(id).is_some_and(|function| counts.was_active(function));
-            targets.retain(|id| is_running(id) && !counts.was_active(*id));
-            targets.truncate(1);
-        }
-
-        let found = counts.blockers(&targets);
-        let blockers = Vec::from_iter(found.iter().take(MAX_BLOCKERS).map(|one| counts.blocker_excerpt(one)));
+        let explained = focus
+            .missing
+            .as_ref()
+            .map(|missing| counts.explain(missing, focus.inside.as_deref(), focus.except.as_deref()));
+        let blockers = explained.unwrap_or_default();
 
         let mut excerpts = focus.excerpts.clone();
         for excerpt in &mut excerpts {
+            // Such a line ran before the filter's time, so "never" would mislead.
+            let is_earlier = |id: SiteId| {
+                let scope = self.function_of(id).filter(|_| excerpt.label.is_none());
+                !counts.was_active(scope.unwrap_or(id))
+            };
+            if focus.have_run && self.marked(excerpt).is_some_and(is_earlier) {
+                continue;
+            }
+
             counts.annotate(excerpt);
             let details = self.marked(excerpt).map(|id| counts.details(id));
             excerpt.facts.extend(details.unwrap_or_default());
@@ -149,7 +126,7 @@ impl Code {
             );
         }
         match &focus.missing {
-            Some(MissingStep::Variable(name)) if !self.writers(name).is_empty() => {
+            Some(MissingStep::Variable(name) | MissingStep::Rise(name)) if !self.writers(name).is_empty() => {
                 next.push(filter.ask(name, "each write, and the assignments that never ran"));
             }
             _ => next.push(ask_state(filter.to.map_or(self.end, |to| to.min(self.end)))),

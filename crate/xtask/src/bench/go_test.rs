@@ -1,7 +1,7 @@
 //! The bench `go-test`: the command `test` against plain `go test`, on the tests' own lab.
 
 use super::Options;
-use super::samples::at_least;
+use super::samples::{at_least, at_most};
 use super::search::{of_kind, script};
 use crate::build::Build;
 use crate::{Outcome, setup};
@@ -36,5 +36,14 @@ pub fn run(_: &Options) -> Outcome {
     println!("    the first seed of the suite, with its build: {:.1} s", figure("first-clock-suite".into()));
     at_least("the Raft suite, times go test by the clock", ratio("clock-suite"), "×", MIN_BY_CLOCK);
     at_least("the same on the processor", ratio("processor-suite"), "×", MIN_BY_PROCESSOR);
+    questions()
+}
+
+/// After the first question, `show` may take twice the plain run plus a second.
+fn questions() -> Outcome {
+    let lines = script("tests/bench/go-show.ts", &[])?;
+    for (kind, share) in of_kind(&lines, "share-") {
+        at_most(&format!("show for a {kind} in Go, of twice the run plus 1 s"), share, "×", 1.0);
+    }
     Ok(())
 }

@@ -1,7 +1,7 @@
 /** Builds the tests of one Go package so that they run from a seed, in virtual time. */
 import { execFile } from 'node:child_process';
-import { realpath } from 'node:fs/promises';
-import { basename } from 'node:path';
+import { mkdtemp, realpath } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import type { PlacedName } from '../../../runtimes/go/instrument';
 import { reading } from '../../files';
 import { FOR_WASM } from '../../go/build';
@@ -10,13 +10,13 @@ import { findGo, printable, type Toolchain } from '../../go/toolchain';
 import { GET_GO } from '../../go/versions';
 import type { Workspace } from '../../go/workspace';
 import { NoCompiler } from '../../status';
-import { compile, type Compilation, type Compiled } from './compile';
+import { compile, writeOverlay, type Compilation, type Compiled } from './compile';
 import { buildArguments, readGoFlags } from './go-flags';
 import { goSettingsIn, listPackages, type Listing } from './packages';
-import { runTest, type Executable } from './run';
+import { runTest } from './run';
 import { TEST_CHECK } from './self-check';
-import { daemonTesterOf, inlineDaemons, instrument, OverlaidSources } from './sources';
-import type { BuildOptions, Built } from './types';
+import { daemonTesterOf, earlierFiles, inlineDaemons, instrument, OverlaidSources } from './sources';
+import type { BuildOptions, Built, Executable } from './types';
 
 const NOT_DOWNLOADED = /: (Get "|reading https?:)|disabled by GOPROXY/;
 const NO_C_COMPILER = /C compiler .* not found|-race requires cgo|^# runtime\/cgo/m;
@@ -46,7 +46,11 @@ export async function buildTests(
   if (race && (await lacksCCompiler(go, folder))) throw new NoCompiler(GET_C_COMPILER);
 
   const flags = buildArguments(goFlags, race);
-  const listing = await listPackages(go, folder, settings, flags);
+  const earlier = earlierFiles(options.texts ?? {});
+  const listing = await listPackages(go, folder, settings, [
+    ...flags,
+    ...(await overlayFlags(earlier, workspace)),
+  ]);
   if (NOT_DOWNLOADED.test(listing.errors))
     return notTried(`Go cannot download a module that the tests need:\n${listing.errors}`);
   if (listing.errors !== '') return compileError(listing.errors);
@@ -54,12 +58,17 @@ export async function buildTests(
   if (ownCgo) return usesCgo(ownCgo.importPath);
 
   const sources = new OverlaidSources(folder, listing.packages, go, instrumenter);
+  for (const [file, text] of Object.entries(earlier)) sources.write(file, text);
   const findings = await instrument(sources, debug);
   if (findings.tests.length === 0) return notTried('the package has no tests');
   const tester = daemonTesterOf(sources);
   const obstacle = tester ? inlineDaemons(sources, tester) : null;
   if (obstacle !== null) return notTried(obstacle);
   await extend?.(sources);
+
+  // Go 1.22 changed what a loop variable means, so this must not go any higher.
+  if (options.needsGenerics)
+    flags.push(...listing.beforeGo121.map((name) => `-gcflags=${name}=-lang=go1.21`));
 
   const target = wasm ? FOR_WASM : go.host;
   let compilation: Compilation = {
@@ -76,7 +85,7 @@ export async function buildTests(
     compilation = { ...compilation, target: FOR_WASM };
     compiled = await compile(compilation, sources.edited);
   }
-  if (compiled.kind !== 'compiled') return whyNotBuilt(compiled, compilation, listing);
+  if (compiled.kind !== 'compiled') return whyNotBuilt(compiled, compilation, listing, earlier);
 
   const shared = tester ? findings.writtenGlobals[0] : undefined;
   const executable: Executable = {
@@ -97,9 +106,17 @@ export async function buildTests(
       platform: `${compilation.target.GOOS}/${compilation.target.GOARCH}`,
       debugSwitches: findings.debugSwitches.map((one) => `${placeOf(one)} ${one.name}`),
       isLab: listing.packages.some(({ name }) => name === 'labrpc'),
+      executable,
       run: (request) => runTest(executable, request),
     },
   };
+}
+
+async function overlayFlags(files: Record<string, string>, workspace: Workspace): Promise<string[]> {
+  if (Object.keys(files).length === 0) return [];
+
+  const folder = await mkdtemp(join(workspace.folder, 'earlier-'));
+  return ['-overlay', writeOverlay(folder, files).overlay];
 }
 
 /** Go would first spend a minute on compiling its library. A compiler with a path or arguments is left to Go. */
@@ -128,6 +145,7 @@ async function whyNotBuilt(
   { kind, output }: Exclude<Compiled, { kind: 'compiled' }>,
   compilation: Compilation,
   listing: Listing,
+  earlier: Record<string, string>,
 ): Promise<Built> {
   const { go, race } = compilation;
   if (race && NO_C_COMPILER.test(output)) throw new NoCompiler(GET_C_COMPILER);
@@ -139,7 +157,7 @@ async function whyNotBuilt(
     throw new NoCompiler(printable(`cannot patch the runtime of ${go.version}. ${GET_GO}\n${output}`));
 
   // Without our edits the errors have the right columns, and are certainly not ours.
-  const unedited = await compile(compilation, {});
+  const unedited = await compile(compilation, earlier);
   if (unedited.kind === 'compiled')
     return notTried(`the package compiles, but not with our edits:\n${output}`);
   const cgo = listing.withCgo[0];

@@ -12,6 +12,7 @@ interface Listed {
   Standard?: boolean;
   GoFiles?: string[];
   CgoFiles?: string[];
+  Module?: { GoVersion?: string };
   Error?: { Pos?: string; Err: string };
 }
 
@@ -22,11 +23,13 @@ export interface Listing {
   packages: SourcePackage[];
   /** The packages outside Go's library that use cgo. */
   withCgo: { importPath: string; isOwn: boolean }[];
+  /** The import paths of the user's packages whose go.mod names an older language than Go 1.21. */
+  beforeGo121: string[];
   /** What Go has to say if it cannot load a package, or "". */
   errors: string;
 }
 
-const FIELDS = 'ImportPath,Name,Dir,Standard,GoFiles,CgoFiles,Error';
+const FIELDS = 'ImportPath,Name,Dir,Standard,GoFiles,CgoFiles,Module,Error';
 
 /** The user's own settings, from the environment or from `go env -w`. */
 export interface GoSettings {
@@ -90,7 +93,7 @@ async function listWith(
     cwd: folder,
     env: { ...env, CGO_ENABLED: '1' },
   });
-  if (!isOk) return { env, packages: [], withCgo: [], errors: output || 'go list failed' };
+  if (!isOk) return { env, packages: [], withCgo: [], beforeGo121: [], errors: output || 'go list failed' };
   // Go prints one object after another, and indents everything inside them.
   const listed = JSON.parse(`[${output.replace(/^\}\r?\n\{/gm, '},{')}]`) as Listed[];
   const isOwn = ({ Dir }: Listed): boolean =>
@@ -106,8 +109,17 @@ async function listWith(
     withCgo: outside
       .filter((one) => one.CgoFiles !== undefined)
       .map((one) => ({ importPath: importPathOf(one), isOwn: isOwn(one) })),
+    beforeGo121: outside.filter((one) => isOwn(one) && isBeforeGo121(one)).map(importPathOf),
     errors: [...new Set(errors)].join('\n'),
   };
+}
+
+/** Go takes 1.16 for a module without a version, and 1.21 for a package without a module. */
+function isBeforeGo121({ Module }: Listed): boolean {
+  if (Module === undefined) return false;
+
+  const [, minor = ''] = (Module.GoVersion ?? '1.16').split('.');
+  return Number.parseInt(minor) < 21;
 }
 
 /** A package that is compiled again for the test is listed as "raft [raft.test]". */

@@ -2,7 +2,6 @@
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join, parse, relative, sep } from 'node:path';
-import type { PlacedName } from '../../../runtimes/go/instrument';
 import { why } from '../../files';
 import { removeSync } from '../../remove';
 import { Failure } from '../../status';
@@ -10,21 +9,16 @@ import { runProcess, type ProcessEnd } from './process';
 import { outcomeOfExit, readReport, type Report } from './report';
 import { doubtAboutRace } from './shared-race';
 import { needsFullRun } from './stuck';
-import { DEFAULT_LIMITS, SCRATCH, type Limits, type Outcome, type RunRequest, type TestRun } from './types';
+import {
+  DEFAULT_LIMITS,
+  SCRATCH,
+  type Executable,
+  type Limits,
+  type Outcome,
+  type RunRequest,
+  type TestRun,
+} from './types';
 import { writtenFiles } from './written';
-
-export interface Executable {
-  path: string;
-  isWasm: boolean;
-  /** The folder of the package. */
-  folder: string;
-  /** A temporary folder. */
-  work: string;
-  /** Why a failure could be the simulation's fault, or null. */
-  doubt: string | null;
-  /** The calls on package-level variables, if real servers would each have their own. */
-  sharedCalls: PlacedName[];
-}
 
 const MEGABYTE = 1024 * 1024;
 
@@ -150,6 +144,7 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
       ...(isWasm
         ? folderSettings('/scratch', '/original/', inside, '/')
         : folderSettings(scratch, root, inside, sep)),
+      RAFT_PLAYGROUND_WATCH: request.watch,
       RAFT_PLAYGROUND_TIMED: request.isTimed ? '1' : undefined,
       RAFT_PLAYGROUND_RECORDING: request.recording === undefined ? undefined : recordingInside,
     },

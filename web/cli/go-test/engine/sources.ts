@@ -1,5 +1,5 @@
 /** The edits that the user's own sources need in order to run in virtual time. They only ever exist in an overlay. */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { PlacedName } from '../../../runtimes/go/instrument';
 import {
@@ -36,6 +36,21 @@ export class OverlaidSources implements Sources {
   write(path: string, text: string): void {
     this.edited[path] = text;
   }
+}
+
+const IGNORED_FILE = '//go:build ignore\n\npackage ignored\n';
+
+/** The overlay that brings back these files, and hides the Go files that were added beside them. */
+export function earlierFiles(texts: Record<string, string>): Record<string, string> {
+  const files: Record<string, string> = {};
+
+  for (const folder of new Set(Object.keys(texts).map((path) => dirname(path)))) {
+    const names = existsSync(folder) ? readdirSync(folder) : [];
+    for (const name of names) if (name.endsWith('.go')) files[join(folder, name)] = IGNORED_FILE;
+  }
+
+  for (const [path, text] of Object.entries(texts)) files[path] = text.replace(/^\uFEFF/, '');
+  return files;
 }
 
 export interface Findings {

@@ -1,7 +1,7 @@
 /** Runs whose service no longer answers the test. `runtimes/go/sim/runtime/sim_stuck.go` is the other side. */
 import type { Goroutine, RunRequest, TestRun } from './types';
 
-export const isStuck = ({ outcome }: TestRun): boolean =>
+export const isStuck = ({ outcome }: Pick<TestRun, 'outcome'>): boolean =>
   outcome.kind === 'hang' && outcome.cause === 'stuck call';
 
 /** Whether the goroutine runs a Test function itself. */
@@ -29,7 +29,10 @@ export function repeatOf(original: RunRequest, run: TestRun): RunRequest {
 }
 
 /** `again` is the result of `repeatOf`. */
-export function hasSameTrace(run: TestRun, again: TestRun): boolean {
+export function hasSameTrace(
+  run: Pick<TestRun, 'outcome' | 'traceHash' | 'repeats'>,
+  again: TestRun,
+): boolean {
   if (isStuck(run) && run.repeats) return again.repeats?.traceHash === run.repeats.traceHash;
   return again.traceHash === run.traceHash;
 }

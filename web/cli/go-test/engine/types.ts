@@ -1,4 +1,5 @@
 /** What the engine offers to the command, the recorder and the explanation. */
+import type { PlacedName } from '../../../runtimes/go/instrument';
 import type { Frame } from '../../../runtimes/go/traceback';
 import type { Instrumenter } from '../../go/instrumenter';
 import type { Toolchain } from '../../go/toolchain';
@@ -34,6 +35,10 @@ export interface BuildOptions {
   tags?: string | undefined;
   /** Builds for WebAssembly even where the native build would work. */
   wasm?: boolean;
+  /** Builds these files, by their absolute paths, instead of what their folders hold now. */
+  texts?: Record<string, string> | undefined;
+  /** Lets `extend` add calls of generic functions, even if go.mod names an older Go. */
+  needsGenerics?: boolean;
   /** The recorder's edits. They come after the engine's own, so the loops that they add do not count as work. */
   extend?: (sources: Sources) => void | Promise<void>;
 }
@@ -43,6 +48,19 @@ export type Built =
   | { kind: 'built'; binary: TestBinary }
   | { kind: 'not tried'; reason: string }
   | { kind: 'compile error'; output: string };
+
+export interface Executable {
+  path: string;
+  isWasm: boolean;
+  /** The folder of the package. */
+  folder: string;
+  /** A temporary folder. */
+  work: string;
+  /** Why a failure could be the simulation's fault, or null. */
+  doubt: string | null;
+  /** The calls on package-level variables, if real servers would each have their own. */
+  sharedCalls: PlacedName[];
+}
 
 export interface TestBinary {
   folder: string;
@@ -57,6 +75,8 @@ export interface TestBinary {
   debugSwitches: string[];
   /** Whether the tests use labrpc, the network of MIT's labs. */
   isLab?: boolean;
+  /** What `run` starts. */
+  executable?: Executable;
   /** Runs one test in a process of its own. Any number of runs may go on at once. Rejects after an abort. */
   run(request: RunRequest): Promise<TestRun>;
 }
@@ -112,6 +132,8 @@ export interface RunRequest {
   signal?: AbortSignal;
   /** The file that receives what the program passes to `runtime.SimRecord`. The caller removes it. */
   recording?: string;
+  /** What a build with the sites of `show` observes. */
+  watch?: string;
   /** Lets computing take as much virtual time as it takes processor time. Such a run cannot be replayed. */
   isTimed?: boolean;
   delays?: Delays;

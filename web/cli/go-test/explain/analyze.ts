@@ -2,12 +2,15 @@
 import { createReadStream } from 'node:fs';
 import {
   RecordedTest,
+  type ReportPlan,
   type TestExplanation,
   type TestFailure,
 } from '../../../src/engine/pkg/raft_playground.js';
 
 export interface Analysis {
   explanation: TestExplanation;
+  /** For each report, what a replay can add to it. */
+  plans: (ReportPlan | undefined)[];
   /** The playback events of each group, as JSON lines. Empty unless they were asked for. */
   events: string[];
 }
@@ -40,7 +43,10 @@ export async function analyze({
         if (!test.read(piece as Buffer)) break;
     } while (test.end_pass());
     const explanation = test.explanation(JSON.stringify(files));
-    return { explanation, events: explanation.groups.map((_, group) => test.take_playback(group)) };
+    const plans = explanation.reports.map(({ plan }) => plan);
+    for (const report of explanation.reports) delete report.plan;
+
+    return { explanation, plans, events: explanation.groups.map((_, group) => test.take_playback(group)) };
   } finally {
     test.free();
   }

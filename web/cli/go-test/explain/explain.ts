@@ -11,15 +11,11 @@ import type { Printing } from '../../search/bug-text';
 import { shortPath } from '../../search/paths';
 import type { Terminal } from '../../terminal';
 import { hasSameTrace, isStuck, repeatOf } from '../engine/stuck';
-import {
-  DEFAULT_LIMITS,
-  type BuildOptions,
-  type RunRequest,
-  type TestBinary,
-  type TestRun,
-} from '../engine/types';
-import { buildRecorded, MAX_MEGABYTES_WITH_SERVICE } from '../record';
+import type { BuildOptions, RunRequest, TestBinary, TestRun } from '../engine/types';
+import { buildRecorded, recordingRequest } from '../record';
 import type { Problem } from '../results';
+import { rememberGoFailure, type GoFailure } from '../show/failure';
+import { addFacts } from '../show/report';
 import { analyze, type Analysis } from './analyze';
 import { failureOf } from './failure';
 import { serveRun, type SiteValues } from './open';
@@ -33,6 +29,8 @@ export interface ExplainRequest {
   request: RunRequest;
   /** The run as it was without the recorder. */
   run: TestRun;
+  /** The same run, as `show` replays it. */
+  replayed: GoFailure;
   kind: Problem['kind'];
   /** The test's own message, which the caller prints. Empty if the test has passed. */
   message: string;
@@ -70,6 +68,9 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
     return { text: terminal.paragraph(text), json: { test, seed, result: 'not explained', reason } };
   };
 
+  // `show` can also answer about a failure that has no explanation.
+  if (run.outcome.kind !== 'passed') rememberGoFailure(explain.replayed);
+
   await loadCore();
   const built = await buildRecorded(folder, workspace, {
     debug: build.debug ?? false,
@@ -99,6 +100,9 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
     analysis.explanation.notChecked.push(
       `Everything after ${(run.repeats.fromMs / 1000).toFixed(3)} s. From then on, the service sent no new reply.`,
     );
+  if (recording !== undefined && (failure || analysis.explanation.reports.length > 0))
+    await addFacts(analysis, explain.replayed, workspace, request.signal);
+
   const heading = failure ? `Why ${test} failed with seed ${seed}` : `${test} did not fail with seed ${seed}`;
   const explained: Explained = {
     text: `${terminal.paragraph(heading, { colour: 'bold' })}${explanationText(analysis.explanation, { seed, hasFailed: failure !== undefined }, printingFor(built.files, terminal))}`,
@@ -134,14 +138,6 @@ async function record(
   if (traceHash === '' || !hasSameTrace(plain, recorded))
     return 'the recorded run differs from the original, because recording changed it or the code was edited meanwhile';
   return existsSync(path) ? undefined : 'the test wrote no recording';
-}
-
-/** The recorder's own work and output must not end a run that has fit the limits. */
-export function recordingRequest(request: RunRequest, recording: string): RunRequest {
-  const limits = { ...DEFAULT_LIMITS, ...request.limits };
-  limits.processorSeconds *= 3;
-  limits.outputMegabytes += MAX_MEGABYTES_WITH_SERVICE;
-  return { ...request, limits, recording };
 }
 
 /** `paths` has the student's files by their names in a recording. */

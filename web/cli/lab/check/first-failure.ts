@@ -8,6 +8,7 @@ import { explainFailure, type Explained } from '../../go-test/explain/explain';
 import { problemOf } from '../../go-test/problem';
 import { isFailure, withPlace, type Problem } from '../../go-test/results';
 import { requestOf, resultOfRun, runOnce, surveyOf, type Work } from '../../go-test/runs';
+import { goFailureOf } from '../../go-test/show/failure';
 import { SURVEY_SEED, type JudgedRun } from '../../go-test/slow-places';
 import { blockText } from '../../go-test/text';
 import { raceBehind } from './races';
@@ -85,6 +86,7 @@ export async function explainedFailure(
       variables: work.settings.variables,
       request,
       run,
+      replayed: goFailureOf(work, test, seed, run),
       kind,
       message,
       details,

@@ -6,10 +6,12 @@ import type { Part, PartResult } from '../../../src/grading/check/check';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
 import { Terminal } from '../../terminal';
 import { analyze } from '../../go-test/explain/analyze';
-import { printingFor, recordingRequest, textsOf } from '../../go-test/explain/explain';
+import { printingFor, textsOf } from '../../go-test/explain/explain';
 import { explanationText } from '../../go-test/explain/text';
 import { problemOf } from '../../go-test/problem';
-import { buildRecorded, type BuiltForRecording } from '../../go-test/record';
+import { buildRecorded, recordingRequest, type BuiltForRecording } from '../../go-test/record';
+import { goFailureOf } from '../../go-test/show/failure';
+import { addFacts } from '../../go-test/show/report';
 import { replayOf, requestOf } from '../../go-test/runs';
 import { counted } from '../../go-test/text';
 import { forgetRareFailure, storeRareFailure, lastRareFailure } from './last-failure';
@@ -109,8 +111,12 @@ async function checkRuns(
     }
 
     const asked = { recording, failure: undefined, files, wantsPlayback: false, signal: work.interrupt };
-    const { explanation } = await analyze(asked);
-    if (explanation.reports.length > 0) return brokenRule(session, stage, job, explanation, built.files);
+    const analysis = await analyze(asked);
+    const { explanation } = analysis;
+    if (explanation.reports.length > 0) {
+      await addFacts(analysis, goFailureOf(work, job.test, job.seed, run), workspace, work.interrupt);
+      return brokenRule(session, stage, job, explanation, built.files);
+    }
 
     if (explanation.groups.length > 0) gaps.push(explanation.notChecked);
     for (const lead of explanation.leads ?? []) addLead(session, job, lead);

@@ -31,6 +31,8 @@ type request struct {
 	IsRecording bool `json:"isRecording"`
 	// And one for an outline.
 	WantsOutline bool `json:"wantsOutline"`
+	// And one for the sites of `show`.
+	Probing *probingRequest `json:"probing"`
 }
 
 type builtFile struct {
@@ -57,6 +59,7 @@ type response struct {
 	Simulated *simulatedPackage `json:"simulated,omitempty"`
 	Recorded  *recordedPackage  `json:"recorded,omitempty"`
 	Outline   *outline          `json:"outline,omitempty"`
+	Probed    *probedPackage    `json:"probed,omitempty"`
 }
 
 func main() {
@@ -77,6 +80,9 @@ func prepare(asked request) response {
 	}
 	if asked.IsRecording {
 		return response{Recorded: prepareRecording(asked.Sources)}
+	}
+	if asked.Probing != nil {
+		return response{Probed: prepareProbing(asked.Sources, *asked.Probing)}
 	}
 	if asked.WantsOutline {
 		return response{Outline: outlineOf(asked.Sources)}

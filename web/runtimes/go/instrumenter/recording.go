@@ -22,6 +22,8 @@ type recordedPackage struct {
 	CallsCondInstall bool              `json:"callsCondInstall"`
 }
 
+const nameOfEnd = "func (e *ClientEnd) PlaygroundName() interface{} { return e.endname }"
+
 func prepareRecording(sources map[string]string) *recordedPackage {
 	answer := &recordedPackage{Edited: map[string]string{}, Declarations: []string{}, OwnFiles: []string{}, FieldNames: []string{}}
 	var files []*file
@@ -38,7 +40,7 @@ func prepareRecording(sources map[string]string) *recordedPackage {
 	}
 	if files[0].tree.Name.Name == "labrpc" {
 		answer.Problem = recordLabrpc(files)
-		answer.Declarations = append(answer.Declarations, "func (e *ClientEnd) PlaygroundName() interface{} { return e.endname }")
+		answer.Declarations = append(answer.Declarations, nameOfEnd)
 	} else {
 		answer.recordPackage(files)
 	}
@@ -70,7 +72,7 @@ func (answer *recordedPackage) recordPackage(files []*file) {
 		answer.Declarations = append(answer.Declarations, fmt.Sprintf(method, persister.State, snapshot))
 	}
 	for _, f := range files {
-		isOfLab := f.isOfTester() || f.tree.Scope.Lookup("Persister") != nil && !mentions(f.tree, "Raft")
+		isOfLab := f.isOfLab()
 		if !isOfLab {
 			answer.OwnFiles = append(answer.OwnFiles, f.name)
 		}
@@ -98,6 +100,11 @@ func (answer *recordedPackage) recordPackage(files []*file) {
 			}
 		}
 	}
+}
+
+// isOfLab is true of the tester, and of a persister.go to which the solution has added nothing.
+func (f *file) isOfLab() bool {
+	return f.isOfTester() || f.tree.Scope.Lookup("Persister") != nil && !mentions(f.tree, "Raft")
 }
 
 // isOfTester says whether the file declares the tester's config, its Test or one of its servers.

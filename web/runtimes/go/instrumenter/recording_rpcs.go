@@ -67,7 +67,7 @@ func (f *file) recordInLabrpc(name string, function *ast.FuncDecl) bool {
 		if f.typesOf(function.Type.Results) != "bool" || !f.recordSending(function) {
 			return false
 		}
-		return watch(3, "defer playgroundRecorder.Calling(%[1]s.endname, %[2]s, %[3]s)(&"+f.names(function.Type.Results, "Out")[0]+")")
+		return watch(3, "defer playgroundRecorder.Calling(%[1]s.endname, %[2]s, %[3]s, %[4]s)(&"+f.names(function.Type.Results, "Out")[0]+")")
 	case "ClientEnd.Forward":
 		return f.recordSending(function)
 	case "Network.processReq", "Network.ProcessReq":

@@ -39,6 +39,9 @@ func MayHoldErrorCode(field string) bool { return has(field, "err", "status", "c
 // MayHoldSnapshotIndex is asked about the fields of a message on applyCh.
 func MayHoldSnapshotIndex(field string) bool { return has(field, "index") }
 
+// MayMarkSnapshot is asked about the flags of such a message.
+func MayMarkSnapshot(field string) bool { return has(field, "issnapshot", "usesnapshot") }
+
 // IsOnlyUsed is asked about the type of a struct in a service. Such a struct holds none of the service's own state.
 func IsOnlyUsed(typeName string) bool {
 	return slices.Contains([]string{"Raft", "RSM", "Clerk", "Clnt", "ClientEnd", "Persister", "Logger"}, typeName)

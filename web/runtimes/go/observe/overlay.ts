@@ -12,7 +12,7 @@ const SOURCES = import.meta.glob<string>(['./*.go', '!./*_test.go'], {
  * Only a build with a key-value service or the recorder has these files. The map in the first draws a random number when
  * a process starts, which would change the runs of a plain Raft.
  */
-const FOR_SERVICES = ['./text.go', './tables.go', './recorded_peer.go'];
+const FOR_SERVICES = ['./text.go', './tables.go', './recorded_peer.go', './recorded_fields.go'];
 
 /** Like `withHost`, and with the package `observe` beside `host`. `playground` is the import path of the folder above them. */
 export function withObserve(files: Record<string, string>, playground: string, hasText: boolean): Overlay {

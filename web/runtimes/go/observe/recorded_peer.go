@@ -20,6 +20,9 @@ type RecordedPeer[C comparable] struct {
 	timeFields []Field
 	// The last assignment to one of them in each open handler.
 	timeAssignments []timeAssignment
+
+	fieldWrites []fieldWrite
+	timeWrites  []timeWrite
 }
 
 type timeAssignment struct {
@@ -39,6 +42,7 @@ func (p *RecordedPeer[C]) Watch(raft reflect.Value, peers int, chosen map[string
 			p.timeFields = append(p.timeFields, one)
 		}
 	}
+	p.watchWrites()
 }
 
 // ReportAssignmentsInMake also lists those that name what may be lastApplied.
@@ -65,6 +69,7 @@ func (p *RecordedPeer[C]) ReportAssignmentsInMake() {
 
 func (p *RecordedPeer[C]) Assigned(selectors string, breaks int) {
 	p.Peer.Assigned(selectors, breaks)
+	p.noteWrites(selectors, breaks)
 
 	isAssigned := func(field Field) bool { return strings.Contains(selectors, field.Selector) }
 	if !slices.ContainsFunc(p.timeFields, isAssigned) {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"unsafe"
 
+	"playground/names"
 	"playground/observe"
 )
 
@@ -91,6 +92,16 @@ func (l *life) sendOf(id uint64) (at *place) {
 	return at
 }
 
+// Up to 2020 the lab has no fields for a snapshot, and a Raft may send one as a valid command with a flag of its own.
+func isMarkedAsSnapshot(message reflect.Value) bool {
+	for nth, name := range observe.FieldNames(message.Type()) {
+		if flag := message.Field(nth); flag.Kind() == reflect.Bool && flag.Bool() && names.MayMarkSnapshot(name) {
+			return true
+		}
+	}
+	return false
+}
+
 func onReceive(channel, element unsafe.Pointer) {
 	l := rec.byApplyCh[channel]
 	if l == nil || element == nil {
@@ -98,6 +109,7 @@ func onReceive(channel, element unsafe.Pointer) {
 	}
 	message := l.messageAt(element)
 	index, isCommand := observe.CommandIndex(message)
+	isCommand = isCommand && !isMarkedAsSnapshot(message)
 	held := message.FieldByName("Command")
 	if l.isKilled {
 		if isCommand {

@@ -65,15 +65,13 @@ func (l *life) forgetChanges() {
 	l.closeGap()
 }
 
-// reportFields reports the simple fields that have changed. The place is only looked up if there are any.
-func (l *life) reportFields(where func() *place) {
-	changes := l.state.Shown.Changes()
-	if changes == "" {
-		return
+// reportFields reports the simple fields and the times that have changed.
+func (l *life) reportFields() {
+	if changes := l.state.Shown.Changes(); changes != "" {
+		l.report("fields", "changes", changes, "place", observe.NoPlace, "places", l.state.PlacesOf(changes))
 	}
-	var at *place
-	if where != nil {
-		at = where()
-	}
-	l.report("fields", "changes", changes, "place", l.number(at))
+
+	l.state.EachChangedTime(rec.startTime, func(name, text string, at *place) {
+		l.report("time", "name", name, "text", text, "place", l.number(at))
+	})
 }

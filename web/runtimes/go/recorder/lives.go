@@ -111,7 +111,7 @@ func (l *life) watch(raft reflect.Value) {
 	}
 	l.reportState(nil)
 	l.state.ReportAssignmentsInMake()
-	l.reportFields(nil)
+	l.reportFields()
 }
 
 // lifeOf is nil for a Raft that was killed, or whose Make has not returned.

@@ -103,7 +103,7 @@ func (l *life) observeAtUnlock() {
 	} else if !s.IsOnlyCut() {
 		l.reportState(here())
 	}
-	l.reportFields(here)
+	l.reportFields()
 }
 
 // observeBeforeMessage comes before each call, each reply, and each message on applyCh.
@@ -115,7 +115,7 @@ func (l *life) observeBeforeMessage(at *place) {
 		l.openGap()
 	default:
 		l.reportState(at)
-		l.reportFields(nil)
+		l.reportFields()
 	}
 }
 
@@ -134,7 +134,7 @@ func observeFinishedJobs() {
 func (l *life) observeNow() {
 	if l.state.Refresh() {
 		l.reportState(nil)
-		l.reportFields(nil)
+		l.reportFields()
 	} else {
 		l.forgetChanges()
 	}

@@ -14,6 +14,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 	"unsafe"
 
 	"playground/host"
@@ -47,6 +48,7 @@ type recording struct {
 	commands
 	operations
 	places          *observe.Places
+	startTime       time.Time
 	isOn, hasFailed bool
 
 	// Each result of Make, by its number minus one.
@@ -86,6 +88,7 @@ func Start(settings Settings) {
 			rpcs:         newRPCs(),
 			commands:     newCommands(),
 			operations:   newOperations(),
+			startTime:    time.Now().Add(-time.Duration(now())),
 			isOn:         true,
 			byRaft:       map[unsafe.Pointer]*life{},
 			byLock:       map[unsafe.Pointer]*lock{},

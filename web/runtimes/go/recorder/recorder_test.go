@@ -136,7 +136,7 @@ func TestWholeStateMovesBeforeAMessageThatLeftDuringTheChange(t *testing.T) {
 	p.term = 2
 	calls.Assigned(".term.", 0)
 	engine.goroutine = 2
-	calls.Calling(p.ends[1].name, "Raft.AppendEntries", appendArgs{Term: 2})
+	calls.Calling(p.ends[1].name, "Raft.AppendEntries", appendArgs{Term: 2}, nil)
 	engine.goroutine = 1
 	p.setLog(testEntry{2, "x"})
 	p.unlock()
@@ -150,7 +150,7 @@ func TestGapIsFilledIfTheLockIsNeverReleased(t *testing.T) {
 	p.term = 2
 	calls.Assigned(".term.", 0)
 	engine.goroutine = 2
-	calls.Calling(p.ends[1].name, "Raft.AppendEntries", appendArgs{Term: 2})
+	calls.Calling(p.ends[1].name, "Raft.AppendEntries", appendArgs{Term: 2}, nil)
 	engine.now += 2 * longestGap
 	onPrint([]byte("later"))
 	expect(t, recorded(t, "state call print", "term"), "state 0", "state 2", "call", "print")
@@ -187,7 +187,7 @@ func TestRepeatedCommandGetsANewNameOnlyFromStart(t *testing.T) {
 	leader, follower := boot(0, &testPersister{}), boot(1, &testPersister{})
 	leader.start(7)
 	leader.start(7)
-	calls.Calling(leader.ends[1].name, "Raft.AppendEntries", appendArgs{PrevLogIndex: 0, Entries: leader.log[1:2]})
+	calls.Calling(leader.ends[1].name, "Raft.AppendEntries", appendArgs{PrevLogIndex: 0, Entries: leader.log[1:2]}, nil)
 	follower.lock()
 	follower.setLog(testEntry{0, 7}, testEntry{0, 7}, testEntry{0, 7})
 	follower.unlock()
@@ -244,7 +244,7 @@ func TestLifeEndsWhenTheTesterCopiesItsPersister(t *testing.T) {
 	calls.DeletedServer("network", 0)
 	calls.Copied(p.persister)
 	p.start("after")
-	calls.Calling(p.ends[1].name, "Raft.AppendEntries", appendArgs{})
+	calls.Calling(p.ends[1].name, "Raft.AppendEntries", appendArgs{}, nil)
 	expect(t, recorded(t, "command killed call", "text"), "command before", "killed")
 }
 
@@ -253,7 +253,7 @@ func TestEqualRequestsOfAServerProcessAreDistinguished(t *testing.T) {
 	p := boot(0, &testPersister{})
 	for number := int64(1); number <= 2; number++ {
 		engine.goroutine = uint64(number)
-		calls.Calling(p.ends[1].name, "Raft.AppendEntries", appendArgs{})
+		calls.Calling(p.ends[1].name, "Raft.AppendEntries", appendArgs{}, nil)
 		calls.Numbered(number)
 	}
 	engine.goroutine = 3

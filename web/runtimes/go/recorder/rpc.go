@@ -59,7 +59,7 @@ type call struct {
 func (c *call) shortMethod() string { return c.method[strings.LastIndexByte(c.method, '.')+1:] }
 
 // Calling is called at the start of ClientEnd.Call, and its result at the end.
-func (Calls) Calling(endName any, method string, args any) func(ok *bool) {
+func (Calls) Calling(endName any, method string, args, _ any) func(ok *bool) {
 	var c *call
 	record(func() {
 		via := rec.ends[endName]

@@ -327,7 +327,7 @@ func (l *life) emitDelivery(message reflect.Value, isCommand bool, sentAt *place
 		return
 	}
 	// Up to 2020, students design this message themselves.
-	isSnapshot, index := false, 0
+	isSnapshot, index := isMarkedAsSnapshot(message), 0
 	eachBytes(message, 0, func([]byte) { isSnapshot = true })
 	for nth, name := range observe.FieldNames(message.Type()) {
 		if names.MayHoldSnapshotIndex(name) && observe.IsInteger(message.Field(nth)) {

@@ -70,6 +70,15 @@ pub enum Report {
     Fields {
         changes: Vec<(String, String)>,
         place: PlaceId,
+        /// A recording has the line of each change instead, as far as it knows them.
+        #[serde(default)]
+        places: BTreeMap<String, PlaceId>,
+    },
+    /// A field of type `time.Time` has changed. Only a recording has this.
+    Time {
+        name: String,
+        text: String,
+        place: PlaceId,
     },
     /// What `GetState` returned. It is fresh if it fits the last `State`.
     Polled {

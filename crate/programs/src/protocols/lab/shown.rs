@@ -41,16 +41,22 @@ impl Shown {
         let line = |place| process.line(place).as_deref().cloned();
         let variables =
             |changes, place| ProgramEvent::Variables { at, member: member.clone(), changes, place };
+        let change = |(name, text)| VariableChange { name, text: Some(text), ..VariableChange::default() };
         let mut events = Vec::new();
         let place = match *report {
             Report::Variables(ref fields) => {
                 self.log_name = fields.get(&Meaning::Log).cloned().unwrap_or_default();
                 return events;
             }
-            Report::Fields { ref changes, place } => {
-                let change =
-                    |(name, text)| VariableChange { name, text: Some(text), ..VariableChange::default() };
-                return vec![variables(changes.iter().cloned().map(change).collect(), line(place))];
+            Report::Fields { ref changes, place, ref places } => {
+                let place_of = |(name, _): &(String, String)| places.get(name).copied().unwrap_or(place);
+                let event = |same: &[(String, String)]| {
+                    variables(same.iter().cloned().map(change).collect(), line(place_of(&same[0])))
+                };
+                return changes.chunk_by(|one, next| place_of(one) == place_of(next)).map(event).collect();
+            }
+            Report::Time { ref name, ref text, place } => {
+                return vec![variables(vec![change((name.clone(), text.clone()))], line(place))];
             }
             Report::State { role, kept: unchanged, ref added, place, .. } => {
                 let is_first = self.follower.is_none();

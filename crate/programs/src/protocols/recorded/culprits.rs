@@ -316,11 +316,7 @@ fn lack_of_progress(id: u32, group: &Group, symptom: &Symptom, replay: &Replay) 
         return Some(culprit);
     }
     let culprit = if is_awaited {
-        let mut link = String::from("This is what happened while the test was waiting.");
-        if stalled.finding.place.is_some() {
-            link.push_str(" Start at the line shown; the mistake may be near it.");
-        }
-        Culprit::linked(Some(id), stalled.finding, link)
+        Culprit::linked(Some(id), stalled.finding, "This is what happened while the test was waiting.")
     } else {
         let link = "This happened just before the failure, but the run does not show that the test was waiting for it.";
         Culprit::unlinked(Some(id), stalled.finding, link)

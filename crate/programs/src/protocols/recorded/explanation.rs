@@ -12,6 +12,7 @@ use crate::raft::Micros;
 use crate::report::actions::ActionLine;
 use crate::report::findings::FindingReport;
 use crate::report::full::{FullReport, StoredBug};
+use crate::report::stalls::{Delivery, about_line};
 use crate::report::words::{list, seconds};
 use crate::rules::finding::Kind;
 use crate::rules::key_value::Layer;
@@ -22,6 +23,7 @@ use crate::service::log::ServiceLog;
 
 use super::culprits::{Culprit, FailureCause, ONLY_A_LEAD};
 use super::failure::{FailureKind, Symptom, TestFailure};
+use super::focus::{Planner, ReportPlan, ask_path};
 use super::group::Group;
 use super::replay::Replay;
 use super::service::{ServiceResult, where_time_goes};
@@ -75,6 +77,9 @@ pub struct TestReport {
     /// For a service, this takes the place of the report's events.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub story: Option<Story>,
+    /// The command line takes this out, and adds the facts that it asks for to the report.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub plan: Option<ReportPlan>,
 }
 
 #[derive(Serialize)]
@@ -199,8 +204,36 @@ fn report(
         // Not even the time of this failure is known.
         report.events.clear();
     }
+    let line_of = culprit.finding.kind.stall_cause().and_then(|stall| stall.line_of);
+    if let Some(first) = report.excerpts.first_mut().filter(|_| line_of.is_some()) {
+        first.intro.get_or_insert_with(|| about_line(line_of, Delivery::ApplyCh).trim().into());
+    }
+
+    let plan = if is_lead { None } else { plan_of(culprit, &report, replay, failure) };
     let (at, link) = (culprit.finding.at.0, culprit.link.clone());
-    Some(TestReport { group: position, at, is_linked: culprit.is_linked, link, report, story: None })
+    Some(TestReport { group: position, at, is_linked: culprit.is_linked, link, report, story: None, plan })
+}
+
+fn plan_of(
+    culprit: &Culprit,
+    report: &FullReport,
+    replay: &Replay,
+    failure: Option<&TestFailure>,
+) -> Option<ReportPlan> {
+    let Some(group) = culprit.group.and_then(|id| replay.groups.get(&id)) else {
+        // Counts say nothing about a data race.
+        return (failure?.kind != FailureKind::Race).then(|| ReportPlan::without_group(report));
+    };
+
+    let planner = Planner { group, has_other_groups: replay.groups.len() > 1, finding: &culprit.finding };
+    let mut plan = planner.plan(report);
+    if let Some(Symptom::NoAgreement { command: Some(command) }) = failure.map(TestFailure::symptom)
+        && command.parse::<u64>().is_ok()
+        && culprit.is_linked
+    {
+        plan.next.push(ask_path(command));
+    }
+    Some(plan)
 }
 
 fn report_of_service(
@@ -226,6 +259,7 @@ fn report_of_service(
         at,
         is_linked: diagnosis.is_linked,
         link,
+        plan: Some(ReportPlan::of_service(diagnosis, &report)),
         report,
         story: Some(diagnosis.story.clone()).filter(|story| !story.lines.is_empty()),
     }
@@ -251,6 +285,7 @@ fn lead_of_service(
         link: ONLY_A_LEAD.into(),
         report: FullReport { manual: "rules.html#leads".into(), ..report },
         story: None,
+        plan: None,
     })
 }
 

@@ -12,6 +12,7 @@
 //! - [`service`],  [`service_report`]: wrong values and stuck calls above Raft.
 //! - [`service_calls`]: the RPCs on the key or shard that the message names.
 //! - [`culprits`], [`explanation`]: what is reported, in which order, and what was not checked.
+//! - [`focus`]: where a replay has to look for the facts that a report leads with.
 //! - [`window`]: keeps the journal and the playback within their limits.
 //! - [`explainer`]: the three passes.
 
@@ -21,6 +22,7 @@ mod explainer;
 mod explanation;
 mod failure;
 mod findings;
+mod focus;
 mod group;
 mod locks;
 mod messages;

@@ -11,7 +11,7 @@ use crate::report::stalls::{Delivery, why_stalled};
 use crate::report::words::{list, seconds};
 use crate::rules::finding::{Finding, Kind};
 use crate::rules::stalls::stuck::LateCommands;
-use crate::rules::stalls::{Diagnosis, Pattern};
+use crate::rules::stalls::{Diagnosis, Pattern, StallCause};
 use crate::run::observer::Observer;
 use crate::run::stall::{Needs, Scope, StallFacts, sending_line};
 
@@ -261,6 +261,7 @@ impl Waiting {
         let has_applied = |peer: &NodeId| observer.monitor.services.of_replicas[peer.index()].last >= index;
         let behind = NodeSet::from_iter(connected.iter().filter(|peer| !has_applied(peer)));
         let outcome = match last.applied_at {
+            None if index < 1 => "No peer applied that command, and the lab's indexes begin at 1.".into(),
             None if behind == connected => "No peer applied that entry.".into(),
             None => format!("But something else was applied as index {index}."),
             Some(other) if other != index => format!("But that entry was applied as index {other}."),
@@ -334,7 +335,9 @@ const fn no_progress(Period { quiet_from: faults_end, to, .. }: Period) -> Findi
 }
 
 fn stalled(period: Period, found: Diagnosis, names: &Names) -> Stalled {
-    let text = why_stalled(Some(&found.cause), names, Delivery::ApplyCh).trim().into();
+    // Facts from a replay may take the place of the line, so its sentence goes into its own excerpt.
+    let without_line = StallCause { line_of: None, ..found.cause.clone() };
+    let text = why_stalled(Some(&without_line), names, Delivery::ApplyCh).trim().into();
     let peer = match found.cause.pattern {
         Pattern::Repeats { follower: peer, .. } | Pattern::Stuck { peer, .. } => Some(peer),
         _ => None,

@@ -16,7 +16,10 @@ const MAX_BLOCKERS: usize = 2;
 
 pub fn answer(draft: &mut Draft<'_>, name: &str) {
     let Draft { code, counts, facts, filter, .. } = *draft;
-    let writers = code.writers(name);
+
+    // A runtime may also find statements that write the variable under another name.
+    let seen = facts.passes.iter().map(|pass| pass.site).filter(|&id| !code.sites[id].writes.is_empty());
+    let writers = Vec::from_iter(BTreeSet::from_iter(seen.chain(code.writers(name))));
     let total = writers.iter().fold(0, |sum: u64, &id| sum.saturating_add(counts.total(id)));
     let idle = writers.iter().filter(|&&id| counts.total(id) == 0).count();
 

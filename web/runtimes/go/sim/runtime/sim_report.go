@@ -32,6 +32,11 @@ func SimBeforeError() {
 func simAwaitHang() {
 	simEnding.reporter.set(getg())
 	gopark(nil, nil, waitReasonZero, traceBlockForever, 1)
+	if simInspection.isRunning {
+		simInspect()
+		gopark(nil, nil, waitReasonZero, traceBlockForever, 1)
+	}
+
 	if simGroupsDown > 0 {
 		print(simReportMark, "group down\n")
 	}
@@ -56,7 +61,12 @@ func simAwaitHang() {
 
 // simHangs returns the goroutine that reports the hang.
 func simHangs(isDeadlock bool) *g {
-	simEnding.isDeadlock, simScheduler.isFrozen = isDeadlock, true
+	simEnding.isDeadlock = isDeadlock
+	return simWakeReporter()
+}
+
+func simWakeReporter() *g {
+	simScheduler.isFrozen = true
 	reporter := simEnding.reporter.ptr()
 	casgstatus(reporter, _Gwaiting, _Grunnable)
 	return reporter

@@ -167,6 +167,9 @@ func simPick(pp *p) *g {
 		return nil
 	}
 	for {
+		if simIsInspectionDue() {
+			return simStartInspection()
+		}
 		if simElapsed() > simLimits.virtualTime || simEarlyEnd() != "" {
 			return simHangs(false)
 		}

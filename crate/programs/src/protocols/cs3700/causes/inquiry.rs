@@ -4,7 +4,8 @@ use crate::raft::Micros;
 use crate::report::full::{Excerpt, NextQuestion};
 use crate::show::Code;
 use crate::show::facts::{ReplayFacts, ReplayWatch, RunFilter};
-use crate::show::report::{MissingStep, ReportFacts, ReportFocus};
+use crate::show::missing::MissingStep;
+use crate::show::report::{ReportFacts, ReportFocus};
 
 use super::lookup::{Mark, Paths};
 use super::lost_value::{Loss, LostValue, ValuePath};
@@ -48,6 +49,7 @@ impl Inquiry {
             filter,
             excerpts: Vec::from_iter(report.excerpt.clone()),
             missing: missing.and_then(|missing| missing.step(&code, paths)),
+            ..ReportFocus::default()
         });
         let others = match missing {
             Some(Missing::Message(_) | Missing::Election) => OtherBlockers::BeforeMark,
@@ -99,6 +101,7 @@ impl Inquiry {
             filter: RunFilter { replica: Some(when.replica), from: Some(when.at), to: Some(when.at) },
             excerpts: vec![marked],
             missing: skipped.map(|site| MissingStep::Sites(vec![site])),
+            ..ReportFocus::default()
         });
     }
 

@@ -2,7 +2,7 @@
 
 use crate::observe::variables::{Fit, fit_of_field};
 use crate::show::Code;
-use crate::show::report::MissingStep;
+use crate::show::missing::MissingStep;
 use crate::show::sites::{Site, SiteKind};
 
 use super::lookup::{Paths, Sending};

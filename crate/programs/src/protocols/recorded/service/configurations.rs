@@ -12,6 +12,8 @@ use crate::service::diagnosis::{Diagnosis, Story, StoryLine};
 use crate::service::log::{Rpc, ServiceLog, When};
 use crate::service::names;
 
+pub const DIFFERENT_CONFIGURATIONS: &str = "Configurations differ";
+
 /// What the test says when two answers for one configuration differ.
 const DIFFERENCES: [&str; 4] = ["Shards wrong", "Groups wrong", "Groups is wrong", "len(Groups) wrong"];
 
@@ -88,7 +90,7 @@ fn differing(log: &ServiceLog, answers: &[Answer<'_>], failure: &TestFailure) ->
         group: later.rpc.request.group,
         is_linked: DIFFERENCES.iter().any(|one| failure.message.contains(one)),
         link: "The test compares two answers for the same configuration.".into(),
-        ..Diagnosis::new("Configurations differ", headline).blaming(Layer::Service, advice)
+        ..Diagnosis::new(DIFFERENT_CONFIGURATIONS, headline).blaming(Layer::Service, advice)
     })
 }
 

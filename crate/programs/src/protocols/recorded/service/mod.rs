@@ -17,6 +17,7 @@ mod tests;
 #[cfg(test)]
 mod tests_without_raft;
 
+pub use configurations::DIFFERENT_CONFIGURATIONS;
 pub use reader::ServiceReader;
 pub use results::where_time_goes;
 

@@ -1,0 +1,279 @@
+//! Says where and when a replay has to look, so that a report can lead with facts.
+//!
+//! A broken rule gives a replica and a moment. A stall gives a replica, a period, and the step that is missing.
+
+use serde::Serialize;
+
+use crate::engine::process::SourceLocation;
+use crate::observe::variables::Meaning;
+use crate::raft::NodeId;
+use crate::report::evidence::EventKind;
+use crate::report::full::{Excerpt, FullReport, NextQuestion};
+use crate::rules::finding::{Explanation, Finding, Kind};
+use crate::rules::stalls::{LineOf, Pattern, Rejection, Stage, StallCause};
+use crate::service::diagnosis::Diagnosis;
+use crate::show::facts::RunFilter;
+use crate::show::missing::MissingStep;
+use crate::show::report::ReportFocus;
+use crate::sim::Address;
+
+use super::group::Group;
+use super::service::DIFFERENT_CONFIGURATIONS;
+
+/// A handler that waits for nothing takes less virtual time than this.
+const HANDLER_MICROS: u64 = 50;
+
+/// A report's excerpts in their new order, with what to ask about each.
+#[derive(Default, Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct ReportPlan {
+    pub parts: Vec<ReportPart>,
+    /// These come last. We do not know on which replica or when they ran.
+    pub uncounted: Vec<Excerpt>,
+    pub next: Vec<NextQuestion>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct ReportPart {
+    pub focus: ReportFocus,
+    /// Whether the excerpts are only shown if no replay finds what blocked the missing step.
+    pub is_guess: bool,
+}
+
+fn part(filter: RunFilter, excerpts: Vec<Excerpt>) -> ReportPart {
+    ReportPart {
+        focus: ReportFocus { filter, excerpts, have_run: true, ..ReportFocus::default() },
+        is_guess: false,
+    }
+}
+
+pub fn ask_path(value: String) -> NextQuestion {
+    NextQuestion {
+        arguments: vec!["--value".into(), value],
+        about: "the messages and variables that held this value".into(),
+    }
+}
+
+fn until(at: u64) -> RunFilter {
+    RunFilter { to: Some(at), ..RunFilter::default() }
+}
+
+/// Splits off the excerpts of the report's second line, which begin with an intro.
+fn halves(report: &FullReport) -> (Vec<Excerpt>, Vec<Excerpt>) {
+    let mut first = report.excerpts.clone();
+    let second = first.iter().skip(1).position(|excerpt| excerpt.intro.is_some());
+    let rest = first.split_off(second.map_or(first.len(), |nth| nth + 1));
+    (first, rest)
+}
+
+fn marks(excerpts: &[Excerpt], place: &SourceLocation) -> bool {
+    excerpts.last().is_some_and(|last| last.place.line == place.line && last.place.file == place.file)
+}
+
+impl ReportPlan {
+    pub fn of_service(diagnosis: &Diagnosis, report: &FullReport) -> Self {
+        let mut only = part(until(diagnosis.at.0), report.excerpts.clone());
+        if diagnosis.title == DIFFERENT_CONFIGURATIONS {
+            only.focus.missing = Some(MissingStep::FixedOrder);
+        }
+        Self {
+            parts: vec![only],
+            next: Vec::from_iter(diagnosis.value.clone().map(ask_path)),
+            ..Self::default()
+        }
+    }
+
+    /// For a panic or a busy loop in a goroutine that belongs to no running peer.
+    pub fn without_group(report: &FullReport) -> Self {
+        Self { parts: vec![part(RunFilter::default(), report.excerpts.clone())], ..Self::default() }
+    }
+}
+
+pub struct Planner<'a> {
+    pub group: &'a Group,
+    pub has_other_groups: bool,
+    pub finding: &'a Finding,
+}
+
+impl Planner<'_> {
+    pub fn plan(&self, report: &FullReport) -> ReportPlan {
+        let (mut own, mut other) = halves(report);
+        let leads_with_other = self.finding.place.as_ref().is_none_or(|place| !marks(&own, place));
+        if leads_with_other {
+            std::mem::swap(&mut own, &mut other);
+        }
+
+        let cause_at =
+            report.events.iter().find(|event| event.kind == EventKind::Cause).map(|event| event.at);
+        let mut plan = ReportPlan::default();
+        if leads_with_other && !other.is_empty() {
+            plan.parts.push(part(until(cause_at.unwrap_or(self.finding.at.0)), std::mem::take(&mut other)));
+        }
+
+        match self.finding.kind.stall_cause() {
+            Some(stall) if stall.rejection.is_some() && plan.parts.is_empty() => {
+                plan.parts = self.of_rejections(stall, own, std::mem::take(&mut other));
+            }
+            Some(stall) if plan.parts.is_empty() => plan.parts.push(self.of_stall(stall, own)),
+            Some(_) => other = own,
+            None => plan.parts.push(self.of_moment(own)),
+        }
+
+        plan.uncounted = other;
+        plan
+    }
+
+    /// The name that a replay gives this peer.
+    fn name(&self, peer: NodeId) -> String {
+        let name = self.group.observer.names.of(peer);
+        if self.has_other_groups { format!("{name} of {}", self.group.name()) } else { name.into() }
+    }
+
+    fn during(&self, stall: &StallCause, peer: Option<NodeId>) -> RunFilter {
+        RunFilter {
+            replica: peer.map(|peer| self.name(peer)),
+            from: Some(stall.from.0),
+            to: Some(stall.to.0),
+        }
+    }
+
+    /// A field that never changes cannot show what it means, so one whose name fits has to do.
+    fn field(&self, meaning: Meaning) -> Option<String> {
+        let profile = &self.group.lab.inspector.profile;
+        let path = profile.variables.get(&meaning).or_else(|| profile.rejected.get(&meaning))?;
+        path.rsplit('.').next().map(String::from)
+    }
+
+    fn of_moment(&self, excerpts: Vec<Excerpt>) -> ReportPart {
+        let replica = match self.finding.process {
+            Some(Address::Replica(peer)) => Some(self.name(peer)),
+            _ => None,
+        };
+        // A deadlock has the time at which its lock was taken.
+        let to = (!matches!(self.finding.kind, Kind::Deadlock { .. })).then_some(self.finding.at.0);
+        part(RunFilter { replica, from: None, to }, excerpts)
+    }
+
+    fn of_stall(&self, stall: &StallCause, excerpts: Vec<Excerpt>) -> ReportPart {
+        let (peer, missing) = self.missing_step(stall);
+        let mut only = part(self.during(stall, peer), excerpts);
+
+        // The peer may have got further with earlier commands.
+        let advances = peer.and_then(|peer| self.group.observer.monitor.trail.advances.get(&peer));
+        if let (Pattern::Stuck { stage, .. }, Some(advances)) = (&stall.pattern, advances) {
+            let last =
+                if *stage == Stage::NotCommitted { advances.committed_at } else { advances.applied_at };
+            only.focus.filter.from = Some(stall.from.0.max(last.0 + 1).min(stall.to.0));
+        }
+
+        // A follower never runs the leader's code, and the test keeps calling Start on every peer.
+        if matches!(stall.pattern, Pattern::Stuck { leader, peer, stage: Stage::NotCommitted } if leader != peer)
+        {
+            only.focus.inside = Some("AppendEntries".into());
+        }
+        only.focus.except = Some("Start".into());
+
+        only.focus.missing = missing;
+        only.is_guess = stall.line_of.is_some_and(|line| {
+            !matches!(
+                line,
+                LineOf::WaitingApplier
+                    | LineOf::WaitingTimer
+                    | LineOf::DeniedVote
+                    | LineOf::CommitWithoutApply
+            )
+        });
+        only
+    }
+
+    /// The step, and the peer that should have taken it.
+    fn missing_step(&self, stall: &StallCause) -> (Option<NodeId>, Option<MissingStep>) {
+        let trail = &self.group.observer.monitor.trail;
+        let write_to = |meaning| self.field(meaning).map(MissingStep::Variable);
+
+        match stall.pattern {
+            Pattern::Stuck { peer, stage: Stage::NotCommitted | Stage::NotCommittedOrApplied, .. } => {
+                (Some(peer), self.field(Meaning::CommitIndex).map(MissingStep::Rise))
+            }
+            Pattern::Stuck { peer, stage: Stage::NotApplied | Stage::CommitsWithoutApplying, .. } => {
+                let send = trail.apply.as_deref().cloned().map(MissingStep::Place);
+                (Some(peer), Some(send.unwrap_or_else(|| MissingStep::Variable("applyCh".into()))))
+            }
+            Pattern::Stuck { leader, .. } | Pattern::Repeats { leader, .. } => {
+                (Some(leader), self.finding.place.as_deref().cloned().map(MissingStep::Place))
+            }
+
+            Pattern::NoRetry | Pattern::NobodyStands { .. } => {
+                let losers = if let Pattern::NobodyStands { losers, .. } = stall.pattern {
+                    losers
+                } else {
+                    stall.disconnected
+                };
+                let silent = self.group.connected.without(losers).iter().next();
+                let request = trail.asks_for_votes.as_deref().cloned().map(MissingStep::Place);
+                (silent, request.or_else(|| write_to(Meaning::Term)))
+            }
+            Pattern::UnusedVotes { .. }
+            | Pattern::SilentLeaders { .. }
+            | Pattern::Elections { led: 0, .. } => (None, Some(MissingStep::Call("AppendEntries".into()))),
+            Pattern::DeniedVotes { voter, .. } => (Some(voter), write_to(Meaning::VotedFor)),
+            Pattern::MisstatedLog { candidate, .. } | Pattern::NeedlessElection { candidate, .. } => {
+                (Some(candidate), None)
+            }
+            Pattern::SplitVotes { .. } | Pattern::Elections { .. } | Pattern::Unsent { .. } => (None, None),
+        }
+    }
+
+    /// The follower's condition comes first, unless the messages show that the leader is wrong.
+    fn of_rejections(
+        &self,
+        stall: &StallCause,
+        of_leader: Vec<Excerpt>,
+        mut of_follower: Vec<Excerpt>,
+    ) -> Vec<ReportPart> {
+        let (Pattern::Repeats { leader, follower, .. } | Pattern::Stuck { leader, peer: follower, .. }) =
+            stall.pattern
+        else {
+            return vec![part(self.during(stall, None), [of_leader, of_follower].concat())];
+        };
+        if let Some(first) = of_follower.first_mut() {
+            first.intro = Some("The follower answers those requests here:".into());
+        }
+
+        let answer = self
+            .finding
+            .earlier
+            .as_ref()
+            .filter(|earlier| matches!(earlier.what, Explanation::AnsweredRepeat));
+        // The period has the times of the requests or of the replies, and the handlers run in between.
+        let mut filter = self.during(stall, Some(follower));
+        if matches!(stall.pattern, Pattern::Repeats { .. }) {
+            filter.to = None;
+        } else {
+            filter.from = Some(stall.from.0.saturating_sub(HANDLER_MICROS));
+        }
+
+        let mut followers = part(filter, of_follower);
+        followers.focus.inside = answer.and_then(|answer| answer.place.function.clone());
+        followers.focus.missing = answer.and(self.field(Meaning::Log)).map(MissingStep::Variable);
+        followers.is_guess = true;
+
+        // The period ends with the last rejection, which the leader only handles afterward.
+        let filter = RunFilter { to: None, ..self.during(stall, Some(leader)) };
+        let mut leaders = part(filter, of_leader);
+
+        match stall.rejection {
+            Some(Rejection::NeverBacksUp | Rejection::BacksUpByOne(_) | Rejection::HigherTerm { .. })
+                if stall.interruptions == 0 =>
+            {
+                vec![leaders, followers]
+            }
+            _ => {
+                leaders.is_guess = stall.line_of == Some(LineOf::RejectedCall);
+                vec![followers, leaders]
+            }
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package probe
+
+// Counts the passes through the sites, and keeps a fixed number of them, however long the run is.
+
+import "slices"
+
+type outcome int
+
+const (
+	isFalse outcome = iota
+	isTrue
+	noOutcome
+	outcomes
+)
+
+func outcomeOf(result bool) outcome {
+	if result {
+		return isTrue
+	}
+	return isFalse
+}
+
+type when struct {
+	At      int64    `json:"at"`
+	Step    int64    `json:"step"`
+	Replica *replica `json:"replica"`
+	Message string   `json:"message,omitempty"`
+}
+
+func (r *routine) when() when { return when{now(), r.step, ownLife().replica, r.message} }
+
+type pass struct {
+	Site     int        `json:"site"`
+	Outcome  outcome    `json:"outcome"`
+	When     when       `json:"when"`
+	Values   []snapshot `json:"values,omitempty"`
+	Depth    int        `json:"depth,omitempty"`
+	IsReturn bool       `json:"isReturn,omitempty"`
+}
+
+// A tally has the last pass through a site with one outcome, on one replica.
+type tally struct {
+	pass
+	Count int64 `json:"count"`
+	// Set for a loop over a map with several keys.
+	IsUnordered bool `json:"isUnordered,omitempty"`
+}
+
+// passes is a ring once it has watch.Keep items.
+var (
+	passes     []pass
+	oldestPass int
+)
+
+func notePass(site int, result outcome, values ...snapshot) {
+	if modes[site] < counted || !isInFilter() {
+		return
+	}
+
+	r := ownRoutine()
+	at := r.when()
+	slot := &at.Replica.talliesOf(site)[result]
+	if *slot == nil {
+		*slot = &tally{pass: pass{Site: site, Outcome: result}}
+	}
+
+	own := *slot
+	own.Count++
+	own.When = at
+	own.Values = append(own.Values[:0], values...)
+
+	if r.traces(site) {
+		r.keep(own.pass)
+	}
+}
+
+func (r *routine) traces(site int) bool {
+	return modes[site] == traced && (watch.Step == 0 || watch.Step == r.step)
+}
+
+// keep keeps the first passes of a step, and otherwise the last ones.
+func (r *routine) keep(one pass) {
+	var slot *pass
+	if len(passes) < watch.Keep {
+		passes = append(passes, pass{})
+		slot = &passes[len(passes)-1]
+	} else {
+		dropped++
+		if watch.Step != 0 || watch.Keep == 0 {
+			return
+		}
+		slot = &passes[oldestPass]
+		oldestPass = (oldestPass + 1) % len(passes)
+	}
+
+	if watch.Step != 0 {
+		one.Depth = max(0, len(r.calls)-r.callsAtStep)
+	}
+	one.Values = append(slot.Values[:0], one.Values...)
+	*slot = one
+}
+
+// addValues looks for the pass, since other goroutines may have passed the site while this one ran its statement.
+func addValues(site int, values []snapshot) {
+	r := ownRoutine()
+	lacksValues := func(one *pass) bool {
+		return one.Site == site && one.When.Step == r.step && one.Outcome != isFalse && len(one.Values) == 0
+	}
+
+	for _, own := range ownLife().replica.talliesOf(site) {
+		if own != nil && lacksValues(&own.pass) {
+			own.Values = append(own.Values, values...)
+		}
+	}
+
+	isStepCut := watch.Step != 0 && dropped > 0
+	if !r.traces(site) || isStepCut {
+		return
+	}
+	for age := len(passes) - 1; age >= 0; age-- {
+		if one := &passes[(oldestPass+age)%len(passes)]; lacksValues(one) {
+			one.Values = append(one.Values, values...)
+			return
+		}
+	}
+}
+
+func (r *replica) talliesOf(site int) *[outcomes]*tally {
+	if r.tallies == nil {
+		r.tallies = make([][outcomes]*tally, len(watch.Modes))
+	}
+	return &r.tallies[site]
+}
+
+func allTallies() (all []*tally) {
+	for _, one := range replicas {
+		for _, ofSite := range one.tallies {
+			for _, own := range ofSite {
+				if own != nil {
+					all = append(all, own)
+				}
+			}
+		}
+	}
+	return all
+}
+
+func passesInOrder() []pass { return slices.Concat(passes[oldestPass:], passes[:oldestPass]) }

@@ -1,0 +1,189 @@
+package probe
+
+// Which replica a goroutine works for. As in the recorder, a goroutine's tag numbers a life, and new goroutines inherit it.
+
+import (
+	"fmt"
+	"reflect"
+	"runtime"
+	"slices"
+)
+
+// A replica is a name under which facts are reported. It lasts across restarts.
+type replica struct {
+	name    string
+	isAsked bool
+	tallies [][outcomes]*tally
+	// life is the latest one.
+	life *life
+}
+
+func (r *replica) MarshalText() ([]byte, error) { return []byte(r.name), nil }
+
+// A life is one result of Make with the service above it, a server without a Raft, or a clerk.
+type life struct {
+	tag     uint64
+	replica *replica
+	isDown  bool
+	// Pointers to the structs that hold its state.
+	roots     []reflect.Value
+	variables []variable
+}
+
+type server struct{ network, name any }
+
+// Some tests make 100,000 clerks, and measure the memory that they take.
+const maxClerks = 100
+
+var (
+	replicas []*replica
+	lives    []*life
+	// nobody has the tag 0.
+	nobody *life
+
+	byReceiver  = map[any]*life{}
+	byServer    = map[server]*life{}
+	serverOfEnd = map[any]server{}
+	// The first server of each Raft group.
+	groups []server
+	clerks int
+)
+
+func ownLife() *life { return lives[*runtime.SimTag()] }
+
+func replicaNamed(name string) *replica {
+	for _, known := range replicas {
+		if known.name == name {
+			return known
+		}
+	}
+
+	added := &replica{name: name, isAsked: watch.Replica == "" || watch.Replica == name}
+	replicas = append(replicas, added)
+	return added
+}
+
+func newLife(name string) *life {
+	l := &life{tag: uint64(len(lives)), replica: replicaNamed(name)}
+	if earlier := l.replica.life; earlier != nil {
+		earlier.kill()
+	}
+
+	l.replica.life = l
+	lives = append(lives, l)
+	return l
+}
+
+// kill renames the life, because the lab cannot stop its goroutines.
+func (l *life) kill() {
+	if l.replica.life == l {
+		l.noteCrash()
+		l.replica = replicaNamed(l.replica.name + " (killed)")
+		l.isDown = true
+	}
+}
+
+func (l *life) addRoot(pointer any) {
+	root := reflect.ValueOf(pointer)
+	if root.Kind() != reflect.Pointer || root.Elem().Kind() != reflect.Struct || byReceiver[pointer] != nil {
+		return
+	}
+
+	byReceiver[pointer] = l
+	l.roots = append(l.roots, root)
+	l.addVariables(root)
+}
+
+func typeNameOf(pointer any) string {
+	if of := reflect.TypeOf(pointer); of != nil && of.Kind() == reflect.Pointer {
+		return of.Elem().Name()
+	}
+	return ""
+}
+
+// lifeOfReceiver may return nil. The lab fixes the name of a clerk's type.
+func lifeOfReceiver(receiver any) *life {
+	l := byReceiver[receiver]
+	if l == nil && ownLife() == nobody && clerks < maxClerks && typeNameOf(receiver) == "Clerk" {
+		clerks++
+		l = newLife(fmt.Sprint("Clerk ", clerks))
+		l.addRoot(receiver)
+	}
+	return l
+}
+
+// clientEnd is a method that the instrumenter adds to labrpc's ClientEnd.
+type clientEnd interface{ PlaygroundName() any }
+
+// Making begins Make. The goroutine works for the new life until the tester adds its server to the network.
+func Making[End clientEnd](peers []End, me int) {
+	// A student's own unit test may make a Raft without a network.
+	isMissing := func(end End) bool { return reflect.ValueOf(end).IsZero() }
+	if !isWatching || me < 0 || me >= len(peers) || slices.ContainsFunc(peers, isMissing) {
+		return
+	}
+
+	first := serverOfEnd[peers[0].PlaygroundName()]
+	if !slices.Contains(groups, first) {
+		groups = append(groups, first)
+	}
+
+	l := newLife(peerName(slices.Index(groups, first), me))
+	byServer[serverOfEnd[peers[me].PlaygroundName()]] = l
+	*runtime.SimTag() = l.tag
+}
+
+func peerName(group, peer int) string {
+	switch {
+	case group < len(watch.Groups):
+		return fmt.Sprintf("Peer %d of %s", peer, watch.Groups[group])
+	case group > 0:
+		return fmt.Sprintf("Peer %d of cluster %d", peer, group+1)
+	}
+	return fmt.Sprint("Peer ", peer)
+}
+
+// Made takes the result of Make.
+func Made(raft any) {
+	if isWatching && ownLife() != nobody {
+		ownLife().addRoot(raft)
+	}
+}
+
+// Killed ends a Raft's Kill.
+func Killed(raft any) {
+	if l := byReceiver[raft]; l != nil {
+		l.kill()
+	}
+}
+
+// The remaining functions are called by labrpc.
+
+func Connected(network, endName, serverName any) {
+	// A clerk of the sharded lab makes an end for each call. A Raft's ends are looked up right after they are made.
+	const maxEnds = 50_000
+	if len(serverOfEnd) >= maxEnds {
+		clear(serverOfEnd)
+	}
+	serverOfEnd[endName] = server{network, serverName}
+}
+
+func MakingService(receiver any) {
+	if !isWatching {
+		return
+	}
+
+	if ownLife() != nobody {
+		ownLife().addRoot(receiver)
+	} else if typeNameOf(receiver) == "KVServer" {
+		newLife("Server").addRoot(receiver)
+	}
+}
+
+func AddingServer(network, serverName any) { *runtime.SimTag() = 0 }
+
+func DeletedServer(network, serverName any) {
+	if l := byServer[server{network, serverName}]; l != nil {
+		l.isDown = true
+	}
+}

@@ -1,0 +1,176 @@
+/** `show` for Go, and the facts in the reports of `test`. Every answer has passed the check of the trace hash. */
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { FullReport, RunAnswer, TestExplanation } from '../../src/engine/pkg/raft_playground.js';
+import { freshCache } from '../fresh-cache';
+import { writeTestedService } from './kv-tested';
+import { runCli } from './run-cli';
+import { writeTestedLab } from './tested-lab';
+
+const top = mkdtempSync(join(tmpdir(), 'raft-go-show-'));
+afterAll(() => rmSync(top, { recursive: true }));
+
+const env = { ...process.env, ...freshCache(join(top, 'cache')) };
+
+function failingTest(folder: string, ...args: string[]): string {
+  const { stdout, stderr, status } = runCli(['test', ...args], folder, env);
+  expect(status, stdout + stderr).toBe(1);
+  return stdout;
+}
+
+function firstReport(folder: string, ...args: string[]): FullReport {
+  const result = JSON.parse(failingTest(folder, ...args, '--json')) as { explanation: TestExplanation };
+  return result.explanation.reports[0]!.report;
+}
+
+function show(folder: string, ...args: string[]): RunAnswer & { isEdited: boolean; failure: string } {
+  const { stdout, stderr, status } = runCli(['show', ...args, '--json'], folder, env);
+  expect(status, stderr).toBe(0);
+  return JSON.parse(stdout) as ReturnType<typeof show>;
+}
+
+const lineWith = ({ excerpts }: Pick<RunAnswer, 'excerpts'>, code: string) =>
+  excerpts.flatMap(({ lines }) => lines).find(({ text }) => text.includes(code));
+
+const eventTexts = ({ events }: RunAnswer): string => events.map(({ text }) => text).join('\n');
+
+const RETURNING_LEADER = `package raft
+
+import "testing"
+
+func TestReturn(t *testing.T) {
+	isStrict = true
+	cfg := make_config(t, 3, false, false)
+	defer cfg.cleanup()
+
+	cfg.one(1, 3)
+	old := cfg.checkOneLeader()
+	cfg.disconnect(old)
+	for command := 100; command < 130; command++ {
+		cfg.raft(old).Start(command)
+	}
+	cfg.one(200, 2)
+	cfg.disconnect(cfg.checkOneLeader())
+	cfg.connect(old)
+	cfg.one(2, 2)
+}
+`;
+
+describe('a Raft that stalls', () => {
+  // One build has both bugs: TestReturn switches the first one off, and the second one on.
+  const raft = writeTestedLab(
+    join(top, 'stalls'),
+    ['type disk struct', 'var isStrict bool\n\n$&'],
+    ['\t\tif 2*holders > len', '\t\tif isStrict {\n\t\t\tholders *= 2\n\t\t}\n\t\tif holders > len'],
+    [
+      '\tif !rf.obeys(args, reply) ||',
+      '\tif isStrict && args.Index+len(args.Entries) < rf.last() {\n\t\treturn\n\t}\n$&',
+    ],
+    ['rf.next[to] = rf.match[to] + 1', 'rf.next[to] = max(rf.match[to], min(1, rf.commitIndex)) + 1'],
+  );
+  writeFileSync(join(raft, 'return_test.go'), RETURNING_LEADER);
+
+  test('a follower that rejects matching entries is shown at its condition, with the elections that it starts', () => {
+    const report = firstReport(raft, '--run', 'Return', '--seed', '1');
+
+    expect(report.headline).toMatch(/rejects \d+ AppendEntries, and starts \d+ elections/);
+    expect(report.rule).toContain('The two logs match at prevLogIndex 1');
+    expect(report.excerpts[0]!.place.function).toBe('AppendEntries');
+    expect(lineWith(report, 'if isStrict &&')!.note).toMatch(/^always true; last \d+ < 3\d$/);
+  });
+
+  describe('because it never commits', () => {
+    let report: FullReport;
+    beforeAll(() => {
+      report = firstReport(raft, '--run', 'Agree', '--seed', '4', '--out', 'run.jsonl');
+    }, 600_000);
+
+    test('the report leads with the condition, and its questions lead to that step', () => {
+      expect(report.excerpts[0]!.place.function).toBe('commit');
+      expect(lineWith(report, 'if holders >')!.note).toBe('always false; last 3 > 3');
+      expect(lineWith(report, 'rf.commitIndex = index')!.count).toBe(0);
+
+      const step = report.next!.find((one) => one.arguments[0]!.startsWith('@'))!;
+      const { walk } = show(raft, ...step.arguments);
+      expect(walk.findLast(({ text }) => text.startsWith('if holders >'))!.note).toBe('false: 3 > 3');
+    });
+
+    test('a saved run has a time field, with the line that sets it', () => {
+      const changes = readFileSync(join(raft, 'run.jsonl'), 'utf8').match(/^.*"name":"deadline".*$/gm)!;
+      expect(changes.at(-1)).toContain('"function":"wait"');
+    });
+
+    test("a timer's writes come with their messages", () => {
+      const last = show(raft, 'deadline').events.at(-1)!;
+      expect(last.text).toMatch(/^rf.deadline = 1\d\.\d+ s$/);
+      expect(last.when.message).toMatch(/^AppendEntries from Peer \d {Term:/);
+    });
+
+    test('a time shows each state, and where the goroutines wait', () => {
+      const { table, waits } = show(raft, '5s');
+      expect(table).toContainEqual(['commitIndex', '0', '0', '0']);
+      expect(waits.find(({ place }) => place.function === 'apply')!.text).toContain('sync.Cond.Wait');
+    });
+
+    test('after an edit, a new build still has the code that failed', () => {
+      failingTest(raft, '--run', 'Agree', '--seed', '1', '--no-explain', '--debug');
+      writeFileSync(join(raft, 'raft.go'), 'package raft\n\nnot Go');
+      writeFileSync(join(raft, 'added.go'), 'package raft\n\nfunc Make() {}\n');
+      rmSync(join(raft, 'util.go'));
+
+      const answer = show(raft, 'commit');
+      expect(answer.isEdited).toBe(true);
+      expect(lineWith(answer, 'if holders >')!.note).toBe('always false; last 3 > 3');
+    });
+  });
+});
+
+test('unusual syntax keeps its meaning, and nothing runs twice', () => {
+  const folder = join(top, 'probed');
+  cpSync(new URL('rafts/probed', import.meta.url), folder, { recursive: true });
+  failingTest(folder, '--seed', '1', '--no-explain');
+
+  const { walk, leftOut } = show(folder, '@1', '--limit', '1000');
+  const notes = walk.map(({ note }) => note).join('\n');
+  expect(leftOut).toEqual([]);
+  expect(notes).toContain('{Key:"x"} == {Key:"x"}');
+  expect(notes).toMatch(/timer due at 2\.00\d s/);
+});
+
+test('a failure that needs a slow place replays with it', () => {
+  const folder = join(top, 'slow', 'raft1');
+  cpSync(new URL('rafts/slow-places', import.meta.url), join(top, 'slow'), { recursive: true });
+  failingTest(folder, '--run', 'LostWakeUp', '--slow-places', '--count', '8', '--no-explain');
+
+  expect(show(folder).failure).toContain('pausing up to 60 ms');
+});
+
+test("a service's value is followed from its clerk into the store", () => {
+  const folder = writeTestedService(join(top, 'service'), 'appends', false);
+  failingTest(folder, '--run', 'noTableOfDuplicates', '--count', '4', '--no-explain');
+
+  const path = show(folder, '--value', '[x1]', '--limit', '100');
+  expect(path.events[0]!.when.replica).toMatch(/^Clerk \d$/);
+  expect(eventTexts(path)).toMatch(/\blog\b.*applyCh.*KVServer\./s);
+});
+
+test('without a module, the folder does not change what gob writes', () => {
+  const folder = join(top, 'a long name', 'kvraft');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(
+    join(folder, 'op_test.go'),
+    `package kvraft
+import ("bytes"; "encoding/gob"; "testing")
+type Op struct{ Key string }
+func TestName(t *testing.T) {
+	var saved bytes.Buffer
+	gob.Register(Op{})
+	gob.NewEncoder(&saved).Encode([]interface{}{Op{}})
+	t.Fatalf("%q", saved.String())
+}`,
+  );
+
+  expect(failingTest(folder, '--seed', '1', '--no-explain')).toContain('_/kvraft.Op');
+});

@@ -1,0 +1,14 @@
+package probed
+
+import (
+	"fmt"
+	"hash/crc32"
+	"testing"
+	"time"
+)
+
+func TestSyntax(t *testing.T) {
+	text := fmt.Sprint(all())
+	time.Sleep(time.Duration(crc32.ChecksumIEEE([]byte(text))))
+	t.Fatal(text)
+}
