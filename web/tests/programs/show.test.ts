@@ -174,11 +174,14 @@ test('a follower that has redirected a put also counts as reached by its entry',
   expect(text).toContain('which reaches 4 replicas');
 });
 
-test.each(['reverse()', 'slice(-1)'])('entries that are sent after %s are blamed on the leader', async (call) => {
-  const program = edited('javascript', 'first + BATCH)', `$&.${call}`);
-  const { found } = await searched(program, planForCourse({ seeds: 5 }));
-  expect(blamedPlace(found!.fault)?.function).toBe('sendEntries');
-});
+test.each(['reverse()', 'slice(-1)'])(
+  'entries that are sent after %s are blamed on the leader',
+  async (call) => {
+    const program = edited('javascript', 'first + BATCH)', `$&.${call}`);
+    const { found } = await searched(program, planForCourse({ seeds: 5 }));
+    expect(blamedPlace(found!.fault)?.function).toBe('sendEntries');
+  },
+);
 
 test('the command answers what a report suggests, also after an edit', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'raft-show-'));
