@@ -30,8 +30,6 @@ var (
 
 	wantedNumber int64
 	isNumber     bool
-	// Where the value was last found in a list. An entry mostly stays in its slot.
-	likelySlot int
 )
 
 func startSearch() {
@@ -170,12 +168,11 @@ func holds(value reflect.Value, comparesNumbers bool, depth int) bool {
 		if isBytes(value) {
 			return len(watch.Value) >= distinctiveLength && bytes.Contains(value.Bytes(), []byte(watch.Value))
 		}
-		if likelySlot < value.Len() && inner(value.Index(likelySlot)) {
-			return true
+		if isLongLog(value) {
+			return logHolds(value, comparesNumbers, depth)
 		}
 		for slot := value.Len() - 1; slot >= 0; slot-- {
 			if inner(value.Index(slot)) {
-				likelySlot = slot
 				return true
 			}
 		}
