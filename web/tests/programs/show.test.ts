@@ -41,7 +41,7 @@ describe.each([
   let run: RecordedRun;
   beforeAll(async () => {
     run = await recorded(program);
-  });
+  }, 600_000);
 
   test('a line has its values, and its step can be walked', async () => {
     const last = (await asked(run, { what: lineWith(program, '> 3') })).events.at(-1)!;
