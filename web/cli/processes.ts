@@ -1,6 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { statSync } from 'node:fs';
 import type { Socket } from 'node:net';
+import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { killTree, startTree, STOP_SIGNALS } from './process-tree';
 import { quoted } from './shell';
@@ -11,7 +12,7 @@ export interface Listener {
   /** Milliseconds since the test began. */
   now(): number;
   /** A process printed a line. */
-  printed(id: string, line: string): void;
+  printed(id: string, line: string, isError: boolean): void;
   /** A process exited, or closed its output, which the course's grader treats as an exit. */
   ended(id: string): void;
   /** The program cannot be started. */
@@ -19,10 +20,10 @@ export interface Listener {
 }
 
 /** The usual reasons why a file does not start. */
-function whyNot(program: string, code: string | undefined): string | undefined {
+function whyNot(program: string, code: string | undefined, cwd: string): string | undefined {
   let mode: number;
   try {
-    const file = statSync(program);
+    const file = statSync(resolve(cwd, program));
     if (file.isDirectory()) return 'it is a folder';
     ({ mode } = file);
   } catch {
@@ -53,23 +54,25 @@ export class Processes {
     for (const signal of STOP_SIGNALS) process.once(signal, this.#endedBy);
   }
 
-  start(id: string, program: string, call: readonly string[]): void {
+  start(id: string, program: string, call: readonly string[], cwd = '.'): void {
     const listener = this.#listener;
-    const child = startTree(program, call, { stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = startTree(program, call, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
     this.#running.set(id, child);
     this.#gone.push(
       new Promise((gone) => {
         child.on('exit', gone);
         child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
           gone(null);
-          listener.failed(new Failure(`cannot start ${program}: ${whyNot(program, code) ?? message}`));
+          listener.failed(new Failure(`cannot start ${program}: ${whyNot(program, code, cwd) ?? message}`));
         });
       }),
     );
     for (const output of [child.stdout, child.stderr] as Socket[]) {
       // A process that has left the tree may keep its output open, and must not keep us from exiting.
       output.unref();
-      createInterface({ input: output }).on('line', (line) => listener.printed(id, line));
+      createInterface({ input: output }).on('line', (line) =>
+        listener.printed(id, line, output === child.stderr),
+      );
       output.on('end', () => {
         if (child.pid === undefined || this.#killed.has(child) || this.#ended.has(id)) return;
         this.#ended.set(id, listener.now());

@@ -2,6 +2,7 @@ import type { CheckState, Part } from '../src/grading/check/check';
 import type { Program } from '../runtimes/guest';
 import type { SharedProgram } from '../src/share/shared-program';
 import type { Pool } from '../src/workers/pool';
+import type { ProgramRecord } from './record/programs';
 import type { Printing } from './search/bug-text';
 import type { ProgramKind } from './search/kind';
 import type { Thread } from './threads';
@@ -40,6 +41,8 @@ export interface CheckCall {
   /** Aborted by a save during `--watch`. */
   signal: AbortSignal;
   reportActivity(activity: string): void;
+  /** Makes `--watch` also notice saves in these folders of Go. */
+  watchAlso?: ((folders: string[]) => Promise<void>) | undefined;
 }
 
 export interface PreparedCheck {
@@ -47,6 +50,11 @@ export interface PreparedCheck {
   main: string;
   pathOf: Printing['pathOf'];
   parts: Part[];
+  stored: ProgramRecord;
+  /** What a user should know before the first row. */
+  intro?: string[];
+  /** Adds what is only known once all parts have run. */
+  conclude?(state: CheckState): CheckState;
   /** What follows the rows, if that is more than `check/text.ts` knows about. */
   outcomeText?(state: CheckState, printing: Printing): string;
   /** Stores a failing run for `show`, and returns its folder unless that fails. */

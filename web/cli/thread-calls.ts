@@ -1,8 +1,9 @@
 /** What the command line's threads can do. */
 import type { MessagePort } from 'node:worker_threads';
 import { compareCalls } from '../src/engine/compare-calls';
+import { refusable } from '../src/engine/core';
 import { coreCalls } from '../src/engine/core-calls';
-import { judge_hand_in } from '../src/engine/pkg/raft_playground.js';
+import { judge_hand_in, judge_live_milestones } from '../src/engine/pkg/raft_playground.js';
 import type { Result } from '../src/grading/results';
 import { runTest } from '../src/grading/run-test';
 import { Service, type Setup } from '../runtimes/service';
@@ -40,6 +41,7 @@ async function threadCalls(reportProgress: () => void) {
     milestones: service.milestones.bind(service),
     ask: service.ask.bind(service),
     annotate: service.annotate.bind(service),
+    judgeLiveMilestones: refusable(judge_live_milestones),
     trial: service.trial.bind(service),
   };
 }

@@ -76,8 +76,8 @@ export interface Launch {
   snapshotEvery?: number;
   /** Multiplies `snapshotEvery` for each replica. */
   snapshotFactors?: readonly number[];
-  /** In the lab, the service may pause for up to `delayMs` at a time, until the time `until` or forever. */
-  slowService?: { delayMs: number; until?: number };
+  /** In the lab, the service may pause for up to `delayMs` at a time, until the time `until` or forever. With `peer`, only that one's does. */
+  slowService?: { delayMs: number; peer?: number; until?: number };
   /** For a key-value service. A steady process is never held up at a lock or at its disk. */
   service?: { servers: number; maxRaftState: number; isSteady: boolean };
 }

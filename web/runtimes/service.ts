@@ -48,6 +48,7 @@ export interface MilestoneResult extends MilestoneVerdict {
   /** The test that was judged. */
   text: string;
   trace: RunTrace;
+  hasBrokenRule: boolean;
   problem: ProblemReport | undefined;
   /** The compiler's, and those of the milestones. */
   warnings: CompilerWarning[];
@@ -225,6 +226,7 @@ export class Service {
     }
 
     const trace = await this.trace();
+    const { hasBrokenRule } = await this.verdict();
     const hasFailed = verdict.stages.some(({ status }) => status === 'failed');
     const reports = await this.#withLines(causes, setup, hasFailed && !verdict.obstacle ? trace : undefined);
     const problem = hasFailed || verdict.obstacle ? reports.shift() : undefined;
@@ -233,7 +235,7 @@ export class Service {
     const warnings = nth === 0 ? await this.warnings(setup.program) : [];
     for (const { text, excerpt } of reports)
       warnings.push({ text, ...(excerpt && { place: excerpt.place }) });
-    return { ...verdict, text: setup.test, trace, problem, warnings };
+    return { ...verdict, text: setup.test, trace, hasBrokenRule, problem, warnings };
   }
 
   async #judgeMilestones(

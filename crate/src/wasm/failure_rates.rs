@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-use crate::check::failure_rates::{Change, Counts, compare};
+use crate::check::failure_rates::{self, Change, Counts, Fix, compare};
 
 use super::convert::{object, shown};
 
@@ -46,4 +46,22 @@ pub fn compare_failure_rates(
         Change::Unclear => ("unclear", None),
     };
     shown(&RateChange { verdict, runs_needed })
+}
+
+/// Says whether enough runs have passed since an edit to call a failure fixed.
+#[wasm_bindgen(unchecked_return_type = "'barely tried' | 'too early' | 'fixed' | 'too rare'")]
+pub fn judge_fix(before: &Ts<RunCounts>, passed_since: u32) -> Result<String, JsValue> {
+    let verdict = match failure_rates::judge_fix(counts(before, "before")?, passed_since) {
+        Fix::BarelyTried => "barely tried",
+        Fix::TooEarly => "too early",
+        Fix::Fixed => "fixed",
+        Fix::TooRare => "too rare",
+    };
+    Ok(verdict.into())
+}
+
+/// Whether a test that has failed should run again before its code changes.
+#[wasm_bindgen]
+pub fn needs_more_failures(before: &Ts<RunCounts>) -> Result<bool, JsValue> {
+    Ok(failure_rates::needs_more_failures(counts(before, "before")?))
 }

@@ -22,6 +22,7 @@ pub mod exercises;
 mod explanation;
 mod explore;
 mod failure_rates;
+mod real_time;
 mod faults;
 pub mod grading;
 mod guest;

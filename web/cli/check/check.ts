@@ -3,7 +3,11 @@ import { whole } from '../arguments';
 import { nextChange } from '../changes';
 import { command } from '../command';
 import { loadCore } from '../core';
+import { COURSE_CHECK } from '../cs3700/check';
+import { realTimeCheck } from '../cs3700/real-time/checker';
+import { buildsLauncher, launcherAt, launcherOfCommand } from '../cs3700/real-time/launcher';
 import { reading } from '../files';
+import { stateOf } from '../go/saves';
 import { flag, value } from '../options';
 import { print, warn } from '../output';
 import type { Checker, CheckOption } from '../protocol';
@@ -19,14 +23,18 @@ export const check = command({
   summary: 'Start here: find the next thing to fix in your Raft',
   usage: '[PATH] [options]',
   description:
-    "Stops at the first failure, and says what to fix and where. The next check tries that failure again. Your code runs without a sandbox.\n\nIn an MIT lab, it runs your tests part by part. While they pass, it looks for rare failures: with more seeds, with Go's race detector, with one slow place per seed, by checking Raft's rules in passing runs, and with a search. For etcd and TinyKV, it only searches.\n\nFor CS 3700, it checks nine milestones, from starting up to repairing a log, then runs the course's tests and a short search.",
+    "Stops at the first failure, and says what to fix and where. The next check tries earlier failures first, and then goes on with new seeds. Your code runs without a sandbox.\n\nIn an MIT lab, it runs your tests part by part. While they pass, it looks for rare failures: with more seeds, with Go's race detector, with one slow place per seed, by checking Raft's rules in passing runs, and with a search. For etcd and TinyKV, it only searches.\n\nFor CS 3700, it checks nine milestones, from starting up to repairing a log, then runs a short search and the course's tests. A program in another language than Python or JavaScript runs in real time, without the search.",
   operands: {
-    PATH: 'a folder of Go, or a Python or JavaScript program as a file, folder or zip (default: the current folder)',
+    PATH: 'a folder of Go, or a CS 3700 program as a file, folder or zip (default: the current folder)',
   },
   options: {
     run: value('PATTERN', 'in an MIT lab, use only the tests that match, as go test -run does'),
     minutes: value('N', `for Go, spend about N minutes of processor time (default: ${DEFAULT_MINUTES})`),
     variables: value('LIST', "in an MIT lab, name your Raft's fields, such as term=curTerm,log=entries"),
+    command: value(
+      'COMMAND',
+      "for CS 3700, start each replica with this command, in real time (default for other languages: the folder's 3700kvstore)",
+    ),
     watch: flag('check again whenever the code changes'),
     json: flag('print one JSON object per check'),
   },
@@ -34,6 +42,7 @@ export const check = command({
     ['Check this folder', 'check'],
     ['Look longer for a rare failure in one part', 'check src/raft1 --run 3C --minutes 15'],
     ['Check after every save', 'check replica.py --watch'],
+    ['Check a CS 3700 program in any language', 'check --command "java -jar kvstore.jar"'],
   ],
   exitStatus:
     '0 if no bug was found (a lab may still have parts to write), 1 if there is something to fix, 2 if the program does not compile or was not tried, 130 after Ctrl+C.',
@@ -42,7 +51,7 @@ export const check = command({
     const isJson = values.json === true;
 
     try {
-      const path = positionals[0] ?? (await codeToCheckHere());
+      const path = positionals[0] ?? (values.command === undefined ? await pathHere() : '.');
       if (path === undefined)
         throw new Failure(
           'This folder has no Raft that check recognizes. Name its folder or file: check PATH',
@@ -59,16 +68,27 @@ export const check = command({
   },
 });
 
+async function pathHere(): Promise<string | undefined> {
+  return (await codeToCheckHere()) ?? ((await buildsLauncher('.')) ? '.' : undefined);
+}
+
 async function checkerAt(
   path: string,
-  given: Partial<Record<CheckOption, string | undefined>>,
+  given: Partial<Record<CheckOption | 'command', string | undefined>>,
 ): Promise<Checker> {
   await reading(path, () => stat(path));
-  const { check: checker, search } = await protocolAt(path);
+  const protocol = await protocolAt(path);
+
+  let launcher;
+  if (given.command !== undefined) launcher = await launcherOfCommand(path, given.command);
+  else if (protocol.check === COURSE_CHECK || (await buildsLauncher(path))) launcher = await launcherAt(path);
+
+  const checker = launcher ? realTimeCheck(launcher) : protocol.check;
+  const kind = launcher ? 'CS 3700, in real time' : protocol.search.title;
 
   for (const option of ['run', 'minutes', 'variables'] as const)
     if (given[option] !== undefined && !checker.options.includes(option))
-      throw new Failure(`--${option} does not apply to this kind of program (${search.title})`);
+      throw new Failure(`--${option} does not apply to this kind of program (${kind})`);
   return checker;
 }
 
@@ -81,19 +101,35 @@ async function notTried(thrown: unknown, isJson: boolean): Promise<number> {
 
 /** Runs until Ctrl+C. A save ends the check that is running, since its result would be about older code. */
 async function watch(path: string, checker: Checker, settings: CheckSettings): Promise<never> {
-  let seen = await checker.stateOf(path);
   for (;;) {
+    // Only the build knows which packages the tests import.
+    const imported = new Map<string, string>();
+    const watchAlso = async (folders: string[]): Promise<void> => {
+      for (const folder of folders) imported.set(folder, await stateOf(folder));
+    };
+    const read = async (): Promise<string> => (await checker.stateOf(path)) + (await changesIn(imported));
+
     const outdated = new AbortController();
-    const saved = nextChange(() => checker.stateOf(path), seen).finally(() => outdated.abort());
+    const saved = nextChange(read, await read()).finally(() => outdated.abort());
 
     try {
-      await checkOnce(path, checker, settings, outdated.signal);
+      await checkOnce(path, checker, { ...settings, watchAlso }, outdated.signal);
     } catch (thrown) {
       if (!outdated.signal.aborted) await notTried(thrown, settings.isJson);
     }
 
     if (!outdated.signal.aborted) warn('\nWaiting for your next save. Ctrl+C stops.');
-    seen = await saved;
+    await saved;
     warn('\nThe code has changed.');
   }
+}
+
+/** Empty while each folder is in the state that comes with it. */
+async function changesIn(folders: ReadonlyMap<string, string>): Promise<string> {
+  let changes = '';
+  for (const [folder, before] of folders) {
+    const now = await stateOf(folder);
+    if (now !== before) changes += now;
+  }
+  return changes;
 }

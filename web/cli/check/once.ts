@@ -5,14 +5,20 @@ import type { CheckCall, Checker, CheckOption, PreparedCheck } from '../protocol
 import type { Printing } from '../search/bug-text';
 import { warningsText } from '../search/problem-text';
 import { STATUS } from '../search/table';
-import { askedFromHere } from '../show/last-failure';
+import { askedFromHere, rememberWithoutReplay } from '../show/last-failure';
 import { nextText } from '../show/next-text';
 import { Terminal } from '../terminal';
 import { asFailure, MAX_THREADS, startThreads } from '../threads';
-import { forgetFailure, storeFailure, lastFailure } from './last-failure';
-import { footerText, outcomeText, stageText } from './text';
+import { footerText, otherFailuresText, outcomeText, spaced, stageText } from './text';
 
-export interface CheckSettings extends Pick<CheckCall, CheckOption> {
+const NO_REPLAY = {
+  realTime:
+    'The last failure happened in real time, so it cannot be replayed. Open its playback on the page:',
+  search:
+    'The last failure is a bug of the search, and for Go, show only replays tests. Open its run on the page:',
+};
+
+export interface CheckSettings extends Pick<CheckCall, CheckOption | 'watchAlso'> {
   isJson: boolean;
 }
 
@@ -38,8 +44,7 @@ export async function checkOnce(
 }
 
 async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boolean): Promise<number> {
-  const { main, pathOf, parts } = prepared;
-  const earlier = lastFailure(main);
+  const { main, pathOf, parts, stored, intro = [] } = prepared;
   call.signal.throwIfAborted();
 
   const terminal = new Terminal();
@@ -55,23 +60,31 @@ async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boo
   if (!isJson)
     await printColored(terminal.paragraph(`Checking ${main === '.' ? 'the current folder' : main}`));
 
-  const state = await runCheck(parts, earlier, onChange).catch(asFailure);
-  call.signal.throwIfAborted();
+  if (!isJson) await printColored(terminal.paragraphs(intro, { colour: 'dim' }));
 
-  // After a typo, the earlier failure is still the one to try next.
-  const replay = state.replay && storeFailure(main, state.replay);
-  if (state.result === 'nothing broke') forgetFailure(main);
+  const ended = await runCheck(parts, stored.record, onChange).catch(asFailure);
+  const state = prepared.conclude?.(ended) ?? ended;
+  onChange(state);
+
+  const saved = stored.save(state.playback);
+  const replay = (state.replay ?? state.playback) && saved;
+  if (replay !== undefined && !prepared.remember)
+    rememberWithoutReplay(
+      stored.folder,
+      `${state.playback ? NO_REPLAY.realTime : NO_REPLAY.search} ${replay}`,
+    );
 
   const folder = state.replay && prepared.remember?.(state.replay);
   const next = folder === undefined ? [] : askedFromHere(state.problem?.next ?? [], folder);
 
   if (isJson) {
-    const { result, stages, problem = null, previous = null, warnings, advice } = state;
+    const { result, stages, problem = null, previous = null, warnings, advice, otherFailures } = state;
     const json = { result, path: main, stages, problem, previous, warnings, advice, replay: replay ?? null };
-    await print(`${JSON.stringify({ ...json, ...prepared.json?.() })}\n`);
+    await print(`${JSON.stringify({ ...json, otherFailures, ...prepared.json?.() })}\n`);
   } else {
     const outcome = prepared.outcomeText?.(state, printing) ?? outcomeText(state, printing);
-    await printColored(outcome + nextText(next, printing) + footerText(state, replay, terminal));
+    const more = nextText(next, printing) + spaced([otherFailuresText(state, terminal)]);
+    await printColored(outcome + more + footerText(state, replay, terminal));
   }
   return STATUS[state.result!];
 }
@@ -87,7 +100,7 @@ function rowPrinter(printing: Printing): (state: CheckState) => void {
     if (previous)
       rows.unshift(
         terminal.paragraph(retryText(previous), {
-          colour: previous.verdict === 'fixed' ? 'green' : 'yellow',
+          colour: previous.verdict === 'fixed' || previous.isProgress ? 'green' : 'yellow',
         }),
       );
     rows.push(...warnings.map((warning) => warningsText([warning], printing, ' '.repeat(8))));

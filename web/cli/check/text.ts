@@ -1,6 +1,7 @@
 /** The result of a check, for a terminal or a pipe. */
 import type { CheckStage, StageStatus } from '../../src/engine/pkg/raft_playground.js';
-import { NOTHING_TO_FIX, type CheckState } from '../../src/grading/check/check';
+import { NOTHING_TO_FIX, OTHER_FAILURES, type CheckState } from '../../src/grading/check/check';
+import type { ErrorOutput } from '../../src/grading/check/problem';
 import { headingOf } from '../../src/grading/report';
 import { bugText, type Printing } from '../search/bug-text';
 import { problemText } from '../search/problem-text';
@@ -41,17 +42,40 @@ export function outcomeText(state: CheckState, printing: Printing): string {
     const isObstacle = result === 'not tried' || result === 'does not compile';
     const text = isObstacle ? `${headingOf(result)}: ${problem.text}` : problem.text;
     blocks.push(problemText({ ...problem, text }, printing));
+    if (problem.errorOutput) blocks.push(errorOutputText(problem.errorOutput, terminal));
   } else {
-    blocks.push(terminal.paragraph(NOTHING_TO_FIX, { colour: 'green' }));
+    const hasGaps = state.stages.some(({ status }) => status === 'unknown');
+    const verdict = hasGaps ? 'Nothing failed, but the rows marked with ? have no verdict.' : NOTHING_TO_FIX;
+    blocks.push(terminal.paragraph(verdict, { colour: hasGaps ? 'yellow' : 'green' }));
     blocks.push(...advice.map((one) => problemText(one, printing)));
   }
-  if (result === 'not tried')
-    blocks.push(
-      terminal.paragraph(
-        'This says nothing about your Raft. "grade -- PROGRAM" tests any program in real time.',
-      ),
-    );
+
+  if (result === 'not tried') {
+    const hint = state.mayRunInRealTime
+      ? ' To check it in real time, pass the command that starts it to --command.'
+      : '';
+    blocks.push(terminal.paragraph(`This says nothing about your Raft.${hint}`));
+  }
   return spaced(blocks);
+}
+
+/** A stack's lines must stay as they are. */
+const errorOutputText = ({ replica, lines }: ErrorOutput, terminal: Terminal): string =>
+  terminal.paragraph(`From the error output of ${replica}:`) + lines.map((line) => `  | ${line}\n`).join('');
+
+const MAX_OTHER_FAILURES = 8;
+const LINE_LENGTH = 78;
+
+export function otherFailuresText({ otherFailures = [] }: CheckState, terminal: Terminal): string {
+  if (otherFailures.length === 0) return '';
+
+  const lines = otherFailures.slice(0, MAX_OTHER_FAILURES).map(({ title, message }) => {
+    const line = `${title}: ${message}`.replace(/\s+/g, ' ');
+    return line.length > LINE_LENGTH ? `${line.slice(0, LINE_LENGTH - 1)}…` : line;
+  });
+  if (lines.length < otherFailures.length) lines.push(`--json lists all ${otherFailures.length}.`);
+
+  return terminal.paragraph(OTHER_FAILURES) + terminal.paragraphs(lines, { lead: '  ' });
 }
 
 /** The last lines. `replayFile` holds the failing run. */

@@ -1,10 +1,13 @@
 /** What `check` does for Python and JavaScript programs of the course. */
+import { dirname } from 'node:path';
+import type { CheckRecord } from '../../src/grading/check/record';
 import { courseParts, type CourseCheck } from '../../src/grading/check/course';
 import type { Program } from '../../runtimes/guest';
 import type { Pool } from '../../src/workers/pool';
 import { courseTests } from '../grade/course-tests';
 import { programAt, readProgram } from '../programs/read-program';
 import type { Checker } from '../protocol';
+import { ProgramRecord } from '../record/programs';
 import { foldersAround, pathOf } from '../search/paths';
 import type { Thread } from '../threads';
 import { rememberCourseFailure } from './show';
@@ -14,10 +17,11 @@ export const limit = {
   why: 'the check was stopped: one run took more than 300 seconds. There may be an infinite loop',
 };
 
-function inThreads(program: Program, pool: Pool<Thread>): CourseCheck<Thread> {
+function inThreads(program: Program, pool: Pool<Thread>, record: CheckRecord): CourseCheck<Thread> {
   return {
     program,
     pool,
+    record,
     variables: {},
     tests: courseTests,
     milestones: (thread, ...args) => thread.call('milestones', args, { limit }),
@@ -34,11 +38,15 @@ export const COURSE_CHECK: Checker = {
   async prepare(path, { pool }, use) {
     const program = await readProgram([path], 'check');
     const folders = foldersAround(path, program.main);
+    const main = pathOf(program.main, folders, path);
+    const stored = new ProgramRecord(dirname(main), main, JSON.stringify(program));
+
     return use({
-      main: pathOf(program.main, folders, path),
+      main,
+      stored,
       pathOf: (file) => pathOf(file, folders),
       remember: (replay) => rememberCourseFailure(path, replay),
-      parts: courseParts(inThreads(program, pool)),
+      parts: courseParts(inThreads(program, pool, stored.record)),
     });
   },
 };

@@ -1,10 +1,8 @@
 /** Compares failure rates before and after an edit. The core decides what the counts show. */
-import { mkdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import { compare_failure_rates, type RunCounts } from '../../src/engine/pkg/raft_playground.js';
 import { pathKey } from '../search/paths';
 import { Failure } from '../status';
-import { replaceFile } from '../replace-file';
+import { inRecord, readJson, readSection, writeSection } from '../record/folder-record';
 import type { SelectedTest } from './pattern';
 import { TALLY, readResults } from './read';
 import {
@@ -16,7 +14,6 @@ import {
   type TestResult,
 } from './results';
 import { fitsRule, FLAG, TEXT, listOf, objectOf } from '../../src/engine/playback/rules';
-import { cacheOf } from './store';
 
 const countsOf = ({ passed, failed, noVerdict, notTried }: Tally): RunCounts => ({
   passed,
@@ -67,28 +64,29 @@ interface Version {
   settles: boolean;
 }
 
-const HISTORY = listOf(objectOf({ test: TEXT, code: TEXT, runs: TALLY, settles: FLAG }));
+const VERSION = objectOf({ test: TEXT, code: TEXT, runs: TALLY, settles: FLAG });
+
+/** Earlier releases had a file of their own for this. */
+function releasedVersions(folder: string): unknown {
+  const stored = readJson(inRecord(folder, 'history.json'));
+  return fitsRule(stored, listOf(VERSION)) ? stored : [];
+}
 
 const MAX_VERSIONS = 2000;
 
 /** Remembers how often each test of a folder failed on each version of its code. */
 export class History {
-  readonly #file: string;
+  readonly #folder: string;
   readonly #code: string;
   readonly #plan: Plan;
   /** The newest first. */
-  #versions: Version[] = [];
+  #versions: Version[];
 
   constructor(folder: string, code: string, plan: Plan) {
-    this.#file = join(cacheOf(folder), 'history.json');
+    this.#folder = folder;
     this.#code = code;
     this.#plan = plan;
-    try {
-      const stored: unknown = JSON.parse(readFileSync(this.#file, 'utf8'));
-      if (fitsRule(stored, HISTORY)) this.#versions = stored as Version[];
-    } catch {
-      // Without a history there is just nothing to compare.
-    }
+    this.#versions = (readSection(folder, 'samples', VERSION) ?? releasedVersions(folder)) as Version[];
   }
 
   /**
@@ -115,12 +113,7 @@ export class History {
   }
 
   save(): void {
-    try {
-      mkdirSync(dirname(this.#file), { recursive: true });
-      replaceFile(this.#file, JSON.stringify(this.#versions));
-    } catch {
-      // A cache that cannot be written only costs the next comparison.
-    }
+    writeSection(this.#folder, 'samples', this.#versions);
   }
 
   #current(test: SelectedTest): Version | undefined {

@@ -3,7 +3,7 @@ import type { Workspace } from '../go/workspace';
 import { CompileError, Failure, NoCompiler } from '../status';
 import { Code } from './code';
 import { buildTests } from './engine/build';
-import type { Built } from './engine/types';
+import type { BuildOptions, Built } from './engine/types';
 import type { Target } from './folders';
 import type { Live } from './live';
 import type { Settings } from './options';
@@ -85,10 +85,11 @@ export async function prepareWork(
   workspace: Workspace,
   settings: Settings,
   interrupt: AbortSignal,
+  onListed?: BuildOptions['onListed'],
 ): Promise<Work | Untested> {
   const notTried = (error: string): Untested => ({ result: 'not tried', error });
 
-  const { built, code } = await build(folder, workspace, settings, interrupt);
+  const { built, code } = await build(folder, workspace, settings, interrupt, onListed);
   if (built.kind === 'compile error') return { result: 'does not compile', error: built.output.trimEnd() };
   if (built.kind === 'not tried') return notTried(built.reason);
 
@@ -118,6 +119,7 @@ async function build(
   workspace: Workspace,
   settings: Settings,
   interrupt: AbortSignal,
+  onListed: BuildOptions['onListed'],
 ): Promise<{ built: Built; code: Code }> {
   let code = new Code(folder, {});
   let built: Built;
@@ -126,6 +128,7 @@ async function build(
       debug: settings.debug,
       tags: settings.tags,
       race: settings.plan.race,
+      onListed,
       // This edits nothing. It reads the files now, since the user may go on editing while the tests run.
       extend(sources) {
         code = Code.read(

@@ -8,6 +8,7 @@ import { testFolder, type Call, type Hooks } from './folder';
 import type { Target } from './folders';
 import { caveatsOf, checkHint, compareAgainst, compareWithHistory } from './notes';
 import type { TestValues } from './options';
+import { recordResults } from './recorded-failures';
 import { isFailure, type FolderResult } from './results';
 import type { Work } from './runs';
 import { counted, groupsText, labeled, rowsText, summaryText } from './text';
@@ -46,6 +47,7 @@ export async function inOneFolder(
     live.set('');
     // A shard has only some of the seeds, and several shards may share the cache.
     let notes = work && !shard ? compareWithHistory(result, work) : [];
+    if (work && !shard) await recordResults(result, work);
     if (work && earlier) notes = compareAgainst(earlier, result, work);
     await save(result);
 

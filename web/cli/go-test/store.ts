@@ -1,27 +1,16 @@
-/** Keeps logs and earlier results in the user's cache, so that no file in their repository changes. */
-import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, realpathSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, sep } from 'node:path';
+/** Keeps logs in the user's cache, so that no file in their repository changes. */
+import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, sep } from 'node:path';
 import { why } from '../files';
 import { harmless, warn } from '../output';
+import { inRecord, nameFor } from '../record/folder-record';
 import { removeSync } from '../remove';
 import { replaceFile } from '../replace-file';
-import { inCache } from '../user-cache';
 import { SCRATCH, type WrittenFiles } from './engine/types';
 import type { Group } from './results';
 
 /** A folder's logs from earlier calls are deleted, the oldest first, until they take no more bytes than this. */
 const MAX_KEPT = 20_000_000;
-
-const safeName = (name: string): string => name.replace(/[^\p{L}\p{N}_-]/gu, '_').slice(0, 60);
-
-/** Every student's package is called raft, so the name has a hash of its path. */
-function nameFor(folder: string): string {
-  const path = realpathSync(folder);
-  return `${safeName(basename(path))}-${createHash('sha256').update(path).digest('hex').slice(0, 8)}`;
-}
-
-export const cacheOf = (folder: string): string => inCache('tests', nameFor(folder));
 
 type Saved = Pick<Group, 'log' | 'files'>;
 
@@ -33,7 +22,7 @@ export class Logs {
 
   /** `chosen` is the folder of `--logs`, from which nothing old is deleted. */
   constructor(tested: string, chosen: string | undefined) {
-    this.#folder = chosen === undefined ? cacheOf(tested) : join(chosen, nameFor(tested));
+    this.#folder = chosen === undefined ? inRecord(tested) : join(chosen, nameFor(tested));
     if (chosen === undefined) deleteOldLogs(this.#folder);
   }
 

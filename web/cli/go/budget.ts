@@ -24,6 +24,11 @@ export class Budget {
     return () => this.#spentMs() - before >= allowedMs;
   }
 
+  /** Whether one run fits into the least that a stage gets. */
+  isSmall(processorMs: number): boolean {
+    return processorMs <= MIN_SHARE * this.minutes * 60_000;
+  }
+
   #spentMs(): number {
     const { user, system } = process.cpuUsage(this.#began);
     return this.#testsMs + (user + system) / 1000;

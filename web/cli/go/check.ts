@@ -1,13 +1,14 @@
 /** What `check` does for every Raft in Go: the search, and the words at the end. */
 import type { CheckStage } from '../../src/engine/pkg/raft_playground.js';
 import type { CheckState, Part, PartResult } from '../../src/grading/check/check';
+import type { CheckRecord } from '../../src/grading/check/record';
 import { searchPart } from '../../src/grading/check/search';
 import { headingOf } from '../../src/grading/report';
 import type { Program } from '../../runtimes/guest';
 import { reasonOf } from '../../src/workers/serve';
 import { harmless } from '../output';
 import type { CheckCall } from '../protocol';
-import type { Printing } from '../search/bug-text';
+import { bugText, type Printing } from '../search/bug-text';
 import type { ProgramKind } from '../search/kind';
 import { problemText } from '../search/problem-text';
 import { callOn, quoted } from '../shell';
@@ -24,6 +25,7 @@ export interface GoSearch {
   path: string;
   call: CheckCall;
   budget: Budget;
+  record: CheckRecord;
   /** The last part to search, as `--part` takes it. Called after the earlier stages. */
   lastPart?: () => string | undefined;
   /** Set if the tests have compiled. A compiler's error is then about the search's build, which differs from theirs. */
@@ -34,7 +36,7 @@ export interface GoSearch {
 
 /** Builds the program only when it is needed, since a failing test usually ends the check before. */
 export function goSearchPart(search: GoSearch): Part {
-  const { kind, path, call, budget, lastPart, hasCompiled, variables = {} } = search;
+  const { kind, path, call, budget, record, lastPart, hasCompiled, variables = {} } = search;
   const why = `one run took more than ${kind.secondsPerRun} seconds. There may be an infinite loop`;
   const limit = { ms: kind.secondsPerRun * 1000, why };
   const seeds = SCHEDULES_PER_MINUTE * budget.minutes;
@@ -50,20 +52,22 @@ export function goSearchPart(search: GoSearch): Part {
       {
         program,
         variables,
+        record,
         pool: call.pool,
         trial: (thread, job) => thread.call('trial', [program, job], { limit }),
         isOutOfTime: budget.allow(1),
       },
       plan,
+      SEARCH_STAGE,
     );
   }
 
   function rowOf(stage: CheckStage): CheckStage {
     const part = lastPart?.();
-    if (stage.status !== 'passed' || part === undefined) return { ...stage, ...SEARCH_STAGE };
+    if (stage.status !== 'passed' || part === undefined) return stage;
 
     const notes = [`only up to part ${part}`, stage.note ?? []].flat();
-    return { ...stage, ...SEARCH_STAGE, note: notes.join('; ') };
+    return { ...stage, note: notes.join('; ') };
   }
 
   return goingOnAfterErrors(call.signal, {
@@ -161,6 +165,7 @@ export const noRetry: Part['retry'] = () => Promise.resolve(undefined);
 /** For a problem that is not a test's. */
 export function goProblemText({ result, problem }: CheckState, printing: Printing): string {
   if (!problem) return '';
+  if (problem.bug) return bugText('Bug', problem.bug, [], printing);
   // The compiler's lines must stay as they are.
   if (result === 'does not compile') return `${headingOf(result)}:\n${harmless(problem.text.trimEnd())}\n`;
 
@@ -170,7 +175,7 @@ export function goProblemText({ result, problem }: CheckState, printing: Printin
 
 /** The command is not wrapped, so that it can be copied. */
 export function goOnText(
-  { stages }: CheckState,
+  { stages, otherFailures = [] }: CheckState,
   path: string,
   { run, minutes, variables }: CheckCall,
   terminal: Terminal,
@@ -182,12 +187,16 @@ export function goOnText(
     Math.min(5 * minutes, 10_000),
   ];
 
-  const hasGaps = stages.some(({ status }) => status === 'unknown');
-  const verdict = hasGaps
-    ? 'No bug was found, but the stages marked with ? have no verdict.'
-    : 'No bug was found. That is no proof.';
+  const unknown = stages.filter(({ status }) => status === 'unknown');
+  const hasOpenFailure = otherFailures.length > 0 || unknown.some(({ id }) => id === 'last-failure');
+
+  let verdict = 'No bug was found. That is no proof.';
+  if (unknown.length > 0) verdict = 'No bug was found, but the stages marked with ? have no verdict.';
+  if (hasOpenFailure) verdict = 'Nothing failed this time, but an earlier failure may still be there.';
+
+  const colour = hasOpenFailure || unknown.length > 0 ? 'yellow' : 'green';
   return (
-    terminal.paragraph(`${verdict} To look longer, run:`, { colour: hasGaps ? 'yellow' : 'green' }) +
+    terminal.paragraph(`${verdict} Another check goes on with new seeds. To look longer, run:`, { colour }) +
     `  ${terminal.paint('bold', [callOn('check', path), ...options].join(' '))}\n`
   );
 }

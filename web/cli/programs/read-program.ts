@@ -21,6 +21,16 @@ import { Failure } from '../status';
 /** The command or option that needs the program, for error messages. */
 type User = '--virtual' | 'search' | 'check';
 
+/** The program can only run in real time. */
+export class OtherLanguage extends Failure {
+  readonly language: string | undefined;
+
+  constructor(message: string, language?: string) {
+    super(message);
+    this.language = language;
+  }
+}
+
 /** The words after `--` without the interpreter: people write the same call as without --virtual. */
 export const filesIn = (call: readonly string[]): string[] =>
   call.filter((word) => !/^(python[\d.]*|node|-u)$/.test(basename(word)));
@@ -49,7 +59,10 @@ export async function programAt(
   const refusal = ({ place, message }: BadInput) =>
     new Failure(place === 'program' ? `${path}: the program ${message}` : `cannot read ${place}: ${message}`);
   if ('language' in gathered)
-    throw new Failure(`${refusal(gathered).message}. ${await gradeAdvice(path, gathered.language)}`);
+    throw new OtherLanguage(
+      `${refusal(gathered).message}. ${await gradeAdvice(path, gathered.language)}`,
+      gathered.language,
+    );
   if ('place' in gathered) throw refusal(gathered);
   const { main, texts, leftOut } = gathered;
   const program = isWhole ? programIn(texts, main) : programOf(Object.fromEntries(texts), main);
@@ -75,16 +88,17 @@ async function ofMainFile(path: string, user: User): Promise<Gathered | BadInput
   const main = { path: isSource(basename(path), text) ? basename(path) : target, text };
   if (!isSource(main.path, text)) {
     if (/^#!.*\bnode\b/.test(text))
-      throw new Failure(
+      throw new OtherLanguage(
         `${path} is a Node program, which cannot run in virtual time. ${await gradeAdvice(path, undefined)}`,
       );
     const advice = {
       search: 'the search supports only these and MIT 6.5840 (Go)',
-      check: 'check supports only these. For a Go lab, run test or search on its folder',
+      check: 'name the folder of your program, or pass the command that starts it to --command',
       '--virtual': 'grade it without --virtual',
     }[user];
-    throw new Failure(
+    throw new OtherLanguage(
       `${path} is neither Python nor JavaScript: ${advice}. ${await gradeAdvice(path, languageOfFile(path))}`,
+      languageOfFile(path),
     );
   }
   if (startsPrograms(text))

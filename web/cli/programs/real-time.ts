@@ -1,4 +1,4 @@
-/** The `grade` command for a submission that cannot run in virtual time. */
+/** How to build and start a submission that cannot run in virtual time. */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { isZipName } from '../../src/engine/decoded';
@@ -7,29 +7,57 @@ import { programCall, quoted } from '../shell';
 
 const USUAL_LAUNCHER = '3700kvstore';
 
-/** `path` is the submission's folder, its zip, or one of its files. The command comes last, to be pasted. */
+export interface Submission {
+  /** Where the course would run make, and start the launcher. */
+  folder: string;
+  launcher: string;
+  isPresent: boolean;
+  /** The command that builds the launcher, if we know it. */
+  build: string | undefined;
+}
+
+/** `path` is the submission's folder, or one of its files. */
+export async function submissionAt(path: string, language: string | undefined): Promise<Submission> {
+  const isFolder = (await stat(path)).isDirectory();
+  const folder = isFolder ? await homeIn(path) : dirname(path);
+  const names = await readdir(folder);
+  const makefile = await makefileIn(folder);
+
+  // A package of Go or Java may be called kvstore, too.
+  const entries = await readdir(folder, { withFileTypes: true });
+  const usual = entries.find(
+    (entry) => !entry.isDirectory() && isLauncher(entry.name.replace(/\.exe$/, '')),
+  )?.name;
+  const present = isFolder || languageOfFile(path) !== undefined ? usual : basename(path);
+  const launcher = present ?? launcherInMakefile(makefile) ?? USUAL_LAUNCHER;
+
+  let build: string | undefined;
+  if (makefile !== undefined) build = 'make';
+  else if (present === undefined && language === 'Go')
+    build = `go build -o ${launcher} ${names.includes('go.mod') ? '.' : '*.go'}`;
+  return { folder, launcher, isPresent: present !== undefined, build };
+}
+
+export async function makefileIn(folder: string): Promise<string | undefined> {
+  const name = (await readdir(folder).catch(() => [])).find((entry) => /^makefile$/i.test(entry));
+  return name === undefined ? undefined : readFile(join(folder, name), 'utf8').catch(() => '');
+}
+
+export const launcherInMakefile = (text = ''): string | undefined => /\b\d{4}kvstore\b/.exec(text)?.[0];
+
+/** `path` may also be a zip. The command comes last, to be pasted. */
 export async function gradeAdvice(path: string, language: string | undefined): Promise<string> {
   const grade = (launcher: string): string => `${programCall()} grade simple-1 -- ${quoted(`./${launcher}`)}`;
   if (isZipName(path))
     return `To test it in real time, unpack and build it, then run in its folder: ${grade(USUAL_LAUNCHER)}`;
-  const isFolder = (await stat(path)).isDirectory();
-  const folder = isFolder ? await homeIn(path) : dirname(path);
-  const names = await readdir(folder);
-  const makefile = names.find((name) => /^makefile$/i.test(name));
-  const recipe = makefile === undefined ? '' : await readFile(join(folder, makefile), 'utf8').catch(() => '');
-  const named = isFolder || languageOfFile(path) !== undefined ? undefined : basename(path);
-  const present = named ?? names.find(isLauncher);
-  const launcher = present ?? /\b\d{4}kvstore\b/.exec(recipe)?.[0] ?? USUAL_LAUNCHER;
 
-  // The course runs make, and then starts the launcher from the submission's folder.
+  const { folder, launcher, isPresent, build } = await submissionAt(path, language);
   const steps = folder === '.' ? [] : [`cd ${quoted(folder)}`];
-  if (makefile !== undefined) steps.push('make');
-  else if (present === undefined && language === 'Go')
-    steps.push(`go build -o ${launcher} ${names.includes('go.mod') ? '.' : '*.go'}`);
-  else if (present === undefined)
+  if (build !== undefined) steps.push(build);
+  else if (!isPresent)
     return `To test it in real time, build it as ${launcher}, then run: ${[...steps, grade(launcher)].join(' && ')}`;
-  if (present !== undefined && (await lacksExecuteBit(join(folder, present))))
-    steps.push(`chmod +x ${quoted(present)}`);
+
+  if (await lacksExecuteBit(join(folder, launcher))) steps.push(`chmod +x ${quoted(launcher)}`);
   return `To test it in real time, run: ${[...steps, grade(launcher)].join(' && ')}`;
 }
 

@@ -3,6 +3,7 @@ import { spaced } from '../check/text';
 import { Budget } from '../go/budget';
 import { goOnText, goProblemText, goSearchPart, needingOneVerdict } from '../go/check';
 import type { Checker } from '../protocol';
+import { ProgramRecord } from '../record/programs';
 import { pathOf, shortPath } from '../search/paths';
 import { readRawNode } from './folder';
 import { RAW_NODE_SEARCH } from './search';
@@ -12,10 +13,18 @@ export const RAW_NODE_CHECK: Checker = {
   stateOf: (path) => readRawNode(path).then(({ sources }) => JSON.stringify(sources), String),
 
   async prepare(path, call, use) {
-    const { folder } = await readRawNode(path);
-    const search = goSearchPart({ kind: RAW_NODE_SEARCH, path, call, budget: new Budget(call.minutes) });
+    const { folder, sources } = await readRawNode(path);
+    const stored = new ProgramRecord(folder, folder, JSON.stringify(sources));
+    const search = goSearchPart({
+      kind: RAW_NODE_SEARCH,
+      path,
+      call,
+      record: stored.record,
+      budget: new Budget(call.minutes),
+    });
     return use({
       main: shortPath(folder),
+      stored,
       pathOf: (file) => pathOf(file, [folder]),
       parts: needingOneVerdict([search]),
       outcomeText: (state, printing) =>

@@ -1,9 +1,9 @@
-/** Remembers each folder's last failure for `show`. */
-import { createHash } from 'node:crypto';
+/** The part of a folder's record that `show` replays: the failure that was reported last. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import type { NextQuestion } from '../../src/engine/pkg/raft_playground.js';
-import { inCache, readCached, writeCached } from '../user-cache';
+import { allRecords, inRecord } from '../record/folder-record';
+import { readCached, writeCached } from '../user-cache';
 
 /** Everything that a replay needs, including the code that failed. `kind` picks a row in `failures.ts`. */
 export interface StoredFailure {
@@ -17,6 +17,7 @@ interface FailureFile {
 }
 
 const VERSION = 1;
+const FILE = 'last-failure.json';
 
 /** Ends with a separator, so that one folder contains another if its path begins the other's. */
 const canonical = (folder: string): string =>
@@ -25,8 +26,13 @@ const canonical = (folder: string): string =>
 /** Returns whether it was stored. */
 export function rememberFailure(folder: string, failure: StoredFailure): boolean {
   const file: FailureFile = { version: VERSION, folder: canonical(folder), failure };
-  const name = createHash('sha256').update(file.folder).digest('hex').slice(0, 12);
-  return writeCached(inCache('show', `${name}.json`), JSON.stringify(file));
+  return writeCached(inRecord(folder, FILE), JSON.stringify(file));
+}
+
+/** Keeps `show` from answering about an older failure instead. */
+export function rememberWithoutReplay(folder: string, reason: string): void {
+  const failure = { kind: 'no replay', reason };
+  rememberFailure(folder, failure);
 }
 
 /** The newest failure in or below this folder, or else the newest one in a folder above it. */
@@ -50,7 +56,9 @@ export function askedFromHere(next: NextQuestion[], folder: string): NextQuestio
 
 function newestFirst(): string[] {
   try {
-    const paths = readdirSync(inCache('show')).map((name) => inCache('show', name));
+    const paths = readdirSync(allRecords())
+      .map((name) => join(allRecords(), name, FILE))
+      .filter((path) => existsSync(path));
     const files = paths.map((path) => ({
       path,
       time: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0,

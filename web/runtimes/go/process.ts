@@ -84,12 +84,13 @@ export function goGuest(program: GoProgram): Guest {
       const isClerks = peers.length === launch.service?.servers;
       const id = isClerks ? peers.length : peers.filter((peer) => peer < launch.id).length;
       const disk = (disks[id] ??= new Map());
+      const isSlow = slowService !== undefined && (slowService.peer ?? id) === id;
       return new GoProcess(program, launch, disk, shared, [
         id,
         peers.length + 1,
         snapshotEvery * (snapshotFactors?.[id] ?? 1),
         seed,
-        slowService?.delayMs ?? 0,
+        isSlow ? slowService.delayMs : 0,
         slowForMs,
       ]);
     },

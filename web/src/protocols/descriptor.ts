@@ -27,6 +27,7 @@ export interface StoredSettings {
     snapshotEvery?: number;
     unevenSnapshots?: boolean;
     serviceDelayMs?: number;
+    slowPeer?: number;
     waitsForApplies?: boolean;
     awaitsHeldReplies?: boolean;
     calm?: number;

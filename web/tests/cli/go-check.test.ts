@@ -7,6 +7,7 @@ import * as search from '../../cli/lab/build';
 import { lastPartInReach } from '../../cli/lab/check/lab-parts';
 import * as outline from '../../cli/lab/check/outline';
 import type { PackageOutline } from '../../runtimes/go/instrument';
+import { SCHEDULER_VERSION } from '../../runtimes/go/sim/library';
 import { CompileError, Failure, NoCompiler } from '../../cli/status';
 import * as engine from '../../cli/go-test/engine/build';
 import type { CodePlace, RunRequest, SlowPlace, TestRun } from '../../cli/go-test/engine/types';
@@ -15,6 +16,8 @@ import * as explain from '../../cli/go-test/explain/explain';
 import * as recorder from '../../cli/go-test/record';
 import type { FolderResult } from '../../cli/go-test/results';
 import type { CheckStage, FailureCause } from '../../src/engine/pkg/raft_playground.js';
+import { inRecord } from '../../cli/record/folder-record';
+import type { CheckState } from '../../src/grading/check/check';
 import { realCore } from '../unit/real-core';
 import { inEmptyFolders, write } from './scratch';
 
@@ -99,7 +102,10 @@ beforeEach(() => {
     run,
   };
 
-  vi.spyOn(engine, 'buildTests').mockResolvedValue({ kind: 'built', binary });
+  vi.spyOn(engine, 'buildTests').mockImplementation(async (_folder, _workspace, options) => {
+    await options?.extend?.({ folder, packages: [{ files: [file] }] } as never);
+    return { kind: 'built', binary };
+  });
   vi.spyOn(outline, 'ownCodeIn').mockResolvedValue(OUTLINE);
   vi.spyOn(explain, 'explainFailure').mockResolvedValue({ text: 'The explanation.\n' });
   vi.spyOn(recorder, 'buildRecorded').mockResolvedValue({ kind: 'not recorded', reason: 'no recorder' });
@@ -118,6 +124,10 @@ async function stagesOf(line: string): Promise<Record<string, string>> {
   const { stages } = JSON.parse((await run(`${line} --json`)).stdout) as { stages: CheckStage[] };
   return Object.fromEntries(stages.map(({ id, status }) => [id, status]));
 }
+
+const edit = (comment: string): void => write({ 'raft/raft.go': `${RAFT}// ${comment}\n` });
+
+const checked = async () => JSON.parse((await run('check raft --minutes 1 --json')).stdout) as CheckState;
 
 test('seeds take the places in turn, and a wrong result names its pause', async () => {
   behavior = (request) => (slowIn(request)?.line === 20 ? failed('apply error: out of order') : PASSED);
@@ -250,6 +260,90 @@ test('such a part hides no rare bug, and the next check tries that bug first', a
   expect(await stagesOf('check raft')).toMatchObject({ 'last-failure': 'failed', seeds: 'not-checked' });
 });
 
+/** Each run of TestAgree3B takes a second. */
+function agreementFails(fails: (seed: number) => boolean, message = 'no agreement'): void {
+  behavior = ({ test: name, seed }) => {
+    if (name !== 'TestAgree3B') return PASSED;
+    return { ...(fails(seed) ? failed(message) : PASSED), processorMs: 1000 };
+  };
+}
+
+test('a costly test that has failed gets the time, so a partial fix does not end clean', async () => {
+  agreementFails(() => true);
+  await checked();
+
+  edit('rarer');
+  agreementFails((seed) => seed % 60 === 59);
+  const { previous, stages } = await checked();
+
+  expect(previous).toMatchObject({ title: 'TestAgree3B', verdict: 'still fails' });
+  expect(previous).not.toHaveProperty('isProgress');
+  expect(stages.find(({ status }) => status === 'failed')?.id).toBe('last-failure');
+});
+
+test('a test is only fixed once enough runs have passed, which may take several checks and edits', async () => {
+  agreementFails(() => true);
+  await checked();
+
+  edit('fixed');
+  behavior = () => ({ ...PASSED, processorMs: 10_000 });
+  const early = (await run('check raft --minutes 1')).stdout.replace(/\s+/g, ' ');
+  expect(early).toMatch(/Too early to tell.*TestAgree3B \(failed 2 of 2 before, 0 of \d+ now\)/);
+  expect(early).not.toContain('No bug was found');
+
+  edit('something else');
+  behavior = () => PASSED;
+  expect((await checked()).previous).toMatchObject({ verdict: 'fixed' });
+  expect((await checked()).previous).toBeNull();
+});
+
+test('a different error in the same test is progress', async () => {
+  agreementFails(() => true);
+  await checked();
+
+  edit('further');
+  agreementFails(() => true, 'apply error');
+  expect((await checked()).previous).toMatchObject({ verdict: 'still fails', isProgress: true });
+});
+
+test('check retries what test has seen fail, and lists the failure that it does not explain', async () => {
+  behavior = ({ test: name, seed }) => (seed === 4 && /3[AB]$/.test(name) ? failed(`${name} errs`) : PASSED);
+  await run('test raft');
+
+  expect(await checked()).toMatchObject({
+    run: { test: 'TestElection3A', seed: 4 },
+    otherFailures: [{ title: 'TestAgree3B', message: 'TestAgree3B errs' }],
+    alsoFailed: [],
+  });
+});
+
+test('a second check has new seeds, unless its record is damaged, and names the test that ran least', async () => {
+  async function slowSeeds(): Promise<number[]> {
+    requests = [];
+    expect((await run('check raft --run Agree --minutes 1')).stdout).toContain('ran least is TestAgree3B');
+    return requests.filter(slowIn).map(({ seed }) => seed);
+  }
+
+  const first = await slowSeeds();
+  expect(Math.min(...(await slowSeeds()))).toBe(Math.max(...first) + 1);
+
+  write({ [inRecord('raft', 'record.json')]: '{"version": 1, "tests": [{"name": 3}, null], "programs": 7}' });
+  expect(await slowSeeds()).toEqual(first);
+});
+
+test('the rare failure and the samples that an earlier release has stored still count', async () => {
+  const test = JSON.stringify(['TestElection3A', '', false, 600, SCHEDULER_VERSION]);
+  const runs = { passed: 1, failed: 9, skipped: 0, noVerdict: 0, notTried: 0 };
+  write({
+    [inRecord('raft', 'check.json')]: '{"test": "TestAgree3B", "seed": 9001, "isSlow": false}',
+    [inRecord('raft', 'history.json')]: JSON.stringify([{ test, code: 'old', runs, settles: false }]),
+  });
+  agreementFails((seed) => seed === 9001);
+
+  expect(await stagesOf('check raft --minutes 1')).toMatchObject({ 'last-failure': 'failed' });
+  expect((await run('test raft --run Election')).stdout).toContain('failed 9 of 10');
+});
+
 /** Lets each recorded run show this report, as a lead or as a broken rule. */
 async function recordingsShow(key: 'leads' | 'reports'): Promise<void> {
   const report = {
@@ -294,6 +388,7 @@ test('the next check records the run that has broken a rule, until that run is c
   expect(await stagesOf('check raft')).toMatchObject({ 'last-failure': 'failed', seeds: 'not-checked' });
 
   await recordingsShow('leads');
+  edit('fixed');
   expect(await stagesOf('check raft --minutes 1')).toMatchObject({ 'last-failure': 'passed' });
   expect(await stagesOf('check raft --minutes 1')).not.toHaveProperty('last-failure');
 });
@@ -375,7 +470,12 @@ test("a race in the tester is no bug, and hides none of the student's, even in a
   await withDetector(() => ({ ...PASSED, outcome, output: testersRace() + studentsRace() }));
   const { status, stdout } = await run('check raft --minutes 1');
   expect(status).toBe(1);
-  expect(stdout).toMatch(/FAIL +shows no data race.*labgob\.go:3.*Rerun: .* --seed 1 --race\n/s);
+  expect(stdout).toMatch(/FAIL +shows no data race.*labgob\.go:3.*Rerun: .* --seed 3 --race\n/s);
+});
+
+test('a run that fails only with the race detector is a failure, even without a report', async () => {
+  await withDetector(() => failed('race detected during execution of test'));
+  expect(await stagesOf('check raft --minutes 1')).toMatchObject({ races: 'failed' });
 });
 
 test('the runs with the race detector keep to their share of the time', async () => {

@@ -1,4 +1,3 @@
-import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { opensWrite } from '../parts/site';
 import { starter } from '../../runtimes/starters';
@@ -100,18 +99,10 @@ test('Check names the next thing to fix, shows its run, and notices the fix', as
   await reads(she, '.check-page', /Next to fix: elects again.*Fixed: replicates before answering/s);
 });
 
-/** Moves all but the first of the course's tests to another group, since running them takes most of a check. */
-const keepsOneTest = (page: Page) =>
-  page.route(/\/scenarios-[^/]*\.js$/, async (route) => {
-    const response = await route.fetch();
-    const body = (await response.text()).replaceAll(/(?<!"simple-1","group":)"Course tests"/g, '"Scenarios"');
-    await route.fulfill({ response, body });
-  });
-
 test('Check goes on after a warning, and opens the report of a bug that its search finds', async ({
   visit,
 }) => {
-  const she = await visit({ before: keepsOneTest });
+  const she = await visit();
   const complete = starter('javascript', 'complete').files['replica.js']!;
   const namesNoLeader = complete.replace("type: 'redirect', MID", "$&, leader: 'FFFF'");
   await she.drops('replica.js', namesNoLeader.replace(' && isFree', ''));
@@ -120,8 +111,8 @@ test('Check goes on after a warning, and opens the report of a bug that its sear
   await reads(she, '.check-stages [data-status="warning"]', /sends clients.*Warning.*name no leader/s);
   await reads(she, '.check-page p', /and names no leader.*replica\.js:\d+/s);
 
-  await reads(she, '.check-page h3', /Next to fix: survives 60 schedules/);
-  await reads(she, '.check-stages [data-status="passed"]', /passes the course’s 1 test/);
+  await reads(she, '.check-page h3', /Next to fix: survives 20 schedules/);
+  await reads(she, '.check-stages [data-status="passed"]', /shows no broken rule/);
   await reads(she, '.check-stages [data-status="failed"]', /survives.*Fails.*Two votes/s);
   await reads(she, '.check-page mark', /this\.votedFor = msg\.src/);
 

@@ -5,16 +5,17 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { milestone_test, type ProblemReport } from '../../src/engine/pkg/raft_playground.js';
 import { runCheck, type CheckState, type Part } from '../../src/grading/check/check';
-import { courseParts, milestoneParts, type CourseCheck } from '../../src/grading/check/course';
+import { courseParts, type CourseCheck } from '../../src/grading/check/course';
+import { recordFor, type CheckRecord } from '../../src/grading/check/record';
 import { searchPart } from '../../src/grading/check/search';
 import { foundIn } from '../../src/grading/found-schedule';
 import { runTest } from '../../src/grading/run-test';
 import type { Program } from '../../runtimes/guest';
 import { starter } from '../../runtimes/starters';
-import { readProgramFile, type SharedProgram } from '../../src/share/shared-program';
+import { readProgramFile } from '../../src/share/shared-program';
 import { Pool, type Closable } from '../../src/workers/pool';
 import { expectConsistentBug } from './contradictions';
 import { CLI } from './open-lab';
@@ -44,10 +45,11 @@ const shortTest = (more: object = {}): string =>
 
 const CRASH = shortTest({ events: [{ type: 'kill_leader', time: 1 }] });
 
-function checkOf(program: Program): CourseCheck<Closable> {
+function checkOf(program: Program, record = recordFor('')): CourseCheck<Closable> {
   return {
     program,
     variables: {},
+    record,
     tests: [{ name: 'crash', text: CRASH }],
     pool: new Pool(() => ({ isOpen: true, close() {} }), 1),
     milestones: (_, setup, nth) => service.milestones(setup, nth),
@@ -57,12 +59,13 @@ function checkOf(program: Program): CourseCheck<Closable> {
   };
 }
 
-async function checked(parts: Part[], earlier?: SharedProgram) {
-  const state = await runCheck(parts, earlier, () => undefined);
+async function checked(parts: Part[], record = recordFor('')) {
+  const state = await runCheck(parts, record, () => undefined);
   if (state.replay) expectConsistentBug(state.replay, foundIn(state.replay));
   return state;
 }
 
+const milestoneParts = (check: CourseCheck<Closable>) => courseParts(check).slice(0, 3);
 const milestonesOf = (program: Program) => checked(milestoneParts(checkOf(program)));
 const idsWith = (status: string, { stages }: CheckState) =>
   stages.filter((stage) => stage.status === status).map(({ id }) => id);
@@ -78,9 +81,9 @@ const DESIGNS = CORRECT.filter(({ name }) => /javascript|forwarding/.test(name))
 test.each([{ name: 'the starter', program: COMPLETE }, ...DESIGNS])(
   'no milestone fails on $name',
   async ({ program }) => {
-    const state = await milestonesOf(program);
+    const state = await checked(courseParts(checkOf(program)).slice(0, 4));
     expect(state.problem).toBeUndefined();
-    expect(idsWith('passed', state).length).toBeGreaterThanOrEqual(8);
+    expect(idsWith('passed', state).length).toBeGreaterThanOrEqual(9);
   },
 );
 
@@ -314,21 +317,72 @@ test('lost tiers name the messages, and what the median request waits for', asyn
 
 const onlyTests = (program: Program) =>
   courseParts(checkOf(program)).filter(({ stages }) => stages[0]?.id === 'tests');
-const onlySearch = (program: Program) => [searchPart(checkOf(program), planForCourse({ seeds: 1 }))];
+const SEARCH = { id: 'search', title: 'survives' };
+const onlySearch = (program: Program) => [searchPart(checkOf(program), planForCourse({ seeds: 1 }), SEARCH)];
 
 test.each([
   ['test', onlyTests, edited('javascript', ...NO_SECOND_ELECTION)],
   ['schedule', onlySearch, starter('javascript', 'elections')],
 ])('the next check says whether a failed %s is fixed', async (_, partsOf, broken) => {
-  const { replay } = await checked(partsOf(broken));
-  expect(await checked(partsOf(broken), replay)).toMatchObject({
+  const record = recordFor('');
+  await checked(partsOf(broken), record);
+  expect(await checked(partsOf(broken), record)).toMatchObject({
     result: 'broken',
     previous: { verdict: 'still fails' },
   });
-  expect(await checked(partsOf(COMPLETE), replay)).toMatchObject({
+  expect(await checked(partsOf(COMPLETE), record)).toMatchObject({
     result: 'nothing broke',
     previous: { verdict: 'fixed' },
   });
+});
+
+test('another error is progress, and a failure that it hides stays on the list', async () => {
+  let record: CheckRecord | undefined;
+  function after(...edits: [string, string][]) {
+    record = recordFor(JSON.stringify(edits), record);
+    return checked(milestoneParts(checkOf(withEdits(...edits))).slice(0, 2), record);
+  }
+
+  await after([...NO_SECOND_ELECTION]);
+  expect(await after(['this.votes.add(', 'this.vote.add('])).toMatchObject({
+    otherFailures: [{ title: 'elects again after a crash' }],
+  });
+
+  expect((await after(['this.votes.add(', '\nthis.vote.add('])).previous).not.toHaveProperty('isProgress');
+  expect((await after(['this.votes.add(', 'this.votes.push('])).previous).toMatchObject({
+    verdict: 'still fails',
+    isProgress: true,
+  });
+
+  expect(await after()).toMatchObject({ previous: { verdict: 'fixed' }, otherFailures: [] });
+});
+
+test('a second check of the same code has new seeds and schedules, and an edit starts over', async () => {
+  async function triedWith(record: CheckRecord) {
+    const check = checkOf(COMPLETE, record);
+    const [tests, trials] = [vi.spyOn(check, 'test'), vi.spyOn(check, 'trial')];
+    const parts = courseParts(check).filter(({ stages }) => stages[0]?.id === 'tests');
+
+    await checked([...parts, searchPart(check, planForCourse({ seeds: 1 }), SEARCH)], record);
+    return { seed: tests.mock.lastCall![1].seed, schedule: trials.mock.lastCall![1].plan };
+  }
+
+  const record = recordFor('one');
+  const [first, second] = [await triedWith(record), await triedWith(recordFor('one', record))];
+
+  expect(second.seed).not.toBe(first.seed);
+  expect(second.schedule).not.toEqual(first.schedule);
+  expect(await triedWith(recordFor('two', record))).toEqual(first);
+});
+
+test("a rule that breaks in a passing milestone gets the search's report, before any test", async () => {
+  // Only the very first entry is committed too early, which no client notices.
+  const program = withEdits(['copies.length + 1', 'copies.length + (this.commitIndex === 0 ? 2 : 1)']);
+  const state = await checked(courseParts(checkOf(program)));
+
+  expect(idsWith('failed', state)).toEqual(['rules']);
+  expect(idsWith('not-checked', state)).toEqual(['short-search', 'tests', 'search']);
+  expect(state.problem?.bug?.logs).toBeDefined();
 });
 
 test('a rule that was broken earlier comes after the reason for a failure', async () => {

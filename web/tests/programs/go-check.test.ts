@@ -1,10 +1,12 @@
 /** Slow places and `check`, with the built command line and the real engine. cli/go-check.test.ts has the details. */
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import type { FolderResult } from '../../cli/go-test/results';
 import { freshCache } from '../fresh-cache';
 import { CLI } from './open-lab';
@@ -35,11 +37,14 @@ test('check finds a bug that needs a long pause, explains it, and its Replay lin
   expect([replay.status, replay.stdout]).toEqual([1, expect.stringContaining(pause)]);
 });
 
-test('check finds a data race and marks its line', () => {
+test('check finds a data race and marks its line, whatever GORACE says', () => {
   const unlocked = '\treturn rf.term, rf.role == leader';
   writeTestedLab(join(top, 'racy'), [`\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n${unlocked}`, unlocked]);
 
-  const { status, stdout } = cli('check', 'racy', '--run', 'Election3A', '--minutes', '1');
+  const { status, stdout } = runCli(['check', 'racy', '--run', 'Election3A', '--minutes', '1'], top, {
+    ...env,
+    GORACE: 'log_path=race exitcode=0',
+  });
   expect(status, stdout).toBe(1);
   expect(stdout).toMatch(/FAIL +shows no data race.*--> .*raft\.go:\d+ in GetState/s);
 
@@ -59,6 +64,34 @@ test('without a C compiler, check still runs its other stages', () => {
 
   expect(status, stdout).toBe(0);
   expect(stdout).toMatch(/\? +shows no data race .*needs a C compiler.*ok +passes with one slow place/s);
+});
+
+test('--watch notices a save in a package that the tests import', async () => {
+  const shared = join(top, 'watched/shared/shared.go');
+  for (const name of ['shared', 'raft']) mkdirSync(join(top, 'watched', name), { recursive: true });
+  writeFileSync(join(top, 'watched/go.mod'), 'module lab\n\ngo 1.24\n');
+  writeFileSync(join(top, 'watched/raft/raft.go'), 'package raft\n\nimport _ "lab/shared"\n');
+  writeFileSync(
+    join(top, 'watched/raft/a_test.go'),
+    'package raft\n\nimport "testing"\n\nfunc TestA(t *testing.T) {}\n',
+  );
+  writeFileSync(shared, 'package shared\n\nvar Step = firstTypo\n');
+
+  const child = spawn(process.execPath, [CLI, 'check', 'watched/raft', '--watch', '--json'], {
+    cwd: top,
+    env,
+  });
+  const exited = once(child, 'exit');
+  onTestFinished(async () => {
+    child.kill();
+    await exited;
+  });
+
+  const results = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  expect((await results.next()).value).toContain('firstTypo');
+
+  writeFileSync(shared, 'package shared\n\nvar Step = secondTypo\n');
+  expect((await results.next()).value).toContain('secondTypo');
 });
 
 const PLACES = `package places

@@ -389,9 +389,9 @@ describe('a Raft of the lab', () => {
 
   test('gets a Snapshot call that an installed snapshot has passed, also from the stored schedule', async () => {
     const program = await planted('lab', 'stale snapshot');
-    const found = (await searched(program, planForLab(100))).found!;
+    const found = (await searched(program, planForLab(30))).found!;
     const bug = { name: 'Error', at: found.fault.at, place: { function: 'Snapshot' } };
-    expect(found).toMatchObject({ fault: bug, lab: { serviceDelayMs: 300 } });
+    expect(found).toMatchObject({ fault: bug, lab: { serviceDelayMs: 300, slowPeer: 0 } });
     const file = programFile({
       main: 'raft.go',
       files: { 'raft.go': '' },

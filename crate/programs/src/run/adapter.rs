@@ -218,6 +218,9 @@ pub struct Application {
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct SlowService {
     pub delay_ms: u16,
+    /// None if every peer's service is slow.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub peer: Option<u8>,
     /// In µs; none in free play.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until: Option<u64>,

@@ -69,6 +69,8 @@ impl ProgramSearch {
         {
             return Candidate { protocol, schedule };
         }
+
+        let nth = nth + self.plan.skip as usize;
         let schedule = match &self.like {
             Some(like) => protocol.draw_like(nth, like),
             None => protocol.draw(nth, &self.scope.faults, self.plan.aim),

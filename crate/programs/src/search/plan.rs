@@ -17,6 +17,9 @@ pub struct SearchPlan {
     #[serde(default)]
     pub probes: bool,
     pub seeds: u32,
+    /// How many schedules to leave out, because an earlier search of the same code has tried them.
+    #[serde(default)]
+    pub skip: u32,
     /// The case that all schedules build, for a step of "Write Raft".
     #[serde(default)]
     pub aim: Option<Case>,

@@ -12,6 +12,12 @@ const MIN_RUNS: u64 = 10;
 /// The most runs that we recommend. The command line allows no more.
 const MAX_RUNS: u64 = 1_000_000;
 
+/// A test that still fails in one run of ten passes this many in a row only once in a hundred times.
+const MIN_RUNS_FOR_FIX: u32 = 44;
+
+/// `check` stops following a failure that has not come back in this many runs.
+const MAX_RUNS_FOR_FIX: u32 = 1_000;
+
 /// The runs of one test on one version of the code.
 #[derive(Clone, Copy, Debug)]
 pub struct Counts {
@@ -65,6 +71,39 @@ pub fn compare(before: Counts, after: Counts) -> Change {
     } else {
         Change::Unclear
     }
+}
+
+/// What the runs that have passed since an edit say about a failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fix {
+    /// The test may still fail in one run of ten.
+    BarelyTried,
+    /// A frequent failure would have come back, but this one may be rarer.
+    TooEarly,
+    Fixed,
+    /// The failure was so rare that a check cannot show that it is gone.
+    TooRare,
+}
+
+pub fn judge_fix(before: Counts, passed_since: u32) -> Fix {
+    let after = Counts { passed: passed_since, failed: 0, undecided: 0 };
+
+    if passed_since < MIN_RUNS_FOR_FIX {
+        Fix::BarelyTried
+    } else if compare(before, after) == Change::FailsLessOften {
+        Fix::Fixed
+    } else if passed_since < MAX_RUNS_FOR_FIX {
+        Fix::TooEarly
+    } else {
+        Fix::TooRare
+    }
+}
+
+/// Whether more runs of the failing code would make it much easier to show a fix later.
+pub fn needs_more_failures(before: Counts) -> bool {
+    const ENOUGH: u32 = 4;
+
+    before.failed < ENOUGH && judge_fix(before, MIN_RUNS_FOR_FIX) != Fix::Fixed
 }
 
 fn passing_runs_needed(before: Rate) -> Option<u32> {
@@ -129,6 +168,17 @@ mod tests {
             return 0;
         }
         (0..chosen).fold(1, |ways, nth| ways * (all - nth) / (nth + 1))
+    }
+
+    #[test]
+    fn a_fix_needs_more_passes_the_rarer_the_failure_was() {
+        assert_eq!(judge_fix(counts(20, 20), 43), Fix::BarelyTried);
+        assert_eq!(judge_fix(counts(6, 20), 44), Fix::Fixed);
+        assert_eq!(judge_fix(counts(1, 20), 60), Fix::TooEarly);
+        assert_eq!(judge_fix(counts(1, 200), 1_000), Fix::TooRare);
+
+        assert!(needs_more_failures(counts(1, 1)));
+        assert!(!needs_more_failures(counts(2, 2)));
     }
 
     #[test]

@@ -51,6 +51,7 @@ export async function buildTests(
     ...flags,
     ...(await overlayFlags(earlier, workspace)),
   ]);
+  await options.onListed?.(listing.packages.map((listed) => listed.folder));
   if (NOT_DOWNLOADED.test(listing.errors))
     return notTried(`Go cannot download a module that the tests need:\n${listing.errors}`);
   if (listing.errors !== '') return compileError(listing.errors);

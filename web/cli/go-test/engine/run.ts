@@ -57,6 +57,9 @@ function folderSettings(
 /** Thirty years are as good as no limit, and do not overflow Go's nanoseconds. */
 const milliseconds = (seconds: number): string => String(Math.ceil(Math.min(seconds, 1e9) * 1000));
 
+/** The detector's other options can hide a report, or change the paths by which we recognize the student's files. */
+const harmlessRaceOptions = (): string[] => process.env['GORACE']?.match(/\bhistory_size=[0-7]\b/g) ?? [];
+
 function simulationSettings(seed: number, limits: Limits): NodeJS.ProcessEnv {
   return {
     RAFT_PLAYGROUND_SEED: String(seed),
@@ -69,7 +72,10 @@ function simulationSettings(seed: number, limits: Limits): NodeJS.ProcessEnv {
     GOMEMLIMIT: 'off',
     GOMAXPROCS: '1',
     // The race detector would sleep for a real second at the end.
-    GORACE: `${process.env['GORACE'] ?? ''} atexit_sleep_ms=0`.trim(),
+    GORACE: [...harmlessRaceOptions(), 'atexit_sleep_ms=0'].join(' '),
+    // These could hide a panic or its stack, or end the process with a signal, which has no verdict.
+    GODEBUG: undefined,
+    GOTRACEBACK: undefined,
     // Otherwise MIT's tester would write the visualizations of all runs to the same file.
     VIS_FILE: undefined,
   };

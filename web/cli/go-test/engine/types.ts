@@ -39,6 +39,8 @@ export interface BuildOptions {
   texts?: Record<string, string> | undefined;
   /** Lets `extend` add calls of generic functions, even if go.mod names an older Go. */
   needsGenerics?: boolean;
+  /** Hears of the packages' folders, even if they do not compile. */
+  onListed?: ((folders: string[]) => Promise<void>) | undefined;
   /** The recorder's edits. They come after the engine's own, so the loops that they add do not count as work. */
   extend?: (sources: Sources) => void | Promise<void>;
 }

@@ -1,7 +1,7 @@
 /** `check` in one of MIT's labs. It joins `test` and `search`, and has no diagnosis of its own. */
 import { stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import type { Part } from '../../../src/grading/check/check';
+import type { CheckState, Part } from '../../../src/grading/check/check';
 import { foundIn } from '../../../src/grading/found-schedule';
 import { Budget } from '../../go/budget';
 import {
@@ -19,6 +19,8 @@ import { Workspace } from '../../go/workspace';
 import { codeIn, holdsService, serviceBeside } from '../../kv/folder';
 import { KV_SEARCH } from '../../kv/search';
 import type { CheckCall, Checker, PreparedCheck } from '../../protocol';
+import { TestRecord } from '../../record/go-tests';
+import { ProgramRecord } from '../../record/programs';
 import { pathOf, shortPath } from '../../search/paths';
 import { callOn } from '../../shell';
 import { Failure } from '../../status';
@@ -27,22 +29,37 @@ import { prepareWork, type Untested } from '../../go-test/folder';
 import { foldersAt, severalPackages, type Target } from '../../go-test/folders';
 import { settingsOf } from '../../go-test/options';
 import type { SelectedTest, Selector } from '../../go-test/pattern';
+import { counted } from '../../go-test/text';
 import { raftNear, readLab } from '../folder';
 import { LAB_SEARCH } from '../search';
+import { earlierFailureParts, earlierFailures, leastRun, withEarlierFailures } from './earlier-failures';
 import { firstPartNotBegun, isRaft, lastPartInReach, whyServiceIsOutOfReach } from './lab-parts';
 import { ownCodeIn } from './outline';
-import { lastBrokenRuleParts, passingRunsPart } from './passing-runs';
+import { passingRunsPart } from './passing-runs';
 import { racesPart } from './races';
-import { lastFailureParts, moreSeedsPart, slowPlacesPart } from './rare-failures';
-import { hasNothingFinished, type Findings } from './session';
+import { moreSeedsPart, slowPlacesPart } from './rare-failures';
+import { hasNothingFinished, type Findings, type Session } from './session';
 import { failedChallengePart, overLimitPart, testParts } from './tests';
 import { labOutcomeText } from './text';
 
 export const LAB_CHECK: Checker = {
   options: ['run', 'minutes', 'variables'],
   stateOf: (path) => stateOf(path).catch(String),
+
   prepare: (path, call, use) =>
-    Workspace.with(async (workspace) => use(await prepare(path, call, workspace))),
+    Workspace.with(async (workspace) => {
+      const { session, ...prepared } = await prepare(path, call, workspace);
+
+      // The runs so far also count after Ctrl+C, and after a save during --watch.
+      const save = (): void => session?.record.save();
+      process.once('exit', save);
+      try {
+        return await use(prepared);
+      } finally {
+        process.off('exit', save);
+        save();
+      }
+    }),
 };
 
 /** The lab that a student is working in, such as the sharded one. Only the Raft and kvraft are known to `search`. */
@@ -56,7 +73,11 @@ export async function labTestsHere(): Promise<string | undefined> {
   return undefined;
 }
 
-async function prepare(path: string, call: CheckCall, workspace: Workspace): Promise<PreparedCheck> {
+async function prepare(
+  path: string,
+  call: CheckCall,
+  workspace: Workspace,
+): Promise<PreparedCheck & { session: Session | undefined }> {
   const { run, variables } = call;
   const settings = settingsOf({
     ...(run !== undefined && { run }),
@@ -67,23 +88,44 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
   call.reportActivity('building the tests (the first build can take a minute)');
   const work =
     error === undefined
-      ? await prepareWork(folder, workspace, settings, call.signal)
+      ? await prepareWork(folder, workspace, settings, call.signal, call.watchAlso)
       : ({ result: 'not tried', error } satisfies Untested);
   // A pattern asks for tests, and is probably mistyped.
   if ('error' in work && work.result === 'not tried' && run !== undefined) throw new Failure(work.error);
 
   const budget = new Budget(call.minutes);
   const findings: Findings = { passed: [], overLimit: [], leads: [] };
-  const parts: Part[] = [];
+
+  // The options change what the search tries and sees.
+  const code = 'error' in work ? await LAB_CHECK.stateOf(path) : work.code.hash;
+  const stored = new ProgramRecord(folder, folder, JSON.stringify([code, run, variables]));
+
   const search = await labSearchPart(
-    { path: folder, call, budget, hasCompiled: !('error' in work), variables: settings.variables },
+    {
+      path: folder,
+      call,
+      budget,
+      record: stored.record,
+      hasCompiled: !('error' in work),
+      variables: settings.variables,
+    },
     findings,
     { selected: 'error' in work ? [] : work.tests, all: 'error' in work ? [] : work.binary.tests },
   );
+
+  const parts: Part[] = [];
+  let session: Session | undefined;
+  let conclude = (state: CheckState): CheckState => state;
+
   if ('error' in work) parts.push(untestedPart(work, folder, findings), search);
   else {
-    const session = { work, workspace, budget, findings };
-    parts.push(...testParts(session), ...lastFailureParts(session), ...lastBrokenRuleParts(session));
+    const record = new TestRecord(folder, code);
+    session = { work, workspace, budget, findings, record, failedNow: new Set(), reported: new Set() };
+
+    const earlier = earlierFailures(session);
+    conclude = withEarlierFailures.bind(null, session, earlier);
+
+    parts.push(...testParts(session), ...earlierFailureParts(session, earlier));
     parts.push(moreSeedsPart(session), racesPart(session), slowPlacesPart(session), passingRunsPart(session));
     parts.push(search, overLimitPart(session), failedChallengePart(session));
   }
@@ -98,10 +140,16 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
     main: shortPath(resolve(folder)),
     pathOf: (file) => pathOf(file, folders),
     parts: needingOneVerdict(parts),
+    session,
+    stored,
+    conclude,
 
     outcomeText(state, printing) {
       const { terminal } = printing;
-      const closing = mistypedText(mistyped, terminal) + goOnText(state, path, call, terminal);
+      const closing =
+        mistypedText(mistyped, terminal) +
+        leastRunText(session, terminal) +
+        goOnText(state, path, call, terminal);
       const outcome = labOutcomeText(state, findings, closing, printing);
       const hasWorkLeft = state.problem !== undefined || findings.nextStep !== undefined;
       return hasWorkLeft ? outcome : outcome + serviceText(service, terminal);
@@ -111,6 +159,7 @@ async function prepare(path: string, call: CheckCall, workspace: Workspace): Pro
       leads: findings.leads,
       next: findings.nextStep ?? null,
       alsoFailed: findings.overLimit.map((failure) => failure.run),
+      leastRun: (session && leastRun(session)) ?? null,
     }),
   };
 }
@@ -183,7 +232,7 @@ async function labSearchPart(
       if (outOfReach) return undefined;
 
       // The earlier search may have covered a part that this check leaves out.
-      const earlierPart = foundIn(earlier)?.lab?.part ?? 'D';
+      const earlierPart = (earlier.replay && foundIn(earlier.replay))?.lab?.part ?? 'D';
       if (isRaftItself && earlierPart > (await lastPartInReach(search.path, tests.selected)))
         return undefined;
 
@@ -211,6 +260,14 @@ function mistypedText(names: readonly string[], terminal: Terminal): string {
 
   const text = `Your Raft's code never mentions ${names.join(' or ')}. Check --variables, because a wrong name turns rules off.`;
   return terminal.paragraph(text, { colour: 'yellow' });
+}
+
+function leastRunText(session: Session | undefined, terminal: Terminal): string {
+  const least = session && leastRun(session);
+  if (!least) return '';
+  return terminal.paragraph(
+    `The test that ran least is ${least.test}: this code has passed it ${counted(least.runs, 'time')}.`,
+  );
 }
 
 function serviceText(service: string | undefined, terminal: Terminal): string {

@@ -3,9 +3,9 @@ import type { CheckStage, FailureCause } from '../../../src/engine/pkg/raft_play
 import type { PartResult } from '../../../src/grading/check/check';
 import { Failure } from '../../status';
 import { Terminal } from '../../terminal';
-import type { TestRun } from '../../go-test/engine/types';
 import { explainFailure, type Explained } from '../../go-test/explain/explain';
 import { problemOf } from '../../go-test/problem';
+import { errorOf, modeOf } from '../../go-test/recorded-failures';
 import { isFailure, withPlace, type Problem } from '../../go-test/results';
 import { requestOf, resultOfRun, runOnce, surveyOf, type Work } from '../../go-test/runs';
 import { goFailureOf } from '../../go-test/show/failure';
@@ -13,6 +13,7 @@ import { SURVEY_SEED, type JudgedRun } from '../../go-test/slow-places';
 import { blockText } from '../../go-test/text';
 import { raceBehind } from './races';
 import type { ExplainedFailure, Job, Session } from './session';
+import { measureRate, noteFailure, notePass } from './turns';
 
 export interface EndedRun extends Job {
   run: JudgedRun;
@@ -25,7 +26,7 @@ export interface FailedRun extends EndedRun {
 
 /** Of several failures, this returns the one whose job came first. `onRun` hears of the runs that did not fail. */
 export async function firstFailure(
-  { budget }: Session,
+  session: Session,
   work: Work,
   jobs: Iterator<Job>,
   onRun: (ended: EndedRun) => void,
@@ -38,18 +39,24 @@ export async function firstFailure(
       const next = jobs.next();
       if (next.done) return;
 
+      const { test, seed } = next.value;
       const needless = new AbortController();
       const nth = started.push(needless) - 1;
       const interrupt = AbortSignal.any([work.interrupt, needless.signal]);
       const run = await runJob({ ...work, interrupt }, next.value);
       if (!run || interrupt.aborted) return;
 
-      budget.charge(run.processorMs);
+      session.budget.charge(run.processorMs);
       const problem = problemOf(run, work.code, work.settings.limits);
       if (problem && isFailure(problem)) {
         first = { ...next.value, run, problem };
         for (const later of started.slice(nth + 1)) later.abort();
-      } else onRun({ ...next.value, run, problem });
+        noteFailure(session, modeOf(work), test, await errorOf(work, test, seed, problem));
+      } else {
+        if (run.outcome.kind === 'passed' && !problem && !run.excused)
+          notePass(session, modeOf(work), next.value);
+        onRun({ ...next.value, run, problem });
+      }
     }
   }
 
@@ -59,17 +66,21 @@ export async function firstFailure(
 }
 
 /** A test's first run also lists its places, which saves a run later. */
-function runJob(work: Work, { test, seed }: Job): Promise<TestRun | undefined> {
+function runJob(work: Work, { test, seed }: Job): Promise<JudgedRun | undefined> {
   const isSurvey = seed === SURVEY_SEED && !work.settings.plan.slowPlaces;
   return isSurvey ? surveyOf(work, test) : runOnce(work, test, seed);
 }
 
 export async function explainedFailure(
-  { workspace }: Session,
+  session: Session,
   work: Work,
   { test, seed, run, problem }: FailedRun,
   reportActivity: (activity: string) => void,
 ): Promise<ExplainedFailure> {
+  const { workspace } = session;
+  const attempt = (job: Job) => firstFailure(session, work, [job].values(), () => undefined);
+  await measureRate(session, modeOf(work), { test, processorMs: run.processorMs }, attempt, reportActivity);
+
   reportActivity(`${test.name} fails with seed ${seed}. Looking for the cause`);
   const result = await resultOfRun(work, test, seed, run);
   const group = result.groups[0]!;

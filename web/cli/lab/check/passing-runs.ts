@@ -14,15 +14,14 @@ import { goFailureOf } from '../../go-test/show/failure';
 import { addFacts } from '../../go-test/show/report';
 import { replayOf, requestOf } from '../../go-test/runs';
 import { counted } from '../../go-test/text';
-import { forgetRareFailure, storeRareFailure, lastRareFailure } from './last-failure';
-import { passedJobs, type Job, type PassedTest, type Session } from './session';
+import { runStage } from './rare-failures';
+import type { Job, Session } from './session';
+import { leastTried, measureRate, noteFailure, notePass } from './turns';
 
 type Stage = Pick<CheckStage, 'id' | 'title'>;
 
-/** Of the processor time that is left when each stage begins. */
-const SHARES = { lastFailure: 0.15, rules: 0.35 };
-
-const RETRIES = 30;
+/** Of the processor time that is left. */
+const SHARE = 0.35;
 
 /** If there are more tests than this, each still gets one run per minute of the budget. */
 const RUNS_PER_MINUTE = 10;
@@ -30,58 +29,63 @@ const RUNS_PER_MINUTE = 10;
 /** Both stages of a check use one build. */
 const builds = new WeakMap<Session, Promise<BuiltForRecording>>();
 
-const jobsOf = (passed: readonly PassedTest[], minutes: number): Job[] =>
-  passedJobs(passed, minutes * Math.ceil(RUNS_PER_MINUTE / Math.max(1, passed.length)));
+export function passingRunsPart(session: Session): Part {
+  const { work, findings, budget } = session;
+  const stage = { id: 'rules', title: 'keeps the rules in passing runs' };
 
-const partOf = ({ work }: Session, stage: Stage, run: Part['run']): Part =>
-  goingOnAfterErrors(work.interrupt, {
+  return goingOnAfterErrors(work.interrupt, {
     stages: [{ ...stage, status: 'not-checked' }],
     isSlow: true,
     retry: noRetry,
-    run,
+
+    async run(reportActivity) {
+      if (findings.passed.length === 0) return { stages: [] };
+
+      const mostRuns = budget.minutes * Math.ceil(RUNS_PER_MINUTE / findings.passed.length);
+      return checkRules(
+        session,
+        stage,
+        leastTried(session, 'rules', () => mostRuns, SHARE),
+        reportActivity,
+      );
+    },
+  });
+}
+
+/** A run that does not pass gets no analysis. */
+async function recordedRun(session: Session, built: BuiltForRecording & { kind: 'built' }, job: Job) {
+  const { work, workspace, budget } = session;
+  const recording = join(workspace.folder, 'passing.jsonl');
+
+  await rm(recording, { force: true });
+  const run = await built.binary.run(recordingRequest(requestOf(work, job.test, job.seed), recording));
+  budget.charge(run.processorMs);
+  if (run.outcome.kind !== 'passed') return { run };
+
+  const files = textsOf(built.files);
+  const analysis = await analyze({
+    recording,
+    failure: undefined,
+    files,
+    wantsPlayback: false,
+    signal: work.interrupt,
   });
 
-export function passingRunsPart(session: Session): Part {
-  const { findings, budget } = session;
-  const stage = { id: 'rules', title: 'keeps the rules in passing runs' };
+  const broken = analysis.explanation.reports[0]?.report;
+  if (broken)
+    noteFailure(session, 'rules', job.test, { seed: job.seed, message: broken.title, key: broken.title });
+  else notePass(session, 'rules', job);
 
-  return partOf(session, stage, (reportActivity) =>
-    checkRuns(session, stage, jobsOf(findings.passed, budget.minutes), SHARES.rules, reportActivity),
-  );
+  return { run, analysis };
 }
 
-/** The usual stage may have no time for the run in which an earlier check has seen a broken rule. */
-export function lastBrokenRuleParts(session: Session): Part[] {
-  const { work, findings } = session;
-  const last = lastRareFailure(work.folder);
-  const test = work.tests.find(({ name }) => name === last?.test);
-  if (!last?.breaksRule || !test) return [];
-
-  const stage = {
-    id: 'last-failure',
-    title: `keeps the rules in ${test.name}, which broke one in an earlier check`,
-  };
-  const run: Part['run'] = async (reportActivity) => {
-    if (!findings.passed.some((one) => one.test === test)) return { stages: [] };
-
-    // Odd seeds stay odd, and so have none of our delays.
-    const jobs = Array.from({ length: RETRIES }, (_, nth) => ({ test, seed: last.seed + 2 * nth }));
-    const result = await checkRuns(session, stage, jobs, SHARES.lastFailure, reportActivity);
-    if (result.stages[0]?.status === 'passed') forgetRareFailure(work.folder);
-    return result;
-  };
-  return [partOf(session, stage, run)];
-}
-
-async function checkRuns(
+export async function checkRules(
   session: Session,
   stage: Stage,
-  jobs: readonly Job[],
-  share: number,
+  jobs: Iterable<Job>,
   reportActivity: (activity: string) => void,
 ): Promise<PartResult> {
-  const { work, workspace, budget, findings } = session;
-  if (jobs.length === 0) return { stages: [] };
+  const { work, workspace, findings } = session;
 
   reportActivity('building the recorder');
   const { variables } = work.settings;
@@ -89,20 +93,20 @@ async function checkRuns(
   const built = await builds.get(session)!;
   if (built.kind !== 'built') return cannotRun(stage, built.reason);
 
-  const files = textsOf(built.files);
-  const recording = join(workspace.folder, 'passing.jsonl');
-  const isOutOfTime = budget.allow(share);
   const gaps: string[][] = [];
   const unchecked: string[] = [];
 
   for (const job of jobs) {
-    if (isOutOfTime()) break;
     reportActivity(`checking the rules in ${job.test.name}, seed ${job.seed}`);
 
-    await rm(recording, { force: true });
-    const run = await built.binary.run(recordingRequest(requestOf(work, job.test, job.seed), recording));
-    budget.charge(run.processorMs);
-    if (run.outcome.kind !== 'passed') {
+    const { run, analysis } = await recordedRun(session, built, job);
+    if (run.outcome.kind === 'failed' || run.outcome.kind === 'hang') {
+      // No other stage may have tried this seed.
+      const plain = await runStage(session, work, stage, [{ ...job, isRepeat: true }], reportActivity);
+      if (plain.stages[0]?.status === 'failed') return plain;
+    }
+
+    if (!analysis) {
       const message = problemOf(run, work.code, work.settings.limits)?.message ?? 'it was skipped';
       const reason =
         run.outcome.kind === 'limit reached' ? `it reached its ${run.outcome.limit} limit` : message;
@@ -110,11 +114,18 @@ async function checkRuns(
       continue;
     }
 
-    const asked = { recording, failure: undefined, files, wantsPlayback: false, signal: work.interrupt };
-    const analysis = await analyze(asked);
     const { explanation } = analysis;
     if (explanation.reports.length > 0) {
       await addFacts(analysis, goFailureOf(work, job.test, job.seed, run), workspace, work.interrupt);
+
+      const attempt = (another: Job) => recordedRun(session, built, another);
+      await measureRate(
+        session,
+        'rules',
+        { test: job.test, processorMs: run.processorMs },
+        attempt,
+        reportActivity,
+      );
       return brokenRule(session, stage, job, explanation, built.files);
     }
 
@@ -152,8 +163,6 @@ function brokenRule(
   explanation: TestExplanation,
   paths: Record<string, string>,
 ): PartResult {
-  storeRareFailure(work.folder, { test: test.name, seed, isSlow: false, breaksRule: true });
-
   const terminal = new Terminal();
   const replay = `${replayOf(work, test, seed)} --open`;
   const heading = `${test.name} passes with seed ${seed}, but that run breaks a rule`;

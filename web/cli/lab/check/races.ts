@@ -2,13 +2,15 @@
 import {
   is_lab_library,
   is_students_race,
+  type CheckStage,
   type TestExplanation,
 } from '../../../src/engine/pkg/raft_playground.js';
-import type { Part } from '../../../src/grading/check/check';
+import type { Part, PartResult } from '../../../src/grading/check/check';
 import { reasonOf } from '../../../src/workers/serve';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
 import { excerptText } from '../../search/bug-text';
 import { shortPath } from '../../search/paths';
+import { rememberWithoutReplay } from '../../show/last-failure';
 import { Terminal } from '../../terminal';
 import type { Code } from '../../go-test/code';
 import type { TestRun } from '../../go-test/engine/types';
@@ -16,11 +18,13 @@ import { analyze } from '../../go-test/explain/analyze';
 import { printingFor, textsOf } from '../../go-test/explain/explain';
 import { failureOf } from '../../go-test/explain/failure';
 import { prepareWork } from '../../go-test/folder';
-import { racesIn, type Race } from '../../go-test/problem';
-import { withPlace, type Group } from '../../go-test/results';
+import { problemOf, racesIn, type Race } from '../../go-test/problem';
+import { isFailure, withPlace, type Group } from '../../go-test/results';
 import { resultWithoutReplay, runOnce, type Work } from '../../go-test/runs';
+import { SURVEY_SEED } from '../../go-test/slow-places';
 import { blockText, counted } from '../../go-test/text';
-import { passedJobs, type BadRun, type Job, type Session } from './session';
+import type { BadRun, Job, Session } from './session';
+import { leastTried, measureRate, noteFailure, notePass } from './turns';
 
 /** Of the processor time that is left. */
 const SHARES = { stage: 0.2, cause: 0.15 };
@@ -33,7 +37,10 @@ function isOfStudent({ accesses }: Race): boolean {
 }
 
 interface FoundRace {
-  kind: 'race';
+  /** A test can also fail with the detector, without a report of a race. */
+  kind: 'race' | 'failure';
+  job: Job;
+  processorMs: number;
   run: BadRun & { failure: Group };
   /** The failure as `test` prints it, and the lines of both accesses. */
   text: string;
@@ -58,25 +65,27 @@ async function buildWithDetector({ work, workspace, budget }: Session): Promise<
   return 'error' in built ? built.error : { ...work, binary: built.binary, code: built.code, settings };
 }
 
+/** A look for the `cause` of a known failure ignores other failures than races, and stays out of the record. */
 async function firstRace(
   session: Session,
-  jobs: readonly Job[],
-  share: number,
+  jobs: Iterable<Job>,
+  purpose: keyof typeof SHARES,
   reportActivity: (activity: string) => void,
 ): Promise<Outcome> {
-  reportActivity('building with the race detector (the first build can take a minute)');
+  if (!builds.has(session))
+    reportActivity('building with the race detector (the first build can take a minute)');
   if (!builds.has(session)) builds.set(session, buildWithDetector(session).catch(reasonOf));
   const work = await builds.get(session)!;
   session.work.interrupt.throwIfAborted();
   if (typeof work === 'string') return { kind: 'no verdict', reason: work };
 
-  const isOutOfTime = session.budget.allow(share);
+  const tests = new Set(session.findings.passed.map(({ test }) => test));
   const ended: Job[] = [];
   const unfinished: string[] = [];
   let hasTesterRace = false;
 
   for (const job of jobs) {
-    if (isOutOfTime()) break;
+    tests.add(job.test);
     reportActivity(`looking for data races in ${job.test.name}, seed ${job.seed}`);
 
     const run = await runOnce(work, job.test, job.seed);
@@ -87,7 +96,17 @@ async function firstRace(
     // The simulation may be the cause of such a run's races.
     const races = outcome.kind === 'not tried' ? [] : racesIn(output, work.code);
     const race = races.find(isOfStudent);
-    if (race) return foundRace(work, job, run!, race);
+    let found = race && (await foundRace(work, job, run!, race));
+
+    if (purpose === 'stage') {
+      if (races.length === 0) found = failureWithoutRace(work, job, run!);
+
+      if (found) {
+        const { message, key } = found.run.failure;
+        noteFailure(session, 'race', job.test, { seed: job.seed, message, key });
+      } else if (outcome.kind !== 'not tried') notePass(session, 'race', job);
+    }
+    if (found) return found;
 
     if (races.length > 0) hasTesterRace = true;
     if (outcome.kind === 'not tried') unfinished.push(outcome.reason);
@@ -97,11 +116,26 @@ async function firstRace(
 
   if (ended.length === 0) return { kind: 'no verdict', reason: `no run came to its end: ${unfinished[0]}` };
 
-  const testsIn = (some: readonly Job[]): number => new Set(some.map(({ test }) => test)).size;
-  const notes = [counted(ended.length, 'run'), `${testsIn(ended)} of ${counted(testsIn(jobs), 'test')}`];
+  const covered = new Set(ended.map(({ test }) => test));
+  const notes = [counted(ended.length, 'run'), `${covered.size} of ${counted(tests.size, 'test')}`];
   if (unfinished.length > 0) notes.push(`${unfinished.length} more did not come to an end`);
   if (hasTesterRace) notes.push("not counted: a race within the tester's files");
   return { kind: 'no race', note: notes.join('; ') };
+}
+
+function failureWithoutRace(work: Work, job: Job, run: TestRun): FoundRace | undefined {
+  const problem = problemOf(run, work.code, work.settings.limits);
+  if (!problem || !isFailure(problem)) return undefined;
+
+  const result = resultWithoutReplay(work, job.test, job.seed, run);
+  const group = result.groups[0]!;
+  return {
+    kind: 'failure',
+    job,
+    processorMs: run.processorMs,
+    run: { test: job.test.name, seed: job.seed, failure: group, replay: group.replay },
+    text: blockText([{ test: result, group }], new Terminal()).trimStart(),
+  };
 }
 
 async function foundRace(work: Work, { test, seed }: Job, whole: TestRun, race: Race): Promise<FoundRace> {
@@ -118,6 +152,8 @@ async function foundRace(work: Work, { test, seed }: Job, whole: TestRun, race: 
 
   return {
     kind: 'race',
+    job: { test, seed },
+    processorMs: whole.processorMs,
     run: {
       test: test.name,
       seed,
@@ -160,23 +196,35 @@ export function racesPart(session: Session): Part {
     async run(reportActivity) {
       if (findings.passed.length === 0) return { stages: [] };
 
-      const outcome = await firstRace(
-        session,
-        passedJobs(findings.passed, budget.minutes),
-        SHARES.stage,
-        reportActivity,
-      );
-      if (outcome.kind === 'no verdict') return cannotRun(stage, outcome.reason);
-      if (outcome.kind === 'no race') return { stages: [{ ...stage, status: 'passed', note: outcome.note }] };
-
-      findings.badRun = outcome.run;
-      findings.report = outcome.text;
-
-      const note = `${outcome.run.test} has one with seed ${outcome.run.seed}`;
-      const text = `${outcome.run.test}, seed ${outcome.run.seed}: ${withPlace(outcome.run.failure)}`;
-      return { stages: [{ ...stage, status: 'failed', note }], problem: { at: 0, text, details: [] } };
+      const jobs = leastTried(session, 'race', () => budget.minutes, SHARES.stage);
+      return runWithDetector(session, stage, jobs, reportActivity);
     },
   });
+}
+
+export async function runWithDetector(
+  session: Session,
+  stage: Pick<CheckStage, 'id' | 'title'>,
+  jobs: Iterable<Job>,
+  reportActivity: (activity: string) => void,
+): Promise<PartResult> {
+  const outcome = await firstRace(session, jobs, 'stage', reportActivity);
+  if (outcome.kind === 'no verdict') return cannotRun(stage, outcome.reason);
+  if (outcome.kind === 'no race') return { stages: [{ ...stage, status: 'passed', note: outcome.note }] };
+
+  const { kind, job, processorMs, run } = outcome;
+  const attempt = (another: Job) => firstRace(session, [another], 'stage', () => undefined);
+  await measureRate(session, 'race', { test: job.test, processorMs }, attempt, reportActivity);
+
+  const reason = `The last failure needs the race detector, so show cannot replay it. To repeat it, run: ${run.replay}`;
+  rememberWithoutReplay(session.work.folder, reason);
+
+  session.findings.badRun = run;
+  session.findings.report = outcome.text;
+
+  const note = `${run.test} ${kind === 'race' ? 'has a data race' : 'fails under the race detector'} with seed ${run.seed}`;
+  const text = `${run.test}, seed ${run.seed}: ${withPlace(run.failure)}`;
+  return { stages: [{ ...stage, status: 'failed', note }], problem: { at: 0, text, details: [] } };
 }
 
 /** Looks for a race in the run that has failed. If the stage has not run, it also tries the tests that have passed. */
@@ -185,8 +233,17 @@ export async function raceBehind(
   failed: Job,
   reportActivity: (activity: string) => void,
 ): Promise<{ text: string; race?: BadRun }> {
-  const others = builds.has(session) ? [] : passedJobs(session.findings.passed, 1);
-  const outcome = await firstRace(session, [failed, ...others], SHARES.cause, reportActivity).catch(
+  const others = builds.has(session)
+    ? []
+    : session.findings.passed.toSorted((one, other) => one.processorMs - other.processorMs);
+
+  function* jobs(): Generator<Job> {
+    const isOutOfTime = session.budget.allow(SHARES.cause);
+    yield failed;
+    for (const { test } of others) if (!isOutOfTime()) yield { test, seed: SURVEY_SEED };
+  }
+
+  const outcome = await firstRace(session, jobs(), 'cause', reportActivity).catch(
     (thrown: unknown): Outcome => {
       session.work.interrupt.throwIfAborted();
       return { kind: 'no verdict', reason: reasonOf(thrown) };
@@ -203,6 +260,7 @@ export async function raceBehind(
           `A short look with Go's race detector found no data race (${outcome.note}).`,
         ),
       };
+    case 'failure':
     case 'race': {
       const heading =
         'Also found, and may be the cause: a data race. We do not know that it led to this failure.';

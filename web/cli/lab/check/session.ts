@@ -3,6 +3,8 @@ import type { ProblemReport, TestReport } from '../../../src/engine/pkg/raft_pla
 import type { Part } from '../../../src/grading/check/check';
 import type { Budget } from '../../go/budget';
 import type { Workspace } from '../../go/workspace';
+import type { TestEntry, TestRecord } from '../../record/go-tests';
+import type { CodePlace } from '../../go-test/engine/types';
 import type { ExplanationJson } from '../../go-test/explain/explain';
 import type { SelectedTest } from '../../go-test/pattern';
 import type { Group } from '../../go-test/results';
@@ -11,14 +13,16 @@ import type { Work } from '../../go-test/runs';
 export interface Job {
   test: SelectedTest;
   seed: number;
+  /** Set if an earlier check may have made and counted this run. */
+  isRepeat?: boolean;
 }
 
 export interface PassedTest {
   test: SelectedTest;
   /** Of its first run. */
   processorMs: number;
-  /** The seeds with which it has passed, without a slow place. */
-  seeds: number[];
+  /** In the order in which seeds make them slow. */
+  places: CodePlace[];
 }
 
 /** A part that is not written yet. */
@@ -85,19 +89,15 @@ export interface Session {
   workspace: Workspace;
   budget: Budget;
   findings: Findings;
+  record: TestRecord;
+  /** What has failed in this check. */
+  failedNow: Set<TestEntry>;
+  /** Those among them that the output has a report on. */
+  reported: Set<TestEntry>;
 }
 
 export const hasNothingFinished = ({ nextStep, lastPart, passed }: Findings): boolean =>
   nextStep !== undefined && lastPart === undefined && passed.length === 0;
-
-/** Each test's first run comes before any second one, and cheap tests come first. */
-export function passedJobs(passed: readonly PassedTest[], rounds: number): Job[] {
-  const byCost = passed.toSorted((one, other) => one.processorMs - other.processorMs);
-  const jobs: Job[] = [];
-  for (let round = 0; round < rounds; round++)
-    for (const { test, seeds } of byCost) if (round < seeds.length) jobs.push({ test, seed: seeds[round]! });
-  return jobs;
-}
 
 /** The same tests, as `test --slow-places` runs them. */
 export function withSlowPlaces(work: Work): Work {

@@ -3,7 +3,7 @@ import type { CheckStage } from '../../../src/engine/pkg/raft_playground.js';
 import type { Part, PartResult } from '../../../src/grading/check/check';
 import { cannotRun, noRetry } from '../../go/check';
 import { replayOf } from '../../go-test/runs';
-import { SURVEY_SEED } from '../../go-test/slow-places';
+import { SURVEY_SEED, turnsOf } from '../../go-test/slow-places';
 import { counted } from '../../go-test/text';
 import {
   explainedFailure,
@@ -92,6 +92,8 @@ async function asNextStep(
   const next = (await missingBefore(part, session)) ?? { part: part.name ?? null, reason };
   findings.nextStep = { ...next, ...(failed && { test: failed.test.name, message: failed.problem.message }) };
 
+  for (const test of part.tests) session.record.forget(test);
+
   // Some of its tests may pass by luck, and would then fail with another seed.
   findings.passed = findings.passed.filter((one) => !part.tests.includes(one.test));
   return { stages: [{ ...stage, status: 'not-checked', note: 'not begun' }] };
@@ -110,11 +112,12 @@ function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Par
       // Later parts build on the one that is missing.
       if (findings.nextStep) return { stages: [] };
 
-      const left = new Set(part.tests);
+      const haveFailed = part.tests.filter((test) => session.record.of(test, 'plain').failure);
+      const left = new Set([...haveFailed, ...part.tests]);
       function* jobs() {
         for (const test of left) {
           reportActivity(test.name);
-          yield { test, seed: SURVEY_SEED };
+          yield { test, seed: SURVEY_SEED, isRepeat: true };
         }
       }
 
@@ -125,7 +128,12 @@ function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Par
 
         if (problem) undecided.push(`${test.name}: ${problem.message}`);
         else if (run.outcome.kind === 'skipped') undecided.push(`${test.name} was skipped`);
-        else findings.passed.push({ test, processorMs: run.processorMs, seeds: [seed] });
+        else
+          findings.passed.push({
+            test,
+            processorMs: run.processorMs,
+            places: turnsOf(run, work.binary.folder),
+          });
       };
 
       let heldBack: ExplainedFailure | undefined;

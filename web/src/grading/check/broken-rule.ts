@@ -2,6 +2,7 @@
 import {
   baseline_job,
   type AnyProtocol,
+  type BugReport,
   type ProblemReport,
   type RunSetup,
   type TrialJob,
@@ -12,24 +13,34 @@ import { blamedPlace } from '../report';
 /** These rules would only repeat the problem. */
 const SYMPTOMS = ['Progress', 'ReadFresh'];
 
-/** Runs up to the problem again with the rules on, and adds the first broken one to its details. */
-export async function withBrokenRule(
-  problem: ProblemReport,
+/** Runs again up to the time `until`, with the rules on and with the line behind each change. */
+export async function brokenRulesIn(
   protocol: AnyProtocol,
   setup: RunSetup,
+  until: number,
   trial: (job: TrialJob) => Promise<TrialOutcome>,
-): Promise<ProblemReport> {
+): Promise<BugReport[]> {
   const job = baseline_job(protocol);
   const baseline = job && (await trial(job)).baseline;
-  if (!job || !baseline) return problem;
+  if (!job || !baseline) return [];
 
   const { bugs } = await trial({
     protocol,
-    plan: { ...job.plan, setup: { ...setup, baseline }, purpose: 'Search', until: problem.at, traces: true },
+    plan: {
+      ...job.plan,
+      setup: { ...setup, baseline },
+      purpose: 'Search',
+      until,
+      traces: true,
+      explains: true,
+    },
   });
-  const broken = bugs
-    .map((bug) => bug.finding)
-    .filter(({ rule }) => rule !== undefined && !SYMPTOMS.includes(rule));
+  return bugs.filter(({ finding: { rule } }) => rule !== undefined && !SYMPTOMS.includes(rule));
+}
+
+/** Adds one of the rules that the problem's run has broken to its details. */
+export function withBrokenRule(problem: ProblemReport, bugs: readonly BugReport[]): ProblemReport {
+  const broken = bugs.map((bug) => bug.finding);
   const linked = broken.find(({ at }) => problem.linkedTimes?.includes(at));
   const finding = linked ?? broken[0];
   if (!finding) return problem;

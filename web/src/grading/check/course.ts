@@ -1,7 +1,6 @@
-/** The parts of the check for a CS 3700 program. The core must be loaded. */
+/** The parts of the check for a CS 3700 program in virtual time. The core must be loaded. */
 import {
   milestone_test,
-  type MilestoneTest,
   type ProblemReport,
   type TrialJob,
   type TrialOutcome,
@@ -14,36 +13,36 @@ import { UNPLAYED, type SharedProgram } from '../../share/shared-program';
 import type { Closable, Pool } from '../../workers/pool';
 import { FAULTS } from '../found-schedule';
 import type { TestResult } from '../run-test';
-import { withBrokenRule } from './broken-rule';
+import { brokenRulesIn, withBrokenRule } from './broken-rule';
 import type { Part, PartResult } from './check';
+import { withCounts } from './counted-bug';
+import { testsPart, type PlayedTest, type Test } from './course-tests';
+import { milestoneParts, milestoneRuns, type MilestoneRun, type PlayedMilestones } from './milestones';
+import type { CheckRecord } from './record';
 import { withFailure } from './saved-failure';
-import { searchPart } from './search';
+import { problemOfBug, searchPart } from './search';
 
-/** The first schedules of a search include every targeted case. */
-const SCHEDULES = 60;
+/** A short search finds most bugs sooner than the tests do. Together, the two searches include every targeted case. */
+const SCHEDULES = { beforeTests: 20, afterTests: 40 };
+
+const SHORT_SEARCH = {
+  id: 'short-search',
+  title: `survives ${SCHEDULES.beforeTests} schedules of rare faults`,
+};
+const SEARCH = { id: 'search', title: `survives ${SCHEDULES.afterTests} more schedules` };
+const RULES = { id: 'rules', title: 'shows no broken rule in the milestones' };
 
 /** A run opens this long before its problem, in µs: a few hops of the grader's network. */
 const BEFORE = 500;
 
-/** A test that may have failed by bad luck has to pass with this many other seeds. */
-const OTHER_SEEDS = 2;
-
-/** A program that gets as far as these milestones has the variables that Raft's rules need. */
-const OF_LOGS = ['keeps-data', 'repairs-log'];
-
-interface Test {
-  name: string;
-  text: string;
-}
-
-interface MilestoneRun extends MilestoneTest {
-  nth: number;
-}
+/** If one of these milestones fails, a broken rule would only say the same again. */
+const SELF_EVIDENT = ['stays-up', 'replicates'];
 
 export interface CourseCheck<Worker extends Closable> {
   program: Program;
   variables: Record<string, string>;
   tests: readonly Test[];
+  record: CheckRecord;
   pool: Pool<Worker>;
   milestones(worker: Worker, setup: Setup, nth: number): Promise<MilestoneResult>;
   test(worker: Worker, setup: Setup, explainsTiers: boolean): Promise<TestResult>;
@@ -52,9 +51,30 @@ export interface CourseCheck<Worker extends Closable> {
 }
 
 export function courseParts<Worker extends Closable>(check: CourseCheck<Worker>): Part[] {
-  const plan = COURSE.plan({ faults: FAULTS, probes: true, seeds: SCHEDULES, variables: check.variables });
-  return [...milestoneParts(check), testsPart(check), searchPart(check, plan)];
+  const { program, variables, pool } = check;
+  const planOf = (seeds: number) => COURSE.plan({ faults: FAULTS, probes: true, seeds, variables });
+
+  const played: Promise<MilestoneResult>[] = [];
+  function play(run: MilestoneRun): Promise<MilestoneResult> {
+    const setup = { ...setupOf(program, run, ownSeed(run.text)), protocol: withRulesOn(variables) };
+    // Always the same worker, since loading Python takes longer than these runs.
+    return (played[run.nth] ??= check.milestones(pool.workers[0]!, setup, run.nth));
+  }
+
+  return [
+    ...milestoneParts(async (run) => explainable(check, await play(run))),
+    rulesPart(check, play),
+    searchPart(check, planOf(SCHEDULES.beforeTests), SHORT_SEARCH),
+    testsPart({
+      ...check,
+      play: (worker, test, seed) => playTest(check, worker, test, seed),
+      adviceOn: (test, seed) => adviceOn(check, test, seed),
+    }),
+    searchPart(check, planOf(SCHEDULES.afterTests), SEARCH),
+  ];
 }
+
+const withRulesOn = (variables: Record<string, string>) => COURSE.toCore({ amongOurs: false }, variables);
 
 /** Without Raft's rules, which would only slow the run down. */
 function setupOf(program: Program, { text }: Test, seed: number): Setup {
@@ -70,185 +90,150 @@ function replayAt(
   return { ...UNPLAYED, ...program, test: { name, text }, seed, now: Math.max(0, at - BEFORE) };
 }
 
-function withRules<Worker extends Closable>(
-  check: CourseCheck<Worker>,
-  worker: Worker,
-  { text }: Test,
-  problem: ProblemReport,
-): Promise<ProblemReport> {
-  const protocol = COURSE.toCore({ amongOurs: false }, check.variables);
-  return withBrokenRule(problem, protocol, { test: text, seed: ownSeed(text) }, (job) =>
-    check.trial(worker, job),
-  );
-}
-
-export function milestoneParts<Worker extends Closable>(check: CourseCheck<Worker>): Part[] {
-  const runs: MilestoneRun[] = [];
-  for (let test = milestone_test(0); test; test = milestone_test(runs.length))
-    runs.push({ ...test, nth: runs.length });
-
-  const firstId = (run: MilestoneRun) => run.stages[0]!.id;
-  return [...new Set(runs.map(firstId))].map((id) =>
-    milestonePart(
-      check,
-      runs.filter((run) => firstId(run) === id),
-    ),
-  );
-}
-
 /** Starts the run without faults, whose milestones are number 0. */
 export function basicsSetup(program: Program): Setup {
   const test = milestone_test(0)!;
   return setupOf(program, test, ownSeed(test.text));
 }
 
-const nameOfRun = (milestone: string): string => `milestone ${milestone}`;
+function rulesBrokenIn<Worker extends Closable>(
+  check: CourseCheck<Worker>,
+  worker: Worker,
+  test: string,
+  seed: number,
+  until: number,
+) {
+  return brokenRulesIn(withRulesOn(check.variables), { test, seed }, until, (job) =>
+    check.trial(worker, job),
+  );
+}
 
-/** All `runs` have the same milestones. The first one judges them, and a later one can only make them fail. */
-function milestonePart<Worker extends Closable>(check: CourseCheck<Worker>, runs: MilestoneRun[]): Part {
-  const { program, pool } = check;
-  const test = runs[0]!;
-
-  // Always the same worker, since loading Python takes longer than these runs.
-  const play = (run: MilestoneRun) =>
-    check.milestones(pool.workers[0]!, setupOf(program, run, ownSeed(run.text)), run.nth);
-
-  async function playAll(): Promise<MilestoneResult> {
-    const first = await play(test);
-    if (first.problem) return first;
-
-    for (const run of runs.slice(1)) {
-      const later = await play(run);
-      if (later.problem) return { ...later, warnings: first.warnings };
-    }
-    return first;
-  }
-
-  let judged: Promise<MilestoneResult> | undefined;
-  const judge = () => (judged ??= playAll());
+function explainable<Worker extends Closable>(
+  check: CourseCheck<Worker>,
+  result: MilestoneResult,
+): PlayedMilestones {
+  const { text, trace, hasBrokenRule } = result;
+  const seed = ownSeed(text);
 
   return {
-    stages: test.stages,
-    isSlow: false,
+    ...result,
 
-    async run(reportActivity) {
-      reportActivity(`milestones ${test.name}`);
-      const { stages, text, trace, problem, obstacle, warnings } = await judge();
-      const failed = stages.find(({ status }) => status === 'failed');
-      if (!failed || !problem) return { stages, warnings, problem, obstacle };
+    async explain(stage) {
+      let problem = result.problem!;
+      if (hasBrokenRule && !SELF_EVIDENT.includes(stage.id))
+        problem = withBrokenRule(
+          problem,
+          await rulesBrokenIn(check, check.pool.workers[0]!, text, seed, problem.at),
+        );
 
-      const judgedTest = { name: nameOfRun(failed.id), text };
-      const needsRules = OF_LOGS.includes(failed.id);
-      const whole = needsRules ? await withRules(check, pool.workers[0]!, judgedTest, problem) : problem;
-      const run = replayAt(program, judgedTest, ownSeed(text), problem);
-      return {
-        stages,
-        warnings,
-        problem: whole,
-        replay: withFailure(run, trace, { stage: failed, problem: whole }),
-      };
-    },
-
-    async retry(earlier) {
-      const row = test.stages.findIndex(({ id }) => nameOfRun(id) === earlier.test?.name);
-      if (row < 0) return undefined;
-
-      const { title, status } = (await judge()).stages[row]!;
-      if (status === 'failed') return { title, verdict: 'still fails' };
-      // Its row says how far it has come.
-      if (status === 'warning') return undefined;
-      return { title, verdict: status === 'passed' ? 'fixed' : 'unknown' };
+      const run = replayAt(check.program, { name: `milestone ${stage.id}`, text }, seed, problem);
+      return { problem, replay: withFailure(run, trace, { stage, problem }) };
     },
   };
 }
 
-const losesCredit = ({ verdict }: TestResult): boolean =>
-  verdict.report.figures.some(({ tier }) => tier === 'partial' || tier === 'none');
+/** A program that is half written breaks rules all the time, so a broken rule only counts after the last milestone. */
+function rulesPart<Worker extends Closable>(
+  check: CourseCheck<Worker>,
+  play: (run: MilestoneRun) => Promise<MilestoneResult>,
+): Part {
+  async function judgeAll(): Promise<PartResult> {
+    for (const run of milestoneRuns()) {
+      const result = await play(run);
+      if (result.problem) return { stages: [] };
 
-function testsPart<Worker extends Closable>(check: CourseCheck<Worker>): Part {
-  const { program, pool, tests } = check;
-  const stage = { id: 'tests', title: `passes the course’s ${tests.length} tests` };
-  const results = new Map<Test, TestResult>();
-  const unlucky = new Set<Test>();
-  let knownFailure: PartResult | null = null;
-
-  async function passesOtherSeeds(worker: Worker, test: Test): Promise<boolean> {
-    for (let nth = 1; nth <= OTHER_SEEDS; nth++) {
-      const { verdict } = await check.test(worker, setupOf(program, test, ownSeed(test.text) + nth), false);
-      if (!verdict.report.passed) return false;
+      const failure = result.hasBrokenRule && (await firstBrokenRule(check, run, result));
+      if (failure) return failure;
     }
-    return true;
+    return { stages: [{ ...RULES, status: 'passed' }] };
   }
 
-  async function failureOf(worker: Worker, test: Test): Promise<PartResult | null> {
-    const seed = ownSeed(test.text);
-    const result = results.get(test) ?? (await check.test(worker, setupOf(program, test, seed), false));
-    results.set(test, result);
-
-    const { report, isTried } = result.verdict;
-    if (report.passed || unlucky.has(test)) return null;
-
-    const problem = result.problems[0] ?? { at: 0, text: report.reasons.join('; '), details: [] };
-    if (!isTried) return { stages: [], problem, obstacle: 'not tried' };
-
-    if (result.verdict.mayBeBadLuck && (await passesOtherSeeds(worker, test))) {
-      unlucky.add(test);
-      return null;
-    }
-
-    const failed = { ...stage, status: 'failed' as const, note: `${test.name} fails with seed ${seed}` };
-    const whole = await withRules(check, worker, test, problem);
-    return {
-      stages: [failed],
-      problem: whole,
-      replay: withFailure(replayAt(program, test, seed, problem), result.trace, {
-        stage: failed,
-        problem: whole,
-      }),
-    };
-  }
-
-  /** One test's reasons fit the screen, and the other tests usually have the same ones. */
-  async function adviceOn(test: Test): Promise<ProblemReport[]> {
-    const setup = setupOf(program, test, ownSeed(test.text));
-    const { problems } = await pool.run((worker) => check.test(worker, setup, true));
-    return problems.map((problem) => ({ ...problem, text: `In ${test.name}, ${problem.text}` }));
-  }
+  let judged: Promise<PartResult> | undefined;
+  const judge = () => (judged ??= judgeAll());
 
   return {
-    stages: [{ ...stage, status: 'not-checked' }],
-    isSlow: true,
+    stages: [{ ...RULES, status: 'not-checked' }],
+    isSlow: false,
 
-    async run(reportActivity) {
-      if (knownFailure) return knownFailure;
-
-      const failure = await pool.firstOf(tests.length, (worker, nth) => {
-        reportActivity(`test ${nth + 1} of ${tests.length}, ${tests[nth]!.name}`);
-        return failureOf(worker, tests[nth]!);
-      });
-      if (failure) return failure.result;
-
-      const costly = tests.filter((test) => losesCredit(results.get(test)!));
-      const notes = tests
-        .filter((test) => unlucky.has(test))
-        .map(({ name }) => `${name} fails with 1 of ${OTHER_SEEDS + 1} seeds`);
-      if (costly.length > 0) notes.push(`${costly.length} with less than full credit`);
-
-      const status = unlucky.size > 0 ? 'unknown' : 'passed';
-      return {
-        stages: [{ ...stage, status, ...(notes.length > 0 && { note: notes.join('; ') }) }],
-        advice: costly[0] ? await adviceOn(costly[0]) : [],
-      };
+    run(reportActivity) {
+      reportActivity("Raft's rules");
+      return judge();
     },
 
-    async retry(earlier) {
-      const test = tests.find(({ name }) => name === earlier.test?.name);
-      if (!test) return undefined;
-
-      const title = `the test ${test.name}`;
-      knownFailure = await failureOf(pool.workers[0]!, test);
-      if (knownFailure?.obstacle || unlucky.has(test)) return { title, verdict: 'unknown' };
-      return { title, verdict: knownFailure ? 'still fails' : 'fixed' };
+    async retry({ title }) {
+      const { stages, problem } = await judge();
+      if (stages.length === 0) return { title, verdict: 'unknown' };
+      return { title, verdict: problem ? 'still fails' : 'fixed', problem };
     },
   };
+}
+
+/** Reports a broken rule as the search does. */
+async function firstBrokenRule<Worker extends Closable>(
+  check: CourseCheck<Worker>,
+  { name }: MilestoneRun,
+  { text, trace }: MilestoneResult,
+): Promise<PartResult | undefined> {
+  const { program, pool } = check;
+  const worker = pool.workers[0]!;
+  const seed = ownSeed(text);
+
+  const [bug] = await rulesBrokenIn(check, worker, text, seed, trace.end);
+  if (!bug) return undefined;
+
+  const { replicas } = JSON.parse(text) as { replicas: number };
+  const { finding: fault, consequence: harm, evidence } = bug;
+  const found = {
+    replicas,
+    seed,
+    amongOurs: false,
+    actions: [],
+    fault,
+    ...(harm && { harm }),
+    ...(evidence !== undefined && { evidence }),
+  };
+
+  const stage = { ...RULES, status: 'failed' as const, note: `${fault.name}, in the run ${name}` };
+  const uncounted = problemOfBug(found, program);
+  const replay = replayAt(program, { name: `milestones ${name}`, text }, seed, uncounted);
+  const failure = { stages: [stage], problem: uncounted, replay, failure: { title: RULES.title } };
+
+  const counted = await withCounts(failure, found, (...args) => check.annotate(worker, ...args));
+  const { bug: _, ...problem } = counted.problem!;
+  return { ...counted, replay: withFailure(replay, trace, { stage, problem }) };
+}
+
+async function playTest<Worker extends Closable>(
+  check: CourseCheck<Worker>,
+  worker: Worker,
+  test: Test,
+  seed: number,
+): Promise<PlayedTest> {
+  const { verdict, problems, trace } = await check.test(worker, setupOf(check.program, test, seed), false);
+
+  return {
+    report: verdict.report,
+    mayBeBadLuck: verdict.mayBeBadLuck,
+    problem: problems[0],
+    obstacle: verdict.isTried ? undefined : 'not tried',
+
+    async explain(stage, symptom) {
+      const problem = withBrokenRule(
+        symptom,
+        await rulesBrokenIn(check, worker, test.text, seed, symptom.at),
+      );
+      const run = replayAt(check.program, test, seed, problem);
+      return { problem, replay: withFailure(run, trace, { stage, problem }) };
+    },
+  };
+}
+
+async function adviceOn<Worker extends Closable>(
+  check: CourseCheck<Worker>,
+  test: Test,
+  seed: number,
+): Promise<ProblemReport[]> {
+  const setup = setupOf(check.program, test, seed);
+  const { problems } = await check.pool.run((worker) => check.test(worker, setup, true));
+  return problems.map((problem) => ({ ...problem, text: `In ${test.name}, ${problem.text}` }));
 }

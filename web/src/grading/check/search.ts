@@ -1,5 +1,5 @@
-/** The last part of the check, in any protocol: a short search that stops at its first bug. */
-import type { ProblemReport, TrialJob, TrialOutcome } from '../../engine/pkg/raft_playground.js';
+/** A part of the check, in any protocol: a short search that stops at its first bug. */
+import type { CheckStage, TrialJob, TrialOutcome } from '../../engine/pkg/raft_playground.js';
 import type { Program } from '../../../runtimes/guest';
 import type { Annotated, Runner } from '../../../runtimes/service';
 import type { Closable, Pool } from '../../workers/pool';
@@ -9,10 +9,13 @@ import type { OnProgress } from '../report';
 import { actionLinesOf, planFor, searchProgram, type SearchPlan } from '../search-program';
 import type { Part, PartResult } from './check';
 import { withCounts } from './counted-bug';
+import type { CheckProblem } from './problem';
+import { titleOfBug, type CheckRecord } from './record';
 
 interface Searcher<Worker extends Closable> {
   program: Program;
   variables: Record<string, string>;
+  record: CheckRecord;
   pool: Pool<Worker>;
   trial: (worker: Worker, job: TrialJob) => Promise<TrialOutcome>;
   /** Only for programs that `show` can replay. */
@@ -22,16 +25,17 @@ interface Searcher<Worker extends Closable> {
 }
 
 export function searchPart<Worker extends Closable>(
-  { program, variables, pool, trial, annotate, isOutOfTime }: Searcher<Worker>,
+  { program, variables, record, pool, trial, annotate, isOutOfTime }: Searcher<Worker>,
   plan: SearchPlan,
+  stage: Pick<CheckStage, 'id' | 'title'>,
 ): Part {
-  const stage = { id: 'search', title: `survives ${plan.seeds} schedules of rare faults` };
   let knownBug: FoundSchedule | null = null;
 
   async function failure(found: FoundSchedule): Promise<PartResult> {
     const result: PartResult = {
       stages: [{ ...stage, status: 'failed', note: found.fault.name }],
-      problem: problemOf(found, program),
+      problem: problemOfBug(found, program),
+      failure: { title: titleOfBug(found.fault.name) },
       replay: { ...program, ...replayOf(found, program.files), meanings: variables },
     };
     if (!annotate) return result;
@@ -59,21 +63,25 @@ export function searchPart<Worker extends Closable>(
         if (tried > 0 && isOutOfTime?.()) timeLimit.abort(new Error('the time is up'));
       };
 
-      const result = await searchProgram(pool, trial, plan, { onProgress, signal: timeLimit.signal }).catch(
+      const rest = { ...plan, skip: record.schedules };
+      const result = await searchProgram(pool, trial, rest, { onProgress, signal: timeLimit.signal }).catch(
         (failure: unknown) => {
           if (failure !== timeLimit.signal.reason) throw failure;
         },
       );
-      if (!result)
-        return {
-          stages: [
-            { ...stage, status: 'passed', note: `the time allowed only ${tried} of ${plan.seeds} schedules` },
-          ],
-        };
+      if (!result) {
+        // The other workers may not have finished their earlier schedules.
+        record.schedules += Math.max(1, tried - pool.workers.length);
+
+        const note = `the time allowed only ${tried} of ${plan.seeds} schedules`;
+        return { stages: [{ ...stage, status: 'passed', note }] };
+      }
 
       const { found, obstacle, rules, rulesOff, limited } = result;
       if (found) return failure(found);
       if (obstacle) return { stages: [{ ...stage, status: 'unknown', note: obstacle.text }] };
+
+      record.schedules += result.tried;
 
       const notes: string[] = [];
       if (rulesOff.length > 0)
@@ -84,11 +92,10 @@ export function searchPart<Worker extends Closable>(
       };
     },
 
-    async retry(earlier) {
-      const again = foundIn(earlier);
+    async retry({ title, replay }) {
+      const again = replay && foundIn(replay);
       if (!again || 'place' in actionLinesOf(again)) return undefined;
 
-      const title = `the bug “${again.fault.name}”`;
       const { found, recheck } = await searchProgram(pool, trial, planFor(again, variables), {
         again,
         rechecks: again.fault,
@@ -102,8 +109,8 @@ export function searchPart<Worker extends Closable>(
   };
 }
 
-/** The top of the bug's report. The replay has all of it. */
-function problemOf(found: FoundSchedule, { files }: Program): ProblemReport {
+/** The top of the bug's report, and all of it as `bug`. */
+export function problemOfBug(found: FoundSchedule, { files }: Program): CheckProblem {
   const { at, text } = found.fault;
   const report = fullReportOf(found, files);
   if (!report) return { at, text, details: [] };
@@ -113,6 +120,7 @@ function problemOf(found: FoundSchedule, { files }: Program): ProblemReport {
   return {
     at,
     text: report.headline,
+    bug: report,
     ...(excerpt && { excerpt }),
     details: sentences.map((sentence) => ({ at, text: sentence, details: [] })),
   };

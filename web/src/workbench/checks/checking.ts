@@ -4,12 +4,12 @@ import { loadCoreOnPage } from '../../engine/core-on-page';
 import { variablesIn } from '../../engine/playback/variables';
 import { runCheck, type CheckState } from '../../grading/check/check';
 import { courseParts } from '../../grading/check/course';
+import { failureIn, recordFor } from '../../grading/check/record';
 import { savedReportIn } from '../../grading/check/saved-failure';
 import { headingOf } from '../../grading/report';
 import { runTest } from '../../grading/run-test';
 import { codeIn } from '../../../runtimes/guest';
 import { Sandbox } from '../../../runtimes/sandbox/sandbox';
-import type { SharedProgram } from '../../share/shared-program';
 import { bundledTests, loadTests } from '../../state/grader';
 import { pauseFor } from '../../state/run';
 import { bundledScenarios } from '../../state/scenarios';
@@ -27,7 +27,7 @@ export const checkError = signal<string | null>(null);
 
 const sandboxes = signal<Pool<Sandbox> | null>(null);
 const checkedVersion = signal('');
-let lastFailure: SharedProgram | undefined;
+let record = recordFor('');
 
 export const isCheckRunning = computed(() => sandboxes.value !== null);
 export const isCheckOutdated = computed(() => checkedVersion.value !== version.value);
@@ -41,7 +41,7 @@ programsOpened.subscribe(() => {
   cancelCheck();
   checkState.value = null;
   checkError.value = null;
-  lastFailure = undefined;
+  record = recordFor('');
 });
 
 // A failure that was saved opens with its report.
@@ -52,9 +52,11 @@ effect(() => {
   const saved = savedReportIn(program);
   if (!saved) return;
 
-  const { stage, problem } = saved;
+  // Nothing has validated a `bug` that a file may hold.
+  const { stage } = saved;
+  const problem = { ...saved.problem, bug: undefined };
   const replay = { ...program, now: program.now || problem.at };
-  lastFailure = replay;
+  record.failures = [failureIn(replay, stage, problem)];
   checkedVersion.value = program.test?.code ?? '';
   checkState.value = {
     result: 'broken',
@@ -80,6 +82,9 @@ export async function checkDraft(): Promise<void> {
   checkError.value = null;
   tab.value = 'Progress';
 
+  // A check that is canceled must not change the record.
+  const own = { ...recordFor(version.peek(), record) };
+
   const resume = pauseFor();
   try {
     await Promise.all([loadCoreOnPage(), loadTests(bundledScenarios)]);
@@ -87,18 +92,18 @@ export async function checkDraft(): Promise<void> {
       program,
       variables,
       pool,
+      record: own,
       tests: bundledTests.peek(),
       milestones: (sandbox, setup, nth) => sandbox.milestones(setup, nth),
       test: runTest,
       annotate: (sandbox, ...args) => sandbox.annotate(...args),
       trial: (sandbox, job) => sandbox.trial(program, job),
     });
-    const { result, replay } = await runCheck(parts, lastFailure, (state) => {
+    await runCheck(parts, own, (state) => {
       if (isCurrent()) checkState.value = state;
     });
 
-    // After a typo, the earlier failure is still the one to try next.
-    if (isCurrent() && (replay || result === 'nothing broke')) lastFailure = replay;
+    if (isCurrent()) record = own;
   } catch (failure) {
     if (isCurrent()) checkError.value = `${headingOf('not tried')}: ${reasonOf(failure)}`;
   }

@@ -1,10 +1,19 @@
 /** The cause of a failed milestone, a failed test or a lost tier, with links into the editor. */
-import type { ProblemReport } from '../../engine/pkg/raft_playground.js';
-import { Source } from '../../panels/report/report-view';
+import type { CheckProblem } from '../../grading/check/problem';
+import { ReportView, Source } from '../../panels/report/report-view';
 import { TimedText, type GoTo } from '../../panels/report/timed-text';
 import { PlaceLink } from '../walk/place';
 
-export function Problem({ problem, onGoTo }: { problem: ProblemReport; onGoTo?: GoTo }) {
+export function Problem({ problem, onGoTo }: { problem: CheckProblem; onGoTo?: GoTo }) {
+  if (problem.bug && onGoTo)
+    return (
+      <ReportView
+        report={problem.bug}
+        linkTo={(place) => <PlaceLink place={place} alone />}
+        onGoTo={onGoTo}
+      />
+    );
+
   const { text, excerpt, more = [], details } = problem;
   const excerpts = excerpt ? [excerpt, ...more] : [];
 

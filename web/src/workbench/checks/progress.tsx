@@ -1,7 +1,7 @@
 /** The result of the check: what works, and the next thing to fix. */
 import { adopt } from '../../adopt';
 import type { CheckStage, ProblemReport, StageStatus } from '../../engine/pkg/raft_playground.js';
-import { NOTHING_TO_FIX, retryText, type CheckState } from '../../grading/check/check';
+import { NOTHING_TO_FIX, OTHER_FAILURES, retryText, type CheckState } from '../../grading/check/check';
 import { headingOf } from '../../grading/report';
 import type { SharedProgram } from '../../share/shared-program';
 import { goTo } from '../../state/moment';
@@ -60,11 +60,13 @@ function Summary({ state }: { state: CheckState | null }) {
 }
 
 function Result({ state }: { state: CheckState }) {
-  const { result, previous, stages, problem, replay, warnings, advice } = state;
+  const { result, previous, stages, problem, replay, warnings, advice, otherFailures = [] } = state;
   return (
     <>
       {previous && (
-        <p class={previous.verdict === 'fixed' ? 'passes' : 'quiet-text'}>{retryText(previous)}</p>
+        <p class={previous.verdict === 'fixed' || previous.isProgress ? 'passes' : 'quiet-text'}>
+          {retryText(previous)}
+        </p>
       )}
       {problem && (
         <Problem problem={problem} onGoTo={replay && ((at) => void goToMoment(replay, problem, at))} />
@@ -81,6 +83,11 @@ function Result({ state }: { state: CheckState }) {
             Watch this run
           </button>
         </div>
+      )}
+      {otherFailures.length > 0 && (
+        <p class="quiet-text">
+          {OTHER_FAILURES} {otherFailures.map(({ title }) => title).join('; ')}.
+        </p>
       )}
       <ol class="check-stages">
         {stages.map((stage) => (

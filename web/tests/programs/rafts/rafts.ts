@@ -183,37 +183,8 @@ const CLASSIC: Mistake[] = [
   },
 ];
 
-// oxfmt-ignore
-const FURTHER: Mistake[] = [
-  {
-    id: 'obeys-old-leader',
-    mistake: 'as a leader, accepts AppendEntries of an older term',
-    python: ['handle_append_request', '< self.current_term:', '< self.current_term and self.state is not State.LEADER:'],
-    javascript: ['hearLeader', '< node.stable.curTerm', "$& && node.status !== 'LEADER'"],
-  },
-  {
-    id: 'keeps-match-index',
-    mistake: 'does not reset matchIndex when it is elected again',
-    python: ['take_office', '        self.replicated = {other: -1 for other in self.others}\n', ''],
-    javascript: ['promote', 'ackedLength[follower] = 0', 'ackedLength[follower] ??= 0'],
-  },
-  {
-    id: 'counts-old-acks',
-    mistake: 'counts responses of an earlier term as copies',
-    python: ['handle_append_ack', ' or packet["current_term"] != self.current_term', ''],
-    javascript: ['countAck', ' || m.senderTerm !== stable.curTerm', ''],
-  },
-  {
-    id: 'stands-once',
-    mistake: 'starts no new election after a split vote',
-    python: ['check_timers', 'elif time.monotonic()', 'elif self.state is State.FOLLOWER and time.monotonic()'],
-    javascript: ['tick', '} else {', "} else if (this.node.status === 'FOLLOWER') {"],
-  },
-];
-
 /** Sixteen bugs, each in both Rafts. */
 export const BUGS: Bug[] = CLASSIC.flatMap(inBothRafts);
-export const MORE_BUGS: Bug[] = FURTHER.flatMap(inBothRafts);
 
 /** The functions that a fault names: that of its line, the callers, and those of its second line. */
 export const functionsIn = ({ place, also }: FindingReport): (string | undefined)[] =>

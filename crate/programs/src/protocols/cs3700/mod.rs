@@ -7,6 +7,7 @@
 //! - [`verdict`], [`judge`]: the verdict of a test, and that on a hand-in. [`ours`] is our replica in this protocol.
 //! - [`test_judge`]: whether a whole project earns a test's points.
 //! - [`milestones`] and [`causes`] read the [`transcript`] of a run, for `check` and for a failed test.
+//!   [`live_verdict`] does that for a run in real time.
 
 pub mod adapter;
 mod appends;
@@ -23,6 +24,8 @@ pub mod judge;
 mod layout;
 mod like;
 pub mod live;
+mod live_steps;
+pub mod live_verdict;
 pub mod milestones;
 mod ours;
 mod peer_indexes;

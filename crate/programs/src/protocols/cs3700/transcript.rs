@@ -100,6 +100,8 @@ pub struct ErrorRecord {
 #[derive(Default)]
 pub struct Transcript {
     pub now: Micros,
+    /// In real time, we do not see a replica wake up, and which message led to which is a guess.
+    pub is_real_time: bool,
     pub steps: Vec<StepRecord>,
     pub messages: Vec<MessageRecord>,
     pub attempts: Vec<Attempt>,
@@ -168,6 +170,12 @@ impl Transcript {
     }
 
     pub fn add(&mut self, step: &Stepped<'_>, history: &History) {
+        let request = step.received.and_then(|message| message.request.as_deref());
+        self.add_with_operation(step, request.and_then(|id| history.operation_of(id)), history);
+    }
+
+    /// `operation` belongs to the request that the step has received. The history forgets that after a redirect.
+    pub fn add_with_operation(&mut self, step: &Stepped<'_>, operation: Option<usize>, history: &History) {
         let Address::Replica(replica) = step.process else { return };
         if self.is_full() {
             return;
@@ -175,7 +183,7 @@ impl Transcript {
 
         let mut input = Input::Timer;
         if let Some(message) = step.received {
-            input = self.add_arrival(message, history);
+            input = self.add_arrival(message, operation, history);
             self.add_receipts(replica, input, &message.text);
         }
 
@@ -210,7 +218,7 @@ impl Transcript {
         }
     }
 
-    fn add_arrival(&mut self, message: &Rc<Message>, history: &History) -> Input {
+    fn add_arrival(&mut self, message: &Rc<Message>, operation: Option<usize>, history: &History) -> Input {
         let step = self.steps.len();
         if let Some(&(_, sent)) = self.in_flight.get(&Rc::as_ptr(message)) {
             self.messages[sent].arrivals.push(step);
@@ -218,7 +226,7 @@ impl Transcript {
         }
 
         let id = message.request.clone().unwrap_or_default();
-        let Some(operation) = history.operation_of(&id) else { return Input::Timer };
+        let Some(operation) = operation else { return Input::Timer };
         if let Some(value) = &history.operations()[operation].request.value {
             self.receipts.entry(value.clone()).or_default();
         }

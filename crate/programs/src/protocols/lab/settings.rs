@@ -60,6 +60,9 @@ pub struct Lab {
     /// Until the faults end, the service may pause this long before it reads `applyCh` or calls `Snapshot`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub service_delay_ms: Option<u16>,
+    /// Only this peer's service makes those pauses.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub slow_peer: Option<u8>,
     /// After the faults, no command is started while a peer seems to have forgotten a committed entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub waits_for_applies: Option<bool>,
@@ -104,6 +107,8 @@ impl Protocol for Lab {
             refuse("lab.calm", "must be at most 60 s")
         } else if self.service_delay_ms > Some(LONGEST_SERVICE_DELAY_MS) {
             refuse("lab.serviceDelayMs", "must be at most 1000 ms")
+        } else if self.slow_peer >= Some(replicas) {
+            refuse("lab.slowPeer", "there is no such peer")
         } else {
             Ok(Wording { names: names(replicas), requests: Requests::Calls("Start") })
         }
@@ -129,8 +134,11 @@ impl Protocol for Lab {
         adapter.apply_watch = (self.waits_for_applies == Some(true)).then(ApplyWatch::default);
         adapter.has_uneven_snapshots = self.has_uneven_snapshots();
         adapter.awaits_held_replies = self.awaits_held_replies == Some(true);
-        adapter.slow_service =
-            self.service_delay_ms.map(|delay_ms| SlowService { delay_ms, until: self.faults_end });
+        adapter.slow_service = self.service_delay_ms.map(|delay_ms| SlowService {
+            delay_ms,
+            peer: self.slow_peer,
+            until: self.faults_end,
+        });
         // The lab's network has one speed, whatever the page plays the course's at.
         let mut run = Run::new(
             adapter,
@@ -184,7 +192,10 @@ impl Protocol for Lab {
 
     fn draw(&mut self, nth: usize, _: &[FaultKind], _: Option<Case>) -> Schedule {
         let mut drawn = schedules::nth(nth, self.part());
-        self.service_delay_ms = slow_service::add_to(&mut drawn, self.part());
+        let slow = slow_service::add_to(&mut drawn, self.part());
+        self.service_delay_ms = slow.map(|slow| slow.delay_ms);
+        self.slow_peer = slow.and_then(|slow| slow.peer);
+
         let is_uneven = match drawn.schedule.case {
             Some(case) => case == Case::SnapshotAheadOfLeader,
             None => drawn.snapshot_every > 0 && drawn.schedule.seed % 4 == 2,
@@ -240,6 +251,7 @@ impl Protocol for Lab {
 
     fn drop_own_faults(&mut self) {
         (self.service_delay_ms, self.uneven_snapshots, self.awaits_held_replies) = (None, None, None);
+        self.slow_peer = None;
     }
 
     fn end_faults(&mut self, at: u64) {
@@ -258,9 +270,10 @@ impl Protocol for Lab {
             _ => " The leader gets a command each second.",
         };
         let delay = self.service_delay_ms.filter(|&ms| ms > 0);
+        let whose = self.slow_peer.map_or_else(|| "Each peer".into(), |peer| format!("Peer {peer}"));
         let slow = delay.map(|ms| ActionLine {
             at: 0,
-            text: format!("Each peer's service is slow: it pauses for up to {ms} ms before it reads applyCh or calls Snapshot."),
+            text: format!("{whose}'s service is slow: it pauses for up to {ms} ms before it reads applyCh or calls Snapshot."),
         });
         let services = if slow.is_some() { ", and no service is slow" } else { "" };
         let text = format!("From here on all peers are up and connected{services}.{commands}");

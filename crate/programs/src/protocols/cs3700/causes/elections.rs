@@ -98,8 +98,10 @@ pub fn waits_for_clients(view: &View<'_>) -> Option<Problem> {
     Some(problem)
 }
 
+/// Also true if we cannot know.
 fn wakes_up(view: &View<'_>, replica: NodeId) -> bool {
-    view.steps_of(replica, 0).skip(1).any(|step| view.transcript.steps[step].input == Input::Timer)
+    view.transcript.is_real_time
+        || view.steps_of(replica, 0).skip(1).any(|step| view.transcript.steps[step].input == Input::Timer)
 }
 
 /// Explains why the sender of `second` acts as the leader, after the sender of `first` did.

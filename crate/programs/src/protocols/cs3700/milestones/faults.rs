@@ -30,7 +30,7 @@ const STAYS_BEHIND: &str = "a replica stays behind, but the course's grader acce
 
 const NO_CRASH: &str = "the grader could not tell from the \"leader\" fields which replica to crash";
 
-fn leader_by(view: &View<'_>, time: Micros) -> Option<NodeId> {
+pub fn leader_by(view: &View<'_>, time: Micros) -> Option<NodeId> {
     let claim = view.transcript.messages.iter().rfind(|one| one.is_claim && one.at <= time)?;
     Some(claim.from)
 }

@@ -135,10 +135,24 @@ pub struct MilestoneVerdict {
     stages: Vec<CheckStage>,
     #[serde(skip_serializing_if = "Option::is_none")]
     obstacle: Option<CheckObstacle>,
+    /// Whether that obstacle only exists in virtual time.
+    #[serde(rename = "mayRunInRealTime")]
+    may_run_in_real_time: bool,
     #[serde(skip)]
     pub problem: Option<Problem>,
     #[serde(skip)]
     pub warnings: Vec<Problem>,
+}
+
+impl MilestoneVerdict {
+    /// Leaves the milestone that has failed without a verdict.
+    pub fn withdraw_failure(&mut self, why: &'static str) {
+        if let Some(stage) = self.stages.iter_mut().find(|stage| stage.status == StageStatus::Failed) {
+            stage.status = StageStatus::Unknown;
+            stage.note = Some(why);
+            self.problem = None;
+        }
+    }
 }
 
 impl MilestoneRun {
@@ -177,11 +191,24 @@ impl MilestoneRun {
     /// The grader draws its partition at random. If that has spared the leader, this is a test with the same beginning,
     /// whose partition cuts the leader off.
     pub fn test_against_leader(&self, view: &View<'_>, seed: u64) -> Option<String> {
+        self.test_against(view.name(faults::spared_leader(view)?), seed)
+    }
+
+    /// The same for a run that cannot be repeated. It has to switch to this test before the time that comes with it.
+    pub fn test_against_present_leader(&self, view: &View<'_>, seed: u64) -> Option<(String, Micros)> {
+        if view.run.now >= FAULT {
+            return None;
+        }
+
+        let leader = view.name(faults::leader_by(view, FAULT)?);
+        Some((self.test_against(leader, seed)?, FAULT))
+    }
+
+    fn test_against(&self, leader: &str, seed: u64) -> Option<String> {
         if self.events.iter().all(|&(kind, _)| kind != "part_hard") {
             return None;
         }
 
-        let leader = view.name(faults::spared_leader(view)?);
         let mut exam = Exam::new(&TestFile::read(&self.test_text(1)).ok()?, seed);
 
         let draws = (1..=MAX_DRAWS).find(|_| {
@@ -196,6 +223,7 @@ impl MilestoneRun {
         let mut verdict = MilestoneVerdict {
             stages: self.unchecked(),
             obstacle: None,
+            may_run_in_real_time: false,
             problem: None,
             warnings: Vec::new(),
         };
@@ -206,6 +234,8 @@ impl MilestoneRun {
                 Some(cause) if cause.is_ours() => Some(CheckObstacle::NotTried),
                 _ => continue,
             };
+            verdict.may_run_in_real_time =
+                !matches!(error.failure.cause, Some(Cause::Syntax | Cause::UnixSocket));
             verdict.problem = Some(failures::of_error(view, error));
             return Some(verdict);
         }
