@@ -12,6 +12,7 @@ import { Remote, type Answer, type Call, type Connect } from '../src/workers/rem
 import { serve } from '../src/workers/serve';
 import { loadCore } from './core';
 import { loadPython } from './grade/virtual';
+import { canSandbox, RECOMMENDED_NODE } from './node-version';
 
 /** The argument with which the command line starts itself as the sandbox. */
 export const IN_SANDBOX = '--sandbox';
@@ -23,12 +24,12 @@ const limit = { ms: 120_000, why: 'one run took more than 120 s' };
 /** Node can limit its heap, but not buffers. The limit on processor time ends a loop that outlives the judge. */
 const LIMITS = 'ulimit -c 0; ulimit -d 1500000; ulimit -t 1200; exec "$@"';
 
+/** The reason in the result of each submission that this Node cannot grade. */
+export const NODE_TOO_OLD = `its code was not run: Node ${process.versions.node} cannot keep a program off the network. Use Node ${RECOMMENDED_NODE}, or the page`;
+
 export function startSandbox(): JudgeSandbox {
-  if (!process.allowedNodeEnvironmentFlags.has('--allow-net')) {
-    throw new Error(
-      `its code was not run: Node ${process.versions.node} cannot keep a program off the network. Use Node 25 or later (npx node@26 downloads one), or the page`,
-    );
-  }
+  if (!canSandbox()) throw new Error(NODE_TOO_OLD);
+
   const child = new Remote<Pick<JudgeSandbox, 'transcribe'>>(inProcess);
   return {
     close: (why) => child.close(why),

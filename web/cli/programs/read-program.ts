@@ -11,7 +11,7 @@ import { isSource, MAX_CHARACTERS, programIn, programOf, withoutTools } from '..
 import { languageOfFile, startsPrograms } from '../../runtimes/other-language';
 import { decodedSource } from '../../runtimes/python/source';
 import { beginningOf, blobOf, reading, readText } from '../files';
-import { withNewerNode } from '../node-version';
+import { newerNodeAdvice } from '../node-version';
 import { value } from '../options';
 import { plain, warn } from '../output';
 import { gradeAdvice } from './real-time';
@@ -132,9 +132,7 @@ async function ofZip(path: string): Promise<Gathered | NoProgram> {
 /** Some releases of Node 24 have JSPI behind a flag, which takes effect in workers that start later. */
 function enableSuspending(user: User): void {
   if (parseInt(process.versions.node) < 24) {
-    throw new Failure(
-      `${user} needs Node 24 or later for Python, and this is ${process.version}. Try: ${withNewerNode()}`,
-    );
+    throw new Failure(`${user} cannot run Python with Node ${process.versions.node}.\n${newerNodeAdvice()}`);
   }
   if (!canSuspend()) setFlagsFromString('--experimental-wasm-jspi');
 }

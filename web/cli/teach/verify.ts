@@ -5,6 +5,8 @@ import { madeFor, unjudged, unread, type Result } from '../../src/grading/result
 import { pointsOf } from '../../src/share/course';
 import type { Spellings } from '../../src/share/salt-spellings';
 import { command } from '../command';
+import { newerNodeAdvice } from '../node-version';
+import { NODE_TOO_OLD } from '../sandbox';
 import { inputs, value } from '../options';
 import { exercises } from './exercises';
 import { gradeOutputOf } from './grades';
@@ -21,7 +23,7 @@ export const verify = command({
   summary: 'Grade student submissions',
   usage: 'PATH... [options]',
   description:
-    'Replays and grades submissions without trusting their claims. Grades every .json file in a folder or zip, such as an export from Canvas, Moodle, Blackboard, Brightspace or Gradescope, including nested folders and zips. Code submissions need Node 25 or later.\n\nWith --points, each submission is a whole project instead: a CS 3700 program in Python or JavaScript, or a Go lab.',
+    'Replays and grades submissions without trusting their claims. Grades every .json file in a folder or zip, such as an export from Canvas, Moodle, Blackboard, Brightspace or Gradescope, including nested folders and zips. For code submissions, use Node 26.\n\nWith --points, each submission is a whole project instead: a CS 3700 program in Python or JavaScript, or a Go lab.',
   operands: { PATH: 'a submission, a folder, a zip, or - for standard input' },
   options: {
     ...saltOptions,
@@ -82,7 +84,12 @@ export const verify = command({
       const others = [...found.skipped, ...handedIn.filter((file) => !judgedFiles.has(file))];
       grades.skipped = others.map((path) => skippedFile(path, submitters));
     }
-    return outputResults(results, values, grades);
+
+    const status = await outputResults(results, values, grades);
+    if (results.some(({ reason }) => reason === NODE_TOO_OLD)) {
+      warn(`\nThe code was not graded, because this Node is too old.\n${newerNodeAdvice()}`);
+    }
+    return status;
   },
 });
 

@@ -34,7 +34,7 @@ export const SETTINGS_FILE = 'course.json';
 /** Gradescope's own default. */
 export const DEFAULT_MINUTES = 10;
 
-const setup = ([major, minor]: [number, number], installed: number): string => `#!/usr/bin/env bash
+const setup = ([major, minor]: [number, number]): string => `#!/usr/bin/env bash
 # Gradescope runs this once, as root on Ubuntu, when it builds the autograder: it needs Node ${major}.${minor} or later.
 set -euo pipefail
 if ! node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > ${major} || (a === ${major} && b >= ${minor}) ? 0 : 1)' 2>/dev/null
@@ -42,7 +42,7 @@ then
   apt-get update
   # Node 25 and later link to libatomic.
   apt-get install -y ca-certificates curl libatomic1
-  curl -fsSL https://deb.nodesource.com/setup_${installed}.x | bash -
+  curl -fsSL https://deb.nodesource.com/setup_26.x | bash -
   apt-get install -y nodejs
 fi
 `;
@@ -68,7 +68,7 @@ export async function autograder(settings: AutograderSettings, read: ReadSiteFil
   const runsCode = withoutSteps(own).length < own.length || STEPS.some(({ id }) => expected.includes(id));
   const python = runsCode ? PYTHON_FILES.map((name) => PYTHON_FOLDER + name) : [];
   const files: AutograderFiles = new Map([
-    ['setup.sh', bytes(runsCode ? setup([25, 0], 26) : setup([20, 19], 22))],
+    ['setup.sh', bytes(runsCode ? setup([25, 0]) : setup([20, 19]))],
     ['run_autograder', bytes(RUN)],
     [SETTINGS_FILE, bytes(`${JSON.stringify(settings, null, 2)}\n`)],
   ]);

@@ -26,7 +26,7 @@ pub fn check() -> Outcome {
 
 fn problems(machine: &Machine) -> Vec<String> {
     let mut problems = Vec::new();
-    let remedy = "Install Node 20.19, or 22.12 or later: https://nodejs.org";
+    let remedy = "Install Node 26: https://nodejs.org/en/download";
     match machine.node {
         None => problems.push(format!("Node is missing. {remedy}")),
         Some((major, minor)) if !runs_vite((major, minor)) => {

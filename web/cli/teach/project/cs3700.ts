@@ -5,7 +5,7 @@ import { programIn } from '../../../runtimes/program-files';
 import type { TestJudgement } from '../../../src/engine/pkg/raft_playground.js';
 import type { BadInput } from '../../../src/engine/protocol';
 import { courseTests } from '../../grade/course-tests';
-import { withNewerNode } from '../../node-version';
+import { canSandbox, newerNodeAdvice } from '../../node-version';
 import { PROGRAM_NAME, quoted } from '../../shell';
 import { Failure } from '../../status';
 import { MAX_THREADS, startThreads } from '../../threads';
@@ -13,9 +13,9 @@ import { hashOf, type Outcome, type ProjectGrader } from './grader';
 import { newBudget, type TreeFile } from './tree';
 
 export function courseGrader(): ProjectGrader {
-  if (!process.allowedNodeEnvironmentFlags.has('--allow-net')) {
+  if (!canSandbox()) {
     throw new Failure(
-      `Python and JavaScript projects need the sandbox of Node 25 or later, and Go labs need --tests. This is ${process.version}. Try: ${withNewerNode()}`,
+      `Node ${process.versions.node} is too old to grade Python and JavaScript safely. (For Go labs, pass --tests.)\n${newerNodeAdvice()}`,
     );
   }
 
