@@ -14,7 +14,10 @@ if (theme !== null) document.documentElement.dataset['theme'] = theme;
 
 function followMovedSection(): void {
   const notice = document.getElementById(location.hash.slice(1));
-  if (notice?.className === 'moved') location.replace(notice.querySelector('a')!.href);
+  const newPage = document.querySelector<HTMLAnchorElement>('a#new-page');
+
+  const link = notice?.className === 'moved' ? notice.querySelector('a') : newPage;
+  if (link) location.replace(link.href);
 }
 
 addEventListener('hashchange', followMovedSection);

@@ -8,6 +8,7 @@ import chineseWords from '../translations/zh/words.json' with { type: 'json' };
 import { FLAKY_LAB, flakyLab, withoutLabLink } from './flaky-lab.ts';
 import { documentOf, groupsOf, HOME } from './layout.ts';
 import { escaped, pageOf, type Page } from './markdown.ts';
+import { removedPages } from './moved.ts';
 import type { Entry } from '../src/site/search.ts';
 
 const DOCS = new URL('../docs/', import.meta.url);
@@ -40,6 +41,13 @@ function chinesePage(name: string, text: string): Page {
   return page;
 }
 
+/** Stands at the address of a removed page. The script follows its link, unless the address names a section. */
+function forwardingPage(file: string, target: string): Page {
+  const title = 'This page has moved';
+  const html = `<h1>${title}</h1>\n<p><a id="new-page" href="${target}">Go to the new page</a>.</p>\n`;
+  return { file, title, sections: [{ id: '', depth: 1, heading: title, text: '', html, links: [] }] };
+}
+
 /** The HTML pages and the files that they link to, by name. */
 export function manualFiles({ withLab } = { withLab: true }): Map<string, string | Uint8Array> {
   const read = (name: string, language: Language): string => {
@@ -57,8 +65,10 @@ export function manualFiles({ withLab } = { withLab: true }): Map<string, string
   const chineseGroups = groupsOf([...listed, ...chinese, { ...glossary(), title: chineseWords.glossary }]);
   const linked = new Set(pages.flatMap(({ sections }) => sections.flatMap(({ links }) => links)));
   const attached = names.filter((name) => linked.has(name) && !name.endsWith('.md'));
+  const forwarding = [...removedPages()].map(([file, target]) => forwardingPage(file, target));
+
   return new Map<string, string | Uint8Array>([
-    ...pages.map((page) => [page.file, documentOf(page, groups)] as const),
+    ...[...pages, ...forwarding].map((page) => [page.file, documentOf(page, groups)] as const),
     ...chinese.map((page) => [linkIn(CHINESE, page.file), documentOf(page, chineseGroups, CHINESE)] as const),
     ...attached.map((name) => [name, readFileSync(new URL(name, DOCS))] as const),
     ...(withLab ? [[FLAKY_LAB, flakyLab()] as const] : []),

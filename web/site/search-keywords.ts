@@ -75,10 +75,9 @@ export const KEYWORDS: Record<string, string> = {
   'manual/page.html#control-time': 'speed, slow down, faster, pause, rewind, step, undo, redo',
   'manual/page.html#break-things': 'crash the leader, inject faults',
   'manual/learn.html#your-answers': 'save progress',
-  'manual/go.html#mit-65840-raft': 'lab 2A 2B 2C 2D 3A 3B 3C 3D, labrpc',
-  'manual/kv.html#mit-65840-key-value-service': 'kvraft clerk rsm, lab 4A 4B 4C',
-  'manual/go-test.html#replay-a-failing-go-test': 'flaky test, test fails, dstest, TestFigure8Unreliable',
-  'manual/go-test.html#key-value-and-sharded-labs': 'shardkv shardctrler, lab 5',
+  'manual/go.html#mit-65840-guide': 'lab 2A 2B 2C 2D 3A 3B 3C 3D, labrpc',
+  'manual/go.html#replay-a-failure': 'flaky test, test fails, dstest, TestFigure8Unreliable',
+  'manual/go.html#key-value-and-sharded-labs': 'kvraft clerk rsm, lab 4A 4B 4C, shardkv shardctrler, lab 5',
   'manual/rules.html#agreement': 'failed to reach agreement',
   'manual/rules.html#applied-out-of-order': 'apply error, applyCh',
   'manual/lost-leader.html#why-is-there-no-leader':

@@ -22,7 +22,7 @@ export const MANUAL_TOPICS = {
   debug: 'debug.html',
   programs: 'programs.html',
   go: 'go.html',
-  kv: 'kv.html',
+  kv: 'go.html#key-value-and-sharded-labs',
   rawnode: 'rawnode.html',
   steps: 'steps.html',
   search: 'search.html',

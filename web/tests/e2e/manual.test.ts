@@ -22,6 +22,12 @@ test('an old link leads to the page that now has its section', async ({ visit })
   await page.goto(new URL('manual/search.html#several-bugs', page.url()).href, { waitUntil: 'commit' });
   await page.waitForURL(/reports\.html#several-bugs$/);
   await expect.poll(() => page.locator(':target').textContent()).toBe('Several bugs');
+
+  // These pages no longer exist.
+  await page.goto(new URL('go-test.html#slow-places', page.url()).href, { waitUntil: 'commit' });
+  await page.waitForURL(/go-reference\.html#slow-places$/);
+  await page.goto(new URL('kv.html', page.url()).href, { waitUntil: 'commit' });
+  await page.waitForURL(/go\.html#key-value-and-sharded-labs$/);
 });
 
 test('the page and the manual show the command for Go with the address of their site', async ({ visit }) => {

@@ -38,11 +38,14 @@ test("the tutorial's commands print what it quotes, and its edit fixes the test"
   const { argumentsOf, cwd, env } = unpackLab();
   const run = (command: string) =>
     spawnSync(process.execPath, argumentsOf(command), { cwd, env, encoding: 'utf8' });
-  const [, start, find, , check] = quoted('sh');
+  const [, start, find, ask, , check] = quoted('sh');
   const checked = run(start!);
   expect(checked.status, checked.stdout + checked.stderr).toBe(1);
   const before = run(find!);
   expect(before.status, before.stderr).toBe(1);
+  const answer = run(ask!);
+  expect(answer.status, answer.stderr).toBe(0);
+
   const raft = join(cwd, 'raft.go');
   writeFileSync(raft, readFileSync(raft, 'utf8').replace(quoted('diff')[0]!.replace(/^-/gm, ''), ''));
   const after = run(check!);
@@ -57,6 +60,11 @@ test("the tutorial's commands print what it quotes, and its edit fixes the test"
       /^Why .*\n.*Entry removed.*/m,
       /^ +--> .* in AppendEntries/m,
       /^.*if end := .*\n.*\n.*\^\n.*\n.*/m,
+    ),
+    excerpt(
+      answer.stdout,
+      /^.* Peer 3 .*entered log.*\n.* Peer 3 .*left log.*/m,
+      /^.*sent in applyCh.*\n.*left log.*/m,
     ),
     excerpt(after.stdout, /^ +PASS .*/m, /^.* before your edit.*luck.*/m),
   ];

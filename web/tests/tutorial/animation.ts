@@ -4,13 +4,21 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import leaderCrash from '../../../crate/scenarios/leader-crash.json';
 import { test } from '../e2e/browser';
 
 const ANIMATION = fileURLToPath(new URL('../../docs/stage.webp', import.meta.url));
 const FRAME_MS = 80;
-/** In virtual time: a put commits, the leader crashes, and its successor commits the next put. */
-const [START_MS, END_MS] = [310, 830];
+/** In virtual time: requests succeed, the leader crashes, and the clients wait for its successor. */
+const [START_MS, END_MS] = [900, 1400];
+
+const SCENARIO = {
+  title: 'The leader crashes',
+  seed: 6,
+  network: { ordered: true },
+  asking: { retry_ms: 300, sessions: true },
+  workload: { rate: 20, gets: 0 },
+  actions: [{ at_ms: 1000, do: 'fault', kind: 'crash', target: 'leader' }],
+};
 
 /** Stops the time that the page's frames see, so that a slow machine films at the same pace. */
 function manualClock() {
@@ -29,12 +37,11 @@ function manualClock() {
 test("the README's animation", async ({ visit, onTestFinished }) => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-animation-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const viewport = { width: 1200, height: 660 };
+  const viewport = { width: 1200, height: 740 };
   const she = await visit({ viewport, panels: '', colorScheme: 'light', painted: true });
   await she.setSpeed('1/20');
   const clock = await she.page.evaluateHandle(manualClock);
-  // Nobody could read the captions at this pace.
-  await she.opens({ ...leaderCrash, captions: [] });
+  await she.opens(SCENARIO);
   await she.page.mouse.move(0, 0);
 
   const frames: string[] = [];

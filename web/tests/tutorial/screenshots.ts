@@ -3,14 +3,11 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { starter } from '../../runtimes/starters';
 import { test } from '../e2e/browser';
 import { Person } from '../person';
 import { quoted, unpackLab } from './go-tutorial';
-
-const CHECK = 'and (msg["lastLogTerm"], msg["lastLogIndex"]) >= mine  # §5.4.1';
-const CORRECT = starter('python', 'complete').files['replica.py']!;
-const WRONG = CORRECT.replace(`            ${CHECK}\n`, '');
+import { CHECK, CORRECT, WRONG } from './page-tutorial';
+import { planCluster } from './plan';
 
 const [WIDTH, HEIGHT] = [1366, 900];
 /** Where the workbench ends, and the width of the handle that resizes it. */
@@ -39,6 +36,20 @@ async function save(page: Page, name: string, clip: typeof BENCH): Promise<void>
     Buffer.from(address.split(',')[1]!, 'base64'),
   );
 }
+
+test('a cluster in three regions is compared', async ({ visit }) => {
+  const viewport = { width: WIDTH, height: 800 };
+  const screen = { viewport, deviceScaleFactor: 1.5 };
+  const she = await visit({ ...screen, at: '#play', panels: '', colorScheme: 'light', painted: true });
+  she.page.setDefaultTimeout(300_000);
+  // The run then stays paused.
+  await she.page.emulateMedia({ reducedMotion: 'reduce' });
+
+  await planCluster(she);
+  await she.page.getByRole('button', { name: /outage · Why\?/ }).waitFor();
+  await she.standsStill();
+  await save(she.page, 'compare', { x: 0, y: 0, ...viewport });
+});
 
 test('the tutorial leads from a failing test to "Fixed"', async ({ visit }) => {
   const screen = { viewport: { width: WIDTH, height: HEIGHT }, deviceScaleFactor: 2 };

@@ -2,10 +2,11 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { groupsOf } from '../../manual/layout';
 import { isSource, pageOf } from '../../manual/markdown';
-import { movedFrom } from '../../manual/moved';
+import { movedFrom, removedPages } from '../../manual/moved';
 import { manualEntries, manualFiles } from '../../manual/pages';
 import { searchIn } from '../../src/site/search';
 import { OLDEST_BROWSERS } from '../../config/oldest-browsers';
+import { RECOMMENDED_NODE } from '../../cli/node-version';
 import { engines } from '../../package.json';
 import { PACKAGE_FILE, packageAddress } from '../../src/share/npm-package';
 import { MANUAL_TOPICS } from '../../src/ui/manual-topics';
@@ -24,14 +25,14 @@ const ELSEWHERE =
 function resolves(target: string, from = ''): boolean {
   const [name, anchor] = target.replace('?lang=en', '').split('#') as [string, string?];
   const file = name || from;
-  if (!files.has(file)) return false;
+  if (!files.has(file) || removedPages().has(name)) return false;
   if (anchor === undefined) return true;
   // Our own links must name the current place, because the Markdown files have no redirects.
   return textOf(file).includes(` id="${anchor}"`) && !movedFrom(file).has(anchor);
 }
 
 test('every Markdown file is a page that the home page links to', () => {
-  const english = pages.filter((page) => !page.endsWith('-zh.html'));
+  const english = pages.filter((page) => !page.endsWith('-zh.html') && !removedPages().has(page));
   expect(english.toSorted()).toEqual(sources.map((name) => name.replace(/md$/, 'html')).sort());
   for (const page of english) expect(textOf('index.html')).toContain(`href="${page}"`);
 });
@@ -44,18 +45,24 @@ test('every link and anchor in the manual resolves', () => {
   expect(links.filter(({ page, target }) => !ELSEWHERE.test(target) && !resolves(target, page))).toEqual([]);
 });
 
+function stillOpens(address: string): boolean {
+  const [file, anchor] = address.split('#') as [string, string?];
+  if (!files.has(file)) return false;
+  if (!file.endsWith('.html')) return true;
+
+  const forwardingLink =
+    anchor === undefined
+      ? /<a id="new-page" href="([^"]+)"/
+      : new RegExp(`<p class="moved" id="${anchor}">This section <a href="([^"]+)"`);
+  const target = forwardingLink.exec(textOf(file))?.[1];
+  return resolves(target ?? address, file);
+}
+
 test('every address that a release has had is still there, or leads to its new place', () => {
   const released = readFileSync(new URL('../stored/manual-addresses.txt', import.meta.url), 'utf8');
   const addresses = released.trim().split(/\s+/);
-  expect(addresses.length).toBeGreaterThan(300);
-  const broken = addresses.filter((address) => {
-    const [file, anchor] = address.split('#') as [string, string];
-    const target = movedFrom(file).get(anchor);
-    if (target === undefined) return !resolves(address);
-    const notice = `<p class="moved" id="${anchor}">This section <a href="${target}">`;
-    return !textOf(file).includes(notice) || !resolves(target, file);
-  });
-  expect(broken).toEqual([]);
+  expect(addresses.length).toBeGreaterThan(700);
+  expect(addresses.filter((address) => !stillOpens(address))).toEqual([]);
 });
 
 test('no page has an anchor twice', () => {
@@ -139,7 +146,7 @@ test('a search for "consensus" leads with its definition in the glossary', () =>
 
 test.for([
   ['grading', /^((teaching|exercises|course-tests|steps)\.html|commands\.html#grade$)/, /grad/i],
-  ['golang', /^(go\.html|debug\.html#with-go)/, /Go/],
+  ['golang', /^(go(-reference)?\.html|debug\.html#with-go)/, /Go/],
   ['figure 8', /^(rules|checks)\.html/, /Figure 8/],
   ['Fig. 8', /^(rules|checks)\.html/, /Figure 8/],
 ] as const)('a search for "%s" leads to its subject', ([query, page, words]) => {
@@ -165,5 +172,11 @@ test('the table of versions agrees with the build', () => {
   expect(textOf('versions.html')).toContain(
     `Chrome and Edge ${chrome}, Firefox ${firefox}, Safari ${safari}`,
   );
-  expect(textOf('versions.html')).toContain(`<td>${engines.node.replace('>=', '')}</td>`);
+  expect(textOf('versions.html')).toContain(`from Node ${engines.node.replace('>=', '')} on`);
+});
+
+test('the manual and the README recommend one version of Node', () => {
+  const texts = [...pages.map(textOf), readFileSync(new URL('../../README.md', DOCS), 'utf8')];
+  const named = texts.flatMap((text) => text.match(/(?<=Node )\d+(\.\d+)?/g) ?? []);
+  expect(new Set(named)).toEqual(new Set([String(RECOMMENDED_NODE), engines.node.replace('>=', '')]));
 });
