@@ -108,9 +108,13 @@ export class TestRecord {
     return this.#entries.filter(({ failure }) => failure !== undefined);
   }
 
-  /** In all modes, on this code. */
+  hasFailed(test: SelectedTest): boolean {
+    return MODES.some((mode) => this.of(test, mode).failure !== undefined);
+  }
+
+  /** On this code. The other modes repeat these seeds, and the race detector's runs may be cut short. */
   passedRuns(test: SelectedTest): number {
-    return MODES.reduce((sum, mode) => sum + this.of(test, mode).passed, 0);
+    return this.of(test, 'plain').passed + this.of(test, 'slow').passed;
   }
 
   verdictOn(failure: OpenFailure): ReturnType<typeof judge_fix> | 'same code' {
@@ -159,8 +163,7 @@ export class TestRecord {
         passedSince: 0,
       };
     } else if (failure && !isOfThisCode && failure.place === undefined) {
-      // Only every second seed has the same delays as the one that failed.
-      const withSample = { ...failure, passedSince: Math.floor(passed / 2) };
+      const withSample = { ...failure, passedSince: passed };
       if (this.verdictOn(withSample) === 'fixed') entry.failure = undefined;
     }
   }

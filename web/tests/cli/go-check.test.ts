@@ -268,12 +268,15 @@ function agreementFails(fails: (seed: number) => boolean, message = 'no agreemen
   };
 }
 
-test('a costly test that has failed gets the time, so a partial fix does not end clean', async () => {
+test.each([
+  ['without', 29],
+  ['with', 28],
+])('a partial fix of a costly test does not end clean, if a seed %s delays fails', async (_, failing) => {
   agreementFails(() => true);
   await checked();
 
   edit('rarer');
-  agreementFails((seed) => seed % 60 === 59);
+  agreementFails((seed) => seed === failing);
   const { previous, stages } = await checked();
 
   expect(previous).toMatchObject({ title: 'TestAgree3B', verdict: 'still fails' });

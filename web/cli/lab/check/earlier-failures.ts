@@ -116,7 +116,9 @@ function* jobsFor(
 
     const { test, entry, failure } = next;
     next.left -= 1;
-    yield freshJob(session, entry.mode, test, seedsLike(session, entry.mode, test, failure));
+
+    const job = freshJob(session, entry.mode, test, seedsLike(session, entry.mode, test, failure));
+    yield { ...job, testsFix: true };
   }
 }
 
@@ -131,7 +133,8 @@ function evidenceOn({ record }: Session, { entry, failure }: EarlierFailure): st
   if (entry.failure && entry.failure !== failure) return `${before}, ${rateOf(entry.failure)} now`;
   if (failure.passedSince === 0) return `${before}, and has not run that way since`;
 
-  const counts = `${before}, 0 of ${failure.passedSince} now`;
+  const when = failure.passedSince > entry.passed ? 'since, over several edits' : 'now';
+  const counts = `${before}, 0 of ${failure.passedSince} ${when}`;
   return verdict === 'too rare' ? `${counts}; that is too rare for check to follow any longer` : counts;
 }
 

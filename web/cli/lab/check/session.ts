@@ -15,6 +15,8 @@ export interface Job {
   seed: number;
   /** Set if an earlier check may have made and counted this run. */
   isRepeat?: boolean;
+  /** Set if a pass is evidence of a fix. Most stages leave out the seeds with delays, so their passes are not. */
+  testsFix?: true;
 }
 
 export interface PassedTest {

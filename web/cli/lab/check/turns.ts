@@ -11,6 +11,9 @@ const COST_OF_START = 20;
 /** For each minute of the budget: how often a test runs again after it has failed. */
 const MAX_SAMPLE = 40;
 
+/** A test that has failed in any way gets this many times its usual runs. */
+const PRIORITY_AFTER_FAILURE = 4;
+
 type SeedFilter = (seed: number) => boolean;
 
 export function freshJob({ record }: Session, mode: Mode, test: SelectedTest, fits: SeedFilter): Job {
@@ -23,14 +26,14 @@ export function freshJob({ record }: Session, mode: Mode, test: SelectedTest, fi
   return { test, seed };
 }
 
-/** The seeds that have the same delays as a failure's seed, or their slow place in the same function. */
+/** The seeds that measure a failure: those with their slow place in the same function, or else all, as in `test`. */
 export function seedsLike(
   { work, findings }: Session,
   mode: Mode,
   test: SelectedTest,
   failure: OpenFailure,
 ): SeedFilter {
-  if (mode !== 'slow') return (seed) => seed % 2 === failure.seed % 2;
+  if (mode !== 'slow') return () => true;
 
   const places = findings.passed.find((passed) => passed.test === test)?.places ?? [];
   const fitting = places.map((place) => lastingNameOf(work, place) === failure.place);
@@ -49,12 +52,14 @@ export function* leastTried(
   const { work, budget, findings, record } = session;
   const isOutOfTime = budget.allow(share);
 
+  const priorityOf = ({ test }: PassedTest): number => (record.hasFailed(test) ? PRIORITY_AFTER_FAILURE : 1);
+
   const turns = findings.passed.map((passed) => ({
     test: passed.test,
     runs: record.of(passed.test, mode).passed,
     left: mostRuns(passed),
     // With equal counts, one slow test would use all the time. With equal times, it would hardly run.
-    weight: Math.sqrt(passed.processorMs + COST_OF_START),
+    weight: Math.sqrt(passed.processorMs + COST_OF_START) / priorityOf(passed),
   }));
 
   while (!isOutOfTime()) {
@@ -75,14 +80,15 @@ export function* leastTried(
   }
 }
 
-export function notePass(session: Session, mode: Mode, { test, seed, isRepeat }: Job): void {
+export function notePass(session: Session, mode: Mode, { test, seed, isRepeat, testsFix }: Job): void {
   const entry = session.record.of(test, mode);
   const { failure, passed } = entry;
   if (isRepeat && (passed > 0 || failure?.code === entry.code)) return;
 
   // After an edit elsewhere, an old seed may give the very same run again.
-  const isEvidence = failure !== undefined && (!isRepeat || failure.passedSince === 0);
-  session.record.addPass(entry, isEvidence && seedsLike(session, mode, test, failure)(seed));
+  const isFirstPass =
+    isRepeat === true && failure?.passedSince === 0 && seedsLike(session, mode, test, failure)(seed);
+  session.record.addPass(entry, testsFix ?? isFirstPass);
 }
 
 export function noteFailure(
