@@ -376,8 +376,8 @@ test('a second check of the same code has new seeds and schedules, and an edit s
 });
 
 test("a rule that breaks in a passing milestone gets the search's report, before any test", async () => {
-  // Only the very first entry is committed too early, which no client notices.
-  const program = withEdits(['copies.length + 1', 'copies.length + (this.commitIndex === 0 ? 2 : 1)']);
+  // The first leader commits its no-op alone, which no client notices.
+  const program = withEdits(['copies.length + 1', 'copies.length + (this.commitIndex === 0 ? 3 : 1)']);
   const state = await checked(courseParts(checkOf(program)));
 
   expect(idsWith('failed', state)).toEqual(['rules']);
