@@ -203,7 +203,7 @@ export class LiveExam {
     this.#options.passed?.(this.now());
 
     if (deadline === null) this.stop();
-    else this.#timer = setTimeout(() => this.#tell({}), deadline - this.now());
+    else this.#timer = setTimeout(() => this.#tell({}), Math.max(0, deadline - this.now()));
   }
 }
 

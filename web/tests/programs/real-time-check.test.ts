@@ -113,9 +113,17 @@ function silentRun(lagMs: number, more: ExamNote[]): LiveRun {
   };
 }
 
+const UNANSWERED: ExamNote = {
+  ms: 1,
+  replica: '0002',
+  datagram: JSON.stringify({ src: '0002', dst: 'FFFF', leader: 'FFFF', type: 'request_vote' }),
+};
+
 test.each([
-  ['a missed deadline fails on an idle computer', 0, [], ['passed', 'failed']],
-  ['a missed deadline has no verdict on a busy one', 5000, [], ['passed', 'unknown']],
+  ['a missed deadline fails on an idle computer', 0, [UNANSWERED], ['passed', 'failed']],
+  ['a missed deadline has no verdict on a busy one', 5000, [UNANSWERED], ['passed', 'unknown']],
+  ['some lag does not explain why no election starts', 5000, [], ['passed', 'failed']],
+  ['lag for most of the run does', 16_000, [], ['passed', 'unknown']],
   ['a crash fails even there', 5000, [{ ms: 1, replica: '0002' }], ['failed', 'not-checked']],
 ])('%s', (_, lagMs, more, statuses) => {
   const run = silentRun(lagMs, more);

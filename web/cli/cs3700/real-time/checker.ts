@@ -23,6 +23,9 @@ import { RealTimeRun } from './run';
 /** A run of milestones ends once they are decided, which is tested this often, in ms. */
 const MILESTONE_INTERVAL = 1000;
 
+/** Each time reads the whole run, so a run with many messages is judged less often. That would cause lag otherwise. */
+const MS_PER_NOTE = 0.25;
+
 export function realTimeCheck(launcher: Launcher): Checker {
   const { folder, call: command } = launcher;
 
@@ -110,7 +113,8 @@ async function playMilestones(
 
   try {
     do {
-      await Promise.race([ended, pause(MILESTONE_INTERVAL)]);
+      const interval = Math.max(MILESTONE_INTERVAL, MS_PER_NOTE * run.live.notes.length);
+      await Promise.race([ended, pause(interval, undefined, { ref: false })]);
 
       // A thread judges, so that the replicas' datagrams do not have to wait.
       step = answerOf(
@@ -132,6 +136,9 @@ async function playTest(launcher: Launcher, call: CheckCall, test: Test, seed: n
   const run = new RealTimeRun(launcher, test, seed);
   await run.play(call.signal);
 
+  const report = run.live.exam.report();
+  if (report.passed) return { report, mayBeBadLuck: false };
+
   const { problem, ...doubts } = answerOf(refusable(judge_live_test)(run.snapshot()));
-  return { report: run.live.exam.report(), ...doubts, ...(problem && run.reportOf(problem)) };
+  return { report, ...doubts, ...(problem && run.reportOf(problem)) };
 }

@@ -15,7 +15,10 @@ use super::live::ExamNote;
 use super::milestones::list::{MilestoneVerdict, RUNS};
 
 /// A computer that holds the grader up for this long in one run can also make replicas miss their deadlines.
-const MAX_LAG_MS: f64 = 1_000.0;
+const MAX_LAG: Micros = Micros(1_000_000);
+
+/// No election timeout that passes the course's tests is this long.
+const MAX_SILENCE: Micros = Micros(5_000_000);
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -63,7 +66,7 @@ impl LiveRun {
     /// If the test cannot be read, or the run is too long.
     pub fn judge_milestones(self, nth: usize) -> Result<LiveMilestones, BadInput> {
         let milestones = RUNS.get(nth).ok_or_else(|| refusal("it shows no milestones"))?;
-        let (seed, has_lag) = (self.seed, self.has_lag());
+        let (seed, lag) = (self.seed, self.lag());
         let run = self.observed()?;
         let view = view_of(&run)?;
 
@@ -74,8 +77,8 @@ impl LiveRun {
             });
         };
 
-        if has_lag && is_only_late(&view) {
-            verdict.withdraw_failure("it missed a deadline, but this computer was too busy to keep time");
+        if may_explain(lag, &view) && is_only_late(&view) {
+            verdict.excuse_deadline("it missed a deadline, but this computer was too busy to keep time");
         }
 
         let problems = verdict.problem.iter().map(without_lines).collect();
@@ -86,7 +89,7 @@ impl LiveRun {
     /// # Errors
     /// If the test cannot be read, or the run is too long.
     pub fn judge_test(self) -> Result<LiveTest, BadInput> {
-        let has_lag = self.has_lag();
+        let lag = self.lag();
         let run = self.observed()?;
         let view = view_of(&run)?;
 
@@ -97,13 +100,13 @@ impl LiveRun {
         Ok(LiveTest {
             problem: problems.first().map(without_lines),
             may_be_bad_luck,
-            may_be_lag: has_lag
+            may_be_lag: may_explain(lag, &view)
                 && (may_be_bad_luck || is_only_late(&view) && graded.report.counts.incorrect == 0),
         })
     }
 
-    fn has_lag(&self) -> bool {
-        self.lag_ms >= MAX_LAG_MS
+    fn lag(&self) -> Micros {
+        Micros((self.lag_ms * 1_000.0).round() as u64)
     }
 
     fn observed(self) -> Result<Run, BadInput> {
@@ -118,6 +121,15 @@ impl LiveRun {
         run.is_over = self.is_over;
         Ok(run)
     }
+}
+
+/// Lag delays an election. It does not explain why the replicas send each other nothing in the time that is left.
+fn may_explain(lag: Micros, view: &View<'_>) -> bool {
+    let since = view.transcript.crashes.last().map_or(Micros::ZERO, |&(at, _)| at);
+    let is_silent = !view.peer_messages(since).any(|one| view.is_up(one.from) && !one.arrivals.is_empty());
+    let had_time = since.after(lag).after(MAX_SILENCE) <= view.run.now;
+
+    lag >= MAX_LAG && !(is_silent && had_time)
 }
 
 /// No lag explains a crash, an invalid message or a wrong value.

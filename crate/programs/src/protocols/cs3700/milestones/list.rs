@@ -20,6 +20,7 @@ const REQUESTS_PER_SECOND: u64 = 8;
 /// Two of five partitions cut off a given replica, so one of this many draws does.
 const MAX_DRAWS: usize = 40;
 
+const REPLICATES: &str = "replicates";
 const ELECTS_AGAIN: &str = "elects-again";
 
 struct Milestone {
@@ -51,7 +52,7 @@ pub const RUNS: [MilestoneRun; 4] = [
             Milestone { id: "redirects", title: "sends clients to the leader", judge: steady::redirects },
             Milestone { id: "answers", title: "answers a put and a get", judge: steady::answers },
             Milestone { id: "overwrites", title: "overwrites a key", judge: steady::overwrites },
-            Milestone { id: "replicates", title: "replicates before answering", judge: steady::replicates },
+            Milestone { id: REPLICATES, title: "replicates before answering", judge: steady::replicates },
         ],
     },
     MilestoneRun {
@@ -145,9 +146,11 @@ pub struct MilestoneVerdict {
 }
 
 impl MilestoneVerdict {
-    /// Leaves the milestone that has failed without a verdict.
-    pub fn withdraw_failure(&mut self, why: &'static str) {
-        if let Some(stage) = self.stages.iter_mut().find(|stage| stage.status == StageStatus::Failed) {
+    /// Leaves the milestone that has failed without a verdict. An `ok` without replication is early, not late.
+    pub fn excuse_deadline(&mut self, why: &'static str) {
+        if let Some(stage) = self.stages.iter_mut().find(|stage| stage.status == StageStatus::Failed)
+            && stage.id != REPLICATES
+        {
             stage.status = StageStatus::Unknown;
             stage.note = Some(why);
             self.problem = None;
