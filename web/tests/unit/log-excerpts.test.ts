@@ -22,6 +22,25 @@ async function excerpt(...files: string[]) {
 
 const warningsOf = (log: string) => log.replace(/^(?!.*\[(?:WARN|ERROR)\]).*\n/gm, '');
 
+describe('a refusal because the lease is not expired', () => {
+  const asks = `10:00:01 ${B} became pre-candidate at term 7`;
+  const refuses = `10:00:03 ${B} [logterm: 7, index: 5, vote: 0] ignored MsgPreVote from ${C} [logterm: 7, index: 5] at term 7: lease is not expired`;
+
+  test('shows no leader if a pre-candidate writes it', async () => {
+    const { end, text, statements } = await excerpt(zap(asks, refuses));
+
+    expect(end.headline).toBe(`${B} had no leader at 10:00:01.`);
+    expect(statements).toContain(`${B} refused to vote for ${C}.`);
+    expect(text).not.toContain('had a leader');
+  });
+
+  test('shows a leader once the member is a follower again', async () => {
+    const { end } = await excerpt(zap(asks, `10:00:02 ${B} became follower at term 7`, refuses));
+
+    expect(end.headline).toContain(`${B} had a leader at 10:00:03.`);
+  });
+});
+
 describe('at level warn', () => {
   test('a member that sends heartbeats after its election led', async () => {
     const { end, text } = await excerpt(

@@ -5,7 +5,7 @@ import { lacksOf, sizeOf } from './basis';
 import { align, tidy } from './clocks';
 import { errorIn } from './errors';
 import { grouped, isRole, type Cluster, type Fact } from './facts';
-import { withoutFalseLeaders } from './leaders';
+import { dropFalseLeases, withoutFalseLeaders } from './leaders';
 import { conflictsWithLists } from './member-lists';
 import { identify } from './members';
 import { normalized } from './normalize';
@@ -38,6 +38,7 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
   if (writersOf(everyones).size > MAX_LOGS)
     throw new Unreadable(`these logs come from more than ${MAX_LOGS} members: open one cluster’s logs`);
   markLoopbacks(everyones);
+  dropFalseLeases(everyones);
   const conflicts = conflictsWithLists(everyones, productOf(dialect, everyones));
   if (conflicts.length > 0) {
     everyones.push(...conflicts);

@@ -1,5 +1,5 @@
 /** Who led when, from logs that may begin and end anywhere and may lack members. */
-import { isLeaderOnly, type Cluster, type Fact, type Kind } from './facts';
+import { isLeaderOnly, isRole, type Cluster, type Fact, type Kind } from './facts';
 
 /** One member's time as the leader. */
 export interface Leadership {
@@ -53,6 +53,22 @@ export function withoutFalseLeaders(facts: readonly Fact[]): Fact[] {
     if (isFalse) believed.set(self, peer);
     return !isFalse;
   });
+}
+
+/**
+ * In old versions of etcd, a pre-candidate still refuses votes because its "lease is not expired" (etcd-io/etcd#8334).
+ * It has given up its leader, so such a refusal loses that reason.
+ */
+export function dropFalseLeases(facts: readonly Fact[]): void {
+  const preCandidates = new Set<string>();
+
+  for (const fact of facts) {
+    const { kind, self, reason } = fact;
+    if (kind === 'pre-candidate') preCandidates.add(self);
+    else if (isRole(fact) || kind === 'follows' || kind === 'starts') preCandidates.delete(self);
+
+    if (reason === 'has-leader' && preCandidates.has(self)) fact.reason = undefined;
+  }
 }
 
 export function leadershipsIn({ facts, logged }: Cluster): Leadership[] {
