@@ -239,13 +239,7 @@ impl Explorer {
                 )
             }
             (ExploreStatus::Exhausted, _) => {
-                caveats.extend(off.iter().map(|&rule| {
-                    let preset = Bounds::preset(rule).map(words::bounds).unwrap_or_default();
-                    format!(
-                        "These bounds are too small to show why {} is needed. Its preset has {preset}",
-                        rule.name()
-                    )
-                }));
+                caveats.extend(off.iter().map(|&rule| words::nothing_found(rule, model.bounds)));
                 format!(
                     "Nothing breaks in any schedule within the bounds ({states}, up to {steps} from the start)."
                 )

@@ -270,6 +270,15 @@ fn bounds_too_small_for_a_missing_rule_say_so() {
 }
 
 #[test]
+fn a_preset_is_not_promised_to_show_harm() {
+    let report = explore(Bounds { harm_only: true, ..terms(1) }, without(Rule::RefuseStaleTerm), 500);
+
+    assert_eq!(report.status, ExploreStatus::Exhausted);
+    assert!(report.caveats[2].contains("does not show that Raft is safe"), "{report:?}");
+    assert!(!report.caveats[2].contains("preset"), "{report:?}");
+}
+
+#[test]
 fn at_its_limit_of_memory_it_says_how_deep_it_has_looked() {
     let report = explore(Bounds::MAX, Rules::default(), 10);
     assert_eq!(report.status, ExploreStatus::OutOfMemory);

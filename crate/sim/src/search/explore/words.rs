@@ -1,6 +1,6 @@
 //! Bounds and steps in words.
 
-use crate::raft::{Appended, Message};
+use crate::raft::{Appended, Message, Rule};
 
 use super::bounds::Bounds;
 use super::model::{Model, Step};
@@ -38,6 +38,26 @@ pub(super) fn bounds(bounds: Bounds) -> String {
     let no_op = if no_op { "" } else { " New leaders do not append a no-op." };
     let harm = if harm_only { " Only the properties of Figure 3 and stale reads count." } else { "" };
     format!("{replicas} replicas, with up to {most}.{no_op}{harm}")
+}
+
+/// What it means that nothing breaks within the bounds `tried`, although `rule` is off.
+pub(super) fn nothing_found(rule: Rule, tried: Bounds) -> String {
+    let name = rule.name();
+
+    // A preset is only known to break some invariant, which need not be one that does harm.
+    if tried.harm_only {
+        return format!("This does not show that Raft is safe without {name}. Larger bounds may show harm.");
+    }
+
+    let Ok(preset) = Bounds::preset(rule) else {
+        return format!("The model cannot show why {name} is needed.");
+    };
+    let mut text =
+        format!("These bounds do not show why {name} is needed. Its preset has {}", bounds(preset));
+    if preset.stale_requests && !tried.stale_requests {
+        text.push_str(" It also lets requests arrive in a later term.");
+    }
+    text
 }
 
 /// What no schedule within the bounds has.
