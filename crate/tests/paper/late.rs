@@ -115,6 +115,16 @@ fn a_repeated_answer_to_a_snapshot_chunk_is_ignored() {
 }
 
 #[test]
+fn an_answer_to_a_snapshot_is_not_late_if_it_confirms_match_index() {
+    let mut rig = cluster_of(3).log(&[1, 1, 1, 1]).compacted(4).leader();
+    rig.hears(2, matched(2, 4));
+    rig.events();
+
+    rig.hears(2, received_whole(2, 4));
+    assert!(!rig.events().iter().any(|event| matches!(event, Event::TooLate { .. })));
+}
+
+#[test]
 fn a_leaders_request_of_an_earlier_term_is_ignored() {
     // §5.1; dissertation §3.10
     let why = Lateness::OldRequest { theirs: Term(1), mine: Term(2) };

@@ -347,6 +347,15 @@ fn election_timeouts_are_drawn_anew_and_from_the_whole_range() {
 }
 
 #[test]
+fn the_range_of_election_timeouts_includes_both_ends() {
+    let longest = Micros(TIMEOUT_MIN.0 + 1);
+    let mut rig = cluster_of(3).settings(|settings| settings.election_timeout_most = longest).follower();
+
+    let drawn = timeouts(&mut rig, 50);
+    assert!(drawn.contains(&TIMEOUT_MIN.0) && drawn.contains(&longest.0), "{drawn:?}");
+}
+
+#[test]
 fn timeouts_differ_by_replica_and_by_seed() {
     let draw = |number, seed| timeouts(&mut cluster_of(3).named(number).seed(seed).follower(), 10);
     assert_ne!(draw(1, 1), draw(3, 1));

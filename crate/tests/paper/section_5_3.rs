@@ -306,3 +306,13 @@ fn a_new_leader_assumes_that_all_logs_are_like_its_own() {
     assert_eq!(sent, [(s(2), first.clone()), (s(3), first)], "nextIndex is behind its last entry, 3");
     assert_eq!((rig.role(), rig.progress(2)), (Role::Leader, (0, 4)));
 }
+
+#[test]
+fn a_follower_reports_appended_entries_only_if_they_are_new() {
+    let mut rig = cluster_of(3).follower();
+
+    for is_new in [true, false] {
+        rig.hears(2, append(1, (0, 0), &[1], 0));
+        assert_eq!(rig.events().iter().any(|event| matches!(event, Event::Appended { .. })), is_new);
+    }
+}

@@ -405,3 +405,24 @@ fn without_resending_a_candidate_waits_for_its_next_election() {
     let mut rig = cluster_of(5).candidate();
     assert_eq!(rig.waits(Micros(2 * HEARTBEAT.0)), []);
 }
+
+#[test]
+fn an_adaptive_leader_waits_longer_for_a_follower_that_has_been_slow() {
+    let adapting = |settings: &mut Settings| {
+        settings.resend = RESEND;
+        settings.resend_adapts = true;
+    };
+    let mut rig = led_by_s1(3, |setup| setup.settings(adapting));
+
+    // S2 answers at once, and S3 just before the leader would resend.
+    for index in 2..6 {
+        rig.is_asked(index);
+        rig.hears(2, matched(1, index));
+        rig.waits(Micros::from_millis(4));
+        rig.hears(3, matched(1, index));
+    }
+
+    rig.is_asked(6);
+    assert_eq!(receivers(&rig.waits(RESEND)), [s(2)]);
+    assert_eq!(receivers(&rig.waits(Micros::from_millis(3))), [s(3)]);
+}
