@@ -1,18 +1,28 @@
-//! Divides a suite's tests between the quick tier and the slow one. Each test is in exactly one of them.
+//! Divides a suite's tests between the quick tier and the slow one. Each test is in at least one of them.
 
 use crate::project;
 
-/// Parts of the names of Rust tests that run for long.
-pub const SLOW_RUST_TESTS: &[&str] = &[
-    "a_long_run_keeps_the_evidence_of_a_late_bug",
-    "no_damaged_recording_causes_a_panic",
-    "protocols::fuzz::",
-    "search::explore::",
-    "under_any_faults_every_invariant_holds",
-];
+/// The crates that the quick tier tests: Raft with the store, the simulation, and the crate that joins everything.
+pub const MAIN_CRATES: &[&str] = &["playground-raft", "playground-sim", "raft-playground"];
+
+/// Parts of the names of their tests that run for long.
+pub const SLOW_RUST_TESTS: &[&str] = &["search::explore::", "under_any_faults_every_invariant_holds"];
 
 /// Files in `web/tests/unit` that run for long.
-const SLOW_UNIT_TESTS: &[&str] = &["log-parts", "share-runs", "stage-truth", "story"];
+const SLOW_UNIT_TESTS: &[&str] = &[
+    "answers-random",
+    "exported-runs",
+    "log-parts",
+    "search-bugs",
+    "share-refusals",
+    "share-runs",
+    "stage-truth",
+    "story",
+    "timeline-wasm",
+];
+
+/// Files in `web/tests/cli` that cover the main commands and the module.
+const MAIN_COMMANDS: &[&str] = &["cli", "compare", "help", "library", "lin", "measurement", "site"];
 
 /// Files in `web/tests/page` that cover what most visitors do.
 const MAIN_FLOWS: &[&str] = &["faults", "lessons", "requests", "share", "submission", "time", "why"];
@@ -41,6 +51,10 @@ pub fn page_tests() -> Division {
     Division { quick, slow }
 }
 
+pub fn quick_cli_tests() -> Vec<String> {
+    test_files("tests/cli").into_iter().filter(|file| is_among(file, MAIN_COMMANDS)).collect()
+}
+
 fn is_among(file: &str, names: &[&str]) -> bool {
     names.iter().any(|name| file.contains(&format!("/{name}.test.")))
 }
@@ -59,11 +73,12 @@ pub fn test_files(folder: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{MAIN_FLOWS, SLOW_UNIT_TESTS, page_tests, unit_tests};
+    use super::{MAIN_COMMANDS, MAIN_FLOWS, SLOW_UNIT_TESTS, page_tests, quick_cli_tests, unit_tests};
 
     #[test]
     fn every_listed_file_exists() {
         assert_eq!(unit_tests().slow.len(), SLOW_UNIT_TESTS.len(), "{:?}", unit_tests().slow);
         assert_eq!(page_tests().quick.len(), MAIN_FLOWS.len(), "{:?}", page_tests().quick);
+        assert_eq!(quick_cli_tests().len(), MAIN_COMMANDS.len(), "{:?}", quick_cli_tests());
     }
 }

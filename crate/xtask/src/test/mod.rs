@@ -73,11 +73,11 @@ fn quick_tier() -> Tier {
     Tier {
         name: "quick tier",
         lanes: vec![
-            vec![suite("native", suites::native)],
+            vec![suite("native (main crates)", suites::native)],
             vec![suite("web", || suites::web(Quick, &files::unit_tests().quick))],
         ],
         for_any_lane: vec![
-            suite("cli (quick build)", || suites::cli(Quick, ALL)),
+            suite("cli (main commands)", || suites::cli(Quick, &files::quick_cli_tests())),
             suite("page (main flows)", || suites::page(Quick, &files::page_tests().quick)),
         ],
     }
@@ -97,7 +97,7 @@ fn slow_tier() -> Tier {
                 suite("browsers (WebKit)", || suites::webkit(Full, ALL)).skipped_without(setup::webkit),
             ],
             vec![
-                suite("native (slow tests)", suites::slow_native),
+                suite("native (all crates)", suites::all_native),
                 suite("lint of the core", lint::core),
                 suite("lint of the peer", lint::peer).skipped_without(setup::protoc),
                 suite("wasm", || suites::wasm(Full, ALL)),
@@ -115,7 +115,7 @@ fn slow_tier() -> Tier {
             suite("programs 1 of 2", || suites::programs(Full, &["--shard=1/2"])),
             suite("programs 2 of 2", || suites::programs(Full, &["--shard=2/2"])),
             suite("page (other flows)", || suites::page(Full, &files::page_tests().slow)),
-            suite("cli (full build)", || suites::cli(Full, ALL)),
+            suite("cli (all commands)", || suites::cli(Full, ALL)),
             suite("oldest-go", || suites::oldest_go(Full, ALL))
                 .skipped_without(|| setup::oldest_go().map(drop)),
         ],

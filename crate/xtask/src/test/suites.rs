@@ -4,7 +4,7 @@ use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::files::{FULL_BUILD_TESTS, SLOW_RUST_TESTS};
+use super::files::{FULL_BUILD_TESTS, MAIN_CRATES, SLOW_RUST_TESTS};
 use crate::build::{self, Build};
 use crate::process::{command, finish_tests};
 use crate::{Outcome, project, setup};
@@ -36,17 +36,19 @@ pub fn cargo_test() -> Command {
     cargo
 }
 
-/// What plain `cargo test` runs, except for the slow tests and the examples in the documentation.
+/// The tests of the main crates, except for the slow ones and the examples in the documentation.
 pub fn native() -> Outcome {
+    let packages = MAIN_CRATES.iter().flat_map(|name| ["--package", name]);
     let skips = SLOW_RUST_TESTS.iter().flat_map(|name| ["--skip", name]);
-    finish_tests(cargo_test().args(["--tests", "--"]).args(skips))
+    finish_tests(cargo_test().args(packages).args(["--tests", "--"]).args(skips))
 }
 
-pub fn slow_native() -> Outcome {
+pub fn all_native() -> Outcome {
     // In one call with the others, cargo would compile the dependencies of xtask again, with more features.
     finish_tests(cargo_test().args(["--package", "xtask", "--package", "xtask-wasm"]))?;
-    finish_tests(cargo_test().args(["--tests", "--"]).args(SLOW_RUST_TESTS))?;
-    finish_tests(cargo_test().arg("--doc"))
+
+    // This repeats the quick tests. Leaving out their crates would change the features too, which costs more.
+    finish_tests(&mut cargo_test())
 }
 
 pub fn wasm(build: Build, filters: &[&str]) -> Outcome {
@@ -102,7 +104,7 @@ pub fn page(build: Build, filters: &[impl AsRef<OsStr>]) -> Outcome {
 }
 
 /// The command line and the module.
-pub fn cli(build: Build, filters: &[&str]) -> Outcome {
+pub fn cli(build: Build, filters: &[impl AsRef<OsStr>]) -> Outcome {
     build.prepare_site()?;
     build.prepare_types()?;
     finish_tests(build.command("vitest").args(["run", "--project", "cli"]).args(filters))
