@@ -10,7 +10,7 @@ use crate::report::words::list;
 
 use super::blockers::{Blocker, Reason};
 use super::counts::Counts;
-use super::sites::{Code, SiteId, SiteKind};
+use super::sites::{Code, Site, SiteId, SiteKind};
 use super::words::times;
 
 const MAX_EXCERPTS: usize = 3;
@@ -27,6 +27,8 @@ pub enum MissingStep {
     Rise(String),
     /// A call of this function.
     Call(String),
+    /// A statement that makes a Go struct of this type.
+    Literal(String),
     Place(SourceLocation),
     /// This line, reached through exactly its callers.
     Path(SourceLocation),
@@ -46,6 +48,10 @@ impl Code {
         match missing {
             MissingStep::Variable(name) | MissingStep::Rise(name) => self.writers(name),
             MissingStep::Call(name) => self.functions(name),
+            MissingStep::Literal(name) => {
+                let literal = format!("{name}{{");
+                self.sites_where(&|site, text| site.kind == SiteKind::Statement && text.contains(&literal))
+            }
             MissingStep::Place(place) => Vec::from_iter(self.at_line(&place.file, place.line)),
             MissingStep::Path(place) => {
                 let frames = place.callers.iter().rev().chain([place]);
@@ -121,14 +127,50 @@ impl Counts<'_> {
         for blocker in blockers.iter().take(MAX_EXCERPTS) {
             let mut excerpt = self.blocker_excerpt(blocker);
             if inside.is_some() {
+                self.add_way_out(blocker, &mut excerpt);
                 excerpt.facts.extend(self.last_message(blocker));
                 excerpt.facts.extend(self.skipped_writes(blocker).filter(|_| excerpts.is_empty()));
             }
             excerpts.push(excerpt);
         }
 
+        if excerpts.is_empty() && matches!(missing, MissingStep::Rise(_) | MissingStep::Literal(_)) {
+            excerpts.extend(targets.iter().find_map(|&target| self.uncalled(target)));
+        }
+
         excerpts.truncate(MAX_EXCERPTS);
         excerpts
+    }
+
+    /// Adds what a handler did before it left, such as the hints in its reply.
+    fn add_way_out(&self, blocker: &Blocker, excerpt: &mut Excerpt) {
+        const MAX_STATEMENTS: usize = 12;
+
+        if !matches!(blocker.reason, Reason::Exit(_)) {
+            return;
+        }
+        let ran = self.code.statements(blocker.site).into_iter().filter(|&id| self.total(id) > 0);
+
+        let mut numbers = Vec::from_iter(excerpt.lines.iter().map(|line| line.number as u32));
+        numbers.extend(ran.take(MAX_STATEMENTS).map(|id| self.code.sites[id].line));
+        excerpt.lines = self.excerpt(blocker.site, &numbers).lines;
+    }
+
+    /// The tester and labrpc can only call a Go function whose name begins with a capital.
+    fn uncalled(&self, target: SiteId) -> Option<Excerpt> {
+        let code = self.code;
+        let function = code.outward(target).last()?;
+        let Site { text: name, file, .. } = &code.sites[function];
+
+        let is_private = file.rsplit('.').next() == Some("go") && name.starts_with(char::is_lowercase);
+        if !is_private || self.was_active(function) || !code.callers(function).is_empty() {
+            return None;
+        }
+
+        let intro =
+            format!("{} is in {name}, and no statement calls that function by name:", code.address(target));
+        let numbers = [code.sites[function].line, code.sites[target].line];
+        Some(Excerpt { intro: Some(intro), ..self.excerpt(function, &numbers) })
     }
 
     fn writes_that_ran(&self, name: &str, writers: &[SiteId]) -> Vec<Excerpt> {

@@ -12,6 +12,7 @@ pub mod facts;
 pub mod missing;
 mod passes;
 pub mod question;
+pub mod related;
 pub mod report;
 pub mod sites;
 #[cfg(test)]

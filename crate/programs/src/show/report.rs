@@ -9,6 +9,7 @@ use crate::report::full::{Excerpt, NextQuestion};
 use super::counts::Counts;
 use super::facts::{ReplayFacts, ReplayWatch, RunFilter};
 use super::missing::MissingStep;
+use super::related::RelatedCode;
 use super::sites::{Code, SiteId};
 use super::words::{ask_state, ask_step};
 
@@ -28,6 +29,15 @@ pub struct ReportFocus {
     /// Whether the excerpts mark lines that are known to have run, if only before the filter's time.
     #[serde(default, rename = "haveRun")]
     pub have_run: bool,
+    /// Whether the excerpts only guess at a line. They are dropped if the replay finds anything better.
+    #[serde(default, rename = "isGuess")]
+    pub is_guess: bool,
+    /// Shown if nothing blocked the missing step.
+    #[serde(default)]
+    pub instead: Vec<RelatedCode>,
+    /// Shown last.
+    #[serde(default)]
+    pub related: Vec<RelatedCode>,
 }
 
 #[derive(Debug, Serialize)]
@@ -54,7 +64,26 @@ impl Code {
             let helpers = self.marked(excerpt).into_iter().flat_map(|id| self.callees(id));
             sites.extend(shown.chain(helpers).flat_map(|id| self.surroundings(id)));
         }
+
+        // Only the counts tell which code is related.
+        if !focus.instead.is_empty() || !focus.related.is_empty() {
+            sites.extend(0..self.sites.len());
+        }
         ReplayWatch { count: Vec::from_iter(sites), ..ReplayWatch::within(&focus.filter) }
+    }
+
+    /// Adds the remaining lines of each long assignment, such as the fields of a request.
+    fn complete_statements(&self, excerpt: &mut Excerpt) {
+        let file = &excerpt.place.file;
+        let shown = BTreeSet::from_iter(excerpt.lines.iter().map(|line| line.number as u32));
+        let assignments =
+            self.find(&|site| !site.writes.is_empty() && shown.contains(&site.line) && site.file == *file);
+
+        let mut numbers = shown.clone();
+        numbers.extend(assignments.into_iter().flat_map(|id| self.head_lines(id)));
+        if let Some(source) = self.sources.get(file).filter(|_| numbers != shown) {
+            excerpt.lines = source.numbered(&Vec::from_iter(numbers));
+        }
     }
 
     /// `facts` must come from a replay with [`Code::watch_report`].
@@ -76,10 +105,16 @@ impl Code {
             .missing
             .as_ref()
             .map(|missing| counts.explain(missing, focus.inside.as_deref(), focus.except.as_deref()));
-        let blockers = explained.unwrap_or_default();
+        let mut blockers = explained.unwrap_or_default();
+        if blockers.is_empty() {
+            blockers = counts.related(&focus.instead, None);
+        }
 
-        let mut excerpts = focus.excerpts.clone();
+        let is_replaced = focus.is_guess && !blockers.is_empty();
+        let mut excerpts = if is_replaced { Vec::new() } else { focus.excerpts.clone() };
         for excerpt in &mut excerpts {
+            self.complete_statements(excerpt);
+
             // Such a line ran before the filter's time, so "never" would mislead.
             let is_earlier = |id: SiteId| {
                 let scope = self.function_of(id).filter(|_| excerpt.label.is_none());
@@ -93,6 +128,12 @@ impl Code {
             let details = self.marked(excerpt).map(|id| counts.details(id));
             excerpt.facts.extend(details.unwrap_or_default());
         }
+
+        let mut related = counts.related(&focus.related, blockers.first().or(excerpts.last()));
+        for intro in related.iter_mut().filter_map(|excerpt| excerpt.intro.as_mut()) {
+            *intro = format!("{}, with the counts{}:", intro.trim_end_matches(':'), focus.filter.phrase());
+        }
+        excerpts.extend(related);
 
         let mut report = ReportFacts { excerpts, blockers, next: Vec::new() };
         arrange(&mut report);

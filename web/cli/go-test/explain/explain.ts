@@ -9,6 +9,7 @@ import { readSource } from '../../go/read-source';
 import type { Workspace } from '../../go/workspace';
 import type { Printing } from '../../search/bug-text';
 import { shortPath } from '../../search/paths';
+import { nextText } from '../../show/next-text';
 import type { Terminal } from '../../terminal';
 import { hasSameTrace, isStuck, repeatOf } from '../engine/stuck';
 import type { BuildOptions, RunRequest, TestBinary, TestRun } from '../engine/types';
@@ -100,14 +101,16 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
     analysis.explanation.notChecked.push(
       `Everything after ${(run.repeats.fromMs / 1000).toFixed(3)} s. From then on, the service sent no new reply.`,
     );
-  if (recording !== undefined && (failure || analysis.explanation.reports.length > 0))
-    await addFacts(analysis, explain.replayed, workspace, request.signal);
+
+  const hasFacts = recording !== undefined && (failure || analysis.explanation.reports.length > 0);
+  const next = hasFacts ? await addFacts(analysis, explain.replayed, workspace, request.signal) : [];
 
   const heading = failure ? `Why ${test} failed with seed ${seed}` : `${test} did not fail with seed ${seed}`;
   const explained: Explained = {
     text: `${terminal.paragraph(heading, { colour: 'bold' })}${explanationText(analysis.explanation, { seed, hasFailed: failure !== undefined }, printingFor(built.files, terminal))}`,
     json: { test, seed, result: 'explained', ...analysis.explanation },
   };
+  if (next.length > 0) explained.text += `\n${nextText(next, { terminal })}`;
   if (!wantsPlayback) return explained;
   if (analysis.explanation.groups.length === 0) {
     explained.text += terminal.paragraph(

@@ -1,25 +1,32 @@
 /** Adds the facts of a replay to the reports about a test. `recorded/focus.rs` in the core says what to look at. */
-import { realpathSync } from 'node:fs';
-import { join, sep } from 'node:path';
-import type { FullReport, ReportPlan, TestExplanation } from '../../../src/engine/pkg/raft_playground.js';
+import type { FullReport, NextQuestion, ReportPlan } from '../../../src/engine/pkg/raft_playground.js';
 import { reportFacts } from '../../../runtimes/asked-run';
 import type { Workspace } from '../../go/workspace';
 import { shortPath } from '../../search/paths';
+import { askedFromHere } from '../../show/last-failure';
 import { Failure } from '../../status';
 import type { Analysis } from '../explain/analyze';
 import { rememberGoFailure, withExplanation, type GoFailure } from './failure';
 import { GoReplay } from './replay';
 
-/** Each report takes one or two replays. */
+/** Each report takes up to two replays. */
 const MAX_REPORTS = 2;
 
-/** Changes the explanation's reports, and makes this the failure that `show` asks about. */
+const FIRST_QUESTION: NextQuestion = {
+  arguments: [],
+  about: 'the state at the end. Or name a function, a variable or a line',
+};
+
+/**
+ * Changes the explanation's reports, and makes this the failure that `show` asks about. If no report ends with questions,
+ * this returns one to begin with.
+ */
 export async function addFacts(
   { explanation, plans }: Analysis,
   unexplained: GoFailure,
   workspace: Workspace,
   signal: AbortSignal | undefined,
-): Promise<void> {
+): Promise<NextQuestion[]> {
   const failure = withExplanation(unexplained, explanation);
   const planned = plans.slice(0, MAX_REPORTS);
 
@@ -39,36 +46,24 @@ export async function addFacts(
     );
   }
 
-  if (!rememberGoFailure(failure)) dropQuestions(explanation);
-  else addFolder(explanation, failure.folder);
+  const isStored = rememberGoFailure(failure);
+  const fromHere = (next: NextQuestion[]) => (isStored ? askedFromHere(next, shortPath(failure.folder)) : []);
+
+  const asking = explanation.reports.filter(({ report }) => report.next?.length);
+  for (const { report } of asking) report.next = fromHere(report.next!);
+  return asking.length > 0 ? [] : fromHere([FIRST_QUESTION]);
 }
 
 async function addToReport(report: FullReport, plan: ReportPlan, replay: GoReplay): Promise<void> {
   const excerpts = [];
   const next = [];
-  let hasBlockers = false;
 
-  for (const { focus, isGuess } of plan.parts) {
-    if (isGuess && hasBlockers) continue;
-
+  for (const focus of plan.parts) {
     const facts = await reportFacts(replay.asked(focus.filter), focus);
-    hasBlockers ||= facts.blockers.length > 0;
-    excerpts.push(...facts.blockers, ...(isGuess && hasBlockers ? [] : facts.excerpts));
+    excerpts.push(...facts.blockers, ...facts.excerpts);
     if (next.length === 0) next.push(...facts.next);
   }
 
   report.excerpts = [...excerpts, ...plan.uncounted];
   report.next = [...next, ...plan.next];
-}
-
-/** `show` only finds a failure by itself if that is in or below the current folder. */
-function addFolder({ reports }: TestExplanation, folder: string): void {
-  if (join(folder, sep).startsWith(join(realpathSync('.'), sep))) return;
-
-  for (const question of reports.flatMap(({ report }) => report.next ?? []))
-    question.arguments.push('--folder', shortPath(folder));
-}
-
-function dropQuestions({ reports }: TestExplanation): void {
-  for (const { report } of reports) delete report.next;
 }

@@ -5,6 +5,7 @@
 use serde::Serialize;
 
 use crate::engine::process::SourceLocation;
+use crate::engine::rpc::RpcKind;
 use crate::observe::variables::Meaning;
 use crate::raft::NodeId;
 use crate::report::evidence::EventKind;
@@ -14,6 +15,7 @@ use crate::rules::stalls::{LineOf, Pattern, Rejection, Stage, StallCause};
 use crate::service::diagnosis::Diagnosis;
 use crate::show::facts::RunFilter;
 use crate::show::missing::MissingStep;
+use crate::show::related::{RelatedCode, SentRpc};
 use crate::show::report::ReportFocus;
 use crate::sim::Address;
 
@@ -27,26 +29,14 @@ const HANDLER_MICROS: u64 = 50;
 #[derive(Default, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct ReportPlan {
-    pub parts: Vec<ReportPart>,
+    pub parts: Vec<ReportFocus>,
     /// These come last. We do not know on which replica or when they ran.
     pub uncounted: Vec<Excerpt>,
     pub next: Vec<NextQuestion>,
 }
 
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub struct ReportPart {
-    pub focus: ReportFocus,
-    /// Whether the excerpts are only shown if no replay finds what blocked the missing step.
-    pub is_guess: bool,
-}
-
-fn part(filter: RunFilter, excerpts: Vec<Excerpt>) -> ReportPart {
-    ReportPart {
-        focus: ReportFocus { filter, excerpts, have_run: true, ..ReportFocus::default() },
-        is_guess: false,
-    }
+fn part(filter: RunFilter, excerpts: Vec<Excerpt>) -> ReportFocus {
+    ReportFocus { filter, excerpts, have_run: true, ..ReportFocus::default() }
 }
 
 pub fn ask_path(value: String) -> NextQuestion {
@@ -54,6 +44,11 @@ pub fn ask_path(value: String) -> NextQuestion {
         arguments: vec!["--value".into(), value],
         about: "the messages and variables that held this value".into(),
     }
+}
+
+/// Nearly every Raft takes this name from Figure 2.
+fn next_index() -> RelatedCode {
+    RelatedCode::Writes("nextIndex".into())
 }
 
 fn until(at: u64) -> RunFilter {
@@ -76,7 +71,7 @@ impl ReportPlan {
     pub fn of_service(diagnosis: &Diagnosis, report: &FullReport) -> Self {
         let mut only = part(until(diagnosis.at.0), report.excerpts.clone());
         if diagnosis.title == DIFFERENT_CONFIGURATIONS {
-            only.focus.missing = Some(MissingStep::FixedOrder);
+            only.missing = Some(MissingStep::FixedOrder);
         }
         Self {
             parts: vec![only],
@@ -116,7 +111,10 @@ impl Planner<'_> {
             Some(stall) if stall.rejection.is_some() && plan.parts.is_empty() => {
                 plan.parts = self.of_rejections(stall, own, std::mem::take(&mut other));
             }
-            Some(stall) if plan.parts.is_empty() => plan.parts.push(self.of_stall(stall, own)),
+            Some(stall) if plan.parts.is_empty() => {
+                plan.parts.push(self.of_stall(stall, own));
+                plan.parts.extend(self.of_other_side(stall));
+            }
             Some(_) => other = own,
             None => plan.parts.push(self.of_moment(own)),
         }
@@ -146,17 +144,23 @@ impl Planner<'_> {
         path.rsplit('.').next().map(String::from)
     }
 
-    fn of_moment(&self, excerpts: Vec<Excerpt>) -> ReportPart {
+    fn of_moment(&self, excerpts: Vec<Excerpt>) -> ReportFocus {
         let replica = match self.finding.process {
             Some(Address::Replica(peer)) => Some(self.name(peer)),
             _ => None,
         };
         // A deadlock has the time at which its lock was taken.
         let to = (!matches!(self.finding.kind, Kind::Deadlock { .. })).then_some(self.finding.at.0);
-        part(RunFilter { replica, from: None, to }, excerpts)
+        let mut only = part(RunFilter { replica, from: None, to }, excerpts);
+
+        // Such a line is often correct, and has got a wrong index from elsewhere.
+        if matches!(self.finding.kind, Kind::Failed { .. } | Kind::ApplyOutOfOrder { .. }) {
+            only.related.push(RelatedCode::Inputs);
+        }
+        only
     }
 
-    fn of_stall(&self, stall: &StallCause, excerpts: Vec<Excerpt>) -> ReportPart {
+    fn of_stall(&self, stall: &StallCause, excerpts: Vec<Excerpt>) -> ReportFocus {
         let (peer, missing) = self.missing_step(stall);
         let mut only = part(self.during(stall, peer), excerpts);
 
@@ -165,17 +169,17 @@ impl Planner<'_> {
         if let (Pattern::Stuck { stage, .. }, Some(advances)) = (&stall.pattern, advances) {
             let last =
                 if *stage == Stage::NotCommitted { advances.committed_at } else { advances.applied_at };
-            only.focus.filter.from = Some(stall.from.0.max(last.0 + 1).min(stall.to.0));
+            only.filter.from = Some(stall.from.0.max(last.0 + 1).min(stall.to.0));
         }
 
         // A follower never runs the leader's code, and the test keeps calling Start on every peer.
         if matches!(stall.pattern, Pattern::Stuck { leader, peer, stage: Stage::NotCommitted } if leader != peer)
         {
-            only.focus.inside = Some("AppendEntries".into());
+            only.inside = Some(self.append_entries());
         }
-        only.focus.except = Some("Start".into());
+        only.except = Some("Start".into());
 
-        only.focus.missing = missing;
+        only.missing = missing;
         only.is_guess = stall.line_of.is_some_and(|line| {
             !matches!(
                 line,
@@ -183,9 +187,81 @@ impl Planner<'_> {
                     | LineOf::WaitingTimer
                     | LineOf::DeniedVote
                     | LineOf::CommitWithoutApply
+                    | LineOf::WrongRequest
+                    | LineOf::Unsent
             )
         });
+        (only.instead, only.related) = self.related_code(&stall.pattern);
         only
+    }
+
+    /// None if no peer has sent such a request.
+    fn rpc(&self, kind: RpcKind) -> Option<SentRpc> {
+        let (name, place) = self.group.observer.monitor.trail.last_request(kind)?;
+        Some(SentRpc { name: name.into(), place: place.clone() })
+    }
+
+    /// The lab leaves this handler's name to the student.
+    fn append_entries(&self) -> String {
+        self.rpc(RpcKind::AppendEntries).map_or_else(|| "AppendEntries".into(), |rpc| rpc.name)
+    }
+
+    /// What to show if nothing blocked the missing step, and what to show in any case.
+    fn related_code(&self, pattern: &Pattern) -> (Vec<RelatedCode>, Vec<RelatedCode>) {
+        use RelatedCode::{Handler, Inputs, Loop, Request, Sender};
+
+        let vote = || self.rpc(RpcKind::RequestVote);
+        let append = || self.rpc(RpcKind::AppendEntries);
+
+        let (instead, always) = match pattern {
+            Pattern::Stuck { stage: Stage::NoCalls, .. } => (vec![append().map(Loop)], vec![Some(Inputs)]),
+            Pattern::Stuck { stage: Stage::NotSent, .. } => {
+                (vec![append().map(Sender)], vec![append().map(Request), Some(next_index())])
+            }
+            Pattern::Repeats { .. } => (vec![], vec![Some(next_index())]),
+            Pattern::Stuck { stage: Stage::NoReplies { .. }, .. } | Pattern::Unsent { .. } => {
+                (vec![], vec![])
+            }
+            Pattern::Stuck { .. } | Pattern::NoRetry | Pattern::NobodyStands { .. } => {
+                (vec![], vec![Some(Inputs)])
+            }
+
+            Pattern::SplitVotes { .. } => (vec![vote().map(Loop)], vec![Some(Inputs)]),
+            Pattern::UnusedVotes { .. } => (vec![vote().map(Sender)], vec![Some(Inputs)]),
+            Pattern::SilentLeaders { .. } => (vec![], vec![Some(Inputs)]),
+            Pattern::DeniedVotes { .. } => (vec![vote().map(Handler)], vec![Some(Inputs)]),
+            Pattern::MisstatedLog { .. } => (vec![], vec![vote().map(Request)]),
+
+            Pattern::Elections { led: 0, .. } => (vec![vote().map(Sender)], vec![vote().map(Handler)]),
+            Pattern::Elections { .. } => {
+                (vec![append().map(Loop), vote().map(Loop), append().map(Handler)], vec![])
+            }
+            Pattern::NeedlessElection { .. } => (vec![vote().map(Loop), append().map(Handler)], vec![]),
+        };
+        (instead.into_iter().flatten().collect(), always.into_iter().flatten().collect())
+    }
+
+    /// The mistake may also be at the other end of the RPC.
+    fn of_other_side(&self, stall: &StallCause) -> Option<ReportFocus> {
+        let (peer, code) = match stall.pattern {
+            Pattern::Stuck { leader, peer, stage: Stage::NotCommitted } if leader != peer => {
+                (leader, RelatedCode::Request(self.rpc(RpcKind::AppendEntries)?))
+            }
+            Pattern::Stuck { peer, stage: Stage::NoReplies { .. }, .. } => {
+                (peer, RelatedCode::Handler(self.rpc(RpcKind::AppendEntries)?))
+            }
+            Pattern::Repeats { follower, is_snapshot: true, .. } => {
+                (follower, RelatedCode::Handler(self.rpc(RpcKind::InstallSnapshot)?))
+            }
+            Pattern::DeniedVotes { candidate, .. } => {
+                (candidate, RelatedCode::Request(self.rpc(RpcKind::RequestVote)?))
+            }
+            Pattern::NeedlessElection { leader, .. } => {
+                (leader, RelatedCode::Loop(self.rpc(RpcKind::AppendEntries)?))
+            }
+            _ => return None,
+        };
+        Some(ReportFocus { related: vec![code], ..part(self.during(stall, Some(peer)), Vec::new()) })
     }
 
     /// The step, and the peer that should have taken it.
@@ -199,7 +275,7 @@ impl Planner<'_> {
             }
             Pattern::Stuck { peer, stage: Stage::NotApplied | Stage::CommitsWithoutApplying, .. } => {
                 let send = trail.apply.as_deref().cloned().map(MissingStep::Place);
-                (Some(peer), Some(send.unwrap_or_else(|| MissingStep::Variable("applyCh".into()))))
+                (Some(peer), Some(send.unwrap_or_else(|| MissingStep::Literal("ApplyMsg".into()))))
             }
             Pattern::Stuck { leader, .. } | Pattern::Repeats { leader, .. } => {
                 (Some(leader), self.finding.place.as_deref().cloned().map(MissingStep::Place))
@@ -217,7 +293,7 @@ impl Planner<'_> {
             }
             Pattern::UnusedVotes { .. }
             | Pattern::SilentLeaders { .. }
-            | Pattern::Elections { led: 0, .. } => (None, Some(MissingStep::Call("AppendEntries".into()))),
+            | Pattern::Elections { led: 0, .. } => (None, Some(MissingStep::Call(self.append_entries()))),
             Pattern::DeniedVotes { voter, .. } => (Some(voter), write_to(Meaning::VotedFor)),
             Pattern::MisstatedLog { candidate, .. } | Pattern::NeedlessElection { candidate, .. } => {
                 (Some(candidate), None)
@@ -232,7 +308,7 @@ impl Planner<'_> {
         stall: &StallCause,
         of_leader: Vec<Excerpt>,
         mut of_follower: Vec<Excerpt>,
-    ) -> Vec<ReportPart> {
+    ) -> Vec<ReportFocus> {
         let (Pattern::Repeats { leader, follower, .. } | Pattern::Stuck { leader, peer: follower, .. }) =
             stall.pattern
         else {
@@ -256,13 +332,15 @@ impl Planner<'_> {
         }
 
         let mut followers = part(filter, of_follower);
-        followers.focus.inside = answer.and_then(|answer| answer.place.function.clone());
-        followers.focus.missing = answer.and(self.field(Meaning::Log)).map(MissingStep::Variable);
+        followers.inside = answer.and_then(|answer| answer.place.function.clone());
+        followers.missing = answer.and(self.field(Meaning::Log)).map(MissingStep::Variable);
         followers.is_guess = true;
 
         // The period ends with the last rejection, which the leader only handles afterward.
         let filter = RunFilter { to: None, ..self.during(stall, Some(leader)) };
         let mut leaders = part(filter, of_leader);
+        leaders.related.extend(self.rpc(RpcKind::AppendEntries).map(RelatedCode::Request));
+        leaders.related.push(next_index());
 
         match stall.rejection {
             Some(Rejection::NeverBacksUp | Rejection::BacksUpByOne(_) | Rejection::HigherTerm { .. })
@@ -270,10 +348,13 @@ impl Planner<'_> {
             {
                 vec![leaders, followers]
             }
-            _ => {
-                leaders.is_guess = stall.line_of == Some(LineOf::RejectedCall);
+            Some(Rejection::LogsMatch { .. }) if !followers.excerpts.is_empty() => {
+                // The leader has backed up far enough, but its request may still be wrong.
+                leaders.excerpts.clear();
+                leaders.related.pop();
                 vec![followers, leaders]
             }
+            _ => vec![followers, leaders],
         }
     }
 }

@@ -74,6 +74,7 @@ pub struct Win {
 /// The requests of one type.
 #[derive(Default)]
 struct Requests {
+    kind: RpcKind,
     count: u64,
     last_line: Option<Rc<SourceLocation>>,
 }
@@ -147,7 +148,7 @@ impl Trail {
         for receiver in &message.receivers {
             let Address::Replica(to) = *receiver else { continue };
             if !rpc.is_response {
-                self.count_request(&message.name, place);
+                self.count_request(&message.name, rpc.kind, place);
             }
             if rpc.is_request(RpcKind::AppendEntries) || rpc.is_request(RpcKind::InstallSnapshot) {
                 self.links.entry((from, to)).or_default().call.clone_from(place);
@@ -215,12 +216,12 @@ impl Trail {
         }
     }
 
-    fn count_request(&mut self, name: &str, place: &Option<Rc<SourceLocation>>) {
+    fn count_request(&mut self, name: &str, kind: RpcKind, place: &Option<Rc<SourceLocation>>) {
         if let Some(known) = self.requests.get_mut(name) {
             known.count += 1;
             known.last_line.clone_from(place);
         } else if self.requests.len() < MAX_REQUEST_TYPES {
-            self.requests.insert(name.into(), Requests { count: 1, last_line: place.clone() });
+            self.requests.insert(name.into(), Requests { kind, count: 1, last_line: place.clone() });
         }
     }
 
@@ -293,6 +294,13 @@ impl Trail {
         self.waits_to_commit.remove(&replica);
         self.candidates = self.candidates.without(NodeSet::only(replica));
         self.advances.remove(&replica);
+    }
+
+    /// The program's name for this kind of request, and the line that last sent one.
+    pub fn last_request(&self, kind: RpcKind) -> Option<(&str, &SourceLocation)> {
+        let of_kind = self.requests.iter().filter(|(_, requests)| requests.kind == kind);
+        let (name, requests) = of_kind.max_by_key(|(_, requests)| requests.count)?;
+        Some((name, requests.last_line.as_deref()?))
     }
 
     /// The type of request that a storm consists of, and the line that last sent one. None if the storm comes from clients.

@@ -2,7 +2,10 @@ package probe
 
 // Counts the passes through the sites, and keeps a fixed number of them, however long the run is.
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 type outcome int
 
@@ -44,7 +47,11 @@ type tally struct {
 	Count int64 `json:"count"`
 	// Set for a loop over a map with several keys.
 	IsUnordered bool `json:"isUnordered,omitempty"`
+	// order tells which of two passes in one step came last.
+	order int64
 }
+
+var countedPasses int64
 
 // passes is a ring once it has watch.Keep items.
 var (
@@ -65,6 +72,8 @@ func notePass(site int, result outcome, values ...snapshot) {
 	}
 
 	own := *slot
+	countedPasses++
+	own.order = countedPasses
 	own.Count++
 	own.When = at
 	own.Values = append(own.Values[:0], values...)
@@ -142,6 +151,8 @@ func allTallies() (all []*tally) {
 			}
 		}
 	}
+
+	slices.SortFunc(all, func(one, other *tally) int { return cmp.Compare(one.order, other.order) })
 	return all
 }
 
