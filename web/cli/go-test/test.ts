@@ -13,7 +13,8 @@ import { asJunit } from './junit';
 import { Live } from './live';
 import { inOneFolder } from './one-folder';
 import { settingsOf, TEST_OPTIONS, withOurSpellings, type Settings, type TestValues } from './options';
-import { statusOf, type FolderResult, type Shard } from './results';
+import { groupsOf, isFailure, statusOf, type FolderResult, type Shard } from './results';
+import { rememberUnrepeated } from './show/failure';
 import { asCsvFile, differentTestsNote, Table, tableSummary } from './table';
 
 const declared = command({
@@ -127,6 +128,10 @@ async function inFolders(
     );
     live.set('');
     results.push(result);
+
+    const failed = groupsOf(result.tests).find(({ group }) => isFailure(group));
+    if (failed) rememberUnrepeated(target.folder, failed.group);
+
     // After each folder, so that a call that is killed keeps its rows.
     await writeFiles(results, targets.length, values);
     await print(values.json ? `${JSON.stringify(result)}\n` : table.row(result));

@@ -6,9 +6,9 @@ import type { Terminal } from '../terminal';
 import { explainFailure, type Explained } from './explain/explain';
 import type { Live } from './live';
 import type { TestValues } from './options';
-import { firstSeed, groupsOf, type FolderResult } from './results';
+import { firstSeed, groupsOf, isFailure, type FolderResult } from './results';
 import { requestOf, runOnce, type Work } from './runs';
-import { goFailureOf, rememberGoFailure } from './show/failure';
+import { goFailureOf, rememberGoFailure, rememberUnrepeated } from './show/failure';
 
 interface Context {
   result: FolderResult;
@@ -25,9 +25,12 @@ export async function explainTopRun(context: Context): Promise<Explained | undef
   const { open = false, out } = values;
   const wantsPlayback = open || out !== undefined;
   if (work.interrupt.aborted) return undefined;
-  if (!wantsPlayback && result.shard) return undefined;
 
-  const top = groupsOf(result.tests).find(({ group }) => group.isReplayable);
+  const groups = groupsOf(result.tests);
+  const top = groups.find(({ group }) => group.isReplayable);
+  const failed = groups.find(({ group }) => isFailure(group));
+  if (failed && !top) rememberUnrepeated(work.folder, failed.group);
+
   const hasOnePassingRun = result.result === 'passed' && work.tests.length === 1 && work.seeds.length === 1;
   if (top === undefined && !(wantsPlayback && hasOnePassingRun)) {
     if (wantsPlayback)
@@ -45,7 +48,7 @@ export async function explainTopRun(context: Context): Promise<Explained | undef
     if (run === undefined) return undefined;
 
     const replayed = goFailureOf(work, test, seed, run);
-    if (!wantsPlayback && values['no-explain']) {
+    if (!wantsPlayback && (values['no-explain'] || result.shard)) {
       rememberGoFailure(replayed);
       return undefined;
     }

@@ -1,9 +1,10 @@
 /** What `show` has to know about a failed run of a Go test. */
 import type { TestExplanation } from '../../../src/engine/pkg/raft_playground.js';
 import { SCHEDULER_VERSION } from '../../../runtimes/go/sim/library';
-import { rememberFailure } from '../../show/last-failure';
+import { rememberFailure, rememberWithoutReplay } from '../../show/last-failure';
 import { repeatOf } from '../engine/stuck';
 import type { RunRequest, TestRun } from '../engine/types';
+import type { Group } from '../results';
 import { requestOf, type Work } from '../runs';
 
 export interface GoFailure {
@@ -13,6 +14,8 @@ export interface GoFailure {
   /** `texts` has the code that failed, by absolute paths. */
   build: { debug: boolean; tags?: string | undefined; texts: Record<string, string> };
   toolchain: string;
+  /** A replay has no race detector, which can change the run. */
+  hadRaceDetector?: boolean | undefined;
   /** Repeats the run, also with its slow place. */
   request: Omit<RunRequest, 'signal'>;
   /** What a replay's trace is compared with. */
@@ -42,6 +45,7 @@ export function goFailureOf(work: Work, test: Work['tests'][number], seed: numbe
     folder: binary.folder,
     build: { debug: settings.debug, tags: settings.tags, texts: code.texts },
     toolchain: `${binary.goVersion} ${binary.platform}, scheduler ${SCHEDULER_VERSION}`,
+    hadRaceDetector: settings.plan.race,
     request,
     run: {
       outcome: 'goroutines' in outcome ? { ...outcome, goroutines: [] } : outcome,
@@ -65,3 +69,12 @@ export function withExplanation(failure: GoFailure, { groups, end }: TestExplana
 
 /** Returns whether `show` can now be asked about it. */
 export const rememberGoFailure = (failure: GoFailure): boolean => rememberFailure(failure.folder, failure);
+
+/** For a failure whose run is not at hand. `show` then says why, and does not answer about an older one. */
+export function rememberUnrepeated(folder: string, { isReplayable, replay }: Group): void {
+  const reason =
+    isReplayable === false
+      ? 'The last failure did not repeat with its seed, so show cannot replay it. To try again, run:'
+      : 'The last failure was not kept for show. First run its test alone:';
+  rememberWithoutReplay(folder, `${reason} ${replay}`);
+}

@@ -50,7 +50,7 @@ export class GoReplay {
   }
 
   async observe(watch: ReplayWatch): Promise<GoFacts> {
-    const { request, run, groups } = this.#failure;
+    const { request, run, groups, hadRaceDetector } = this.#failure;
     const { executable, sites } = this.build;
     const path = join(executable.work, 'facts.json');
     removeSync(path);
@@ -65,7 +65,13 @@ export class GoReplay {
       throw new Failure(
         `the replay reached its ${again.outcome.limit} limit. Narrow the question with --replica or --from`,
       );
-    if (again.traceHash === '' || !hasSameTrace(run, again) || !existsSync(path))
+
+    const isSameRun = again.traceHash !== '' && hasSameTrace(run, again) && existsSync(path);
+    if (!isSameRun && hadRaceDetector)
+      throw new Failure(
+        'the run that failed had the race detector, and a replay without it differs, so its facts would be wrong',
+      );
+    if (!isSameRun)
       throw new Failure(
         'the replay differs from the run that failed, so its facts would be wrong. If Go, go.mod or a file that the test reads has changed, run the test again',
       );

@@ -8,7 +8,7 @@ import { problemOf } from '../../go-test/problem';
 import { errorOf, modeOf } from '../../go-test/recorded-failures';
 import { isFailure, withPlace, type Problem } from '../../go-test/results';
 import { requestOf, resultOfRun, runOnce, surveyOf, type Work } from '../../go-test/runs';
-import { goFailureOf } from '../../go-test/show/failure';
+import { goFailureOf, rememberUnrepeated } from '../../go-test/show/failure';
 import { SURVEY_SEED, type JudgedRun } from '../../go-test/slow-places';
 import { blockText } from '../../go-test/text';
 import { raceBehind } from './races';
@@ -110,7 +110,7 @@ export async function explainedFailure(
       const reason = failure instanceof Failure ? failure.message : String(failure);
       return { text: terminal.paragraph(`Seed ${seed} cannot be explained: ${reason}`) };
     });
-  }
+  } else rememberUnrepeated(work.folder, group);
 
   const note = `${test.name} fails with seed ${seed}`;
   return {

@@ -10,7 +10,6 @@ import { reasonOf } from '../../../src/workers/serve';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
 import { excerptText } from '../../search/bug-text';
 import { shortPath } from '../../search/paths';
-import { rememberWithoutReplay } from '../../show/last-failure';
 import { Terminal } from '../../terminal';
 import type { Code } from '../../go-test/code';
 import type { TestRun } from '../../go-test/engine/types';
@@ -21,6 +20,7 @@ import { prepareWork } from '../../go-test/folder';
 import { problemOf, racesIn, type Race } from '../../go-test/problem';
 import { isFailure, withPlace, type Group } from '../../go-test/results';
 import { resultWithoutReplay, runOnce, type Work } from '../../go-test/runs';
+import { goFailureOf, rememberGoFailure, type GoFailure } from '../../go-test/show/failure';
 import { SURVEY_SEED } from '../../go-test/slow-places';
 import { blockText, counted } from '../../go-test/text';
 import type { BadRun, Job, Session } from './session';
@@ -42,6 +42,7 @@ interface FoundRace {
   job: Job;
   processorMs: number;
   run: BadRun & { failure: Group };
+  replayed: GoFailure;
   /** The failure as `test` prints it, and the lines of both accesses. */
   text: string;
 }
@@ -133,6 +134,7 @@ function failureWithoutRace(work: Work, job: Job, run: TestRun): FoundRace | und
     kind: 'failure',
     job,
     processorMs: run.processorMs,
+    replayed: goFailureOf(work, job.test, job.seed, run),
     run: { test: job.test.name, seed: job.seed, failure: group, replay: group.replay },
     text: blockText([{ test: result, group }], new Terminal()).trimStart(),
   };
@@ -154,6 +156,7 @@ async function foundRace(work: Work, { test, seed }: Job, whole: TestRun, race: 
     kind: 'race',
     job: { test, seed },
     processorMs: whole.processorMs,
+    replayed: goFailureOf(work, test, seed, whole),
     run: {
       test: test.name,
       seed,
@@ -216,8 +219,7 @@ export async function runWithDetector(
   const attempt = (another: Job) => firstRace(session, [another], 'stage', () => undefined);
   await measureRate(session, 'race', { test: job.test, processorMs }, attempt, reportActivity);
 
-  const reason = `The last failure needs the race detector, so show cannot replay it. To repeat it, run: ${run.replay}`;
-  rememberWithoutReplay(session.work.folder, reason);
+  rememberGoFailure(outcome.replayed);
 
   session.findings.badRun = run;
   session.findings.report = outcome.text;
