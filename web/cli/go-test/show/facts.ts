@@ -141,7 +141,14 @@ function stateOf({ threads = [], ...state }: GoState, { sites, paths }: ProbedBu
 
   const own = threads.flatMap(({ frames, ...thread }) => {
     const [place, ...callers] = frames.flatMap(placesOf);
-    return place ? [{ ...thread, place: { ...place, callers } }] : [];
+    if (!place) return [];
+
+    // The channel on which an RPC waits is labrpc's, and not the student's.
+    const firstOwn = frames.findIndex((frame) => placesOf(frame).length > 0);
+    const isInRpc = frames.slice(0, firstOwn).some(({ file }) => file.endsWith('/labrpc.go'));
+    const waitsForReply = isInRpc && thread.state === 'chan receive';
+
+    return [{ ...thread, ...(waitsForReply && { state: 'RPC call' }), place: { ...place, callers } }];
   });
   return { ...state, threads: own };
 }

@@ -19,6 +19,11 @@ type variable struct {
 
 func (l *life) addVariables(root reflect.Value) {
 	fields := root.Elem()
+	// From 2025 on, the tester wraps each Raft in a server of its own.
+	if fields.Type().Name() == "rfsrv" {
+		return
+	}
+
 	for nth := range fields.NumField() {
 		field := fields.Field(nth)
 		inner := dereferenced(field)

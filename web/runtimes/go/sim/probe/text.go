@@ -49,7 +49,7 @@ func shapeOf(of reflect.Type) *shape {
 	case reflect.Func:
 		found.isMachinery = true
 	case reflect.Struct, reflect.Interface:
-		ofLab := []string{"ClientEnd", "Clnt", "Persister", "Raft", "RSM", "KVServer", "ShardKV", "Clerk", "StateMachine"}
+		ofLab := []string{"ClientEnd", "Clnt", "Persister", "Raft", "RSM", "KVServer", "ShardKV", "Clerk", "StateMachine", "Test"}
 		found.isMachinery = of.PkgPath() == "sync" && of.Name() != "Map" || slices.Contains(ofLab, of.Name())
 
 		top, _, _ := strings.Cut(of.PkgPath(), "/")
