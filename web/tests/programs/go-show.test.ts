@@ -56,17 +56,29 @@ func TestReturn(t *testing.T) {
 	cfg.connect(old)
 	cfg.one(2, 2)
 }
+
+func TestOneHeartbeat(t *testing.T) {
+	isSleepy = true
+	cfg := make_config(t, 3, false, false)
+	defer cfg.cleanup()
+
+	cfg.one(1, 3)
+}
 `;
 
 describe('a Raft that stalls', () => {
-  // One build has both bugs: TestReturn switches the first one off, and the second one on.
+  // One build has all bugs. TestReturn switches the first one off, and each test switches its own on.
   const raft = writeTestedLab(
     join(top, 'stalls'),
-    ['type disk struct', 'var isStrict bool\n\n$&'],
+    ['type disk struct', 'var isStrict, isSleepy bool\n\n$&'],
     ['\t\tif 2*holders > len', '\t\tif isStrict {\n\t\t\tholders *= 2\n\t\t}\n\t\tif holders > len'],
     [
       '\tif !rf.obeys(args, reply) ||',
       '\tif isStrict && args.Index+len(args.Entries) < rf.last() {\n\t\treturn\n\t}\n$&',
+    ],
+    [
+      '\t\t\trf.broadcast()\n\t\t} else',
+      'rf.broadcast()\nif isSleepy { rf.mu.Unlock(); time.Sleep(time.Second); rf.mu.Lock() }\n} else',
     ],
     ['rf.next[to] = rf.match[to] + 1', 'rf.next[to] = max(rf.match[to], min(1, rf.commitIndex)) + 1'],
   );
@@ -81,6 +93,18 @@ describe('a Raft that stalls', () => {
     expect(lineWith(report, 'if isStrict &&')!.note).toMatch(/^always true; last \d+ < 3\d$/);
   });
 
+  test('elections between rare heartbeats show the loop that sends those, and no guessed line', () => {
+    const report = firstReport(raft, '--run', 'OneHeartbeat', '--seed', '1');
+
+    expect(report.excerpts.map(({ place }) => place.function)).toEqual(['tick', 'AppendEntries']);
+    expect(lineWith(report, 'if isSleepy')!.note).toBe('always true');
+  });
+
+  test("a shard's failure replaces the earlier one", () => {
+    failingTest(raft, '--run', 'Agree', '--count', '2', '--shard', '2/2', '--json');
+    expect(show(raft).failure).toBe('TestAgree3B, seed 2');
+  });
+
   describe('because it never commits', () => {
     let report: FullReport;
     beforeAll(() => {
@@ -91,6 +115,9 @@ describe('a Raft that stalls', () => {
       expect(report.excerpts[0]!.place.function).toBe('commit');
       expect(lineWith(report, 'if holders >')!.note).toBe('always false; last 3 > 3');
       expect(lineWith(report, 'rf.commitIndex = index')!.count).toBe(0);
+      expect(lineWith(report, 'rf.match[to] = end')!.note).toMatch(
+        /^in replicate.func1; last rf.match\[to\] = \d/,
+      );
 
       const step = report.next!.find((one) => one.arguments[0]!.startsWith('@'))!;
       const { walk } = show(raft, ...step.arguments);
