@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
+// This comes first, since it replaces the threads that the protocols import.
+import { call } from '../command-line';
 import { programAt } from '../../cli/programs/read-program';
 import { protocolAt, raftHere } from '../../cli/protocols';
-import { call } from '../command-line';
 import { writeService } from '../programs/kv-folders';
 import { writeLab } from '../programs/lab-folders';
 import { writeRawNode } from '../programs/rawnode-folders';
