@@ -11,5 +11,6 @@ export default defineConfig({
     execArgv: ['--no-wasm-inlining'],
     // Only ends a test that hangs.
     testTimeout: 600_000,
+    hookTimeout: 600_000,
   },
 });

@@ -10,6 +10,7 @@ import { reading } from '../files';
 import { stateOf } from '../go/saves';
 import { flag, value } from '../options';
 import { print, warn } from '../output';
+import { STOP_SIGNALS } from '../process-tree';
 import type { Checker, CheckOption } from '../protocol';
 import { codeToCheckHere, protocolAt } from '../protocols';
 import { Failure, WRONG } from '../status';
@@ -50,11 +51,14 @@ export const check = command({
     if (positionals.length > 1) throw new Failure('check takes one file or folder. For several, use search');
     const isJson = values.json === true;
 
+    // Builds and runs listen too, but Node drops a signal that arrives just before its last listener is removed.
+    for (const signal of STOP_SIGNALS) process.on(signal, stop);
+
     try {
       const path = positionals[0] ?? (values.command === undefined ? await pathHere() : '.');
       if (path === undefined)
         throw new Failure(
-          'This folder has no Raft that check recognizes. Name its folder or file: check PATH',
+          'This folder has no Raft that check recognizes. Name its folder or file: check PATH. For CS 3700, you can also name the command that starts a replica: check --command COMMAND',
         );
 
       const minutes = whole('minutes', values.minutes ?? String(DEFAULT_MINUTES), 1, MAX_MINUTES);
@@ -64,9 +68,13 @@ export const check = command({
       return await (values.watch ? watch(path, checker, settings) : checkOnce(path, checker, settings));
     } catch (thrown) {
       return notTried(thrown, isJson);
+    } finally {
+      for (const signal of STOP_SIGNALS) process.off(signal, stop);
     }
   },
 });
+
+const stop = (_: string, signal: number): never => process.exit(128 + signal);
 
 async function pathHere(): Promise<string | undefined> {
   return (await codeToCheckHere()) ?? ((await buildsLauncher('.')) ? '.' : undefined);
