@@ -12,6 +12,8 @@ type Pass = RecordedPass & { values: Values };
 interface Tally {
   count: number;
   last: Pass;
+  /** A loop can have both outcomes in one step, so the time does not tell which came last. */
+  order: number;
 }
 
 /** An endless loop is counted to its end, but its values are only read this often in one step. */
@@ -34,6 +36,7 @@ export class Recorder implements SiteRecorder {
   readonly #open = new WeakMap<Frame, { pass: Pass; sides: Values }>();
   readonly #passes: Pass[] = [];
   #dropped = 0;
+  #order = 0;
   #label = '';
   #readsLeft = 0;
 
@@ -51,12 +54,13 @@ export class Recorder implements SiteRecorder {
   }
 
   finish(): RecordedSites {
-    const tallies = this.#tallies.flatMap((byOutcome) =>
-      Array.from(byOutcome, ([outcome, { count, last }]) => {
+    const tallies = this.#tallies
+      .flatMap((byOutcome) => [...byOutcome])
+      .sort(([, one], [, other]) => one.order - other.order)
+      .map(([outcome, { count, last }]) => {
         const { site, label, values } = last;
         return { site, label, values, count, tests: [], ...(outcome !== undefined && { outcome }) };
-      }),
-    );
+      });
     return { tallies, passes: this.#passes.slice(-this.#watch.keep), dropped: this.#dropped };
   }
 
@@ -127,7 +131,8 @@ export class Recorder implements SiteRecorder {
 
   #count(last: Pass): void {
     const byOutcome = this.#tallies[last.site]!;
-    byOutcome.set(last.outcome, { count: (byOutcome.get(last.outcome)?.count ?? 0) + 1, last });
+    const count = (byOutcome.get(last.outcome)?.count ?? 0) + 1;
+    byOutcome.set(last.outcome, { count, last, order: this.#order++ });
   }
 
   #keep(pass: Pass): void {

@@ -13,14 +13,19 @@ const isHuge = (value: object): boolean =>
   (Array.isArray(value)
     ? value.length
     : value instanceof Map
-      ? value.size
+      ? Reflect.get(Map.prototype, 'size', value)
       : ArrayBuffer.isView(value)
         ? value.byteLength
         : 0) > MAX_ITEMS;
 
-function entriesOf(value: object): [number | string, unknown][] {
-  if (Array.isArray(value) || value instanceof Set) return [...[...(value as Iterable<unknown>)].entries()];
-  return value instanceof Map ? Array.from(value, ([key, item]) => [textOf(key), item]) : fieldsOf(value);
+/** A subclass may have its own iterator, and `slice` would call its constructor. */
+function entriesOf(value: object, limit = Infinity): [number | string, unknown][] {
+  if (Array.isArray(value))
+    return Array.from({ length: Math.min(value.length, limit) }, (_, index) => [index, value[index]]);
+  if (value instanceof Set) return [...[...Set.prototype.values.call(value)].entries()];
+  if (value instanceof Map)
+    return Array.from(Map.prototype.entries.call(value), ([key, item]) => [textOf(key), item]);
+  return fieldsOf(value);
 }
 
 /** Skips getters, which would run the program's code. */
@@ -39,7 +44,7 @@ export function textOf(value: unknown, depth = 0): string {
   if (!isCompound(value)) return String(value);
   if (depth === MAX_DEPTH) return '…';
   if (isHuge(value) && !Array.isArray(value)) return `${classOf(value)}(…)`;
-  const entries = entriesOf(Array.isArray(value) ? value.slice(0, MAX_INLINE_ITEMS + 1) : value);
+  const entries = entriesOf(value, MAX_INLINE_ITEMS + 1);
   const parts = entries
     .slice(0, MAX_INLINE_ITEMS)
     .map(([key, item]) => (typeof key === 'number' ? '' : `${key}: `) + textOf(item, depth + 1));
@@ -62,8 +67,10 @@ function addParts(value: unknown, parts: unknown[], depth = 0): unknown[] {
   if (!isCompound(value) || depth === MAX_DEPTH || isHuge(value)) return parts;
 
   const fields = fieldsOf(value);
-  // This keeps `afterSame` from reading a getter.
-  if (fields.length < Object.keys(value).length) parts[parts.length - 1] = NaN;
+  // This keeps `afterSame` from reading a getter, which may also be inherited.
+  let keys = 0;
+  for (const _ in value) keys += 1;
+  if (fields.length < keys) parts[parts.length - 1] = NaN;
   for (const [, item] of fields) addParts(item, parts, depth + 1);
   parts.push(END);
   return parts;
@@ -115,8 +122,9 @@ const MISSING = Symbol('missing');
 function valueAt(root: object, path: readonly string[]): unknown {
   let value: unknown = root;
   for (const key of path) {
-    if (!isCompound(value) || !Object.hasOwn(value, key)) return MISSING;
-    value = value[key as keyof object];
+    const field = isCompound(value) ? Object.getOwnPropertyDescriptor(value, key) : undefined;
+    if (!field || !('value' in field)) return MISSING;
+    value = field.value;
   }
   return value;
 }

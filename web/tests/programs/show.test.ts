@@ -136,6 +136,62 @@ test.each(Object.entries(COUNTS_READS))(
   },
 );
 
+/** These replicas keep such objects in their variables, and change them in each step. */
+const KEEPS_PROBES = {
+  'a.py': `
+import time
+uses = [0]
+def use(result):
+    uses[0] += 1
+    return result
+class Entry:
+    __slots__ = ('text', 'unset')
+    def __init__(self): self.text = 'needle'
+    def __eq__(self, other): return use(False)
+    def __hash__(self): return use(1)
+    def __getattr__(self, name): return use(None)
+class Log(list):
+    def __eq__(self, other): return use(False)
+    def __iter__(self): return use(iter([]))
+class Replica:
+    def run(self):
+        self.term, self.last, self.log, self.acks = 0, None, Log([None]), {}
+        while True:
+            time.sleep(0.1 + uses[0] / 1e6)
+            self.last = self.log[0] = Entry()
+            self.acks[self.last] = [Log(), {self.last}]
+Replica().run()`,
+  'a.js': `
+let uses = 0;
+class Log extends Array { constructor() { super(); uses++; } *[Symbol.iterator]() { uses++; } }
+class Acks extends Map { get size() { return uses++; } *[Symbol.iterator]() { uses++; } }
+class Replica extends Server {
+  log = new Log();
+  acks = new Acks();
+  constructor() { super(); this.tick(); }
+  tick() {
+    this.log.push(['needle', new Log(), Object.create({ get term() { return uses++; } })]);
+    this.setTimer(100 + uses);
+  }
+}`,
+};
+
+test.each(Object.entries(KEEPS_PROBES))('following the variables of %s runs none of its code', async (main, code) => {
+  const run = await recorded({ main, files: { [main]: code } });
+  expect((await asked(run, { value: 'needle' })).summary).toContain('log on 0000');
+  expect((await asked(run, { what: 'log' })).events[0]?.text).toContain('needle');
+  expect((await asked(run, { what: '1s' })).table.flat()).toContain('acks');
+});
+
+test.each(Object.entries({
+  'a.py': 'import time\nfor n in (5, 1, 6, 2):\n    if n > 3: pass\ntime.sleep(9)',
+  'a.js': 'class Replica extends Server { constructor() { super();\nfor (const n of [1, 5, 6, 2])\nif (n > 3) this.n = n; } }',
+}))('a condition in %s that goes both ways in one step has its last values', async (main, code) => {
+  const run = await recorded({ main, files: { [main]: code } });
+  const { excerpts } = await asked(run, { what: `${main}:3`, replica: '0' });
+  expect(excerpts[0]?.lines.map(({ note }) => note)).toContain('false 2 of 4 times; last 2 > 3');
+});
+
 const [WITHOUT_FAULTS, WITH_CRASH] = [0, 1];
 
 async function problemOf(program: Program, nth: number) {

@@ -73,6 +73,9 @@ def _snapshot(value: Any) -> object:
     if kind in _LIST_LIKE:
         kind, value = list, [*islice(value, MAX_INLINE_ITEMS + 1)]
     elif kind is dict and len(value) > MAX_INLINE_ITEMS + 1:
+        # Copying hashes the keys.
+        if not SCALARS.issuperset(map(type, islice(value, MAX_INLINE_ITEMS + 1))):
+            return (text_of(value),)
         value = dict(islice(value.items(), MAX_INLINE_ITEMS + 1))
 
     try:
@@ -158,6 +161,7 @@ class Recorder:
         outcomes = (None, False, True)
         self._counts = {outcome: [0] * len(self._sites) for outcome in outcomes}
         self._last: dict[bool | None, dict[int, Pass]] = {outcome: {} for outcome in outcomes}
+        self._newest: list[bool | None] = [None] * len(self._sites)
         # The statement that each frame is in, by the frame's `id`. Holding a frame would keep its objects alive.
         self._open: dict[int, Pass] = {}
 
@@ -172,8 +176,11 @@ class Recorder:
     def finish(self) -> str:
         tallies = [
             last.described() | {"outcome": outcome, "count": self._counts[outcome][site], "tests": []}
+            # A loop can have both outcomes in one step, so the order has to tell which came last.
+            for is_newest in (False, True)
             for outcome, by_site in self._last.items()
             for site, last in by_site.items()
+            if (outcome is self._newest[site]) == is_newest
         ]
         passes = [one.described() for one in self._passes]
         return json.dumps({"tallies": tallies, "passes": passes, "dropped": self._dropped})
@@ -227,7 +234,7 @@ class Recorder:
         return result
 
     def _count(self, one: Pass, outcome: bool | None) -> None:
-        one.outcome = outcome
+        one.outcome = self._newest[one.site] = outcome
         self._counts[outcome][one.site] += 1
         self._last[outcome][one.site] = one
 

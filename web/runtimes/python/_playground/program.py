@@ -19,6 +19,7 @@ from .modules import PROGRAM
 from .observer import Options, Tracing
 from .places import place, place_of, place_with_callers
 from .scheduler import Host, Killed, Process, Running
+from .variables import Equality
 
 # The host stops a stuck process with this signal, which programs do not use.
 STOP = int(signal.SIGVTALRM)
@@ -70,6 +71,7 @@ class Program:
         replace_folder("/tmp", {})
         modules.forget_program()
         Tracing.forget_program()
+        Equality.read_program(contents.values())
         threads.stop_preempting()
         linecache.clearcache()
         Unavailable.last_reason = None

@@ -62,7 +62,20 @@ def attributes(value: object) -> dict[str, Any] | None:
         return None
     if kind.__dictoffset__:
         return vars(value)
-    return {name: getattr(value, name, None) for name in getattr(kind, "__slots__", ())}
+    return {name: _slot(value, name) for name in getattr(kind, "__slots__", ())}
+
+
+def _slot(value: object, name: str) -> Any:
+    """For an empty slot, `getattr` would call the program's `__getattr__`."""
+    try:
+        return object.__getattribute__(value, name)
+    except AttributeError:
+        return None
+
+
+def dict_of(value: object) -> Scope:
+    """Empty for an object without a `__dict__`."""
+    return value.__dict__ if type(value).__dictoffset__ else {}
 
 
 def _is_record(value: dict[Any, Any], depth: int = 0) -> bool:
@@ -149,7 +162,7 @@ class Roots:
     def value_of(self, path: list[str]) -> Any:
         """The variable that `all` and `fields_of` lead to, or MISSING."""
         replica = self.replica
-        value = (getattr(replica, "__dict__", None) or attributes(replica) or {}).get(path[0], MISSING)
+        value = (dict_of(replica) or attributes(replica) or {}).get(path[0], MISSING)
         if value is MISSING:
             for scope in (vars(type(replica)), *self._scopes):
                 value = scope.get(path[0], MISSING)
@@ -158,7 +171,7 @@ class Roots:
             else:
                 value = self._namespaces[path[0]].owner if path[0] in self._namespaces else MISSING
         for key in path[1:]:
-            fields = value if type(value) is dict else getattr(value, "__dict__", None) or attributes(value)
+            fields = value if type(value) is dict else dict_of(value) or attributes(value)
             value = MISSING if fields is None else fields.get(key, MISSING)
         return value
 

@@ -1,16 +1,17 @@
 """Reports how a program's variables change. It avoids the program's own `__repr__` and `__eq__`, so that watching a
 run does not change it."""
 
+import re
 import sys
 from collections import deque
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 from enum import Enum
 from itertools import compress, count, islice
-from operator import ne
+from operator import is_, ne
 from typing import Any
 
-from .roots import CODE, MAX_DEPTH, MISSING, SCALARS, Roots, Scope, attributes, fields_of, is_own, names_a_log
+from .roots import CODE, MAX_DEPTH, MISSING, SCALARS, Roots, Scope, attributes, dict_of, fields_of, is_own, names_a_log
 
 SEQUENCES = (list, deque)
 SETS = (set, frozenset)
@@ -24,20 +25,38 @@ MAX_ITEMS = 20_000
 type Change = dict[str, object]
 
 
+class Equality:
+    """Comparing or copying a collection in C calls `__eq__` and `__hash__`, so it is only safe if the program has none."""
+
+    is_overridden = False
+
+    @classmethod
+    def read_program(cls, sources: Iterable[bytes]) -> None:
+        cls.is_overridden = any(re.search(rb"__(eq|ne|hash)__", source) for source in sources)
+
+
+class _Key(str):
+    """The text of a dict's key or a set's member, which stands in for it."""
+
+    __slots__ = ()
+
+
 def text_of(value: Any, depth: int = 0) -> str:
     kind = type(value)
     if kind in SCALARS:
         return repr(value)[:LONGEST_TEXT] if kind is not int or value.bit_length() < 900 else "…"
+    if kind is _Key:
+        return str(value)
     if isinstance(value, Enum):
-        return f"{kind.__name__}.{value.name}"
+        return f"{kind.__name__}.{value._name_}"
     if isinstance(value, (type, *CODE)):
         return value.__name__
-    if isinstance(value, (datetime, timedelta, range)):
+    if isinstance(value, (datetime, timedelta, range)) and not is_own(kind):
         return str(value)
     if depth == MAX_DEPTH:
         return "…"
     is_named = isinstance(value, tuple) and hasattr(kind, "_fields")
-    fields = kind._asdict(value) if is_named else attributes(value)
+    fields = dict(zip(kind._fields, tuple.__iter__(value), strict=False)) if is_named else attributes(value)
     if fields is not None:
         form, parts = kind.__name__ + "(%s)", (f"{k}={text_of(v, depth + 1)}" for k, v in fields.items())
     elif isinstance(value, dict):
@@ -62,11 +81,58 @@ class _Same:
     def __eq__(self, other: object) -> bool:
         if other is not self.value:
             return False
-        return self.fields is None or self.fields == (getattr(other, "__dict__", None) or attributes(other))
+        if self.fields is None:
+            return True
+
+        fields = other.__dict__ if type(other).__dictoffset__ else attributes(other)
+        return _is_same(self.fields, fields) if Equality.is_overridden else self.fields == fields
 
 
 # Equals nothing, and never lets Python ask the other side.
 _NEW = _Same(object(), None)
+
+
+def _key(value: Any) -> Any:
+    return value if type(value) in SCALARS else _Key(text_of(value))
+
+
+def _entries(value: Any) -> dict[Any, Any]:
+    """A plain dict whose keys are safe to compare."""
+    if type(value) is dict and (not Equality.is_overridden or SCALARS.issuperset(map(type, value))):
+        return value
+    return {_key(key) if Equality.is_overridden else key: item for key, item in dict.items(value)}
+
+
+def _members(value: Any) -> set[Any]:
+    base: Any = set if isinstance(value, set) else frozenset
+    return set(map(_key, base.__iter__(value))) if Equality.is_overridden else set(value)
+
+
+def _is_same(shadow: Any, value: Any) -> bool:
+    """`shadow == value`, without ever asking the value."""
+    kind = type(shadow)
+    if kind is _Same or not Equality.is_overridden:
+        return shadow == value
+    if kind in SCALARS:
+        return type(value) in SCALARS and shadow == value
+    if kind is set:
+        return isinstance(value, SETS) and shadow == _members(value)
+    if not isinstance(value, kind):
+        return False
+    if kind is not dict:
+        return len(shadow) == kind.__len__(value) and all(map(_is_same, shadow, kind.__iter__(value)))
+
+    entries = _entries(value)
+    if shadow.keys() != entries.keys():
+        return False
+
+    # Most dicts hold only scalars, and those are still the very same objects.
+    items = [*map(entries.get, shadow)]
+    return all(map(is_, shadow.values(), items)) or all(map(_is_same, shadow.values(), items))
+
+
+def _differs(shadow: Any, value: Any) -> bool:
+    return not _is_same(shadow, value)
 
 
 def _shadow(value: Any, depth: int = 0) -> Any:
@@ -75,12 +141,13 @@ def _shadow(value: Any, depth: int = 0) -> Any:
         return value
     if depth <= MAX_DEPTH:
         if isinstance(value, dict):
-            return {key: _shadow(item, depth + 1) for key, item in dict.items(value)}
+            return {key: _shadow(item, depth + 1) for key, item in _entries(value).items()}
         if isinstance(value, SETS):
-            return set(value)
+            return _members(value)
+        kind: Any
         for kind in (list, tuple, deque):
             if isinstance(value, kind):
-                return kind(_shadow(item, depth + 1) for item in value)
+                return kind(_shadow(item, depth + 1) for item in kind.__iter__(value))
     return _Same(value, _shadow(attributes(value), depth) if depth < MAX_DEPTH else None)
 
 
@@ -110,7 +177,7 @@ class Watcher:
     def watched_changes(self) -> list[Change]:
         changes: list[Change] = []
         # The search calls this after every step, and most variables are attributes of the replica.
-        own = getattr(self.roots.replica, "__dict__", {})
+        own = dict_of(self.roots.replica)
         for name, path in self.watched.items():
             value = own[name] if name in own else self.roots.value_of(path)
             if type(value) in SCALARS and self._shadows.get(name, _NEW) == value:
@@ -167,11 +234,11 @@ class Watcher:
     def _change(self, name: str, value: Any) -> Change | None:
         before = self._shadows.get(name, _NEW)
         try:
-            if before == value:
+            if _is_same(before, value):
                 return None
             return self._describe(name, value, before)
         except Exception:
-            # Python fell back on an `__eq__` of the program, which could not compare with a shadow.
+            # Python fell back on an `__eq__` of a library, which could not compare with a shadow.
             return self._describe(name, value, _NEW)
 
     def _describe(self, name: str, value: Any, before: Any) -> Change | None:
@@ -185,7 +252,7 @@ class Watcher:
         whole = type(before) is not kind or (kind is tuple and not _holds_entries(name, before))
         shadow = kind() if whole else before
         if kind is dict:
-            items = _update_dict(shadow, value)
+            items = _update_dict(shadow, _entries(value))
         else:
             shadow = list(shadow) if kind is tuple else shadow
             # A subclass may have indexes of its own, such as a log that counts from 1.
@@ -226,7 +293,8 @@ def _holds_entries(name: str, items: tuple[Any, ...]) -> bool:
 
 
 def _update_list(shadow: Any, value: Any) -> list[tuple[object, str | None]]:
-    changed = [*compress(count(), map(ne, shadow, value)), *range(len(shadow), len(value))]
+    differs = _differs if Equality.is_overridden else ne
+    changed = [*compress(count(), map(differs, shadow, value)), *range(len(shadow), len(value))]
     while len(shadow) > len(value):
         shadow.pop()
     shadow.extend([None] * (len(value) - len(shadow)))
@@ -240,8 +308,9 @@ def _update_dict(shadow: Any, value: Any) -> list[tuple[object, str | None]]:
     for key in shadow.keys() - value.keys():
         del shadow[key]
         items.append((text_of(key), None))
-    for key, item in dict.items(value):
-        if shadow.get(key, _NEW) != item:
+    differs = _differs if Equality.is_overridden else ne
+    for key, item in value.items():
+        if differs(shadow.get(key, _NEW), item):
             shadow[key] = _shadow(item, 1)
             items.append((text_of(key), text_of(item)))
     return items
