@@ -9,6 +9,7 @@ import {
   type RunAnswer,
   type RunOutline,
   type RunQuestion,
+  type UncountedBug,
 } from '../src/engine/pkg/raft_playground.js';
 
 export interface AskedRun extends RunOutline {
@@ -39,6 +40,19 @@ export async function reportFacts(run: AskedRun, focus: ReportFocus): Promise<Re
   const code = codeOf(run);
   try {
     return code.report(focus, await run.replay(code.watch_report(focus)));
+  } finally {
+    code.free();
+  }
+}
+
+/** The facts for each part of a report about a CS 3700 program. */
+export async function bugFacts(run: AskedRun, bug: UncountedBug): Promise<ReportFacts[]> {
+  const code = codeOf(run);
+  try {
+    const facts: ReportFacts[] = [];
+    for (let part = code.part_of_bug(bug, 0); part; part = code.part_of_bug(bug, facts.length))
+      facts.push(code.report(part, await run.replay(code.watch_report(part))));
+    return facts;
   } finally {
     code.free();
   }

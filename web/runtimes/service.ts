@@ -9,16 +9,16 @@ import type {
   ProgramNames,
   ProgramVerdict,
   ReportFacts,
-  ReportFocus,
   RunAnswer,
   RunQuestion,
   RunSetup,
   TrialJob,
   TrialOutcome,
+  UncountedBug,
 } from '../src/engine/pkg/raft_playground.js';
 import type { Progress } from '../src/engine/playback/player';
 import type { Action, BadInput } from '../src/engine/protocol';
-import { answer, reportFacts, type AskedRun, type Unanswered } from './asked-run';
+import { answer, bugFacts, type AskedRun, type Unanswered } from './asked-run';
 import { inquire, recordPaths, reportsOf } from './causes';
 import { Driver } from './driver';
 import { compiled } from './go/built';
@@ -28,8 +28,9 @@ import { languageOf, type CompilerWarning, type Guest, type Program, type Step }
 import { javascriptGuest } from './javascript/runtime';
 import { Prober, type ProbedStep, type Query } from './probe';
 import type { Python } from './python/runtime';
+import { withTrace } from './replay/evidence';
 import { askedRun, traceOf, unlessDifferent, type RecordedRun, type ScriptedRun } from './replay/replay';
-import { addToTrace, emptyTrace, type RunTrace } from './replay/trace';
+import { addToTrace, CuttableTrace, emptyTrace, type RunTrace } from './replay/trace';
 import type { WatchableGuest } from './replay/watchable';
 
 export type Verdict = ProgramVerdict;
@@ -52,11 +53,6 @@ export interface MilestoneResult extends MilestoneVerdict {
   problem: ProblemReport | undefined;
   /** The compiler's, and those of the milestones. */
   warnings: CompilerWarning[];
-}
-
-export interface Annotated {
-  trace: RunTrace;
-  facts: ReportFacts[];
 }
 
 /** A run of milestones ends once they are decided, which is tested this often, in µs. */
@@ -202,17 +198,13 @@ export class Service {
     return answer(await this.#asked(run), question);
   }
 
-  /** Traces a run up to `end`, and finds the facts for each part of its report. */
-  async annotate(run: ScriptedRun, end: number, parts: ReportFocus[]): Promise<Annotated> {
-    const trace = await traceOf(await this.#guestOf(run.setup.program), run, end);
-    const asked = await this.#asked({ ...run, trace });
+  async traceOf(run: ScriptedRun, end: number): Promise<RunTrace> {
+    return traceOf(await this.#guestOf(run.setup.program), run, end);
+  }
 
-    const facts: ReportFacts[] = [];
-    for (const part of parts) {
-      const found = await unlessDifferent(reportFacts(asked, part));
-      facts.push(found ?? { excerpts: part.excerpts, blockers: [], next: [] });
-    }
-    return { trace, facts };
+  /** The facts for each part of a bug's report. Empty if a replay is not the run in which the bug was found. */
+  async annotate(run: RecordedRun, bug: UncountedBug): Promise<ReportFacts[]> {
+    return (await unlessDifferent(bugFacts(await this.#asked(run), bug))) ?? [];
   }
 
   /** Runs the `nth` test of milestones until they are decided. If its fault spares the leader, it starts again. */
@@ -303,9 +295,8 @@ export class Service {
   async #trial(program: Program, job: TrialJob, onStep: (step: Step) => unknown): Promise<TrialOutcome> {
     const guest = await this.#guestOf(program);
     const trial = new Trial(job);
-    if (job.plan.explains)
-      for (const [name, text] of Object.entries(program.files)) trial.add_file(name, text);
-    const driver = new Driver(guest, trial.names(), trial.launch());
+    const trace = job.plan.explains && !program.go ? new CuttableTrace() : undefined;
+    const driver = new Driver(guest, trial.names(), trial.launch(), (call, step) => trace?.add(call, step));
     await driver.drive(
       () => trial.next(),
       (step) => {
@@ -316,6 +307,8 @@ export class Service {
     await driver.close();
     const outcome = trial.outcome();
     trial.free();
+
+    if (trace) outcome.bugs = outcome.bugs.map((bug) => withTrace(bug, trace));
     return outcome;
   }
 }

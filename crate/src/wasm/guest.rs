@@ -169,13 +169,6 @@ impl Trial {
         Ok(())
     }
 
-    /// Lets a trial that explains a bug read one of the program's files.
-    pub fn add_file(&mut self, name: String, text: String) {
-        if let Some(journal) = &mut self.0.run.observer.monitor.journal {
-            journal.files.insert(name, text);
-        }
-    }
-
     pub fn outcome(&self) -> Result<Ts<TrialOutcome>, JsValue> {
         shown(&self.0.outcome())
     }

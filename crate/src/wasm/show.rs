@@ -3,6 +3,7 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
+use crate::programs::protocols::cs3700::causes::found_bug::UncountedBug;
 use crate::programs::show::Code;
 use crate::programs::show::answer::RunAnswer;
 use crate::programs::show::facts::{ReplayFacts, ReplayWatch};
@@ -33,6 +34,16 @@ impl AskedCode {
         facts: &Ts<ReplayFacts>,
     ) -> Result<Ts<RunAnswer>, JsValue> {
         shown(&self.0.answer(&internal(question)?, internal(facts)?).map_err(|why| bad("question", why))?)
+    }
+
+    /// What the `nth` replay has to find out about a bug in a CS 3700 program.
+    pub fn part_of_bug(
+        &self,
+        bug: &Ts<UncountedBug>,
+        nth: usize,
+    ) -> Result<Option<Ts<ReportFocus>>, JsValue> {
+        let bug: UncountedBug = internal(bug)?;
+        bug.parts(&self.0).get(nth).map(shown).transpose()
     }
 
     pub fn watch_report(&self, focus: &Ts<ReportFocus>) -> Result<Ts<ReplayWatch>, JsValue> {

@@ -1,5 +1,6 @@
 /** `search PATH…` in every language: the search on each program, its output, and the exit status. */
 import type { TrialJob } from '../../src/engine/pkg/raft_playground.js';
+import { withCounts } from '../../src/grading/check/counted-bug';
 import { replayOf } from '../../src/grading/found-schedule';
 import { headingOf, MAY_BE_HIDDEN, stoppedAfter } from '../../src/grading/report';
 import {
@@ -215,6 +216,12 @@ async function searched(path: string, program: Program, search: Search): Promise
     hooks.basics = () => pool.run((thread) => basics(program, thread));
   if (!search.hasRows && !search.values.json)
     hooks.onUnfinished = (unfinished) => warnOfUnfinished(path, unfinished);
+
+  // A table and --json have no excerpts.
+  const hasReports = search.out !== undefined || (!search.hasRows && !search.values.json);
+  if (hasReports && !program.go)
+    hooks.count = (found) =>
+      withCounts(found, program, (...args) => pool.run((thread) => thread.call('annotate', args, { limit })));
 
   try {
     return await searchProgram(pool, trial, plan, {

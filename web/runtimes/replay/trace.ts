@@ -12,6 +12,8 @@ export interface RunTrace {
   steps: number;
   /** One for each second, so that a replay can stop early. Each covers the steps up to and including its time. */
   hashes: number[];
+  /** Whether a process has run into an endless loop. */
+  isStuck?: boolean;
 }
 
 export const emptyTrace = (): RunTrace => ({ end: 0, steps: 0, hashes: [] });
@@ -31,11 +33,31 @@ export function addToTrace(trace: RunTrace, { process, now }: StepCall, { wake, 
   for (const [type, text] of output) {
     if (type === 'send') hash = hashed(hash, text);
     if (type === 'error' || type === 'exit' || type === 'stuck') hash = hashed(hash, type);
+    if (type === 'stuck') trace.isStuck = true;
   }
 
   trace.hashes[second] = hash;
   trace.steps += 1;
   trace.end = Math.max(trace.end, now);
+}
+
+/** A trace that can afterward be cut at any time. */
+export class CuttableTrace {
+  readonly #whole = emptyTrace();
+  /** Each step's time, and its second's hash after it. */
+  readonly #steps: { now: number; hash: number }[] = [];
+
+  add(call: StepCall, step: Step): void {
+    addToTrace(this.#whole, call, step);
+    this.#steps.push({ now: call.now, hash: this.#whole.hashes.at(-1)! });
+  }
+
+  until(end: number): RunTrace {
+    const steps = this.#steps.findLastIndex(({ now }) => now <= end) + 1;
+    const last = this.#steps[steps - 1];
+    const hashes = last ? [...this.#whole.hashes.slice(0, Math.ceil(last.now / SECOND)), last.hash] : [];
+    return { ...this.#whole, end, steps, hashes };
+  }
 }
 
 export function isSameUntil(until: number, one: RunTrace, other: RunTrace): boolean {

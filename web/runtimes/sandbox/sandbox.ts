@@ -164,9 +164,9 @@ export class Sandbox implements Runner {
 
   trace: Runner['trace'] = () => this.#call('trace');
 
-  annotate: Runner['annotate'] = async (run, end, parts) => {
+  annotate: Runner['annotate'] = async (run, bug) => {
     await this.#prepare(run.setup.program);
-    return this.#call('annotate', run, end, parts);
+    return this.#call('annotate', run, bug);
   };
 
   milestones: Runner['milestones'] = async (setup, nth) => {

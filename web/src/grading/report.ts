@@ -19,7 +19,7 @@ export interface Report {
   harm?: FindingReport;
   /** How the tests of the program's course would show it. */
   inTests?: InTests;
-  /** What the run has shown about the bug, for `fullReportOf`. Only the core reads this text. */
+  /** What the run has shown about the bug, for `fullReportOf`. Only the core and replays read this text. */
   evidence?: string;
 }
 

@@ -40,6 +40,8 @@ export interface SearchHooks {
   basics?: () => Promise<MilestoneResult>;
   /** Hears at once that one of them fails. */
   onUnfinished?: (unfinished: Unfinished) => void;
+  /** Adds a replay's facts to the evidence of a shrunk bug. */
+  count?: (found: FoundSchedule) => Promise<{ found: FoundSchedule }>;
   /** Runs this schedule on the program as it is now, instead of looking for one: see `planFor`. */
   again?: Schedule;
   /** The bug of `again`. The result then has a verdict on this bug alone. */
@@ -53,10 +55,9 @@ export async function searchProgram<Worker extends Closable>(
   pool: Pool<Worker>,
   trial: (worker: Worker, job: TrialJob) => Promise<TrialOutcome>,
   plan: SearchPlan,
-  { onProgress, onBugs, basics, onUnfinished, again, rechecks, signal }: SearchHooks = {},
+  { onProgress, onBugs, basics, onUnfinished, count: countBug, again, rechecks, signal }: SearchHooks = {},
 ): Promise<ProgramResult> {
   const search = new ProgramSearch(plan, again && { ...again, protocol: plan.protocol });
-  const list = new BugList(onBugs);
   // After one worker has failed, the others must not touch the search.
   let hasEnded = false;
   let wasStopped = false;
@@ -65,6 +66,13 @@ export async function searchProgram<Worker extends Closable>(
   let unfinished: Unfinished | undefined;
   const isOver = (): boolean => hasEnded || signal?.aborted === true;
   const aborted = new Promise<void>((resolve) => signal?.addEventListener('abort', () => resolve()));
+
+  // A bug is still worth its report if the replay fails or is stopped.
+  const list = new BugList(onBugs, async (found) => {
+    const counted = await Promise.race([countBug?.(found).catch(() => undefined), aborted]);
+    return counted ? counted.found.evidence : undefined;
+  });
+
   const attempt = async (worker: Worker, nth: number) => {
     if (isOver()) return true;
     const { tried, shrinking } = search.state();
@@ -99,7 +107,7 @@ export async function searchProgram<Worker extends Closable>(
         signal?.throwIfAborted();
         search.advance();
         await explainIfUnfinished();
-        list.update(search.state().findings, unfinished);
+        await list.update(search.state().findings, unfinished);
       }
     } catch (failure) {
       if (list.bugs.length === 0) throw failure;
@@ -125,29 +133,51 @@ export async function searchProgram<Worker extends Closable>(
   }
 }
 
+type CountedEvidence = (found: FoundSchedule) => Promise<string | undefined>;
+
 /** The bugs in their stored form. A schedule stays the same object while it does not change, so the page can tell which is open. */
 class BugList {
   bugs: ProgramBug[] = [];
   readonly #onChange: SearchHooks['onBugs'];
+  readonly #count: CountedEvidence;
+  /** By the bug's finding and first evidence, so that each bug is replayed once. */
+  readonly #counted = new Map<string, string | undefined>();
 
-  constructor(onChange: SearchHooks['onBugs']) {
+  constructor(onChange: SearchHooks['onBugs'], count: CountedEvidence) {
     this.#onChange = onChange;
+    this.#count = count;
   }
 
-  update(findings: SearchFinding[], unfinished: Unfinished | undefined): void {
+  async #withCounts(found: FoundSchedule): Promise<FoundSchedule> {
+    const key = JSON.stringify([found.fault, found.evidence]);
+    if (!this.#counted.has(key)) this.#counted.set(key, await this.#count(found));
+
+    const evidence = this.#counted.get(key);
+    return evidence === undefined ? found : { ...found, evidence };
+  }
+
+  async update(findings: SearchFinding[], unfinished: Unfinished | undefined): Promise<void> {
     const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
     const explained = findings.map((one) =>
       unfinished ? { ...one, bug: withCause(one.bug, unfinished) } : one,
     );
-    const bugs = explained.map(({ schedule: { protocol, seed, ...schedule }, bug, inTests, ...listed }) => {
-      const found = {
-        ...{ seed, ...protocolNamed(protocol.name).fromCore(protocol), ...schedule },
-        ...{ fault: bug.finding, ...(bug.consequence && { harm: bug.consequence }) },
-        ...(inTests && { inTests }),
-        ...(bug.evidence !== undefined && { evidence: bug.evidence }),
-      };
-      return { found: this.bugs.find((old) => isSame(old.found, found))?.found ?? found, ...listed };
-    });
+    const bugs: ProgramBug[] = explained.map(
+      ({ schedule: { protocol, seed, ...schedule }, bug, inTests, ...listed }) => {
+        const found = {
+          ...{ seed, ...protocolNamed(protocol.name).fromCore(protocol), ...schedule },
+          ...{ fault: bug.finding, ...(bug.consequence && { harm: bug.consequence }) },
+          ...(inTests && { inTests }),
+          ...(bug.evidence !== undefined && { evidence: bug.evidence }),
+        };
+        return { found, ...listed };
+      },
+    );
+
+    for (const bug of bugs) {
+      const found = bug.isShrunk ? await this.#withCounts(bug.found) : bug.found;
+      bug.found = this.bugs.find((old) => isSame(old.found, found))?.found ?? found;
+    }
+
     if (isSame(bugs, this.bugs)) return;
     this.bugs = bugs;
     this.#onChange?.(bugs);

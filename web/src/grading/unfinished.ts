@@ -1,5 +1,6 @@
 /** Gives a search's vague finding the cause that `check` finds, if the program already fails without any fault. */
 import { is_vague, type BugReport, type TrialOutcome } from '../engine/pkg/raft_playground.js';
+import { readEvidence } from '../../runtimes/replay/evidence';
 import type { MilestoneResult } from '../../runtimes/service';
 
 /** The first milestone that fails in a run without faults. */
@@ -43,9 +44,10 @@ export function withCause(bug: BugReport, { title, problem }: Unfinished): BugRe
 
   // The rest of a stall's text and its evidence are about the line that is no longer marked.
   const { place, ...finding } = bug.finding;
-  const { evidence: _, ...withoutEvidence } = bug;
+  const { trace } = readEvidence(bug.evidence);
   return {
-    ...(place ? withoutEvidence : bug),
+    ...bug,
+    ...(place && { evidence: JSON.stringify({ trace }) }),
     finding: {
       ...finding,
       text: finding.text.replace(/ The marked line .*/s, ''),

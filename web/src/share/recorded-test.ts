@@ -59,7 +59,7 @@ export const EXCERPT = objectOf({
   sentAt: optional(PLACE),
 });
 
-const REPORT = objectOf({
+export const REPORT_FIELDS = {
   title: TEXT,
   headline: TEXT,
   excerpts: listOf(EXCERPT),
@@ -73,7 +73,7 @@ const REPORT = objectOf({
   ],
   events: listOf(objectOf({ at: WHOLE, kind: TEXT, text: TEXT })),
   logs: optional(objectOf({ head: TEXTS, rows: listOf(TEXTS), marked: listOf(WHOLE) })),
-});
+};
 
 const CALL = objectOf({
   at: WHOLE,
@@ -103,7 +103,7 @@ function mistakeInTest(test: unknown): string | null {
         at: WHOLE,
         isLinked: FLAG,
         link: TEXT,
-        report: REPORT,
+        report: objectOf(REPORT_FIELDS),
         story: optional(story),
       }),
     ),

@@ -36,7 +36,7 @@ for (const language of ['python', 'javascript'] as const) {
     setup: { program, protocol, test: milestone_test(WITH_CRASH)!.text, seed: 1 },
     actions: [],
   };
-  const { trace } = await service.annotate(script, END, []);
+  const trace = await service.traceOf(script, END);
   const ask = (question: RunQuestion) => service.ask({ ...script, trace }, question);
 
   const [, value] = /\] = \W+(\w{8})…/.exec(JSON.stringify(await ask({ what: 'store', to: '6s' })))!;

@@ -10,6 +10,7 @@ import { milestone_test, type ProblemReport } from '../../src/engine/pkg/raft_pl
 import { runCheck, type CheckState, type Part } from '../../src/grading/check/check';
 import { courseParts, type CourseCheck } from '../../src/grading/check/course';
 import { recordFor, type CheckRecord } from '../../src/grading/check/record';
+import { savedReportIn } from '../../src/grading/check/saved-failure';
 import { searchPart } from '../../src/grading/check/search';
 import { foundIn } from '../../src/grading/found-schedule';
 import { runTest } from '../../src/grading/run-test';
@@ -383,6 +384,8 @@ test("a rule that breaks in a passing milestone gets the search's report, before
   expect(idsWith('failed', state)).toEqual(['rules']);
   expect(idsWith('not-checked', state)).toEqual(['short-search', 'tests', 'search']);
   expect(state.problem?.bug?.logs).toBeDefined();
+  expect(state.problem?.excerpt?.lines.some(({ count }) => count !== undefined)).toBe(true);
+  expect(savedReportIn(state.replay!)?.problem.bug).toEqual(state.problem?.bug);
 });
 
 test('a rule that was broken earlier comes after the reason for a failure', async () => {

@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { milestone_test, type RunAnswer, type RunQuestion } from '../../src/engine/pkg/raft_playground.js';
+import { withCounts } from '../../src/grading/check/counted-bug';
+import { fullReportOf } from '../../src/grading/full-report';
 import { blamedPlace } from '../../src/grading/report';
 import type { Program } from '../../runtimes/guest';
 import type { RecordedRun } from '../../runtimes/replay/replay';
@@ -14,7 +16,7 @@ import { edited } from './wrong-solutions';
 
 async function recorded(program: Program): Promise<RecordedRun> {
   const run = { setup: setupOf(program, { test: testFile({ requests: 20, mix: 0 }) }), actions: [] };
-  const { trace } = await service.annotate(run, 3_000_000, []);
+  const trace = await service.traceOf(run, 3_000_000);
   return { ...run, trace };
 }
 
@@ -166,7 +168,7 @@ let uses = 0;
 class Log extends Array { constructor() { super(); uses++; } *[Symbol.iterator]() { uses++; } }
 class Acks extends Map { get size() { return uses++; } *[Symbol.iterator]() { uses++; } }
 class Replica extends Server {
-  log = new Log();
+  log = [];
   acks = new Acks();
   constructor() { super(); this.tick(); }
   tick() {
@@ -176,17 +178,23 @@ class Replica extends Server {
 }`,
 };
 
-test.each(Object.entries(KEEPS_PROBES))('following the variables of %s runs none of its code', async (main, code) => {
-  const run = await recorded({ main, files: { [main]: code } });
-  expect((await asked(run, { value: 'needle' })).summary).toContain('log on 0000');
-  expect((await asked(run, { what: 'log' })).events[0]?.text).toContain('needle');
-  expect((await asked(run, { what: '1s' })).table.flat()).toContain('acks');
-});
+test.each(Object.entries(KEEPS_PROBES))(
+  'following the variables of %s runs none of its code',
+  async (main, code) => {
+    const run = await recorded({ main, files: { [main]: code } });
+    expect((await asked(run, { value: 'needle' })).summary).toContain('log on 0000');
+    expect((await asked(run, { what: 'log' })).events.at(-1)?.text).toContain('needle');
+    expect((await asked(run, { what: '1s' })).table.flat()).toContain('acks');
+  },
+);
 
-test.each(Object.entries({
-  'a.py': 'import time\nfor n in (5, 1, 6, 2):\n    if n > 3: pass\ntime.sleep(9)',
-  'a.js': 'class Replica extends Server { constructor() { super();\nfor (const n of [1, 5, 6, 2])\nif (n > 3) this.n = n; } }',
-}))('a condition in %s that goes both ways in one step has its last values', async (main, code) => {
+test.each(
+  Object.entries({
+    'a.py': 'import time\nfor n in (5, 1, 6, 2):\n    if n > 3: pass\ntime.sleep(9)',
+    'a.js':
+      'class Replica extends Server { constructor() { super();\nfor (const n of [1, 5, 6, 2])\nif (n > 3) this.n = n; } }',
+  }),
+)('a condition in %s that goes both ways in one step has its last values', async (main, code) => {
   const run = await recorded({ main, files: { [main]: code } });
   const { excerpts } = await asked(run, { what: `${main}:3`, replica: '0' });
   expect(excerpts[0]?.lines.map(({ note }) => note)).toContain('false 2 of 4 times; last 2 > 3');
@@ -202,7 +210,7 @@ async function problemOf(program: Program, nth: number) {
 test('a value that was never applied marks the line that went past it', async () => {
   const program = edited('javascript', 'this.commit(Math.min(', 'this.commitIndex = (Math.min(');
   const { excerpt, path, linkedTimes } = await problemOf(program, WITH_CRASH);
-  expect(path).toMatch(/was in log\. It was never in store/);
+  expect(path).toMatch(/was in log\. We never saw it in store/);
   expect(excerpt?.place.function).toBe('takeEntries');
   expect(excerpt?.label).toMatch(/^commitIndex went from \d+ to \d+/);
   expect(linkedTimes).toBeUndefined();
@@ -238,6 +246,15 @@ test.each(['reverse()', 'slice(-1)'])(
     expect(blamedPlace(found!.fault)?.function).toBe('sendEntries');
   },
 );
+
+test('a stall that the search finds leads with the condition in the way', async () => {
+  const program = edited('javascript', /(?<=(?:===|case) )'RequestVoteResponse'/, "'VoteResponse'");
+  const stall = (await searched(program, planForCourse({ seeds: 1 }))).found!;
+  const { found } = await withCounts(stall, program, (...args) => service.annotate(...args));
+
+  const { place, lines } = fullReportOf(found, program.files)!.excerpts[0]!;
+  expect(lines.find(({ number }) => number === place.line)?.text).toContain("'VoteResponse'");
+});
 
 test('the command answers what a report suggests, also after an edit', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'raft-show-'));

@@ -235,13 +235,6 @@ describe('in the course', () => {
     expect(fault.text).toContain('a majority seems to vote for one candidate');
   });
 
-  test('a branch that misspells the type of a vote is the cause', async () => {
-    const program = edited('javascript', /(?<=(?:===|case) )'RequestVoteResponse'/, "'VoteResponse'");
-    const { fault } = (await foundIn('course', program))!;
-    expect(fault).toMatchObject({ blamesAlso: true, also: [expect.any(String), { function: 'receive' }] });
-    expect(textAt(program, fault.also![1])).toContain("'VoteResponse'");
-  });
-
   const forgets = 'this.waiting.clear(); // forgets';
   const forgetful = edited('javascript', "    this.role = 'candidate';\n", `$&${forgets}\n`);
 

@@ -1,6 +1,5 @@
 //! What each process received, changed and sent in one run. Only the run that explains a bug keeps a journal.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::engine::message::Message;
@@ -101,8 +100,6 @@ impl Change {
 #[derive(Default)]
 pub struct Journal {
     pub records: Vec<Record>,
-    /// The program's source by file, if the driver has supplied it.
-    pub files: BTreeMap<String, String>,
     pub now: Micros,
     step: usize,
 }

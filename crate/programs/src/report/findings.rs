@@ -248,7 +248,6 @@ pub(super) fn clause(explanation: Explanation, names: &Names) -> String {
         }
         Explanation::SnapshotIndexLost { index } =>
             format!("the snapshot with index {index} was saved here, but the variable that seems to hold its index did not get that value back in the restart"),
-        Explanation::MisspelledType => "candidates get enough votes, but no message has the type that this line looks for".into(),
         Explanation::TermFromLog => "the replica saved its state in the higher term, but the restart set the term to that of its last entry".into(),
         Explanation::UncheckedRequest { follower, previous } =>
             format!("{} accepted an AppendEntries although its log did not match at prevLogIndex {previous}, so the leader's matchIndex became too high", names.of(follower)),

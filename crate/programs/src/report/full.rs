@@ -165,13 +165,26 @@ impl StoredBug {
         } else {
             first_sentence(&fault.text)
         };
+
+        // A replay adds the conditions that were in the way, and each of them has a mark too.
+        let counted: Option<Vec<Excerpt>> = serde_json::from_str(&counted).ok();
+        let mut rule = rule.or_else(|| rest.map(String::from));
+        if counted.as_ref().is_some_and(|counted| counted.len() > excerpts.len())
+            && let Some(SourceLocation { line, .. }) = fault.place
+        {
+            rule = rule.map(|text| {
+                text.replace("The marked line", &format!("Line {line}"))
+                    .replace("the marked line", &format!("line {line}"))
+            });
+        }
+
         FullReport {
             title: fault.name.clone(),
             headline: format!("{}{headline}", fault.layer.map_or("", in_layer)),
-            excerpts: serde_json::from_str(&counted).unwrap_or(excerpts),
+            excerpts: counted.unwrap_or(excerpts),
             facts,
             goroutines: fault.goroutines.clone(),
-            rule: rule.or_else(|| rest.map(String::from)),
+            rule,
             manual: manual_section(&fault.name),
             events: self.timeline(actions, events, headline),
             logs,

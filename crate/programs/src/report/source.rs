@@ -182,13 +182,6 @@ impl Source {
             || is_short && (!is_guarded || plain_names(value).any(is_parameter))
     }
 
-    /// The name of the Python or JavaScript function that has the line of this number.
-    pub fn function_around(&self, number: usize) -> Option<&str> {
-        let first = *self.blocks(self.line(number)?).last()?;
-        let (head, _) = self.code(first).split_once('(')?;
-        words(head).last().filter(|_| !self.is_branch(first) && !self.begins_with(first, &["for", "while"]))
-    }
-
     /// The line of this number without its indentation.
     pub fn code_at(&self, number: usize) -> &str {
         self.line(number).map_or("", |line| self.code(line))

@@ -70,7 +70,6 @@ pub enum Explanation {
     WentOnAfterRejecting,
     TimerNotReset,
     TimerResetAtDenial,
-    MisspelledType,
     /// The variable for the index of this snapshot had its initial value again after a restart.
     SnapshotIndexLost {
         index: i64,
@@ -147,7 +146,6 @@ impl Explanation {
             | Self::TimerNotReset
             | Self::TimerResetAtDenial
             | Self::AppliedBehindSnapshot { .. }
-            | Self::MisspelledType
             | Self::SnapshotIndexLost { .. }
             | Self::TermFromLog
             | Self::UncheckedRequest { .. }

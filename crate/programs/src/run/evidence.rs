@@ -25,8 +25,7 @@ impl Reader for ByAdapter<'_> {
 pub fn add_evidence(bugs: &mut [BugReport], late: &[Finding], adapter: &dyn Adapter, observer: &Observer) {
     let Some(journal) = &observer.monitor.journal else { return };
     let (names, sight) = (&observer.names, &observer.monitor.sight);
-    let past =
-        Past { records: &journal.records, files: &journal.files, names, sight, reader: &ByAdapter(adapter) };
+    let past = Past { records: &journal.records, names, sight, reader: &ByAdapter(adapter) };
     let numbered = |report: &FindingReport| {
         let stored =
             observer.findings().enumerate().map(|(nth, finding)| Numbered { finding, number: Some(nth) });

@@ -141,7 +141,10 @@ impl Counts<'_> {
             }
             Reason::EmptyLoop => format!("The loop on line {} never ran its body", line(site)),
             Reason::OtherCase => format!("The case on line {} was never chosen", line(site)),
-            Reason::Unfinished => format!("Line {} began, but the program never got past it", line(site)),
+            Reason::Unfinished => {
+                numbers.extend(self.handlers_after(site).first().map(|&handler| line(handler)));
+                format!("Line {} began, but the statement after it did not", line(site))
+            }
             Reason::NoCall => format!("Line {} ran, but did not lead to a call", line(site)),
         };
         let function = code.place(target).function.map(|name| format!(" in {name}")).unwrap_or_default();
@@ -151,8 +154,9 @@ impl Counts<'_> {
             _ => format!(", nor did the call on line {} that leads there", line(skipped)),
         };
 
+        let scope = self.filter.phrase();
         let mut excerpt = self.excerpt(site, &numbers);
-        excerpt.intro = Some(format!("{}{function} never ran{route}. {why}:", code.address(target)));
+        excerpt.intro = Some(format!("{}{function} never ran{scope}{route}. {why}:", code.address(target)));
         excerpt.facts = self.details(site);
         excerpt
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::report::full::Excerpt;
 
-use super::facts::SiteTally;
+use super::facts::{ReplayWatch, RunFilter, SiteTally};
 use super::sites::{Code, SiteId, SiteKind};
 use super::words::{LONGEST_VALUE, cut, number, times};
 
@@ -12,18 +12,22 @@ const MAX_TESTS_OF_HELPERS: usize = 5;
 
 pub struct Counts<'a> {
     pub code: &'a Code,
+    /// Where and when the replay has counted.
+    pub filter: RunFilter,
     /// Nothing is known about any other site.
     watched: BTreeSet<SiteId>,
     by_site: Vec<Vec<&'a SiteTally>>,
 }
 
 impl<'a> Counts<'a> {
-    pub fn new(code: &'a Code, watched: &[SiteId], tallies: &'a [SiteTally]) -> Self {
+    pub fn new(code: &'a Code, watch: ReplayWatch, tallies: &'a [SiteTally]) -> Self {
         let mut by_site = vec![Vec::new(); code.sites.len()];
         for tally in tallies {
             by_site[tally.site].push(tally);
         }
-        Self { code, watched: watched.iter().copied().collect(), by_site }
+
+        let ReplayWatch { replica, from, to, count, .. } = watch;
+        Self { code, filter: RunFilter { replica, from, to }, watched: count.into_iter().collect(), by_site }
     }
 
     /// With any outcome, unless one is given.
@@ -179,6 +183,17 @@ impl<'a> Counts<'a> {
         let mut excerpt = Excerpt::new(place, lines.unwrap_or_default());
         self.annotate(&mut excerpt);
         excerpt
+    }
+
+    /// The `except` clauses in the rest of a statement's function that have caught something.
+    pub fn handlers_after(&self, id: SiteId) -> Vec<SiteId> {
+        let code = self.code;
+        let mut later = code.function_of(id).map(|function| code.statements(function)).unwrap_or_default();
+        later.retain(|&other| {
+            other > id && code.kind(other) == SiteKind::Case && code.source_line(other).starts_with("except")
+        });
+        later.retain(|&handler| self.total(handler) > 0);
+        later
     }
 
     /// The lines of a statement, of the blocks around it, and of the statements that set its local variables.

@@ -12,7 +12,8 @@ use super::sites::{Code, SiteId, SiteKind, base_name};
 use super::words::{cut, time};
 
 const MAX_SUGGESTIONS: usize = 4;
-const MAX_LISTED_NAMES: usize = 12;
+const MAX_LISTED_NAMES: usize = 30;
+const LONGEST_LIST: usize = 1_000;
 const MAX_LIMIT: usize = 10_000;
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -78,7 +79,18 @@ impl Code {
         if self.sources.keys().any(|file| base_name(file) == base_name(what) && self.writers(what).is_empty())
             && self.functions(what).is_empty()
         {
-            return Err(format!("{what} is a file. Add a line number, as in {what}:10."));
+            let functions = self.find(&|site| {
+                site.kind == SiteKind::Function
+                    && site.parent.is_none()
+                    && base_name(&site.file) == base_name(what)
+            });
+            let names = list(functions.iter().map(|&id| &self.sites[id].text));
+            let hint = if functions.is_empty() {
+                String::new()
+            } else {
+                format!(" Or ask about one of its functions: {}.", cut(&names, LONGEST_LIST))
+            };
+            return Err(format!("{what} is a file. Add a line number, as in {what}:10.{hint}"));
         }
         if what.parse::<u64>().is_ok() {
             return Err(format!(

@@ -10,7 +10,7 @@ use super::counts::Counts;
 use super::facts::{ReplayFacts, ReplayWatch, RunFilter};
 use super::missing::MissingStep;
 use super::related::RelatedCode;
-use super::sites::{Code, SiteId};
+use super::sites::{Code, SiteId, SiteKind};
 use super::words::{ask_state, ask_step};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -53,6 +53,21 @@ pub struct ReportFacts {
 impl Code {
     fn marked(&self, Excerpt { place, .. }: &Excerpt) -> Option<SiteId> {
         self.at_line(&place.file, place.line)
+    }
+
+    /// Adds the nearest conditions that let the marked line run, so that a report shows their values.
+    pub fn with_conditions(&self, mut excerpt: Excerpt) -> Excerpt {
+        const MAX_CONDITIONS: usize = 3;
+
+        let (Some(id), Some(source)) = (self.marked(&excerpt), self.sources.get(&excerpt.place.file)) else {
+            return excerpt;
+        };
+        let conditions = self.outward(id).filter(|&outer| self.kind(outer) == SiteKind::If);
+
+        let mut numbers = Vec::from_iter(excerpt.lines.iter().map(|line| line.number as u32));
+        numbers.extend(conditions.take(MAX_CONDITIONS).map(|outer| self.sites[outer].line));
+        excerpt.lines = source.numbered(&numbers);
+        excerpt
     }
 
     pub fn watch_report(&self, focus: &ReportFocus) -> ReplayWatch {
@@ -99,7 +114,7 @@ impl Code {
         arrange: &dyn Fn(&mut ReportFacts),
     ) -> ReportFacts {
         let facts = self.checked(facts);
-        let counts = Counts::new(self, &self.watch_report(focus).count, &facts.tallies);
+        let counts = Counts::new(self, self.watch_report(focus), &facts.tallies);
 
         let explained = focus
             .missing
@@ -143,6 +158,7 @@ impl Code {
         let has_counts = |excerpt: &&mut Excerpt| excerpt.lines.iter().any(|line| line.count.is_some());
         if let Some(first) = blockers.iter_mut().chain(&mut excerpts).find(has_counts)
             && !scope.is_empty()
+            && !first.intro.as_ref().is_some_and(|intro| intro.contains(&scope))
         {
             first.facts.push(format!("The counts show what ran{scope}."));
         }

@@ -41,6 +41,9 @@ class Observer:
         self._waits: dict[int, tuple[Stack, int]] = {}
         self.roots = Roots()
         self._watcher = Watcher(options.watch, options.records, self.roots)
+        # A question about one variable skips the writes to others, since comparing a log after each one is slow.
+        is_about_one = options.probes and not options.records
+        self._asked = {key for name in options.watch for key in name.split(".")} if is_about_one else None
         self._output = output
         self._activity = 0
         # The program's frames in each thread that waits, by the thread's number.
@@ -94,7 +97,8 @@ class Observer:
             Tracing.switch(None)
         elif not write.binds or self.roots.is_bound_by(write.names, frame):
             self._flush()
-            self._pending = write, stack_of(frame)
+            if self._asked is None or not write.is_of_self or not self._asked.isdisjoint(write.names):
+                self._pending = write, stack_of(frame)
 
     def _flush(self) -> None:
         pending, self._pending = self._pending, None

@@ -22,6 +22,8 @@ class Write(NamedTuple):
     names: frozenset[str]
     # It only binds these names, as `i = 0` does.
     binds: bool = False
+    # Its target begins with `self`, so it is no local alias of another variable.
+    is_of_self: bool = False
 
 
 def _write_to(target: ast.expr) -> Write:
@@ -35,7 +37,7 @@ def _write_to(target: ast.expr) -> Write:
             names.add(target.slice.value)
         target = target.value
     # Another root may be an alias, as in `entry.term = 1`.
-    return Write(frozenset(names if _is_self(target) else ()))
+    return Write(frozenset(names if _is_self(target) else ()), is_of_self=_is_self(target))
 
 
 def _is_self(node: ast.expr) -> bool:

@@ -1,47 +1,55 @@
-/** Adds a replay's counts and values to a bug that the check's search has found in a CS 3700 program. */
-import type { FindingReport, Excerpt, ReportFocus } from '../../engine/pkg/raft_playground.js';
+/** Adds a replay's counts and blocking conditions to a bug in a CS 3700 program: for `check`, `search` and the page. */
+import type { Excerpt, NextQuestion, ReportFacts } from '../../engine/pkg/raft_playground.js';
+import { extendEvidence, readEvidence } from '../../../runtimes/replay/evidence';
+import type { RunTrace } from '../../../runtimes/replay/trace';
 import type { Runner } from '../../../runtimes/service';
-import type { FoundSchedule } from '../found-schedule';
+import type { Program } from '../../../runtimes/guest';
+import type { SharedProgram } from '../../share/shared-program';
+import { replayOf, type FoundSchedule } from '../found-schedule';
 import { fullReportOf } from '../full-report';
-import type { PartResult } from './check';
-import { scriptedRunIn, withFailure } from './saved-failure';
+import { scriptedRunIn } from './saved-failure';
 
-/** Counting ends when a line did its harm, so that its last values are the ones that matter. */
-function partsOf({ at, replica, causedAt, blamesAlso }: FindingReport, excerpts: Excerpt[]): ReportFocus[] {
-  const second = excerpts.findIndex(({ intro }, nth) => nth > 0 && intro !== undefined);
-  const own = { ...(replica !== undefined && { replica }), to: at };
-  const earlier = { to: causedAt ?? at };
-  if (second < 0) return [{ filter: own, excerpts }];
+/** The report's own excerpts, events and logs already fill a screen. */
+const MAX_BLOCKERS = 2;
 
-  return [
-    { filter: blamesAlso ? earlier : own, excerpts: excerpts.slice(0, second) },
-    { filter: blamesAlso ? own : earlier, excerpts: excerpts.slice(second) },
-  ];
+export interface CountedBug {
+  found: FoundSchedule;
+  trace?: RunTrace | undefined;
+  next?: NextQuestion[];
 }
 
+function blockersFirst({ blockers, excerpts }: ReportFacts): Excerpt[] {
+  const [own, ...rest] = excerpts;
+  const shown = blockers.slice(0, MAX_BLOCKERS);
+  if (!own || shown.length === 0) return [...shown, ...excerpts];
+
+  return [...shown, { ...own, intro: own.intro ?? 'This line may matter too:' }, ...rest];
+}
+
+/** `run` is only needed for a bug that was found outside a schedule of the search. */
 export async function withCounts(
-  failure: PartResult,
   found: FoundSchedule,
+  program: Program,
   annotate: Runner['annotate'],
-): Promise<PartResult> {
-  const replay = failure.replay!;
-  const report = fullReportOf(found, replay.files);
-  if (!report) return failure;
+  run: SharedProgram = { ...program, ...replayOf(found), meanings: {} },
+): Promise<CountedBug> {
+  const { fault, evidence = '{}' } = found;
+  const { trace } = readEvidence(evidence);
+  const report = fullReportOf(found, program.files);
 
-  const end = Math.max(...report.events.map(({ at }) => at));
-  const { trace, facts } = await annotate(scriptedRunIn(replay), end, partsOf(found.fault, report.excerpts));
-  const excerpts = facts.flatMap((part) => part.excerpts);
-  const [excerpt, ...more] = excerpts;
+  // Replaying an endless loop or a full memory would take long.
+  if (!trace || !report || trace.isStuck || fault.cause) return { found, trace };
 
-  const evidence = { ...(JSON.parse(found.evidence ?? '{}') as object), counted: JSON.stringify(excerpts) };
+  const facts = await annotate(
+    { ...scriptedRunIn(run), trace },
+    { ...fault, excerpts: report.excerpts, evidence },
+  );
+  if (facts.length === 0) return { found, trace };
+
+  const excerpts = facts.flatMap(blockersFirst);
   return {
-    ...failure,
-    problem: {
-      ...failure.problem!,
-      ...(excerpt && { excerpt, more }),
-      next: facts[0]!.next,
-      bug: { ...report, excerpts },
-    },
-    replay: withFailure({ ...replay, test: { ...replay.test!, evidence: JSON.stringify(evidence) } }, trace),
+    found: { ...found, evidence: extendEvidence(evidence, { counted: JSON.stringify(excerpts) }) },
+    trace,
+    next: facts[0]!.next,
   };
 }

@@ -7,7 +7,7 @@ import {
 } from '../../engine/pkg/raft_playground.js';
 import { ownSeed } from '../../engine/test-file';
 import type { Program } from '../../../runtimes/guest';
-import type { Annotated, MilestoneResult, Runner, Setup } from '../../../runtimes/service';
+import type { MilestoneResult, Runner, Setup } from '../../../runtimes/service';
 import { COURSE } from '../../protocols/cs3700/descriptor';
 import { UNPLAYED, type SharedProgram } from '../../share/shared-program';
 import type { Closable, Pool } from '../../workers/pool';
@@ -47,7 +47,7 @@ export interface CourseCheck<Worker extends Closable> {
   milestones(worker: Worker, setup: Setup, nth: number): Promise<MilestoneResult>;
   test(worker: Worker, setup: Setup, explainsTiers: boolean): Promise<TestResult>;
   trial(worker: Worker, job: TrialJob): Promise<TrialOutcome>;
-  annotate(worker: Worker, ...args: Parameters<Runner['annotate']>): Promise<Annotated>;
+  annotate(worker: Worker, ...args: Parameters<Runner['annotate']>): ReturnType<Runner['annotate']>;
 }
 
 export function courseParts<Worker extends Closable>(check: CourseCheck<Worker>): Part[] {
@@ -85,7 +85,7 @@ function replayAt(
   program: Program,
   { name, text }: Test,
   seed: number,
-  { at }: ProblemReport,
+  { at }: { at: number },
 ): SharedProgram {
   return { ...UNPLAYED, ...program, test: { name, text }, seed, now: Math.max(0, at - BEFORE) };
 }
@@ -194,13 +194,16 @@ async function firstBrokenRule<Worker extends Closable>(
   };
 
   const stage = { ...RULES, status: 'failed' as const, note: `${fault.name}, in the run ${name}` };
-  const uncounted = problemOfBug(found, program);
-  const replay = replayAt(program, { name: `milestones ${name}`, text }, seed, uncounted);
-  const failure = { stages: [stage], problem: uncounted, replay, failure: { title: RULES.title } };
+  const run = replayAt(program, { name: `milestones ${name}`, text }, seed, fault);
+  const counted = await withCounts(found, program, (...args) => check.annotate(worker, ...args), run);
+  const problem = problemOfBug(counted, program);
 
-  const counted = await withCounts(failure, found, (...args) => check.annotate(worker, ...args));
-  const { bug: _, ...problem } = counted.problem!;
-  return { ...counted, replay: withFailure(replay, trace, { stage, problem }) };
+  return {
+    stages: [stage],
+    problem,
+    failure: { title: RULES.title },
+    replay: withFailure(run, trace, { stage, problem }),
+  };
 }
 
 async function playTest<Worker extends Closable>(

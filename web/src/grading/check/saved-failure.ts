@@ -1,5 +1,5 @@
 /** A failing run's file also holds its trace for `show`, and its report for the page. */
-import type { CheckStage, ProblemReport } from '../../engine/pkg/raft_playground.js';
+import type { CheckStage } from '../../engine/pkg/raft_playground.js';
 import {
   fitsRule,
   listOf,
@@ -14,23 +14,34 @@ import { codeIn } from '../../../runtimes/guest';
 import type { RecordedRun, ScriptedRun } from '../../../runtimes/replay/replay';
 import type { RunTrace } from '../../../runtimes/replay/trace';
 import { COURSE } from '../../protocols/cs3700/descriptor';
-import { EXCERPT } from '../../share/recorded-test';
+import { EXCERPT, REPORT_FIELDS } from '../../share/recorded-test';
 import type { SharedProgram } from '../../share/shared-program';
 import { fingerprintOf } from '../found-schedule';
+import type { CheckProblem } from './problem';
 
 export interface SavedReport {
   stage: CheckStage;
-  problem: ProblemReport;
+  problem: CheckProblem;
 }
 
 const TRACE = objectOf({ end: WHOLE, steps: WHOLE, hashes: listOf(WHOLE) });
 
 const DETAIL = { at: WHOLE, text: TEXT, excerpt: optional(EXCERPT) };
 
+/** Only a recorded `go test` has a link or a story. */
+const ABSENT = optional(oneOf());
+
+const BUG = objectOf({ ...REPORT_FIELDS, cluster: TEXT, notes: listOf(TEXT), link: ABSENT, story: ABSENT });
+
 const REPORT = objectOf({
   seed: WHOLE,
   stage: objectOf({ id: TEXT, title: TEXT, status: oneOf('failed'), note: optional(TEXT) }),
-  problem: objectOf({ ...DETAIL, more: optional(listOf(EXCERPT)), details: listOf(objectOf(DETAIL)) }),
+  problem: objectOf({
+    ...DETAIL,
+    more: optional(listOf(EXCERPT)),
+    details: listOf(objectOf(DETAIL)),
+    bug: optional(BUG),
+  }),
 });
 
 /** Undefined if the text is missing or damaged. */

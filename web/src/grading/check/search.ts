@@ -1,16 +1,17 @@
 /** A part of the check, in any protocol: a short search that stops at its first bug. */
 import type { CheckStage, TrialJob, TrialOutcome } from '../../engine/pkg/raft_playground.js';
 import type { Program } from '../../../runtimes/guest';
-import type { Annotated, Runner } from '../../../runtimes/service';
+import type { Runner } from '../../../runtimes/service';
 import type { Closable, Pool } from '../../workers/pool';
 import { foundIn, replayOf, type FoundSchedule } from '../found-schedule';
 import { fullReportOf } from '../full-report';
 import type { OnProgress } from '../report';
 import { actionLinesOf, planFor, searchProgram, type SearchPlan } from '../search-program';
 import type { Part, PartResult } from './check';
-import { withCounts } from './counted-bug';
+import { withCounts, type CountedBug } from './counted-bug';
 import type { CheckProblem } from './problem';
 import { titleOfBug, type CheckRecord } from './record';
+import { withFailure } from './saved-failure';
 
 interface Searcher<Worker extends Closable> {
   program: Program;
@@ -19,7 +20,7 @@ interface Searcher<Worker extends Closable> {
   pool: Pool<Worker>;
   trial: (worker: Worker, job: TrialJob) => Promise<TrialOutcome>;
   /** Only for programs that `show` can replay. */
-  annotate?: (worker: Worker, ...args: Parameters<Runner['annotate']>) => Promise<Annotated>;
+  annotate?: (worker: Worker, ...args: Parameters<Runner['annotate']>) => ReturnType<Runner['annotate']>;
   /** Ends the search early, unless it has found a bug. */
   isOutOfTime?: () => boolean;
 }
@@ -32,15 +33,17 @@ export function searchPart<Worker extends Closable>(
   let knownBug: FoundSchedule | null = null;
 
   async function failure(found: FoundSchedule): Promise<PartResult> {
-    const result: PartResult = {
-      stages: [{ ...stage, status: 'failed', note: found.fault.name }],
-      problem: problemOfBug(found, program),
-      failure: { title: titleOfBug(found.fault.name) },
-      replay: { ...program, ...replayOf(found, program.files), meanings: variables },
-    };
-    if (!annotate) return result;
+    const bug: CountedBug = annotate
+      ? await pool.run((worker) => withCounts(found, program, (...args) => annotate(worker, ...args)))
+      : { found };
+    const replay = { ...program, ...replayOf(bug.found, program.files), meanings: variables };
 
-    return pool.run((worker) => withCounts(result, found, (...args) => annotate(worker, ...args)));
+    return {
+      stages: [{ ...stage, status: 'failed', note: found.fault.name }],
+      problem: problemOfBug(bug, program),
+      failure: { title: titleOfBug(found.fault.name) },
+      replay: bug.trace ? withFailure(replay, bug.trace) : replay,
+    };
   }
 
   return {
@@ -110,18 +113,19 @@ export function searchPart<Worker extends Closable>(
 }
 
 /** The top of the bug's report, and all of it as `bug`. */
-export function problemOfBug(found: FoundSchedule, { files }: Program): CheckProblem {
+export function problemOfBug({ found, next }: CountedBug, { files }: Program): CheckProblem {
   const { at, text } = found.fault;
   const report = fullReportOf(found, files);
   if (!report) return { at, text, details: [] };
 
-  const [excerpt] = report.excerpts;
+  const [excerpt, ...more] = report.excerpts;
   const sentences = [report.rule ?? [], report.notes].flat();
   return {
     at,
     text: report.headline,
     bug: report,
-    ...(excerpt && { excerpt }),
+    ...(excerpt && { excerpt, more }),
+    ...(next && { next }),
     details: sentences.map((sentence) => ({ at, text: sentence, details: [] })),
   };
 }

@@ -52,9 +52,7 @@ effect(() => {
   const saved = savedReportIn(program);
   if (!saved) return;
 
-  // Nothing has validated a `bug` that a file may hold.
-  const { stage } = saved;
-  const problem = { ...saved.problem, bug: undefined };
+  const { stage, problem } = saved;
   const replay = { ...program, now: program.now || problem.at };
   record.failures = [failureIn(replay, stage, problem)];
   checkedVersion.value = program.test?.code ?? '';

@@ -3,6 +3,7 @@ import { computed } from '@preact/signals';
 import { loadCoreOnPage } from '../../engine/core-on-page';
 import type { TrialJob } from '../../engine/pkg/raft_playground.js';
 import { variablesIn } from '../../engine/playback/variables';
+import { withCounts } from '../../grading/check/counted-bug';
 import { basicsSetup } from '../../grading/check/course';
 import { fingerprintOf, foundIn, replayOf, type FoundSchedule } from '../../grading/found-schedule';
 import { fullReportOf, spanOf } from '../../grading/full-report';
@@ -51,8 +52,10 @@ export async function runSearch(pool: Pool<Sandbox>, plan: SearchPlan, hooks: Se
   const { protocol } = plan;
   const hasBasics = protocol.name === 'course' && !protocol.amongOurs && protocol.variables !== undefined;
   const basics = () => pool.run((sandbox) => sandbox.milestones(basicsSetup(program), 0));
+  const count = (found: FoundSchedule) =>
+    withCounts(found, program, (...args) => pool.run((sandbox) => sandbox.annotate(...args)));
 
-  return searchProgram(pool, trial, plan, { ...hooks, onBugs, ...(hasBasics && { basics }) }).catch(
+  return searchProgram(pool, trial, plan, { ...hooks, onBugs, count, ...(hasBasics && { basics }) }).catch(
     (cause: unknown) => {
       throw new Error(`${headingOf('not tried')}: ${(cause as Error).message}`, { cause });
     },

@@ -498,7 +498,7 @@ impl Group {
         let mut all = std::mem::take(&mut self.wanted);
         if let Some(journal) = self.observer.monitor.journal.as_ref().filter(|all| !all.records.is_empty()) {
             let (names, sight) = (&self.observer.names, &self.observer.monitor.sight);
-            let past = Past { records: &journal.records, files: &journal.files, names, sight, reader: self };
+            let past = Past { records: &journal.records, names, sight, reader: self };
             for (nth, wanted) in all.iter_mut().enumerate() {
                 if wanted.evidence.is_none() && (is_end || wanted.finding.at < journal.now) {
                     let own = Numbered { finding: &wanted.finding, number: Some(2 * nth) };

@@ -6,10 +6,10 @@ mod events;
 mod last_applied;
 mod logs;
 mod messages;
-mod misspelling;
 mod moment;
 mod past;
 mod sender;
+mod stall;
 mod subject;
 mod values;
 
@@ -25,6 +25,7 @@ use events::Moments;
 pub use events::{EventKind, ReportEvent};
 pub use logs::LogTable;
 pub use past::{Past, Reader};
+pub use stall::{Awaited, StalledStep};
 use subject::Subject;
 
 /// Stored schedules hold this as JSON. A report is made without it if it cannot be read.
@@ -40,7 +41,9 @@ pub struct Evidence {
     pub rule: Option<String>,
     /// Why the finding's own line may well be correct, if the run shows that. It introduces that line.
     pub surfaced: Option<String>,
-    /// The report's excerpts with a replay's counts, as JSON. Only `check` adds them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stall: Option<StalledStep>,
+    /// The report's excerpts with a replay's counts, as JSON. They are added after the search.
     #[serde(skip_serializing)]
     pub counted: String,
     /// When the earlier line ran, in µs, if it holds the mistake.
@@ -82,8 +85,7 @@ impl Evidence {
         let moment = moment::of_finding(past, finding, &subject, end);
         let own = moment.map(|moment| moment::remarks(past, moment, finding.place.as_deref(), &subject, end));
         subject.add_changed_entry(past, moment);
-        let traced = causes::of(past, finding, &subject, moment, end)
-            .or_else(|| misspelling::of_votes(past, finding, end));
+        let traced = causes::of(past, finding, &subject, moment, end);
         let earlier_moment = match (&traced, &finding.earlier) {
             (Some(cause), _) => cause.moment,
             (None, Some(earlier)) => moment::of_earlier(past, finding, earlier, &subject, end),
@@ -125,6 +127,7 @@ impl Evidence {
             surfaced: doubt.and_then(|doubt| doubt.why),
             kept_conflict: doubts::kept_conflict(past, finding, moment, end),
             caused_at: cause.map(|position| past.records[position].at.0),
+            stall: subject.is_stall.then(|| StalledStep::of(past, finding)).flatten(),
             traced,
             counted: String::new(),
         }

@@ -1,6 +1,5 @@
 //! Looks things up in a journal. A position is the index of a record.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::engine::message::{Message, Names};
@@ -23,7 +22,6 @@ pub trait Reader {
 
 pub struct Past<'a> {
     pub records: &'a [Record],
-    pub files: &'a BTreeMap<String, String>,
     pub names: &'a Names,
     pub sight: &'a Sight,
     pub reader: &'a dyn Reader,

@@ -47,15 +47,14 @@ fn carried(past: &Past<'_>, sent: usize) -> Option<Vec<Carried>> {
         return None;
     }
 
-    let last_command = request.rpc.last_command.as_ref()?;
+    let body = past.reader.describe(request);
+    let append = request.rpc.append(&body);
+    let (previous, count) = (append.previous_index, append.entries.filter(|&count| count > 0)?);
+
     let state = past.state(past.records[sent].process, sent);
     if state.term != request.rpc.term || !past.sees_logs(sent) {
         return None;
     }
-
-    let body = past.reader.describe(request);
-    let append = request.rpc.append(&body);
-    let (previous, count) = (append.previous_index, append.entries?);
 
     let commands =
         Vec::from_iter(state.log.iter().map(|entry| entry.value.map(|value| past.reader.command(value))));
@@ -67,6 +66,7 @@ fn carried(past: &Past<'_>, sent: usize) -> Option<Vec<Carried>> {
 
     // Go's commands can have any type, so only the harness can name one.
     if request.rpc.call.is_some() {
+        let last_command = request.rpc.last_command.as_ref()?;
         return Some(vec![locate(count, &|command| command == last_command.name())?]);
     }
 

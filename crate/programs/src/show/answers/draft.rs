@@ -135,7 +135,7 @@ impl Draft<'_> {
             self.answer.next.push(ask_state(last.or(self.filter.to).map_or(end, |at| at.min(end))));
         }
 
-        self.answer.next.dedup_by(|one, other| one.about == other.about);
+        self.answer.next.dedup_by(|one, other| one.about == other.about || one.arguments == other.arguments);
         self.answer.next.truncate(MAX_NEXT);
         self.answer.left_out.extend(self.facts.notes.iter().cloned());
         self.answer

@@ -61,7 +61,7 @@ impl Code {
     pub fn answer(&self, question: &RunQuestion, facts: ReplayFacts) -> Result<RunAnswer, String> {
         let query = self.read(question)?;
         let facts = self.checked(facts);
-        let counts = Counts::new(self, &self.watch_query(&query).count, &facts.tallies);
+        let counts = Counts::new(self, self.watch_query(&query), &facts.tallies);
 
         let mut draft = Draft {
             code: self,

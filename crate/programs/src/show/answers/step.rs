@@ -12,8 +12,8 @@ use super::draft::{Draft, EVENT_ROOM};
 use super::folding::{Fold, fold};
 use super::variable::write_event;
 
-const ROWS: usize = 40;
-const EFFECTS: usize = 6;
+const ROWS: usize = 30;
+const EFFECTS: usize = 4;
 const LONGEST_LINE: usize = 100;
 
 pub fn answer(draft: &mut Draft<'_>, step: u64) {
@@ -120,6 +120,11 @@ fn show_effects(draft: &mut Draft<'_>) {
             "Only {room} of {} changes and messages are shown. Use --limit to see more.",
             events.len()
         ));
+
+        // The messages come last, and the changes must not push them all out.
+        let messages = facts.sightings.len().min(room / 2);
+        let changes = facts.writes.len().min(room - messages);
+        events.drain(changes..facts.writes.len());
         events.truncate(room);
     }
     for event in &mut events {

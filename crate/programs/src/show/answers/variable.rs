@@ -31,7 +31,8 @@ pub fn answer(draft: &mut Draft<'_>, name: &str) {
     }
 
     show_assignments(draft, &writers);
-    draft.show_blockers(&writers, MAX_BLOCKERS);
+    // A list of writes leaves room for only one blocker.
+    draft.show_blockers(&writers, if total == 0 { MAX_BLOCKERS } else { 1 });
 
     if facts.writes.is_empty() {
         let passes = code.nested(&facts.passes);

@@ -2,6 +2,7 @@
 
 use crate::protocols::cs3700::transcript::{Input, MessageRecord, Purpose, StepRecord};
 use crate::raft::{Micros, NodeId, NodeSet};
+use crate::report::evidence::Awaited;
 use crate::report::words::{counted, seconds};
 
 use super::lookup::Lookup;
@@ -203,8 +204,10 @@ impl<'a> Election<'a> {
             // A candidate that miscounts may take an earlier vote for the deciding one, and ignore the rest.
             let votes = self.vote_steps.iter().map(|&step| (step, view.handling(step)));
             let mut problem = Problem::new(request.at, text).marking([Lookup::Furthest(votes.collect())]);
-            problem
-                .misses(Missing::Leadership, view.scope(request.from, request.at, request.at.after(ROUND)));
+            problem.misses(
+                Missing::Step(Awaited::Leadership),
+                view.scope(request.from, request.at, request.at.after(ROUND)),
+            );
             return problem;
         }
 
@@ -230,7 +233,10 @@ fn no_election(view: &View<'_>, since: Micros) -> Problem {
         view.transcript.messages.iter().find(|one| one.purpose == Purpose::ToReplicas && one.at < since);
     let example =
         first_election.filter(|one| !one.is_claim).map(|request| Missing::Message(view.sending(request)));
-    problem.misses(example.unwrap_or(Missing::Election), view.scope(replica, since, view.run.now));
+    problem.misses(
+        example.unwrap_or(Missing::Step(Awaited::Election)),
+        view.scope(replica, since, view.run.now),
+    );
 
     if let Some(text) = restarted_waits(view, replica, since) {
         problem.text.push_str(&text);

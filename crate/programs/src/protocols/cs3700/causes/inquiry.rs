@@ -1,6 +1,7 @@
 //! Adds the facts of further replays to a problem's report: a lost value's path, counts, and blocking conditions.
 
 use crate::raft::Micros;
+use crate::report::evidence::Awaited;
 use crate::report::full::{Excerpt, NextQuestion};
 use crate::show::Code;
 use crate::show::facts::{ReplayFacts, ReplayWatch, RunFilter};
@@ -47,12 +48,12 @@ impl Inquiry {
 
         let focus = problem.scope.clone().or(up_to_mark).map(|filter| ReportFocus {
             filter,
-            excerpts: Vec::from_iter(report.excerpt.clone()),
+            excerpts: Vec::from_iter(report.excerpt.clone().map(|excerpt| code.with_conditions(excerpt))),
             missing: missing.and_then(|missing| missing.step(&code, paths)),
             ..ReportFocus::default()
         });
         let others = match missing {
-            Some(Missing::Message(_) | Missing::Election) => OtherBlockers::BeforeMark,
+            Some(Missing::Message(_) | Missing::Step(Awaited::Election)) => OtherBlockers::BeforeMark,
             _ => OtherBlockers::AfterMark,
         };
         Self { report, code, lost: problem.lost.take(), focus, others }

@@ -109,7 +109,7 @@ impl LostValue {
             path.loss = site.map(|site| Loss { when: when.clone(), site, label, skipped: None });
         } else if let (Some(entry), false) = (lacking.last(), own.is_empty()) {
             let names = list(lacking.iter().map(|one| &one.holder));
-            text += &format!(" It was never in {names}, where {acknowledger} had it.");
+            text += &format!(" We never saw it in {names}, where {acknowledger} had it.");
 
             let index = expected.iter().find_map(|one| key_of(one)?.parse().ok());
             if let Some((counter, number)) = index.and_then(|index| counter_beside(facts, entry, index))

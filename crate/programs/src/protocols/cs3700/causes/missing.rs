@@ -1,6 +1,7 @@
 //! Says which statements would have taken the step that a stalled program is missing.
 
 use crate::observe::variables::{Fit, fit_of_field};
+use crate::report::evidence::Awaited;
 use crate::show::Code;
 use crate::show::missing::MissingStep;
 use crate::show::sites::{Site, SiteKind};
@@ -11,10 +12,7 @@ use super::lookup::{Paths, Sending};
 pub enum Missing {
     /// The program has sent such a message at another time.
     Message(Sending),
-    Election,
-    Leadership,
-    /// An `ok` for a client.
-    Answer,
+    Step(Awaited),
 }
 
 impl Missing {
@@ -23,19 +21,29 @@ impl Missing {
     }
 
     pub fn step(self, code: &Code, paths: &Paths) -> Option<MissingStep> {
-        let sites = match self {
-            Self::Message(sending) => return paths.sender(sending).cloned().map(MissingStep::Path),
-            Self::Election => code.sites_where(&|site, text| writes(site, "term") && text.contains('+')),
-            Self::Leadership => code.sites_where(&|site, text| {
-                let value = text.rsplit('=').next().unwrap_or_default().to_lowercase();
-                writes(site, "role") && value.contains("leader") && !value.contains("follower")
-            }),
-            Self::Answer => code.sites_where(&|site, text| {
-                site.kind == SiteKind::Statement && (text.contains("\"ok\"") || text.contains("'ok'"))
-            }),
-        };
-        Some(MissingStep::Sites(sites))
+        match self {
+            Self::Message(sending) => paths.sender(sending).cloned().map(MissingStep::Path),
+            Self::Step(awaited) => Some(statements_for(awaited, code)),
+        }
     }
+}
+
+pub fn statements_for(awaited: Awaited, code: &Code) -> MissingStep {
+    MissingStep::Sites(code.sites_where(&|site, text| match awaited {
+        Awaited::Election => writes(site, "term") && text.contains('+'),
+        Awaited::Leadership => {
+            let value = text.rsplit('=').next().unwrap_or_default().to_lowercase();
+            writes(site, "role") && value.contains("leader") && !value.contains("follower")
+        }
+        Awaited::Entries => writes(site, "log"),
+        Awaited::Answer => site.kind == SiteKind::Statement && names_ok(text),
+    }))
+}
+
+/// As a string, or as a constant such as `Type.OK`.
+fn names_ok(text: &str) -> bool {
+    let mut words = text.split(|letter: char| !letter.is_alphanumeric());
+    text.contains("\"ok\"") || text.contains("'ok'") || words.any(|word| word == "OK")
 }
 
 fn writes(site: &Site, meaning: &str) -> bool {

@@ -2,6 +2,7 @@
 
 use crate::protocols::cs3700::transcript::{Attempt, Input, MessageRecord, Purpose};
 use crate::raft::{Micros, NodeSet};
+use crate::report::evidence::Awaited;
 use crate::report::words::{counted, seconds, short};
 use crate::rules::clients::check_read;
 use crate::rules::finding::Kind;
@@ -194,7 +195,7 @@ fn misses_answer(view: &View<'_>, attempt: &Attempt, problem: &mut Problem) {
     let answers = alike.filter_map(|other| view.answer(other)).filter(|answer| answer.purpose == Purpose::Ok);
     let Some(answer) = answers.min_by_key(|answer| answer.step.abs_diff(attempt.step)) else {
         return problem.misses(
-            Missing::Answer,
+            Missing::Step(Awaited::Answer),
             view.scope(request.replica, request.at, request.at.after(LONGEST_BATCH)),
         );
     };
