@@ -16,7 +16,7 @@ import { value } from '../options';
 import { plain, warn } from '../output';
 import { gradeAdvice } from './real-time';
 import { filesOfFolder, withImported } from './program-folder';
-import { Failure } from '../status';
+import { Failure, NodeTooOld } from '../status';
 
 /** The command or option that needs the program, for error messages. */
 type User = '--virtual' | 'search' | 'check';
@@ -132,7 +132,9 @@ async function ofZip(path: string): Promise<Gathered | NoProgram> {
 /** Some releases of Node 24 have JSPI behind a flag, which takes effect in workers that start later. */
 function enableSuspending(user: User): void {
   if (parseInt(process.versions.node) < 24) {
-    throw new Failure(`${user} cannot run Python with Node ${process.versions.node}.\n${newerNodeAdvice()}`);
+    throw new NodeTooOld(
+      `${user} cannot run Python with Node ${process.versions.node}.\n${newerNodeAdvice()}`,
+    );
   }
   if (!canSuspend()) setFlagsFromString('--experimental-wasm-jspi');
 }

@@ -16,7 +16,8 @@ import { loadCore } from '../core';
 import { writeText } from '../files';
 import { plain, print, printColored, warn } from '../output';
 import { checkIsNoInput } from '../overwrite';
-import { CompileError, Failure, INTERRUPTED, NoCompiler, OK } from '../status';
+import { newerNodeAdvice } from '../node-version';
+import { CompileError, Failure, NodeTooOld, INTERRUPTED, NoCompiler, OK } from '../status';
 import { shardOf } from '../teach/hand-ins';
 import { Terminal, type Colour } from '../terminal';
 import { asFailure, MAX_THREADS, startThreads, type Thread } from '../threads';
@@ -108,6 +109,7 @@ export async function inPrograms(values: SearchValues, paths: string[], stage: S
   const table = new Table(paths, csv ? 'csv' : 'text');
   if (hasRows && !json) await print(table.head);
   let status = OK;
+  let needsNewerNode = false;
   const inAllShards = shard !== undefined && { inAllShards: keys.length };
   // An empty shard has a table too.
   if (csvFile !== undefined && folders.length === 0) await writeText(csvFile, table.file);
@@ -136,7 +138,11 @@ export async function inPrograms(values: SearchValues, paths: string[], stage: S
       return INTERRUPTED;
     }
     status = Math.max(status, STATUS[outcome.result]);
+    if ('error' in outcome && outcome.needsNewerNode) needsNewerNode = true;
   }
+
+  // A row has only the first line of its error.
+  if (hasRows && needsNewerNode) warn(`\n${newerNodeAdvice()}`);
   return status;
 }
 
@@ -158,6 +164,7 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
     return {
       result: thrown instanceof CompileError ? 'does not compile' : 'not tried',
       error: thrown.message,
+      needsNewerNode: thrown instanceof NodeTooOld,
     };
   };
   stage.begin(path === '.' ? 'preparing' : `preparing ${path}`, plan.seeds);

@@ -82,6 +82,7 @@ const bugAsJson = ({
 export interface Unsearched {
   result: Extract<SearchVerdict, 'does not compile' | 'not tried'>;
   error: string;
+  needsNewerNode?: boolean;
 }
 
 export const obstacleText = ({ text, place }: ObstacleReport): string =>
