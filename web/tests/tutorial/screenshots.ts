@@ -112,7 +112,7 @@ test('the Go tutorial opens its failing run', async ({ open, onTestFinished }) =
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => (printed += text));
   const address = /(http:\/\/(?:localhost|127\.0\.0\.1):\d+\/)(\S*)\s/;
-  await expect.poll(() => printed).toMatch(address);
+  await expect.poll(() => printed, { timeout: 300_000 }).toMatch(address);
   const [, site = '', at = ''] = address.exec(printed)!;
   const viewport = { width: WIDTH, height: HEIGHT };
   const page = await open({
@@ -125,5 +125,5 @@ test('the Go tutorial opens its failing run', async ({ open, onTestFinished }) =
   });
   await page.locator('.bug-source').first().waitFor();
   await new Person(page).standsStill();
-  await save(page, 'go-tutorial', { x: 0, y: 0, ...viewport });
+  await save(page, 'go-tutorial', { x: 0, y: BENCH.y, width: WIDTH, height: HEIGHT - BENCH.y });
 });
