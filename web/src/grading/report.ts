@@ -83,6 +83,9 @@ export const MAY_BE_HIDDEN = 'A timing change alone can hide a bug from a schedu
 
 export const NO_CONSEQUENCE = 'This run lost no committed entry, but another run could.';
 
+/** The sentences after these words are about that run. */
+export const FAILS_WITHOUT_FAULTS = 'fails even in a run without faults.';
+
 export const ALSO_AT = 'Another run shows the same bug at';
 
 export const MAY_FOLLOW =

@@ -59,7 +59,7 @@ export const EXCERPT = objectOf({
   sentAt: optional(PLACE),
 });
 
-export const REPORT_FIELDS = {
+export const REPORT_FIELDS: Record<string, Rule> = {
   title: TEXT,
   headline: TEXT,
   excerpts: listOf(EXCERPT),

@@ -26,7 +26,7 @@ type Change = dict[str, object]
 
 
 class Equality:
-    """Comparing or copying a collection in C calls `__eq__` and `__hash__`, so it is only safe if the program has none."""
+    """Comparing or copying a collection in C calls `__eq__` and `__hash__`, so the program must have neither."""
 
     is_overridden = False
 
@@ -55,8 +55,9 @@ def text_of(value: Any, depth: int = 0) -> str:
         return str(value)
     if depth == MAX_DEPTH:
         return "…"
-    is_named = isinstance(value, tuple) and hasattr(kind, "_fields")
-    fields = dict(zip(kind._fields, tuple.__iter__(value), strict=False)) if is_named else attributes(value)
+    fields = attributes(value)
+    if isinstance(value, tuple) and hasattr(kind, "_fields"):
+        fields = dict(zip(kind._fields, tuple.__iter__(value), strict=False))
     if fields is not None:
         form, parts = kind.__name__ + "(%s)", (f"{k}={text_of(v, depth + 1)}" for k, v in fields.items())
     elif isinstance(value, dict):

@@ -4,7 +4,7 @@ import { adopt } from '../../adopt';
 import type { Excerpt, LogTable, StoryLine } from '../../engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../../engine/playback/events';
 import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
-import { MAY_FOLLOW } from '../../grading/report';
+import { FAILS_WITHOUT_FAULTS, MAY_FOLLOW } from '../../grading/report';
 import { count } from '../../ui/format';
 import css from './report-view.css?inline';
 import { TimedText, type GoTo } from './timed-text';
@@ -66,7 +66,7 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
         </span>
       ))}
       <p class="bug-rule">
-        {rule}{' '}
+        <TimedText text={rule ?? ''} onGoTo={onGoTo} />{' '}
         <a href={`manual/${manual}`} target="_blank">
           More in the manual
         </a>
@@ -124,9 +124,15 @@ const Facts = ({
 
 export function Source({ excerpt, linkTo, onGoTo }: { excerpt: Excerpt; linkTo: LinkTo; onGoTo?: GoTo }) {
   const { intro, place, lines, label, facts, sentAt } = excerpt;
+  const isOfOtherRun = intro?.includes(FAILS_WITHOUT_FAULTS) === true;
+
   return (
     <>
-      {intro === undefined ? null : <p>{intro}</p>}
+      {intro === undefined ? null : (
+        <p>
+          <TimedText text={intro} onGoTo={isOfOtherRun ? undefined : onGoTo} />
+        </p>
+      )}
       <figure class="bug-source">
         <figcaption class="finding-place">{linkTo(place)}</figcaption>
         {lines.length > 0 ? (

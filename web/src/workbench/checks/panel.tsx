@@ -52,14 +52,20 @@ export async function runSearch(pool: Pool<Sandbox>, plan: SearchPlan, hooks: Se
   const { protocol } = plan;
   const hasBasics = protocol.name === 'course' && !protocol.amongOurs && protocol.variables !== undefined;
   const basics = () => pool.run((sandbox) => sandbox.milestones(basicsSetup(program), 0));
+
+  // A coding step keeps its short report.
+  const hasCounts = protocol.name === 'course' && protocol.variables !== undefined;
   const count = (found: FoundSchedule) =>
     withCounts(found, program, (...args) => pool.run((sandbox) => sandbox.annotate(...args)));
 
-  return searchProgram(pool, trial, plan, { ...hooks, onBugs, count, ...(hasBasics && { basics }) }).catch(
-    (cause: unknown) => {
-      throw new Error(`${headingOf('not tried')}: ${(cause as Error).message}`, { cause });
-    },
-  );
+  return searchProgram(pool, trial, plan, {
+    ...hooks,
+    onBugs,
+    ...(hasCounts && { count }),
+    ...(hasBasics && { basics }),
+  }).catch((cause: unknown) => {
+    throw new Error(`${headingOf('not tried')}: ${(cause as Error).message}`, { cause });
+  });
 }
 
 export const runAgain = (pool: Pool<Sandbox>, again: FoundSchedule) =>

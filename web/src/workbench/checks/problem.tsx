@@ -7,11 +7,13 @@ import { PlaceLink } from '../walk/place';
 export function Problem({ problem, onGoTo }: { problem: CheckProblem; onGoTo?: GoTo }) {
   if (problem.bug && onGoTo)
     return (
-      <ReportView
-        report={problem.bug}
-        linkTo={(place) => <PlaceLink place={place} alone />}
-        onGoTo={onGoTo}
-      />
+      <div class="finding">
+        <ReportView
+          report={problem.bug}
+          linkTo={(place) => <PlaceLink place={place} alone />}
+          onGoTo={onGoTo}
+        />
+      </div>
     );
 
   const { text, excerpt, more = [], details } = problem;
