@@ -67,7 +67,7 @@ export const check = command({
       await loadCore();
       return await (values.watch ? watch(path, checker, settings) : checkOnce(path, checker, settings));
     } catch (thrown) {
-      return notTried(thrown, isJson);
+      return await notTried(thrown, isJson);
     } finally {
       for (const signal of STOP_SIGNALS) process.off(signal, stop);
     }

@@ -118,7 +118,11 @@ export function testsPart<Worker extends Closable>(tester: Tester<Worker>): Part
       if (!test) return undefined;
 
       knownFailure = await failureOf(pool.workers[0]!, test, seed ?? seedOf(test));
-      if (knownFailure?.obstacle || undecided.has(test)) return { title, verdict: 'unknown' };
+      if (knownFailure?.obstacle) return { title, verdict: 'unknown' };
+
+      const evidence = undecided.get(test);
+      if (evidence !== undefined) return { title, verdict: 'unknown', evidence };
+
       return { title, verdict: knownFailure ? 'still fails' : 'fixed', problem: knownFailure?.problem };
     },
   };
