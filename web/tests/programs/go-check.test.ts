@@ -48,6 +48,9 @@ test('check finds a data race and marks its line, whatever GORACE says', () => {
   expect(status, stdout).toBe(1);
   expect(stdout).toMatch(/FAIL +shows no data race.*--> .*raft\.go:\d+ in GetState/s);
 
+  const answer = cli('show', 'GetState', '--folder', 'racy');
+  expect(answer.stdout, answer.stderr).toMatch(/GetState was called \d+ times/);
+
   const replay = cli(.../Rerun: .*? (test .*)/.exec(stdout)![1]!.split(' '), '--no-explain');
   expect([replay.status, replay.stdout]).toEqual([1, expect.stringContaining('data race')]);
 });

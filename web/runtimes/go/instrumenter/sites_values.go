@@ -111,6 +111,8 @@ func (n *numbering) changedBy(call *ast.CallExpr) ast.Expr {
 	switch {
 	case !isSelector && slices.Contains([]string{"delete", "clear", "copy", "close"}, name):
 		return call.Args[0]
+	case isSelector && lastName(method.X) == "maps" && slices.Contains([]string{"Copy", "Insert", "DeleteFunc"}, name):
+		return call.Args[0]
 	case name == "Decode" || name == "Unmarshal":
 		return pointedAt(call.Args[len(call.Args)-1])
 	case isSelector && lastName(method.X) == "atomic" && !strings.HasPrefix(name, "Load"):
