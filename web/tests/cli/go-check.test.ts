@@ -532,6 +532,7 @@ test.each([1, 3])('a count of RPCs that fails from seed %i on hides no other bug
   expect(alone.status).toBe(1);
   expect(alone.stdout).toMatch(/FAIL .*TestCount3A.*ok .* slow place.*Explained: over-limit/s);
   expect(alone.stdout).not.toContain('Also');
+  expect(alone.stdout.replace(/\s+/g, ' ')).toContain('without TestCount3A, which failed above');
 
   behavior = (request) =>
     request.test === 'TestElection3A' && slowIn(request) ? failed('apply error') : counting(request);

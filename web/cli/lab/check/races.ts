@@ -259,7 +259,7 @@ export async function raceBehind(
     case 'no race':
       return {
         text: terminal.paragraph(
-          `A short look with Go's race detector found no data race (${outcome.note}).`,
+          `A short look with Go's race detector found no data race (${outcome.note}). That does not rule one out.`,
         ),
       };
     case 'failure':

@@ -84,6 +84,10 @@ export async function runStage(
       `not counted: ${counted(excused.length, 'run')} that failed only with our pause, such as ${excused[0]!}`,
     );
   if (undecided.length > 0) notes.push(`${undecided.length} more had no verdict`);
+
+  const leftOut = session.findings.overLimit.map(({ job }) => job.test.name);
+  if (leftOut.length > 0) notes.push(`without ${leftOut.join(', ')}, which failed above`);
+
   return { stages: [{ ...stage, status: 'passed', note: notes.join('; ') }] };
 }
 

@@ -21,7 +21,7 @@ use super::waiting::Stalled;
 
 const MAX_LEADS: usize = 3;
 
-pub const ONLY_A_LEAD: &str = "This is a lead, not a failure: the run does not show that it did any harm.";
+pub const ONLY_A_LEAD: &str = "This is a lead, not a failure: we do not know whether it did any harm.";
 
 pub struct Culprit {
     /// None if the recording does not show which group it is in.
