@@ -295,7 +295,7 @@ describe('a Raft of the lab', () => {
 
   test.each([
     ['same timeout', /\d+ elections in a row end in a split vote/, '.Call('],
-    ['ignores heartbeats', /hold elections in \d+ terms, and \d+ of those have a leader/, '.Call('],
+    ['ignores heartbeats', /rejects \d+ AppendEntries, and starts \d+ elections/, '.Call('],
     ['only heartbeats match', /rejects \d+ requests .* backs up, but never gets to/, '// guesses'],
     ['sends one entry', /rejects nothing, but accepts no AppendEntries with a new command/, '.Call('],
     [
