@@ -1,10 +1,17 @@
 /** Which protocol a submission speaks. `search` and `open` both ask this table, once for each path. */
+import { COURSE_CHECK } from './cs3700/check';
 import { ANYTHING_ELSE, COURSE } from './cs3700/protocol';
+import { realTimeCheck } from './cs3700/real-time/checker';
+import { buildsLauncher, launcherAt, launcherOfCommand } from './cs3700/real-time/launcher';
+import { openCourseFailure } from './cs3700/show';
+import { openGoFailure } from './go-test/show/open';
 import { SERVICE } from './kv/protocol';
 import { labTestsHere } from './lab/check/checker';
 import { LAB, OTHER_GO } from './lab/protocol';
-import type { Protocol } from './protocol';
+import type { Checker, Protocol } from './protocol';
 import { RAW_NODE_BELOW, RAW_NODE_ITSELF } from './rawnode/protocol';
+import type { FailureOpener } from './show/open-failure';
+import { Failure } from './status';
 
 /**
  * The first row that matches decides. Students keep a copy of etcd's Raft in their lab for reference, so a lab goes
@@ -28,5 +35,30 @@ export async function raftHere(): Promise<string | undefined> {
 
 /** What `check` works on without a path. It also runs the tests of labs that `search` does not know. */
 export async function codeToCheckHere(): Promise<string | undefined> {
-  return (await raftHere()) ?? (await labTestsHere());
+  const path = (await raftHere()) ?? (await labTestsHere());
+  if (path !== undefined) return path;
+
+  return (await buildsLauncher('.')) ? '.' : undefined;
 }
+
+/** How to check a path, and what to call that kind of program. `command` starts a CS 3700 replica in real time. */
+export async function checkOf(path: string, command?: string): Promise<{ checker: Checker; kind: string }> {
+  const protocol = await protocolAt(path);
+
+  let launcher;
+  if (command !== undefined) launcher = await launcherOfCommand(path, command);
+  else if (protocol.check === COURSE_CHECK || (await buildsLauncher(path))) launcher = await launcherAt(path);
+
+  if (launcher) return { checker: realTimeCheck(launcher), kind: 'CS 3700, in real time' };
+  return { checker: protocol.check, kind: protocol.search.title };
+}
+
+const refuse: FailureOpener<{ kind: string; reason: string }> = ({ reason }) =>
+  Promise.reject(new Failure(reason));
+
+/** How `show` opens each kind of stored failure. */
+export const OPENERS = new Map<string, FailureOpener<never>>([
+  ['cs3700', openCourseFailure],
+  ['go-test', openGoFailure],
+  ['no replay', refuse],
+]);

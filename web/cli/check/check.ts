@@ -3,16 +3,13 @@ import { whole } from '../arguments';
 import { nextChange } from '../changes';
 import { command } from '../command';
 import { loadCore } from '../core';
-import { COURSE_CHECK } from '../cs3700/check';
-import { realTimeCheck } from '../cs3700/real-time/checker';
-import { buildsLauncher, launcherAt, launcherOfCommand } from '../cs3700/real-time/launcher';
 import { reading } from '../files';
 import { stateOf } from '../go/saves';
 import { flag, value } from '../options';
 import { print, warn } from '../output';
 import { STOP_SIGNALS } from '../process-tree';
 import type { Checker, CheckOption } from '../protocol';
-import { codeToCheckHere, protocolAt } from '../protocols';
+import { checkOf, codeToCheckHere } from '../protocols';
 import { Failure, WRONG } from '../status';
 import { checkOnce, type CheckSettings } from './once';
 
@@ -55,7 +52,7 @@ export const check = command({
     for (const signal of STOP_SIGNALS) process.on(signal, stop);
 
     try {
-      const path = positionals[0] ?? (values.command === undefined ? await pathHere() : '.');
+      const path = positionals[0] ?? (values.command === undefined ? await codeToCheckHere() : '.');
       if (path === undefined)
         throw new Failure(
           'This folder has no Raft that check recognizes. Name its folder or file: check PATH. For CS 3700, you can also name the command that starts a replica: check --command COMMAND',
@@ -76,23 +73,12 @@ export const check = command({
 
 const stop = (_: string, signal: number): never => process.exit(128 + signal);
 
-async function pathHere(): Promise<string | undefined> {
-  return (await codeToCheckHere()) ?? ((await buildsLauncher('.')) ? '.' : undefined);
-}
-
 async function checkerAt(
   path: string,
   given: Partial<Record<CheckOption | 'command', string | undefined>>,
 ): Promise<Checker> {
   await reading(path, () => stat(path));
-  const protocol = await protocolAt(path);
-
-  let launcher;
-  if (given.command !== undefined) launcher = await launcherOfCommand(path, given.command);
-  else if (protocol.check === COURSE_CHECK || (await buildsLauncher(path))) launcher = await launcherAt(path);
-
-  const checker = launcher ? realTimeCheck(launcher) : protocol.check;
-  const kind = launcher ? 'CS 3700, in real time' : protocol.search.title;
+  const { checker, kind } = await checkOf(path, given.command);
 
   for (const option of ['run', 'minutes', 'variables'] as const)
     if (given[option] !== undefined && !checker.options.includes(option))

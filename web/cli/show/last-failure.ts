@@ -5,7 +5,7 @@ import type { NextQuestion } from '../../src/engine/pkg/raft_playground.js';
 import { allRecords, inRecord } from '../record/folder-record';
 import { readCached, writeCached } from '../user-cache';
 
-/** Everything that a replay needs, including the code that failed. `kind` picks a row in `failures.ts`. */
+/** Everything that a replay needs, including the code that failed. `kind` picks a row in `cli/protocols.ts`. */
 export interface StoredFailure {
   kind: string;
 }

@@ -92,7 +92,7 @@ test('bad arguments and bad files are reported with exit status 2', async () => 
     stderr: expect.stringContaining('replicas: ') as string,
   });
   for (const [args, said] of [
-    [['grow'], "unknown command 'grow'\nFor help, run: raft-playground help"],
+    [['enlarge'], "unknown command 'enlarge'\nFor help, run: raft-playground help"],
     [['run', '-', '--slow'], "unknown option '--slow'\nFor help, run: raft-playground help run"],
     [['run', 'nowhere.json'], 'cannot read nowhere.json: no such file or directory'],
     [['run', '-', '--until', '1e10'], '--until is "1e10": expected a number from 0 to 1000000000'],

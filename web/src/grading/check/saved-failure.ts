@@ -13,7 +13,7 @@ import {
 import { codeIn } from '../../../runtimes/guest';
 import type { RecordedRun, ScriptedRun } from '../../../runtimes/replay/replay';
 import type { RunTrace } from '../../../runtimes/replay/trace';
-import { COURSE } from '../../protocols/cs3700/descriptor';
+import { protocolOf } from '../../protocols/protocols';
 import { EXCERPT, REPORT_FIELDS } from '../../share/recorded-test';
 import type { SharedProgram } from '../../share/shared-program';
 import { fingerprintOf } from '../found-schedule';
@@ -67,7 +67,8 @@ export function savedReportIn({ test, seed, amongOurs }: SharedProgram): SavedRe
 
 export function scriptedRunIn(saved: SharedProgram): ScriptedRun {
   const { test, seed, amongOurs, actions } = saved;
-  const protocol = COURSE.toCore(COURSE.fromTest(test!, amongOurs));
+  const descriptor = protocolOf(saved);
+  const protocol = descriptor.toCore(descriptor.fromTest(test!, amongOurs));
   return { setup: { program: codeIn(saved), protocol, test: test!.text, seed }, actions };
 }
 
