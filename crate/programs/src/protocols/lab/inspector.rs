@@ -163,7 +163,10 @@ impl Inspector {
         let &Report::State { term, vote, place, ref lines, .. } = report else { return };
         let names_replica = (0..self.processes.len() as i64).contains(&vote);
         let process = &mut self.processes[id.index()];
-        if vote != process.variables.vote {
+
+        // A vote that was cleared and given to the same replica again has its old value, but a line has changed it.
+        let was_changed = lines.as_ref().is_some_and(|lines| process.line(lines.vote).is_some());
+        if was_changed || vote != process.variables.vote {
             process.has_vote_variable = true;
             monitor.trail.kept_votes.remove(&(id, term));
         } else if term > process.variables.term && names_replica && process.has_vote_variable {
