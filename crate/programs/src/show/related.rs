@@ -14,6 +14,7 @@ use super::words::times;
 
 const MAX_STATEMENTS: usize = 30;
 const MAX_DEFINITIONS: usize = 8;
+const MAX_BUILDERS: usize = 3;
 const MAX_INPUTS: usize = 2;
 const MAX_ASSIGNMENTS: usize = 8;
 
@@ -106,7 +107,7 @@ impl Counts<'_> {
         for one in wanted {
             let found = match one {
                 RelatedCode::Loop(rpc) => Vec::from_iter(self.sending_loop(rpc).or_else(|| self.sender(rpc))),
-                RelatedCode::Request(rpc) => Vec::from_iter(self.request(rpc)),
+                RelatedCode::Request(rpc) => self.requests(rpc),
                 RelatedCode::Sender(rpc) => Vec::from_iter(self.sender(rpc)),
                 RelatedCode::Handler(rpc) => Vec::from_iter(self.handler(rpc)),
                 RelatedCode::Writes(field) => self.assignments(field),
@@ -200,13 +201,24 @@ impl Counts<'_> {
         Some(format!("Line {} began {}, but the statement after it {after}.", site.line, times(began)))
     }
 
-    fn request(&self, SentRpc { name, .. }: &SentRpc) -> Option<Excerpt> {
-        let code = self.code;
-        let request_type = code.request_type(name)?;
+    /// Heartbeats often have their own code, and the counts cannot tell which code has built a certain request.
+    fn requests(&self, SentRpc { name, .. }: &SentRpc) -> Vec<Excerpt> {
+        let Some(request_type) = self.code.request_type(name) else { return Vec::new() };
 
-        let builders = code.sites_of(&MissingStep::Literal(request_type.into()));
-        let builder =
-            builders.into_iter().filter(|&id| self.total(id) > 0).max_by_key(|&id| self.total(id))?;
+        let mut builders = self.code.sites_of(&MissingStep::Literal(request_type.into()));
+        builders.retain(|&id| self.total(id) > 0);
+        builders.sort_by_cached_key(|&id| u64::MAX - self.total(id));
+
+        let intro = match builders.len() {
+            1 => format!("This code fills in the {request_type}:"),
+            count => format!("This is one of {count} places that filled in the {request_type}:"),
+        };
+        let shown = builders.into_iter().take(MAX_BUILDERS);
+        shown.map(|id| Excerpt { intro: Some(intro.clone()), ..self.request(id) }).collect()
+    }
+
+    fn request(&self, builder: SiteId) -> Excerpt {
+        let code = self.code;
 
         // Its local variables are set before it, and more of its fields may be set after it.
         let mut names = code.paths_read(builder);
@@ -230,8 +242,7 @@ impl Counts<'_> {
 
         let blocks = shown.iter().flat_map(|&id| code.outward(id));
         let numbers = Vec::from_iter(blocks.flat_map(|id| code.head_lines(id)));
-        let intro = format!("This code fills in the {request_type}:");
-        Some(Excerpt { intro: Some(intro), ..self.excerpt(builder, &numbers) })
+        self.excerpt(builder, &numbers)
     }
 
     fn inputs(&self, Excerpt { place, lines, .. }: &Excerpt) -> Vec<Excerpt> {

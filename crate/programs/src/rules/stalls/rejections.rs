@@ -12,7 +12,7 @@ use crate::observe::state::common_prefix;
 use crate::raft::NodeId;
 use crate::rules::monitor::Monitor;
 
-use super::cause::{Diagnosis, LineOf, Rejection, Sample, SmallSteps};
+use super::cause::{Diagnosis, LineOf, Pattern, Rejection, Sample, SmallSteps};
 use super::messages::{MIN_REPEATS, Window};
 
 /// A leader that has sent its snapshot this often has tried it in vain.
@@ -85,7 +85,8 @@ impl<'a> Rejections<'a> {
 
     /// Adds the reason, the lines, and the rejected request that the report is to show.
     pub fn explain(&self, mut found: Diagnosis) -> Diagnosis {
-        let Some(response) = self.responses.last() else { return found };
+        let last = self.responses.last().copied();
+        let Some(response) = self.response_to_repeat(&found.cause.pattern).or(last) else { return found };
         let request = self.request_of(response);
         let reason = self.reason();
         let is_about_backing_up = matches!(
@@ -101,8 +102,17 @@ impl<'a> Rejections<'a> {
         };
         found.cause.rejection = Some(reason);
         found.cause.line_of = place.is_some().then_some(line_of);
-        found.cause.samples = request.into_iter().chain([*response]).map(Sample::of).collect();
+        found.cause.samples = request.into_iter().chain([response]).map(Sample::of).collect();
         Diagnosis { cause: found.cause, place, answered_at: response.place.clone(), timer_set_at: None }
+    }
+
+    /// The last rejection of the request that the finding quotes. The follower may reject other requests too.
+    fn response_to_repeat(&self, pattern: &Pattern) -> Option<&'a Exchange> {
+        let Pattern::Repeats { numbers, .. } = pattern else { return None };
+        let repeats = self.requests.iter().filter(|one| one.rpc.numbers.named() == numbers.as_slice());
+        let calls = BTreeSet::from_iter(repeats.filter_map(|one| one.rpc.call));
+
+        self.responses.iter().copied().rfind(|one| one.rpc.call.is_some_and(|call| calls.contains(&call)))
     }
 
     /// Without numbered calls, this is the latest request before the response. Heartbeats come second, since a follower
