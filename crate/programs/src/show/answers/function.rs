@@ -88,7 +88,14 @@ fn calls(draft: &Draft<'_>, id: SiteId) -> Vec<AnswerEvent> {
         if !pass.is_return {
             call.text += &format!(" → line {}", draft.code.sites[pass.site].line);
         }
-        if !text.is_empty() && !call.text.ends_with(&text) {
+
+        // A function's end repeats the results of its return statement, and may add to them.
+        if pass.is_return
+            && let Some((before, results)) = call.text.rsplit_once(" → ")
+            && text.starts_with(results)
+        {
+            call.text = format!("{before} → {text}");
+        } else if !text.is_empty() && !call.text.ends_with(&text) {
             call.text += &format!(" → {text}");
         }
     }
