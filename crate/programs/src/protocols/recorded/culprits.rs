@@ -283,10 +283,10 @@ fn long_hold(id: u32, group: &Group, symptom: &Symptom, now: Micros) -> Option<C
 }
 
 fn lack_of_progress(id: u32, group: &Group, symptom: &Symptom, replay: &Replay) -> Option<Culprit> {
-    let over_limit = |limit: &'static str, place, text: String, link: &str| {
+    let over_limit = |title: &'static str, limit: &'static str, place, text: String, link: &str| {
         let kind = Kind::TooSlow { limit, cause: String::new() };
         let finding = Finding { place, ..Finding::of_cluster(replay.now, kind) };
-        Some(Culprit::unlinked(Some(id), finding, link).worded(Title::TooSlow.text(), text))
+        Some(Culprit::unlinked(Some(id), finding, link).worded(title, text))
     };
     match symptom {
         Symptom::NoAgreement { .. } | Symptom::NoLeader | Symptom::TooSlow | Symptom::Unfinished => {}
@@ -298,14 +298,14 @@ fn lack_of_progress(id: u32, group: &Group, symptom: &Symptom, replay: &Replay) 
                 calls.sentence(&group.observer.names)
             );
             let link = "The test counts over its own period, so this only shows where most RPCs come from.";
-            return over_limit("RPCs", calls.line(), text, link);
+            return over_limit("Too many RPCs", "RPCs", calls.line(), text, link);
         }
         Symptom::StateTooLarge => {
             let place = group.saves_snapshot_at.clone().filter(|_| !replay.has_service)?;
             let text = "A peer's saved state is larger than the test allows. When Raft saves a snapshot, it has to \
                         remove the entries that the snapshot covers (§7).";
             let link = "This line saved a snapshot. The run does not show that it is wrong.";
-            return over_limit("state", Some(place), text.into(), link);
+            return over_limit("State too large", "state", Some(place), text.into(), link);
         }
         _ => return None,
     }
