@@ -44,6 +44,8 @@ export const languageOf = ({ main }: Pick<Program, 'main'>): Language =>
 /** A warning of the language's own compiler, or of a milestone. */
 export interface CompilerWarning {
   text: string;
+  /** The id of the milestone that the warning belongs to. */
+  stage?: string | undefined;
   place?: SourceLocation;
 }
 

@@ -225,8 +225,9 @@ export class Service {
 
     // The compiler would say the same for every run.
     const warnings = nth === 0 ? await this.warnings(setup.program) : [];
-    for (const { text, excerpt } of reports)
-      warnings.push({ text, ...(excerpt && { place: excerpt.place }) });
+    const warned = verdict.stages.filter(({ status }) => status === 'warning');
+    for (const [index, { text, excerpt }] of reports.entries())
+      warnings.push({ text, stage: warned[index]?.id, ...(excerpt && { place: excerpt.place }) });
     return { ...verdict, text: setup.test, trace, hasBrokenRule, problem, warnings };
   }
 

@@ -93,17 +93,25 @@ async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boo
 function rowPrinter(printing: Printing): (state: CheckState) => void {
   const { terminal } = printing;
   const printed = new Set<string>();
+  const warningRow = (warning: CheckState['warnings'][number]): string =>
+    warningsText([warning], printing, ' '.repeat(8));
+
   return ({ previous, stages, warnings }) => {
     const rows = stages
       .filter(({ status, note }) => status !== 'not-checked' || note !== undefined)
-      .map((stage) => stageText(stage, terminal));
+      .flatMap((stage) => {
+        const own = warnings.filter((warning) => warning.stage === stage.id);
+        return [stageText(stage, terminal), ...own.map(warningRow)];
+      });
     if (previous)
       rows.unshift(
         terminal.paragraph(retryText(previous), {
           colour: previous.verdict === 'fixed' || previous.isProgress ? 'green' : 'yellow',
         }),
       );
-    rows.push(...warnings.map((warning) => warningsText([warning], printing, ' '.repeat(8))));
+
+    // The compiler's warnings belong to no row.
+    rows.push(...warnings.map(warningRow));
 
     for (const row of rows) {
       if (!printed.has(row)) void printColored(row);

@@ -249,6 +249,7 @@ test('redirects that name no leader are a warning, since clients find the leader
   expect(idsWith('warning', state)).toContain('redirects');
   expect(state.warnings[0]?.text).toMatch(/with "redirect" .* and names no leader/);
   expect(state.warnings[0]?.place?.function).toBe('onRequest');
+  expect(state.warnings[0]?.stage).toBe('redirects');
 });
 
 test('a milestone that cannot be judged does not stop the check', async () => {

@@ -128,7 +128,8 @@ async function playMilestones(
   }
 
   const [problem] = step.problems;
-  const warnings = step.warnings.map(({ text }) => ({ text }));
+  const warned = step.verdict.stages.filter(({ status }) => status === 'warning');
+  const warnings = step.warnings.map(({ text }, nth) => ({ text, stage: warned[nth]?.id }));
   return { stages: step.verdict.stages, warnings, ...(problem && run.reportOf(problem)) };
 }
 
