@@ -267,8 +267,8 @@ fn restarted_waits(view: &View<'_>, replica: NodeId, since: Micros) -> Option<St
     let answers = own.iter().flat_map(|step| &view.transcript.messages[step.sent.clone()]);
     let is_redirecting = 2 * answers.filter(|one| one.purpose == Purpose::Redirect).count() > own.len();
     Some(format!(
-        " {} {} gets {}, and each one restarts its wait. Its shortest timeout is {} ms, and the longest silence between \
-         those requests is {} ms.",
+        " {} {} gets {}, and each one restarts its wait. That wait's shortest timeout is {} ms, and the longest silence \
+         between those requests is {} ms. This only matters if your code needs that timeout to start an election.",
         if is_redirecting { "Redirected clients keep coming back:" } else { "Clients keep asking:" },
         view.name(replica),
         counted(own.len(), "request"),
