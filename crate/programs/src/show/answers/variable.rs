@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::report::words::counted;
+use crate::report::words::{counted, list};
 use crate::show::answer::AnswerEvent;
 use crate::show::facts::VariableWrite;
 use crate::show::sites::SiteId;
@@ -31,6 +31,7 @@ pub fn answer(draft: &mut Draft<'_>, name: &str) {
     }
 
     show_assignments(draft, &writers);
+    mention_locals(draft, name, &writers);
     // A list of writes leaves room for only one blocker.
     draft.show_blockers(&writers, if total == 0 { MAX_BLOCKERS } else { 1 });
 
@@ -45,6 +46,19 @@ pub fn answer(draft: &mut Draft<'_>, name: &str) {
         let total = facts.dropped.saturating_add(events.len() as u64);
         draft.list_last(events, total, "changes", ROWS);
     }
+}
+
+/// A field hides the local variables of its name.
+fn mention_locals(draft: &mut Draft<'_>, name: &str, writers: &[SiteId]) {
+    let code = draft.code;
+    let mut locals = code.find(&|site| site.writes.iter().any(|path| path == name));
+    locals.retain(|id| !writers.contains(id));
+    if locals.is_empty() {
+        return;
+    }
+
+    let places = list(locals.iter().take(MAX_ASSIGNMENTS).map(|&id| code.address(id)));
+    draft.leave_out(format!("Only fields are counted. A variable named {name} is also set at {places}."));
 }
 
 pub fn write_event(draft: &Draft<'_>, write: &VariableWrite) -> AnswerEvent {
