@@ -57,12 +57,35 @@ func TestReturn(t *testing.T) {
 	cfg.one(2, 2)
 }
 
+func TestLocksTwice(t *testing.T) {
+	cfg := make_config(t, 3, false, false)
+	defer cfg.cleanup()
+
+	enter(true)
+	enter(false)
+}
+
 func TestOneHeartbeat(t *testing.T) {
 	isSleepy = true
 	cfg := make_config(t, 3, false, false)
 	defer cfg.cleanup()
 
 	cfg.one(1, 3)
+}
+`;
+
+const KEEPS_LOCK = `package raft
+
+import "sync"
+
+var gate sync.Mutex
+
+func enter(isEarly bool) {
+	gate.Lock()
+	if isEarly {
+		return
+	}
+	gate.Unlock()
 }
 `;
 
@@ -83,6 +106,15 @@ describe('a Raft that stalls', () => {
     ['rf.next[to] = rf.match[to] + 1', 'rf.next[to] = max(rf.match[to], min(1, rf.commitIndex)) + 1'],
   );
   writeFileSync(join(raft, 'return_test.go'), RETURNING_LEADER);
+  writeFileSync(join(raft, 'gate.go'), KEEPS_LOCK);
+
+  test('a test that is blocked on a lock shows the code that took it', () => {
+    const report = firstReport(raft, '--run', 'LocksTwice', '--seed', '1', '--timeout', '15s');
+
+    expect(report.headline).toMatch(/^The test's own goroutine .* sync.Mutex.Lock at \S*gate.go:8/);
+    expect(report.rule).toContain('the same goroutine took that lock');
+    expect(lineWith(report, 'gate.Unlock()')!.count).toBe(0);
+  });
 
   test('a follower that rejects matching entries is shown at its condition, with the elections that it starts', () => {
     const report = firstReport(raft, '--run', 'Return', '--seed', '1');

@@ -40,6 +40,8 @@ pub enum RelatedCode {
     /// The function that sends the request and gets the reply.
     Sender(SentRpc),
     Handler(SentRpc),
+    /// The function that took a lock on this line.
+    Lock(SourceLocation),
     /// The assignments to this field.
     Writes(String),
     /// The assignments to the fields that the report's first excerpt reads.
@@ -110,6 +112,7 @@ impl Counts<'_> {
                 RelatedCode::Request(rpc) => self.requests(rpc),
                 RelatedCode::Sender(rpc) => Vec::from_iter(self.sender(rpc)),
                 RelatedCode::Handler(rpc) => Vec::from_iter(self.handler(rpc)),
+                RelatedCode::Lock(place) => Vec::from_iter(self.lock(place)),
                 RelatedCode::Writes(field) => self.assignments(field),
                 RelatedCode::Inputs => first.or(all.first()).map(|one| self.inputs(one)).unwrap_or_default(),
             };
@@ -157,6 +160,11 @@ impl Counts<'_> {
     fn handler(&self, SentRpc { name, .. }: &SentRpc) -> Option<Excerpt> {
         let function = self.code.functions(name).into_iter().find(|&id| self.total(id) > 0)?;
         Some(self.whole_function(function, format!("This code handles {name}:")))
+    }
+
+    fn lock(&self, place: &SourceLocation) -> Option<Excerpt> {
+        let statement = self.code.at_line(&place.file, place.line)?;
+        Some(self.whole_function(statement, "This code took the lock:".into()))
     }
 
     /// What ran in a site's function, and the outer statements of each part that did not.

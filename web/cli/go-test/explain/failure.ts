@@ -3,6 +3,7 @@ import type { TestFailure } from '../../../src/engine/pkg/raft_playground.js';
 import { accessesIn, goroutineStacksIn, locationOf, type NameOf } from '../../../runtimes/go/traceback';
 import type { TestRun } from '../engine/types';
 import type { Problem } from '../results';
+import { blockedIn } from './blocked';
 
 /** Returns nothing for a run that did not fail. */
 export function failureOf(
@@ -17,7 +18,10 @@ export function failureOf(
 
     // A test may report its failure, and then hang in its cleanup.
     const hasReported = kind === 'failure' || kind === 'panic';
-    return { kind: hasReported ? 'message' : 'hang', message };
+    if (hasReported) return { kind: 'message', message };
+
+    const blocked = blockedIn(outcome, nameOf);
+    return { kind: 'hang', message, ...(blocked && { blocked }) };
   }
 
   if (outcome.kind !== 'failed') return undefined;

@@ -179,6 +179,12 @@ impl Explainer {
         self.culprits = culprits::choose(&self.replay, self.failure.as_ref());
         self.leads = culprits::leads(&self.replay, &self.culprits);
         self.diagnose_service();
+
+        let blocked = self.failure.as_ref().and_then(|failure| failure.blocked.as_ref());
+        if let Some(blocked) = blocked.filter(|_| self.service.diagnoses.is_empty()) {
+            blocked.add_to(&mut self.culprits, self.replay.now);
+        }
+
         let mut important_lines = vec![self.replay.line];
         let story_lines = self.service.diagnoses.iter().flat_map(|one| &one.story.lines);
         important_lines.extend(story_lines.map(|line| self.replay.line_at(Micros(line.at))));

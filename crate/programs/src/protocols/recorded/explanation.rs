@@ -222,7 +222,8 @@ fn plan_of(
 ) -> Option<ReportPlan> {
     let Some(group) = culprit.group.and_then(|id| replay.groups.get(&id)) else {
         // Counts say nothing about a data race.
-        return (failure?.kind != FailureKind::Race).then(|| ReportPlan::without_group(report));
+        let failure = failure.filter(|failure| failure.kind != FailureKind::Race)?;
+        return Some(ReportPlan::without_group(report, failure));
     };
 
     let planner = Planner { group, has_other_groups: replay.groups.len() > 1, finding: &culprit.finding };

@@ -4,6 +4,7 @@ use serde::Deserialize;
 
 use crate::engine::process::SourceLocation;
 
+use super::blocked::BlockedGoroutine;
 use super::messages::{Complaint, complaint_in};
 
 #[derive(Clone, Debug, Deserialize)]
@@ -20,6 +21,10 @@ pub struct TestFailure {
     #[serde(default)]
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     pub also: Option<(String, SourceLocation)>,
+    /// After a hang, the test's own goroutine or one that waits for a lock.
+    #[serde(default)]
+    #[cfg_attr(target_arch = "wasm32", tsify(optional))]
+    pub blocked: Option<BlockedGoroutine>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]

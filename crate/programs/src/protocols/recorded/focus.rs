@@ -19,6 +19,7 @@ use crate::show::related::{RelatedCode, SentRpc};
 use crate::show::report::ReportFocus;
 use crate::sim::Address;
 
+use super::failure::TestFailure;
 use super::group::Group;
 use super::service::DIFFERENT_CONFIGURATIONS;
 
@@ -80,9 +81,16 @@ impl ReportPlan {
         }
     }
 
-    /// For a panic or a busy loop in a goroutine that belongs to no running peer.
-    pub fn without_group(report: &FullReport) -> Self {
-        Self { parts: vec![part(RunFilter::default(), report.excerpts.clone())], ..Self::default() }
+    /// For a goroutine that panics, loops or is blocked, and is not known to belong to a running peer.
+    pub fn without_group(report: &FullReport, failure: &TestFailure) -> Self {
+        let mut only = part(RunFilter::default(), report.excerpts.clone());
+        if let Some(lock) = failure.blocked.as_ref().and_then(|blocked| blocked.lock.as_ref()) {
+            // One excerpt is enough if the goroutine waits on the line that took the lock.
+            only.is_guess = marks(&only.excerpts, &lock.taken_at) && only.excerpts.len() == 1;
+            let wanted = if only.is_guess { &mut only.instead } else { &mut only.related };
+            wanted.push(RelatedCode::Lock(lock.taken_at.clone()));
+        }
+        Self { parts: vec![only], ..Self::default() }
     }
 }
 

@@ -9,6 +9,7 @@
 //! - [`replay`], [`group`], [`network`]: one pass over the recording.
 //! - [`findings`]: the rules that broke, and which of them led to the test's message.
 //! - [`waiting`], [`locks`]: what the peers did while the test waited, and the locks that were never released.
+//! - [`blocked`]: the line at which a test hangs, if nothing else explains that.
 //! - [`service`],  [`service_report`]: wrong values and stuck calls above Raft.
 //! - [`service_calls`]: the RPCs on the key or shard that the message names.
 //! - [`culprits`], [`explanation`]: what is reported, in which order, and what was not checked.
@@ -16,6 +17,7 @@
 //! - [`window`]: keeps the journal and the playback within their limits.
 //! - [`explainer`]: the three passes.
 
+mod blocked;
 mod culprits;
 mod entries;
 mod explainer;

@@ -226,7 +226,13 @@ impl Tape {
 }
 
 fn failure(message: &str) -> TestFailure {
-    TestFailure { kind: FailureKind::Message, message: message.into(), place: None, also: None }
+    TestFailure {
+        kind: FailureKind::Message,
+        message: message.into(),
+        place: None,
+        also: None,
+        blocked: None,
+    }
 }
 
 /// With the playback of the first group.

@@ -31,7 +31,7 @@ fn diagnosed(recording: &str, has_failed: bool, edit: impl Fn(&mut Value)) -> Se
         reader.take(&mut serde_json::from_str::<Entry>(&value.to_string()).unwrap());
     }
     let message = "history is not linearizable".into();
-    let failure = TestFailure { kind: FailureKind::Message, message, place: None, also: None };
+    let failure = TestFailure { kind: FailureKind::Message, message, place: None, also: None, blocked: None };
     diagnose(&mut reader.log, has_failed.then_some(&failure), None)
 }
 

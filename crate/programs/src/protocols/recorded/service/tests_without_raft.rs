@@ -79,7 +79,7 @@ impl Recording {
     fn fail(mut self, kind: FailureKind, message: &str) -> Option<Diagnosis> {
         self.at += 8_000_000;
         self.add(json!({}));
-        let failure = TestFailure { kind, message: message.into(), place: None, also: None };
+        let failure = TestFailure { kind, message: message.into(), place: None, also: None, blocked: None };
         diagnose(&mut self.reader.log, Some(&failure), None).diagnoses.into_iter().next()
     }
 
