@@ -45,6 +45,7 @@ export class Collector {
   readonly #lives = new Map<string, Life>();
   readonly #writes: { taken: TakenStep; place: Place; name: string; difference: Difference }[] = [];
   readonly #sightings: ValueSighting[] = [];
+  readonly #errors: string[] = [];
   #dropped = 0;
 
   constructor(watch: ReplayWatch, sites: readonly Site[]) {
@@ -68,6 +69,14 @@ export class Collector {
     for (const one of output) {
       if (one[0] === 'variables') for (const change of one[1]) this.#change(taken, change, one[2]);
 
+      if (
+        taken.step === this.#watch.step &&
+        (one[0] === 'error' || one[0] === 'exit' || one[0] === 'stuck')
+      ) {
+        const [, text, place] = one;
+        this.#errors.push(place ? `${text} (${place.file}:${place.line})` : text);
+      }
+
       if (one[0] === 'send' && (probed || this.#pattern?.test(one[1]))) {
         const { type, dst } = readMessage(one[1]);
         this.#see(taken, null, { kind: 'sent', holder: type, peer: dst, text: messageText(one[1], 'to') });
@@ -81,7 +90,7 @@ export class Collector {
     this.#lives.delete(taken.replica);
   }
 
-  finish(): { writes: VariableWrite[]; sightings: ValueSighting[]; dropped: number } {
+  finish(): { writes: VariableWrite[]; sightings: ValueSighting[]; errors: string[]; dropped: number } {
     const writes = this.#writes.map(({ taken, place, name, difference }) => ({
       when: whenOf(this.#pattern ? { ...taken, datagram: null } : taken),
       ...this.#siteAt(place),
@@ -89,7 +98,7 @@ export class Collector {
       ...(difference.before !== undefined && { before: shortened(difference.before) }),
       value: shortened(difference.after ?? '(removed)'),
     }));
-    return { writes, sightings: this.#sightings, dropped: this.#dropped };
+    return { writes, sightings: this.#sightings, errors: this.#errors, dropped: this.#dropped };
   }
 
   #lifeOf({ replica }: TakenStep): Life {

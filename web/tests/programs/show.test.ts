@@ -91,6 +91,29 @@ test.each(DESIGNS)('watching every line keeps the run of $name', async ({ progra
   expect(summary).toContain(`@${run.trace.steps - 1}`);
 });
 
+const RAISES = `
+class Message:
+    def __init__(self):
+${'        self.entries = []\n'.repeat(30)}
+def handle():
+    entries = Message().entries
+    if len(entries) < 1:
+        Message()
+    return entries[3]
+handle()
+`;
+
+test('a step keeps its condition between long calls, and says that it raised', async () => {
+  const run = await recorded({ main: 'a.py', files: { 'a.py': RAISES } });
+
+  const { summary, walk } = await asked(run, { what: '@0' });
+  expect(summary).toMatch(/the program raises IndexError.*\(a\.py:39\)/);
+  expect(walk.map(({ note }) => note)).toContain('true: 0 < 1');
+
+  const { leftOut } = await asked(run, { what: 'entries' });
+  expect(leftOut.join()).toContain('is also set at a.py:36');
+});
+
 /** Each use of the probe changes how long the program waits, and so the trace hash. */
 const COUNTS_READS = {
   'a.py': `

@@ -62,6 +62,8 @@ pub struct ReplayFacts {
     pub writes: Vec<VariableWrite>,
     pub sightings: Vec<ValueSighting>,
     pub states: Vec<ProcessState>,
+    /// How the watched step failed, such as "raises KeyError (raft.py:12)".
+    pub errors: Vec<String>,
     /// How many facts were beyond the watch's limit.
     pub dropped: u64,
     /// Sentences about what the runtime could not observe.

@@ -1,5 +1,6 @@
-//! Shortens a step's passes: first the repeated rounds of loops, and then calls that write no field.
+//! Shortens a step's passes: first the repeated rounds of loops, and then inner calls.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use crate::report::words::counted;
@@ -22,7 +23,7 @@ pub fn fold(code: &Code, passes: &[SitePass], room: usize, always_folds_loops: b
     if always_folds_loops || !fits(&folds) {
         fold_loops(code, passes, &mut folds);
     }
-    for call in calls_without_writes(code, passes) {
+    for call in inner_calls(code, passes) {
         if fits(&folds) {
             break;
         }
@@ -92,26 +93,38 @@ fn rounds_from(code: &Code, passes: &[SitePass], start: usize) -> Vec<Range<usiz
     rounds
 }
 
-/// Calls without a branch come first, and then the shorter ones, since those are mostly helpers.
-fn calls_without_writes(code: &Code, passes: &[SitePass]) -> Vec<Range<usize>> {
+/// The calls that may be folded. Those without a branch decide nothing, so they come first. Then come those that write no
+/// field, and the shorter ones, since they are mostly helpers.
+fn inner_calls(code: &Code, passes: &[SitePass]) -> Vec<Range<usize>> {
     let begins_call = |pass: &SitePass| code.kind(pass.site) == SiteKind::Function && !pass.is_return;
     let writes_field = |pass: &SitePass| code.sites[pass.site].writes.iter().any(|path| path.contains('.'));
 
     let mut calls = Vec::new();
+    let mut longest_by_depth = BTreeMap::new();
     for (start, call) in passes.iter().enumerate().filter(|(_, pass)| begins_call(pass)) {
         let is_inside =
             |pass: &&SitePass| pass.depth > call.depth || (pass.depth == call.depth && !begins_call(pass));
         let length = 1 + passes[start + 1..].iter().take_while(is_inside).count();
 
+        let longest = longest_by_depth.entry(call.depth).or_insert(length);
+        *longest = length.max(*longest);
+
         let is_most_of_step = 2 * length > passes.len();
-        if length > 1 && !is_most_of_step && !passes[start..start + length].iter().any(writes_field) {
+        if length > 1 && !is_most_of_step {
             calls.push(start..start + length);
         }
     }
 
+    let has_branch = |call: &Range<usize>| passes[call.clone()].iter().any(|pass| pass.outcome.is_some());
+    let has_write = |call: &Range<usize>| passes[call.clone()].iter().any(writes_field);
+
+    // A handler may be several calls below the main loop, but it is usually the longest call at its depth.
+    let is_longest = |call: &Range<usize>| call.len() == longest_by_depth[&passes[call.start].depth];
+    calls.retain(|call| !(is_longest(call) && has_branch(call) && has_write(call)));
+
     calls.sort_by_cached_key(|call| {
-        let has_branch = passes[call.clone()].iter().any(|pass| pass.outcome.is_some());
-        usize::from(has_branch) * passes.len() + call.len()
+        let rank = 2 * usize::from(has_branch(call)) + usize::from(has_write(call));
+        rank * passes.len() + call.len()
     });
     calls
 }

@@ -29,6 +29,9 @@ pub fn answer(draft: &mut Draft<'_>, step: u64) {
     let message = when.message.as_ref().map(|text| format!(", with {}", cut(text, 2 * EVENT_ROOM)));
     draft.answer.summary =
         format!("Step @{step} began{replica} at {}{}.", time(when.at), message.unwrap_or_default());
+    if let Some(error) = facts.errors.first() {
+        draft.answer.summary += &format!(" In this step, the program {}.", cut(error, 2 * EVENT_ROOM));
+    }
 
     show_walk(draft, &without_repeated_values(&passes));
     show_effects(draft);
