@@ -200,7 +200,7 @@ fn stuck(leader: &str, peer: &str, stage: Stage, delivery: Delivery) -> String {
             format!("the leader {leader} sends {peer} {calls} messages, and gets no response.")
         }
         Stage::Rejected { times } => {
-            format!("{peer} rejects {times} requests from {leader}, and gets no new command.")
+            format!("{peer} rejects {times} requests from {leader}, and does not catch up.")
         }
         Stage::Repairing { rejections } => format!("{peer} rejects {rejections} AppendEntries."),
         Stage::NotSent => format!(
