@@ -32,6 +32,8 @@ pub struct Inquiry {
     lost: Option<LostValue>,
     focus: Option<ReportFocus>,
     others: OtherBlockers,
+    /// The step that the report is about, if the counts end with it.
+    step: Option<usize>,
 }
 
 impl Inquiry {
@@ -39,8 +41,9 @@ impl Inquiry {
         let report = problem.report(paths);
         let mark = problem.mark(paths);
         let missing = problem.missing.filter(|_| mark.as_ref().is_none_or(|mark| !mark.is_cause));
-        let marked_step = mark.and_then(|mark| paths.moments.get(&mark.step?));
-        let up_to_mark = marked_step.map(|(replica, at)| RunFilter {
+        let marked_step = mark.and_then(|mark| mark.step);
+        let moment = marked_step.and_then(|step| paths.moments.get(&step));
+        let up_to_mark = moment.map(|(replica, at)| RunFilter {
             replica: Some(replica.clone()),
             from: None,
             to: Some(*at),
@@ -56,7 +59,8 @@ impl Inquiry {
             Some(Missing::Message(_) | Missing::Step(Awaited::Election)) => OtherBlockers::BeforeMark,
             _ => OtherBlockers::AfterMark,
         };
-        Self { report, code, lost: problem.lost.take(), focus, others }
+        let step = marked_step.filter(|_| problem.scope.is_none() && problem.lost.is_none());
+        Self { report, code, lost: problem.lost.take(), focus, others, step }
     }
 
     /// What the next replay has to observe. None once the report is complete.
@@ -115,6 +119,15 @@ impl Inquiry {
         self.report.more = excerpts.collect();
         self.report.next.extend(found.next);
         self.report.next.truncate(MAX_QUESTIONS);
+
+        // Another message may have run the same line later in the same microsecond.
+        let Some(own) = self.step.map(|step| format!("@{step}")) else { return };
+        for question in &mut self.report.next {
+            if question.arguments.first().is_some_and(|what| what.starts_with('@') && *what != own) {
+                question.arguments = vec![own.clone()];
+                question.about = "that step, line by line".into();
+            }
+        }
     }
 }
 
