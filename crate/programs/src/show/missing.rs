@@ -114,14 +114,6 @@ impl Counts<'_> {
             blockers.retain(|blocker| reached.contains(&blocker.site));
         }
 
-        // A handler may have made one write and rightly skipped another. Only a later call shows why it stopped writing.
-        if inside.is_some() && matches!(missing, MissingStep::Variable(_)) {
-            let last_step = |id: SiteId| self.last(id, None).map(|tally| tally.when.step);
-            if let Some(written) = targets.iter().filter_map(|&id| last_step(id)).max() {
-                blockers.retain(|blocker| last_step(blocker.site) != Some(written));
-            }
-        }
-
         // An exit that is rare beside another one, as for a stale term, is not what keeps the cluster stuck.
         let exits = |blocker: &Blocker| {
             if let Reason::Exit(exit) = blocker.reason { Some(self.total(exit)) } else { None }
