@@ -24,7 +24,7 @@ pub enum ReadyBug {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stall {
     pub faults_end: Micros,
-    pub members: Vec<Standing>,
+    pub members: Box<[Standing]>,
     pub leader: Option<NodeId>,
     /// What the last call of `Propose` has returned, if that was an error.
     pub refusal: Option<Box<str>>,
