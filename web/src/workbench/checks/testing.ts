@@ -117,11 +117,11 @@ export async function runTests(tests: readonly CourseTest[], seeds: number): Pro
 }
 
 async function judged(sandbox: Sandbox, program: SharedProgram, explainsTiers: boolean): Promise<TestResult> {
-  const { verdict, problems } = await runTest(sandbox, setupOf(program), explainsTiers);
+  const { verdict, trace, problems } = await runTest(sandbox, setupOf(program), explainsTiers);
   // The course may well pass a program that needs what our runtimes lack, so such a run gets no row.
   if (!verdict.isTried)
     throw new Error(`${headingOf('not tried')}: ${(verdict.laterError ?? verdict.fault)?.text ?? ''}`);
-  return { verdict, problems };
+  return { verdict, trace, problems };
 }
 
 function withVerdict(before: Result | undefined, { verdict, problems }: TestResult): Result {
