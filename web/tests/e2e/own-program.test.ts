@@ -55,6 +55,7 @@ test('a failed seed opens before its failure, an edit reruns and compares it, an
   for (const name of ['Bring your own', 'JavaScript', 'Elections only']) await presses(she, name);
   await presses(she, 'Tests');
   await presses(she, 'Test crash-3');
+  await reads(she, '.program-tests', /Show seed 1/);
   await presses(she, 'Show seed 1 of crash-3');
   await reads(she, '.program-tests', /answers ok to put .* which only 1 of 5 replicas holds/);
   await reads(she, '.bench-status', /The stage shows seed 1 of crash-3\. Go to/);
