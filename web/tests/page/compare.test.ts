@@ -48,6 +48,14 @@ test('an experiment keeps its question when the regions change, and a value can 
   await she.page.keyboard.press('Escape');
   await expect.poll(() => panel.innerText()).toContain('20 of 20 runs (West) had not recovered');
 
-  await panel.getByRole('group', { name: 'Keep a value' }).getByRole('button', { name: 'East' }).click();
-  await expect.poll(() => panel.innerText()).toContain('Crash every replica in East.');
+  // The next change comes before the kept run has opened.
+  const keep = panel.getByRole('group', { name: 'Keep a value' }).getByRole('button', { name: 'East' });
+  await expect.poll(() => keep.isEnabled()).toBe(true);
+  await keep.evaluate((button: HTMLElement) => {
+    button.click();
+    const vary = document.querySelector<HTMLSelectElement>('.compare-vary select')!;
+    vary.selectedIndex = [...vary.options].findIndex(({ text }) => text === 'Election timeout');
+    vary.dispatchEvent(new Event('change'));
+  });
+  await expect.poll(() => panel.innerText()).toMatch(/Crash every replica in East\..*keep:.*\d+–\d+/s);
 });

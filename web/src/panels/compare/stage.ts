@@ -11,7 +11,7 @@ import { changes, play, playback, scenarioText } from '../../state/run';
 import { reasonOf } from '../../workers/serve';
 import { openText } from '../open-text';
 import { carryVariation } from './carry-variation';
-import { choices, refusal, request, start, type Result } from './state';
+import { choices, refusal, replacement, request, start, type Result } from './state';
 
 /** A run opens this long before its outage, in µs. */
 const LEAD_IN = 20_000;
@@ -76,7 +76,15 @@ export function completeRun({ runs }: Result, variant: number): RunId | undefine
 }
 
 /** Makes one of the runs the original, so that its value stays while something else varies. */
-export async function keepValue({ request: of, plan }: Result, { variant, seed }: RunId): Promise<void> {
+export async function keepValue(result: Result, run: RunId): Promise<void> {
+  if (replacement.peek() !== null) return;
+
+  replacement.value = makeOriginal(result, run);
+  await replacement.peek();
+  replacement.value = null;
+}
+
+async function makeOriginal({ request: of, plan }: Result, { variant, seed }: RunId): Promise<void> {
   const worker = new CoreWorker();
 
   try {
@@ -136,6 +144,8 @@ interface ScenarioFile {
 
 /** Puts a changed copy of the original run on the stage, and compares that. */
 async function editOriginal(edit: (file: ScenarioFile) => object): Promise<void> {
+  await replacement.peek();
+
   const file = JSON.parse(request.peek()!.scenario) as ScenarioFile;
   const edited = { ...file, captions: undefined, shows: undefined, ...edit(file) };
   if ((await openText(JSON.stringify(edited))) === null) await takeFromStage();

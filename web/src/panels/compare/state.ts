@@ -41,7 +41,12 @@ export function stop(): void {
   });
 }
 
-export function changeOptions(changed: CompareOptions): Promise<void> {
+/** Set while another run becomes the original. The reader's next change waits for it, or else one of the two is lost. */
+export const replacement = signal<Promise<void> | null>(null);
+
+export async function changeOptions(changed: CompareOptions): Promise<void> {
+  if (replacement.peek() !== null) await replacement.peek();
+
   const { scenario, options } = request.peek()!;
   return start({ scenario, options: { ...options, ...changed } });
 }
