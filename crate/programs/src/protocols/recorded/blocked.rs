@@ -2,44 +2,12 @@
 
 use std::rc::Rc;
 
-use serde::Deserialize;
-
 use crate::engine::process::SourceLocation;
 use crate::raft::Micros;
 use crate::rules::finding::{Finding, Goroutine, Kind};
 
 use super::culprits::Culprit;
-
-#[derive(Clone, Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub struct BlockedGoroutine {
-    pub goroutine: Goroutine,
-    pub runs_test: bool,
-    #[serde(default)]
-    #[cfg_attr(target_arch = "wasm32", tsify(optional))]
-    pub lock: Option<BlockingLock>,
-}
-
-#[derive(Clone, Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub struct BlockingLock {
-    pub taken_at: SourceLocation,
-    pub holder: LockHolder,
-}
-
-#[derive(Clone, Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-pub enum LockHolder {
-    /// The goroutine that now waits for the lock.
-    Same,
-    Ended,
-    Waits(Goroutine),
-    /// It is no longer in the student's code.
-    Elsewhere,
-}
+use super::failure::{BlockedGoroutine, BlockingLock, LockHolder};
 
 fn address(place: &SourceLocation) -> String {
     format!("{}:{}", place.file, place.line)

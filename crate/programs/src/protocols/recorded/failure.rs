@@ -3,8 +3,8 @@
 use serde::Deserialize;
 
 use crate::engine::process::SourceLocation;
+use crate::rules::finding::Goroutine;
 
-use super::blocked::BlockedGoroutine;
 use super::messages::{Complaint, complaint_in};
 
 #[derive(Clone, Debug, Deserialize)]
@@ -25,6 +25,37 @@ pub struct TestFailure {
     #[serde(default)]
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     pub blocked: Option<BlockedGoroutine>,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct BlockedGoroutine {
+    pub goroutine: Goroutine,
+    pub runs_test: bool,
+    #[serde(default)]
+    #[cfg_attr(target_arch = "wasm32", tsify(optional))]
+    pub lock: Option<BlockingLock>,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct BlockingLock {
+    pub taken_at: SourceLocation,
+    pub holder: LockHolder,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum LockHolder {
+    /// The goroutine that now waits for the lock.
+    Same,
+    Ended,
+    Waits(Goroutine),
+    /// It is no longer in the student's code.
+    Elsewhere,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
