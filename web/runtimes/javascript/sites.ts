@@ -20,7 +20,7 @@ const EXITS: Partial<Record<AnyNode['type'], SiteExit>> = {
   ContinueStatement: 'continue',
 };
 
-type Block = Pick<Site, 'parent' | 'isElse'>;
+type Block = Pick<Site, 'parent' | 'isElse' | 'owner'>;
 
 /** The nodes of an expression, each with its parent. This does not enter a function that has a block as its body. */
 function nodesIn(root: AnyNode): { node: AnyNode; parent: AnyNode | undefined }[] {
@@ -143,8 +143,16 @@ export class SiteList {
   }
 
   #functionsIn(root: AnyNode, block: Block): void {
-    for (const { node, parent } of nodesIn(root))
-      if (isFunction(node)) this.#function(node, nameOf(node, parent), block);
+    const owners = new Map<Node | undefined, string>();
+
+    for (const { node, parent } of nodesIn(root)) {
+      if (node.type === 'ClassDeclaration' && node.id)
+        for (const member of node.body.body) owners.set(member, node.id.name);
+      if (!isFunction(node)) continue;
+
+      const owner = owners.get(parent);
+      this.#function(node, nameOf(node, parent), owner === undefined ? block : { ...block, owner });
+    }
   }
 
   #function(node: AnyNode & FunctionNode, name: string | undefined, block: Block): void {

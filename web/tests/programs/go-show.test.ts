@@ -179,7 +179,7 @@ describe('a Raft that stalls', () => {
       writeFileSync(join(raft, 'added.go'), 'package raft\n\nfunc Make() {}\n');
       rmSync(join(raft, 'util.go'));
 
-      const answer = show(raft, 'commit');
+      const answer = show(raft, 'Raft.commit');
       expect(answer.isEdited).toBe(true);
       expect(lineWith(answer, 'if holders >')!.note).toBe('always false; last 3 > 3');
     });

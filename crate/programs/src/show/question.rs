@@ -8,7 +8,7 @@ use crate::engine::fields::letters;
 use crate::report::words::list;
 
 use super::facts::RunFilter;
-use super::sites::{Code, SiteId, SiteKind, base_name};
+use super::sites::{Code, Site, SiteId, SiteKind, base_name};
 use super::words::{cut, time};
 
 const MAX_SUGGESTIONS: usize = 4;
@@ -146,8 +146,24 @@ impl Code {
         }
     }
 
+    /// The name may begin with the method's class, as in `Leader.handle`.
     pub(super) fn functions(&self, name: &str) -> Vec<SiteId> {
-        self.find(&|site| site.kind == SiteKind::Function && site.text == name)
+        let parts = name.split_once('.');
+        self.find(&|site| {
+            let is_method = site.owner.as_deref().is_some_and(|owner| parts == Some((owner, &site.text)));
+            site.kind == SiteKind::Function && (site.text == name || is_method)
+        })
+    }
+
+    /// The shortest question that means this function and no other.
+    pub(super) fn unique_name(&self, function: SiteId) -> String {
+        let Site { text, owner, .. } = &self.sites[function];
+        if self.functions(text) == [function] {
+            return text.clone();
+        }
+
+        let with_owner = owner.as_ref().map(|owner| format!("{owner}.{text}"));
+        with_owner.filter(|name| self.functions(name) == [function]).unwrap_or_else(|| self.address(function))
     }
 
     /// Tries the whole name first, and then without each qualifier, such as `Raft.` or `self.`.
@@ -158,8 +174,8 @@ impl Code {
                 [] => {}
                 [only] => return Ok(Subject::Function(only)),
                 ref several => {
-                    let places = list(several.iter().map(|&id| self.address(id)));
-                    return Err(format!("Several functions are named {name}. Ask for one of {places}."));
+                    let names = list(several.iter().map(|&id| self.unique_name(id)));
+                    return Err(format!("Several functions are named {name}. Ask for one of {names}."));
                 }
             }
 

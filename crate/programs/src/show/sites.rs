@@ -54,6 +54,9 @@ pub struct Site {
     /// A function's name, or a test's source.
     #[serde(default)]
     pub text: String,
+    /// A method's class or receiver type.
+    #[serde(default)]
+    pub owner: Option<String>,
     /// Set for a test that compares. Its first two values are then the two sides.
     #[serde(default)]
     pub operator: Option<String>,

@@ -22,6 +22,7 @@ type site struct {
 	Parent   *int     `json:"parent,omitempty"`
 	IsElse   bool     `json:"isElse,omitempty"`
 	Text     string   `json:"text,omitempty"`
+	Owner    string   `json:"owner,omitempty"`
 	Operator string   `json:"operator,omitempty"`
 	Exit     string   `json:"exit,omitempty"`
 	Writes   []string `json:"writes,omitempty"`
@@ -122,6 +123,7 @@ func (n *numbering) addFile(f *file) {
 	for _, function := range f.functions() {
 		own := n.add("function", function.Pos(), function.End(), scope{})
 		own.Text = function.Name.Name
+		own.Owner = receiverType(function)
 		n.addFunction(&openFunction{site: own, isGoroutine: n.isStarted[own.Text]}, function)
 	}
 }

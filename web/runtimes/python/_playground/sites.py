@@ -44,6 +44,8 @@ class Site(NamedTuple):
 class Block(NamedTuple):
     parent: int | None = None
     is_else: bool = False
+    # The class whose body this is.
+    owner: str | None = None
 
 
 def _path(target: ast.expr) -> str:
@@ -155,7 +157,7 @@ class Rewriter:
             case ast.FunctionDef() | ast.AsyncFunctionDef():
                 self._function(node, block)
             case ast.ClassDef():
-                node.body = self.body(node.body, block)
+                node.body = self.body(node.body, block._replace(owner=node.name))
             case ast.Try() | ast.TryStar():
                 self._try(node, block)
             case ast.If() | ast.While() | ast.For():
@@ -177,7 +179,7 @@ class Rewriter:
         return [node]
 
     def _function(self, node: ast.FunctionDef | ast.AsyncFunctionDef, block: Block) -> None:
-        number = self._add("function", node, block, [], text=node.name, last=node.end_lineno)
+        number = self._add("function", node, block, [], text=node.name, owner=block.owner, last=node.end_lineno)
         parameters = [one.arg for one in ast.iter_child_nodes(node.args) if isinstance(one, ast.arg)]
         self._update(number, reads=[name for name in parameters if name not in ("self", "cls")])
 

@@ -123,8 +123,7 @@ impl Draft<'_> {
     pub fn suggest_function_of(&mut self, id: SiteId) {
         let Some(function) = self.code.function_of(id) else { return };
         let name = &self.code.sites[function].text;
-        let is_unique = self.code.functions(name).len() == 1;
-        let what = if is_unique { name.clone() } else { self.code.address(function) };
+        let what = self.code.unique_name(function);
         self.suggest(&what, &format!("counts for each line of {name}"));
     }
 
