@@ -6,6 +6,7 @@ import { Recorder } from './facts';
 import { HOOKS, instrument, parsed, type Site, type Wrapper } from './instrument';
 import { Memory, MAX_MEGABYTES } from './memory';
 import { Observer } from './observer';
+import { ProgramProxy } from './proxies';
 import { SiteList } from './sites';
 import { textOf, Watcher } from './variables';
 
@@ -128,7 +129,7 @@ function compile(file: string, source: string, withLocals: boolean, wrappers?: W
     );
   };
   const { text, sites } = instrument(source, withLocals, onImport, wrappers);
-  const scope = `{ Server, console, Math, Date, performance, setTimeout, setInterval, require, $facts, ${HOOKS} }`;
+  const scope = `{ Server, console, Math, Date, Proxy, performance, setTimeout, setInterval, require, $facts, ${HOOKS} }`;
   // Unlike `new Function`, this adds no lines in front.
   // oxlint-disable-next-line no-eval -- Running the student's code is the point, and this is the sandbox.
   const factory = (0, eval)(
@@ -237,6 +238,7 @@ function processOf(
         super(...(moment.length === 0 ? ([ms()] as [number]) : moment));
       }
     },
+    Proxy: ProgramProxy,
     performance: { now: ms },
     setTimeout: realTimer,
     setInterval: realTimer,

@@ -1,5 +1,6 @@
 /** Reports how the fields of a JavaScript object change. `python/_playground/variables.py` does the same for Python. */
 import type { VariableChange } from '../../src/engine/playback/events';
+import { withoutProxy } from './proxies';
 
 const MAX_DEPTH = 3;
 const LONGEST_TEXT = 300;
@@ -33,12 +34,13 @@ function fieldsOf(object: object): [string, unknown][] {
   const fields: [string, unknown][] = [];
   for (const key of Object.keys(object)) {
     const field = Object.getOwnPropertyDescriptor(object, key)!;
-    if ('value' in field) fields.push([key, field.value]);
+    if ('value' in field) fields.push([key, withoutProxy(field.value)]);
   }
   return fields;
 }
 
-export function textOf(value: unknown, depth = 0): string {
+export function textOf(given: unknown, depth = 0): string {
+  const value = withoutProxy(given);
   if (typeof value === 'string') return JSON.stringify(value.slice(0, LONGEST_TEXT));
   if (typeof value === 'function') return value.name;
   if (!isCompound(value)) return String(value);
@@ -61,7 +63,8 @@ interface Seen {
 const END = Symbol('end');
 
 /** Lists a value and all that is in it, as deep as its text goes. */
-function addParts(value: unknown, parts: unknown[], depth = 0): unknown[] {
+function addParts(given: unknown, parts: unknown[], depth = 0): unknown[] {
+  const value = withoutProxy(given);
   // Nothing equals NaN, so a Map or a Set always counts as changed.
   parts.push(value instanceof Map || value instanceof Set ? NaN : value);
   if (!isCompound(value) || depth === MAX_DEPTH || isHuge(value)) return parts;
@@ -77,7 +80,8 @@ function addParts(value: unknown, parts: unknown[], depth = 0): unknown[] {
 }
 
 /** The position in `parts` after the value, or -1 if the value has changed. */
-function afterSame(value: unknown, parts: unknown[], from = 0, depth = 0): number {
+function afterSame(given: unknown, parts: unknown[], from = 0, depth = 0): number {
+  const value = withoutProxy(given);
   if (parts[from] !== value) return -1;
   let at = from + 1;
   if (!isCompound(value) || depth === MAX_DEPTH || isHuge(value)) return at;
@@ -120,11 +124,11 @@ const isInstance = (value: unknown): value is object =>
 const MISSING = Symbol('missing');
 
 function valueAt(root: object, path: readonly string[]): unknown {
-  let value: unknown = root;
+  let value: unknown = withoutProxy(root);
   for (const key of path) {
     const field = isCompound(value) ? Object.getOwnPropertyDescriptor(value, key) : undefined;
     if (!field || !('value' in field)) return MISSING;
-    value = field.value;
+    value = withoutProxy(field.value);
   }
   return value;
 }
@@ -155,7 +159,8 @@ export class Watcher {
           visit(value, `${name}.`, [...parents, value]);
       }
     };
-    visit(root, '', [root]);
+    const replica = withoutProxy(root);
+    visit(replica, '', [replica]);
     for (const name of this.#known.keys()) if (!names.has(name)) this.#compare(name, MISSING, false, changes);
     return [...changes, ...this.watchedChanges(root)];
   }

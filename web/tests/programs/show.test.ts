@@ -178,24 +178,29 @@ class Entry:
 class Log(list):
     def __eq__(self, other): return use(False)
     def __iter__(self): return use(iter([]))
-class Replica:
+class Peer:
+    def __getattribute__(self, name): return use(object.__getattribute__(self, name))
+class Replica(Peer):
     def run(self):
         self.term, self.last, self.log, self.acks = 0, None, Log([None]), {}
         while True:
             time.sleep(0.1 + uses[0] / 1e6)
             self.last = self.log[0] = Entry()
-            self.acks[self.last] = [Log(), {self.last}]
+            self.acks[self.last] = [Log(), {self.last}, Peer()]
+            self.peer = Peer()
 Replica().run()`,
   'a.js': `
 let uses = 0;
 class Log extends Array { constructor() { super(); uses++; } *[Symbol.iterator]() { uses++; } }
 class Acks extends Map { get size() { return uses++; } *[Symbol.iterator]() { uses++; } }
+const traps = new Proxy({}, { get: () => void uses++ });
 class Replica extends Server {
-  log = [];
+  log = new Proxy([], traps);
+  peer = Proxy.revocable(new Proxy({ term: 1 }, traps), traps).proxy;
   acks = new Acks();
   constructor() { super(); this.tick(); }
   tick() {
-    this.log.push(['needle', new Log(), Object.create({ get term() { return uses++; } })]);
+    this.log.push(['needle', new Log(), this.peer, Object.create({ get term() { return uses++; } })]);
     this.setTimer(100 + uses);
   }
 }`,
@@ -210,6 +215,29 @@ test.each(Object.entries(KEEPS_PROBES))(
     expect((await asked(run, { what: '1s' })).table.flat()).toContain('acks');
   },
 );
+
+const SAME_NAMES = {
+  'a.py': `
+import time
+class Follower:
+    def handle(self): return 1
+class Leader:
+    def handle(self): return 2
+Follower().handle()
+time.sleep(9)`,
+  'a.js': `
+class Follower { handle() { return 1; } }
+class Leader { handle() { return 2; } }
+class Replica extends Server { result = new Follower().handle(); }`,
+};
+
+test.each(Object.entries(SAME_NAMES))('methods in %s are told apart by their class', async (main, code) => {
+  const run = await recorded({ main, files: { [main]: code } });
+
+  await expect(asked(run, { what: 'handle' })).rejects.toThrow('Follower.handle and Leader.handle');
+  expect((await asked(run, { what: 'Follower.handle' })).events).toHaveLength(3);
+  expect((await asked(run, { what: 'Leader.handle' })).summary).toContain('never');
+});
 
 test.each(
   Object.entries({

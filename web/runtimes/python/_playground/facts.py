@@ -110,7 +110,7 @@ def _read(target: ast.expr | None, frame: FrameType) -> Any:
             return (attributes(_read(owner, frame)) or {}).get(name, MISSING)
         case ast.Subscript(owner, index):
             collection, key = _read(owner, frame), _read(index, frame)
-            if isinstance(collection, dict) and type(key) in SCALARS:
+            if issubclass(type(collection), dict) and type(key) in SCALARS:
                 return dict.get(collection, key, MISSING)
             if type(collection) is list and type(key) is int and -len(collection) <= key < len(collection):
                 return collection[key]

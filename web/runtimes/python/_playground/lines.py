@@ -182,7 +182,7 @@ class AllLines(Probe):
             return [
                 (name, text_of(value))
                 for name, value in frame.f_locals.items()
-                if value is None or not (value is self._watcher.roots.replica or isinstance(value, NO_DATA))
+                if value is None or not (value is self._watcher.roots.replica or issubclass(type(value), NO_DATA))
                 if not name.startswith("__")
             ]
         except Exception:

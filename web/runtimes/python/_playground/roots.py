@@ -1,4 +1,8 @@
-"""Finds where a program keeps its state: in an object, a dict, a module, a class, globals or locals."""
+"""Finds where a program keeps its state: in an object, a dict, a module, a class, globals or locals.
+
+`isinstance` and `vars` call a value's `__getattribute__`, which may be the program's code. So whatever reads the
+program's values uses `issubclass` and `dict_of` instead.
+"""
 
 import re
 import sys
@@ -58,10 +62,10 @@ def attributes(value: object) -> dict[str, Any] | None:
     kind = type(value)
     if kind in _WRAPPERS:
         return vars(value)
-    if isinstance(value, (dict, list, deque, set, tuple, Enum, type)) or not is_own(kind):
+    if issubclass(kind, (dict, list, deque, set, tuple, Enum, type)) or not is_own(kind):
         return None
     if kind.__dictoffset__:
-        return vars(value)
+        return dict_of(value)
     return {name: _slot(value, name) for name in getattr(kind, "__slots__", ())}
 
 
@@ -73,9 +77,9 @@ def _slot(value: object, name: str) -> Any:
         return None
 
 
-def dict_of(value: object) -> Scope:
+def dict_of(value: object) -> dict[str, Any]:
     """Empty for an object without a `__dict__`."""
-    return value.__dict__ if type(value).__dictoffset__ else {}
+    return object.__getattribute__(value, "__dict__") if type(value).__dictoffset__ else {}
 
 
 def _is_record(value: dict[Any, Any], depth: int = 0) -> bool:
@@ -91,7 +95,7 @@ def _is_record(value: dict[Any, Any], depth: int = 0) -> bool:
 
 
 def _data_in(scope: Scope) -> dict[str, Any]:
-    return {name: value for name, value in scope.items() if name[0].islower() and not isinstance(value, NO_DATA)}
+    return {name: value for name, value in scope.items() if name[0].islower() and not issubclass(type(value), NO_DATA)}
 
 
 class Namespace(NamedTuple):
@@ -115,7 +119,7 @@ def _parts_in(scope: Scope, depth: int = 0, seen: set[int] | None = None) -> dic
     seen = set() if seen is None else seen
     parts = {part: depth for name in scope if (part := _part_named(name))}
     for value in scope.values() if depth < MAX_DEPTH else ():
-        if not isinstance(value, NO_DATA) and id(value) not in seen and (fields := fields_of(value)):
+        if not issubclass(type(value), NO_DATA) and id(value) not in seen and (fields := fields_of(value)):
             seen.add(id(value))
             parts = _parts_in(fields, depth + 1, seen) | parts
     return parts
@@ -166,7 +170,7 @@ class Roots:
         if value is MISSING:
             for scope in (vars(type(replica)), *self._scopes):
                 value = scope.get(path[0], MISSING)
-                if value is not MISSING and not isinstance(value, NO_DATA):
+                if value is not MISSING and not issubclass(type(value), NO_DATA):
                     break
             else:
                 value = self._namespaces[path[0]].owner if path[0] in self._namespaces else MISSING
@@ -217,7 +221,7 @@ class Roots:
         # An attribute of a class may be only the default for instances that do not exist yet.
         for scope in (main, *map(vars, modules.values())):
             for name, kind in scope.items():
-                if isinstance(kind, type) and is_own(kind) and "__init__" not in vars(kind):
+                if issubclass(type(kind), type) and is_own(kind) and "__init__" not in vars(kind):
                     self._add_namespace(name, kind, parts)
         return before != (id(self._replica), len(self._scopes), len(self._namespaces))
 

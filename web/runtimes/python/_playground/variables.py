@@ -26,13 +26,13 @@ type Change = dict[str, object]
 
 
 class Equality:
-    """Comparing or copying a collection in C calls `__eq__` and `__hash__`, so the program must have neither."""
+    """A fast comparison calls `__eq__`, `__hash__` and `__getattribute__`, so the program must have none."""
 
     is_overridden = False
 
     @classmethod
     def read_program(cls, sources: Iterable[bytes]) -> None:
-        cls.is_overridden = any(re.search(rb"__(eq|ne|hash)__", source) for source in sources)
+        cls.is_overridden = any(re.search(rb"__(eq|ne|hash|getattribute)__", source) for source in sources)
 
 
 class _Key(str):
@@ -47,25 +47,25 @@ def text_of(value: Any, depth: int = 0) -> str:
         return repr(value)[:LONGEST_TEXT] if kind is not int or value.bit_length() < 900 else "…"
     if kind is _Key:
         return str(value)
-    if isinstance(value, Enum):
+    if issubclass(kind, Enum):
         return f"{kind.__name__}.{value._name_}"
-    if isinstance(value, (type, *CODE)):
+    if issubclass(kind, (type, *CODE)):
         return value.__name__
-    if isinstance(value, (datetime, timedelta, range)) and not is_own(kind):
+    if issubclass(kind, (datetime, timedelta, range)) and not is_own(kind):
         return str(value)
     if depth == MAX_DEPTH:
         return "…"
     fields = attributes(value)
-    if isinstance(value, tuple) and hasattr(kind, "_fields"):
+    if issubclass(kind, tuple) and hasattr(kind, "_fields"):
         fields = dict(zip(kind._fields, tuple.__iter__(value), strict=False))
     if fields is not None:
         form, parts = kind.__name__ + "(%s)", (f"{k}={text_of(v, depth + 1)}" for k, v in fields.items())
-    elif isinstance(value, dict):
+    elif issubclass(kind, dict):
         form, parts = "{%s}", (f"{text_of(k, depth + 1)}: {text_of(v, depth + 1)}" for k, v in dict.items(value))
-    elif isinstance(value, (tuple, *SEQUENCES, *SETS)):
-        form = "(%s)" if isinstance(value, tuple) else "{%s}" if isinstance(value, SETS) else "[%s]"
+    elif issubclass(kind, (tuple, *SEQUENCES, *SETS)):
+        form = "(%s)" if issubclass(kind, tuple) else "{%s}" if issubclass(kind, SETS) else "[%s]"
         # A subclass may have an `__iter__` of its own.
-        base: Any = next(base for base in (tuple, *SEQUENCES, *SETS) if isinstance(value, base))
+        base: Any = next(base for base in (tuple, *SEQUENCES, *SETS) if issubclass(kind, base))
         parts = (text_of(item, depth + 1) for item in base.__iter__(value))
     else:
         return f"<{kind.__name__}>"
@@ -84,9 +84,10 @@ class _Same:
             return False
         if self.fields is None:
             return True
+        if Equality.is_overridden:
+            return _is_same(self.fields, attributes(other))
 
-        fields = other.__dict__ if type(other).__dictoffset__ else attributes(other)
-        return _is_same(self.fields, fields) if Equality.is_overridden else self.fields == fields
+        return self.fields == (other.__dict__ if type(other).__dictoffset__ else attributes(other))
 
 
 # Equals nothing, and never lets Python ask the other side.
@@ -105,7 +106,7 @@ def _entries(value: Any) -> dict[Any, Any]:
 
 
 def _members(value: Any) -> set[Any]:
-    base: Any = set if isinstance(value, set) else frozenset
+    base: Any = set if issubclass(type(value), set) else frozenset
     return set(map(_key, base.__iter__(value))) if Equality.is_overridden else set(value)
 
 
@@ -117,8 +118,8 @@ def _is_same(shadow: Any, value: Any) -> bool:
     if kind in SCALARS:
         return type(value) in SCALARS and shadow == value
     if kind is set:
-        return isinstance(value, SETS) and shadow == _members(value)
-    if not isinstance(value, kind):
+        return issubclass(type(value), SETS) and shadow == _members(value)
+    if not issubclass(type(value), kind):
         return False
     if kind is not dict:
         return len(shadow) == kind.__len__(value) and all(map(_is_same, shadow, kind.__iter__(value)))
@@ -141,13 +142,13 @@ def _shadow(value: Any, depth: int = 0) -> Any:
     if type(value) in SCALARS:
         return value
     if depth <= MAX_DEPTH:
-        if isinstance(value, dict):
+        if issubclass(type(value), dict):
             return {key: _shadow(item, depth + 1) for key, item in _entries(value).items()}
-        if isinstance(value, SETS):
+        if issubclass(type(value), SETS):
             return _members(value)
         kind: Any
         for kind in (list, tuple, deque):
-            if isinstance(value, kind):
+            if issubclass(type(value), kind):
                 return kind(_shadow(item, depth + 1) for item in kind.__iter__(value))
     return _Same(value, _shadow(attributes(value), depth) if depth < MAX_DEPTH else None)
 
@@ -186,7 +187,7 @@ class Watcher:
             if value is MISSING:
                 if self._shadows.pop(name, MISSING) is not MISSING or self._classes.pop(name, None):
                     changes.append({"name": name, "text": None})
-            elif not isinstance(value, (list, Enum)) and attributes(value) is not None:
+            elif not issubclass(type(value), (list, Enum)) and attributes(value) is not None:
                 # Some programs have a class for each role.
                 self._note_class(name, value, changes)
             elif change := self._change(name, value):
@@ -213,7 +214,7 @@ class Watcher:
     def _visit(self, prefix: str, scope: Scope, seen: set[int], names: set[str], out: list[Change]) -> None:
         for key, value in scope.items():
             name = prefix + key
-            is_whole = type(value) in SCALARS or (name in self.watched and isinstance(value, dict))
+            is_whole = type(value) in SCALARS or (name in self.watched and issubclass(type(value), dict))
             fields = None if is_whole else fields_of(value)
             if fields is None or prefix.count(".") == MAX_DEPTH:
                 names.add(name)
@@ -267,7 +268,7 @@ class Watcher:
             return ""
         kind = type(self.roots.replica)
         module = vars(sys.modules[kind.__module__ if is_own(kind) else "__main__"])
-        classes = [vars(kind) for kind in module.values() if isinstance(kind, type) and is_own(kind)]
+        classes = [vars(kind) for kind in module.values() if issubclass(type(kind), type) and is_own(kind)]
         for scope in (module, *classes):
             for constant, number in scope.items():
                 if type(number) is int and number == value and constant.removesuffix("_STATE").endswith(ROLES):
@@ -278,9 +279,9 @@ class Watcher:
 def _collection_kind(name: str, value: object) -> Any:
     """The built-in type of a value that is reported item by item, or None."""
     for kind in (list, dict, deque):
-        if isinstance(value, kind):
+        if issubclass(type(value), kind):
             return kind
-    return tuple if isinstance(value, tuple) and _holds_entries(name, value) else None
+    return tuple if issubclass(type(value), tuple) and _holds_entries(name, value) else None
 
 
 def _holds_entries(name: str, items: tuple[Any, ...]) -> bool:
@@ -290,7 +291,7 @@ def _holds_entries(name: str, items: tuple[Any, ...]) -> bool:
     if names_a_log(name.rpartition(".")[2]):
         return True
     entries = (item.value if type(item) is _Same else item for item in tuple.__iter__(items))
-    return all(one is None or isinstance(one, (tuple, list, dict)) or attributes(one) is not None for one in entries)
+    return all(one is None or issubclass(type(one), (tuple, list, dict)) or attributes(one) is not None for one in entries)
 
 
 def _update_list(shadow: Any, value: Any) -> list[tuple[object, str | None]]:
