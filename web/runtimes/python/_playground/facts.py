@@ -64,10 +64,10 @@ def sites_in(sources: dict[str, bytes]) -> str:
 def _snapshot(value: Any) -> object:
     """Few values are ever shown, and copying one in C is far faster than writing its text.
 
-    A scalar stands for itself. Anything else becomes a tuple with its bytes or its text.
+    A scalar or a range stands for itself. Anything else becomes a tuple with its bytes or its text.
     """
     kind = type(value)
-    if kind in SCALARS:
+    if kind in SCALARS or kind is range:
         return value
 
     if kind in _LIST_LIKE:
@@ -121,18 +121,26 @@ def _read(target: ast.expr | None, frame: FrameType) -> Any:
 
 def _locals(names: list[str], frame: FrameType) -> Values:
     scope = frame.f_locals
-    return [(name, _snapshot(scope[name])) for name in names if name in scope and type(scope[name]) not in NO_DATA]
+    values: Values = []
+    for name in names:
+        value = scope.get(name, MISSING)
+        if type(value) in SCALARS:
+            values.append((name, value))
+        elif value is not MISSING and type(value) not in NO_DATA:
+            values.append((name, _snapshot(value)))
+    return values
 
 
 class Pass:
-    outcome: bool | None = None
-    depth = 0
-    tests: "tuple[Pass, ...]" = ()
+    __slots__ = ("depth", "label", "outcome", "site", "tests", "values")
 
     def __init__(self, site: int, label: str, values: Values) -> None:
         self.site = site
         self.label = label
         self.values = values
+        self.outcome: bool | None = None
+        self.depth = 0
+        self.tests: tuple[Pass, ...] = ()
 
     def described(self) -> dict[str, object]:
         return {

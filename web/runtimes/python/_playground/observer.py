@@ -87,8 +87,14 @@ class Observer:
 
     def ignores(self, write: writes.Write, frame: FrameType) -> bool:
         """Whether a write needs no more events. Only a replay may switch them off, since it has its own code."""
-        is_rewritten = frame.f_code.co_filename in modules.rewritten
-        return is_rewritten and write.binds and self.roots.is_never_bound_by(write.names, frame)
+        if frame.f_code.co_filename not in modules.rewritten:
+            return False
+        if write.binds:
+            return self.roots.is_never_bound_by(write.names, frame)
+        return self._is_of_other_variable(write)
+
+    def _is_of_other_variable(self, write: writes.Write) -> bool:
+        return self._asked is not None and write.is_of_self and self._asked.isdisjoint(write.names)
 
     def before_write(self, write: writes.Write, frame: FrameType) -> None:
         self._writes += 1
@@ -97,7 +103,7 @@ class Observer:
             Tracing.switch(None)
         elif not write.binds or self.roots.is_bound_by(write.names, frame):
             self._flush()
-            if self._asked is None or not write.is_of_self or not self._asked.isdisjoint(write.names):
+            if not self._is_of_other_variable(write):
                 self._pending = write, stack_of(frame)
 
     def _flush(self) -> None:

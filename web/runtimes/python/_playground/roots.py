@@ -185,8 +185,12 @@ class Roots:
 
     def is_never_bound_by(self, names: frozenset[str], frame: FrameType) -> bool:
         """Whether these names are plain locals in every call of the frame's function."""
-        has_state = any(own.f_code is frame.f_code for own in self._frames)
-        return self.is_settled and not has_state and names.issubset(frame.f_code.co_varnames)
+        code = frame.f_code
+        if not self.is_settled or any(own.f_code is code for own in self._frames):
+            return False
+
+        # A frame that holds state may share this function's cells.
+        return names.issubset(code.co_varnames if self._frames else code.co_varnames + code.co_cellvars)
 
     def locate(self, threads: list[list[FrameType]], has_received: bool) -> bool:
         """Call it at the end of each step until it is settled, with each thread's frames, innermost first. Returns

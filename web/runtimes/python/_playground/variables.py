@@ -56,8 +56,8 @@ def text_of(value: Any, depth: int = 0) -> str:
     if depth == MAX_DEPTH:
         return "…"
     fields = attributes(value)
-    if issubclass(kind, tuple) and hasattr(kind, "_fields"):
-        fields = dict(zip(kind._fields, tuple.__iter__(value), strict=False))
+    if issubclass(kind, tuple) and (names := getattr(kind, "_fields", None)) is not None:
+        fields = dict(zip(names, tuple.__iter__(value), strict=False))
     if fields is not None:
         form, parts = kind.__name__ + "(%s)", (f"{k}={text_of(v, depth + 1)}" for k, v in fields.items())
     elif issubclass(kind, dict):
@@ -214,6 +214,11 @@ class Watcher:
     def _visit(self, prefix: str, scope: Scope, seen: set[int], names: set[str], out: list[Change]) -> None:
         for key, value in scope.items():
             name = prefix + key
+            # Most variables are scalars that have not changed.
+            if self._shadows.get(name, _NEW) is value:
+                names.add(name)
+                continue
+
             is_whole = type(value) in SCALARS or (name in self.watched and issubclass(type(value), dict))
             fields = None if is_whole else fields_of(value)
             if fields is None or prefix.count(".") == MAX_DEPTH:
@@ -276,7 +281,7 @@ class Watcher:
         return ""
 
 
-def _collection_kind(name: str, value: object) -> Any:
+def _collection_kind(name: str, value: Any) -> Any:
     """The built-in type of a value that is reported item by item, or None."""
     for kind in (list, dict, deque):
         if issubclass(type(value), kind):
@@ -291,7 +296,9 @@ def _holds_entries(name: str, items: tuple[Any, ...]) -> bool:
     if names_a_log(name.rpartition(".")[2]):
         return True
     entries = (item.value if type(item) is _Same else item for item in tuple.__iter__(items))
-    return all(one is None or issubclass(type(one), (tuple, list, dict)) or attributes(one) is not None for one in entries)
+    return all(
+        one is None or issubclass(type(one), (tuple, list, dict)) or attributes(one) is not None for one in entries
+    )
 
 
 def _update_list(shadow: Any, value: Any) -> list[tuple[object, str | None]]:

@@ -85,7 +85,12 @@ def write_at(code: CodeType, offset: int) -> Write | None:
         return None
     line, end_line, _, end_column = next(islice(code.co_positions(), offset // 2, None))
     writes = _writes_in(source_of(code.co_filename))
-    return writes.get((kind, line) if kind == "name" else (kind, end_line, end_column))
+    write = writes.get((kind, line) if kind == "name" else (kind, end_line, end_column))
+
+    if write and name.startswith("STORE_FAST"):
+        # The line may also bind the names of a generator expression, which has a frame of its own.
+        return write._replace(names=write.names.intersection(code.co_varnames))
+    return write
 
 
 @cache
