@@ -398,6 +398,13 @@ test('a rule that was broken earlier comes after the reason for a failure', asyn
   });
 });
 
+test('a vote is a possible cause if it elects a leader without the lost value', async () => {
+  const { problem } = await checked(courseParts(checkOf(withEdits(['(byTerm || byIndex) >= 0', 'true']))));
+  expect(problem?.details.at(-1)?.text).toMatch(
+    /may be the cause, since (\d+) became the leader at .* without this value: \d+ votes for \1/,
+  );
+});
+
 const cwd = mkdtempSync(join(tmpdir(), 'raft-check-'));
 const env = { ...process.env, HOME: cwd, XDG_CACHE_HOME: cwd, LOCALAPPDATA: cwd };
 afterAll(() => rmSync(cwd, { recursive: true, maxRetries: 5 }));

@@ -260,11 +260,10 @@ async function problemOf(program: Program, nth: number) {
 
 test('a value that was never applied marks the line that went past it', async () => {
   const program = edited('javascript', 'this.commit(Math.min(', 'this.commitIndex = (Math.min(');
-  const { excerpt, path, linkedTimes } = await problemOf(program, WITH_CRASH);
+  const { excerpt, path } = await problemOf(program, WITH_CRASH);
   expect(path).toMatch(/was in log\. We never saw it in store/);
   expect(excerpt?.place.function).toBe('takeEntries');
   expect(excerpt?.label).toMatch(/^commitIndex went from \d+ to \d+/);
-  expect(linkedTimes).toBeUndefined();
 });
 
 test('a value that was removed marks that line, and the answer is quoted as it was sent', async () => {

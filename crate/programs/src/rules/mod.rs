@@ -20,6 +20,7 @@ mod followers;
 pub mod key_value;
 pub mod kind;
 pub mod leads;
+pub mod links;
 pub mod list;
 pub mod logs;
 pub mod monitor;

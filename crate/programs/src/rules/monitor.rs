@@ -15,6 +15,7 @@ use super::elections::Elections;
 use super::finding::{Explanation, Finding, Kind};
 use super::followers::Followers;
 use super::leads::Leads;
+use super::links::Links;
 use super::logs::Logs;
 use super::origins::{Beliefs, Suspect, fails_to_apply};
 use super::ready::Readies;
@@ -40,6 +41,8 @@ pub struct Monitor {
     pub services: Services,
     /// Only in the run that explains a bug.
     pub journal: Option<Journal>,
+    /// Only in the run that looks for the rule behind a lost value.
+    pub links: Option<Links>,
     pub readies: Readies,
     pub trail: Trail,
     pub heartbeats: HeartbeatWatch,
@@ -60,6 +63,7 @@ impl Monitor {
             (Services::new(replicas), (0..replicas).map(|_| Replica::default()).collect());
         Self {
             journal: None,
+            links: None,
             sight,
             history,
             elections,
@@ -190,6 +194,10 @@ impl Monitor {
         findings.sort_by_key(|found| found.kind.is_consequence());
         for finding in &findings {
             self.damage.note(id, step.after, finding);
+        }
+        if let Some(links) = &mut self.links {
+            links.note_leaders(at, id, &observations);
+            links.note_findings(id, step.after.term, &findings);
         }
         findings
     }

@@ -10,9 +10,10 @@ use crate::engine::work::{Excess, Work};
 use crate::observe::journal::Journal;
 use crate::observe::sight::Need;
 use crate::raft::Micros;
-use crate::report::findings::BugReport;
+use crate::report::findings::{BugReport, FindingReport};
 use crate::rules::bugs::Bug;
 use crate::rules::finding::{Finding, Kind};
+use crate::rules::links::{Links, ValueHistory};
 use crate::run::adapter::{Baseline, Launch};
 use crate::run::evidence::add_evidence;
 use crate::run::{Run, RunSetup};
@@ -50,6 +51,10 @@ pub struct TrialPlan {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub watches_all: bool,
     pub purpose: Purpose,
+    /// Asks which broken rule the run links to this value.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "unknown"))]
+    pub lost_value: Option<Box<ValueHistory>>,
 }
 
 impl TrialPlan {
@@ -84,6 +89,9 @@ pub enum Purpose {
 pub struct TrialOutcome {
     /// In the order of time.
     pub bugs: Vec<BugReport>,
+    /// The broken rule behind the plan's lost value, and a clause that says what links the two.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub linked_rule: Option<Box<(FindingReport, String)>>,
     /// Whether the limit of work has ended the run. That is no bug.
     pub is_limited: bool,
     /// Which limit it was.
@@ -188,6 +196,8 @@ impl Trial {
         });
         run.sent = targeted.as_ref().map(|_| Vec::new());
         run.observer.monitor.journal = plan.explains.then(Journal::default);
+        run.observer.monitor.links =
+            plan.lost_value.clone().map(|history| Links::new(*history, run.observer.names.clone()));
         run.limit = if plan.purpose == Purpose::HandIn { Work::OF_HAND_IN } else { Work::OF_SEARCH };
         let (ending, script) = (Box::new(ending), script.into());
         Ok(Self { run, plan, targeted, ending, script, done: Vec::new(), looked: None, has_played: false })
@@ -254,7 +264,11 @@ impl Trial {
         let is_endless = |one: &Finding| {
             matches!(one.kind, Kind::Stuck { .. } | Kind::BusyLoop) || one.cause() == Some(Cause::Memory)
         };
+        let linked = run.observer.monitor.links.as_ref().and_then(Links::strongest);
+        let linked_rule = linked.map(|(finding, link)| Box::new((finding.report(&run.observer.names), link)));
+
         TrialOutcome {
+            linked_rule,
             is_limited: own.bugs.is_empty() && (own.is_limited || run.excess.is_some()),
             is_slow: run.excess.is_some() || run.storm().is_some() || run.observer.findings().any(is_endless),
             excess: run.excess,

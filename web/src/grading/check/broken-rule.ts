@@ -2,7 +2,6 @@
 import {
   baseline_job,
   type AnyProtocol,
-  type BugReport,
   type FindingReport,
   type ProblemReport,
   type RunSetup,
@@ -16,45 +15,46 @@ const SYMPTOMS = ['Progress', 'ReadFresh'];
 
 const breaksRule = ({ rule }: FindingReport): boolean => rule !== undefined && !SYMPTOMS.includes(rule);
 
-/** Runs again up to the time `until`, with the rules on and with the line behind each change. */
+type BrokenRules = Pick<TrialOutcome, 'bugs' | 'linkedRule'>;
+
+/** The moment of a failure, and the value that it has lost. */
+export type Symptom = Pick<ProblemReport, 'at' | 'lostValue'>;
+
+/** Runs again up to the symptom, with the rules on and with the line behind each change. */
 export async function brokenRulesIn(
   protocol: AnyProtocol,
   setup: RunSetup,
-  until: number,
+  { at: until, lostValue }: Symptom,
   trial: (job: TrialJob) => Promise<TrialOutcome>,
-): Promise<BugReport[]> {
+): Promise<BrokenRules> {
   const job = baseline_job(protocol);
   const baseline = job && (await trial(job)).baseline;
-  if (!job || !baseline) return [];
+  if (!job || !baseline) return { bugs: [] };
 
-  const { bugs } = await trial({
+  const outcome = await trial({
     protocol,
     plan: {
       ...job.plan,
       setup: { ...setup, baseline },
       purpose: 'Search',
       until,
+      lostValue,
       traces: true,
       explains: true,
     },
   });
-  return bugs.filter(({ finding }) => breaksRule(finding));
+  return { ...outcome, bugs: outcome.bugs.filter(({ finding }) => breaksRule(finding)) };
 }
 
 /** Adds one of the rules that the problem's run has broken to its details. */
-export function withBrokenRule(problem: ProblemReport, bugs: readonly BugReport[]): ProblemReport {
-  // A bug's first finding may be about another value than its later ones.
-  const findings = bugs.flatMap(({ finding, consequence, followers }) =>
-    [finding, consequence ?? [], followers].flat(),
-  );
-  const broken = findings.filter(breaksRule);
-  const linked = broken.find(({ at }) => problem.linkedTimes?.includes(at));
-  const finding = linked ?? broken[0];
+export function withBrokenRule({ lostValue: _, ...problem }: ProblemReport, { bugs, linkedRule }: BrokenRules): ProblemReport {
+  const [linked, link] = linkedRule ?? [];
+  const finding = linked ?? bugs[0]?.finding;
   if (!finding) return problem;
 
   const time = `${(finding.at / 1e6).toFixed(3)} s`;
-  const lead = linked
-    ? `A rule was broken at ${time}, just as a replica handled this value, so it may be the cause`
+  const lead = link
+    ? `A rule was broken at ${time}. It may be the cause, since ${link}`
     : `A rule was also broken at ${time}, but we found no link to this failure`;
 
   const place = blamedPlace(finding);

@@ -13,7 +13,7 @@ import { UNPLAYED, type SharedProgram } from '../../share/shared-program';
 import type { Closable, Pool } from '../../workers/pool';
 import { FAULTS } from '../found-schedule';
 import type { TestResult } from '../run-test';
-import { brokenRulesIn, withBrokenRule } from './broken-rule';
+import { brokenRulesIn, withBrokenRule, type Symptom } from './broken-rule';
 import type { Part, PartResult } from './check';
 import { withCounts } from './counted-bug';
 import { testsPart, type PlayedTest, type Test } from './course-tests';
@@ -101,9 +101,9 @@ function rulesBrokenIn<Worker extends Closable>(
   worker: Worker,
   test: string,
   seed: number,
-  until: number,
+  symptom: Symptom,
 ) {
-  return brokenRulesIn(withRulesOn(check.variables), { test, seed }, until, (job) =>
+  return brokenRulesIn(withRulesOn(check.variables), { test, seed }, symptom, (job) =>
     check.trial(worker, job),
   );
 }
@@ -123,7 +123,7 @@ function explainable<Worker extends Closable>(
       if (hasBrokenRule && !SELF_EVIDENT.includes(stage.id))
         problem = withBrokenRule(
           problem,
-          await rulesBrokenIn(check, check.pool.workers[0]!, text, seed, problem.at),
+          await rulesBrokenIn(check, check.pool.workers[0]!, text, seed, problem),
         );
 
       const run = replayAt(check.program, { name: `milestone ${stage.id}`, text }, seed, problem);
@@ -178,7 +178,8 @@ async function firstBrokenRule<Worker extends Closable>(
   const worker = pool.workers[0]!;
   const seed = ownSeed(text);
 
-  const [bug] = await rulesBrokenIn(check, worker, text, seed, trace.end);
+  const { bugs } = await rulesBrokenIn(check, worker, text, seed, { at: trace.end });
+  const [bug] = bugs;
   if (!bug) return undefined;
 
   const { replicas } = JSON.parse(text) as { replicas: number };
@@ -223,7 +224,7 @@ async function playTest<Worker extends Closable>(
     async explain(stage, symptom) {
       const problem = withBrokenRule(
         symptom,
-        await rulesBrokenIn(check, worker, test.text, seed, symptom.at),
+        await rulesBrokenIn(check, worker, test.text, seed, symptom),
       );
       const run = replayAt(check.program, test, seed, problem);
       return { problem, replay: withFailure(run, trace, { stage, problem }) };

@@ -84,8 +84,8 @@ impl Inquiry {
         }
     }
 
-    fn add_path(&mut self, ValuePath { events, loss, linked_times }: ValuePath, paths: &Paths) {
-        self.report.linked_times = linked_times;
+    fn add_path(&mut self, ValuePath { events, loss, history }: ValuePath, paths: &Paths) {
+        self.report.lost_value = history;
         for event in events {
             let excerpt = event.site.map(|site| Excerpt::new(self.code.place(site), Vec::new()));
             self.report.details.push(ProblemReport {

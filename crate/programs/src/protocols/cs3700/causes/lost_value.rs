@@ -2,6 +2,7 @@
 
 use crate::raft::Micros;
 use crate::report::words::{list, seconds};
+use crate::rules::links::{ValueCopy, ValueHistory};
 use crate::show::facts::{ReplayFacts, ReplayWatch, SightingKind, ValueSighting, VariableWrite, When};
 use crate::show::sites::SiteId;
 
@@ -12,6 +13,7 @@ pub struct LostValue {
     pub value: String,
     pub answerer: String,
     pub acknowledger: String,
+    pub acknowledged: Micros,
 }
 
 pub struct PathEvent {
@@ -33,8 +35,8 @@ pub struct Loss {
 pub struct ValuePath {
     pub events: Vec<PathEvent>,
     pub loss: Option<Loss>,
-    /// The times at which a broken rule can explain the loss.
-    pub linked_times: Vec<u64>,
+    /// None if the replay has dropped facts.
+    pub history: Option<ValueHistory>,
 }
 
 fn time(when: &When) -> String {
@@ -47,10 +49,10 @@ fn key_of(entry: &ValueSighting) -> Option<&str> {
     Some(rest.split_once(']')?.0)
 }
 
-/// How the value entered each collection of a replica that it never left again.
-fn kept_by<'a>(facts: &'a ReplayFacts, replica: &str) -> Vec<&'a ValueSighting> {
+/// How the value entered each collection of a replica that still had it at the time `until`.
+fn kept_by<'a>(facts: &'a ReplayFacts, replica: &str, until: Micros) -> Vec<&'a ValueSighting> {
     let mut kept: Vec<&ValueSighting> = Vec::new();
-    for one in facts.sightings.iter().filter(|one| one.when.replica == replica) {
+    for one in facts.sightings.iter().filter(|one| one.when.replica == replica && one.when.at <= until.0) {
         let is_new = kept.iter().all(|known| known.holder != one.holder);
         match one.kind {
             SightingKind::Entered if is_new && key_of(one).is_some() => kept.push(one),
@@ -79,7 +81,9 @@ impl LostValue {
             return path;
         }
 
-        let (kept, expected) = (kept_by(facts, answerer), kept_by(facts, acknowledger));
+        path.history = Some(self.history(facts));
+
+        let (kept, expected) = (kept_by(facts, answerer, answered), kept_by(facts, acknowledger, answered));
         let mut text = match (&own[..], &kept[..]) {
             ([], _) => format!("No message to {answerer} had that value in readable form."),
             (_, []) => {
@@ -91,11 +95,6 @@ impl LostValue {
             ),
         };
 
-        // Replication has failed this value only if the answerer has no copy left.
-        if kept.is_empty() {
-            path.linked_times = facts.sightings.iter().map(|one| one.when.at).collect();
-        }
-
         // A value goes through its variables in order. A leader may also have early ones that a follower never uses.
         let is_kept = |entry: &&ValueSighting| kept.iter().any(|one| one.holder == entry.holder);
         let lacking = &expected[expected.iter().rposition(is_kept).map_or(0, |last| last + 1)..];
@@ -105,7 +104,6 @@ impl LostValue {
 
         if let Some(ValueSighting { when, site, holder, .. }) = removal {
             let label = format!("the value left {holder} here, at {}", time(when));
-            path.linked_times = vec![when.at];
             path.loss = site.map(|site| Loss { when: when.clone(), site, label, skipped: None });
         } else if let (Some(entry), false) = (lacking.last(), own.is_empty()) {
             let names = list(lacking.iter().map(|one| &one.holder));
@@ -125,6 +123,33 @@ impl LostValue {
 
         path.events.push(PathEvent { at: answered.0, text, site: None });
         path
+    }
+
+    fn history(&self, facts: &ReplayFacts) -> ValueHistory {
+        // A queue of requests has let go of the value by then, while the log and the store have it.
+        let lasting = kept_by(facts, &self.acknowledger, self.acknowledged);
+        let mut copies: Vec<ValueCopy> = Vec::new();
+        let mut unstored: Vec<(String, u64)> = Vec::new();
+
+        for ValueSighting { when: When { replica, at, .. }, kind, holder, .. } in &facts.sightings {
+            match kind {
+                SightingKind::Received => unstored.push((replica.clone(), *at)),
+                SightingKind::Entered => unstored.retain(|(receiver, _)| receiver != replica),
+                _ => {}
+            }
+
+            let known = copies.iter_mut().find(|copy| copy.replica == *replica && copy.variable == *holder);
+            match (kind, known) {
+                (SightingKind::Left, Some(copy)) => copy.left = Some(*at),
+                (SightingKind::Entered, Some(copy)) => copy.left = None,
+                (SightingKind::Entered, None) if lasting.iter().any(|one| one.holder == *holder) => {
+                    let (replica, variable) = (replica.clone(), holder.clone());
+                    copies.push(ValueCopy { replica, variable, entered: *at, left: None });
+                }
+                _ => {}
+            }
+        }
+        ValueHistory { value: self.value.clone(), answerer: self.answerer.clone(), copies, unstored }
     }
 
     /// The answerer's receipt of the value, and the last variables that the value entered and left.

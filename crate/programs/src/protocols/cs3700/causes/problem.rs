@@ -5,6 +5,7 @@ use serde::Serialize;
 use crate::engine::process::SourceLocation;
 use crate::raft::Micros;
 use crate::report::full::{Excerpt, NextQuestion};
+use crate::rules::links::ValueHistory;
 use crate::show::facts::RunFilter;
 
 use super::lookup::{Lookup, Mark, Paths};
@@ -42,9 +43,10 @@ pub struct ProblemReport {
     pub details: Vec<ProblemReport>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub next: Vec<NextQuestion>,
-    /// A rule that broke at one of these times has touched the lost value.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub linked_times: Vec<u64>,
+    /// Lets a run with Raft's rules look for a link to the lost value.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "unknown"))]
+    pub lost_value: Option<ValueHistory>,
 }
 
 impl Problem {

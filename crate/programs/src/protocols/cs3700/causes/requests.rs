@@ -232,6 +232,7 @@ pub fn wrong_value(view: &View<'_>, operations: &[usize]) -> Option<Problem> {
             value: missed.value,
             answerer: view.name(answer.from).into(),
             acknowledger: view.name(missed.by).into(),
+            acknowledged: missed.acknowledged,
         });
         Some(problem)
     })
