@@ -1,6 +1,7 @@
 /** Records what the watched sites do in a replay. `python/_playground/facts.py` does the same for Python. */
 import type { ReplayWatch } from '../../src/engine/pkg/raft_playground.js';
-import type { RecordedPass, RecordedSites, SiteRecorder } from '../replay/watchable';
+import type { RecordedIndex, RecordedPass, RecordedSites, SiteRecorder } from '../replay/watchable';
+import { indexHooks } from './indexes';
 import { localsOf } from './lines';
 import type { Frame } from './observer';
 import type { SiteList } from './sites';
@@ -35,6 +36,7 @@ export class Recorder implements SiteRecorder {
   /** The statement that each frame is in, with the sides of its current comparison. */
   readonly #open = new WeakMap<Frame, { pass: Pass; sides: Values }>();
   readonly #passes: Pass[] = [];
+  readonly #badIndexes = new Map<number, RecordedIndex>();
   #dropped = 0;
   #order = 0;
   #label = '';
@@ -61,7 +63,8 @@ export class Recorder implements SiteRecorder {
         const { site, label, values } = last;
         return { site, label, values, count, tests: [], ...(outcome !== undefined && { outcome }) };
       });
-    return { tallies, passes: this.#passes.slice(-this.#watch.keep), dropped: this.#dropped };
+    const indexes = [...this.#badIndexes.values()];
+    return { tallies, indexes, passes: this.#passes.slice(-this.#watch.keep), dropped: this.#dropped };
   }
 
   /** A statement or a call begins. */
@@ -81,6 +84,8 @@ export class Recorder implements SiteRecorder {
 
   /** What the wrappers of `SiteList` call. Each returns the program's value unchanged. */
   readonly hooks = {
+    ...indexHooks(this.#badIndexes, () => this.#label),
+
     result: (frame: Frame, name: string, value: unknown): unknown => {
       this.#open.get(frame)?.pass.values.push([name, this.#textOf(value)]);
       return value;

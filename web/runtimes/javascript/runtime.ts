@@ -93,7 +93,7 @@ export function javascriptGuest({ files, main }: Program): WatchableGuest {
       throw thrown instanceof SyntaxError && !causes.has(thrown) ? withCause(thrown, 'syntax') : thrown;
     }
   };
-  const siteList = () => new SiteList(main, source, statementsIn(source));
+  const siteList = (indexes?: number[]) => new SiteList(main, source, statementsIn(source), indexes);
 
   return {
     start(launch) {
@@ -105,7 +105,7 @@ export function javascriptGuest({ files, main }: Program): WatchableGuest {
       return process;
     },
     sites: () => siteList().sites,
-    watch: (watch) => (recorder = new Recorder(siteList(), watch)),
+    watch: (watch) => (recorder = new Recorder(siteList(watch.indexes), watch)),
     inspect: (id) => ({ variables: processes.get(id)!.variables(), threads: [] }),
   };
 }

@@ -1,6 +1,7 @@
 /** Lists the sites of a JavaScript program for `show`. `python/_playground/sites.py` does the same for Python. */
 import type { AnyNode, Function as FunctionNode, Node } from 'acorn';
 import type { Site, SiteExit, SiteKind } from '../../src/engine/pkg/raft_playground.js';
+import { readsItem } from './indexes';
 import {
   isFunction,
   lastLineOf,
@@ -88,12 +89,15 @@ export class SiteList {
   readonly wrappers: Wrapper[] = [];
   readonly #file: string;
   readonly #source: string;
+  /** The sites whose indexes are watched. */
+  readonly #indexes: readonly number[];
   /** A case has no hook, and begins with its first statement. */
   #openCase: number | undefined;
 
-  constructor(file: string, source: string, statements: readonly AnyNode[]) {
+  constructor(file: string, source: string, statements: readonly AnyNode[], indexes: readonly number[] = []) {
     this.#file = file;
     this.#source = source;
+    this.#indexes = indexes;
     for (const statement of statements) this.#statement(statement, {});
   }
 
@@ -104,6 +108,16 @@ export class SiteList {
   #wrap({ start, end }: Node, hook: string, ...details: unknown[]): void {
     const first = ['$frame', ...details.map((detail) => JSON.stringify(detail))];
     this.wrappers.push({ start, end, opens: ` $facts.${hook}(${first.join()},(`, closes: '))' });
+  }
+
+  #wrapIndexes(site: number, head: AnyNode[]): void {
+    for (const { node, parent } of head.flatMap(nodesIn).reverse()) {
+      if (!readsItem(node, parent)) continue;
+
+      const source = { site, line: node.loc!.start.line, collection: this.#textOf(node.object) };
+      this.#wrap(node.object, 'collection', node.end);
+      this.#wrap(node.property, 'index', node.end, source);
+    }
   }
 
   /** `head` has the parts of the node that are not its body. */
@@ -137,6 +151,7 @@ export class SiteList {
     this.#openCase = undefined;
 
     const id = this.#add(kind, node, block, head);
+    if (this.#indexes.includes(id)) this.#wrapIndexes(id, head);
     this.byStart.set(reachedAt.start, [...(this.byStart.get(reachedAt.start) ?? []), id]);
     for (const part of head) this.#functionsIn(part, { parent: id });
     return id;

@@ -22,10 +22,11 @@ export function whenOf({ datagram, ...when }: TakenStep): When {
 }
 
 export function isWatched(
-  { replica, from = 0, to = Infinity, step }: ReplayWatch,
+  { replica, from = 0, to = Infinity, step, lastStep = Infinity }: ReplayWatch,
   taken: TakenStep,
 ): boolean {
   if (step !== undefined) return step === taken.step;
+  if (taken.step > lastStep) return false;
   return (replica ?? taken.replica) === taken.replica && from <= taken.at && taken.at <= to;
 }
 

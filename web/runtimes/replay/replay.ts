@@ -193,12 +193,13 @@ async function factsOf(
     await replay.close();
   }
 
-  const { tallies, passes, dropped } = recorder.finish();
+  const { tallies, passes, indexes, dropped } = recorder.finish();
   const collected = collector.finish();
   return {
     ...collected,
     tallies: tallies.map((tally) => ({ ...passOf(tally), count: tally.count })),
     passes: passes.map(passOf),
+    indexes: indexes.map(({ label, ...bad }) => ({ ...bad, step: (JSON.parse(label) as TakenStep).step })),
     states,
     dropped: dropped + collected.dropped,
     notes: watch.value === undefined ? [] : [CUT_VALUES],

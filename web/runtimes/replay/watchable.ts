@@ -1,5 +1,6 @@
 /** What a replay needs from the runtimes of Python and JavaScript. */
 import type {
+  BadIndex,
   ReplayWatch,
   Site,
   SitePass,
@@ -28,9 +29,14 @@ export interface RecordedPass extends Pick<SitePass, 'site' | 'outcome' | 'value
   tests: RecordedPass[];
 }
 
+export interface RecordedIndex extends Omit<BadIndex, 'step'> {
+  label: string;
+}
+
 export interface RecordedSites {
   tallies: (RecordedPass & Pick<SiteTally, 'count'>)[];
   passes: RecordedPass[];
+  indexes: RecordedIndex[];
   /** Only for a step: how many of its passes were beyond the limit. */
   dropped: number;
 }

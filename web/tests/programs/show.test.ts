@@ -288,6 +288,36 @@ test('a follower that has redirected a put also counts as reached by its entry',
   expect(text).toContain('which reaches 4 replicas');
 });
 
+test('a rejection leads to the condition in a helper, with the values of that message', async () => {
+  const program = edited(
+    'javascript',
+    '  takeEntries(msg) {',
+    '$&\nif (msg.entries.some(({ key }) => key) && this.log.length > 1) {\nreturn false;\n}',
+  );
+  const { text, more } = await problemOf(program, WITHOUT_FAULTS);
+  expect(text).toContain('most responses reject it');
+  expect(more?.[0]?.place.function).toBe('takeEntries');
+  expect(more?.[0]?.lines[0]?.note).toMatch(/^true 1 of \d+ times; last 2 > 1/);
+});
+
+/** A second evaluation of the index would give another number. */
+const BAD_INDEXES = {
+  'a.py': `import socket  # SOCK_DGRAM, hello
+logs, wanted = [[1, 2]], [9, 5]
+logs[0][0] += (${'\n'.repeat(6)}logs[0][wanted.pop() - 1])`,
+  'a.js': `class Replica extends Server { constructor() { super();
+const logs = [[1, 2]], wanted = [9, 5];
+const entry = logs[0][wanted.pop() - 1];
+this.term = entry.term; } }`,
+};
+
+test.each(Object.entries(BAD_INDEXES))('an error in %s has the index and the length', async (main, code) => {
+  const { excerpt } = await problemOf({ main, files: { [main]: code } }, WITHOUT_FAULTS);
+  expect(excerpt?.facts[0]).toBe(
+    `On line ${main === 'a.py' ? 9 : 3}, the index was 4, but the length of \`logs[0]\` was 2.`,
+  );
+});
+
 test.each(['reverse()', 'slice(-1)'])(
   'entries that are sent after %s are blamed on the leader',
   async (call) => {

@@ -92,12 +92,16 @@ impl<'a> Counts<'a> {
         let lead = if self.total(id) > 1 { "last " } else { "" };
 
         let Some(outcome) = outcome else {
-            let values = self.code.values_text(id, &last.values, LONGEST_VALUE);
+            let mut values = self.code.values_text(id, &last.values, LONGEST_VALUE);
+            if last.truth().is_some() && values.chars().count() > LONGEST_VALUE {
+                // A long argument must not hide the result.
+                values = self.code.values_text(id, &last.values[last.values.len() - 1..], LONGEST_VALUE);
+            }
             let is_news =
                 values.chars().count() <= LONGEST_VALUE && !self.code.source_line(id).contains(&values);
 
             // In `fresh := a > b || c > d`, the tests say why.
-            let result = last.values.first().and_then(|(_, text)| text.to_lowercase().parse().ok());
+            let result = last.values.iter().rev().find_map(|(_, text)| text.to_lowercase().parse().ok());
             let why = result.map(|result| self.deciding(id, result, last.when.step)).unwrap_or_default();
             let separator = if why.is_empty() { "" } else { ": " };
             return is_news.then(|| format!("{lead}{values}{separator}{why}"));

@@ -27,6 +27,12 @@ pub struct ReplayWatch {
     pub from: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub to: Option<u64>,
+    /// Later steps do not count, even if they have the same time. Only for Python and JavaScript.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_step: Option<u64>,
+    /// Asks for the indexes that are out of range in these sites. Go's panic already names them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub indexes: Vec<usize>,
     /// Asks for the tallies of these sites.
     pub count: Vec<usize>,
     /// Asks for the last passes through these sites.
@@ -62,6 +68,7 @@ pub struct ReplayFacts {
     pub writes: Vec<VariableWrite>,
     pub sightings: Vec<ValueSighting>,
     pub states: Vec<ProcessState>,
+    pub indexes: Vec<BadIndex>,
     /// How the watched step failed, such as "raises KeyError (raft.py:12)".
     pub errors: Vec<String>,
     /// How many facts were beyond the watch's limit.
@@ -97,6 +104,26 @@ pub struct SiteTally {
     pub when: When,
     #[serde(default)]
     pub values: Vec<(String, String)>,
+}
+
+impl SiteTally {
+    /// A statement's result, which is its last value, if that is true or false.
+    pub(super) fn truth(&self) -> Option<bool> {
+        self.values.last()?.1.to_lowercase().parse().ok()
+    }
+}
+
+/// The last time that an index was out of range at one place in a site.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct BadIndex {
+    pub site: usize,
+    pub line: u32,
+    pub step: u64,
+    /// As written in the source.
+    pub collection: String,
+    pub index: String,
+    pub length: u64,
 }
 
 /// One time that a site ran.
@@ -191,6 +218,7 @@ impl ReplayFacts {
     pub(super) fn without_unknown_sites(mut self, sites: usize) -> Self {
         self.tallies.retain(|tally| tally.site < sites && tally.count > 0);
         self.passes.retain(|pass| pass.site < sites && pass.tests.iter().all(|test| test.site < sites));
+        self.indexes.retain(|index| index.site < sites);
         self.writes.retain(|write| write.site.is_none_or(|site| site < sites));
         self.sightings.retain(|sighting| sighting.site.is_none_or(|site| site < sites));
         self

@@ -8,6 +8,7 @@ pub mod answer;
 mod answers;
 mod blockers;
 mod counts;
+mod decision;
 pub mod facts;
 pub mod missing;
 mod passes;

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::report::full::{Excerpt, NextQuestion};
 
 use super::counts::Counts;
-use super::facts::{ReplayFacts, ReplayWatch, RunFilter};
+use super::facts::{BadIndex, ReplayFacts, ReplayWatch, RunFilter};
 use super::missing::MissingStep;
 use super::related::RelatedCode;
 use super::sites::{Code, SiteId, SiteKind};
@@ -32,6 +32,12 @@ pub struct ReportFocus {
     /// Whether the excerpts only guess at a line. They are dropped if the replay finds anything better.
     #[serde(default, rename = "isGuess")]
     pub is_guess: bool,
+    /// The counts end with this step, since another message may run the same lines in the same microsecond.
+    #[serde(skip)]
+    pub last_step: Option<u64>,
+    /// Whether the marked line sends a refusal in that step. The report then shows what has decided it.
+    #[serde(skip)]
+    pub is_refusal: bool,
     /// Shown if nothing blocked the missing step.
     #[serde(default)]
     pub instead: Vec<RelatedCode>,
@@ -51,21 +57,23 @@ pub struct ReportFacts {
 }
 
 impl Code {
+    pub(super) const MAX_CONDITIONS: usize = 3;
+
     fn marked(&self, Excerpt { place, .. }: &Excerpt) -> Option<SiteId> {
         self.at_line(&place.file, place.line)
     }
 
     /// Adds the nearest conditions that let the marked line run, so that a report shows their values.
     pub fn with_conditions(&self, mut excerpt: Excerpt) -> Excerpt {
-        const MAX_CONDITIONS: usize = 3;
-
         let (Some(id), Some(source)) = (self.marked(&excerpt), self.sources.get(&excerpt.place.file)) else {
             return excerpt;
         };
         let conditions = self.outward(id).filter(|&outer| self.kind(outer) == SiteKind::If);
 
         let mut numbers = Vec::from_iter(excerpt.lines.iter().map(|line| line.number as u32));
-        numbers.extend(conditions.take(MAX_CONDITIONS).map(|outer| self.sites[outer].line));
+        // The count of a long statement stands at its first line.
+        numbers.push(self.sites[id].line);
+        numbers.extend(conditions.take(Self::MAX_CONDITIONS).map(|outer| self.sites[outer].line));
         excerpt.lines = source.numbered(&numbers);
         excerpt
     }
@@ -77,14 +85,50 @@ impl Code {
             let shown =
                 excerpt.lines.iter().flat_map(|line| self.on_line(&excerpt.place.file, line.number as u32));
             let helpers = self.marked(excerpt).into_iter().flat_map(|id| self.callees(id));
-            sites.extend(shown.chain(helpers).flat_map(|id| self.surroundings(id)));
+            sites.extend(
+                shown.chain(self.marked(excerpt)).chain(helpers).flat_map(|id| self.surroundings(id)),
+            );
+            if focus.is_refusal {
+                sites.extend(self.sites_of_decision(&excerpt.place));
+            }
         }
 
         // Only the counts tell which code is related.
         if !focus.instead.is_empty() || !focus.related.is_empty() {
             sites.extend(0..self.sites.len());
         }
-        ReplayWatch { count: Vec::from_iter(sites), ..ReplayWatch::within(&focus.filter) }
+
+        let marked = focus.excerpts.iter().filter_map(|excerpt| self.marked(excerpt));
+        ReplayWatch {
+            count: Vec::from_iter(sites),
+            indexes: marked.flat_map(|id| self.indexing_sites(id)).collect(),
+            last_step: focus.last_step,
+            ..ReplayWatch::within(&focus.filter)
+        }
+    }
+
+    /// In JavaScript, a bad index only gives `undefined`, and a later line throws.
+    fn indexing_sites(&self, marked: SiteId) -> Vec<SiteId> {
+        let site = &self.sites[marked];
+        let mut all = self.on_line(&site.file, site.line);
+        all.retain(|&id| self.kind(id) != SiteKind::Function);
+        all.extend(self.definitions(marked));
+        all
+    }
+
+    /// A sentence for each index that was out of range in the marked line's last step.
+    fn bad_indexes(&self, marked: SiteId, counts: &Counts<'_>, indexes: &[BadIndex]) -> Vec<String> {
+        let step = counts.last(marked, None).map(|last| last.when.step);
+        let sites = self.indexing_sites(marked);
+
+        let sentence = |BadIndex { line, collection, index, length, .. }: &BadIndex| {
+            format!("On line {line}, the index was {index}, but the length of `{collection}` was {length}.")
+        };
+        indexes
+            .iter()
+            .filter(|bad| Some(bad.step) == step && sites.contains(&bad.site))
+            .map(sentence)
+            .collect()
     }
 
     /// Adds the remaining lines of each long assignment, such as the fields of a request.
@@ -140,8 +184,10 @@ impl Code {
             }
 
             counts.annotate(excerpt);
-            let details = self.marked(excerpt).map(|id| counts.details(id));
-            excerpt.facts.extend(details.unwrap_or_default());
+            if let Some(id) = self.marked(excerpt) {
+                excerpt.facts.extend(self.bad_indexes(id, &counts, &facts.indexes));
+                excerpt.facts.extend(counts.details(id));
+            }
         }
 
         let mut related = counts.related(&focus.related, blockers.first().or(excerpts.last()));
@@ -154,13 +200,21 @@ impl Code {
         arrange(&mut report);
         let ReportFacts { mut excerpts, mut blockers, .. } = report;
 
+        if focus.is_refusal
+            && let (Some(step), Some(send)) = (focus.last_step, excerpts.first_mut())
+        {
+            let elsewhere = counts.add_decision(send, step);
+            excerpts.extend(elsewhere);
+        }
+
         let scope = focus.filter.phrase();
         let has_counts = |excerpt: &&mut Excerpt| excerpt.lines.iter().any(|line| line.count.is_some());
         if let Some(first) = blockers.iter_mut().chain(&mut excerpts).find(has_counts)
             && !scope.is_empty()
             && !first.intro.as_ref().is_some_and(|intro| intro.contains(&scope))
         {
-            first.facts.push(format!("The counts show what ran{scope}."));
+            let step = focus.last_step.map(|step| format!(" (step @{step})")).unwrap_or_default();
+            first.facts.push(format!("The counts show what ran{scope}{step}."));
         }
 
         let first = blockers.iter().chain(&excerpts).find_map(|excerpt| self.marked(excerpt));

@@ -15,6 +15,7 @@ from typing import Any
 from warnings import catch_warnings
 
 from . import modules
+from .indexes import Indexes
 from .modules import PROGRAM
 from .places import program_frames
 from .roots import MISSING, NO_DATA, SCALARS, attributes
@@ -173,6 +174,12 @@ class Recorder:
         # The statement that each frame is in, by the frame's `id`. Holding a frame would keep its objects alive.
         self._open: dict[int, Pass] = {}
 
+        self.indexes = Indexes(lambda: self._label)
+        marked = {number: self._sites[number].described for number in watch.get("indexes", ())}
+        for path, tree in trees.items():
+            in_file = {number: site for number, site in marked.items() if PROGRAM + site["file"] == path}
+            self.indexes.add_hooks(tree, in_file)
+
         setattr(builtins, HOOKS, self)
         for path, tree in trees.items():
             with suppress(SyntaxError), catch_warnings(action="ignore"):
@@ -191,7 +198,8 @@ class Recorder:
             if (outcome is self._newest[site]) == is_newest
         ]
         passes = [one.described() for one in self._passes]
-        return json.dumps({"tallies": tallies, "passes": passes, "dropped": self._dropped})
+        indexes = [*self.indexes.bad.values()]
+        return json.dumps({"tallies": tallies, "passes": passes, "indexes": indexes, "dropped": self._dropped})
 
     def reach(self, site: int) -> None:
         frame = sys._getframe(1)

@@ -222,10 +222,7 @@ async function playTest<Worker extends Closable>(
     obstacle: verdict.isTried ? undefined : 'not tried',
 
     async explain(stage, symptom) {
-      const problem = withBrokenRule(
-        symptom,
-        await rulesBrokenIn(check, worker, test.text, seed, symptom),
-      );
+      const problem = withBrokenRule(symptom, await rulesBrokenIn(check, worker, test.text, seed, symptom));
       const run = replayAt(check.program, test, seed, problem);
       return { problem, replay: withFailure(run, trace, { stage, problem }) };
     },

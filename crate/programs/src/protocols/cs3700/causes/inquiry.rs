@@ -8,7 +8,7 @@ use crate::show::facts::{ReplayFacts, ReplayWatch, RunFilter};
 use crate::show::missing::MissingStep;
 use crate::show::report::{ReportFacts, ReportFocus};
 
-use super::lookup::{Mark, Paths};
+use super::lookup::{Lookup, Mark, Paths};
 use super::lost_value::{Loss, LostValue, ValuePath};
 use super::missing::Missing;
 use super::problem::{Problem, ProblemReport, excerpt};
@@ -32,8 +32,6 @@ pub struct Inquiry {
     lost: Option<LostValue>,
     focus: Option<ReportFocus>,
     others: OtherBlockers,
-    /// The step that the report is about, if the counts end with it.
-    step: Option<usize>,
 }
 
 impl Inquiry {
@@ -49,18 +47,22 @@ impl Inquiry {
             to: Some(*at),
         });
 
+        let last_step = marked_step.filter(|_| problem.scope.is_none()).map(|step| step as u64);
+        let is_refusal = matches!(problem.lookups[..], [Lookup::Sender(sending)] if sending.refuses);
+
         let focus = problem.scope.clone().or(up_to_mark).map(|filter| ReportFocus {
             filter,
             excerpts: Vec::from_iter(report.excerpt.clone().map(|excerpt| code.with_conditions(excerpt))),
             missing: missing.and_then(|missing| missing.step(&code, paths)),
+            last_step,
+            is_refusal,
             ..ReportFocus::default()
         });
         let others = match missing {
             Some(Missing::Message(_) | Missing::Step(Awaited::Election)) => OtherBlockers::BeforeMark,
             _ => OtherBlockers::AfterMark,
         };
-        let step = marked_step.filter(|_| problem.scope.is_none() && problem.lost.is_none());
-        Self { report, code, lost: problem.lost.take(), focus, others, step }
+        Self { report, code, lost: problem.lost.take(), focus, others }
     }
 
     /// What the next replay has to observe. None once the report is complete.
@@ -119,15 +121,6 @@ impl Inquiry {
         self.report.more = excerpts.collect();
         self.report.next.extend(found.next);
         self.report.next.truncate(MAX_QUESTIONS);
-
-        // Another message may have run the same line later in the same microsecond.
-        let Some(own) = self.step.map(|step| format!("@{step}")) else { return };
-        for question in &mut self.report.next {
-            if question.arguments.first().is_some_and(|what| what.starts_with('@') && *what != own) {
-                question.arguments = vec![own.clone()];
-                question.about = "that step, line by line".into();
-            }
-        }
     }
 }
 

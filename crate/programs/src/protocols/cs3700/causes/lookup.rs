@@ -34,6 +34,8 @@ pub struct Paths {
 pub struct Sending {
     pub step: usize,
     pub nth: usize,
+    /// Whether it says no to a request.
+    pub refuses: bool,
 }
 
 /// A way to find a line. The numbers are those of steps.
@@ -151,7 +153,7 @@ impl Paths {
         BTreeSet::from_iter(lines).len()
     }
 
-    pub fn sender(&self, Sending { step, nth }: Sending) -> Option<&SourceLocation> {
+    pub fn sender(&self, Sending { step, nth, .. }: Sending) -> Option<&SourceLocation> {
         self.of(step).iter().find(|line| line.sent > nth).map(|line| &line.place)
     }
 

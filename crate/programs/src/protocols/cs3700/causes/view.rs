@@ -135,7 +135,7 @@ impl<'a> View<'a> {
 
     pub fn sending(&self, message: &MessageRecord) -> Sending {
         let nth = self.sent_in(message.step).iter().position(|one| std::ptr::eq(one, message));
-        Sending { step: message.step, nth: nth.unwrap_or_default() }
+        Sending { step: message.step, nth: nth.unwrap_or_default(), refuses: message.refuses }
     }
 
     pub fn sender(&self, message: &MessageRecord) -> [Lookup; 1] {
