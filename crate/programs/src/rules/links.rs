@@ -131,7 +131,7 @@ impl Links {
             Link::Removed => format!("{replica} lost this value in that step"),
             Link::Elected(Leadership { leader, since, .. }) => {
                 format!(
-                    "{} became the leader at {} without this value",
+                    "{} became the leader at {} and led without this value",
                     self.names.of(leader),
                     seconds(since)
                 )

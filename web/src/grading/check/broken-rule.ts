@@ -47,10 +47,8 @@ export async function brokenRulesIn(
 }
 
 /** Adds one of the rules that the problem's run has broken to its details. */
-export function withBrokenRule(
-  { lostValue: _, ...problem }: ProblemReport,
-  { bugs, linkedRule }: BrokenRules,
-): ProblemReport {
+export function withBrokenRule(symptom: ProblemReport, { bugs, linkedRule }: BrokenRules): ProblemReport {
+  const { lostValue: _, ...problem } = symptom;
   const [linked, link] = linkedRule ?? [];
   const finding = linked ?? bugs[0]?.finding;
   if (!finding) return problem;
