@@ -8,6 +8,8 @@ use super::counts::Counts;
 use super::sites::{SiteExit, SiteId, SiteKind};
 use super::words::times;
 
+const MAX_OTHER_CASES: usize = 3;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
     /// The condition always had this outcome.
@@ -35,6 +37,20 @@ pub struct Blocker {
 impl Counts<'_> {
     /// The blockers of the targets that never ran. Those nearest to a target come first.
     pub fn blockers(&self, targets: &[SiteId]) -> Vec<Blocker> {
+        let found = self.search(targets, &|id| self.idle_choosing_calls(id));
+        if found.is_empty() { self.search(targets, &|_| None) } else { found }
+    }
+
+    /// The calls that would have chosen this site's branch, if neither they nor that branch ran.
+    fn idle_choosing_calls(&self, id: SiteId) -> Option<Vec<SiteId>> {
+        if self.with(self.code.sites[id].parent?, true) > 0 {
+            return None;
+        }
+        self.code.choosing_calls(id).filter(|calls| calls.iter().all(|&call| !self.was_active(call)))
+    }
+
+    /// Where `calls_for` returns calls, the search goes on from those, and skips the rest of the site's function.
+    fn search(&self, targets: &[SiteId], calls_for: &dyn Fn(SiteId) -> Option<Vec<SiteId>>) -> Vec<Blocker> {
         let code = self.code;
         let mut found: Vec<Blocker> = Vec::new();
         let mut seen = BTreeSet::new();
@@ -54,6 +70,8 @@ impl Counts<'_> {
                         reasons.push((caller, Reason::NoCall));
                     }
                 }
+            } else if let Some(calls) = calls_for(id) {
+                open.extend(calls.into_iter().map(|call| (call, call, target)));
             } else if let Some(parent) = parent {
                 open.push_back((parent, skipped, target));
                 reasons = self.inside(parent, id);
@@ -140,7 +158,12 @@ impl Counts<'_> {
                 format!("Line {} left early {}", line(exit), times(self.total(exit)))
             }
             Reason::EmptyLoop => format!("The loop on line {} never ran its body", line(site)),
-            Reason::OtherCase => format!("The case on line {} was never chosen", line(site)),
+            Reason::OtherCase => {
+                let cases = code.sites[site].parent.into_iter().flat_map(|switch| code.body(switch));
+                let chosen = cases.filter(|&case| code.kind(case) == SiteKind::Case && self.total(case) > 0);
+                numbers.extend(chosen.take(MAX_OTHER_CASES).map(line));
+                format!("The case on line {} was never chosen", line(site))
+            }
             Reason::Unfinished => {
                 numbers.extend(self.handlers_after(site).first().map(|&handler| line(handler)));
                 format!("Line {} began, but the statement after it did not", line(site))

@@ -9,6 +9,7 @@ mod answers;
 mod blockers;
 mod counts;
 mod decision;
+mod dispatch;
 pub mod facts;
 pub mod missing;
 mod passes;

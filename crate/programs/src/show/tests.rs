@@ -82,6 +82,54 @@ fn each_way_of_not_getting_there_is_told_apart() {
 }
 
 #[test]
+fn a_branch_that_an_argument_chooses_is_explained_by_the_call_with_that_argument() {
+    const ROLES: &str = "\
+func become(term int, role Role) {
+    if role == Leader {
+        lead()
+    }
+}
+func tick() {
+    if late {
+        become(term, Candidate)
+    }
+    if won {
+        become(term, Leader)
+    }
+    become(term, Follower)
+}";
+    let mut sites = [
+        json!({"kind": "function", "line": 1, "last": 5, "text": "become"}),
+        json!({"kind": "if", "line": 2, "parent": 0}),
+        json!({"kind": "test", "line": 2, "parent": 1, "text": "role == Leader", "operator": "=="}),
+        json!({"kind": "statement", "line": 3, "parent": 1}),
+        json!({"kind": "function", "line": 6, "last": 14, "text": "tick"}),
+        json!({"kind": "if", "line": 7, "parent": 4}),
+        json!({"kind": "statement", "line": 8, "parent": 5, "calls": ["become"]}),
+        json!({"kind": "if", "line": 10, "parent": 4}),
+        json!({"kind": "statement", "line": 11, "parent": 7, "calls": ["become"]}),
+        json!({"kind": "statement", "line": 13, "parent": 4, "calls": ["become"]}),
+    ];
+    for site in &mut sites {
+        site["file"] = "raft.go".into();
+    }
+    let outline = json!({"sites": sites, "files": {"raft.go": ROLES}, "replicas": [], "end": 9});
+    let code = Code::new(from_value(outline).unwrap());
+
+    let blocking_lines = |also_ran: &[(usize, Option<bool>)]| {
+        let ran = [(0, None), (1, Some(false)), (4, None), (5, Some(false)), (9, None)];
+        let when = json!({"at": 5, "step": 4, "replica": ""});
+        let tally = |&(site, outcome): &(usize, Option<bool>)| json!({"site": site, "outcome": outcome, "count": 1, "when": when});
+        let facts = json!({"tallies": Vec::from_iter(ran.iter().chain(also_ran).map(tally))});
+
+        let answer = code.answer(&about("raft.go:3"), from_value(facts).unwrap()).unwrap();
+        Vec::from_iter(answer.excerpts.iter().map(|excerpt| excerpt.place.line))
+    };
+    assert_eq!(blocking_lines(&[(7, Some(false))]), [10]);
+    assert_eq!(blocking_lines(&[(7, Some(true)), (8, None)]), [2]);
+}
+
+#[test]
 fn a_loop_keeps_its_first_its_last_and_its_unusual_rounds() {
     let usual = [(6, Some(false)); 10];
     let ran = [&[(4, None), (5, None)][..], &usual, &[(6, Some(true)), (8, None)], &usual].concat();
