@@ -64,6 +64,10 @@ $&`,
     '\t\trf.term, rf.votedFor, rf.role = term, -1, follower',
     `if ${is('keeps its vote')} { rf.term, rf.role = term, follower; return } // keeps\n$&`,
   ],
+  [
+    '\t\trf.term, rf.votedFor, rf.role = term, -1, follower',
+    `old := rf.votedFor\n$&\nif ${is('sets its vote again')} {\nrf.votedFor = old\n}`,
+  ],
   ['func (rf *Raft) broadcast() {\n', `$&if ${is('silent winner')} { return }\n`],
   ['\tcount := func(granted bool) {', `if ${is('wrong request')} { args.LogTerm = 0 }\n$&`],
   ['rf.commitIndex = index\n', `$&if ${is('leader does not signal')} { return }\n`],
@@ -291,6 +295,13 @@ describe('a Raft of the lab', () => {
     const program = await planted('lab', 'keeps its vote');
     const [stall] = await findingsIn(program, SPLIT_VOTE);
     expect(textAt(program, stall!.place)).toContain('// keeps');
+  });
+
+  test('clears its vote and sets it again, which is not keeping it', async () => {
+    const program = await planted('lab', 'sets its vote again');
+    const [stall] = await findingsIn(program, SPLIT_VOTE);
+    expect(stall!.text).toContain('deny each other their votes');
+    expect(textAt(program, stall!.place)).toContain('RequestVote(');
   });
 
   test.each([
