@@ -380,7 +380,7 @@ fn summary(
         }
     }
     let late_apply = replay.late_apply.filter(|&(_, _, applied)| {
-        matches!(symptom, Symptom::CommandsDiffer { index } | Symptom::OutOfOrder { index, .. } if index == applied)
+        matches!(symptom, Symptom::CommandsDiffer { index, .. } | Symptom::OutOfOrder { index, .. } if index == applied)
     });
     if let Some((at, peer, index)) = late_apply {
         all.push(format!(

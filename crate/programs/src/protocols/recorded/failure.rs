@@ -77,6 +77,8 @@ pub enum Symptom {
     },
     CommandsDiffer {
         index: i64,
+        /// The server that has just applied its command, and the one that the test compares it with.
+        servers: Option<(i64, i64)>,
     },
     OutOfOrder {
         server: i64,
@@ -166,6 +168,7 @@ fn symptom_in(text: &str) -> Option<Symptom> {
         }
         Complaint::CommandsDiffer => Symptom::CommandsDiffer {
             index: number_after(text, "index=").or_else(|| number_after(text, "index "))?,
+            servers: number_after(text, "server=").zip(number_after(text, "!= server=")),
         },
         Complaint::BadSnapshot => Symptom::BadSnapshot,
         Complaint::CommitWithoutMajority => Symptom::CommitWithoutMajority,

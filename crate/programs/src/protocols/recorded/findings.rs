@@ -145,7 +145,7 @@ impl Seen {
     pub fn matches(&self, symptom: &Symptom) -> bool {
         match (symptom, &self.finding.kind) {
             (Symptom::TwoLeaders { term }, Kind::TwoLeaders { term: own, .. }) => term == own,
-            (Symptom::CommandsDiffer { index }, Kind::ApplyDiffers { index: own, .. }) => index == own,
+            (Symptom::CommandsDiffer { index, .. }, Kind::ApplyDiffers { index: own, .. }) => index == own,
             (Symptom::OutOfOrder { server, index }, Kind::ApplyOutOfOrder { index: own, .. }) => {
                 let is_server = |peer: NodeId| i64::from(peer.0) == *server;
                 index == own
@@ -188,7 +188,7 @@ impl Findings {
         }
         if alike.len() >= MAX_STORED {
             let failing_entry = match *symptom {
-                Symptom::CommandsDiffer { index } => usize::try_from(index).ok(),
+                Symptom::CommandsDiffer { index, .. } => usize::try_from(index).ok(),
                 _ => None,
             };
             let matters = |known: &Seen| {

@@ -432,6 +432,20 @@ impl Group {
         follows_snapshot && *index == self.peers[peer.index()].delivered.saturating_add(1)
     }
 
+    /// Several peers may have applied the other command. The monitor names the first, and the test any of them.
+    fn name_same_peer_as_test(&self, finding: &mut Finding, symptom: &Symptom) {
+        let Symptom::CommandsDiffer { index, servers: Some((applier, compared)) } = *symptom else { return };
+        let peer_of = |server: i64| self.peer(u8::try_from(server).ok()?);
+
+        if let Kind::ApplyDiffers { index: own, other, .. } = &mut finding.kind
+            && *own == index
+            && finding.process == peer_of(applier).map(Address::Replica)
+            && let Some(named) = peer_of(compared)
+        {
+            *other = named;
+        }
+    }
+
     fn take_findings(&mut self, now: Moment<'_>, findings: Vec<Finding>, length_before: usize) {
         for finding in findings {
             // A service may change its commands after `Start`. Raft's own tests do not, and wait for that very command.
@@ -453,6 +467,8 @@ impl Group {
                     }
                 }
             }
+            self.name_same_peer_as_test(&mut finding, now.symptom);
+
             let needs_snapshots = matches!(
                 finding.kind,
                 Kind::ApplyOutOfOrder { .. } | Kind::WrongSnapshot { .. } | Kind::SnapshotLost { .. }

@@ -311,6 +311,26 @@ fn a_broken_rule_is_linked_by_the_index_in_the_message() {
 }
 
 #[test]
+fn a_report_compares_the_same_two_peers_as_the_test() {
+    for compared in [0, 1] {
+        let mut tape = Tape::new();
+        tape.append(0, "102");
+        tape.replicate(0, 1);
+        tape.commit(0, 2);
+        tape.commit(1, 2);
+
+        tape.elect(2, &[]);
+        tape.append(2, "103");
+        tape.commit(2, 2);
+
+        let explanation =
+            tape.fail(&format!("apply error: commit index=2 server=2 103 != server={compared} 102"));
+        let link = &explanation.reports[0].link;
+        assert!(link.contains(&format!("where Peer {compared} has applied")), "{link}");
+    }
+}
+
+#[test]
 fn the_removal_of_an_earlier_entry_at_that_index_is_not_the_cause() {
     let mut tape = Tape::new();
     tape.append(0, "102");
@@ -958,7 +978,10 @@ fn a_long_run_keeps_the_evidence_of_a_late_bug() {
 fn messages_are_read_in_raft_terms() {
     for (message, symptom) in [
         ("apply error: server 2 apply out of order 11", Symptom::OutOfOrder { server: 2, index: 11 }),
-        ("committed values at index 4 do not match (1 != 2)", Symptom::CommandsDiffer { index: 4 }),
+        (
+            "committed values at index 4 do not match (1 != 2)",
+            Symptom::CommandsDiffer { index: 4, servers: None },
+        ),
         ("only 1 decided for index 3; wanted 2", Symptom::NoAgreement { command: None }),
         ("expected one leader, got none", Symptom::NoLeader),
         ("term 99999999999999999999 has 2 (>1) leaders", Symptom::Other),
