@@ -339,6 +339,9 @@ impl Planner<'_> {
             filter.from = Some(stall.from.0.saturating_sub(HANDLER_MICROS));
         }
 
+        // What the follower did with an accepted request does not explain its rejections.
+        filter.from = filter.from.max(Some(stall.only_rejects_from.0));
+
         let mut followers = part(filter, of_follower);
         followers.inside = answer.and_then(|answer| answer.place.function.clone());
         followers.missing = answer.and(self.field(Meaning::Log)).map(MissingStep::Variable);

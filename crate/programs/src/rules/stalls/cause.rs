@@ -26,8 +26,10 @@ pub struct StallCause {
     pub pattern: Pattern,
     /// Only if the pattern is about a follower that rejects entries.
     pub rejection: Option<Rejection>,
+    /// Just after that follower's last acceptance, if most of its rejections came later. Otherwise zero.
+    pub only_rejects_from: Micros,
     /// How many elections that follower has started right after it answered its leader, if that happened repeatedly.
-    pub interruptions: usize,
+    pub interruptions: u16,
     /// Only if the pattern is about a leader that does not commit, and the logs show the entry.
     pub held: Option<HeldEntry>,
     /// None if there is no line, or the pattern says what its line does.
@@ -45,6 +47,7 @@ impl StallCause {
             to,
             pattern,
             rejection: None,
+            only_rejects_from: Micros(0),
             interruptions: 0,
             held: None,
             line_of: None,

@@ -9,7 +9,7 @@ use crate::engine::rpc::RpcKind;
 use crate::observe::activity::Exchange;
 use crate::observe::sight::Need;
 use crate::observe::state::common_prefix;
-use crate::raft::NodeId;
+use crate::raft::{Micros, NodeId};
 use crate::rules::monitor::Monitor;
 
 use super::cause::{Diagnosis, LineOf, Pattern, Rejection, Sample, SmallSteps};
@@ -101,9 +101,21 @@ impl<'a> Rejections<'a> {
             _ => (LineOf::RejectedCall, request.and_then(|one| one.place.clone())),
         };
         found.cause.rejection = Some(reason);
+        if let Some(accepted) = self.last_acceptance() {
+            found.cause.only_rejects_from = accepted.after(Micros(1));
+        }
         found.cause.line_of = place.is_some().then_some(line_of);
         found.cause.samples = request.into_iter().chain([response]).map(Sample::of).collect();
         Diagnosis { cause: found.cause, place, answered_at: response.place.clone(), timer_set_at: None }
+    }
+
+    /// None if the follower keeps accepting some requests.
+    fn last_acceptance(&self) -> Option<Micros> {
+        let mut sent = self.window.between(self.follower, self.leader);
+        let last = sent.rfind(|one| one.rpc.is_response_to(RpcKind::AppendEntries) && !one.rpc.refuses())?;
+
+        let later = self.responses.iter().filter(|one| one.at > last.at).count();
+        (2 * later > self.count()).then_some(last.at)
     }
 
     /// The last rejection of the request that the finding quotes. The follower may reject other requests too.

@@ -137,7 +137,7 @@ impl<'a> Repair<'a> {
         let mut found = window.diagnosis(Pattern::Stuck { leader, peer: self.follower, stage }, place);
         (found.cause.from, found.cause.to) = (first.at, last.at);
         found.cause.rejection = Some(reason);
-        found.cause.interruptions = self.interruptions();
+        found.cause.interruptions = u16::try_from(self.interruptions()).unwrap_or(u16::MAX);
         found.cause.line_of = found.place.is_some().then_some(line_of);
         found.cause.samples = request.into_iter().chain([*last]).map(Sample::of).collect();
         found.answered_at.clone_from(&last.place);
