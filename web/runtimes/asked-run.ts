@@ -2,6 +2,8 @@
 import { refusable } from '../src/engine/core';
 import {
   AskedCode,
+  type LostWrite,
+  type NextQuestion,
   type ReplayFacts,
   type ReplayWatch,
   type ReportFacts,
@@ -10,6 +12,7 @@ import {
   type RunOutline,
   type RunQuestion,
   type UncountedBug,
+  type WritePath,
 } from '../src/engine/pkg/raft_playground.js';
 
 export interface AskedRun extends RunOutline {
@@ -40,6 +43,25 @@ export async function reportFacts(run: AskedRun, focus: ReportFocus): Promise<Re
   const code = codeOf(run);
   try {
     return code.report(focus, await run.replay(code.watch_report(focus)));
+  } finally {
+    code.free();
+  }
+}
+
+/** The questions that get the facts of `reportFacts`. This takes no replay. */
+export function questionsFor(run: AskedRun, focus: ReportFocus): NextQuestion[] {
+  const code = codeOf(run);
+  try {
+    return code.questions_for(focus);
+  } finally {
+    code.free();
+  }
+}
+
+export async function pathOfWrite(run: AskedRun, lost: LostWrite): Promise<WritePath | undefined> {
+  const code = codeOf(run);
+  try {
+    return code.path(lost, await run.replay(AskedCode.watch_path(lost)));
   } finally {
     code.free();
   }

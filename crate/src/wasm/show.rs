@@ -4,6 +4,9 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use crate::programs::protocols::cs3700::causes::found_bug::UncountedBug;
+use crate::programs::report::full::NextQuestion;
+use crate::programs::service::diagnosis::LostWrite;
+use crate::programs::service::write_path::WritePath;
 use crate::programs::show::Code;
 use crate::programs::show::answer::RunAnswer;
 use crate::programs::show::facts::{ReplayFacts, ReplayWatch};
@@ -44,6 +47,24 @@ impl AskedCode {
     ) -> Result<Option<Ts<ReportFocus>>, JsValue> {
         let bug: UncountedBug = internal(bug)?;
         bug.parts(&self.0).get(nth).map(shown).transpose()
+    }
+
+    pub fn watch_path(lost: &Ts<LostWrite>) -> Result<Ts<ReplayWatch>, JsValue> {
+        let lost: LostWrite = internal(lost)?;
+        shown(&lost.watch())
+    }
+
+    pub fn path(
+        &self,
+        lost: &Ts<LostWrite>,
+        facts: &Ts<ReplayFacts>,
+    ) -> Result<Option<Ts<WritePath>>, JsValue> {
+        let lost: LostWrite = internal(lost)?;
+        lost.path(&self.0, internal(facts)?).as_ref().map(shown).transpose()
+    }
+
+    pub fn questions_for(&self, focus: &Ts<ReportFocus>) -> Result<Vec<Ts<NextQuestion>>, JsValue> {
+        self.0.questions_for(&internal(focus)?).iter().map(shown).collect()
     }
 
     pub fn watch_report(&self, focus: &Ts<ReportFocus>) -> Result<Ts<ReplayWatch>, JsValue> {

@@ -1,5 +1,11 @@
 /** The report of a bug in a program, for a terminal or a pipe. */
-import type { EventKind, Excerpt, LogTable, ReportEvent } from '../../src/engine/pkg/raft_playground.js';
+import type {
+  EventKind,
+  Excerpt,
+  LogTable,
+  ReportEvent,
+  Story,
+} from '../../src/engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../../src/engine/playback/events';
 import {
   countText,
@@ -47,9 +53,15 @@ export function bugText(
       ...{ lead: `${(at / 1000).toFixed(3).padStart(11)} ms  `, leadColour: 'dim', colour: COLOURS[kind] },
     });
   const eventLines = events.map(eventText);
-  const story = report.story
-    ? `\n${terminal.paragraph(`${report.story.heading}:`, INDENTED)}${report.story.lines.map(eventText).join('')}\n`
+  const storyText = ({ heading, lines }: Story): string =>
+    terminal.paragraph(`${heading}:`, INDENTED) + lines.map(eventText).join('');
+  const story = report.story ? `\n${storyText(report.story)}` : '';
+  const path = report.path
+    ? `\n${storyText(report.path)}${terminal.paragraphs(report.path.notes, { ...INDENTED, colour: 'dim' })}`
     : '';
+  // An intro brings its own empty line.
+  const gap = report.story && excerpts[0]?.intro === undefined ? '\n' : '';
+
   const followers = isVerbose
     ? [MAY_FOLLOW, ...later.map(({ name, text }) => `${name}: ${text}`)]
     : [`${MAY_FOLLOW} ${later.map(({ name }) => name).join('; ')}.`];
@@ -62,6 +74,8 @@ export function bugText(
     }) +
       (report.link === undefined ? '' : terminal.paragraph(report.link, INDENTED)) +
       story +
+      path +
+      gap +
       excerpts.map((excerpt) => excerptText(excerpt, printing)).join('') +
       terminal.paragraphs([...facts, ...waits], INDENTED),
     (rule === undefined ? '' : terminal.paragraph(rule, { ...INDENTED, colour: 'green' })) +

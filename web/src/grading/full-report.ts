@@ -6,6 +6,7 @@ import {
   type Story,
   type LogTable,
   type SourceLine,
+  type WritePath,
 } from '../engine/pkg/raft_playground.js';
 import { protocolOf } from '../protocols/protocols';
 import type { FoundSchedule } from './found-schedule';
@@ -20,6 +21,8 @@ export interface ShownReport extends FullReport {
   link?: string;
   /** For a recorded test of a service, what happened to the key or the call. */
   story?: Story;
+  /** For a write that a service has lost, where a replay saw its value. */
+  path?: WritePath;
 }
 
 /** `files` must be the code in which the bug was found. Null if the schedule or its finding is damaged. */

@@ -12,7 +12,7 @@ export const labelOf = ({ isLinked }: TestReport, nth: number): string =>
   `Finding ${nth + 1}${isLinked ? '' : ' (possibly unrelated)'}`;
 
 export function shownReport(
-  { report, group, link, story }: TestReport,
+  { report, group, link, story, path }: TestReport,
   { groups }: TestExplanation,
   seed?: number,
 ): ShownReport {
@@ -21,7 +21,14 @@ export function shownReport(
   const cluster = [peers, seed === undefined ? undefined : `seed ${seed}`].filter(
     (part) => part !== undefined,
   );
-  return { ...report, cluster: `${cluster.join(', ')}.`, notes: [], link, ...(story && { story }) };
+  return {
+    ...report,
+    cluster: `${cluster.join(', ')}.`,
+    notes: [],
+    link,
+    ...(story && { story }),
+    ...(path && { path }),
+  };
 }
 
 /** A story says more than the list of a key's RPCs. */

@@ -105,6 +105,7 @@ function mistakeInTest(test: unknown): string | null {
         link: TEXT,
         report: objectOf(REPORT_FIELDS),
         story: optional(story),
+        path: optional(objectOf({ heading: TEXT, lines: listOf(line), notes: TEXTS })),
       }),
     ),
     summary: TEXTS,

@@ -7,6 +7,7 @@ import type { FullReport, RunAnswer, TestExplanation } from '../../src/engine/pk
 import { freshCache } from '../fresh-cache';
 import { writeTestedService } from './kv-tested';
 import { runCli } from './run-cli';
+import { writeShardedLab } from './sharded-lab';
 import { writeTestedLab } from './tested-lab';
 
 const top = mkdtempSync(join(tmpdir(), 'raft-go-show-'));
@@ -213,6 +214,27 @@ test("a service's value is followed from its clerk into the store", () => {
   const path = show(folder, '--value', '[x1]', '--limit', '100');
   expect(path.events[0]!.when.replica).toMatch(/^Clerk \d$/);
   expect(eventTexts(path)).toMatch(/\blog\b.*applyCh.*KVServer\./s);
+});
+
+describe('a write that a service loses', () => {
+  const folder = writeShardedLab(join(top, 'sharded'));
+
+  test('gets its path, also in the saved run', () => {
+    const text = failingTest(folder, '--run', 'SnapshotLacksData$', '--seed', '1', '--out', 'run.jsonl');
+    const path =
+      /The path of .*entered ShardKV.data \(server.go:\d+.*stopped running.*we saw the value in log, and in no other/s;
+
+    expect(text).toMatch(path);
+    expect(readFileSync(join(folder, 'run.jsonl'), 'utf8').split('\n')[0]).toMatch(path);
+  });
+
+  test('shows the branch that ran instead of the one that stores it', () => {
+    const { excerpts } = firstReport(folder, '--run', 'SkipsWrite', '--seed', '1');
+    const first = { excerpts: excerpts.slice(0, 1) };
+
+    expect(lineWith(first, '"SkipsWrite"')!.count).toBe(1);
+    expect(lineWith(first, '+= op.Value')!.count).toBe(0);
+  });
 });
 
 test('without a module, the folder does not change what gob writes', () => {

@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::engine::process::SourceLocation;
 use crate::raft::Micros;
 use crate::report::evidence::EventKind;
 use crate::rules::finding::Explanation;
 use crate::rules::key_value::{Hint, Layer, Wrong};
+use crate::show::facts::RunFilter;
 use crate::sim::Address;
 
 #[derive(Clone, Default, Serialize)]
@@ -30,6 +31,21 @@ pub struct StoryLine {
     pub group: Option<usize>,
     pub kind: EventKind,
     pub text: String,
+}
+
+/// A write that an answer lacks.
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct LostWrite {
+    pub(super) value: String,
+    /// From the write's call to the wrong reply, in µs.
+    pub(super) from: u64,
+    pub(super) to: u64,
+    /// Each server to follow, with its index into the explanation's `groups`. The first one gave the wrong answer.
+    pub(super) servers: Vec<(String, Option<usize>)>,
+    /// Whether the value's text can only come from this write.
+    pub(super) is_unique: bool,
 }
 
 /// The kind of a mistake, who has made it, and the one line by which a stored bug is known.
@@ -78,6 +94,10 @@ pub struct Diagnosis {
     pub story: Story,
     /// The value of the write that the story is about, if it is short enough to type.
     pub value: Option<String>,
+    /// The write that the answer lacks.
+    pub lost: Option<LostWrite>,
+    /// The line that should have stored that write, with the server and the time.
+    pub skipped: Option<(SourceLocation, RunFilter)>,
     /// Where the page opens.
     pub at: Micros,
     pub group: Option<u32>,

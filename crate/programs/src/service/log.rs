@@ -422,7 +422,7 @@ impl ServiceLog {
         self.groups.get(&group).filter(|_| self.is_sharded()).map_or("the cluster", String::as_str)
     }
 
-    fn peer_name(&self, group: u32, peer: u8) -> String {
+    pub fn peer_name(&self, group: u32, peer: u8) -> String {
         if self.is_sharded() {
             format!("Peer {peer} of {}", self.group_name(group))
         } else {

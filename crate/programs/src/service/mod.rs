@@ -9,6 +9,7 @@
 //! - [`replies`], [`identity`]: what a reply means, and which fields identify a request.
 //! - [`linearizable`], [`answer`], [`key`]: the first impossible answer, and all that happened to its key.
 //! - [`mistakes`], [`story`]: why that answer is wrong, and the lines that tell it.
+//! - [`write_path`]: where a replay has seen the write that the answer lacks.
 //! - [`fields`], [`restores`]: which of a server's fields are replicated, and which of them a snapshot has lost.
 //! - [`waits`], [`trimming`]: why a call does not return, and why a log is not trimmed.
 //! - [`leads`]: what a service does wrong before any answer shows it.
@@ -31,6 +32,7 @@ pub mod restores;
 pub mod story;
 pub mod trimming;
 pub mod waits;
+pub mod write_path;
 
 use crate::rules::key_value::ClerkOp;
 

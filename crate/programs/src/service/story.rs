@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use crate::report::evidence::EventKind;
 use crate::report::key_value::quoted;
 use crate::report::words::seconds;
+use crate::sim::Address;
 
 use super::answer::Access;
-use super::diagnosis::{Diagnosis, Story, StoryLine};
+use super::diagnosis::{Diagnosis, LostWrite, Story, StoryLine};
 use super::key::{Change, KeyTrace};
 use super::log::{Rpc, ServiceLog, When};
 
@@ -84,6 +85,15 @@ pub fn describe<'a>(
     if let Some((when, group, text)) = &cause {
         lines.add(Importance::Essential, *when, Some(*group), EventKind::Cause, text);
     }
+
+    if let Some(missed) = trace.missed_write().filter(|&missed| write.is_none_or(|own| own == missed)) {
+        let blamed = match (&cause, diagnosis.blame.as_ref().map(|blame| blame.who)) {
+            (Some((_, group, _)), Some(Address::Replica(peer))) => Some((*group, peer.0)),
+            _ => None,
+        };
+        diagnosis.lost = LostWrite::new(trace, missed, blamed);
+    }
+
     let mut from = answer.operation.began;
     if let Some(write) = write {
         from = write.operation.began;

@@ -221,6 +221,17 @@ impl Code {
         ReportFacts { excerpts, blockers, next: self.next_for_report(focus, &counts, first) }
     }
 
+    /// The questions that get the facts of a report which had no replay.
+    pub fn questions_for(&self, focus: &ReportFocus) -> Vec<NextQuestion> {
+        let missing = match &focus.missing {
+            None | Some(MissingStep::FixedOrder) => None,
+            Some(step) => self.sites_of(step).pop(),
+        };
+        let marked = focus.excerpts.iter().find_map(|excerpt| self.marked(excerpt));
+
+        self.next_for_report(focus, &Counts::new(self, ReplayWatch::default(), &[]), marked.or(missing))
+    }
+
     fn next_for_report(
         &self,
         focus: &ReportFocus,

@@ -28,10 +28,17 @@ const TRACE = objectOf({ end: WHOLE, steps: WHOLE, hashes: listOf(WHOLE) });
 
 const DETAIL = { at: WHOLE, text: TEXT, excerpt: optional(EXCERPT) };
 
-/** Only a recorded `go test` has a link or a story. */
+/** Only a recorded `go test` has a link, a story or a path. */
 const ABSENT = optional(oneOf());
 
-const BUG = objectOf({ ...REPORT_FIELDS, cluster: TEXT, notes: listOf(TEXT), link: ABSENT, story: ABSENT });
+const BUG = objectOf({
+  ...REPORT_FIELDS,
+  cluster: TEXT,
+  notes: listOf(TEXT),
+  link: ABSENT,
+  story: ABSENT,
+  path: ABSENT,
+});
 
 const REPORT = objectOf({
   seed: WHOLE,

@@ -55,6 +55,13 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
         </>
       ) : null}
       {report.link === undefined ? null : <p class="bug-link">{report.link}</p>}
+      {report.path ? (
+        <>
+          <h4>{report.path.heading}</h4>
+          <Events all={report.path.lines} onGoTo={onGoTo} />
+          <p class="quiet-text">{report.path.notes.join(' ')}</p>
+        </>
+      ) : null}
       {excerpts.map((excerpt, nth) => (
         <Source key={nth} excerpt={excerpt} linkTo={linkTo} onGoTo={onGoTo} />
       ))}

@@ -20,6 +20,7 @@ use crate::rules::list::RULES;
 use crate::scenario::written;
 use crate::service::diagnosis::{Diagnosis, Story};
 use crate::service::log::ServiceLog;
+use crate::service::write_path::WritePath;
 
 use super::culprits::{Culprit, FailureCause, ONLY_A_LEAD};
 use super::failure::{FailureKind, Symptom, TestFailure};
@@ -77,6 +78,9 @@ pub struct TestReport {
     /// For a service, this takes the place of the report's events.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub story: Option<Story>,
+    /// Where a lost write went. The command line adds this from a replay.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub path: Option<WritePath>,
     /// The command line takes this out, and adds the facts that it asks for to the report.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plan: Option<ReportPlan>,
@@ -211,7 +215,16 @@ fn report(
 
     let plan = if is_lead { None } else { plan_of(culprit, &report, replay, failure) };
     let (at, link) = (culprit.finding.at.0, culprit.link.clone());
-    Some(TestReport { group: position, at, is_linked: culprit.is_linked, link, report, story: None, plan })
+    Some(TestReport {
+        group: position,
+        at,
+        is_linked: culprit.is_linked,
+        link,
+        report,
+        story: None,
+        path: None,
+        plan,
+    })
 }
 
 fn plan_of(
@@ -260,6 +273,7 @@ fn report_of_service(
         at,
         is_linked: diagnosis.is_linked,
         link,
+        path: None,
         plan: Some(ReportPlan::of_service(diagnosis, &report)),
         report,
         story: Some(diagnosis.story.clone()).filter(|story| !story.lines.is_empty()),
@@ -286,6 +300,7 @@ fn lead_of_service(
         link: ONLY_A_LEAD.into(),
         report: FullReport { manual: "rules.html#leads".into(), ..report },
         story: None,
+        path: None,
         plan: None,
     })
 }

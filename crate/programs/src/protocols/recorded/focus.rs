@@ -12,7 +12,7 @@ use crate::report::evidence::EventKind;
 use crate::report::full::{Excerpt, FullReport, NextQuestion};
 use crate::rules::finding::{Explanation, Finding, Kind};
 use crate::rules::stalls::{LineOf, Pattern, Rejection, Stage, StallCause};
-use crate::service::diagnosis::Diagnosis;
+use crate::service::diagnosis::{Diagnosis, LostWrite};
 use crate::show::facts::RunFilter;
 use crate::show::missing::MissingStep;
 use crate::show::related::{RelatedCode, SentRpc};
@@ -34,6 +34,8 @@ pub struct ReportPlan {
     /// These come last. We do not know on which replica or when they ran.
     pub uncounted: Vec<Excerpt>,
     pub next: Vec<NextQuestion>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lost: Option<LostWrite>,
 }
 
 fn part(filter: RunFilter, excerpts: Vec<Excerpt>) -> ReportFocus {
@@ -70,12 +72,22 @@ fn marks(excerpts: &[Excerpt], place: &SourceLocation) -> bool {
 
 impl ReportPlan {
     pub fn of_service(diagnosis: &Diagnosis, report: &FullReport) -> Self {
-        let mut only = part(until(diagnosis.at.0), report.excerpts.clone());
-        if diagnosis.title == DIFFERENT_CONFIGURATIONS {
-            only.missing = Some(MissingStep::FixedOrder);
+        let mut parts = Vec::new();
+
+        // A report has no excerpts while Raft may be at fault.
+        if let Some((place, filter)) = diagnosis.skipped.clone().filter(|_| !report.excerpts.is_empty()) {
+            parts.push(ReportFocus { missing: Some(MissingStep::Place(place)), ..part(filter, Vec::new()) });
         }
+
+        let mut marked = part(until(diagnosis.at.0), report.excerpts.clone());
+        if diagnosis.title == DIFFERENT_CONFIGURATIONS {
+            marked.missing = Some(MissingStep::FixedOrder);
+        }
+        parts.push(marked);
+
         Self {
-            parts: vec![only],
+            parts,
+            lost: diagnosis.lost.clone(),
             next: Vec::from_iter(diagnosis.value.clone().map(ask_path)),
             ..Self::default()
         }

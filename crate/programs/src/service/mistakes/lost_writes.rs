@@ -1,5 +1,6 @@
 //! An answer lacks a write. This file tries each reason for that, and has those in which no store ever had the write.
 
+use crate::engine::process::SourceLocation;
 use crate::report::title::Title;
 use crate::rules::key_value::{Hint, Wrong};
 use crate::service::answer::Access;
@@ -7,6 +8,7 @@ use crate::service::diagnosis::{Blame, Diagnosis};
 use crate::service::key::{Change, KeyTrace};
 use crate::service::story::Mistake;
 use crate::service::{identity, names};
+use crate::show::facts::RunFilter;
 
 use super::clerks::not_from_reply;
 use super::early_replies::premature_reply;
@@ -110,8 +112,7 @@ fn never_stored<'a>(
         return Some(mistake);
     }
 
-    let advice = "Look at what can skip a write and still reply with success: a check for duplicates, or \
-        a check of the shard whose error does not reach the reply.";
+    let advice = "A server may only report success for a write that has taken effect.";
     let mut diagnosis = Diagnosis { advice, ..Diagnosis::new(Title::WriteLost.text(), headline) }
         .of_kind(lost(trace, write, answering.server, index));
     // A group rightly skips a write for another's shard, and its reply may say so in a code that we do not know.
@@ -124,6 +125,26 @@ fn never_stored<'a>(
             .iter()
             .rfind(|one| one.is_by_command() && !one.is_by_shard() && one.after.is_some());
         diagnosis.add_line("stored other writes, but not this one", usual.and_then(|one| one.place));
+        diagnosis.skipped = skipped_store(trace, write);
     }
     Some(Mistake::about(write, diagnosis.with_line("replies", rpc.reply.as_ref()?.place.as_ref())))
+}
+
+/// The line that stores writes of this kind, and the time from this write's delivery to its reply.
+fn skipped_store(trace: &KeyTrace<'_>, write: Access<'_>) -> Option<(SourceLocation, RunFilter)> {
+    let rpc = trace.accepted(write)?;
+    let server = trace.log.handler_of(rpc)?;
+
+    // A later copy of the command is rightly skipped.
+    let delivered = server.command_at(*trace.indexes(write, server.group).first()?)?.when;
+    let replied = rpc.reply.as_ref()?.when;
+    if !(rpc.sent..replied).contains(&delivered) {
+        return None;
+    }
+
+    let mut alike = trace.writes().rev().filter(|other| other.op.verb == write.op.verb);
+    let place = alike.find_map(|other| trace.effects(other).first()?.place)?;
+
+    let replica = Some(trace.log.server_name(server));
+    Some((place.clone(), RunFilter { replica, from: Some(delivered.at.0), to: Some(replied.at.0) }))
 }
