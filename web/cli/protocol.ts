@@ -58,7 +58,7 @@ export interface PreparedCheck {
   /** What follows the rows, if that is more than `check/text.ts` knows about. */
   outcomeText?(state: CheckState, printing: Printing): string;
   /** Stores a failing run for `show`, and returns its folder unless that fails. */
-  remember?(replay: SharedProgram): string | undefined;
+  remember?(replay: SharedProgram): Promise<string | undefined> | string | undefined;
   /** Further keys for `--json`. */
   json?(): object;
 }

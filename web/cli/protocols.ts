@@ -8,6 +8,7 @@ import { openGoFailure } from './go-test/show/open';
 import { SERVICE } from './kv/protocol';
 import { labTestsHere } from './lab/check/checker';
 import { LAB, OTHER_GO } from './lab/protocol';
+import { openLabFailure } from './lab/show/open';
 import type { Checker, Protocol } from './protocol';
 import { RAW_NODE_BELOW, RAW_NODE_ITSELF } from './rawnode/protocol';
 import type { FailureOpener } from './show/open-failure';
@@ -60,5 +61,6 @@ const refuse: FailureOpener<{ kind: string; reason: string }> = ({ reason }) =>
 export const OPENERS = new Map<string, FailureOpener<never>>([
   ['cs3700', openCourseFailure],
   ['go-test', openGoFailure],
+  ['go-search', openLabFailure],
   ['no replay', refuse],
 ]);

@@ -296,7 +296,7 @@ export class Service {
   async #trial(program: Program, job: TrialJob, onStep: (step: Step) => unknown): Promise<TrialOutcome> {
     const guest = await this.#guestOf(program);
     const trial = new Trial(job);
-    const trace = job.plan.explains && !program.go ? new CuttableTrace() : undefined;
+    const trace = job.plan.explains && !program.go?.library ? new CuttableTrace() : undefined;
     const driver = new Driver(guest, trial.names(), trial.launch(), (call, step) => trace?.add(call, step));
     await driver.drive(
       () => trial.next(),

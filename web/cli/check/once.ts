@@ -14,8 +14,7 @@ import { footerText, otherFailuresText, outcomeText, spaced, stageText } from '.
 const NO_REPLAY = {
   realTime:
     'The last failure happened in real time, so it cannot be replayed. Open its playback on the page:',
-  search:
-    'The last failure is a bug of the search, and for Go, show only replays tests. Open its run on the page:',
+  search: 'The last failure is in an etcd-style Raft, which show cannot replay. Open its run on the page:',
 };
 
 export interface CheckSettings extends Pick<CheckCall, CheckOption | 'watchAlso'> {
@@ -74,7 +73,7 @@ async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boo
       `${state.playback ? NO_REPLAY.realTime : NO_REPLAY.search} ${replay}`,
     );
 
-  const folder = state.replay && prepared.remember?.(state.replay);
+  const folder = state.replay && (await prepared.remember?.(state.replay));
   const next = folder === undefined ? [] : askedFromHere(state.problem?.next ?? [], folder);
 
   if (isJson) {

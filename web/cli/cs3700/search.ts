@@ -8,6 +8,7 @@ import type { ProgramKind } from '../search/kind';
 import { foldersAround, pathOf } from '../search/paths';
 import { Failure } from '../status';
 import { limit } from './check';
+import { rememberCourseFailure } from './show';
 
 export const COURSE_SEARCH: ProgramKind = {
   title: 'CS 3700, Python or JavaScript',
@@ -34,5 +35,6 @@ export const COURSE_SEARCH: ProgramKind = {
       : []),
   ],
   basics: (program, thread) => thread.call('milestones', [basicsSetup(program), 0], { limit }),
+  remember: rememberCourseFailure,
   fixedStandsAlone: true,
 };

@@ -14,12 +14,12 @@ import type { Package, Packages } from '../lab/packages';
 import { hasVersions, STARTS_SERVER } from './folder';
 
 /** The packages whose lines a report names: the Raft's, and then those of the service. */
-const ownOf = ({ all }: Packages): Package[] => all.filter((one, nth) => nth === 0 || one.isService);
+export const ownOf = ({ all }: Packages): Package[] => all.filter((one, nth) => nth === 0 || one.isService);
 
 const serviceOf = ({ all }: Packages): Package => all.find((one) => one.isService)!;
 
 /** A stack only shows the end of a folder's path for certain. */
-const nameOf = ({ builtIn }: Package, { root }: Layout): string =>
+export const nameOf = ({ builtIn }: Package, { root }: Layout): string =>
   relative(root, builtIn)
     .split(sep)
     .filter((name) => name !== '..')

@@ -18,14 +18,26 @@ import { findGo, misfit, printable, type Toolchain } from '../go/toolchain';
 import { Workspace, type Ended } from '../go/workspace';
 import { CompileError, Failure } from '../status';
 
+export interface BuildInputs {
+  go: Toolchain;
+  instrument: Instrumenter;
+  layout: Layout;
+  packages: Packages;
+}
+
+/** Changes the overlay just before it is compiled. */
+type Extension = (files: Overlay, inputs: BuildInputs) => Promise<void>;
+
 /** `variables` names the fields of `Raft` that a person has pointed at. The build keeps them. */
 export const buildRaft = (
   lab: LabOnDisk,
   variables: Record<string, string> = {},
+  extend?: Extension,
 ): Promise<Required<Program>> =>
   Workspace.with(async (workspace) => {
     const go = await findGo(join(lab.root, lab.folder), workspace, SEARCH_CHECK);
-    return new Build(lab, go, await instrumenterOf(go, workspace), workspace.folder, variables).program();
+    const instrument = await instrumenterOf(go, workspace);
+    return new Build(lab, go, instrument, workspace.folder, variables, extend).program();
   });
 
 class Build {
@@ -34,6 +46,7 @@ class Build {
   readonly #instrument: Instrumenter;
   readonly #work: string;
   readonly #variables: Record<string, string>;
+  readonly #extend: Extension | undefined;
   #layout: Layout | undefined;
   #dependsOnSystem = false;
 
@@ -43,9 +56,11 @@ class Build {
     instrument: Instrumenter,
     work: string,
     variables: Record<string, string>,
+    extend: Extension | undefined,
   ) {
     [this.#lab, this.#go, this.#instrument, this.#work] = [lab, go, instrument, work];
     this.#variables = variables;
+    this.#extend = extend;
   }
 
   /** The lab's tests run on Unix, so its files come first. Where they use system calls, a fallback may still compile. */
@@ -64,7 +79,7 @@ class Build {
     await this.#checkSyntax(syntaxErrorsIn([{ folder: join(root, folder), prepared }], root), root);
     const layout = (this.#layout ??= layoutOf(this.#lab, constructorOf(prepared, folder).labrpc, this.#work));
     const raft = { folder: layout.raft, builtIn: layout.builtIn, sources, prepared };
-    const packages = await preparePackages(raft, layout, system, this.#instrument, service);
+    const packages = await preparePackages(raft, layout, system, this.#instrument, this.#lab);
     await this.#checkSyntax(syntaxErrorsIn(packages.all, layout.root), layout.root);
     this.#dependsOnSystem = packages.all.some((one) => one.prepared.dependsOnSystem);
     // Higher levels save a tenth, and take three times as long.
@@ -88,12 +103,17 @@ class Build {
     const folders = packages.all.map(({ folder }) => folder);
     for (const name of ['labrpc', 'labgob', 'tester1', 'kvtest1', 'playground'])
       folders.push(join(layout.root, name));
-    const attempt = (form: 'plain' | 'instrumented', hasRequirements: boolean): Promise<Ended> =>
-      this.#attempt(layout, hasRequirements, {
+    const attempt = async (form: 'plain' | 'instrumented', hasRequirements: boolean): Promise<Ended> => {
+      const files = {
         ...overlayOfPackages(packages, layout, form, this.#variables),
         ...(this.#lab.service && overlayOfService(packages, layout)),
         ...overlayOfModule(layout, folders, hasRequirements),
-      });
+      };
+      if (form === 'instrumented')
+        await this.#extend?.(files, { go: this.#go, instrument: this.#instrument, layout, packages });
+      return this.#attempt(layout, hasRequirements, files);
+    };
+
     let ended = await attempt('instrumented', false);
     const hasRequirements = !ended.isOk && /provid(es|ing) package|is not in std/.test(ended.output);
     if (hasRequirements) ended = await attempt('instrumented', true);

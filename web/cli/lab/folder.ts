@@ -21,7 +21,7 @@ const textsOf = (folder: Folder): string[] => Object.values(folder.sources);
 const hasRaft = (folder: Folder): boolean =>
   textsOf(folder).some((text) => /^func\s+Make\s*\(/m.test(text) && text.includes('labrpc'));
 
-function realOrSame(path: string): string {
+export function realOrSame(path: string): string {
   try {
     return realpathSync(path);
   } catch {
@@ -87,6 +87,8 @@ export interface LabOnDisk {
   sources: Sources;
   /** The key-value service to build above the Raft: its folder's path from `root`, and its sources. */
   service?: { folder: string; sources: Sources };
+  /** Stored sources to build instead of those on disk, by their folder's real path. */
+  stored?: Record<string, Sources>;
 }
 
 /** `path` may be the Raft's folder, a file in it, or a folder above it. */

@@ -4,7 +4,7 @@ import type { Constructor, PreparedPackage, System, TypeName } from '../../runti
 import { callsFile, MAIN, mainFile, OUR_PERSISTER, overlayOfLab } from '../../runtimes/go/lab/overlay';
 import type { Overlay } from '../../runtimes/go/library-patches';
 import { sourcesOf, type Sources } from '../go/sources';
-import { LOOKED_FOR, type LabOnDisk } from './folder';
+import { LOOKED_FOR, realOrSame, type LabOnDisk } from './folder';
 import type { Instrumenter } from '../go/instrumenter';
 import type { Layout } from './layout';
 import { extendedPersister } from './persister';
@@ -46,7 +46,7 @@ export async function preparePackages(
   layout: Layout,
   system: System,
   instrument: Instrumenter,
-  service?: LabOnDisk['service'],
+  { service, stored }: LabOnDisk,
 ): Promise<Packages> {
   const make = constructorOf(raft.prepared, basename(raft.folder));
   const folderOf = (type: TypeName) =>
@@ -66,7 +66,7 @@ export async function preparePackages(
       const folder = layout.folderOf(path, user.folder);
       if (folder === null || seen.has(folder)) continue;
       seen.add(folder);
-      const sources = await sourcesOf(folder);
+      const sources = stored?.[realOrSame(folder)] ?? (await sourcesOf(folder));
       if (Object.keys(sources).length === 0) continue;
       const persister = make.persister && folderOf(make.persister) === folder ? make.persister.name : '';
       const prepared = await instrument({ sources, system, isRaft: false, persister, isService });

@@ -5,6 +5,7 @@ import { LAB } from '../../src/protocols/lab/descriptor';
 import { notesOnService } from '../kv/folder';
 import { buildRaft } from './build';
 import { readLab } from './folder';
+import { rememberLabFailure } from './show/failure';
 import { plain } from '../output';
 import { foldersWithRawNode } from '../rawnode/folder';
 import type { ProgramKind } from '../search/kind';
@@ -42,6 +43,7 @@ export const LAB_SEARCH: ProgramKind = {
     ...(await notesOnService(path)),
     ...(await notesOnRawNode(path)),
   ],
+  remember: rememberLabFailure,
   afterBug: (out) =>
     `To watch it, ${out === undefined ? 'add --out FILE, and drop that' : `drop ${out}`} on the page.`,
 };

@@ -2,6 +2,7 @@ import type { ProgramResult, SearchPlan } from '../../src/grading/search-program
 import type { Program } from '../../runtimes/guest';
 import type { MilestoneResult } from '../../runtimes/service';
 import type { Descriptor } from '../../src/protocols/descriptor';
+import type { SharedProgram } from '../../src/share/shared-program';
 import type { Thread } from '../threads';
 import type { KindOption, SearchValues } from './options';
 import type { SavedSchedule } from './text';
@@ -32,6 +33,8 @@ export interface ProgramKind {
   notes?(result: ProgramResult, plan: SearchPlan, path: string): string[] | Promise<string[]>;
   /** Checks the milestones that need no fault. A search says little about a program that fails one. */
   basics?: (program: Program, thread: Thread) => Promise<MilestoneResult>;
+  /** Stores a bug's run for `show`, and returns its folder unless that fails. */
+  remember?(path: string, replay: SharedProgram): Promise<string | undefined> | string | undefined;
   /** The last line of a bug's report. */
   afterBug?(out: string | undefined): string;
   /** Whether `--again` prints "Fixed." without notes. Scripts may compare the output with that. */

@@ -1,6 +1,7 @@
 /** `search PATH…` in every language: the search on each program, its output, and the exit status. */
-import type { TrialJob } from '../../src/engine/pkg/raft_playground.js';
-import { withCounts } from '../../src/grading/check/counted-bug';
+import type { NextQuestion, TrialJob } from '../../src/engine/pkg/raft_playground.js';
+import { withCounts, withQuestions } from '../../src/grading/check/counted-bug';
+import { withFailure } from '../../src/grading/check/saved-failure';
 import { replayOf } from '../../src/grading/found-schedule';
 import { headingOf, MAY_BE_HIDDEN, stoppedAfter } from '../../src/grading/report';
 import {
@@ -17,6 +18,7 @@ import { writeText } from '../files';
 import { plain, print, printColored, warn } from '../output';
 import { checkIsNoInput } from '../overwrite';
 import { newerNodeAdvice } from '../node-version';
+import { askedFromHere } from '../show/last-failure';
 import { CompileError, Failure, NodeTooOld, INTERRUPTED, NoCompiler, OK } from '../status';
 import { shardOf } from '../teach/hand-ins';
 import { Terminal, type Colour } from '../terminal';
@@ -43,6 +45,8 @@ interface Searched extends ProgramResult {
   search: Search;
   /** Whether `--bug` and `--all` can print this result without a new search. */
   isCached: boolean;
+  /** What `show` can be asked about the bug with the number `bugToSave`. */
+  next: NextQuestion[];
 }
 
 type Outcome = Searched | Unsearched;
@@ -201,7 +205,24 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
   } else if (result.found && out !== undefined)
     result.notes.push(`There is no bug ${bugToSave}, so ${out} was not written.`);
   else if (result.found && !saved) result.notes.push(`There is no bug ${bugToSave}.`);
-  return { ...result, program, code, search, isCached };
+
+  const next = saved && !hasRows && path !== '-' ? await rememberBug(path, saved, program, search) : [];
+  return { ...result, program, code, search, isCached, next };
+}
+
+/** Makes this the failure that `show` asks about, and returns the first questions. */
+async function rememberBug(
+  path: string,
+  { found }: ProgramBug,
+  program: Program,
+  { kind, variables }: Search,
+): Promise<NextQuestion[]> {
+  const { trace, next = [] } = withQuestions(found, program);
+  if (!trace) return [];
+
+  const replay = { ...program, ...replayOf(found, program.files), meanings: variables };
+  const folder = await kind.remember?.(path, withFailure(replay, trace));
+  return folder === undefined ? [] : askedFromHere(next, folder);
 }
 
 /** Each program gets threads of its own, so that its memory is freed. Reading Python also sets a flag that they need. */
@@ -302,7 +323,7 @@ async function printText(path: string, outcome: Searched): Promise<void> {
     const only = onlyBug(outcome, terminal);
     return printColored(
       terminal.paragraphs(head, { colour: 'red' }) +
-        bugsText(bugs, program.files, printing, only) +
+        bugsText(bugs, program.files, printing, only, { bug: bugToSave, next: outcome.next }) +
         terminal.paragraphs([...notes, ...last, whose]) +
         `\n${summaryText(bugs, printing)}` +
         (only !== undefined && bugs.length > 1 ? hintText(path, outcome, only, terminal) : ''),

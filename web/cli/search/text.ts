@@ -1,5 +1,10 @@
 /** How `search` prints what it has found and reads it back, in any language. */
-import type { FindingReport, ObstacleReport, SearchVerdict } from '../../src/engine/pkg/raft_playground.js';
+import type {
+  FindingReport,
+  NextQuestion,
+  ObstacleReport,
+  SearchVerdict,
+} from '../../src/engine/pkg/raft_playground.js';
 import { variablesIn } from '../../src/engine/playback/variables';
 import { foundIn, type FoundSchedule } from '../../src/grading/found-schedule';
 import { actionLinesOf, type ProgramBug, type ProgramResult } from '../../src/grading/search-program';
@@ -36,12 +41,14 @@ export function bugsText(
   files: Program['files'],
   printing: Printing,
   only?: number,
+  questions?: { bug: number; next: NextQuestion[] },
 ): string {
   const numbered = ({ found, later, otherPlaces = [] }: ProgramBug, nth: number): string => {
     if (only !== undefined && only !== nth + 1) return '';
     const report = fullReportOf(found, files)!;
     const places = otherPlaces.map((place) => `${ALSO_AT} ${placeText(place, printing)}.`);
     const shown = { ...report, notes: [...places, ...report.notes] };
+    if (questions?.bug === nth + 1) shown.next = questions.next;
     return `${bugText(`bug ${nth + 1} of ${bugs.length}`, shown, later, printing)}\n`;
   };
   return bugs.map(numbered).join('');

@@ -21,7 +21,7 @@ export const show = command({
   summary: 'Ask your last failing run about a line, variable or time',
   usage: '[WHAT] [options]',
   description:
-    'Replays the last failure that check or test reported for this folder, and shows what your code did in exactly that run. You do not have to add any prints. It works for Go, Python and JavaScript. Your code runs without a sandbox.',
+    'Replays the last failure that check, test or search reported for this folder, and shows what your code did in exactly that run. You do not have to add any prints. It works for Go, Python and JavaScript. Your code runs without a sandbox.',
   operands: {
     WHAT: 'a line (raft.go:277), a function, a variable, a step (@453) or a time (10.9s) (default: the time at which the run ends)',
   },

@@ -38,7 +38,7 @@ export interface PackageRequest {
   isRecording?: boolean;
   /** Only `outline` is returned. */
   wantsOutline?: boolean;
-  /** Adds the sites of `show`, after the edits of `simulation`. Only `probed` is returned. */
+  /** Adds the sites of `show`, after the edits of `simulation` or of the search. Only `probed` is returned. */
   probing?: { firstSite: number; readsValues: boolean };
 }
 

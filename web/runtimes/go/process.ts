@@ -1,6 +1,6 @@
 /** Runs a lab's Raft: one WebAssembly instance for each start of a replica. `lab/playground/host.go` is the other side. */
 import { fit_of_variable } from '../../src/engine/pkg/raft_playground.js';
-import { seeded, type Guest, type Launch, type Output, type Process, type Step } from '../guest';
+import { seeded, type Launch, type Output, type Process, type Step } from '../guest';
 import { exitIn, isOutOfMemory, READS_INPUT, trapIn, usesSocket } from './exits';
 import { Files, NOT_SUPPORTED, ROOT, SUCCESS } from './files';
 import { instanceOf } from './instances';
@@ -73,11 +73,21 @@ class Exit extends Error {
   }
 }
 
-export function goGuest(program: GoProgram): Guest {
+/** What `show` adds to a process in a replay. */
+export interface ReplayHooks {
+  /** These two get the kinds of data after `TYPES`. */
+  read(kind: number, buffer: Uint8Array): number;
+  write?(data: Uint8Array): void;
+  /** May change the time that the process is about to read. */
+  onWallClock(time: Uint8Array): void;
+  beforeStep?(exports: unknown, now: number): void;
+}
+
+export function goGuest(program: GoProgram): { start(launch: Launch, hooks?: ReplayHooks): Process } {
   const disks: Map<number, Uint8Array>[] = [];
   const shared = { types: new Uint8Array() };
   return {
-    start(launch) {
+    start(launch, hooks) {
       const { peers, snapshotEvery = 0, snapshotFactors, seed, now, slowService } = launch;
       const slowForMs = Math.min(Math.max((slowService?.until ?? Infinity) - now, 0) / 1000, 2 ** 31 - 1);
       // The process of a service's clerks comes after all servers.
@@ -85,7 +95,7 @@ export function goGuest(program: GoProgram): Guest {
       const id = isClerks ? peers.length : peers.filter((peer) => peer < launch.id).length;
       const disk = (disks[id] ??= new Map());
       const isSlow = slowService !== undefined && (slowService.peer ?? id) === id;
-      return new GoProcess(program, launch, disk, shared, [
+      return new GoProcess(program, launch, disk, shared, hooks, [
         id,
         peers.length + 1,
         snapshotEvery * (snapshotFactors?.[id] ?? 1),
@@ -105,6 +115,7 @@ interface Shared {
 class GoProcess implements Process {
   readonly #folder: OwnFolder;
   readonly #shared: Shared;
+  readonly #hooks: ReplayHooks | undefined;
   readonly #service: Launch['service'];
   readonly #exports: Exports;
   readonly #disk: Map<number, Uint8Array>;
@@ -132,10 +143,12 @@ class GoProcess implements Process {
     launch: Launch,
     disk: Map<number, Uint8Array>,
     shared: Shared,
+    hooks: ReplayHooks | undefined,
     boot: Parameters<Exports['boot']>,
   ) {
     [this.#folder, this.#disk, this.#boot] = [program.folder, disk, boot];
     [this.#records, this.#service, this.#shared] = [launch.records, launch.service, shared];
+    this.#hooks = hooks;
     this.#random = seeded(launch.seed);
     this.#skew = 1e9 + Math.floor(this.#random() * 1e12);
     const system: Record<string, unknown> = this.#system();
@@ -170,6 +183,7 @@ class GoProcess implements Process {
         this.#exports.boot(...this.#boot);
         this.#boot = null;
       }
+      this.#hooks?.beforeStep?.(this.#exports, now);
       const timer = this.#exports.step(Number(datagram !== null));
       return {
         wake: timer === 0 ? Infinity : Math.max(now + 1, Math.ceil((timer - this.#skew) / 1000)),
@@ -195,6 +209,7 @@ class GoProcess implements Process {
   }
 
   #read(kind: number, at: number, size: number): number {
+    if (kind > TYPES) return this.#hooks?.read(kind, this.#memory.bytes(at, size)) ?? 0;
     if (kind === FIT_OF_NAME) return fitIn(decoder.decode(this.#memory.bytes(at, size)));
     if (kind === WORK) {
       const work = this.#work;
@@ -216,6 +231,7 @@ class GoProcess implements Process {
     const data = this.#memory.bytes(at, size);
     if (kind === STATE || kind === SNAPSHOT) this.#disk.set(kind, data.slice());
     else if (kind === TYPES) this.#shared.types = Uint8Array.from([...this.#shared.types, ...data]);
+    else if (kind > TYPES) this.#hooks?.write?.(data);
     else if (kind === EXIT) this.#exiting = decoder.decode(data);
     else if (kind === SOCKET) throw new Exit(usesSocket(decoder.decode(data), this.#folder));
     else if (kind === STACKS) {
@@ -263,6 +279,7 @@ class GoProcess implements Process {
       clock_time_get: (clock: number, _precision: bigint, at: number) => {
         const now = BigInt((this.#clock += TICK));
         this.#memory.view.setBigUint64(at, clock === 0 ? EPOCH + now : now, true);
+        if (clock === 0) this.#hooks?.onWallClock(this.#memory.bytes(at, 8));
         return SUCCESS;
       },
       random_get: (at: number, size: number) => {

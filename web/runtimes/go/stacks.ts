@@ -13,7 +13,7 @@ export interface Goroutine {
 /** The name of a Raft's folder, or the folders of a service and its Raft, whose files then go by their paths. */
 export type OwnFolder = string | string[];
 
-function ownName(path: string, folder: OwnFolder): string | undefined {
+export function ownName(path: string, folder: OwnFolder): string | undefined {
   const base = path.slice(path.lastIndexOf('/') + 1);
   const parent = [folder].flat().find((name) => `/${path}`.endsWith(`/${name}/${base}`));
   if (parent === undefined || base.startsWith('playground_')) return undefined;

@@ -52,9 +52,10 @@ const CUT_VALUES =
   'A variable is only searched three levels deep, and in the first 300 characters of each item.';
 
 /** Plays a run with its actions, and hashes it. */
-class Replay {
+export class Replay {
   readonly trace = emptyTrace();
   readonly replicas: string[];
+  readonly clients: string[];
   readonly #run: ProgramRun;
   readonly #driver: Driver;
   readonly #actions: Stamped[];
@@ -69,6 +70,7 @@ class Replay {
     this.#actions = [...actions];
     this.#maxSteps = maxSteps;
     this.replicas = this.#run.names().members;
+    this.clients = this.#run.names().clients;
   }
 
   get now(): number {
@@ -207,7 +209,7 @@ async function factsOf(
 }
 
 /** Plays whole seconds, until the watch needs no more. Returns the time that it reached. */
-async function playEnough(replay: Replay, watch: ReplayWatch, end: number): Promise<number> {
+export async function playEnough(replay: Replay, watch: ReplayWatch, end: number): Promise<number> {
   const needed = Math.min(watch.stateAt ?? watch.to ?? end, end);
 
   for (let second = Math.ceil(replay.now / SECOND); ; second++) {

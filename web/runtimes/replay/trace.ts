@@ -25,6 +25,9 @@ function hashed(start: number, text: string): number {
   return hash >>> 0;
 }
 
+/** A Raft in Go sends its messages inside its reports. */
+export const wireIn = (report: string): string => /"wire":"[^"]*/.exec(report)?.[0] ?? '';
+
 export function addToTrace(trace: RunTrace, { process, now }: StepCall, { wake, output }: Step): void {
   const second = Math.ceil(now / SECOND);
   while (trace.hashes.length <= second) trace.hashes.push(0x811c9dc5);
@@ -32,6 +35,7 @@ export function addToTrace(trace: RunTrace, { process, now }: StepCall, { wake, 
   let hash = hashed(trace.hashes[second]!, `${process} ${now} ${wake}`);
   for (const [type, text] of output) {
     if (type === 'send') hash = hashed(hash, text);
+    if (type === 'report') hash = hashed(hash, wireIn(text));
     if (type === 'error' || type === 'exit' || type === 'stuck') hash = hashed(hash, type);
     if (type === 'stuck') trace.isStuck = true;
   }

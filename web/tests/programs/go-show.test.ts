@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { FullReport, RunAnswer, TestExplanation } from '../../src/engine/pkg/raft_playground.js';
 import { freshCache } from '../fresh-cache';
 import { writeTestedService } from './kv-tested';
+import { BUGS, writeLab } from './lab-folders';
 import { runCli } from './run-cli';
 import { writeShardedLab } from './sharded-lab';
 import { writeTestedLab } from './tested-lab';
@@ -254,4 +255,26 @@ func TestName(t *testing.T) {
   );
 
   expect(failingTest(folder, '--seed', '1', '--no-explain')).toContain('_/kvraft.Op');
+});
+
+test('a bug from the search stage of check answers each kind of question, also after an edit', () => {
+  const folder = join(top, 'searched');
+  writeLab(folder, 2022, BUGS.longerLogWins.edit);
+  const { problem } = JSON.parse(runCli(['check', '--json'], folder, env).stdout) as {
+    problem: Pick<RunAnswer, 'next'> & { at: number };
+  };
+  writeFileSync(join(folder, 'src/raft/raft.go'), 'This no longer compiles.');
+
+  const [line, state] = problem.next.map((question) => show(folder, ...question.arguments));
+  const vote = line!.events.at(-1)!;
+  expect([line!.isEdited, vote.when.at]).toEqual([true, problem.at]);
+  expect(vote.when.message).toContain('RequestVote from Peer');
+  expect(state!.waits.map(({ place }) => place.function)).toContain('tick');
+
+  const { walk } = show(folder, `@${vote.when.step}`);
+  expect(walk.map(({ note }) => note).join()).toContain('isUpToDate = true');
+  expect(lineWith(show(folder, 'RequestVote'), 'isUpToDate :=')?.count).toBeGreaterThan(0);
+
+  const [command] = /v\d+/.exec(eventTexts(show(folder, 'log')))!;
+  expect(show(folder, '--value', command).summary).toContain('entered log on Peer');
 });

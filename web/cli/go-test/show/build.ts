@@ -74,12 +74,16 @@ async function addSites(
     for (const site of probed!.sites) sites.push({ ...site, file: nameOf(site.file) });
   }
 
-  if (sites.length > MAX_SITES)
-    throw new Failure(
-      `the code has ${sites.length} statements and conditions, and a replay can observe at most ${MAX_SITES}`,
-    );
+  checkSiteCount(sites);
 
   for (const [path, text] of Object.entries(PROBE_PACKAGE))
     sources.write(join(sources.go.root, 'src', path), text);
   return { sites, paths };
+}
+
+export function checkSiteCount(sites: readonly GoSite[]): void {
+  if (sites.length > MAX_SITES)
+    throw new Failure(
+      `the code has ${sites.length} statements and conditions, and a replay can observe at most ${MAX_SITES}`,
+    );
 }

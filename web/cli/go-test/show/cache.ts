@@ -13,6 +13,11 @@ const MAX_BUILDS = 4;
 
 const buildsFolder = (): string => inCache('probed-builds');
 
+export function homeOfBuild(inputs: unknown[]): string {
+  const hash = createHash('sha256').update(JSON.stringify([inputs, INSTRUMENTER]));
+  return join(buildsFolder(), hash.digest('hex').slice(0, 24));
+}
+
 /** `toolchain` tells apart the builds of the same code that give different runs. */
 export async function cachedBuild(
   folder: string,
@@ -20,8 +25,7 @@ export async function cachedBuild(
   options: ProbedOptions,
   toolchain: string,
 ): Promise<ProbedBuild> {
-  const inputs = JSON.stringify([folder, options, toolchain, INSTRUMENTER, PROBE_PACKAGE]);
-  const home = join(buildsFolder(), createHash('sha256').update(inputs).digest('hex').slice(0, 24));
+  const home = homeOfBuild([folder, options, toolchain, PROBE_PACKAGE]);
 
   const known = load(home, workspace);
   if (known) return known;
@@ -57,11 +61,18 @@ function save(home: string, build: ProbedBuild): void {
     const partial = join(home, `partial-${process.pid}`);
     copyFileSync(path, partial);
     renameSync(partial, join(home, basename(path)));
+  } catch {
+    // The next question builds again.
+  }
+  removeOldBuilds();
+}
 
+export function removeOldBuilds(): void {
+  try {
     const homes = readdirSync(buildsFolder()).map((name) => join(buildsFolder(), name));
     homes.sort((one, other) => statSync(other).mtimeMs - statSync(one).mtimeMs);
     for (const old of homes.slice(MAX_BUILDS)) removeCached(old);
   } catch {
-    // The next question builds again.
+    // Another command is removing them.
   }
 }

@@ -17,6 +17,8 @@ import type { ProbedBuild } from './build';
 const MODE = { off: 0, hooked: 1, counted: 2, traced: 3 };
 const OUTCOME = { isFalse: 0, isTrue: 1, none: 2 };
 
+type ProbedCode = Omit<ProbedBuild, 'executable'>;
+
 interface GoPass {
   site: number;
   outcome: number;
@@ -58,7 +60,7 @@ export function watchText(watch: ReplayWatch, sites: readonly GoSite[], groups: 
   return JSON.stringify({ ...rest, to, groups, modes: modes.join('') });
 }
 
-export function factsOf(facts: GoFacts, watch: ReplayWatch, build: ProbedBuild): ReplayFacts {
+export function factsOf(facts: GoFacts, watch: ReplayWatch, build: ProbedCode): ReplayFacts {
   const states = (facts.states ?? []).map((state) => stateOf(state, build));
 
   return {
@@ -128,7 +130,7 @@ function passesOf(passes: readonly GoPass[], sites: readonly GoSite[]): SitePass
   return all;
 }
 
-function stateOf({ threads = [], ...state }: GoState, { sites, paths }: ProbedBuild): ProcessState {
+function stateOf({ threads = [], ...state }: GoState, { sites, paths }: ProbedCode): ProcessState {
   const names = new Map(Object.entries(paths).map(([name, path]) => [normalize(path), name]));
   const functions = sites.filter(({ kind }) => kind === 'function');
 
@@ -153,11 +155,7 @@ function stateOf({ threads = [], ...state }: GoState, { sites, paths }: ProbedBu
   return { ...state, threads: own };
 }
 
-function notesOf(
-  { droppedThreads }: GoFacts,
-  { variable, value }: ReplayWatch,
-  build: ProbedBuild,
-): string[] {
+function notesOf({ droppedThreads }: GoFacts, { variable, value }: ReplayWatch, build: ProbedCode): string[] {
   const notes = [];
   if (!build.readsValues)
     notes.push('Most values are missing, because our code for reading them did not compile.');

@@ -82,7 +82,7 @@ export class GoReplay {
   }
 }
 
-const withHandlers = (site: GoSite): Site => ({
+export const withHandlers = (site: GoSite): Site => ({
   ...site,
   calls: [...(site.calls ?? []), ...(site.handlers ?? [])],
 });

@@ -32,6 +32,7 @@ import type { SelectedTest, Selector } from '../../go-test/pattern';
 import { counted } from '../../go-test/text';
 import { raftNear, readLab } from '../folder';
 import { LAB_SEARCH } from '../search';
+import { rememberLabFailure } from '../show/failure';
 import { earlierFailureParts, earlierFailures, leastRun, withEarlierFailures } from './earlier-failures';
 import { firstPartNotBegun, isRaft, lastPartInReach, whyServiceIsOutOfReach } from './lab-parts';
 import { ownCodeIn } from './outline';
@@ -143,6 +144,7 @@ async function prepare(
     session,
     stored,
     conclude,
+    remember: (replay) => rememberLabFailure(folder, replay),
 
     outcomeText(state, printing) {
       const { terminal } = printing;

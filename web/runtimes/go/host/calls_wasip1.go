@@ -10,6 +10,11 @@ func write(kind int32, data unsafe.Pointer, size int32)
 //go:wasmimport playground read
 func read(kind int32, data unsafe.Pointer, size int32) int32
 
+// ../patches/decisions.go says why the runtime has no import of its own.
+//
+//go:linkname readForRuntime runtime.playgroundExchange
+var readForRuntime = read
+
 // Write hands data to the host, which copies it.
 func Write(kind Kind, data []byte) {
 	write(int32(kind), unsafe.Pointer(unsafe.SliceData(data)), int32(len(data)))

@@ -1,6 +1,6 @@
 package main
 
-// This file prepares a package for `show`. It comes after simulation.go, and its calls go to ../sim/probe.
+// This file prepares a package for `show`. It comes after simulation.go or calls.go, and its calls go to ../sim/probe.
 
 import (
 	"fmt"

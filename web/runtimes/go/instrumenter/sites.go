@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"go/ast"
 	"go/token"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -186,10 +187,13 @@ func namedParameters(function *ast.FuncType) (all, pointers []string) {
 	return all, pointers
 }
 
+// callOfSearch matches the statements that calls.go, service.go and persister.go have added.
+var callOfSearch = regexp.MustCompile(`^(\w+\.)?playground[A-Z]\w*\(`)
+
 func (n *numbering) addList(list []ast.Stmt, in scope) {
 	for _, statement := range list {
 		text := strings.TrimPrefix(n.source(statement.Pos(), statement.End()), "defer ")
-		if !strings.HasPrefix(text, simRuntime+".") {
+		if !strings.HasPrefix(text, simRuntime+".") && !callOfSearch.MatchString(text) {
 			n.addStatement(statement, statement.Pos(), in)
 		}
 	}

@@ -94,7 +94,20 @@ func playgroundStarts() {
 }
 
 //go:linkname playgroundAllocated
-func playgroundAllocated() uint64 { return gcController.totalAlloc.Load() }
+func playgroundAllocated() uint64 {
+	// Each step asks right after its collection. A follower now takes the turns that other goroutines had during that.
+	if getg() == playgroundDecisions.beginner.ptr() {
+		playgroundDecisions.beginner = 0
+		playgroundDecide(playgroundOfTurn, 0, unsafe.Pointer(getg()))
+		if playgroundDecisions.role == playgroundFollows {
+			mcall(gosched_m)
+		}
+	}
+
+	bytes := gcController.totalAlloc.Load()
+	playgroundDecide(playgroundOfAllocation, 8, unsafe.Pointer(&bytes))
+	return bytes
+}
 
 // playgroundAwaitNote replaces a wait that spins, and so would never let a step end. os/signal and the profiler use it.
 func playgroundAwaitNote(n *note) bool {
@@ -113,7 +126,18 @@ var playgroundClock struct {
 // and a call to the host is slow.
 //
 //go:linkname playgroundStepBegins
-func playgroundStepBegins() { playgroundClock.isKept, playgroundClock.isCurrent = true, false }
+//go:nosplit
+func playgroundStepBegins() {
+	if !playgroundClock.isKept && playgroundExchange != nil {
+		playgroundDecisions.role = playgroundExchange(playgroundOfRole, nil, 0)
+	}
+	if playgroundDecisions.role != 0 {
+		playgroundDecisions.beginner.set(getg())
+		playgroundTurn.goroutine = 0
+	}
+
+	playgroundClock.isKept, playgroundClock.isCurrent = true, false
+}
 
 // playgroundTime moves with each reading, as the clock in ../process.ts does.
 //
@@ -121,7 +145,13 @@ func playgroundStepBegins() { playgroundClock.isKept, playgroundClock.isCurrent 
 func playgroundTime() int64 {
 	clock := &playgroundClock
 	if clock.now += 100; !clock.isCurrent {
-		clock.now, clock.isCurrent = max(clock.now, playgroundTimeOfHost()), clock.isKept
+		var ofHost timestamp
+		clock_time_get(clockMonotonic, 0, &ofHost)
+		clock.now, clock.isCurrent = max(clock.now, int64(ofHost)), clock.isKept
+	}
+
+	if playgroundDecisions.role != 0 {
+		playgroundDecide(playgroundOfClock, 8, unsafe.Pointer(&clock.now))
 	}
 	return clock.now
 }

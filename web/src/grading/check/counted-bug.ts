@@ -26,6 +26,27 @@ function blockersFirst({ blockers, excerpts }: ReportFacts): Excerpt[] {
   return [...shown, { ...own, intro: own.intro ?? 'This line may matter too:' }, ...rest];
 }
 
+/** A comment or a closing brace has no statement to ask about. */
+const HAS_STATEMENT = /^\s*(\} else )?[\w<*(]/;
+
+/** The first questions for `show`, from the report alone. In Go, a replay would need another build. */
+export function withQuestions(found: FoundSchedule, { files }: Program): CountedBug {
+  const { trace } = readEvidence(found.evidence);
+  if (!trace || trace.isStuck) return { found, trace };
+
+  const next: NextQuestion[] = [];
+  const excerpt = fullReportOf(found, files)?.excerpts[0];
+  const marked = excerpt?.lines.find(({ number }) => number === excerpt.place.line);
+  const time = `${found.fault.at / 1000}ms`;
+
+  if (excerpt?.place.function && HAS_STATEMENT.test(marked?.text ?? '')) {
+    const { file, line } = excerpt.place;
+    next.push({ arguments: [`${file}:${line}`, '--to', time], about: "that line's values" });
+  }
+  next.push({ arguments: [time], about: "every replica's state at that time" });
+  return { found, trace, next };
+}
+
 /** `run` is only needed for a bug that was found outside a schedule of the search. */
 export async function withCounts(
   found: FoundSchedule,

@@ -43,10 +43,14 @@ func Calling(endName any, method string, args, reply any) func(ok *bool) {
 		return func(*bool) {}
 	}
 
-	name, peer := shortMethod(method), ""
+	peer := ""
 	if l := byServer[serverOfEnd[endName]]; l != nil {
 		peer = l.replica.name
 	}
+	return calling(shortMethod(method), peer, args, reply)
+}
+
+func calling(name, peer string, args, reply any) func(ok *bool) {
 	searchMessage("sent", name, peer, reflect.ValueOf(args), ownRoutine().when())
 
 	return func(ok *bool) {
@@ -98,13 +102,20 @@ func (h handler) Call(values []reflect.Value) []reflect.Value {
 		return h.function.Call(values)
 	}
 
-	step := lastStep + 1
-	request.goroutine, request.text = runtime.SimGoroutine(), messageText(h.name, h.sender, values[1])
-	searchMessage("received", h.name, h.sender, values[1], when{At: now(), Step: step, Replica: l.replica})
-
+	handled := l.handling(h.name, h.sender, values[1], values[2])
 	results := h.function.Call(values)
-
-	request.text = ""
-	searchMessage("sent", h.name+" reply", h.sender, values[2], when{At: now(), Step: step, Replica: l.replica})
+	handled()
 	return results
+}
+
+// handling comes right before a handler, and its result right after it.
+func (l *life) handling(name, sender string, args, reply reflect.Value) func() {
+	step := lastStep + 1
+	request.goroutine, request.text = runtime.SimGoroutine(), messageText(name, sender, args)
+	searchMessage("received", name, sender, args, when{At: now(), Step: step, Replica: l.replica})
+
+	return func() {
+		request.text = ""
+		searchMessage("sent", name+" reply", sender, reply, when{At: now(), Step: step, Replica: l.replica})
+	}
 }

@@ -6,9 +6,15 @@ const SOURCES = import.meta.glob<string>('./*.go', { query: '?raw', import: 'def
  * Its files, by their paths in Go's `src`. Go looks on the disk for its library's packages, so an overlay cannot add one.
  * These files therefore join a small package that nothing else in the library imports.
  */
-export const PROBE_PACKAGE: Record<string, string> = Object.fromEntries(
-  Object.entries(SOURCES).map(([path, text]) => [
-    path.replace('./', 'testing/iotest/playground_'),
-    text.replace(/^package probe/m, 'package iotest'),
-  ]),
-);
+function packageWithout(otherEngine: string): Record<string, string> {
+  const files = Object.entries(SOURCES).filter(([path]) => path !== otherEngine);
+  return Object.fromEntries(
+    files.map(([path, text]) => [
+      path.replace('./', 'testing/iotest/playground_'),
+      text.replace(/^package probe/m, 'package iotest'),
+    ]),
+  );
+}
+
+export const PROBE_PACKAGE = packageWithout('./engine_search.go');
+export const PROBE_PACKAGE_FOR_SEARCH = packageWithout('./engine_tests.go');

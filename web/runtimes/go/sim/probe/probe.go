@@ -11,7 +11,6 @@ package probe
 
 import (
 	"encoding/json"
-	"os"
 	"runtime"
 	"time"
 )
@@ -49,12 +48,9 @@ var (
 	dropped int
 )
 
-func init() {
-	runtime.SimQuietly(start)
-}
-
-func start() {
-	if json.Unmarshal([]byte(os.Getenv("RAFT_PLAYGROUND_WATCH")), &watch) != nil {
+// start takes the watch as JSON.
+func start(text []byte) {
+	if json.Unmarshal(text, &watch) != nil {
 		return
 	}
 
@@ -63,12 +59,7 @@ func start() {
 	setModes(off)
 	nobody = newLife("")
 	startSearch()
-
-	runtime.SimHooks.Fail = finish
 	runtime.SimHooks.End = func(string) { finish() }
-	if watch.StateAt != nil {
-		runtime.SimInspectAfter((*watch.StateAt+1)*1000, readStates)
-	}
 }
 
 // setModes gives each site the mode that the watch asks for, or the least one if that is higher.
@@ -104,8 +95,9 @@ func finish() {
 		"passes":         passesInOrder(),
 		"sightings":      sightings,
 		"states":         states,
+		"lastStep":       lastStep,
 		"dropped":        dropped,
 		"droppedThreads": droppedThreads,
 	})
-	runtime.SimRecord(facts)
+	writeFacts(facts)
 }

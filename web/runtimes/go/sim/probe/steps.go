@@ -101,7 +101,11 @@ func Leave() {
 	if r.hasOwnTag {
 		*runtime.SimTag() = r.tagBefore
 	}
+
+	// A map that becomes empty draws a random number.
+	runtime.SimBeginQuiet()
 	delete(routines, runningID)
+	runtime.SimEndQuiet()
 	running = outside
 }
 

@@ -50,7 +50,8 @@ func shapeOf(of reflect.Type) *shape {
 		found.isMachinery = true
 	case reflect.Struct, reflect.Interface:
 		ofLab := []string{"ClientEnd", "Clnt", "Persister", "Raft", "RSM", "KVServer", "ShardKV", "Clerk", "StateMachine", "Test"}
-		found.isMachinery = of.PkgPath() == "sync" && of.Name() != "Map" || slices.Contains(ofLab, of.Name())
+		isOfSearch := of.String() == "playground.Peer"
+		found.isMachinery = of.PkgPath() == "sync" && of.Name() != "Map" || slices.Contains(ofLab, of.Name()) || isOfSearch
 
 		top, _, _ := strings.Cut(of.PkgPath(), "/")
 		found.isOpaque = slices.Contains([]string{"bytes", "context", "encoding", "log", "math", "os", "sync", "testing", "time"}, top) ||
