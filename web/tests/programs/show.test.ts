@@ -358,3 +358,19 @@ test('the command answers what a report suggests, also after an edit', () => {
     { error: expect.stringContaining('Did you mean votes') as string },
   ]);
 });
+
+test('search stores its first bug, and does not quote a list as if it were a string', () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'raft-show-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true, maxRetries: 5 }));
+  const cli = (...args: string[]) =>
+    runCli(args, cwd, { ...process.env, HOME: cwd, XDG_CACHE_HOME: cwd, LOCALAPPDATA: cwd }).stdout;
+
+  const { main, files } = edited('javascript', /this\.store\.get\([\w.]+\) \?\? ''/, '[]');
+  writeFileSync(join(cwd, main), files[main]!);
+  const report = cli('search', main, '--seeds', '1');
+  expect(report).toContain('with [],');
+  expect(report).not.toContain('"[]"');
+
+  const suggested = /Look closer:\n.* (show .*?) +#/.exec(report)![1]!.split(' ');
+  expect(cli(...suggested)).toMatch(/ran (once|\d+ times)/);
+});

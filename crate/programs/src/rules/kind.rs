@@ -21,7 +21,7 @@ use super::sentences::stalls::{
     why_stalled,
 };
 use super::sentences::title::Title;
-use super::sentences::words::{seconds, short};
+use super::sentences::words::{answered, seconds, short};
 use super::sentences::{key_value, ready};
 use super::stalls::requests::DroppedRequest;
 use super::stalls::{LateApply, StallCause};
@@ -319,7 +319,7 @@ impl Kind {
                     }),
             Self::StaleRead(MissedPut { ref key, ref read, ref value, by, acknowledged }) =>
                 Is::new(Nature::Consequence, Some(Rule::ReadFresh), Some(Part::Gets), Affects::Nothing)
-                    .says(Title::StaleRead, move |who, cluster| format!("{who} answers get {} with {}, although {} acknowledged a put of {} at {}, before the get was sent. A get must see every acknowledged put (§8).", short(key), short(read), cluster.name(by), short(value), seconds(acknowledged)))
+                    .says(Title::StaleRead, move |who, cluster| format!("{who} answers get {} with {}, although {} acknowledged a put of {} at {}, before the get was sent. A get must see every acknowledged put (§8).", short(key), answered(read), cluster.name(by), short(value), seconds(acknowledged)))
                     .advice("Answer a get only once you have applied all committed entries and a majority has confirmed, after the get arrived, that you are still the leader (§8)."),
             Self::LostPut(MissedPut { ref key, ref read, by, ref value, acknowledged }) =>
                 Is::consequence(Part::Gets, Affects::Nothing)
@@ -331,7 +331,7 @@ impl Kind {
                 Is::consequence(Part::Gets, Affects::Nothing)
                     .says(Title::Linearizability, move |who, _| {
                         let result = if request.value.is_some() { "ok" } else { read };
-                        format!("No order of operations explains this answer: {who} answers {} {} with {}.", request.op(), short(&request.key), short(result))
+                        format!("No order of operations explains this answer: {who} answers {} {} with {}.", request.op(), short(&request.key), answered(result))
                     }),
             Self::Service(ref bug) =>
                 Is::new(Nature::Consequence, bug.wrong.rule(), Some(Part::Logs), Affects::Nothing)

@@ -5,7 +5,7 @@ use crate::raft::NodeId;
 use crate::rules::conformance::{Breach, Position};
 
 use super::title::Title;
-use super::words::short;
+use super::words::{answered, short};
 
 impl Breach {
     /// Its title, and a sentence that continues from the replica's name.
@@ -107,7 +107,7 @@ impl Breach {
             Self::CommittedButUnanswered { op, index } =>
                 (Title::ClientLeftWaiting, format!("learns that the {op} at index {index} is committed, but sends its client no ok (§5.3)")),
             Self::WrongValue { index, said, right } =>
-                (Title::WrongAnswer, format!("answers the get at index {index} with {}, but its log, applied in order, gives {} (§5.3)", short(said), short(right))),
+                (Title::WrongAnswer, format!("answers the get at index {index} with {}, but its log, applied in order, gives {} (§5.3)", answered(said), short(right))),
         }
     }
 }

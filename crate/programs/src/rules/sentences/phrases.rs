@@ -5,7 +5,7 @@ use crate::engine::process::Cause;
 use crate::observe::state::LogEnd;
 use crate::raft::NodeId;
 
-use super::words::short;
+use super::words::{answered, short};
 
 /// Continues "whose log".
 pub fn log_end(LogEnd { term, length }: LogEnd) -> String {
@@ -16,7 +16,7 @@ pub fn log_end(LogEnd { term, length }: LogEnd) -> String {
 }
 
 pub fn answer_to_get(who: &str, key: &str, read: &str) -> String {
-    format!("{who} answers get {} with {}", short(key), short(read))
+    format!("{who} answers get {} with {}", short(key), answered(read))
 }
 
 /// What the peers have failed to do after the faults, and where each of them stands.

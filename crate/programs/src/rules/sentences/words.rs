@@ -11,6 +11,11 @@ pub fn short(text: &str) -> String {
     }
 }
 
+/// A get's result. The history keeps one that is not a string as its JSON, and quotes would make that look like a string.
+pub fn answered(read: &str) -> String {
+    if matches!(read, "[]" | "{}" | "null") { read.into() } else { short(read) }
+}
+
 pub fn seconds(at: Micros) -> String {
     format!("{:.3} s", at.0 as f64 / 1e6)
 }
