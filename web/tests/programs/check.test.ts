@@ -405,6 +405,27 @@ test('a vote is a possible cause if it elects a leader without the lost value', 
   );
 });
 
+test('a false acknowledgement is a possible cause if its message had the lost value', async () => {
+  const program = withEdits(
+    ['success = this.takeEntries(msg);', 'if (this.log.length < 20 || this.term > 1) $&'],
+    ['rejectHint: this.commitIndex', 'rejectHint: 0'],
+  );
+  const { problem } = await checked(courseParts(checkOf(program)));
+  expect(problem?.details.at(-1)?.text).toMatch(
+    /since (\d+) received this value in that step without storing it: \1 tells/,
+  );
+});
+
+test('the report of a crash does not claim that we looked for a link to a broken rule', async () => {
+  const program = withEdits(
+    ['copies.length + 1', 'copies.length + (this.commitIndex === 0 ? 3 : 1)'],
+    ['this.log[index]?.term !==', 'this.log[index].term !=='],
+  );
+  const { problem } = await checked(courseParts(checkOf(program)));
+  expect(problem?.text).toContain('throws TypeError');
+  expect(problem?.details.at(-1)?.text).toContain('we did not check whether it led to this failure');
+});
+
 const cwd = mkdtempSync(join(tmpdir(), 'raft-check-'));
 const env = { ...process.env, HOME: cwd, XDG_CACHE_HOME: cwd, LOCALAPPDATA: cwd };
 afterAll(() => rmSync(cwd, { recursive: true, maxRetries: 5 }));

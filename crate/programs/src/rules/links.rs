@@ -279,6 +279,22 @@ mod tests {
     }
 
     #[test]
+    fn a_false_acknowledgement_is_linked_only_if_that_copy_of_the_value_was_needed() {
+        let linked = |holders: &[&str], receiver: &str, at, replica| {
+            let mut links = held_by(holders);
+            links.history.unstored.push((receiver.into(), 20));
+            links.breaking(at, replica, 1, Kind::FalseAcknowledgement { leader: A, entry: 1 }).linked_at()
+        };
+
+        assert_eq!(linked(&["A"], "B", 20, B), Some(20), "a majority needs B");
+        assert_eq!(linked(&["A", "B"], "C", 20, C), Some(20), "C gives the answer");
+        assert_eq!(linked(&["A"], "B", 30, B), None, "another message");
+        assert_eq!(linked(&["A"], "C", 20, B), None, "another receiver");
+        assert_eq!(linked(&["B"], "B", 20, B), None, "B already has the value");
+        assert_eq!(linked(&["A", "C"], "B", 20, B), None, "a majority has the value");
+    }
+
+    #[test]
     fn an_early_answer_is_linked_only_if_its_value_stays_on_a_minority() {
         let early = |value: &str| Kind::EarlyAnswer { key: "k".into(), value: value.into(), holders: 1 };
         assert_eq!(held_by(&["A"]).breaking(10, A, 1, early("v")).linked_at(), Some(10));

@@ -48,15 +48,19 @@ export async function brokenRulesIn(
 
 /** Adds one of the rules that the problem's run has broken to its details. */
 export function withBrokenRule(symptom: ProblemReport, { bugs, linkedRule }: BrokenRules): ProblemReport {
-  const { lostValue: _, ...problem } = symptom;
+  const { lostValue, ...problem } = symptom;
   const [linked, link] = linkedRule ?? [];
   const finding = linked ?? bugs[0]?.finding;
   if (!finding) return problem;
 
   const time = `${(finding.at / 1e6).toFixed(3)} s`;
+  // Only a lost value's path is compared with the broken rules.
+  const doubt = lostValue
+    ? 'we found no link to this failure'
+    : 'we did not check whether it led to this failure';
   const lead = link
     ? `A rule was broken at ${time}. It may be the cause, since ${link}`
-    : `A rule was also broken at ${time}, but we found no link to this failure`;
+    : `A rule was also broken at ${time}, but ${doubt}`;
 
   const place = blamedPlace(finding);
   const detail = {

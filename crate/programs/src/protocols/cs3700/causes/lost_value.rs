@@ -106,7 +106,7 @@ impl LostValue {
             let label = format!("the value left {holder} here, at {}", time(when));
             path.loss = site.map(|site| Loss { when: when.clone(), site, label, skipped: None });
         } else if let (Some(entry), false) = (lacking.last(), own.is_empty()) {
-            let names = list(lacking.iter().map(|one| &one.holder));
+            let names = Vec::from_iter(lacking.iter().map(|one| one.holder.as_str())).join(" or ");
             text += &format!(" We never saw it in {names}, where {acknowledger} had it.");
 
             let index = expected.iter().find_map(|one| key_of(one)?.parse().ok());
