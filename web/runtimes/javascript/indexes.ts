@@ -14,12 +14,13 @@ function isPath(node: AnyNode): boolean {
   return node.type === 'Identifier' || node.type === 'ThisExpression';
 }
 
-/** Assigning past an array's end is no mistake, and `log[i]?.term` expects a missing item. */
+/** Assigning past an array's end is no mistake, and `log[i]?.term` or `log[i] ?? none` expects a missing item. */
 export function readsItem(node: AnyNode, parent: AnyNode | undefined): node is MemberExpression {
   const isAssigned = parent?.type === 'AssignmentExpression' && parent.left === node;
   const isOptional = parent?.type === 'MemberExpression' && parent.optional;
+  const isTested = parent?.type === 'LogicalExpression' && parent.left === node;
   const isConstructor = parent?.type === 'NewExpression' && parent.callee === node;
-  if (isAssigned || isOptional || isConstructor) return false;
+  if (isAssigned || isOptional || isTested || isConstructor) return false;
 
   return node.type === 'MemberExpression' && node.computed && isPath(node);
 }

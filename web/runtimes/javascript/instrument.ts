@@ -167,7 +167,7 @@ export function instrument(
   source: string,
   withLocals: boolean,
   onImport: (line: number) => never,
-  wrappers: readonly Wrapper[] = [],
+  wrappers?: readonly Wrapper[],
 ): { text: string; sites: Site[] } {
   const sites: Site[] = [];
   // Children are visited first, so what a parent opens goes in front, and what it closes behind.
@@ -181,7 +181,7 @@ export function instrument(
   /** Writes that no site has claimed yet. */
   const writes: { at: number; key: string }[] = [];
 
-  for (const wrapper of wrappers) wrap(wrapper, wrapper.opens, wrapper.closes);
+  for (const wrapper of wrappers ?? []) wrap(wrapper, wrapper.opens, wrapper.closes);
 
   const tree = parsed(source);
   const declared = withLocals ? declarationsIn(tree) : new Map<Node, string[]>();
@@ -265,6 +265,9 @@ export function instrument(
         else if (body.body.length > 0) {
           const inside = { start: body.start + 1, end: body.end - 1 };
           wrap(inside, `const $frame=$enter(${siteOf(node, 'function')});`, ';$leave($frame)');
+        } else if (wrappers) {
+          // Only a replay counts the calls of an empty function.
+          editAt(body.start + 1).opens += `$leave($enter(${siteOf(node, 'function')}));`;
         }
         break;
       }

@@ -173,8 +173,8 @@ export class SiteList {
   #function(node: AnyNode & FunctionNode, name: string | undefined, block: Block): void {
     const { body } = node;
     const hasBlock = body.type === 'BlockStatement';
-    // An empty function has no hook, and a short callback counts as part of its statement.
-    if (hasBlock ? body.body.length === 0 : name === undefined) return;
+    // A callback without statements counts as part of the statement around it.
+    if (name === undefined && (!hasBlock || body.body.length === 0)) return;
 
     const id = this.#add('function', node, block, [], { text: name ?? 'callback', last: node.loc!.end.line });
     this.reads[id] = node.params.flatMap(namesIn);

@@ -221,12 +221,13 @@ const SAME_NAMES = {
 import time
 class Follower:
     def handle(self): return 1
+    def vote(self): pass
 class Leader:
     def handle(self): return 2
 Follower().handle()
 time.sleep(9)`,
   'a.js': `
-class Follower { handle() { return 1; } }
+class Follower { handle() {} vote() {} }
 class Leader { handle() { return 2; } }
 class Replica extends Server { result = new Follower().handle(); }`,
 };
@@ -237,6 +238,28 @@ test.each(Object.entries(SAME_NAMES))('methods in %s are told apart by their cla
   await expect(asked(run, { what: 'handle' })).rejects.toThrow('Follower.handle and Leader.handle');
   expect((await asked(run, { what: 'Follower.handle' })).events).toHaveLength(3);
   expect((await asked(run, { what: 'Leader.handle' })).summary).toContain('never');
+  await expect(asked(run, { what: 'Leader.vote' })).rejects.toThrow('Did you mean Follower.vote?');
+});
+
+test('a change through another name does not get the line before or after it', async () => {
+  const code = `import time
+class Replica:
+    def run(self):
+        self.term, self.log, self.newest = 0, [], {}
+        time.sleep(1)
+        self.log.append(self.newest)
+        self.newest["term"] = 1
+        self.log.append(2)
+        time.sleep(9)
+Replica().run()`;
+  const run = await recorded({ main: 'a.py', files: { 'a.py': code } });
+
+  const { events } = await asked(run, { what: 'log', replica: '0000', from: '0.5s' });
+  expect(events.map(({ text, place }) => [text, place?.line])).toEqual([
+    ['log[0] = {}', 6],
+    ["log[0]: {} → {'term': 1}", undefined],
+    ['log[1] = 2', 8],
+  ]);
 });
 
 test.each(
@@ -307,7 +330,7 @@ logs, wanted = [[1, 2]], [9, 5]
 logs[0][0] += (${'\n'.repeat(6)}logs[0][wanted.pop() - 1])`,
   'a.js': `class Replica extends Server { constructor() { super();
 const logs = [[1, 2]], wanted = [9, 5];
-const entry = logs[0][wanted.pop() - 1];
+const entry = logs[7] ?? logs[0][wanted.pop() - 1];
 this.term = entry.term; } }`,
 };
 

@@ -193,8 +193,26 @@ impl Code {
                     cut(typed, 60)
                 ));
             };
+            self.check_class(name)?;
             name = shorter;
         }
+    }
+
+    /// Without its class, `Leader.handle` would get the counts of another class's method.
+    fn check_class(&self, name: &str) -> Result<(), String> {
+        let Some((class, method)) = name.split_once('.') else { return Ok(()) };
+        let is_class = self.sites.iter().any(|site| site.owner.as_deref() == Some(class));
+        let others = self.functions(method);
+        if !is_class || others.is_empty() || method.contains('.') {
+            return Ok(());
+        }
+
+        let with_class = |id: SiteId| match &self.sites[id].owner {
+            Some(owner) => format!("{owner}.{method}"),
+            None => self.unique_name(id),
+        };
+        let names = Vec::from_iter(others.into_iter().map(with_class));
+        Err(format!("{class} does not define the method {method}. Did you mean {}?", names.join(" or ")))
     }
 
     fn suggestions(&self, typed: &str) -> String {

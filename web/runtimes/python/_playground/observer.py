@@ -51,6 +51,7 @@ class Observer:
         self._writes = 0
         # The last write, whose effect has not been looked at yet.
         self._pending: tuple[writes.Write, Stack] | None = None
+        self._has_skipped = False
         # Each report follows this many outputs of the program.
         self._reports: list[tuple[int, list[Change], Place | None]] = []
         # Changes of unwatched variables wait for a step in which a datagram moves, as they do without tracing.
@@ -91,7 +92,10 @@ class Observer:
             return False
         if write.binds:
             return self.roots.is_never_bound_by(write.names, frame)
-        return self._is_of_other_variable(write)
+
+        # Any other write may change an object that the asked variable also holds.
+        is_own_field = write.sets_field and frame.f_locals.get("self") is self.roots.replica
+        return is_own_field and self._is_of_other_variable(write)
 
     def _is_of_other_variable(self, write: writes.Write) -> bool:
         return self._asked is not None and write.is_of_self and self._asked.isdisjoint(write.names)
@@ -103,16 +107,25 @@ class Observer:
             Tracing.switch(None)
         elif not write.binds or self.roots.is_bound_by(write.names, frame):
             self._flush()
-            if not self._is_of_other_variable(write):
-                self._pending = write, stack_of(frame)
+            if self._is_of_other_variable(write):
+                self._has_skipped = True
+                return
+
+            # This line must not get the changes that a skipped write has made through another name.
+            if self._has_skipped:
+                self._has_skipped = False
+                self._report(frozenset(), None)
+            self._pending = write, stack_of(frame)
 
     def _flush(self) -> None:
         pending, self._pending = self._pending, None
-        if pending is None:
-            return
+        if pending:
+            self._report(pending[0].names, pending[1])
+
+    def _report(self, names: frozenset[str], stack: Stack | None) -> None:
         try:
-            if changes := self._watcher.changes_after(pending[0].names):
-                self._reports.append((len(self._output), changes, place_with_callers(pending[1])))
+            if changes := self._watcher.changes_after(names):
+                self._reports.append((len(self._output), changes, place_with_callers(stack) if stack else None))
         except Exception:
             # A value that cannot be described must not raise in the program.
             pass
@@ -135,6 +148,7 @@ class Observer:
             changes = []
         if self.traces:
             self._writes = 0
+            self._has_skipped = False
             output = self._merged(reports_all or self._is_replay)
         if changes:
             output.append(("variables", changes))

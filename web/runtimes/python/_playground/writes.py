@@ -24,6 +24,8 @@ class Write(NamedTuple):
     binds: bool = False
     # Its target begins with `self`, so it is no local alias of another variable.
     is_of_self: bool = False
+    # It only replaces a field of `self`, as `self.term = 1` does.
+    sets_field: bool = False
 
 
 def _write_to(target: ast.expr) -> Write:
@@ -56,7 +58,8 @@ def _writes_in(source: bytes) -> dict[tuple[object, ...], Write]:
             before = writes.get(("name", node.lineno), Write(frozenset()))
             writes["name", node.lineno] = Write(before.names | {node.id}, binds=True)
         elif isinstance(node, (ast.Attribute, ast.Subscript)) and not isinstance(node.ctx, ast.Load):
-            writes["store", node.end_lineno, node.end_col_offset] = _write_to(node)
+            sets_field = isinstance(node, ast.Attribute) and _is_self(node.value)
+            writes["store", node.end_lineno, node.end_col_offset] = _write_to(node)._replace(sets_field=sets_field)
         elif isinstance(node, ast.AugAssign):
             # `log += entries` changes the list before it stores it.
             write = _write_to(node.target)._replace(binds=isinstance(node.target, ast.Name))
