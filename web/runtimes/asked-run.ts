@@ -67,7 +67,7 @@ export async function pathOfWrite(run: AskedRun, lost: LostWrite): Promise<Write
   }
 }
 
-/** The facts for each part of a report about a CS 3700 program. */
+/** The facts for each part of a report about a broken rule or a stall. */
 export async function bugFacts(run: AskedRun, bug: UncountedBug): Promise<ReportFacts[]> {
   const code = codeOf(run);
   try {

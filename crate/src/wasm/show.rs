@@ -3,13 +3,13 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use crate::programs::protocols::cs3700::causes::found_bug::UncountedBug;
 use crate::programs::report::full::NextQuestion;
 use crate::programs::service::diagnosis::LostWrite;
 use crate::programs::service::write_path::WritePath;
 use crate::programs::show::Code;
 use crate::programs::show::answer::RunAnswer;
 use crate::programs::show::facts::{ReplayFacts, ReplayWatch};
+use crate::programs::show::found_bug::UncountedBug;
 use crate::programs::show::question::RunQuestion;
 use crate::programs::show::report::{ReportFacts, ReportFocus};
 use crate::programs::show::sites::RunOutline;

@@ -5,6 +5,7 @@ import type { CheckRecord } from '../../src/grading/check/record';
 import { searchPart } from '../../src/grading/check/search';
 import { headingOf } from '../../src/grading/report';
 import type { Program } from '../../runtimes/guest';
+import type { Runner } from '../../runtimes/service';
 import { reasonOf } from '../../src/workers/serve';
 import { harmless } from '../output';
 import type { CheckCall } from '../protocol';
@@ -32,11 +33,13 @@ export interface GoSearch {
   hasCompiled?: boolean;
   /** The fields of `Raft` that the user has named, by their meaning. */
   variables?: Record<string, string>;
+  /** Only for a Raft that `show` can replay. */
+  annotate?: Runner['annotate'];
 }
 
 /** Builds the program only when it is needed, since a failing test usually ends the check before. */
 export function goSearchPart(search: GoSearch): Part {
-  const { kind, path, call, budget, record, lastPart, hasCompiled, variables = {} } = search;
+  const { kind, path, call, budget, record, lastPart, hasCompiled, variables = {}, annotate } = search;
   const why = `one run took more than ${kind.secondsPerRun} seconds. There may be an infinite loop`;
   const limit = { ms: kind.secondsPerRun * 1000, why };
   const seeds = SCHEDULES_PER_MINUTE * budget.minutes;
@@ -55,6 +58,7 @@ export function goSearchPart(search: GoSearch): Part {
         record,
         pool: call.pool,
         trial: (thread, job) => thread.call('trial', [program, job], { limit }),
+        ...(annotate && { annotate: (_, run, bug) => annotate(run, bug) }),
         isOutOfTime: budget.allow(1),
       },
       plan,

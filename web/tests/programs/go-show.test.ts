@@ -265,7 +265,7 @@ test('a bug from the search stage of check answers each kind of question, also a
   };
   writeFileSync(join(folder, 'src/raft/raft.go'), 'This no longer compiles.');
 
-  const [line, state] = problem.next.map((question) => show(folder, ...question.arguments));
+  const [line, , state] = problem.next.map((question) => show(folder, ...question.arguments));
   const vote = line!.events.at(-1)!;
   expect([line!.isEdited, vote.when.at]).toEqual([true, problem.at]);
   expect(vote.when.message).toContain('RequestVote from Peer');
@@ -277,4 +277,13 @@ test('a bug from the search stage of check answers each kind of question, also a
 
   const [command] = /v\d+/.exec(eventTexts(show(folder, 'log')))!;
   expect(show(folder, '--value', command).summary).toContain('entered log on Peer');
+});
+
+test('a stall from the search stage of check leads with the condition that blocked the commit', () => {
+  const folder = join(top, 'stalled');
+  writeLab(folder, 2022, ['2*holders >', 'holders >']);
+  const { stdout } = runCli(['check'], folder, env);
+
+  expect(/--> \S+ in (\w+)/.exec(stdout)?.[1]).toBe('commit');
+  expect(stdout).toContain('always false; last 3 > 3');
 });

@@ -11,6 +11,7 @@ mod counts;
 mod decision;
 mod dispatch;
 pub mod facts;
+pub mod found_bug;
 pub mod missing;
 mod passes;
 pub mod question;

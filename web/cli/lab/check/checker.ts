@@ -33,6 +33,7 @@ import { counted } from '../../go-test/text';
 import { raftNear, readLab } from '../folder';
 import { LAB_SEARCH } from '../search';
 import { rememberLabFailure } from '../show/failure';
+import { labBugFacts } from '../show/report';
 import { earlierFailureParts, earlierFailures, leastRun, withEarlierFailures } from './earlier-failures';
 import { firstPartNotBegun, isRaft, lastPartInReach, whyServiceIsOutOfReach } from './lab-parts';
 import { ownCodeIn } from './outline';
@@ -109,6 +110,10 @@ async function prepare(
       record: stored.record,
       hasCompiled: !('error' in work),
       variables: settings.variables,
+      annotate(failingRun, bug) {
+        call.reportActivity('replaying the bug to count its lines');
+        return labBugFacts(folder, settings.variables ?? {}, failingRun, bug);
+      },
     },
     findings,
     { selected: 'error' in work ? [] : work.tests, all: 'error' in work ? [] : work.binary.tests },

@@ -4,9 +4,7 @@ import { PROBED_HARNESS } from '../../../runtimes/go/lab/probed';
 import type { Overlay } from '../../../runtimes/go/library-patches';
 import { applyPatches } from '../../../runtimes/go/sim/patch';
 import { PROBE_PACKAGE_FOR_SEARCH } from '../../../runtimes/go/sim/probe/overlay';
-import type { GoBuild } from '../../../runtimes/guest';
-import type { SharedProgram } from '../../../src/share/shared-program';
-import { variablesIn } from '../../../src/engine/playback/variables';
+import type { GoBuild, Program } from '../../../runtimes/guest';
 import { checkSiteCount, type ProbedBuild } from '../../go-test/show/build';
 import { homeOfBuild, removeOldBuilds } from '../../go-test/show/cache';
 import { sourcesOf } from '../../go/sources';
@@ -20,8 +18,12 @@ export interface ProbedLab extends Pick<ProbedBuild, 'sites' | 'readsValues'> {
   go: GoBuild;
 }
 
-export async function cachedLabBuild(lab: LabOnDisk, saved: SharedProgram): Promise<ProbedLab> {
-  const file = join(homeOfBuild([lab, saved.go, PROBE_PACKAGE_FOR_SEARCH]), 'build.json');
+export async function cachedLabBuild(
+  lab: LabOnDisk,
+  program: Program,
+  variables: Record<string, string>,
+): Promise<ProbedLab> {
+  const file = join(homeOfBuild([lab, program.go, PROBE_PACKAGE_FOR_SEARCH]), 'build.json');
   try {
     return JSON.parse(readCached(file)) as ProbedLab;
   } catch {
@@ -29,7 +31,6 @@ export async function cachedLabBuild(lab: LabOnDisk, saved: SharedProgram): Prom
   }
 
   // The instrumenter knows no types. If its reading of values does not compile, the lines can still be counted.
-  const variables = variablesIn(saved.meanings);
   const build = await buildProbed(lab, variables, true).catch((thrown: unknown) => {
     if (!(thrown instanceof Failure)) throw thrown;
     return buildProbed(lab, variables, false);

@@ -1,5 +1,6 @@
 /** What `show` has to know about a bug that a search has found in one of MIT's labs. */
 import { basename, dirname, join } from 'node:path';
+import type { Program } from '../../../runtimes/guest';
 import { programFile, type SharedProgram } from '../../../src/share/shared-program';
 import { sourcesOf, type Sources } from '../../go/sources';
 import { readService } from '../../kv/folder';
@@ -30,7 +31,7 @@ export async function rememberLabFailure(path: string, replay: SharedProgram): P
 }
 
 /** The student may have saved during the search, so the run's files replace those on disk. */
-async function searchedLab(path: string, { go, files }: SharedProgram): Promise<LabOnDisk> {
+export async function searchedLab(path: string, { go, files }: Program): Promise<LabOnDisk> {
   const lab = await (go?.service ? readService(path) : readLab(path));
 
   const stored: Record<string, Sources> = { [realOrSame(join(lab.root, lab.folder))]: lab.sources };

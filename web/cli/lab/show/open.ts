@@ -1,6 +1,7 @@
 /** `show` for a bug that a search has found in one of MIT's labs. */
 import { existsSync } from 'node:fs';
 import { answer } from '../../../runtimes/asked-run';
+import { variablesIn } from '../../../src/engine/playback/variables';
 import { recordedRunIn } from '../../../src/grading/check/saved-failure';
 import { foundIn } from '../../../src/grading/found-schedule';
 import { readProgramFile } from '../../../src/share/shared-program';
@@ -17,7 +18,7 @@ export const openLabFailure: FailureOpener<LabFailure> = async ({ lab, run: text
   const run = 'files' in saved ? recordedRunIn(saved) : undefined;
   if (!run || !('files' in saved)) throw new Failure('The last failure cannot be replayed. Run check again.');
 
-  const build = await cachedLabBuild(lab, saved);
+  const build = await cachedLabBuild(lab, saved, variablesIn(saved.meanings));
   const isEdited = Object.entries(saved.files).some(([file, code]) => {
     const path = pathInLab(lab, file);
     return !existsSync(path) || readSource(path) !== code;

@@ -1,4 +1,4 @@
-/** Adds a replay's counts and blocking conditions to a bug in a CS 3700 program: for `check`, `search` and the page. */
+/** Adds a replay's counts and blocking conditions to a bug: for `check`, `search` and the page. */
 import type { Excerpt, NextQuestion, ReportFacts } from '../../engine/pkg/raft_playground.js';
 import { extendEvidence, readEvidence } from '../../../runtimes/replay/evidence';
 import type { RunTrace } from '../../../runtimes/replay/trace';
@@ -29,7 +29,7 @@ function blockersFirst({ blockers, excerpts }: ReportFacts): Excerpt[] {
 /** A comment or a closing brace has no statement to ask about. */
 const HAS_STATEMENT = /^\s*(\} else )?[\w<*(]/;
 
-/** The first questions for `show`, from the report alone. In Go, a replay would need another build. */
+/** The first questions for `show`, from the report alone. */
 export function withQuestions(found: FoundSchedule, { files }: Program): CountedBug {
   const { trace } = readEvidence(found.evidence);
   if (!trace || trace.isStuck) return { found, trace };
@@ -65,7 +65,7 @@ export async function withCounts(
     { ...scriptedRunIn(run), trace },
     { ...fault, excerpts: report.excerpts, evidence },
   );
-  if (facts.length === 0) return { found, trace };
+  if (facts.length === 0) return withQuestions(found, program);
 
   const excerpts = facts.flatMap(blockersFirst);
   return {

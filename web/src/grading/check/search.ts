@@ -8,7 +8,7 @@ import { fullReportOf } from '../full-report';
 import type { OnProgress } from '../report';
 import { actionLinesOf, planFor, searchProgram, type SearchPlan } from '../search-program';
 import type { Part, PartResult } from './check';
-import { withCounts, withQuestions, type CountedBug } from './counted-bug';
+import { withCounts, type CountedBug } from './counted-bug';
 import type { CheckProblem } from './problem';
 import { titleOfBug, type CheckRecord } from './record';
 import { withFailure } from './saved-failure';
@@ -19,7 +19,7 @@ interface Searcher<Worker extends Closable> {
   record: CheckRecord;
   pool: Pool<Worker>;
   trial: (worker: Worker, job: TrialJob) => Promise<TrialOutcome>;
-  /** Only for Python and JavaScript. */
+  /** Only for programs that `show` can replay. */
   annotate?: (worker: Worker, ...args: Parameters<Runner['annotate']>) => ReturnType<Runner['annotate']>;
   /** Ends the search early, unless it has found a bug. */
   isOutOfTime?: () => boolean;
@@ -35,7 +35,7 @@ export function searchPart<Worker extends Closable>(
   async function failure(found: FoundSchedule): Promise<PartResult> {
     const bug: CountedBug = annotate
       ? await pool.run((worker) => withCounts(found, program, (...args) => annotate(worker, ...args)))
-      : withQuestions(found, program);
+      : { found };
     const replay = { ...program, ...replayOf(bug.found, program.files), meanings: variables };
 
     return {

@@ -25,7 +25,7 @@ use events::Moments;
 pub use events::{EventKind, ReportEvent};
 pub use logs::LogTable;
 pub use past::{Past, Reader};
-pub use stall::{Awaited, StalledStep};
+pub use stall::{Awaited, Lag, StalledStep};
 use subject::Subject;
 
 /// Stored schedules hold this as JSON. A report is made without it if it cannot be read.

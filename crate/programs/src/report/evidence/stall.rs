@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::rules::finding::Finding;
-use crate::rules::stalls::Pattern;
+use crate::rules::stalls::{Pattern, Stage};
 
 use super::past::Past;
 
@@ -21,6 +21,27 @@ pub enum Awaited {
     Answer,
 }
 
+/// What a replica fails to do with an entry that it holds. Each variant has the replica's name.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Lag {
+    Commit(String),
+    Apply(String),
+}
+
+impl Lag {
+    fn of(past: &Past<'_>, pattern: &Pattern) -> Option<Self> {
+        let Pattern::Stuck { peer, stage, .. } = pattern else { return None };
+        let name = past.names.of(*peer).into();
+
+        match stage {
+            Stage::NotCommitted | Stage::NotCommittedOrApplied => Some(Self::Commit(name)),
+            Stage::NotApplied | Stage::CommitsWithoutApplying => Some(Self::Apply(name)),
+            _ => None,
+        }
+    }
+}
+
 #[derive(Debug, Serialize, Deserialize)]
 pub struct StalledStep {
     pub awaited: Awaited,
@@ -28,6 +49,8 @@ pub struct StalledStep {
     pub replica: Option<String>,
     pub from: u64,
     pub to: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lag: Option<Lag>,
 }
 
 impl StalledStep {
@@ -39,6 +62,7 @@ impl StalledStep {
                 replica: None,
                 from: to.saturating_sub(LAST_PART),
                 to,
+                lag: None,
             });
         };
 
@@ -53,6 +77,12 @@ impl StalledStep {
             _ => return None,
         };
         let replica = replica.map(|id| past.names.of(id).into());
-        Some(Self { awaited, replica, from: stall.from.0, to: stall.to.0 })
+        Some(Self {
+            awaited,
+            replica,
+            from: stall.from.0,
+            to: stall.to.0,
+            lag: Lag::of(past, &stall.pattern),
+        })
     }
 }

@@ -1,10 +1,9 @@
 //! Says which statements would have taken the step that a stalled program is missing.
 
-use crate::observe::variables::{Fit, fit_of_field};
 use crate::report::evidence::Awaited;
 use crate::show::Code;
+use crate::show::found_bug::statements_for;
 use crate::show::missing::MissingStep;
-use crate::show::sites::{Site, SiteKind};
 
 use super::lookup::{Paths, Sending};
 
@@ -26,27 +25,4 @@ impl Missing {
             Self::Step(awaited) => Some(statements_for(awaited, code)),
         }
     }
-}
-
-pub fn statements_for(awaited: Awaited, code: &Code) -> MissingStep {
-    MissingStep::Sites(code.sites_where(&|site, text| match awaited {
-        Awaited::Election => writes(site, "term") && text.contains('+'),
-        Awaited::Leadership => {
-            let value = text.rsplit('=').next().unwrap_or_default().to_lowercase();
-            writes(site, "role") && value.contains("leader") && !value.contains("follower")
-        }
-        Awaited::Entries => writes(site, "log"),
-        Awaited::Answer => site.kind == SiteKind::Statement && names_ok(text),
-    }))
-}
-
-/// As a string, or as a constant such as `Type.OK`.
-fn names_ok(text: &str) -> bool {
-    let mut words = text.split(|letter: char| !letter.is_alphanumeric());
-    text.contains("\"ok\"") || text.contains("'ok'") || words.any(|word| word == "OK")
-}
-
-fn writes(site: &Site, meaning: &str) -> bool {
-    let mut names = site.writes.iter().filter_map(|path| path.rsplit('.').next());
-    names.any(|name| fit_of_field(meaning, name) == Some(Fit::Usual))
 }
