@@ -198,6 +198,10 @@ test('unusual syntax keeps its meaning, and nothing runs twice', () => {
   expect(leftOut).toEqual([]);
   expect(notes).toContain('{Key:"x"} == {Key:"x"}');
   expect(notes).toMatch(/timer due at 2\.00\d s/);
+
+  // This line panics, so it returns nothing.
+  const panicking = lineWith(show(folder, 'at'), 'return items[index]')!;
+  expect([panicking.count, panicking.note]).toEqual([1, undefined]);
 });
 
 test('a failure that needs a slow place replays with it', () => {

@@ -76,10 +76,18 @@ func Enter(site int, receiver any, isStarted bool) {
 // Results comes before Leave. The first values are what the function returns, and the others its pointer arguments.
 func Results(site, returned int, values ...any) {
 	r := ownRoutine()
-	if returnSite := r.calls[len(r.calls)-1].returnSite; returnSite != 0 {
+	returnSite := r.calls[len(r.calls)-1].returnSite
+	hasResults := returnSite != 0 && returned > 0
+
+	// A panic leaves zero values that were never returned. Looking for one is slow, so that comes last.
+	if !hasResults && !r.traces(site) || isPanicking() {
+		return
+	}
+
+	if hasResults {
 		Values(returnSite, values[:returned]...)
 	}
-	if r.traces(site) && !isPanicking() {
+	if r.traces(site) {
 		r.keep(pass{Site: site, Outcome: noOutcome, When: r.when(), Values: snapshots(site, values), IsReturn: true})
 	}
 }

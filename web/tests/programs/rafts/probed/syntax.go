@@ -122,3 +122,12 @@ func all() []interface{} {
 	note(channels())
 	return append(results, calls)
 }
+
+func first(items []int) int {
+	defer func() { _ = recover() }()
+	return at(items, 0)
+}
+
+func at(items []int, index int) int {
+	return items[index]
+}
