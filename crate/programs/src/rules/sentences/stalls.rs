@@ -293,7 +293,7 @@ pub fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
         LineOf::Apply => "last sent a command on applyCh",
         LineOf::WaitingApplier => "is where the goroutine that seems to send on applyCh is waiting",
     };
-    format!(" The marked line {what}. Start looking there, but the line itself may be correct.")
+    format!(" The marked line {what}. That line itself may be correct.")
 }
 
 /// Follows the sentence of a storm, so it begins with a space. Empty if the storm has no line.
