@@ -67,6 +67,10 @@ func TestLocksTwice(t *testing.T) {
 	enter(false)
 }
 
+func TestPanics(t *testing.T) {
+	findZero([]int{1, 2})
+}
+
 func TestOneHeartbeat(t *testing.T) {
 	isSleepy = true
 	cfg := make_config(t, 3, false, false)
@@ -88,6 +92,14 @@ func enter(isEarly bool) {
 		return
 	}
 	gate.Unlock()
+}
+
+func findZero(terms []int) int {
+	for index := 0; ; index++ {
+		if terms[index] == 0 {
+			return index
+		}
+	}
 }
 `;
 
@@ -116,6 +128,11 @@ describe('a Raft that stalls', () => {
     expect(report.headline).toMatch(/^The test's own goroutine .* sync.Mutex.Lock at \S*gate.go:8/);
     expect(report.rule).toContain('the same goroutine took that lock');
     expect(lineWith(report, 'gate.Unlock()')!.count).toBe(0);
+  });
+
+  test('a condition that panics counts as run', () => {
+    failingTest(raft, '--run', 'Panics', '--seed', '1', '--no-explain');
+    expect(lineWith(show(raft, 'findZero'), 'if terms[index]')!.count).toBe(3);
   });
 
   test('a follower that rejects matching entries is shown at its condition, with the elections that it starts', () => {

@@ -101,7 +101,8 @@ function passOf({ outcome, values = [], ...pass }: GoPass, sites: readonly GoSit
 
 /** A range loop counts how often it was reached. Its body shows how often it iterated. */
 function talliesOf(tallies: NonNullable<GoFacts['tallies']>, sites: readonly GoSite[]): SiteTally[] {
-  const reached = new Set(tallies.filter(({ outcome }) => outcome === OUTCOME.none).map(({ site }) => site));
+  const ofLoops = tallies.filter(({ site }) => sites[site]!.hasNoCondition);
+  const reached = new Set(ofLoops.filter(({ outcome }) => outcome === OUTCOME.none).map(({ site }) => site));
   const counted = tallies.filter(({ site, outcome }) => outcome === OUTCOME.none || !reached.has(site));
 
   return counted.map((tally) => {

@@ -26,7 +26,8 @@ func (n *numbering) openCall(at token.Pos, function string, own *site) {
 
 // addCondition reports the outcome for the scope's parent, which is an if or a loop.
 func (n *numbering) addCondition(condition ast.Expr, in scope) {
-	n.openCall(condition.Pos(), "Test", in.parent)
+	n.openCall(condition.Pos(), "Condition", in.parent)
+	n.insert(condition.Pos(), in.parent.call("Begins")+", ")
 	n.addTests(condition, false, in)
 	n.insert(condition.End(), ")")
 }

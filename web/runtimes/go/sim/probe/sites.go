@@ -5,6 +5,7 @@ package probe
 import (
 	"cmp"
 	"reflect"
+	"slices"
 )
 
 // Wants guards the calls whose arguments take time to pass.
@@ -51,7 +52,29 @@ func Ranges[T any](site int, items T) {
 // Iterates begins each iteration of a loop without a condition.
 func Iterates(site int, values ...any) { notePass(site, isTrue, snapshots(site, values)...) }
 
-// Test takes a whole condition, or a part of one that is no comparison.
+// Begins comes before a condition, so that Leave can count it if it panics. It says whether it has noted the site.
+func Begins(site int) bool { return modes[site] != off && openCondition(site) }
+
+func openCondition(site int) bool {
+	r := ownRoutine()
+	if r == outside {
+		return false
+	}
+	r.conditions = append(r.conditions, site)
+	return true
+}
+
+// Condition takes the results of Begins and of the whole condition.
+func Condition[B ~bool](site int, isOpen bool, result B) B {
+	if isOpen {
+		r := ownRoutine()
+		nth := slices.Index(r.conditions, site)
+		r.conditions = slices.Delete(r.conditions, nth, nth+1)
+	}
+	return Test(site, result)
+}
+
+// Test takes a part of a condition that is no comparison.
 func Test[B ~bool](site int, result B) B {
 	if modes[site] != off {
 		notePass(site, outcomeOf(bool(result)))

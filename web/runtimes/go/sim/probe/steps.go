@@ -17,6 +17,8 @@ type routine struct {
 	// The outermost call, and the open calls whose sites are on.
 	calls       []call
 	callsAtStep int
+	// The sites of the conditions that have begun, and have no result yet.
+	conditions []int
 
 	// Whether the student has started it. A handler or a call from the test stays one step.
 	isOwn bool
@@ -101,6 +103,12 @@ func isPanicking() bool {
 
 func Leave() {
 	r := ownRoutine()
+	if len(r.calls) == 1 {
+		for _, panicked := range r.conditions {
+			Run(panicked)
+		}
+	}
+
 	if r.calls = r.calls[:len(r.calls)-1]; len(r.calls) > 0 {
 		return
 	}
