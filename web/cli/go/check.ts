@@ -15,6 +15,7 @@ import { problemText } from '../search/problem-text';
 import { callOn, quoted } from '../shell';
 import { CompileError, Failure } from '../status';
 import type { Terminal } from '../terminal';
+import type { Thread } from '../threads';
 import type { Budget } from './budget';
 
 const SCHEDULES_PER_MINUTE = 100;
@@ -51,7 +52,7 @@ export function goSearchPart(search: GoSearch): Part {
   function partFor(program: Program): Part {
     const part = lastPart?.();
     const plan = kind.plan(part === undefined ? {} : { part }, seeds, undefined, variables);
-    return searchPart(
+    return searchPart<Thread>(
       {
         program,
         variables,

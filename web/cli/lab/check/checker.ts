@@ -112,7 +112,7 @@ async function prepare(
       variables: settings.variables,
       annotate(failingRun, bug) {
         call.reportActivity('replaying the bug to count its lines');
-        return labBugFacts(folder, settings.variables ?? {}, failingRun, bug);
+        return labBugFacts(folder, settings.variables, failingRun, bug);
       },
     },
     findings,
