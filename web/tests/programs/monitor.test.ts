@@ -249,7 +249,7 @@ test('a key that nobody has put is only asked for on request', async () => {
   expect((await searched(program, { ...PLAN, seeds: 30 })).found).toBeNull();
   expect(
     (await searched(program, planForCourse({ seeds: 30, unputKeys: true }))).found?.fault.text,
-  ).toContain('"null"');
+  ).toContain('with null.');
 });
 
 test('a test that passes with a broken rule stays passed, and says so', async () => {
