@@ -1,7 +1,7 @@
 /** The diagram's view state: a time range, which follows the run until the user moves it, and a message cursor. */
 import { computed, effect, signal } from '@preact/signals';
 import { highestLatency } from '../engine/layout';
-import { ARROW, type Stretch } from '../engine/diagram-protocol';
+import { ARROW, SPAN, type Stretch } from '../engine/diagram-protocol';
 import { carries, CLIENT_BASE } from '../engine/protocol';
 import { opening, stretch, type Wanted } from '../state/diagram';
 import { frame, playback, runsSeen, settings } from '../state/run';
@@ -149,6 +149,12 @@ effect(() => {
   if (wish?.player === playback.peek()) chosen.value = { from: wish.from, to: wish.to };
 });
 
+function hasRowForEachSpan({ spans }: Stretch): boolean {
+  for (let at = 0; at < spans.length; at += SPAN.STRIDE)
+    if (spans[at + SPAN.REPLICA]! >= replicas.value) return false;
+  return true;
+}
+
 /** Everything needed to draw the diagram; null until data arrives. */
 export const drawing = computed<Drawing | null>(() => {
   const now = stretch.value;
@@ -157,6 +163,9 @@ export const drawing = computed<Drawing | null>(() => {
   if (!now || !colours || width === 0) return null;
   // Built-in replicas have a role once the run is read. A playback may have no roles.
   if (now.spans.length === 0 && !playback.value) return null;
+  // The last run's stretch stays until the next one arrives, and that run may have had more replicas.
+  if (!hasRowForEachSpan(now)) return null;
+
   return {
     stretch: now,
     span: span.value,
