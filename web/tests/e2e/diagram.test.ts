@@ -92,3 +92,13 @@ test('a playback with only messages has a diagram', async ({ visit }) => {
   const file = await saved;
   expect(file.suggestedFilename()).toMatch(/diagram\.png$/);
 });
+
+test('a smaller cluster opens while the diagram shows a larger one', async ({ visit, problems }) => {
+  const she = await visit();
+  await standsOnDiagram(she, 600);
+
+  await she.standsAt(500, { title: 'One replica', replicas: 1, clients: 0 });
+  await statusLine(she).getByText('Click an arrow').waitFor();
+
+  expect(problems).toEqual([]);
+});
