@@ -1,7 +1,7 @@
 /**
- * Keeps the stage in step with the state. It draws at most once per refresh of the screen, and only if something has
- * changed. There are no components in between: attributes are set where they differ. Gestures, regions and the marks of
- * cut links are loaded once the cluster runs.
+ * Keeps the stage in step with the state. It draws when it is resized, and otherwise at most once per refresh of the
+ * screen, if something has changed. There are no components in between: attributes are set where they differ. Gestures,
+ * regions and the marks of cut links are loaded once the cluster runs.
  */
 
 import { effect, signal } from '@preact/signals';
@@ -146,7 +146,10 @@ export class StageView {
       size: { width, height, ratio: Math.min(3, (devicePixelRatio || 1) * zoomOf(this.#root)) },
     });
     this.#place();
-    this.#ask();
+
+    // The browser paints before the next animation frame. It would show the new nodes without role and term, and
+    // then with the labels of the last layout.
+    this.#draw();
   }
 
   #place(): void {

@@ -51,8 +51,6 @@ async function* dialogs(she: Person): AsyncGenerator<string> {
   })) {
     await page.keyboard.press(key);
     await page.getByRole('dialog', { name }).waitFor();
-    // Settings takes room from the stage, whose labels are cut off until it is drawn again.
-    await she.seesPictures(3);
     yield name;
     await page.keyboard.press('Escape');
     await page.getByRole('dialog', { name }).waitFor({ state: 'detached' });
@@ -151,6 +149,8 @@ async function* others(she: Person): AsyncGenerator<string> {
 async function passes(she: Person, where: string, parts: AsyncGenerator<string>, alsoDark = false) {
   const found: Record<string, string[]> = {};
   for await (const part of parts) {
+    // A part or a new window size can take room from the stage, whose labels are cut off until it is drawn again.
+    await she.seesPictures(3);
     const here = await violations(she.page, alsoDark);
     if (here.length > 0) found[part] = here;
   }

@@ -32,6 +32,43 @@ test('the whole page fits at 1440×900, and no size scrolls sideways', async ({ 
   }
 });
 
+test('while the stage is resized, every frame shows the role of each replica', async ({ visit }) => {
+  const she = await visit();
+  await she.standsAt(600, ORDERLY);
+  const scene = she.stage.locator('.scene');
+  await scene.locator('.scene-cards').waitFor({ state: 'attached' });
+
+  const counts = await scene.evaluate(async (root) => {
+    const countVisibleRoles = () => {
+      const edge = root.getBoundingClientRect().right;
+      const roles = [...root.querySelectorAll('.replica .role')];
+      return roles.filter((role) => role.textContent !== '' && role.getBoundingClientRect().left < edge)
+        .length;
+    };
+
+    // This observer is called after the stage's own, and before the browser paints.
+    const countAfterResize = (width: number) =>
+      new Promise<number>((resolve) => {
+        const sizes = new ResizeObserver(() => {
+          sizes.disconnect();
+          resolve(countVisibleRoles());
+        });
+        sizes.observe(root);
+        root.style.width = `${width}px`;
+      });
+
+    const seen: number[] = [];
+    for (const width of [1000, 500, 1000, 500]) {
+      seen.push(await countAfterResize(width));
+      await new Promise(requestAnimationFrame);
+      seen.push(countVisibleRoles());
+    }
+    return seen;
+  });
+
+  expect(counts).toEqual([5, 5, 5, 5, 5, 5, 5, 5]);
+});
+
 test('on a laptop, the logs are beside the ring, and all of Figure 7 fits with large cells', async ({
   visit,
 }) => {
