@@ -2,11 +2,13 @@
 
 use crate::project;
 
-/// The crates that the quick tier tests: Raft with the store, the simulation, and the crate that joins everything.
-pub const MAIN_CRATES: &[&str] = &["playground-raft", "playground-sim", "raft-playground"];
+/// The crates that the quick tier tests: Raft with the store, and the crate that joins everything.
+///
+/// The second one's tests run the simulation too. Its own unit tests would compile and optimize it a second time.
+pub const MAIN_CRATES: &[&str] = &["playground-raft", "raft-playground"];
 
 /// Parts of the names of their tests that run for long.
-pub const SLOW_RUST_TESTS: &[&str] = &["search::explore::", "under_any_faults_every_invariant_holds"];
+pub const SLOW_RUST_TESTS: &[&str] = &["under_any_faults_every_invariant_holds"];
 
 /// Files in `web/tests/unit` that run for long.
 const SLOW_UNIT_TESTS: &[&str] = &[

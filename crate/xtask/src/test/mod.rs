@@ -77,8 +77,8 @@ fn quick_tier() -> Tier {
             vec![suite("web", || suites::web(Quick, &files::unit_tests().quick))],
         ],
         for_any_lane: vec![
-            suite("cli (main commands)", || suites::cli(Quick, &files::quick_cli_tests())),
             suite("page (main flows)", || suites::page(Quick, &files::page_tests().quick)),
+            suite("cli (main commands)", || suites::cli(Quick, &files::quick_cli_tests())),
         ],
     }
 }

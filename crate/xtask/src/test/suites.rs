@@ -7,7 +7,7 @@ use std::process::Command;
 use super::files::{FULL_BUILD_TESTS, MAIN_CRATES, SLOW_RUST_TESTS};
 use crate::build::{self, Build};
 use crate::process::{command, finish_tests};
-use crate::{Outcome, project, setup};
+use crate::{Outcome, project, setup, wasm_tool};
 
 /// Runs a test runner.
 fn run(program: &str, arguments: &[&str], folder: &Path) -> Outcome {
@@ -38,6 +38,9 @@ pub fn cargo_test() -> Command {
 
 /// The tests of the main crates, except for the slow ones and the examples in the documentation.
 pub fn native() -> Outcome {
+    // Cargo locks its folder while it compiles the tests. The site needs this program, and would wait all that time.
+    wasm_tool::compile()?;
+
     let packages = MAIN_CRATES.iter().flat_map(|name| ["--package", name]);
     let skips = SLOW_RUST_TESTS.iter().flat_map(|name| ["--skip", name]);
     finish_tests(cargo_test().args(packages).args(["--tests", "--"]).args(skips))
