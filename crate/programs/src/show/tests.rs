@@ -141,6 +141,17 @@ fn a_loop_keeps_its_first_its_last_and_its_unusual_rounds() {
 }
 
 #[test]
+fn a_round_is_folded_together_with_its_own_head() {
+    let usual = [(5, Some(true)), (6, Some(false))];
+    let unusual = [(5, Some(true)), (6, Some(true)), (8, None)];
+    let ran = [&[(4, None)][..], &usual, &usual, &unusual, &usual, &usual].concat();
+    let walk = answer("@4", &ran).unwrap().walk;
+
+    let lines = Vec::from_iter(walk.iter().map(|row| row.place.as_ref().map_or(0, |place| place.line)));
+    assert_eq!(lines, [7, 8, 9, 0, 8, 9, 10, 0, 8, 9]);
+}
+
+#[test]
 fn questions_are_read_as_people_type_them() {
     for (what, subject) in [
         (r"src\raft\raft.go:9", Subject::Line(6)),

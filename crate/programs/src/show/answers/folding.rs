@@ -1,11 +1,11 @@
 //! Shortens a step's passes: first the repeated rounds of loops, and then inner calls.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::report::words::counted;
 use crate::show::facts::SitePass;
-use crate::show::sites::{Code, SiteKind};
+use crate::show::sites::{Code, SiteId, SiteKind};
 
 #[derive(Clone, PartialEq, Eq)]
 pub enum Fold {
@@ -29,8 +29,7 @@ pub fn fold(code: &Code, passes: &[SitePass], room: usize, always_folds_loops: b
         }
         if folds[call.start] == Fold::Shown {
             let name = &code.sites[passes[call.start].site].text;
-            let text = format!("{} in {name}", counted(call.len(), "line"));
-            replace(&mut folds[call], text);
+            replace(&mut folds[call], format!("the call of {name}"));
         }
     }
     folds
@@ -46,12 +45,16 @@ fn fold_loops(code: &Code, passes: &[SitePass], folds: &mut [Fold]) {
     let path = |round: &Range<usize>| passes[round.clone()].iter().map(|pass| (pass.site, pass.outcome));
     let mut is_done = vec![false; passes.len()];
 
+    let heads = passes.iter().filter(|pass| is_head_of_round(code, pass));
+    let loops_with_heads = BTreeSet::from_iter(heads.map(|pass| pass.site));
+
     for start in 0..passes.len() {
         if is_done[start] || folds[start] != Fold::Shown {
             continue;
         }
+        let Some(the_loop) = loop_of_new_round(code, &passes[start], &loops_with_heads) else { continue };
 
-        let rounds = rounds_from(code, passes, start);
+        let rounds = rounds_from(code, passes, start, the_loop);
         let mut repeats = Vec::new();
         for (nth, round) in rounds.iter().enumerate() {
             is_done[round.start] = true;
@@ -68,12 +71,26 @@ fn fold_loops(code: &Code, passes: &[SitePass], folds: &mut [Fold]) {
     }
 }
 
-/// Empty unless the pass at `start` is the first statement in a loop's body.
-fn rounds_from(code: &Code, passes: &[SitePass], start: usize) -> Vec<Range<usize>> {
+/// Such a pass has the values of the round that follows it.
+fn is_head_of_round(code: &Code, pass: &SitePass) -> bool {
+    code.kind(pass.site) == SiteKind::Loop && pass.outcome == Some(true)
+}
+
+/// A round begins with its loop's head. If the head has no pass for each round, it begins with the first statement.
+fn loop_of_new_round(code: &Code, pass: &SitePass, loops_with_heads: &BTreeSet<SiteId>) -> Option<SiteId> {
+    if is_head_of_round(code, pass) {
+        return Some(pass.site);
+    }
+
+    let parent = code.sites[pass.site].parent?;
+    let is_first_statement =
+        code.kind(parent) == SiteKind::Loop && code.body(parent).next() == Some(pass.site);
+    (is_first_statement && !loops_with_heads.contains(&parent)).then_some(parent)
+}
+
+/// The pass at `start` begins a round of this loop.
+fn rounds_from(code: &Code, passes: &[SitePass], start: usize, the_loop: SiteId) -> Vec<Range<usize>> {
     let first = &passes[start];
-    let is_its_loop =
-        |&parent: &usize| code.kind(parent) == SiteKind::Loop && code.body(parent).next() == Some(first.site);
-    let Some(the_loop) = code.sites[first.site].parent.filter(is_its_loop) else { return Vec::new() };
 
     let mut rounds: Vec<Range<usize>> = Vec::new();
     for (nth, pass) in passes.iter().enumerate().skip(start) {
