@@ -259,6 +259,24 @@ describe('a write that a service loses', () => {
   });
 });
 
+test('the counts of a forgotten vote end at the crash, before the next vote', () => {
+  const raft = writeTestedLab(join(top, 'forgets'), ['saved.Term, saved.Vote,', 'saved.Term, -1,']);
+  writeFileSync(
+    join(raft, 'fails_test.go'),
+    `package raft
+import "testing"
+func TestFailsLater(t *testing.T) {
+	TestPersist3C(t)
+	t.Fatal("failed")
+}`,
+  );
+  const stdout = failingTest(raft, '--run', 'FailsLater', '--seed', '1');
+
+  const [, candidate] = /votedFor is now Peer (\d)/.exec(stdout)!;
+  expect(stdout).toContain(`» rf.votedFor = ${candidate},`);
+  expect(stdout).toMatch(/1× +\d+ \| +rf\.persist\(\)/);
+});
+
 test('without a module, the folder does not change what gob writes', () => {
   const folder = join(top, 'a long name', 'kvraft');
   mkdirSync(folder, { recursive: true });

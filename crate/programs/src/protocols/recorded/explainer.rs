@@ -192,7 +192,8 @@ impl Explainer {
             let Some(id) = group else { continue };
             important_lines.push(self.replay.line_at(finding.at));
             let (finding, consequence) = (finding.clone(), consequence.clone());
-            let wanted = Wanted { finding, consequence, is_found: false, evidence: None, traced: None };
+            let wanted =
+                Wanted { finding, consequence, is_found: false, evidence: None, traced: None, lost_at: None };
             self.plan.wanted.entry(*id).or_default().push(wanted);
         }
         if self.makes_playback {

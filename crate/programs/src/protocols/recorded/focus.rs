@@ -169,8 +169,13 @@ impl Planner<'_> {
             Some(Address::Replica(peer)) => Some(self.name(peer)),
             _ => None,
         };
+
+        // A lost value may only show long after the restart, when its line has run again with other values.
+        let wanted = self.group.wanted.iter().find(|one| one.finding == *self.finding);
+        let end = wanted.and_then(|one| one.lost_at).unwrap_or(self.finding.at.0);
+
         // A deadlock has the time at which its lock was taken.
-        let to = (!matches!(self.finding.kind, Kind::Deadlock { .. })).then_some(self.finding.at.0);
+        let to = (!matches!(self.finding.kind, Kind::Deadlock { .. })).then_some(end);
         let mut only = part(RunFilter { replica, from: None, to }, excerpts);
 
         // Such a line is often correct, and has got a wrong index from elsewhere.

@@ -56,6 +56,8 @@ pub struct Wanted {
     pub evidence: Option<String>,
     /// See [`Evidence::traced`].
     pub traced: Option<Finding>,
+    /// See [`Evidence::lost_at`].
+    pub lost_at: Option<u64>,
 }
 
 #[derive(Default)]
@@ -525,6 +527,7 @@ impl Group {
                     let evidence = Evidence::of(&past, own, consequence);
                     wanted.evidence = Some(written(&evidence));
                     wanted.traced = evidence.traced;
+                    wanted.lost_at = evidence.lost_at;
                 }
             }
         }

@@ -49,6 +49,9 @@ pub struct Evidence {
     /// When the earlier line ran, in µs, if it holds the mistake.
     #[serde(skip)]
     pub caused_at: Option<u64>,
+    /// When the replica crashed, in µs, if it lost what the finding's own line had set before.
+    #[serde(skip)]
+    pub lost_at: Option<u64>,
     #[serde(skip)]
     pub kept_conflict: Option<KeptConflict>,
     /// The finding with its cause, if only the journal shows that. A report has to use this one.
@@ -102,9 +105,11 @@ impl Evidence {
             earlier_moment.filter(|_| finding.earlier.as_ref().is_some_and(|one| one.what.is_cause()));
         let doubt = doubts::about(past, finding, moment, end);
         let mut own = own.unwrap_or_default();
+        let mut later_crash = None;
         if let (Some(Address::Replica(id)), true) = (finding.process, subject.is_restart) {
             own.facts.extend(moment::around_restart(past, id, end));
             own.sent_at = None;
+            later_crash = past.last_crash(id, end).filter(|&crash| moment.is_some_and(|ran| ran < crash));
         }
         own.facts.extend(moment::compacted_entries(past, finding, end));
         own.shows_rest = subject.is_restart || subject.is_stall;
@@ -127,6 +132,7 @@ impl Evidence {
             surfaced: doubt.and_then(|doubt| doubt.why),
             kept_conflict: doubts::kept_conflict(past, finding, moment, end),
             caused_at: cause.map(|position| past.records[position].at.0),
+            lost_at: later_crash.map(|position| past.records[position].at.0),
             stall: subject.is_stall.then(|| StalledStep::of(past, finding)).flatten(),
             traced,
             counted: String::new(),
