@@ -271,7 +271,7 @@ test.each(
 )('a condition in %s that goes both ways in one step has its last values', async (main, code) => {
   const run = await recorded({ main, files: { [main]: code } });
   const { excerpts } = await asked(run, { what: `${main}:3`, replica: '0' });
-  expect(excerpts[0]?.lines.map(({ note }) => note)).toContain('false 2 of 4 times; last 2 > 3');
+  expect(excerpts[0]?.lines.map(({ note }) => note)).toContain('false 2 of 4 times; when last false, 2 > 3');
 });
 
 const [WITHOUT_FAULTS, WITH_CRASH] = [0, 1];
@@ -320,7 +320,7 @@ test('a rejection leads to the condition in a helper, with the values of that me
   const { text, more } = await problemOf(program, WITHOUT_FAULTS);
   expect(text).toContain('most responses reject it');
   expect(more?.[0]?.place.function).toBe('takeEntries');
-  expect(more?.[0]?.lines[0]?.note).toMatch(/^true 1 of \d+ times; last 2 > 1/);
+  expect(more?.[0]?.lines[0]?.note).toMatch(/^true 1 of \d+ times; when last true, 2 > 1/);
 });
 
 /** A second evaluation of the index would give another number. */

@@ -100,9 +100,17 @@ pub struct Excerpt {
     pub sent_at: Option<SourceLocation>,
 }
 
+/// How the label of a helper's caller begins.
+const CALLS: &str = "calls ";
+
 impl Excerpt {
     pub const fn new(place: SourceLocation, lines: Vec<SourceLine>) -> Self {
         Self { intro: None, place, lines, label: None, facts: Vec::new(), sent_at: None }
+    }
+
+    /// Whether the marked line only calls the helper that the next excerpt shows.
+    pub fn is_caller(&self) -> bool {
+        self.label.as_ref().is_some_and(|label| label.starts_with(CALLS))
     }
 }
 
@@ -222,7 +230,7 @@ impl StoredBug {
                 lines: source(frame)
                     .map(|source| source.excerpt(frame.line as usize, shows_rest, others))
                     .unwrap_or_default(),
-                label: if nth == 0 { label.clone() } else { called.map(|name| format!("calls {name}")) },
+                label: if nth == 0 { label.clone() } else { called.map(|name| format!("{CALLS}{name}")) },
                 facts: if nth == 0 { facts.clone() } else { Vec::new() },
                 sent_at: sent_at.clone().filter(|_| nth == 0),
             }

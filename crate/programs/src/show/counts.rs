@@ -112,7 +112,15 @@ impl<'a> Counts<'a> {
             _ => self.deciding(id, outcome, last.when.step),
         };
         let frequency = self.frequency(id, outcome);
-        Some(if values.is_empty() { frequency } else { format!("{frequency}; {lead}{values}") })
+        if values.is_empty() {
+            return Some(frequency);
+        }
+
+        // The very last pass may have had the other outcome.
+        if self.with(id, !outcome) > 0 {
+            return Some(format!("{frequency}; when last {outcome}, {values}"));
+        }
+        Some(format!("{frequency}; {lead}{values}"))
     }
 
     /// A sentence for each test of a statement that its note does not cover, and for each test that decides what its helpers return.

@@ -214,10 +214,11 @@ impl Code {
             && !first.intro.as_ref().is_some_and(|intro| intro.contains(&scope))
         {
             let step = focus.last_step.map(|step| format!(" (step @{step})")).unwrap_or_default();
-            first.facts.push(format!("The counts show what ran{scope}{step}."));
+            let everywhere = if focus.filter.replica.is_none() { " in the whole cluster" } else { "" };
+            first.facts.push(format!("The counts show what ran{everywhere}{scope}{step}."));
         }
 
-        let first = blockers.iter().chain(&excerpts).find_map(|excerpt| self.marked(excerpt));
+        let first = blockers.iter().chain(&excerpts).find_map(|excerpt| self.worth_asking(excerpt));
         ReportFacts { excerpts, blockers, next: self.next_for_report(focus, &counts, first) }
     }
 
@@ -227,9 +228,14 @@ impl Code {
             None | Some(MissingStep::FixedOrder) => None,
             Some(step) => self.sites_of(step).pop(),
         };
-        let marked = focus.excerpts.iter().find_map(|excerpt| self.marked(excerpt));
+        let marked = focus.excerpts.iter().find_map(|excerpt| self.worth_asking(excerpt));
 
         self.next_for_report(focus, &Counts::new(self, ReplayWatch::default(), &[]), marked.or(missing))
+    }
+
+    /// The values are in the helper, not in the line that calls it.
+    fn worth_asking(&self, excerpt: &Excerpt) -> Option<SiteId> {
+        self.marked(excerpt).filter(|_| !excerpt.is_caller())
     }
 
     fn next_for_report(

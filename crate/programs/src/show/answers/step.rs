@@ -42,7 +42,11 @@ pub fn answer(draft: &mut Draft<'_>, step: u64) {
         ));
     }
 
-    let conditions = passes.iter().filter(|pass| code.kind(pass.site) == SiteKind::If);
+    let is_shown = |pass: &&SitePass| {
+        let place = Some(code.place(pass.site));
+        draft.answer.walk.iter().any(|row| row.place == place)
+    };
+    let conditions = passes.iter().filter(|pass| code.kind(pass.site) == SiteKind::If).filter(is_shown);
     if let Some(deepest) = conditions.max_by_key(|pass| pass.depth) {
         draft.suggest(&code.address(deepest.site), "that condition in other steps");
         draft.suggest_function_of(deepest.site);

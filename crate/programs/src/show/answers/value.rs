@@ -43,10 +43,10 @@ pub fn answer(draft: &mut Draft<'_>, value: &str) {
 
     let is_change = |one: &&ValueSighting| matches!(one.kind, SightingKind::Entered | SightingKind::Left);
     let change = facts.sightings.iter().rfind(is_change);
-    draft
-        .answer
-        .next
-        .push(ask_step(change.unwrap_or(last).when.step, "the step that moved it last, line by line"));
+    draft.answer.next.push(match change {
+        Some(change) => ask_step(change.when.step, "the last step in which it entered or left a variable"),
+        None => ask_step(last.when.step, "the last step that sent or received it"),
+    });
     if let Some(change) = change.filter(|change| !draft.code.writers(&change.holder).is_empty()) {
         draft.suggest(&change.holder, "each write, and the assignments that never ran");
     }
