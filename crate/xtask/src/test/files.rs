@@ -4,7 +4,7 @@ use crate::project;
 
 /// The crates that the quick tier tests: Raft with the store, and the crate that joins everything.
 ///
-/// The second one's tests run the simulation too. Its own unit tests would compile and optimize it a second time.
+/// The simulation is tested through the second one. For its unit tests, cargo would optimize the simulation again.
 pub const MAIN_CRATES: &[&str] = &["playground-raft", "raft-playground"];
 
 /// Parts of the names of their tests that run for long.
