@@ -1,16 +1,16 @@
 import { minify } from 'terser';
 import { defineConfig, type OxcOptions, type Plugin, type UserConfig } from 'vite';
-import { contentSecurityPolicy } from './config/content-security-policy.ts';
-import { essay } from './essay/plugin.ts';
-import { runtimeFiles } from './config/runtime-files.ts';
-import { iconInPage } from './config/icon-in-page.ts';
-import { manual } from './manual/plugin.ts';
-import { offerPackage } from './packaging/preview.ts';
-import { serviceWorker } from './offline/plugin.ts';
-import { BUILD_TARGET } from './config/oldest-browsers.ts';
-import { IS_QUICK, quickCore, quickLabel, SITE } from './config/quick-build.ts';
-import { catalog } from './site/plugin.ts';
-import { workerEntries } from './config/worker-entries.ts';
+import { contentSecurityPolicy } from './build/config/content-security-policy.ts';
+import { essay } from './build/essay/plugin.ts';
+import { runtimeFiles } from './build/config/runtime-files.ts';
+import { iconInPage } from './build/config/icon-in-page.ts';
+import { manual } from './build/manual/plugin.ts';
+import { offerPackage } from './build/packaging/preview.ts';
+import { serviceWorker } from './build/offline/plugin.ts';
+import { BUILD_TARGET } from './build/config/oldest-browsers.ts';
+import { IS_QUICK, quickCore, quickLabel, SITE } from './build/config/quick-build.ts';
+import { catalog } from './build/site/plugin.ts';
+import { workerEntries } from './build/config/worker-entries.ts';
 
 /**
  * Vite wraps each `import(…)` in a helper that preloads its styles and scripts. Here the first load already has all

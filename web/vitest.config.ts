@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import { quickCore } from './config/quick-build.ts';
+import { quickCore } from './build/config/quick-build.ts';
 import { BUILT } from './tests/built-files.ts';
 
 const UNIT = new URL('tests/unit/', import.meta.url);

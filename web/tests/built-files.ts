@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { SITE } from '../config/quick-build.ts';
+import { SITE } from '../build/config/quick-build.ts';
 
 const WEB = fileURLToPath(new URL('..', import.meta.url));
 

@@ -124,7 +124,7 @@ impl Build {
         }
     }
 
-    /// Whether the site's folder holds this build. web/config/quick-build.ts labels all but the full one.
+    /// Whether the site's folder holds this build. web/build/config/quick-build.ts labels all but the full one.
     pub fn exists(self) -> bool {
         let has = |file: &str| self.site().join(file).exists();
         has("index.html") && has("quick-build.css") == (self != Self::Full)
@@ -143,7 +143,7 @@ impl Build {
         project::target().join(WASM_TARGET).join(self.profile()).join("raft_playground.wasm")
     }
 
-    /// A command in `web`, with the variables that web/config/quick-build.ts reads.
+    /// A command in `web`, with the variables that web/build/config/quick-build.ts reads.
     pub fn command(self, program: impl AsRef<OsStr>) -> Command {
         let mut command = command(program, &project::web());
         if self != Self::Full {
@@ -205,7 +205,7 @@ impl Build {
     /// Bundles with these environment variables. If they change the site, the next build bundles it again.
     pub fn bundle_with(self, variables: &[(&str, &str)]) -> Outcome {
         // The command line and the library load the same files of the core as the page.
-        for config in ["vite.config.ts", "config/cli.vite.config.ts"] {
+        for config in ["vite.config.ts", "build/config/cli.vite.config.ts"] {
             let arguments = ["build", "--config", config, "--logLevel", "warn"];
             finish(self.command("vite").args(arguments).envs(variables.iter().copied()))?;
         }
@@ -219,7 +219,7 @@ impl Build {
         }
         finish(self.command("rolldown").args([
             "-c",
-            "config/types.rolldown.config.ts",
+            "build/config/types.rolldown.config.ts",
             "--logLevel",
             "silent",
         ]))
@@ -230,7 +230,7 @@ impl Build {
 fn prepare_tools() -> Outcome {
     setup::npm_packages()?;
     wasm_tool::compile()?;
-    let python = bundled_script("setup/compile-python.ts", &["pyodide"])?;
+    let python = bundled_script("build/setup/compile-python.ts", &["pyodide"])?;
     finish(command("node", &project::web()).arg(python))
 }
 
@@ -251,7 +251,7 @@ fn sources_of(linked: &Path) -> Outcome<Vec<PathBuf>> {
     // This program decides how the core is optimised and split.
     let mut sources = vec![linked.to_owned(), wasm_tool::program()];
     // What these scripts call goes into the first file.
-    sources.extend(imports::files_of(&project::web().join("first-use/first-use.ts"))?);
+    sources.extend(imports::files_of(&project::web().join("build/first-use/first-use.ts"))?);
     Ok(sources)
 }
 
@@ -265,8 +265,8 @@ mod tests {
     fn the_package_is_built_again_when_a_file_of_the_first_use_changes() {
         let sources = sources_of(Path::new("core.wasm")).expect("the files are there");
         for name in [
-            "web/first-use/first-use.ts",
-            "web/first-use/counters.ts",
+            "web/build/first-use/first-use.ts",
+            "web/build/first-use/counters.ts",
             "web/src/engine/session.ts",
             "web/src/engine/queue.ts",
             "crate/scenarios/first-election.json",

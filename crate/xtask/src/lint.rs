@@ -18,7 +18,7 @@ const OF_THE_CORE: [Check; 4] = [
 const OF_THE_PAGE: [Check; 5] = [
     ("oxlint", || with_types("oxlint", &["--deny-warnings"])),
     ("oxfmt", || run("oxfmt", &["--check"], &project::web())),
-    ("ruff", || run("node", &["config/lint-python.mjs"], &project::web())),
+    ("ruff", || run("node", &["build/config/lint-python.mjs"], &project::web())),
     ("pyright", || with_types("pyright", &["--pythonversion", "3.14", "runtimes"])),
     ("gofmt and go vet", go),
 ];

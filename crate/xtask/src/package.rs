@@ -1,6 +1,6 @@
 //! `cargo xtask package`: writes the site as a zip and as an npm package, for people without a checkout.
 //!
-//! `web/packaging` decides what goes into them. `crate/cli` is the third way to install the page.
+//! `web/build/packaging` decides what goes into them. `crate/cli` is the third way to install the page.
 
 use std::path::PathBuf;
 
@@ -46,8 +46,8 @@ pub fn write(build: Build) -> Outcome {
     let written = [folder.clone(), build.site()];
     stamp::unless_unchanged(&format!("package-{}", build.name()), &build.unread(), &written, || {
         project::remove_folder(&folder)?;
-        bundled_script("packaging/bin.ts", &[])?;
-        let pack = bundled_script("packaging/pack.ts", &[])?;
+        bundled_script("build/packaging/bin.ts", &[])?;
+        let pack = bundled_script("build/packaging/pack.ts", &[])?;
         quietly(build.command("node").arg(pack).arg(&folder)).map(drop)
     })
 }
@@ -66,7 +66,7 @@ pub fn test() -> Outcome {
     )?;
     finish_tests(
         command("vitest", &project::web())
-            .args(["run", "--config", "config/vitest.install.config.ts"])
+            .args(["run", "--config", "build/config/vitest.install.config.ts"])
             .env("CARGO_TARGET_DIR", project::target()),
     )
 }

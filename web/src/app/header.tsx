@@ -1,4 +1,4 @@
-/** The site's header. `site/header.ts` writes the same for the essay and the manual. */
+/** The site's header. `build/site/header.ts` writes the same for the essay and the manual. */
 import { workbench } from '../panels/view';
 import { SECTIONS, type Section } from '../site/sections';
 import { activityOnStage } from '../state/learning';

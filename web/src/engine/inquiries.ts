@@ -18,7 +18,7 @@ interface Runs {
 
 /**
  * Answers rare questions about a run. The worker loads this part with the first of them. It gets what it needs as
- * arguments and must not import the worker's own script: see `web/config/worker-entries.ts`.
+ * arguments and must not import the worker's own script: see `web/build/config/worker-entries.ts`.
  */
 export class Inquiries {
   readonly #clock: () => number;

@@ -67,7 +67,7 @@ export class Queue {
 
   /**
    * A queue for another core. The parts that the worker loads on demand get their queues here, since they must not
-   * import the worker's own script (`web/config/worker-entries.ts`).
+   * import the worker's own script (`web/build/config/worker-entries.ts`).
    */
   another(core: Core, memory: Memory): Queue {
     return new Queue(core, memory);

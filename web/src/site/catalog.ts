@@ -1,5 +1,5 @@
 /** Every activity, in the path's order. The build replaces the imported module with its value. */
-import { ACTIVITIES } from '../../site/activities';
+import { ACTIVITIES } from '../../build/site/activities';
 import type { Activity, ActivityKind } from './activity';
 
 export { ACTIVITIES };

@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { printCounters } from '../../first-use/counters';
+import { printCounters } from '../../build/first-use/counters';
 import type * as Measure from './measure';
 import type { Ours, Peer } from './measure';
 
-// Runs an instrumented build briefly under each load and prints its counters, as `web/first-use` does for the
+// Runs an instrumented build briefly under each load and prints its counters, as `web/build/first-use` does for the
 // page.
 
 /** Enough puts for the per-put code to stand out from the rest. */

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { Browser } from '@puppeteer/browsers';
 import { zipSync } from 'fflate';
 import { beforeEach, expect, test } from 'vitest';
-import { downloadBrowser, downloadGo, type Download } from '../../setup/download';
+import { downloadBrowser, downloadGo, type Download } from '../../build/setup/download';
 
 const WINDOWS = { platform: 'win32', arch: 'x64' };
 const WINDOWS_ARCHIVE = '/go1.26.3.windows-amd64.zip';

@@ -1,6 +1,6 @@
 /** What the essay says about each figure must be true of its runs, with the rule off and with it on. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { blocksOf, readDocument } from '../../essay/text.ts';
+import { blocksOf, readDocument } from '../../build/essay/text.ts';
 import type { Instance } from '../../src/engine/core';
 import { Session } from '../../src/engine/session';
 import { isRaft, variantsOf, type Claim } from '../../src/essay/figures/figure';

@@ -1,9 +1,9 @@
 /** The texts of the essay, the glossary and the lecture, and the pages that the build makes of them. */
 import { existsSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { partOf, readHomework } from '../../essay/lecture.ts';
-import { essayFiles } from '../../essay/pages.ts';
-import { blocksOf, readDocument, readGlossary, readSource } from '../../essay/text.ts';
+import { partOf, readHomework } from '../../build/essay/lecture.ts';
+import { essayFiles } from '../../build/essay/pages.ts';
+import { blocksOf, readDocument, readGlossary, readSource } from '../../build/essay/text.ts';
 import { FIGURES } from '../../src/essay/figures/figures';
 import { puzzleSetOf } from '../../src/site/puzzle-set';
 import { idOfExercise, idsOfTasks, pointsOf } from '../../src/share/course';

@@ -1,8 +1,8 @@
 /** The parts of a report that need no run: the source, the terminal, and the manual's page of rules. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { movedFrom } from '../../manual/moved';
-import { pageOf } from '../../manual/markdown';
+import { movedFrom } from '../../build/manual/moved';
+import { pageOf } from '../../build/manual/markdown';
 import { bugText } from '../../cli/search/bug-text';
 import { Terminal } from '../../cli/terminal';
 import type { SourceLocation } from '../../src/engine/playback/events';

@@ -6,7 +6,7 @@ interface Rules {
   default: { rules: { layers: { create(context: object): Record<string, (node: object) => void> } } };
 }
 
-const rules = (await import(new URL('../../config/lint-rules.mjs', import.meta.url).href)) as Rules;
+const rules = (await import(new URL('../../build/config/lint-rules.mjs', import.meta.url).href)) as Rules;
 
 /** What the lint says of an import in a file of `web`. */
 function lint(file: string, path: string, kind = 'ImportDeclaration'): string[] {

@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { groupsOf } from '../../manual/layout';
-import { isSource, pageOf } from '../../manual/markdown';
-import { movedFrom, removedPages } from '../../manual/moved';
-import { manualEntries, manualFiles } from '../../manual/pages';
+import { groupsOf } from '../../build/manual/layout';
+import { isSource, pageOf } from '../../build/manual/markdown';
+import { movedFrom, removedPages } from '../../build/manual/moved';
+import { manualEntries, manualFiles } from '../../build/manual/pages';
 import { searchIn } from '../../src/site/search';
-import { OLDEST_BROWSERS } from '../../config/oldest-browsers';
+import { OLDEST_BROWSERS } from '../../build/config/oldest-browsers';
 import { RECOMMENDED_NODE } from '../../cli/node-version';
 import { engines } from '../../package.json';
 import { PACKAGE_FILE, packageAddress } from '../../src/share/npm-package';

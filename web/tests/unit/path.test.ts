@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import whatIf from '../../../crate/what-if/src/gallery.json';
-import { blocksOf, readDocument } from '../../essay/text.ts';
-import { QUESTIONS } from '../../site/questions';
+import { blocksOf, readDocument } from '../../build/essay/text.ts';
+import { QUESTIONS } from '../../build/site/questions';
 import { what_if_card, what_if_check } from '../../src/engine/pkg/raft_playground.js';
 import { STEPS } from '../../src/grading/steps';
 import { bundledExercises } from '../../src/lessons/bundled-exercises';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 
-const SOURCE = readFileSync(new URL('../../offline/service-worker.js', import.meta.url), 'utf8');
+const SOURCE = readFileSync(new URL('../../build/offline/service-worker.js', import.meta.url), 'utf8');
 
 interface Waits {
   waitUntil(done: Promise<void>): void;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { chineseEntries, searchEntries } from '../../site/search-entries';
-import { KEYWORDS } from '../../site/search-keywords';
+import { chineseEntries, searchEntries } from '../../build/site/search-entries';
+import { KEYWORDS } from '../../build/site/search-keywords';
 import { searchIn } from '../../src/site/search';
 
 const entries = searchEntries();

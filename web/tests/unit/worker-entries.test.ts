@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { importersOfEntries, type Chunk } from '../../config/worker-entries';
+import { importersOfEntries, type Chunk } from '../../build/config/worker-entries';
 
 const chunk = (fileName: string, rest: Partial<Chunk> = {}): [string, Chunk] => [
   fileName,

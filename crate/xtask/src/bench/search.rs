@@ -97,7 +97,7 @@ fn go() -> Outcome {
 pub(super) fn bundle(path: &str) -> Outcome {
     let output = ["--outDir", "node_modules/.bench", "--logLevel", "warn"];
     let arguments =
-        [&["build", "--config", "config/cli.vite.config.ts", "--ssr", path], &output[..]].concat();
+        [&["build", "--config", "build/config/cli.vite.config.ts", "--ssr", path], &output[..]].concat();
     process::run("vite", &arguments, &project::web())
 }
 

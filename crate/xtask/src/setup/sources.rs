@@ -80,14 +80,14 @@ pub fn apt_unpacked(folder: &Path, packages: &[&str]) -> Outcome {
     project::remove_folder(&state)
 }
 
-/// Downloads a tool with `web/setup/download.ts`, unless it is there already, and returns its program.
+/// Downloads a tool with `web/build/setup/download.ts`, unless it is there already, and returns its program.
 /// Without a `version`, a browser has the one that our puppeteer-core was tested with.
 pub fn publisher(tool: &str, version: Option<&str>) -> Outcome<PathBuf> {
     static LOCK: Mutex<()> = Mutex::new(());
     let _alone = alone(&LOCK);
     npm_packages()?;
     println!("Getting {tool} from its publisher");
-    let script = bundled_script("setup/main.ts", &["@puppeteer/browsers"])?;
+    let script = bundled_script("build/setup/main.ts", &["@puppeteer/browsers"])?;
     let mut download = command("node", &project::web());
     download.arg(script).arg(downloads()).arg(tool).args(version);
     // Without this, Node's `fetch` ignores HTTPS_PROXY.

@@ -131,7 +131,12 @@ fn program_tests(build: Build) -> Outcome<Command> {
     setup::go()?;
 
     let mut vitest = build.command(setup::node_for_python()?);
-    vitest.args(["node_modules/vitest/vitest.mjs", "run", "--config", "config/vitest.programs.config.ts"]);
+    vitest.args([
+        "node_modules/vitest/vitest.mjs",
+        "run",
+        "--config",
+        "build/config/vitest.programs.config.ts",
+    ]);
     // The tests start the command line hundreds of times, and these share its compiled code.
     vitest.env("NODE_COMPILE_CACHE", project::target().join("node-cache"));
     // Go's compiler then spends less time on collecting garbage.
@@ -147,7 +152,7 @@ pub fn end_to_end(build: Build, filters: &[&str]) -> Outcome {
     finish_tests(
         build
             .command("vitest")
-            .args(["run", "--config", "config/vitest.e2e.config.ts"])
+            .args(["run", "--config", "build/config/vitest.e2e.config.ts"])
             .args(filters)
             .env("CHROMIUM", chromium.headless),
     )
@@ -166,6 +171,6 @@ fn browser_tests(build: Build, browser: &str) -> Outcome<Command> {
     build.prepare_site()?;
     setup::go()?;
     let mut vitest = build.command("vitest");
-    vitest.args(["run", "--config", "config/vitest.browsers.config.ts"]).env("BROWSERS", browser);
+    vitest.args(["run", "--config", "build/config/vitest.browsers.config.ts"]).env("BROWSERS", browser);
     Ok(vitest)
 }

@@ -1,6 +1,6 @@
 /** Asks again what the learner has missed or skipped in the chapters that they have read. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { QUESTIONS, type ChapterQuestion } from '../../../site/questions';
+import { QUESTIONS, type ChapterQuestion } from '../../../build/site/questions';
 import { addressOf } from '../../site/activity';
 import { CORE } from '../../site/catalog';
 import { wasAnswered } from '../../site/position';

@@ -1,7 +1,7 @@
 //! Runs a module with counters in it, and reads them.
 //!
 //! A counter is a global variable. The script that uses the module prints all counters at its end
-//! (`web/first-use/counters.ts`).
+//! (`web/build/first-use/counters.ts`).
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -68,7 +68,11 @@ pub fn counts(
 
 /// Uses the core as a first visitor of the page would.
 pub fn first_use(core: &Path) -> Outcome<Counts> {
-    run("vite", &["build", "--config", "first-use/vite.config.ts", "--logLevel", "warn"], &project::web())?;
+    run(
+        "vite",
+        &["build", "--config", "build/first-use/vite.config.ts", "--logLevel", "warn"],
+        &project::web(),
+    )?;
     run_script("node_modules/.first-use/first-use.js", &[], core)
 }
 

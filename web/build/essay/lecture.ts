@@ -1,0 +1,195 @@
+/**
+ * The lecture's slides, its notes and its homework.
+ *
+ * Each section of `lecture.md` is one part of the lecture. Its `slide` block gives the minutes, and names a figure
+ * and a chapter's question from the essay. What precedes that block is a slide, and what follows it are the notes.
+ *
+ * Teachers link to slides by number. So a diagram, and the slides of a `lettered` part up to its question, are
+ * numbered like 14a and leave the others' numbers alone.
+ *
+ * The class predicts `before` a step of the figure, or `into` it by some ms. A test checks what the question `assumes`.
+ */
+import { escaped } from '../manual/markdown.ts';
+import { captionOf, filled, WORDS, type FigureText } from '../../src/essay/words.ts';
+import { COURSE_FILE_ENDING, courseFileOf, courseFragment } from '../../src/share/course-link.ts';
+import { courseOf } from '../../src/share/course.ts';
+import { LECTURE_LINK, LECTURE_NOTES_LINK } from '../../src/state/essay.ts';
+import { answerOf, blockHtml, documentOf, emblem, siteHeader, type Assets } from './html.ts';
+import {
+  blocksOf,
+  inline,
+  readDocument,
+  readSource,
+  type Block,
+  type Document,
+  type Section,
+} from './text.ts';
+
+const HOMEWORK_FILE = `raft-from-scratch-2${COURSE_FILE_ENDING}`;
+/** Teachers who shared the first edition's link need this file to grade it. */
+const FIRST_HOMEWORK_FILE = `raft-from-scratch${COURSE_FILE_ENDING}`;
+
+export interface Part {
+  title: string;
+  minutes: number;
+  isLettered: boolean;
+  /** HTML; empty if the part begins with its figure. */
+  opening: string;
+  figure: (Block & { kind: 'figure' }) | undefined;
+  prediction: { before: string; into: number; html: string } | undefined;
+  diagram: (Block & { kind: 'diagram' }) | undefined;
+  rule: (Block & { kind: 'rule' }) | undefined;
+  question: (Block & { kind: 'question' }) | undefined;
+  notes: string;
+}
+
+export function partOf({ title, blocks }: Section, essay: Document): Part {
+  const at = blocks.findIndex(({ kind }) => kind === 'slide');
+  const block = blocks[at];
+  if (block?.kind !== 'slide') throw new Error(`the lecture's part "${title}" has no slide block`);
+  const { fields } = block;
+  const figure = blocksOf(essay.sections, 'figure').find(({ text }) => text.id === fields.get('figure'));
+  const chapter = essay.sections.filter(({ id }) => id === fields.get('question'));
+  const [question] = blocksOf(chapter, 'question');
+  if (fields.has('figure') !== Boolean(figure) || fields.has('question') !== Boolean(question)) {
+    throw new Error(`the lecture's part "${title}" names a figure or question that the essay lacks`);
+  }
+  const [before, predict] = [fields.get('before'), fields.get('predict')];
+  const into = Number(fields.get('into') ?? 0);
+  return {
+    title,
+    minutes: Number(fields.get('minutes')),
+    isLettered: fields.has('lettered'),
+    opening: blocks.slice(0, at).map(blockHtml).join(''),
+    figure,
+    prediction: before && predict ? { before, into, html: inline(predict) } : undefined,
+    diagram: blocksOf(essay.sections, 'diagram').find(({ id }) => id === fields.get('diagram')),
+    rule: blocksOf(essay.sections, 'rule').find((rule) => rule.figure === figure?.text.id),
+    question,
+    notes: blocks
+      .slice(at + 1)
+      .map(blockHtml)
+      .join(''),
+  };
+}
+
+interface Slide {
+  part: Part;
+  kind: string;
+  html: string;
+}
+
+type NumberedSlide = Slide & { number: string };
+
+function numbered(slides: Slide[]): NumberedSlide[] {
+  // The first slide is the title.
+  let number = 1;
+  let letters = 0;
+  return slides.map((slide) => {
+    if (slide.kind === 'with-diagram' || (slide.part.isLettered && slide.kind !== 'with-question'))
+      return { ...slide, number: `${number}${'abcdefgh'.charAt(letters++)}` };
+    letters = 0;
+    return { ...slide, number: String(++number) };
+  });
+}
+
+const slideHtml = ({ part, kind, html, number }: NumberedSlide): string =>
+  `<section class="slide ${kind}" data-number="${number}" hidden><h1>${escaped(part.title)}</h1>${html}</section>`;
+
+function slidesOf(part: Part): Slide[] {
+  const { opening, figure, prediction, rule, diagram, question } = part;
+  const slide = (kind: string, html: string): Slide => ({ part, kind, html });
+  const predict = prediction
+    ? `<div aria-live="polite"><p class="predict" data-before="${prediction.before}" data-into="${prediction.into}"><strong class="label">${WORDS.slides.predict}</strong> ${prediction.html}</p></div>`
+    : '';
+  const slides: Slide[] = [];
+  if (opening) slides.push(slide('with-text', opening));
+  if (figure) slides.push(slide('with-figure', blockHtml(figure) + predict));
+  if (rule) slides.push(slide('with-rule', blockHtml(rule)));
+  if (diagram) slides.push(slide('with-diagram', blockHtml(diagram)));
+  if (question) slides.push(slide('with-question', blockHtml(question)));
+  return slides;
+}
+
+/** What each click shows, for the teacher. */
+function clicksHtml(text: FigureText, prediction: Part['prediction']): string {
+  const items = Object.entries(text.buttons).map(([id, button]) => {
+    const [off, on] = [captionOf(text, id, 'off'), captionOf(text, id, 'on')];
+    const result = off === on ? on : `${off} <em>${WORDS.figure.ruleOn}:</em> ${on}`;
+    const ask =
+      prediction?.before === id
+        ? `<span class="cue">${WORDS.slides.predict}: ${prediction.html}</span> `
+        : '';
+    return `<li>${ask}<strong>${escaped(button)}.</strong> ${result}</li>`;
+  });
+  return `<ol class="clicks">${items.join('')}</ol>`;
+}
+
+const clock = (minutes: number): string =>
+  `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;
+
+function notesHtml(parts: Part[], deck: NumberedSlide[]): string {
+  let start = 0;
+  return parts
+    .map((part) => {
+      const { title, minutes, figure, prediction, rule, question, notes } = part;
+      const slide = deck.find((one) => one.part === part)!.number;
+      const asked = question?.question;
+      const html = `<section class="part">
+<p class="timing"><strong>${clock(start)}</strong> <span>${filled(WORDS.slides.minutes, { minutes })}</span> <a href="${LECTURE_LINK}#${slide}">${filled(WORDS.slides.slide, { slide })}</a></p>
+<div><h2>${escaped(title)}</h2>${notes}${figure ? clicksHtml(figure.text, prediction) : ''}${rule ? blockHtml(rule) : ''}
+${asked ? `<p><span class="cue">${asked.ask}</span> <strong>${answerOf(asked)}.</strong> ${asked.why}</p>` : ''}</div>
+</section>`;
+      start += minutes;
+      return html;
+    })
+    .join('\n');
+}
+
+export const readHomework = (name = 'homework-2') =>
+  courseOf(JSON.parse(readSource(`essay/text/${name}.json`)), name);
+
+export async function lectureFiles(essay: Document, assets: Assets): Promise<[string, string][]> {
+  const { head, sections } = readDocument('lecture');
+  const parts = sections.map((section) => partOf(section, essay));
+  const deck = numbered(parts.flatMap(slidesOf));
+  const [description = '', ...introduction] = head.blocks.map(blockHtml);
+  const homework = readHomework();
+  const homeworkLink = `index.html${await courseFragment(homework)}`;
+  const { slides: words } = WORDS;
+
+  const slides = `<main>
+<section class="slide with-title" data-number="1">${emblem()}<h1>${escaped(head.title)}</h1><p>${words.keys}</p></section>
+${deck.map(slideHtml).join('\n')}
+</main>
+<footer class="slide-bar">
+<a href="${LECTURE_NOTES_LINK}" target="_blank">${WORDS.notes}</a>
+<a href="${homeworkLink}" target="_blank">${words.homework}</a>
+<span class="slide-number"></span>
+<button id="previous">${words.previous}</button><button id="next">${words.next}</button><button id="full-screen">${words.fullScreen}</button>
+</footer>`;
+
+  const notes = `${siteHeader(LECTURE_NOTES_LINK)}
+<main id="text">
+<header class="title"><h1>${WORDS.notes}</h1>${description}</header>
+<p class="actions"><a class="button primary" href="${LECTURE_LINK}">${words.start}</a><a class="button" href="${homeworkLink}">${words.homework}</a><button id="print">${words.print}</button></p>
+${introduction.join('\n')}
+<p class="on-screen"><a href="${HOMEWORK_FILE}" download>${words.homeworkFile}</a></p>
+${notesHtml(parts, deck)}
+</main>`;
+
+  // The text links to the homework by this name.
+  const linked = (html: string) => html.replaceAll('href="homework"', `href="${homeworkLink}"`);
+  return [
+    [
+      LECTURE_LINK,
+      documentOf({ name: 'lecture', title: head.title, description, body: linked(slides) }, assets),
+    ],
+    [
+      LECTURE_NOTES_LINK,
+      documentOf({ name: 'notes', title: WORDS.notes, description, body: linked(notes) }, assets),
+    ],
+    [HOMEWORK_FILE, courseFileOf(homework)],
+    [FIRST_HOMEWORK_FILE, courseFileOf(readHomework('homework'))],
+  ];
+}

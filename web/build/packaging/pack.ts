@@ -1,0 +1,128 @@
+/** Writes the built site as a folder, a zip and an npm package. `cargo xtask package` runs this in `web`, with a folder for them. */
+import { createHash } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { cp, rm } from 'node:fs/promises';
+import { basename, join, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { zipSync, type Zippable } from 'fflate';
+import { engines, license, version } from '../../package.json';
+import { IS_QUICK, SITE } from '../config/quick-build';
+import { thirdPartyLicences } from './licences';
+import { outputOf } from './output-of';
+import { CURRENT_NAME, OFFERED_NAMES } from './package-names';
+
+const HOSTING = `\
+To publish Raft Playground, copy this folder to any path of any static web host.
+To use it here, run "python3 -m http.server --bind 127.0.0.1" in this folder and open http://localhost:8000/.
+Opening index.html as a file does not work: browsers load the page's scripts only from a server.
+`;
+
+const MANIFEST = {
+  name: 'raft-playground',
+  version,
+  description: 'A whole Raft cluster in a web page, with a command line and a module',
+  license,
+  type: 'module',
+  engines,
+  bin: {
+    'raft-playground': 'bin/raft-playground.mjs',
+    'raft-playground-example': 'examples/udp-cluster.mjs',
+  },
+  types: './site/raft-playground.d.mts',
+  exports: {
+    '.': { types: './site/raft-playground.d.mts', default: './site/raft-playground.mjs' },
+    './examples/*': './examples/*',
+    './package.json': './package.json',
+  },
+};
+
+const README = `\
+# Raft Playground
+
+${MANIFEST.description}.
+
+- \`raft-playground\` serves [the page](docs/page.md) on localhost and opens it. "Help" there opens [the manual](docs/index.md).
+- \`raft-playground help\` lists [the commands](docs/commands.md).
+- \`import { Replica, checkLinearizable } from 'raft-playground'\` is [the module](docs/library.md). Install the package without \`-g\` for this.
+- \`raft-playground-example\` starts [three replicas as real processes](docs/library.md#run-three-real-processes). It is an example, not a database.
+
+Licensed under ${license}. [THIRD-PARTY-LICENSES.txt](THIRD-PARTY-LICENSES.txt) lists the third-party software that it contains.
+`;
+
+const LICENCES = {
+  LICENSE: readFileSync('../LICENSE', 'utf8'),
+  'THIRD-PARTY-LICENSES.txt': thirdPartyLicences(),
+};
+
+/** The site offers the npm package. The service worker's list of files was made before, so browsers do not cache it. */
+async function writeSite(folder: string, npmPackage: string): Promise<string> {
+  const site = join(folder, 'site');
+  await cp(SITE, site, { recursive: true });
+  for (const name of OFFERED_NAMES) await cp(npmPackage, join(site, name));
+  for (const [name, text] of Object.entries({ ...LICENCES, 'README.txt': HOSTING }))
+    writeFileSync(join(site, name), text);
+  return site;
+}
+
+function writeZip(folder: string, site: string): string {
+  const names = readdirSync(site, { recursive: true, encoding: 'utf8' }).sort();
+  const files: Zippable = {};
+  for (const name of names.filter((name) => statSync(join(site, name)).isFile())) {
+    // The package is compressed already.
+    const level = name.endsWith('.tgz') ? 0 : 6;
+    files[`raft-playground/${name.replaceAll(sep, '/')}`] = [readFileSync(join(site, name)), { level }];
+  }
+  const zip = join(folder, `raft-playground-site-${version}.zip`);
+  writeFileSync(zip, zipSync(files));
+  return zip;
+}
+
+/** In the format that `sha256sum --check` reads. */
+function writeChecksums(folder: string, files: string[]): void {
+  const lines = files.map((file) => {
+    const digest = createHash('sha256').update(readFileSync(file)).digest('hex');
+    return `${digest}  ${basename(file)}\n`;
+  });
+  writeFileSync(join(folder, 'SHA256SUMS'), lines.join(''));
+}
+
+/** In a checkout, the examples import by path. In the package, they import by its name, so that a copied file works too. */
+function writeExamples(stage: string): void {
+  mkdirSync(join(stage, 'examples'));
+
+  for (const name of readdirSync('examples').filter((name) => name.endsWith('.mjs'))) {
+    const source = readFileSync(join('examples', name), 'utf8');
+    const packaged = source
+      .replace("'../dist/raft-playground.mjs'", `'${MANIFEST.name}'`)
+      .replaceAll(" from './", ` from '${MANIFEST.name}/examples/`);
+    writeFileSync(join(stage, 'examples', name), packaged);
+  }
+}
+
+async function writeNpmPackage(folder: string): Promise<string> {
+  const beside = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+  const stage = beside(IS_QUICK ? 'quick-npm' : 'npm');
+  await rm(stage, { recursive: true, force: true });
+  await cp(SITE, join(stage, 'site'), { recursive: true });
+  await cp('docs', join(stage, 'docs'), { recursive: true });
+  await cp(beside('bin.mjs'), join(stage, MANIFEST.bin['raft-playground']));
+  writeExamples(stage);
+  const texts = {
+    ...LICENCES,
+    'README.md': README,
+    'package.json': `${JSON.stringify(MANIFEST, null, 2)}\n`,
+  };
+  for (const [name, text] of Object.entries(texts)) writeFileSync(join(stage, name), text);
+  const pack = ['pack', '--loglevel=error', '--pack-destination', folder];
+  outputOf('npm', pack, stage);
+  return join(folder, CURRENT_NAME);
+}
+
+const folder = process.argv[2]!;
+mkdirSync(folder, { recursive: true });
+const npmPackage = await writeNpmPackage(folder);
+// A quick build is not for publishing.
+if (!IS_QUICK) {
+  const site = await writeSite(folder, npmPackage);
+  writeChecksums(folder, [npmPackage, writeZip(folder, site)]);
+}

@@ -1,0 +1,45 @@
+/** The site's header for the essay and the manual. The playground renders the same in `src/app/header.tsx`. */
+import { SEARCH_HINT, SECTIONS, type Section } from '../../src/site/sections.ts';
+import { CHINESE, type Language } from '../../src/state/language.ts';
+
+const LABELS = {
+  en: { ...SECTIONS, site: 'Site', search: 'Search the site', hint: SEARCH_HINT, help: 'Help' },
+  [CHINESE]: {
+    learn: '学习',
+    play: '演练',
+    challenges: '挑战',
+    debug: '调试',
+    teach: '教学',
+    site: '网站导航',
+    search: '搜索本站',
+    hint: '搜索：脑裂、votedFor…',
+    help: '手册',
+  },
+};
+
+interface Header {
+  /** The way from the page to the site's root. */
+  root: '' | '../';
+  language: Language;
+  current?: Section;
+  /** HTML: the link that skips the header, and the page's own links at its end. */
+  skipLink: string;
+  links: string;
+}
+
+export function headerHtml({ root, language, current, skipLink, links }: Header): string {
+  const labels = LABELS[language];
+  const sections = (Object.keys(SECTIONS) as Section[]).map(
+    (id) => `<a href="${root}index.html#${id}" aria-current="${id === current}">${labels[id]}</a>`,
+  );
+
+  return `<header class="site-header site-header-wraps">
+${skipLink}
+<a class="site-brand" href="${root}index.html"><img src="${root}favicon.svg" alt="" width="24" height="24"><b>Raft Playground</b></a>
+<nav class="site-sections" aria-label="${labels.site}">${sections.join('')}</nav>
+<div class="site-search" role="search" hidden>
+<input type="search" aria-label="${labels.search}" placeholder="${labels.hint}" autocomplete="off" spellcheck="false">
+</div>
+<div class="site-tools">${links}<a href="${root === '' ? 'manual/' : ''}index.html">${labels.help}</a></div>
+</header>`;
+}

@@ -1,0 +1,21 @@
+/** The essay's questions, which the rules page asks again. `plugin.ts` gives the page only the result. */
+import { blocksOf, readDocument, type Question } from '../essay/text.ts';
+import { questionId } from '../../src/state/essay.ts';
+import { CHINESE, type Language } from '../../src/state/language.ts';
+
+export interface ChapterQuestion extends Question {
+  id: string;
+  chapter: string;
+}
+
+function questionsIn(language: Language): ChapterQuestion[] {
+  return readDocument('essay', language).sections.flatMap((section) =>
+    blocksOf([section], 'question').map(({ question }, nth) => ({
+      ...question,
+      id: questionId(section.id, nth),
+      chapter: section.id,
+    })),
+  );
+}
+
+export const QUESTIONS = { en: questionsIn('en'), [CHINESE]: questionsIn(CHINESE) };
