@@ -2,7 +2,7 @@ import { minify } from 'terser';
 import { defineConfig, type OxcOptions, type Plugin, type UserConfig } from 'vite';
 import { contentSecurityPolicy } from './build/config/content-security-policy.ts';
 import { essay } from './build/essay/plugin.ts';
-import { runtimeFiles } from './build/config/runtime-files.ts';
+import { runtimeFiles } from './debugger/build/runtime-files.ts';
 import { iconInPage } from './build/config/icon-in-page.ts';
 import { manual } from './build/manual/plugin.ts';
 import { offerPackage } from './build/packaging/preview.ts';

@@ -31,7 +31,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'unit',
-          include: ['tests/unit/**/*.test.{ts,tsx}'],
+          include: ['{tests,debugger/tests}/unit/**/*.test.{ts,tsx}'],
           provide: { mocked: [...new Set(mocked)] },
           isolate: false,
           setupFiles: ['tests/unit/between-files.ts'],
@@ -53,7 +53,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'cli',
-          include: ['tests/cli/*.test.ts'],
+          include: ['{tests,debugger/tests}/cli/*.test.ts'],
           isolate: false,
         },
       },

@@ -2,7 +2,7 @@ import { isMainThread, parentPort } from 'node:worker_threads';
 import { main } from './commands';
 import { why as reasonOf } from './files';
 import { warn } from './output';
-import { IN_SANDBOX, serveInSandbox } from './sandbox';
+import { IN_SANDBOX, serveInSandbox } from '../debugger/cli/sandbox';
 import { CUT_SHORT, WRONG } from './status';
 import { serveInThread } from './thread-calls';
 

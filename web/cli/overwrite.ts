@@ -6,8 +6,8 @@
 import { stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { encodingOf } from '../src/engine/decoded';
-import { languageOfFile } from '../runtimes/other-language';
-import { isSource } from '../runtimes/program-files';
+import { languageOfFile } from '../src/share/other-language';
+import { isSource } from '../src/share/program-files';
 import { kindOf, LARGEST_PROGRAM_FILE } from '../src/share/format';
 import { beginningOf, checkWritable } from './files';
 import { Failure } from './status';

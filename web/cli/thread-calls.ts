@@ -5,17 +5,17 @@ import { refusable } from '../src/engine/core';
 import { coreCalls } from '../src/engine/core-calls';
 import { judge_hand_in, judge_live_milestones } from '../src/engine/pkg/raft_playground.js';
 import type { Result } from '../src/grading/results';
-import { runTest } from '../src/grading/run-test';
-import { Service, type Setup } from '../runtimes/service';
+import { runTest } from '../debugger/grading/run-test';
+import { Service, type Setup } from '../debugger/runtimes/service';
 import { isCode, withoutSteps } from '../src/share/hand-in-files';
 import { judgedWithAny, type Spellings } from '../src/share/salt-spellings';
-import { judgeCode, judgeTests } from '../src/grading/judge-code';
+import { judgeCode, judgeTests } from '../debugger/grading/judge-code';
 import { serve } from '../src/workers/serve';
 import { loadCore } from './core';
-import { courseTests, type CourseTest } from './grade/course-tests';
-import { examineVirtually, loadPython } from './grade/virtual';
-import { startSandbox } from './sandbox';
-import type { Program } from '../runtimes/guest';
+import { courseTests, type CourseTest } from './course-tests';
+import { examineVirtually, loadPython } from '../debugger/cli/grade/virtual';
+import { startSandbox } from '../debugger/cli/sandbox';
+import type { Program } from '../debugger/runtimes/guest';
 
 export type ThreadCalls = Awaited<ReturnType<typeof threadCalls>>;
 

@@ -16,7 +16,7 @@ import { fetched } from './state/parts';
 import { watchForTranslation } from './ui/translation/watch';
 
 setActivityLoader(() => import('./lessons/addresses'));
-setProgramLoader(() => import('./workbench/open'));
+setProgramLoader(() => import('../debugger/workbench/open'));
 setSubmissionLoader(() => import('./lessons/continue-submission'));
 openPage();
 watchForTranslation();

@@ -1,7 +1,7 @@
 //! Runs students' Raft programs in virtual time, and finds their bugs.
 //!
 //! This crate does no I/O. A [`run::Run`] says which process is to step next, and takes what that step did. The
-//! runtimes in `web/runtimes` do the stepping. A *step* is what one process does between two waits.
+//! runtimes in `web/debugger/runtimes` do the stepping. A *step* is what one process does between two waits.
 //!
 //! Each folder imports only from those before it, which `crate/tests/boundaries.rs` enforces:
 //! [`engine`], [`observe`], [`rules`], [`report`], [`show`], [`service`], [`run`], [`schedules`], [`protocols`], [`search`].

@@ -1,4 +1,4 @@
-//! The milestones of a CS 3700 program, and the causes of its failures. `web/runtimes/causes.ts` is the other side.
+//! The milestones of a CS 3700 program, and the causes of its failures. `web/debugger/runtimes/causes.ts` is the other side.
 
 use tsify::Ts;
 use wasm_bindgen::prelude::*;

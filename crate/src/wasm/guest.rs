@@ -1,4 +1,4 @@
-//! Runs of other people's programs. `web/runtimes/driver.ts` steps the processes.
+//! Runs of other people's programs. `web/debugger/runtimes/driver.ts` steps the processes.
 //!
 //! Times are in µs. Methods throw a `BadInput` for a wrong argument.
 

@@ -1,4 +1,4 @@
-//! Milestones and causes for a CS 3700 program that runs in real time. `web/cli/cs3700/real-time` is the other side.
+//! Milestones and causes for a CS 3700 program that runs in real time. `web/debugger/cli/cs3700/real-time` is the other side.
 
 use tsify::Ts;
 use wasm_bindgen::prelude::*;

@@ -1,4 +1,4 @@
-//! Judges and explains a run of `go test`. `web/cli/go-test/explain` reads the recording.
+//! Judges and explains a run of `go test`. `web/debugger/cli/go-test/explain` reads the recording.
 
 use std::collections::BTreeMap;
 

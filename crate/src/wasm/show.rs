@@ -1,4 +1,4 @@
-//! Questions about a failed run. `web/runtimes/asked-run.ts` is the other side.
+//! Questions about a failed run. `web/debugger/runtimes/asked-run.ts` is the other side.
 
 use tsify::Ts;
 use wasm_bindgen::prelude::*;

@@ -230,7 +230,7 @@ impl Build {
 fn prepare_tools() -> Outcome {
     setup::npm_packages()?;
     wasm_tool::compile()?;
-    let python = bundled_script("build/setup/compile-python.ts", &["pyodide"])?;
+    let python = bundled_script("debugger/build/compile-python.ts", &["pyodide"])?;
     finish(command("node", &project::web()).arg(python))
 }
 

@@ -18,8 +18,8 @@ const OF_THE_CORE: [Check; 4] = [
 const OF_THE_PAGE: [Check; 5] = [
     ("oxlint", || with_types("oxlint", &["--deny-warnings"])),
     ("oxfmt", || run("oxfmt", &["--check"], &project::web())),
-    ("ruff", || run("node", &["build/config/lint-python.mjs"], &project::web())),
-    ("pyright", || with_types("pyright", &["--pythonversion", "3.14", "runtimes"])),
+    ("ruff", || run("node", &["debugger/build/lint-python.mjs"], &project::web())),
+    ("pyright", || with_types("pyright", &["--pythonversion", "3.14", "debugger/runtimes"])),
     ("gofmt and go vet", go),
 ];
 
@@ -61,7 +61,7 @@ fn with_types(linter: &str, arguments: &[&str]) -> Outcome {
 /// Patches of Go's own packages, and the Go around a RawNode, only compile in their place. The tests vet them there.
 fn go() -> Outcome {
     setup::go()?;
-    let (module, tests) = (project::go_module(), project::web().join("tests/programs"));
+    let (module, tests) = (project::go_module(), project::web().join("debugger/tests/programs"));
     let unformatted = output("gofmt", &["-l", &module.to_string_lossy(), &tests.to_string_lossy()]);
     if unformatted.as_deref() != Some("") {
         return Err(format!("gofmt would change or cannot read: {}", unformatted.unwrap_or_default()));

@@ -35,10 +35,10 @@ pub fn tools() -> PathBuf {
 
 /// The folder of our Go module.
 pub fn go_module() -> PathBuf {
-    web().join("runtimes/go")
+    web().join("debugger/runtimes/go")
 }
 
-/// Its packages that compile on their own. web/tests/programs/go-vet.test.ts checks the others.
+/// Its packages that compile on their own. web/debugger/tests/programs/go-vet.test.ts checks the others.
 pub const GO_PACKAGES: [&str; 6] =
     ["./host", "./instrumenter", "./lab/...", "./names", "./observe", "./recorder"];
 

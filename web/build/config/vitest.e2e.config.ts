@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 /** End to end: the built page in a real Chromium, one browser and one static server for all files. */
 export default defineConfig({
   test: {
-    include: ['tests/e2e/**/*.test.ts'],
+    include: ['{tests,debugger/tests}/e2e/**/*.test.ts'],
     environment: 'node',
     globalSetup: ['tests/e2e/site.ts'],
     // Each worker keeps a core busy. A third would only make pages play for longer while they wait.

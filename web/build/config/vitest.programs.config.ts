@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 /** Students' programs in virtual time. Hand-ins need Node 25 or later, which `cargo xtask test programs` brings. */
 export default defineConfig({
   test: {
-    include: ['tests/programs/*.test.ts'],
+    include: ['debugger/tests/programs/*.test.ts'],
     // One interpreter for all files.
     maxWorkers: 1,
     isolate: false,

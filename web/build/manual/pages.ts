@@ -5,7 +5,7 @@ import { CHINESE, type Language } from '../../src/state/language.ts';
 import { glossaryOf } from '../../src/ui/glossary-entries.ts';
 import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '../../translations/pages.ts';
 import chineseWords from '../../translations/zh/words.json' with { type: 'json' };
-import { FLAKY_LAB, flakyLab, withoutLabLink } from './flaky-lab.ts';
+import { FLAKY_LAB, flakyLab, withoutLabLink } from '../../debugger/build/flaky-lab.ts';
 import { documentOf, groupsOf, HOME } from './layout.ts';
 import { escaped, pageOf, type Page } from './markdown.ts';
 import { removedPages } from './moved.ts';

@@ -24,7 +24,7 @@ import { flag, input, output, value, type Values } from '../options';
 import { plain, warn } from '../output';
 import { Failure } from '../status';
 import { needsAcceptance } from '../../src/grading/class/students';
-import { createFeedbackFolder, writeFeedback } from './project/feedback';
+import { createFeedbackFolder, writeFeedback } from './feedback';
 
 export const gradeOptions = {
   grades: output('table', 'write a row per student, with the total; - prints it instead'),

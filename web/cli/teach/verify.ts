@@ -6,7 +6,7 @@ import { pointsOf } from '../../src/share/course';
 import type { Spellings } from '../../src/share/salt-spellings';
 import { command } from '../command';
 import { newerNodeAdvice } from '../node-version';
-import { NODE_TOO_OLD } from '../sandbox';
+import { NODE_TOO_OLD } from '../../debugger/cli/sandbox';
 import { inputs, value } from '../options';
 import { exercises } from './exercises';
 import { gradeOutputOf } from './grades';
@@ -16,7 +16,7 @@ import { checkFiles, outputResults, resultOptions } from './results';
 import { saltOf, saltOptions } from './salt';
 import { Failure } from '../status';
 import { startThreads, TWO_THREADS } from '../threads';
-import { projectOptions, verifyProjects } from './project/project';
+import { projectOptions, verifyProjects } from '../../debugger/cli/project/project';
 
 export const verify = command({
   name: 'verify',

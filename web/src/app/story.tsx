@@ -28,7 +28,8 @@ const leave = (): void => void (inStory.value = false);
 
 async function openWorkbench(): Promise<void> {
   // The column's content loads first, or it would open blank and then change its width.
-  if (await fetched(() => import('../workbench/frame/workbench'))) (await programs())?.openProgram();
+  if (await fetched(() => import('../../debugger/workbench/frame/workbench')))
+    (await programs())?.openProgram();
 }
 
 /** Sets the pace, and ends the story when the visitor asks for another run or a panel. */

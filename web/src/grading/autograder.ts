@@ -1,6 +1,6 @@
 /** The files of an autograder for Gradescope. The page and the command line write the same ones. */
 import { zipSync, type ZipOptions } from 'fflate';
-import { PYTHON_FILES, PYTHON_FOLDER } from '../../runtimes/python/files';
+import { PYTHON_FILES, PYTHON_FOLDER } from '../share/python-files';
 import type { Points } from '../share/course';
 import { withoutSteps } from '../share/hand-in-files';
 import type { Spellings } from '../share/salt-spellings';

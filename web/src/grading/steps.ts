@@ -1,11 +1,11 @@
 /** The steps of "Write Raft": a program with a part left out, a text, and a check. Teachers write more of them. */
 import type { Case, Check, FaultKind, SearchPlan } from '../engine/pkg/raft_playground.js';
 import type { BadInput } from '../engine/protocol';
-import { languageOf, type Language, type Program } from '../../runtimes/guest';
-import { starter } from '../../runtimes/starters';
+import { languageOf, type Language, type Program } from '../../debugger/runtimes/guest';
+import { starter } from '../../debugger/runtimes/starters';
 import { readProgramFile } from '../share/shared-program';
 import { objectAt, ValidationError, readJson, textAt, integerAt } from '../share/untrusted';
-import { CHECKS, FAULTS, fingerprintOf } from './found-schedule';
+import { CHECKS, FAULTS, fingerprintOf } from '../../debugger/grading/found-schedule';
 import texts from './step-texts.md?raw';
 
 export interface Step {

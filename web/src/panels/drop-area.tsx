@@ -1,7 +1,7 @@
 /** Files and texts that are dropped or pasted anywhere on the page. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { isEnvironment, isOfTool } from '../../runtimes/program-files';
+import { isEnvironment, isOfTool } from '../share/program-files';
 import { notify } from '../state/notices';
 import { fetched } from '../state/parts';
 import { adopt } from '../adopt';

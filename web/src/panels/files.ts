@@ -1,7 +1,7 @@
 /** Opens local files: scenarios, shared runs, courses and exercises. */
 import { isZipName, textOf, tooLarge } from '../engine/decoded';
 import type { BadInput } from '../engine/protocol';
-import { isSource, withoutTools } from '../../runtimes/program-files';
+import { isSource, withoutTools } from '../share/program-files';
 import { kindOf, LARGEST_PROGRAM_FILE } from '../share/format';
 import { isJsonFile, isRecordFile, MAX_READ_BYTES, RECORD_FILE } from '../share/hand-in-files';
 import { readRunFile, RUN_FILE } from '../share/shared-run';

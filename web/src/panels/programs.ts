@@ -1,6 +1,6 @@
 /** Opens students' programs. That code is a layer above the panels, so `main.tsx` says how to load it. */
 import type { Step } from '../grading/steps';
-import type { Language, Program } from '../../runtimes/guest';
+import type { Language, Program } from '../../debugger/runtimes/guest';
 import type { CourseStep } from '../share/course';
 import { fetched } from '../state/parts';
 import type { Owner } from '../state/student';

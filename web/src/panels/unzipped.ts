@@ -1,7 +1,7 @@
 /** Opens zip files so that they read like folders. */
 import { isZipName } from '../engine/decoded';
 import { BadZip, Budget, entriesOf, unpack } from '../engine/zip';
-import { isOfTool } from '../../runtimes/program-files';
+import { isOfTool } from '../share/program-files';
 import { dismiss, notify } from '../state/notices';
 import { isRecordFile } from '../share/hand-in-files';
 

@@ -8,7 +8,7 @@ import type { Row } from '../grading/class/sheet';
 import { textOfExercise } from './sheet-state';
 import { Verdict } from './verdict';
 
-const CodeDetails = onDemand(() => import('./code-details').then((m) => m.CodeDetails));
+const CodeDetails = onDemand(() => import('../../debugger/teach/code-details').then((m) => m.CodeDetails));
 
 const PuzzleDetails = onDemand(() => import('./puzzle-details').then((m) => m.PuzzleDetails));
 

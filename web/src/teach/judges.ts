@@ -55,7 +55,7 @@ async function resultOf(
   const hand_in = await text();
   if (typeof hand_in !== 'string') return unread(name, hand_in);
   if (isCode(hand_in)) {
-    const { judgeOnPage } = await import('./code-judge');
+    const { judgeOnPage } = await import('../../debugger/teach/code-judge');
     return {
       file: name,
       ...(await judgeOnPage(hand_in, { salt: salts[0], own, cancel })),

@@ -6,7 +6,7 @@ import { Threads } from './page-threads';
 
 /** A Python program from its first Run to the 17 tests, in seconds: the file that PROGRAM names, or the starter. */
 export async function program({ browser, address, rounds }: Bench): Promise<Record<string, number>> {
-  const path = process.env['PROGRAM'] ?? 'runtimes/python/starter.py';
+  const path = process.env['PROGRAM'] ?? 'debugger/runtimes/python/starter.py';
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   page.setDefaultTimeout(0);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();

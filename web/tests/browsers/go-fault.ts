@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, wri
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { BUGS, writeLab } from '../programs/lab-folders';
-import { CLI } from '../programs/open-lab';
+import { BUGS, writeLab } from '../../debugger/tests/programs/lab-folders';
+import { CLI } from '../../debugger/tests/programs/open-lab';
 
 declare module 'vitest' {
   interface ProvidedContext {

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { nextSave, stateOf } from '../../cli/go/saves';
+import { nextSave, stateOf } from '../../debugger/cli/go/saves';
 import { filesIn, serveSite } from '../../cli/site';
 import { randomBelow, seeds } from '../unit/random';
 

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { starter } from '../../runtimes/starters';
+import { starter } from '../../debugger/runtimes/starters';
 import { violations } from './axe';
 import { test } from './browser';
 

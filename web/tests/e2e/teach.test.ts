@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { codeHandInFile } from '../../src/share/shared-program';
 import { dialogOf } from '../parts/teach';
 import { Person } from '../person';
-import { edited } from '../programs/wrong-solutions';
+import { edited } from '../../debugger/tests/programs/wrong-solutions';
 import { test } from './browser';
 
 test('the JSON editor locates an error, and the fixed exercise can be tried and added, and allows what it says', async ({

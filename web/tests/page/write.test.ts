@@ -1,8 +1,8 @@
-/** The workbench, as far as it needs no sandbox. Runs, checks and layout are in `../e2e/workbench.test.ts`. */
+/** The workbench, as far as it needs no sandbox. Runs, checks and layout are in `debugger/tests/e2e/workbench.test.ts`. */
 import { expect } from 'vitest';
 import { opensWrite } from '../parts/site';
 import { NOTHING, type Tally } from '../../src/grading/tally';
-import { starter } from '../../runtimes/starters';
+import { starter } from '../../debugger/runtimes/starters';
 import { courseFileOf } from '../../src/share/course-link';
 import { programFile } from '../../src/share/shared-program';
 import type { Person } from '../person';

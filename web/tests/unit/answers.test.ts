@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
-import type { Program } from '../../runtimes/guest';
+import type { Program } from '../../debugger/runtimes/guest';
 import { idOfExercise } from '../../src/share/course';
 import { programFile, readCodeHandIn, UNPLAYED } from '../../src/share/shared-program';
 import {

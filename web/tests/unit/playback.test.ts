@@ -9,7 +9,7 @@ import { Tape } from '../../src/engine/playback/tape';
 import { Interpreter } from '../../src/engine/playback/variables';
 import { frameAt, stretchOf } from '../../src/engine/playback/views';
 import { KIND, REPLICA } from '../../src/engine/protocol';
-import { programOf, withFiles } from '../../runtimes/program-files';
+import { programOf, withFiles } from '../../src/share/program-files';
 import { programFile, readProgramFile } from '../../src/share/shared-program';
 import { randomBelow, seeds } from './random';
 

@@ -73,10 +73,10 @@ export class StudentBrowser {
     vi.stubGlobal('navigator', {});
     const tab = await this.open();
     const editor = {
-      ...(await import('../../src/workbench/draft')),
-      ...(await import('../../src/workbench/open')),
-      ...(await import('../../src/workbench/steps/stepping')),
-      ...(await import('../../src/workbench/storage/works')),
+      ...(await import('../../debugger/workbench/draft')),
+      ...(await import('../../debugger/workbench/open')),
+      ...(await import('../../debugger/workbench/steps/stepping')),
+      ...(await import('../../debugger/workbench/storage/works')),
     };
 
     tab.setProgramLoader(() => Promise.resolve(editor));

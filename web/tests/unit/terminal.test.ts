@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Table } from '../../cli/search/table';
+import { Table } from '../../debugger/cli/search/table';
 import { padded, Terminal, widthOf, withoutTabs } from '../../cli/terminal';
 
 test.each([

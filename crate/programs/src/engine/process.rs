@@ -1,4 +1,4 @@
-//! What a run asks of a process, and what the process reports back. `web/runtimes/guest.ts` is the other side.
+//! What a run asks of a process, and what the process reports back. `web/debugger/runtimes/guest.ts` is the other side.
 
 use serde::{Deserialize, Serialize};
 

@@ -19,7 +19,7 @@ use super::schedules::trial::TrialPlan;
 
 macro_rules! protocols {
     ($($variant:ident($settings:ty),)+) => {
-        /// One of the protocols with its settings. `web/src/protocols` has a descriptor of each.
+        /// One of the protocols with its settings. `web/debugger/protocols` has a descriptor of each.
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
         #[serde(tag = "name", rename_all = "camelCase")]
         #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object))]

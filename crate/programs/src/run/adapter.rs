@@ -177,7 +177,7 @@ pub trait Adapter: Any {
     }
 }
 
-/// What the runtimes need to start a process: see `Launch` in `web/runtimes/guest.ts`.
+/// What the runtimes need to start a process: see `Launch` in `web/debugger/runtimes/guest.ts`.
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]

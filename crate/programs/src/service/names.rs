@@ -3,7 +3,7 @@
 //! A name decides nothing alone. [`super::replies`] weighs it against what the clerks and servers have done. Elsewhere it
 //! only chooses the words of a report, or which line comes first. The fields that identify a request are never guessed.
 //!
-//! Two modules have the guesses that cannot wait for the core, or run without it. `web/runtimes/go/names/names.go`
+//! Two modules have the guesses that cannot wait for the core, or run without it. `web/debugger/runtimes/go/names/names.go`
 //! chooses what is recorded, and `web/src/engine/playback/service-names.ts` labels the replies in a playback.
 
 use crate::scenario::Json;

@@ -11,7 +11,7 @@ const MAX_TIMES_A_SEARCH: f64 = 2.0;
 
 pub fn run(_: &Options) -> Outcome {
     Build::Full.prepare_site()?;
-    bundle("tests/bench/check.ts")?;
+    bundle("debugger/tests/bench/check.ts")?;
     let lines = script("node_modules/.bench/check.mjs", &[])?;
 
     for (starter, seconds) in of_kind(&lines, "failing-") {

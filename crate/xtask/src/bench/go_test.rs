@@ -13,7 +13,7 @@ const MIN_BY_PROCESSOR: f64 = 3.0;
 pub fn run(_: &Options) -> Outcome {
     Build::Full.prepare_site()?;
     setup::go()?;
-    let lines = script("tests/bench/go-test-speed.ts", &[])?;
+    let lines = script("debugger/tests/bench/go-test-speed.ts", &[])?;
     let figure = |name: String| of_kind(&lines, &name).next().map_or(f64::NAN, |(_, number)| number);
     let plain = |what: &str| figure(format!("plain-{what}"));
     let ours = |what: &str| figure(format!("ours-{what}"));
@@ -41,7 +41,7 @@ pub fn run(_: &Options) -> Outcome {
 
 /// After the first question, `show` may take twice the plain run plus a second.
 fn questions() -> Outcome {
-    let lines = script("tests/bench/go-show.ts", &[])?;
+    let lines = script("debugger/tests/bench/go-show.ts", &[])?;
     for (kind, share) in of_kind(&lines, "share-") {
         at_most(&format!("show for a {kind} in Go, of twice the run plus 1 s"), share, "×", 1.0);
     }

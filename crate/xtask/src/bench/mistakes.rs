@@ -12,7 +12,7 @@ const MIN_RIGHT: f64 = 90.0;
 pub fn run(_: &Options) -> Outcome {
     Build::Full.prepare_site()?;
     setup::go()?;
-    bundle("tests/bench/mistakes.ts")?;
+    bundle("debugger/tests/bench/mistakes.ts")?;
     let lines = script("node_modules/.bench/mistakes.mjs", &[])?;
     let [right, wrong, missed] = ["right-", "wrong-", "missed-"].map(|kind| of_kind(&lines, kind).count());
     let all = right + wrong + missed;

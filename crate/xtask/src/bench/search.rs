@@ -47,7 +47,7 @@ pub fn run(options: &Options) -> Outcome {
         "s",
         PROGRAM_TIME_LIMIT,
     );
-    let lines = script("tests/bench/classic-bugs.ts", &[])?;
+    let lines = script("debugger/tests/bench/classic-bugs.ts", &[])?;
     classic_bugs(&lines, PROGRAM_TIME_LIMIT);
     first_bugs(&lines, "python", MEDIAN_IN_PYTHON);
     mutants("python")?;
@@ -57,8 +57,8 @@ pub fn run(options: &Options) -> Outcome {
 }
 
 fn raw_node() -> Outcome {
-    bundle("tests/bench/rawnode-speed.ts")?;
-    let lines = script("tests/bench/rawnode-bugs.ts", &[])?;
+    bundle("debugger/tests/bench/rawnode-speed.ts")?;
+    let lines = script("debugger/tests/bench/rawnode-bugs.ts", &[])?;
     println!("  A Raft with a RawNode");
     for library in ["etcd", "tinykv"] {
         let speed =
@@ -70,8 +70,8 @@ fn raw_node() -> Outcome {
 }
 
 fn service() -> Outcome {
-    bundle("tests/bench/kv-speed.ts")?;
-    let lines = script("tests/bench/kv-bugs.ts", &[])?;
+    bundle("debugger/tests/bench/kv-speed.ts")?;
+    let lines = script("debugger/tests/bench/kv-bugs.ts", &[])?;
     println!("  MIT 6.5840: key-value service");
     for (design, speed) in of_kind(&lines, "speed-") {
         at_least(&format!("schedules a processor second, with {design}"), speed, "", MIN_SERVICE_SPEED);
@@ -82,8 +82,8 @@ fn service() -> Outcome {
 
 fn go() -> Outcome {
     setup::go()?;
-    bundle("tests/bench/go-speed.ts")?;
-    let lines = script("tests/bench/go-bugs.ts", &[])?;
+    bundle("debugger/tests/bench/go-speed.ts")?;
+    let lines = script("debugger/tests/bench/go-bugs.ts", &[])?;
     let figure = |kind| of_kind(&lines, kind).next().map_or(f64::NAN, |(_, number)| number);
     println!("  MIT 6.5840: Raft");
     at_most("a build after an edit", figure("build-"), "s", GO_BUILD_TIME_LIMIT);
@@ -112,7 +112,7 @@ fn first_bugs(lines: &str, language: &str, limit: f64) {
 }
 
 fn mutants(language: &str) -> Outcome {
-    bundle("tests/bench/mutants.ts")?;
+    bundle("debugger/tests/bench/mutants.ts")?;
     let lines = script("node_modules/.bench/mutants.mjs", &[language])?;
     let [found, missed, harmless] =
         ["found-", "missed-", "harmless-"].map(|kind| of_kind(&lines, kind).count());

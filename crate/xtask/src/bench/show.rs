@@ -8,7 +8,7 @@ use crate::build::Build;
 
 pub fn run(_: &Options) -> Outcome {
     Build::Full.prepare_site()?;
-    bundle("tests/bench/show.ts")?;
+    bundle("debugger/tests/bench/show.ts")?;
     let lines = script("node_modules/.bench/show.mjs", &[])?;
 
     for (question, share) in of_kind(&lines, "share-") {

@@ -14,7 +14,7 @@ const COLUMNS: [&str; 6] = ["runs", "failures", "excused", "findings", "leads", 
 pub fn run(_: &Options) -> Outcome {
     Build::Full.prepare_site()?;
     setup::go()?;
-    let lines = script("tests/bench/slow-places.ts", &[])?;
+    let lines = script("debugger/tests/bench/slow-places.ts", &[])?;
 
     let count = |column: &str, program: &str| {
         let kind = format!("{column}-");

@@ -8,7 +8,7 @@ use super::sources::{self, first_that_works};
 use crate::process::{self, command, find, quietly};
 use crate::{Outcome, project};
 
-/// The oldest and the newest Go that web/cli/go/versions.ts supports. A test fails if they differ.
+/// The oldest and the newest Go that web/debugger/cli/go/versions.ts supports. A test fails if they differ.
 const OLDEST_GO: &str = "1.24.1";
 const NEWEST_GO: &str = "1.26.3";
 

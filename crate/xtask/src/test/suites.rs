@@ -118,7 +118,7 @@ pub fn programs(build: Build, filters: &[&str]) -> Outcome {
     finish_tests(program_tests(build)?.args(filters).args(["--exclude", OLDEST_GO_TEST]))
 }
 
-const OLDEST_GO_TEST: &str = "tests/programs/oldest-go.test.ts";
+const OLDEST_GO_TEST: &str = "debugger/tests/programs/oldest-go.test.ts";
 
 pub fn oldest_go(build: Build, filters: &[&str]) -> Outcome {
     finish_tests(

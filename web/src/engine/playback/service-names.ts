@@ -2,7 +2,7 @@
  * Every guess that the stage makes about a Go service from its author's names. These only choose a reply's sign and label.
  * A playback has no more than the reply's fields, and the page shows it without the core.
  *
- * `crate/programs/src/service/names.rs` has the guesses behind reports, and `web/runtimes/go/names/names.go` those
+ * `crate/programs/src/service/names.rs` has the guesses behind reports, and `web/debugger/runtimes/go/names/names.go` those
  * that choose what is recorded.
  */
 import { fieldLike, type Fields } from './messages';

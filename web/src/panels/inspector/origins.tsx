@@ -4,8 +4,8 @@ import type { Player } from '../../engine/playback/player';
 import { rowOf } from '../../engine/playback/views';
 import { actions, playback } from '../../state/run';
 import { exactMs, placeName } from '../../ui/format';
-import { CodeLink } from '../recorded-test/code-link';
-import { shownTest } from '../recorded-test/shown';
+import { CodeLink } from '../../../debugger/panels/recorded-test/code-link';
+import { shownTest } from '../../../debugger/panels/recorded-test/shown';
 import { placeLink } from '../view';
 
 /** A link if the program is on the stage. Among playback files, only a recorded test has code to open. */

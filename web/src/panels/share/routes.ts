@@ -53,7 +53,7 @@ const ROUTES: Record<string, Open> = {
   // `raft-playground open` and `raft-playground test --open` make these two.
   '#go.': async (secret) => (await programs())?.openServed(secret),
   '#test.': async (secret) =>
-    (await fetched(() => import('../recorded-test/served')))?.openServedTest(secret),
+    (await fetched(() => import('../../../debugger/panels/recorded-test/served')))?.openServedTest(secret),
 };
 
 /** The fragment that opens each place as it is now. */

@@ -95,7 +95,9 @@ export async function openElsewhere(files: readonly File[]): Promise<void> {
 /** Shows a history, or a playback file. */
 export async function showOther(read: Playback, notes: string[] = []): Promise<void> {
   const recorded =
-    read.header.test === undefined ? null : await fetched(() => import('../recorded-test/open'));
+    read.header.test === undefined
+      ? null
+      : await fetched(() => import('../../../debugger/panels/recorded-test/open'));
   if (!(await recorded?.openRecordedTest(read))) await showPlayback(read);
   if (notes.length > 0) notifyAboutRun(notes.join(' '));
   if (read.header.members.length > 0) return;

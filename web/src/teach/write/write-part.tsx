@@ -41,7 +41,7 @@ adopt(css);
 // Loaded lazily: it is the largest chunk, and most authors use only the form.
 const JsonText = onDemand(() => import('./json-text').then((m) => m.JsonText));
 
-const StepForm = onDemand(() => import('./step-form').then((m) => m.StepForm));
+const StepForm = onDemand(() => import('../../../debugger/teach/step-form').then((m) => m.StepForm));
 
 type View = 'form' | 'json' | 'step';
 
@@ -62,7 +62,11 @@ export function WritePart() {
     if (!file) return;
     try {
       const text = await textOf(file, COURSE_LIMITS.text);
-      if (kindOf(text) === 'program' && (await import('./step-form')).openStepFile(text)) view.value = 'step';
+      if (
+        kindOf(text) === 'program' &&
+        (await import('../../../debugger/teach/step-form')).openStepFile(text)
+      )
+        view.value = 'step';
       else replace(text);
     } catch (failure) {
       notify(`${file.name}: ${(failure as Error).message}`, 'bad');

@@ -1,4 +1,4 @@
-//! What a service and its clerks report, beside the reports of their Raft. `web/runtimes/go/lab/playground/kv_*.go` writes it.
+//! What a service and its clerks report, beside the reports of their Raft. `web/debugger/runtimes/go/lab/playground/kv_*.go` writes it.
 //!
 //! Files of programs hold a build with that code in it, so every report that a release has written must stay readable. In
 //! the Raft's reports, a command is a name such as those here, and a snapshot is a checksum.

@@ -1,6 +1,6 @@
 //! The protocol of MIT's lab (6.824, 6.5840): `Make`, `Start`, `GetState`, `Snapshot`, `applyCh`, `Persister`, `Call`.
 //!
-//! Each process is the student's Raft inside `web/runtimes/go/lab`, which is its network, disk and service. All that
+//! Each process is the student's Raft inside `web/debugger/runtimes/go/lab`, which is its network, disk and service. All that
 //! happens there arrives as a [`report::Report`].
 //!
 //! - [`adapter`]: sends RPCs on to their receiver, and plays the callers of `Start`.

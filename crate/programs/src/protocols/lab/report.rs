@@ -1,4 +1,4 @@
-//! What a process of the lab reports. `web/runtimes/go/lab/playground` writes it.
+//! What a process of the lab reports. `web/debugger/runtimes/go/lab/playground` writes it.
 //!
 //! Files of programs hold a built Raft with that code in it, so every report that a release has written must stay readable.
 

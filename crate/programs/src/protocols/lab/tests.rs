@@ -1,4 +1,4 @@
-//! The rules on reports written by hand. `web/tests/programs/go.test.ts` runs a real Raft.
+//! The rules on reports written by hand. `web/debugger/tests/programs/go.test.ts` runs a real Raft.
 
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! The protocol of etcd-io/raft and of the course `TinyKV`: a `RawNode` with `Tick`, `Step`, `Propose`, `Ready` and `Advance`.
 //!
-//! Each process is their Raft inside `web/runtimes/go/rawnode`, which is its application. All that happens there
+//! Each process is their Raft inside `web/debugger/runtimes/go/rawnode`, which is its application. All that happens there
 //! arrives as a [`report::Report`].
 //!
 //! - [`adapter`]: sends messages on, and plays the clients and the operator.

@@ -1,4 +1,4 @@
-//! What a node reports. `web/runtimes/go/rawnode/playground` writes it.
+//! What a node reports. `web/debugger/runtimes/go/rawnode/playground` writes it.
 //!
 //! Files of programs hold a built Raft with that code in it, so every report that a release has written must stay readable.
 

@@ -1,4 +1,4 @@
-//! Explains why a test of MIT's lab has failed, from a recording of that run. `web/runtimes/go/recorder` writes it.
+//! Explains why a test of MIT's lab has failed, from a recording of that run. `web/debugger/runtimes/go/recorder` writes it.
 //!
 //! The student's own tester made the faults, so there is no `Run` and no schedule. The recording has the lab's reports,
 //! and each Raft group gets its own inspector and monitor.

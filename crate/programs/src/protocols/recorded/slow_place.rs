@@ -1,7 +1,7 @@
 //! Decides which run counts for a seed with a slow place. A deadline that is missed only because of our pause is no failure.
 //!
 //! The decision never sees the test's name. It goes by how the runs ended, and a failure that it does not know may be
-//! about a deadline. `web/cli/go-test/slow-places.ts` makes the runs that it asks for.
+//! about a deadline. `web/debugger/cli/go-test/slow-places.ts` makes the runs that it asks for.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,0 +1,30 @@
+// Runs Ruff on the Python files in runtimes and the test Rafts. Its WebAssembly build needs no Python, but has no command line.
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import process from 'node:process';
+import { setFlagsFromString } from 'node:v8';
+
+// Node would optimise Ruff for ten times as long as the check takes.
+setFlagsFromString('--liftoff-only');
+const { PositionEncoding, Workspace } = await import('@astral-sh/ruff-wasm-nodejs');
+
+const settings = {
+  'line-length': 120,
+  'target-version': 'py312',
+  lint: { select: ['E', 'F', 'W', 'B', 'UP', 'ANN'], ignore: ['ANN401'] },
+};
+const ruff = new Workspace(settings, PositionEncoding.Utf16);
+
+const paths = ['debugger/runtimes', 'debugger/tests/programs/rafts'].flatMap((folder) =>
+  readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`),
+);
+
+for (const path of paths.filter((path) => path.endsWith('.py'))) {
+  const text = readFileSync(path, 'utf8');
+  const complaints = ruff
+    .check(text)
+    .map(({ start_location, code, message }) => `${start_location.row}: ${code} ${message}`);
+  if (process.argv.includes('--write')) writeFileSync(path, ruff.format(text));
+  else if (ruff.format(text) !== text) complaints.push('1: not formatted: run `npm run format`');
+  for (const complaint of complaints) process.stderr.write(`${path}:${complaint}\n`);
+  if (complaints.length > 0) process.exitCode = 1;
+}

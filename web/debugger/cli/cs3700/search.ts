@@ -1,0 +1,40 @@
+/** What `search` does differently for Python and JavaScript programs of the course. */
+import { basicsSetup } from '../../grading/check/course';
+import { FAULTS, NO_RESTARTS, OFFERED_FAULTS, type FaultKind } from '../../grading/found-schedule';
+import { planFor } from '../../grading/search-program';
+import { COURSE } from '../../protocols/cs3700/descriptor';
+import { readProgram } from '../programs/read-program';
+import type { ProgramKind } from '../search/kind';
+import { foldersAround, pathOf } from '../../../cli/paths';
+import { Failure } from '../../../cli/status';
+import { limit } from './check';
+import { rememberCourseFailure } from './show';
+
+export const COURSE_SEARCH: ProgramKind = {
+  title: 'CS 3700, Python or JavaScript',
+  options: ['faults', 'among-ours', 'unput-keys'],
+  protocol: COURSE,
+  secondsPerRun: 300,
+  codeAt: (path, { main }) => Promise.resolve(pathOf(main, foldersAround(path, main), path)),
+  read: (path) => readProgram([path], 'search'),
+  plan(values, seeds, savedSchedule, variables) {
+    const chosen = values.faults?.split(',').map((one) => one.trim()) as FaultKind[] | undefined;
+    const unknown = chosen?.find((one) => !OFFERED_FAULTS.includes(one));
+    if (unknown !== undefined)
+      throw new Failure(`--faults has "${unknown}": choose from ${OFFERED_FAULTS.join(', ')}`);
+    if (savedSchedule) return planFor(savedSchedule.found, variables);
+    return COURSE.plan({
+      ...{ faults: chosen ?? FAULTS, probes: !chosen, seeds, variables },
+      ...{ amongOurs: values['among-ours'] === true, unputKeys: values['unput-keys'] === true },
+    });
+  },
+  notes: ({ faults, rulesOff }, plan) => [
+    ...(faults.length < plan.faults.length ? [`${NO_RESTARTS} --faults restarts forces them.`] : []),
+    ...(rulesOff.length > 0 && plan.protocol.name === 'course' && !plan.protocol.amongOurs
+      ? ['To specify a variable: --variables term=NAME,log=NAME']
+      : []),
+  ],
+  basics: (program, thread) => thread.call('milestones', [basicsSetup(program), 0], { limit }),
+  remember: rememberCourseFailure,
+  fixedStandsAlone: true,
+};

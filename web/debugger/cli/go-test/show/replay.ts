@@ -1,0 +1,88 @@
+/** Replays a failed run of a Go test with some sites switched on. The core must be loaded. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ReplayWatch, RunQuestion, Site } from '../../../../src/engine/pkg/raft_playground.js';
+import type { AskedRun } from '../../../runtimes/asked-run';
+import type { GoSite } from '../../../runtimes/go/instrument';
+import type { Workspace } from '../../go/workspace';
+import { removeSync } from '../../../../cli/remove';
+import { Failure } from '../../../../cli/status';
+import { runTest } from '../engine/run';
+import { hasSameTrace } from '../engine/stuck';
+import { recordingRequest } from '../record';
+import type { ProbedBuild } from './build';
+import { cachedBuild } from './cache';
+import { factsOf, watchText, type GoFacts } from './facts';
+import type { GoFailure } from './failure';
+
+export class GoReplay {
+  readonly build: ProbedBuild;
+  readonly #failure: GoFailure;
+  readonly #signal: AbortSignal | undefined;
+  /** The replicas that the last replay has seen. */
+  replicas: string[] | undefined;
+
+  static async of(failure: GoFailure, workspace: Workspace, signal?: AbortSignal): Promise<GoReplay> {
+    const build = await cachedBuild(failure.folder, workspace, failure.build, failure.toolchain);
+    return new GoReplay(failure, build, signal);
+  }
+
+  private constructor(failure: GoFailure, build: ProbedBuild, signal: AbortSignal | undefined) {
+    this.build = build;
+    this.#failure = failure;
+    this.#signal = signal;
+    this.replicas = failure.replicas;
+  }
+
+  /** The run, for a question with this filter. */
+  asked({ replica }: Pick<RunQuestion, 'replica'>): AskedRun {
+    const { sites, paths } = this.build;
+    const { build, end } = this.#failure;
+
+    return {
+      // An RPC runs its handler on another replica, so it cannot explain why that did not run on this one.
+      sites: replica === undefined ? sites.map(withHandlers) : sites,
+      files: Object.fromEntries(Object.entries(paths).map(([name, path]) => [name, build.texts[path] ?? ''])),
+      replicas: this.replicas ?? [],
+      end,
+      replay: async (watch) => factsOf(await this.observe(watch), watch, this.build),
+    };
+  }
+
+  async observe(watch: ReplayWatch): Promise<GoFacts> {
+    const { request, run, groups, hadRaceDetector } = this.#failure;
+    const { executable, sites } = this.build;
+    const path = join(executable.work, 'facts.json');
+    removeSync(path);
+
+    const again = await runTest(executable, {
+      ...recordingRequest(request, path),
+      watch: watchText(watch, sites, groups),
+      ...(this.#signal && { signal: this.#signal }),
+    });
+
+    if (again.outcome.kind === 'limit reached')
+      throw new Failure(
+        `the replay reached its ${again.outcome.limit} limit. Narrow the question with --replica or --from`,
+      );
+
+    const isSameRun = again.traceHash !== '' && hasSameTrace(run, again) && existsSync(path);
+    if (!isSameRun && hadRaceDetector)
+      throw new Failure(
+        'the run that failed had the race detector, and a replay without it differs, so its facts would be wrong',
+      );
+    if (!isSameRun)
+      throw new Failure(
+        'the replay differs from the run that failed, so its facts would be wrong. If Go, go.mod or a file that the test reads has changed, run the test again',
+      );
+
+    const facts = JSON.parse(readFileSync(path, 'utf8')) as GoFacts;
+    this.replicas = facts.replicas.filter((name) => name !== '');
+    return facts;
+  }
+}
+
+export const withHandlers = (site: GoSite): Site => ({
+  ...site,
+  calls: [...(site.calls ?? []), ...(site.handlers ?? [])],
+});

@@ -1,0 +1,165 @@
+/** `verify --points`: grades whole projects. Each test becomes a task, so the class table and `merge` need nothing new. */
+import { parse } from 'node:path';
+import { version } from '../../../package.json';
+import { decodeRoster } from '../../../src/grading/class/roster';
+import { BLANK, type Result } from '../../../src/grading/results';
+import type { Points } from '../../../src/share/course';
+import { loadCore } from '../../../cli/core';
+import { readText, why } from '../../../cli/files';
+import { flag, grouped, input, value, type Values } from '../../../cli/options';
+import { plain, warn } from '../../../cli/output';
+import { Failure, NoCompiler } from '../../../cli/status';
+import { gradeOutputOf } from '../../../cli/teach/grades';
+import { shardOf } from '../../../cli/teach/hand-ins';
+import { outputResults, type resultOptions } from '../../../cli/teach/results';
+import { courseGrader } from './cs3700';
+import { finishedTests, storeFinished } from './finished';
+import { goGrader } from './go';
+import { hashOf, type Outcome, type ProjectGrader } from './grader';
+import { MAX_POINTS_BYTES, readPoints } from './points';
+import { filesOf, submissionsIn, type Submission } from './submissions';
+
+export const projectOptions = grouped('For whole projects', {
+  points: input("grade CS 3700 programs or Go labs, with this CSV table of each test's points"),
+  tests: value('FOLDER', 'your copy of the Go package, whose tests run for everyone'),
+  unsandboxed: flag("let students' Go code run with all your permissions; use a disposable machine"),
+  count: value('N', 'a Go test must pass with seeds 1 to N (default: 10)'),
+  regrade: flag('run every test again, instead of resuming'),
+});
+
+type ProjectValues = Values<typeof projectOptions & typeof resultOptions> & { shard?: string };
+
+async function graderFor({ tests, unsandboxed, count }: ProjectValues): Promise<ProjectGrader> {
+  if (tests === undefined) {
+    if (unsandboxed || count !== undefined)
+      throw new Failure(
+        '--unsandboxed and --count are for Go labs, which need your copy of the tests: --tests FOLDER',
+      );
+    return courseGrader();
+  }
+
+  if (!unsandboxed) {
+    throw new Failure(
+      "Go has no sandbox: a student's code can read, change and send anything that you can, including these grades. Grade Go labs in a disposable machine, and add --unsandboxed there",
+    );
+  }
+  await loadCore();
+  return goGrader(tests, count === undefined ? {} : { count });
+}
+
+async function pointsIn(file: string, { tests }: ProjectGrader, isGo: boolean): Promise<Points> {
+  const text = await readText(file, MAX_POINTS_BYTES, decodeRoster);
+  const read = readPoints(text, tests);
+  if ('points' in read) return read.points;
+
+  const hint = !isGo && /\bTest[A-Z]/.test(text) ? '. For a Go lab, add --tests FOLDER' : '';
+  throw new Failure(plain(`${file}: ${read.place}: ${read.message}${hint}`));
+}
+
+export async function verifyProjects(
+  paths: readonly string[],
+  pointsFile: string,
+  values: ProjectValues,
+): Promise<number> {
+  const grader = await graderFor(values);
+  try {
+    const points = await pointsIn(pointsFile, grader, values.tests !== undefined);
+    const assignment = { title: parse(pointsFile).name, points, tests: grader.hash };
+    const grades = await gradeOutputOf(values, assignment);
+
+    const ours = [pointsFile, values.tests, values.feedback, values.roster, values.grades];
+    const all = await submissionsIn(
+      paths,
+      ours.filter((path) => path !== undefined),
+    );
+    if (all.length === 0) throw new Failure(`there are no submissions in ${paths.join(', ')}`);
+
+    const submissions = shardOf(all, values.shard);
+    const graded = await gradeAll(submissions, { grader, points, resumes: !values.regrade });
+
+    const [part, shards] = values.shard?.split('/').map(Number) ?? [];
+    const shard = part && shards ? { shard: { part, of: Math.min(shards, all.length) } } : {};
+    return await outputResults(
+      graded.map((result) => ({ ...result, assignment, ...shard })),
+      values,
+      grades,
+    );
+  } finally {
+    grader.close?.();
+  }
+}
+
+interface Grading {
+  grader: ProjectGrader;
+  points: Points;
+  resumes: boolean;
+}
+
+async function gradeAll(submissions: readonly Submission[], grading: Grading): Promise<Result[]> {
+  const { length } = submissions;
+  warn(`Grading ${length} project${length === 1 ? '' : 's'}. If this stops, the same command resumes.`);
+
+  const results: Result[][] = [];
+  const queue = submissions.entries();
+  let done = 0;
+
+  async function work(): Promise<void> {
+    for (const [nth, submission] of queue) {
+      const { outcomes, isResumed } = await outcomesOf(submission, grading);
+      results[nth] = resultsOf(submission, outcomes, grading.points);
+
+      const note = isResumed ? ' (this code was graded before)' : '';
+      warn(plain(`[${++done}/${length}] ${submission.path}: ${summaryOf(outcomes)}${note}`));
+    }
+  }
+
+  await Promise.all(Array.from({ length: grading.grader.jobs }, work));
+  return results.flat();
+}
+
+/** Whatever is wrong with one submission becomes the outcome of its tests. */
+async function outcomesOf(
+  submission: Submission,
+  { grader, points, resumes }: Grading,
+): Promise<{ outcomes: Outcome[]; isResumed: boolean }> {
+  const tests = Object.keys(points);
+  try {
+    const prepared = await grader.prepare(await filesOf(submission));
+    const key = hashOf([version, grader.hash, prepared.hash]);
+    const known = resumes ? finishedTests(key) : new Map<string, Outcome>();
+
+    const left = tests.filter((test) => !known.has(test));
+    if (left.length > 0) {
+      for (const [nth, outcome] of (await prepared.run(left)).entries()) known.set(left[nth]!, outcome);
+      storeFinished(key, known);
+    }
+    return { outcomes: tests.map((test) => known.get(test)!), isResumed: left.length === 0 };
+  } catch (failure) {
+    // Without Go, every submission would say the same.
+    if (failure instanceof NoCompiler) throw failure;
+    return { outcomes: tests.map(() => ({ verdict: 'unjudged', reason: why(failure) })), isResumed: false };
+  }
+}
+
+function summaryOf(outcomes: readonly Outcome[]): string {
+  const unjudged = outcomes.find(({ verdict }) => verdict === 'unjudged');
+  if (unjudged) return `not graded: ${unjudged.reason}`;
+  return `${outcomes.filter(({ verdict }) => verdict === 'solved').length} of ${outcomes.length} tests passed`;
+}
+
+function resultsOf(
+  { path, tag, gradescope }: Submission,
+  outcomes: readonly Outcome[],
+  points: Points,
+): Result[] {
+  return Object.entries(points).map(([test, worth], nth) => ({
+    file: `${path}/${test}`,
+    ...BLANK,
+    ...outcomes[nth]!,
+    exercise: test,
+    tag,
+    score: Number(outcomes[nth]!.verdict === 'solved'),
+    max_points: worth,
+    ...(gradescope && { gradescope }),
+  }));
+}

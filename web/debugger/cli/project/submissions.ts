@@ -1,0 +1,165 @@
+/** Finds each student's project in a platform's export, or in a folder with an entry for each student. */
+import { resolve } from 'node:path';
+import { languageOfFile } from '../../../src/share/other-language';
+import { isSource } from '../../../src/share/program-files';
+import { isZipName, NoText } from '../../../src/engine/decoded';
+import {
+  readMetadata,
+  submissionAt,
+  type GradescopeSubmission,
+} from '../../../src/grading/class/gradescope-metadata';
+import { indexBy } from '../../../src/grading/class/index-by';
+import { ownFileName } from '../../../src/grading/class/upload-names';
+import { uploadersOf, type Uploader } from '../../../src/grading/class/uploaders';
+import { isMetadataFile } from '../../../src/share/hand-in-files';
+import { reading } from '../../../cli/files';
+import { plain, warn } from '../../../cli/output';
+import { childrenOf, filesBelow, isContainer, newBudget, treeAt, type TreeFile, type TreeNode } from './tree';
+
+export interface Submission {
+  path: string;
+  /** The student's name. It is empty in an export, whose paths name the uploaders. */
+  tag: string;
+  gradescope?: GradescopeSubmission;
+  /** One folder or zip, or the files that the student uploaded one by one. */
+  nodes: TreeNode[];
+}
+
+const OTHER_ARCHIVE = /\.(tar|tgz|gz|bz2|xz|rar|7z)$/i;
+const EXTENSION = /(\.tar)?\.\w+$/;
+
+/** A folder with one of these is a project, and not a class. */
+const PROJECT_FILE = /^(go\.mod|makefile|src|\d{4}kvstore.*|.*_test\.go)$/i;
+
+/** How many folders or zips may be wrapped around an export or a project. */
+const MAX_WRAPPERS = 3;
+
+const isCode = (name: string): boolean =>
+  isSource(name, '') || languageOfFile(name) !== undefined || name.endsWith('kvstore');
+
+/** `ours` are the command's other files and folders, which may lie among the submissions. */
+export async function submissionsIn(
+  paths: readonly string[],
+  ours: readonly string[],
+): Promise<Submission[]> {
+  const excluded = new Set(ours.map((path) => resolve(path)));
+  const found: Submission[] = [];
+  const single: TreeNode[] = [];
+
+  for (const path of new Set(paths)) {
+    const node = await reading(path, () => treeAt(path));
+    const entries = await reading(path, () => classIn(node, paths.length === 1));
+    if (entries === null) single.push(node);
+    else
+      found.push(...(await submissionsAmong(entries.filter((entry) => !excluded.has(resolve(entry.path))))));
+  }
+  found.push(...(await submissionsAmong(single)));
+
+  // Shells sort by the locale, and all shards need the same order.
+  return found.sort((one, other) => (one.path < other.path ? -1 : 1));
+}
+
+/** The folders above say nothing about these entries, except that Gradescope's export has a telling name. */
+function uploaderOfEach(nodes: readonly TreeNode[]): (Uploader | undefined)[] {
+  const files = nodes.map(({ path, name }) => {
+    const parent = /assignment_\d+_export[/\\]$/.exec(path.slice(0, -name.length))?.[0] ?? '';
+    return { file: parent + name, tag: '' };
+  });
+  return uploadersOf(files).map(([uploader]) => uploader);
+}
+
+const isExport = (nodes: readonly TreeNode[]): boolean =>
+  nodes.some(({ name }) => isMetadataFile(name)) || uploaderOfEach(nodes).some(Boolean);
+
+/** The entries of a class, or null if this is one student's project. Among several paths, only an export is a class. */
+async function classIn(node: TreeNode, isOnlyPath: boolean): Promise<TreeNode[] | null> {
+  if (!isContainer(node)) return null;
+
+  // One student's damaged zip must not stop the others.
+  const entriesIn = (container: TreeNode) => childrenOf(container).catch(() => []);
+  const isWrapper = (entries: readonly TreeNode[]): boolean =>
+    entries.length === 1 && isContainer(entries[0]!);
+
+  const top = await (isOnlyPath ? childrenOf(node) : entriesIn(node));
+  const levels = [top];
+  while (levels.length <= MAX_WRAPPERS && isWrapper(levels.at(-1)!))
+    levels.push(await entriesIn(levels.at(-1)![0]!));
+
+  const uploads = levels.find(isExport);
+  if (uploads) return uploads;
+  if (!isOnlyPath || isExport([node])) return null;
+
+  // Zipping a folder puts that folder into the zip.
+  const entries = 'read' in node ? (levels[1] ?? top) : top;
+  return entries.some(({ name }) => PROJECT_FILE.test(name)) ? null : entries;
+}
+
+async function submissionsAmong(all: readonly TreeNode[]): Promise<Submission[]> {
+  const lists = all.filter((node): node is TreeFile => 'read' in node && isMetadataFile(node.name));
+  const metadata = lists.map(async ({ path, read }) => ({
+    path,
+    content: await reading(path, () => read(newBudget())),
+  }));
+  const { submitters, warnings } = await readMetadata(await Promise.all(metadata));
+  for (const warning of warnings) warn(warning);
+
+  const nodes = all.filter(({ name }) => !isMetadataFile(name));
+  const uploaders = uploaderOfEach(nodes);
+  const submissions: Submission[] = [];
+  const uploads: { node: TreeNode; uploader: Uploader }[] = [];
+
+  for (const [nth, node] of nodes.entries()) {
+    const { path, name } = node;
+    const gradescope = submissionAt(name, submitters);
+    const uploader = uploaders[nth];
+
+    if (gradescope) submissions.push({ path, tag: '', gradescope, nodes: [node] });
+    else if (uploader) uploads.push({ node, uploader });
+    else if ('list' in node) submissions.push({ path, tag: name, nodes: [node] });
+    else if (isContainer(node) || isCode(name) || OTHER_ARCHIVE.test(name))
+      submissions.push({ path, tag: name.replace(EXTENSION, ''), nodes: [node] });
+    else warn(plain(`${path} was skipped: it is not a folder, a zip or a program`));
+  }
+
+  // Canvas numbers each file, and the other platforms each attempt.
+  const attempts = indexBy(uploads, ({ uploader: { key, platform, order } }) => [
+    platform === 'Canvas' ? key : `${key} ${order}`,
+  ]);
+  for (const attempt of attempts.values()) submissions.push(...projectsOf(attempt.map(({ node }) => node)));
+  return submissions;
+}
+
+/** Each folder or zip of one student is a project, and so are their single files together. */
+function projectsOf(uploads: readonly TreeNode[]): Submission[] {
+  // Moodle puts a student's comment into a folder of its own.
+  const withFiles = uploads.filter(({ name }) => !name.includes('_assignsubmission_onlinetext'));
+  const nodes = withFiles.length > 0 ? withFiles : uploads;
+
+  const projects = nodes.filter(isContainer).map((node) => [node]);
+  const loose = nodes.filter((node) => !isContainer(node));
+  // Of two files with one name, the later one counts.
+  loose.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
+
+  const renamed = loose.map((node) => ({ ...node, name: ownFileName(node.name) }));
+  if (projects.length === 0 || renamed.some(({ name }) => isCode(name))) projects.push(renamed);
+  return projects.map((own) => ({ path: own[0]!.path, tag: '', nodes: own }));
+}
+
+/** The project's files by their paths. Throws with the reason if it cannot be unpacked. */
+export async function filesOf({ nodes }: Submission): Promise<Map<string, TreeFile>> {
+  const budget = newBudget();
+  let top = isContainer(nodes[0]!) ? await childrenOf(nodes[0]!, budget) : nodes;
+
+  for (let depth = 0; ; depth++) {
+    const files = await filesBelow(top);
+    const all = [...files.values()];
+    if (all.some(({ name }) => isCode(name)) || depth === MAX_WRAPPERS) return files;
+
+    const [archive, another] = all.filter(({ name }) => isZipName(name) || OTHER_ARCHIVE.test(name));
+    if (archive === undefined) return files;
+    if (another)
+      throw new NoText(`it has both ${archive.name} and ${another.name}. Keep only the one to grade`);
+    if (!isZipName(archive.name)) throw new NoText(`${archive.name} is not a zip. Unpack it into a folder`);
+    top = await childrenOf(archive, budget);
+  }
+}

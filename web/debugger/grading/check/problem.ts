@@ -1,0 +1,26 @@
+/** The problem that ends a check. */
+import type { ProblemReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { ShownReport } from '../full-report';
+
+/** What a replica has printed to standard error in real time. */
+export interface ErrorOutput {
+  replica: string;
+  lines: string[];
+  /** The lines among them that look like the report of a crash, or "". */
+  error: string;
+}
+
+export interface CheckProblem extends ProblemReport {
+  /** The whole report of a broken rule. */
+  bug?: ShownReport | undefined;
+  errorOutput?: ErrorOutput | undefined;
+}
+
+/** The same for errors that differ only in their times, replicas and values. */
+export function keyOfProblem({ text, excerpt, errorOutput }: CheckProblem): string {
+  const general = `${text} ${errorOutput?.error ?? ''}`
+    .replace(/"[^"]*…"|\w*\d\w*/g, '#')
+    .replace(/\b(put|get)\b/g, 'request')
+    .replace(/s\b/g, '');
+  return `${excerpt?.place.function ?? ''}: ${general}`;
+}

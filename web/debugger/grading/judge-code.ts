@@ -1,0 +1,175 @@
+/** Judges a hand-in of code by running it again, on the page and on the command line. The core must be loaded. */
+import {
+  CodeJudge,
+  hidden_seed,
+  ProjectJudge,
+  type CodeJudgement,
+  type TestJudgement,
+} from '../../src/engine/pkg/raft_playground.js';
+import { ownSeed } from '../../src/engine/test-file';
+import type { Program } from '../runtimes/guest';
+import type { Runner } from '../runtimes/service';
+import { readCodeHandIn } from '../../src/share/shared-program';
+import { startWatchdog } from '../../src/workers/watchdog';
+import { BLANK, type FailedRun, type Result } from '../../src/grading/results';
+import { readStepFile, STEPS, stepVersionOf, type Step } from '../../src/grading/steps';
+
+/** Where one program runs, and no other. A call fails once it is closed. */
+export interface JudgeSandbox extends Pick<Runner, 'transcribe'> {
+  close(why?: string): void;
+}
+
+export interface Course {
+  /** The course's salt, which decides the hidden schedules. */
+  salt: string;
+  /** The texts of the teacher's own files. Those of steps count. */
+  own: readonly string[];
+  courseTests: readonly { name: string; text: string }[];
+  /** Makes a new place for a program. Throws if there is no safe one. */
+  startSandbox(): JudgeSandbox;
+  onFailure?(run: FailedRun): void;
+}
+
+/** Work is counted in steps. This only ends a program whose single steps take very long, in real ms for a hand-in. */
+const JUDGE_TIME_LIMIT = 600_000;
+
+const MAX_ATTEMPTS = 2;
+
+/** The only reason to close a sandbox that is counted, and so does not depend on the computer. */
+export class TooMuchOutput extends Error {
+  constructor() {
+    super('it produces too much output: more than 80 MB in one run');
+  }
+}
+
+export async function judgeCode(text: string, course: Course): Promise<Omit<Result, 'file'>> {
+  const handIn = readCodeHandIn(text);
+  if ('place' in handIn)
+    return { ...BLANK, verdict: 'unreadable', reason: `${handIn.place}: ${handIn.message}` };
+  const known = { ...BLANK, exercise: handIn.step, tag: handIn.tag };
+  const steps = [...course.own.map(readStepFile).filter((one) => 'id' in one), ...STEPS];
+  const step = steps.find(({ id }) => id === handIn.step);
+  if (!step)
+    return {
+      ...known,
+      verdict: 'unknown-exercise',
+      reason: 'its step is not bundled, and its file was not given',
+    };
+
+  try {
+    const outcome = await judgementOf({ main: handIn.main, files: handIn.files }, step, course);
+    const met = outcome.verdict === 'solved';
+
+    // Code that passes the changed step has lost nothing by the change.
+    const isOutdated = handIn.version !== undefined && handIn.version !== stepVersionOf(step).version;
+    if (isOutdated && !met) {
+      return {
+        ...known,
+        verdict: 'other-version',
+        reason: 'it was written for other checks, faults or schedules',
+      };
+    }
+    return { ...known, ...outcome, score: Number(met), parts: [{ says: step.title, met }] };
+  } catch (failure) {
+    return { ...known, verdict: 'unjudged', reason: (failure as Error).message };
+  }
+}
+
+function judgeFor(step: Step, course: Course): CodeJudge {
+  const hiddenSeed = hidden_seed({ salt: course.salt, id: step.id }) % 2 ** 31;
+  const tests = (step.courseTests ? course.courseTests : []).map(({ name, text }) => ({
+    name,
+    text,
+    seed: ownSeed(text),
+  }));
+  const { checks, faults, schedules, aim } = step;
+  return new CodeJudge({ checks, faults, schedules, hiddenSeed, tests, ...(aim && { aim }) });
+}
+
+/** Throws if the program could not be run to the end. */
+async function judgementOf(program: Program, step: Step, course: Course): Promise<CodeJudgement> {
+  const judge = judgeFor(step, course);
+  let last = undefined as FailedRun | undefined;
+  let finished = 0;
+
+  try {
+    // A second attempt continues with the run that was interrupted.
+    await inSandbox(program, course, async (sandbox) => {
+      for (let job = judge.job(); job; job = judge.job()) {
+        last = { step, job, isInCheck: finished < step.schedules };
+        judge.take(await sandbox.transcribe(program, job));
+        finished += 1;
+      }
+    });
+
+    const judgement = judge.judgement();
+    if (last && !['solved', 'tampered'].includes(judgement.verdict)) course.onFailure?.(last);
+    return judgement;
+  } catch (failure) {
+    if (!(failure instanceof TooMuchOutput)) throw failure;
+    return { verdict: 'too-much-work', reason: failure.message };
+  } finally {
+    judge.free();
+  }
+}
+
+/** Grades a whole program on each of the tests. Those that its sandbox does not finish get no verdict. */
+export async function judgeTests(
+  program: Program,
+  course: Pick<Course, 'courseTests' | 'startSandbox'>,
+): Promise<TestJudgement[]> {
+  const tests = course.courseTests.map(({ name, text }) => ({ name, text, seed: ownSeed(text) }));
+  const judges = tests.map((test) => new ProjectJudge(test));
+  let reason = '';
+
+  try {
+    await inSandbox(program, course, async (sandbox) => {
+      for (const judge of judges) {
+        for (let job = judge.job(); job; job = judge.job())
+          judge.take(await sandbox.transcribe(program, job));
+      }
+    });
+  } catch (failure) {
+    reason = (failure as Error).message;
+  }
+
+  return judges.map((judge, nth) => {
+    const judgement = judge.judgement();
+    judge.free();
+    return judgement ?? { verdict: 'unjudged', reason, seed: tests[nth]!.seed };
+  });
+}
+
+/** Tries again if the sandbox times out or dies: a busy computer does that to correct programs too. */
+async function inSandbox(
+  program: Program,
+  course: Pick<Course, 'startSandbox'>,
+  work: (sandbox: JudgeSandbox) => Promise<void>,
+): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    const sandbox = course.startSandbox();
+    const stopWatchdog = startWatchdog(JUDGE_TIME_LIMIT, () =>
+      sandbox.close(`it took more than ${JUDGE_TIME_LIMIT / 1000} s`),
+    );
+    let hasStarted = false;
+
+    try {
+      // This only loads the interpreter.
+      await sandbox.transcribe(program, null);
+      hasStarted = true;
+      await work(sandbox);
+      return;
+    } catch (failure) {
+      const { message } = failure as Error;
+      if (failure instanceof TooMuchOutput) throw failure;
+      if (attempt < MAX_ATTEMPTS) continue;
+      if (!hasStarted) throw failure;
+
+      const doubt = 'A second try did not finish either. The cause may be the program or a busy computer';
+      throw new Error(`${message.replace(/\.$/, '')}. ${doubt}`, { cause: failure });
+    } finally {
+      stopWatchdog();
+      sandbox.close();
+    }
+  }
+}

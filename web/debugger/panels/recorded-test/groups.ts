@@ -1,0 +1,34 @@
+/** Puts one group of a recorded test on the stage. */
+import type { TestReport } from '../../../src/engine/pkg/raft_playground.js';
+import { spanOf } from '../../grading/full-report';
+import { opening } from '../../../src/state/diagram';
+import { goTo } from '../../../src/state/moment';
+import { showPlayback } from '../../../src/state/playback';
+import { playback } from '../../../src/state/run';
+import { shownTest, type ShownTest } from './shown';
+
+/** Without a report, the diagram shows this much before the moment, in µs. */
+const SPAN = 1_000_000;
+
+const PRESENTATION = { startsCommands: true, reportsState: true, shortName: (nth: number) => `P${nth}` };
+
+/** Shows a group at a time in µs. The diagram opens on the messages behind `report`. */
+export async function showGroup(
+  test: Omit<ShownTest, 'group' | 'player'>,
+  group: number,
+  at: number,
+  report?: TestReport,
+): Promise<void> {
+  const before = shownTest.peek();
+  const isOnStage = before?.test === test.test && before.group === group && before.player === playback.peek();
+  if (!isOnStage) {
+    const player = await showPlayback(test.playbacks[group]!, { presentation: PRESENTATION });
+    shownTest.value = { ...test, group, player };
+    const hasBug = report?.report.events.some(({ kind }) => kind === 'bug') === true;
+    const span = hasBug
+      ? spanOf(report.report)
+      : { from: Math.max(0, at - SPAN), to: Math.max(SPAN, at + SPAN / 10) };
+    opening.value = { player, ...span };
+  }
+  await goTo(Math.min(at, test.test.end));
+}

@@ -1,0 +1,71 @@
+/** Hashes what a program does in a run, to prove that a replay is the same run. */
+import type { ProcessCall } from '../../../src/engine/pkg/raft_playground.js';
+import type { Step } from '../guest';
+
+export type StepCall = Extract<ProcessCall, { do: 'step' }>;
+
+export const SECOND = 1_000_000;
+
+export interface RunTrace {
+  /** When the run ends, in µs. */
+  end: number;
+  steps: number;
+  /** One for each second, so that a replay can stop early. Each covers the steps up to and including its time. */
+  hashes: number[];
+  /** Whether a process has run into an endless loop. */
+  isStuck?: boolean;
+}
+
+export const emptyTrace = (): RunTrace => ({ end: 0, steps: 0, hashes: [] });
+
+/** FNV-1a. */
+function hashed(start: number, text: string): number {
+  let hash = start;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return hash >>> 0;
+}
+
+/** A Raft in Go sends its messages inside its reports. */
+export const wireIn = (report: string): string => /"wire":"[^"]*/.exec(report)?.[0] ?? '';
+
+export function addToTrace(trace: RunTrace, { process, now }: StepCall, { wake, output }: Step): void {
+  const second = Math.ceil(now / SECOND);
+  while (trace.hashes.length <= second) trace.hashes.push(0x811c9dc5);
+
+  let hash = hashed(trace.hashes[second]!, `${process} ${now} ${wake}`);
+  for (const [type, text] of output) {
+    if (type === 'send') hash = hashed(hash, text);
+    if (type === 'report') hash = hashed(hash, wireIn(text));
+    if (type === 'error' || type === 'exit' || type === 'stuck') hash = hashed(hash, type);
+    if (type === 'stuck') trace.isStuck = true;
+  }
+
+  trace.hashes[second] = hash;
+  trace.steps += 1;
+  trace.end = Math.max(trace.end, now);
+}
+
+/** A trace that can afterward be cut at any time. */
+export class CuttableTrace {
+  readonly #whole = emptyTrace();
+  /** Each step's time, and its second's hash after it. */
+  readonly #steps: { now: number; hash: number }[] = [];
+
+  add(call: StepCall, step: Step): void {
+    addToTrace(this.#whole, call, step);
+    this.#steps.push({ now: call.now, hash: this.#whole.hashes.at(-1)! });
+  }
+
+  until(end: number): RunTrace {
+    const steps = this.#steps.findLastIndex(({ now }) => now <= end) + 1;
+    const last = this.#steps[steps - 1];
+    const hashes = last ? [...this.#whole.hashes.slice(0, Math.ceil(last.now / SECOND)), last.hash] : [];
+    return { ...this.#whole, end, steps, hashes };
+  }
+}
+
+export function isSameUntil(until: number, one: RunTrace, other: RunTrace): boolean {
+  const seconds = Array.from({ length: Math.ceil(until / SECOND) + 1 }, (_, second) => second);
+  const hashOf = ({ hashes }: RunTrace, second: number) => hashes[second] ?? 0x811c9dc5;
+  return seconds.every((second) => hashOf(one, second) === hashOf(other, second));
+}

@@ -1,0 +1,103 @@
+/** What `verify --points` reads before it runs anything. `programs/projects.test.ts` runs projects. */
+import { expect, test } from 'vitest';
+import { withTeachersTests } from '../../cli/project/go-files';
+import { readPoints } from '../../cli/project/points';
+import { filesOf, submissionsIn } from '../../cli/project/submissions';
+import { isValidPoints } from '../../../src/share/course';
+import { randomBelow, seeds } from '../../../tests/unit/random';
+import { zipOf } from '../../../tests/zips';
+import { inEmptyFolders, write } from '../../../tests/cli/scratch';
+
+inEmptyFolders();
+
+const TESTS = ['simple-1', 'crash-3'];
+
+test.each([
+  'simple-1,5\ncrash-3,2.5',
+  'simple-1,5E+00\ncrash-3,2.5000',
+  'simple-1   5\rcrash-3 2.5\r',
+  '\ufeffProject 6;;\r\n\r\nNo;Points;Test\r\n1;5;Simple-1\r\n;;\r\n2;2,5;crash-3.json\r\nTotal;7,5;\r\n',
+])('reads the points in %j', (text) => {
+  expect(readPoints(text, TESTS)).toEqual({ points: { 'simple-1': 5, 'crash-3': 2.5 } });
+});
+
+test.each([
+  ['simpel-1,5\ncrash-3,2', 'line 1', 'names no test'],
+  ['simple-1;5\ncrash-3,2', 'line 1', 'names no test'],
+  ['simple-1,5\nsimple-1,2', 'line 2', 'listed twice'],
+  ['test,points\nsimple-1,2,5', 'line 2', 'one number'],
+  ['simple-1,1.000', 'line 1', 'one number'],
+  ['simple-1,', 'line 1', 'one number'],
+])('refuses %j', (text, place, cause) => {
+  expect(readPoints(text, TESTS)).toEqual({ place, message: expect.stringContaining(cause) as string });
+});
+
+test.each(seeds(2))('any text gives valid points or a message, seed %i', (seed) => {
+  const below = randomBelow(seed);
+  const pieces = [...TESTS, 'points', 'total', ',', ',', ';', '\n', '"', ' ', '#', '5', '-', '.', '\0'];
+
+  for (let round = 0; round < 300; round++) {
+    const text = Array.from({ length: below(10) }, () => pieces[below(pieces.length)]).join('');
+    const read = readPoints(text, TESTS);
+    const isValid = 'points' in read ? Object.values(read.points).every(isValidPoints) : read.message !== '';
+    expect(isValid, JSON.stringify(text)).toBe(true);
+  }
+});
+
+const CODE = zipOf({ 'raft.py': '', 'log.py': '', '../outside.py': '' });
+
+test.each<[string, Record<string, string | Uint8Array>]>([
+  [
+    'Canvas',
+    { 'leeann_1_8_raft-1.py': '', 'leeann_1_9_log.py': '', 'wubo_2_7_a.zip': CODE, 'wubo_2_6_a.pdf': '' },
+  ],
+  ['Moodle', { 'Ann Lee_1_assignsubmission_file/a.zip': CODE, 'Bo Wu_2_assignsubmission_file_a.zip': CODE }],
+  [
+    'Gradescope',
+    { 'assignment_1_export/submission_1/a.zip': CODE, 'assignment_1_export/submission_2/a.zip': CODE },
+  ],
+  [
+    'Blackboard',
+    {
+      'P6_alee_attempt_2026-12-04-10-00-00_raft.py': '',
+      'P6_alee_attempt_2026-12-04-10-00-00_log.py': '',
+      'P6_bwu_attempt_2026-12-04-10-00-00_a.zip': CODE,
+      'P6_bwu_attempt_2026-12-04-10-00-00.txt': '',
+    },
+  ],
+  [
+    'Brightspace',
+    {
+      '101-9001 - Ann Lee - Dec 4, 2026 1005 PM/a.zip': CODE,
+      '102-9001 - Bo Wu - Dec 4, 2026 1005 PM/a.zip': CODE,
+    },
+  ],
+  ['a folder', { 'class/ann/raft.py': '', 'class/ann/log.py': '', 'class/bo.zip': CODE }],
+])('finds two projects in a zip from %s', async (_, files) => {
+  write({ 'all.zip': zipOf(files) });
+  const projects = await Promise.all((await submissionsIn(['all.zip'], [])).map(filesOf));
+  expect(projects.map((project) => [...project.keys()].sort().join())).toEqual([
+    'log.py,raft.py',
+    'log.py,raft.py',
+  ]);
+});
+
+test('a lab gets the teacher’s tester, and none of the teacher’s solution', () => {
+  const filesBy = (author: string, paths: string[]) =>
+    new Map(paths.map((path) => [path, Buffer.from(`package ${path.split('/').at(-2)} // ${author}`)]));
+
+  const tester = ['labrpc/labrpc.go', 'raft/config.go'];
+  const files = filesBy('teacher', [...tester, 'raft/raft.go', 'raft/solution.go', 'raft/test_test.go']);
+  const own = filesBy(
+    'student',
+    [...tester, 'raft/raft.go'].map((path) => `lab/src/${path}`),
+  );
+
+  const built = withTeachersTests(own, { files, folder: 'raft' });
+  expect(Array.from(built, ([path, code]) => `${path} ${code.toString().split(' ').at(-1)}`).sort()).toEqual([
+    'labrpc/labrpc.go teacher',
+    'raft/config.go teacher',
+    'raft/raft.go student',
+    'raft/test_test.go teacher',
+  ]);
+});

@@ -1,0 +1,61 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { drawn_schedule } from '../../../src/engine/pkg/raft_playground.js';
+import { FIRST_CHECKS } from '../../grading/found-schedule';
+import { methodsOf, methodsOfStep, planOf, STEPS, withBodies, type Step } from '../../../src/grading/steps';
+import type { Program } from '../../runtimes/guest';
+import { starter } from '../../runtimes/starters';
+import { tried } from './run';
+import { BROKEN, CORRECT } from './step-solutions';
+import { edited } from './wrong-solutions';
+
+const SCRIPTED = [37, 38, 39, 40, 41, 42];
+
+function bugIn(program: Program, step: Step, schedule: number) {
+  expect(schedule).toBeLessThanOrEqual(step.schedules);
+  return tried(program, drawn_schedule(planOf(step), schedule - 1));
+}
+
+for (const language of ['javascript', 'python'] as const) {
+  test.each(STEPS)(
+    `$id in ${language}: a solution that breaks one demand of the task fails`,
+    async (step) => {
+      for (const { what, title, schedule, [language]: edit } of BROKEN[step.id]!)
+        expect((await bugIn(edited(language, ...edit), step, schedule))?.name, what).toBe(title);
+    },
+  );
+
+  test.each(STEPS)(`$id in ${language}: correct solutions in other styles pass`, async (step) => {
+    // The replica follows in schedule 2, and leads in 3. Python takes longer, and the check is the same for it.
+    const schedules = step.aim ? [1] : language === 'python' ? [2, 3] : [2, 3, 9, ...SCRIPTED];
+    for (const { what, [language]: edit } of CORRECT[step.id]!)
+      for (const schedule of schedules)
+        expect(await bugIn(edited(language, ...edit), step, schedule), `${what}, ${schedule}`).toBeNull();
+  });
+
+  test.each(STEPS)(
+    `$id in ${language}: a solution written from the task and the paper passes`,
+    async (step) => {
+      const main = `from-the-paper.${language === 'python' ? 'py' : 'js'}`;
+      const source = readFileSync(new URL(`rafts/${main}`, import.meta.url), 'utf8');
+      const written = methodsOf({ main, files: { [main]: source } });
+      const names = step.courseTests ? [...written.keys()] : methodsOfStep(step, language).missing;
+      const bodies = new Map(names.map((name) => [name, written.get(name)]));
+      const program = withBodies(starter(language, 'complete'), step.id, bodies);
+      for (const schedule of [3, 7]) expect(await bugIn(program, step, schedule), `${schedule}`).toBeNull();
+    },
+  );
+
+  test(`the complete starter in ${language} passes the scripted schedules`, async () => {
+    for (const schedule of SCRIPTED)
+      expect(await bugIn(starter(language, 'complete'), STEPS[0]!, schedule), `${schedule}`).toBeNull();
+  });
+}
+
+test('a teacher’s step with the checks of the first release keeps its random schedules', () => {
+  const stored = planOf({ ...STEPS[0]!, checks: [...FIRST_CHECKS] });
+  for (const schedule of SCRIPTED) {
+    expect(drawn_schedule(stored, schedule - 1).seed).toBe(schedule);
+    expect(drawn_schedule(planOf(STEPS[0]!), schedule - 1).seed).not.toBe(schedule);
+  }
+});

@@ -1,0 +1,116 @@
+/** What the workbench adds to the stage: the variables that each replica last changed, and notes on a missing or outdated run. */
+import { adopt } from '../../src/adopt';
+import { isTimer } from '../../src/engine/playback/variables';
+import { variablesAt } from '../../src/engine/playback/views';
+import { layOutLabels } from '../../src/stage/label-layout';
+import { placedLabels, stageLayout } from '../../src/stage/stage-view';
+import { changedFrame } from '../../src/state/paced-frame';
+import { isStageEmpty } from '../../src/panels/view';
+import { Icon } from '../../src/ui/icons';
+import css from './beside.css?inline';
+import { draft } from './draft';
+import { isOutdated, onStage, run, starting } from './running';
+import { briefly } from './variables';
+
+adopt(css);
+
+const MAX_SHOWN = 3;
+/** The height of a line, in CSS pixels. */
+const LINE = 16;
+/** The stage's legend takes this much of its lower edge. */
+const LEGEND = 24;
+/** A list needs this much room, in CSS pixels. */
+const NARROWEST = 110;
+const WIDEST = 190;
+/** Around smaller circles the lists would cover their neighbours. */
+const SMALLEST = 26;
+
+export const OutdatedRun = () =>
+  isOutdated.value ? <p class="hint outdated-run">This run used an earlier version of your code.</p> : null;
+
+export const OnStage = () => (isStageEmpty.value ? <EmptyStage /> : <BesideReplicas />);
+
+/** The places of five replicas, around the origin. */
+const RING = [0, 1, 2, 3, 4].map((nth) => (nth * 2 * Math.PI) / 5);
+
+function EmptyStage() {
+  const program = draft.value;
+  if (program === null) return null;
+  const hasBug = program.test?.fault !== undefined;
+  return (
+    <div class="empty-stage">
+      <svg width="132" height="124" viewBox="-66 -66 132 124" aria-hidden="true">
+        {RING.map((angle) => (
+          <circle key={angle} cx={48 * Math.sin(angle)} cy={-48 * Math.cos(angle)} r="16" />
+        ))}
+      </svg>
+      <b>
+        {program.main} is {starting.value ? 'starting' : 'not running'}
+      </b>
+      <p>
+        {hasBug
+          ? 'Your replicas will appear here, just before the bug.'
+          : 'Your replicas and their messages will appear here.'}
+      </p>
+      <button disabled={starting.value} onClick={() => void run()}>
+        <Icon name="play" />
+        {hasBug ? 'Replay the bug' : 'Start the replicas'}
+      </button>
+    </div>
+  );
+}
+
+function BesideReplicas() {
+  const [tape, layout, frame] = [onStage.value?.player.tape, stageLayout.value, changedFrame.value];
+  if (!tape || !layout || layout.radius < SMALLEST || !frame) return null;
+  const { now } = frame;
+  const taken = [...(placedLabels.value?.taken ?? [])];
+  const standings = tape.standingsAt(now);
+  const middle = layout.replicas[0]!.x;
+  return (
+    <div class="beside" aria-hidden="true">
+      {layout.replicas.map(({ x, y }, row) => {
+        const { variables, last } = variablesAt(tape, row, now, (change) => !isTimer(change));
+        // The log has a row of its own below, and its count here would include a placeholder.
+        const log = tape.interpreters[row]?.meanings.log;
+        const changed = [...variables.values()].filter(
+          ({ name }) => name !== log && last.changes.some((one) => one.name === name),
+        );
+        const isLeft = x < middle - 1;
+        const edge = (isLeft ? layout.width - x : x) + layout.timerRadius + 8;
+        const room = Math.min(WIDEST, layout.width - edge - (isLeft ? (layout.clients[0]?.x ?? 0) + 32 : 8));
+        const top = row === 0 ? y - 26 : y + 12;
+        const lines = Math.min(MAX_SHOWN, changed.length, Math.floor((layout.height - LEGEND - top) / LINE));
+        if (room < NARROWEST || lines <= 0 || standings[row]?.downSince !== undefined) return null;
+
+        const box = {
+          x: isLeft ? layout.width - edge - room : edge,
+          y: top,
+          width: room,
+          height: lines * LINE,
+        };
+        // The store and the votes say more, and the variables also have a tab of their own.
+        const [place] = layOutLabels([{ importance: 0, owners: [row], places: () => [box] }], layout, taken);
+        if (!place) return null;
+
+        taken.push(place);
+        return (
+          <div
+            key={row}
+            style={{
+              top: `${top}px`,
+              maxWidth: `${room}px`,
+              [isLeft ? 'right' : 'left']: `${edge}px`,
+            }}
+          >
+            {changed.slice(0, lines).map((variable) => (
+              <p key={variable.name}>
+                {variable.name.replace(/.*\./, '')} <b>{briefly(variable, standings[row]?.role)}</b>
+              </p>
+            ))}
+          </div>
+        );
+      })}
+    </div>
+  );
+}

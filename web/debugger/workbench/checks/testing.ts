@@ -1,0 +1,144 @@
+/** Runs the course's tests on the draft, in one sandbox for each core. The browser keeps the results. */
+import { computed, signal } from '@preact/signals';
+import type { ProblemReport } from '../../../src/engine/pkg/raft_playground.js';
+import { runTest, type TestResult } from '../../grading/run-test';
+import { Sandbox } from '../../runtimes/sandbox/sandbox';
+import type { ShownFinding } from '../../runtimes/service';
+import type { SharedProgram } from '../../../src/share/shared-program';
+import { bundledTests, runsOf, type CourseTest } from '../../../src/state/grader';
+import { writeStorage, readStorage } from '../../../src/state/storage';
+import { pauseFor } from '../../../src/state/run';
+import { headingOf } from '../../../src/grading/report';
+import { NOTHING, withReport, type Finding, type Tally } from '../../../src/grading/tally';
+import { Pool } from '../../../src/workers/pool';
+import { draft } from '../draft';
+import { setupOf, trouble } from '../running';
+
+export interface Result {
+  tally: Tally;
+  /** What went wrong in the tally's findings, by seed. */
+  faults: Record<number, ShownFinding | null>;
+  /** The remarks on the same seeds. Results that were stored earlier have none. */
+  remarks?: Record<number, string[]>;
+  /** Why one seed has failed or lost credit: the first of the findings, if there are any. */
+  problems?: ProblemReport[];
+}
+
+interface Results {
+  version: 1;
+  /** What was tested. */
+  code: string;
+  byTest: [name: string, result: Result][];
+}
+
+const STORAGE_KEY = 'raft-playground.program-results';
+
+/** Each sandbox holds an interpreter of some 100 MB. */
+const MAX_SANDBOXES = 16;
+
+const codeOf = ({ main, files, amongOurs }: SharedProgram): string =>
+  JSON.stringify([main, files, amongOurs]);
+
+const all = signal(stored());
+
+export const results = computed(() => new Map(all.value?.byTest));
+export const areOutdated = computed(
+  () => all.value !== null && all.value.code !== (draft.value && codeOf(draft.value)),
+);
+
+/** Whether this code has passed each of the course's tests on every seed that it took. */
+export const passesAll = computed(
+  () =>
+    !areOutdated.value &&
+    progress.value === null &&
+    bundledTests.value.length > 0 &&
+    bundledTests.value.every(({ name }) => {
+      const tally = results.value.get(name)?.tally;
+      return tally !== undefined && tally.seeds > 0 && tally.passed === tally.seeds;
+    }),
+);
+
+export const findingOf = ({ faults }: Result, { seed, at, reasons }: Finding): ShownFinding =>
+  faults[seed] ?? { at: at ?? 0, text: reasons.join('; ') };
+
+/** The finding that a test's row spells out. */
+export const firstFindingOf = (result: Result | undefined): ShownFinding | undefined =>
+  result?.tally.findings[0] && findingOf(result, result.tally.findings[0]);
+
+export const progress = signal<{ done: number; all: number } | null>(null);
+
+function stored(): Results | null {
+  try {
+    const read = JSON.parse(readStorage(STORAGE_KEY) ?? '') as Partial<Results>;
+    const isWhole =
+      read.version === 1 && read.byTest?.every(([, { tally }]) => Array.isArray(tally.findings));
+    return isWhole ? (read as Results) : null;
+  } catch {
+    return null;
+  }
+}
+
+let sandboxes: Pool<Sandbox> | undefined;
+
+/** Results so far stay. */
+export function cancel(): void {
+  sandboxes?.close();
+  sandboxes = undefined;
+  progress.value = null;
+}
+
+export async function runTests(tests: readonly CourseTest[], seeds: number): Promise<void> {
+  cancel();
+  const program = draft.peek()!;
+  const byTest = new Map(areOutdated.peek() ? [] : results.peek());
+  for (const { name } of tests) byTest.delete(name);
+  const count = { done: 0, all: tests.length * seeds };
+  const show = (): void => {
+    all.value = { version: 1, code: codeOf(program), byTest: [...byTest] };
+    writeStorage(STORAGE_KEY, JSON.stringify(all.peek()));
+    progress.value = { ...count };
+  };
+  const mine = (sandboxes = new Pool(() => new Sandbox(), Math.min(MAX_SANDBOXES, count.all)));
+  const resume = pauseFor();
+  trouble.value = null;
+  show();
+  try {
+    await mine.each(runsOf(tests, seeds), async (sandbox, job) => {
+      const result = await judged(sandbox, { ...program, ...job }, seeds === 1);
+      byTest.set(job.test.name, withVerdict(byTest.get(job.test.name), result));
+      count.done += 1;
+      show();
+    });
+  } catch (failure) {
+    if (sandboxes === mine) trouble.value = (failure as Error).message;
+  }
+  if (sandboxes === mine) cancel();
+  resume();
+}
+
+async function judged(sandbox: Sandbox, program: SharedProgram, explainsTiers: boolean): Promise<TestResult> {
+  const { verdict, trace, problems } = await runTest(sandbox, setupOf(program), explainsTiers);
+  // The course may well pass a program that needs what our runtimes lack, so such a run gets no row.
+  if (!verdict.isTried)
+    throw new Error(`${headingOf('not tried')}: ${(verdict.laterError ?? verdict.fault)?.text ?? ''}`);
+  return { verdict, trace, problems };
+}
+
+function withVerdict(before: Result | undefined, { verdict, problems }: TestResult): Result {
+  const { report, fault, remarks } = verdict;
+  // A broken rule changes no verdict, but makes the seed worth a look.
+  const violation = report.opinion.violation ?? (fault?.rule ? fault.text : null);
+  const tally = withReport(before?.tally ?? NOTHING, {
+    ...report,
+    opinion: { ...report.opinion, violation },
+  });
+  const faults = { ...before?.faults, [report.seed]: fault };
+  const remarked = { ...before?.remarks, [report.seed]: remarks };
+  const isShown = (tally.findings[0] ?? report).seed === report.seed;
+  return {
+    tally,
+    problems: isShown ? problems : (before?.problems ?? []),
+    remarks: Object.fromEntries(tally.findings.map(({ seed }) => [seed, remarked[seed] ?? []])),
+    faults: Object.fromEntries(tally.findings.map(({ seed }) => [seed, faults[seed] ?? null])),
+  };
+}

@@ -1,0 +1,250 @@
+/** Opens the workbench: as it was left, or with files or a link. No new program runs until a person presses Run. */
+import { computed, effect, untracked } from '@preact/signals';
+import type { BadInput } from '../../src/engine/protocol';
+import { readStep, type Step } from '../../src/grading/steps';
+import { gatherFolder, describeLeftOut, type Gathered } from '../runtimes/gather';
+import type { Language, Program } from '../runtimes/guest';
+import { programIn, withFiles } from '../../src/share/program-files';
+import { onDemand } from '../../src/ui/on-demand';
+import { isGuided, placeLink, runNote, workbench } from '../../src/panels/view';
+import type { CourseStep } from '../../src/share/course';
+import {
+  readProgramFile,
+  readProgramLink,
+  UNPLAYED,
+  type SharedProgram,
+} from '../../src/share/shared-program';
+import { DESTINATIONS } from '../../src/site/destinations';
+import { notify, notifyError } from '../../src/state/notices';
+import { rememberStep } from '../../src/state/step-titles';
+import {
+  availableFor,
+  bringsGo,
+  change,
+  draft,
+  isSameCode,
+  loaded,
+  path,
+  postponed,
+  reopen,
+  replace,
+  tab,
+  whenStored,
+} from './draft';
+import { emptyStage, refillUnless } from './empty-stage';
+import { forgetRun, onStage } from './running';
+import { followAgain, followBuilds } from './go/served';
+import { stepKey, type Work } from './storage/work';
+import { add, openWork, remove, sync, workOnStep, works, worksOnStep } from './storage/works';
+import { studentOf, type Owner } from '../../src/lessons/answers/owner';
+import { isAvailable } from './storage/owned';
+
+const BENCH = {
+  name: 'Your program',
+  isDebug: true,
+  address: DESTINATIONS.write.address,
+  Panel: onDemand(() => import('./frame/workbench').then((m) => m.Workbench)),
+  Overlay: onDemand(() => import('./beside').then((m) => m.OnStage)),
+};
+
+runNote.value = onDemand(() => import('./beside').then((m) => m.OutdatedRun));
+placeLink.value = onDemand(() => import('./walk/place').then((m) => m.PlaceLink));
+
+/** The name of the code that is in view beside the stage. A lesson keeps the stage for its own run. */
+const codeInView = computed(() =>
+  workbench.value === BENCH && tab.value !== 'Overview' && !isGuided.value ? draft.value?.main : undefined,
+);
+
+effect(() => {
+  const main = codeInView.value;
+  if (main !== undefined) void emptyStage(main, () => codeInView.peek() === main && onStage.peek() === null);
+});
+refillUnless(() => workbench.value === BENCH && draft.value !== null);
+
+// The editor must not keep the code of the previous student or assignment.
+effect(() => {
+  const work = openWork.value;
+  if (work === null || isAvailable(work)) return;
+
+  untracked(() => {
+    forgetRun();
+    const own = availableFor(work);
+    if (own) reopen(own);
+    else openWork.value = null;
+  });
+});
+
+export function openProgram(): void {
+  workbench.value = BENCH;
+}
+
+export function openSteps(): void {
+  path.value = 'learn';
+  tab.value = 'Overview';
+  openProgram();
+}
+
+/** Opens the bugs of the user's own program, or else asks for one. */
+export async function openOwn(): Promise<void> {
+  await loaded;
+  const program = draft.peek();
+  path.value = 'own';
+  tab.value = program !== null && program.step === undefined ? 'Bugs' : 'Overview';
+  openProgram();
+}
+
+export async function openBundledStep(step: Step, language: Language): Promise<void> {
+  const { openStep } = await import('./steps/stepping');
+  await whenStored(() => openStep(step, language));
+  openProgram();
+}
+
+/** Opens the Raft that `raft-playground open` serves, and runs it. */
+export function openServed(secret: string): void {
+  followBuilds(secret, (open) => void switchTo(open).then(openProgram));
+}
+
+followAgain();
+
+export function explainGo(): void {
+  bringsGo.value = true;
+  path.value = 'own';
+  tab.value = 'Overview';
+  openProgram();
+  notify('The page cannot compile Go. One command on your machine builds your Raft and opens it here.');
+}
+
+/** Opens the program among these files, each named by its path. `environments` are folders that were not read. */
+export async function openSources(files: readonly File[], environments: readonly string[]): Promise<void> {
+  const all = files.map((file) => ({ path: file.name, content: file }));
+  const gathered = await gatherFolder(all, environments);
+  if ('place' in gathered) {
+    notifyError(gathered);
+    return;
+  }
+  await switchTo(() => openGathered(gathered));
+}
+
+function openGathered({ main, texts, leftOut }: Gathered): void {
+  const before = draft.peek();
+  const updated = before && !before.go ? withFiles(before, texts) : null;
+  const program = updated ?? programIn(texts, main);
+  if ('place' in program) {
+    notifyError(program);
+    return;
+  }
+  if (!updated) forgetRun();
+  replace(program, true);
+  openProgram();
+  if (Object.keys(program.files).length > texts.size)
+    notify(`Opened ${[...texts.keys()].join(', ')}. The program’s other files are unchanged.`);
+  const notice = describeLeftOut(leftOut);
+  if (notice !== null) notify(notice);
+}
+
+export const openProgramFile = (text: string, name?: string): Promise<boolean> =>
+  openShared(readProgramFile(text), name);
+
+export const openProgramLink = async (fragment: string): Promise<boolean> =>
+  openShared(await readProgramLink(fragment));
+
+async function openShared(shared: SharedProgram | BadInput, name?: string): Promise<boolean> {
+  if (!('files' in shared)) {
+    notifyError(shared, name);
+    return false;
+  }
+  // A saved version must not pass for the folder that `open` follows.
+  delete shared.go?.origin;
+
+  if (isStarterOfStep(shared) && typeof shared.step === 'object') {
+    const step = readStep(shared.step);
+    if (!('place' in step)) rememberStep(step, shared.files);
+  }
+
+  await switchTo(() => {
+    const own = isStarterOfStep(shared) ? workOnStep(shared.step, shared.main) : undefined;
+    if (own && !isSameCode(own.program.peek()!, shared)) continueStep(own, shared);
+    else show(shared);
+  });
+  return true;
+}
+
+/** Opens this very program, even if the user has their own code for its step. */
+export const openExactly = (program: SharedProgram): Promise<void> => switchTo(() => show(program));
+
+async function switchTo(open: () => void): Promise<void> {
+  await whenStored(open);
+  // The workbench asks the question.
+  if (postponed.peek()) openProgram();
+}
+
+function show(program: SharedProgram): void {
+  forgetRun();
+  replace(program);
+  if (program.test?.fault !== undefined) tab.value = 'Bugs';
+  else if (program.test?.report !== undefined) tab.value = 'Progress';
+  openProgram();
+}
+
+/** Tells a teacher's step from someone's solution of it, or from a failure in it. */
+const isStarterOfStep = ({ step, typed, test, actions }: SharedProgram): boolean =>
+  step !== undefined && typed !== true && test === null && actions.length === 0;
+
+function continueStep(own: Work, starter: SharedProgram): void {
+  forgetRun();
+  reopen(own);
+  // The teacher may have corrected the text or the check.
+  change({ step: starter.step });
+  openProgram();
+  notify('You have worked on this step before, so we opened your code.', 'info', {
+    text: 'Open the original',
+    press: () => void openExactly(starter),
+  });
+}
+
+/** The code that the student edited last for a step, in any language. A bundled step goes by its id. */
+export async function codeOfStep(
+  step: string | Pick<Step, 'id' | 'title'>,
+  owner: Owner,
+): Promise<(Program & { changedAt: number }) | null> {
+  await loaded;
+  await sync();
+
+  const [latest] = worksOnStep(step, owner);
+  return latest ? { ...latest.program.peek()!, changedAt: latest.changedAt } : null;
+}
+
+/** Stores submitted code as its owner's latest for a step, without running it. */
+export async function storeCodeOfStep(
+  step: CourseStep,
+  { main, files }: Program,
+  owner: Owner,
+): Promise<void> {
+  await loaded;
+  const settings =
+    'id' in step ? { ...UNPLAYED, step: step.id, amongOurs: true } : readProgramFile(step.text);
+  if (!('amongOurs' in settings)) {
+    notifyError(settings);
+    return;
+  }
+
+  const stored = add({ ...settings, main, files, typed: true }, true, owner);
+  // Otherwise the next key in the editor would make the older code the latest again.
+  if (openWork.peek()?.owner === owner && stepKey(draft.peek()?.step) === stepKey(settings.step)) {
+    forgetRun();
+    reopen(stored);
+  }
+}
+
+/** Deletes all of a student's programs. False if one is left. */
+export async function removeCodeOf(student: string): Promise<boolean> {
+  await loaded;
+  await sync();
+
+  const isOwn = (work: Work): boolean => studentOf(work.owner) === student;
+  for (const work of works.peek().filter(isOwn)) {
+    if (work === openWork.peek()) forgetRun();
+    await remove(work);
+  }
+  return !works.peek().some(isOwn);
+}

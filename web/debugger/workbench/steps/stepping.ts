@@ -1,0 +1,106 @@
+/** Opens and checks the steps of "Write Raft", and remembers which are solved. */
+import { computed, signal } from '@preact/signals';
+import {
+  fileOfStep,
+  planOf,
+  readStep,
+  starterOf,
+  stepVersionOf,
+  type Step,
+} from '../../../src/grading/steps';
+import type { Language } from '../../runtimes/guest';
+import { storePassedCode, migrateCode } from '../../../src/lessons/answers/code';
+import type { CodeTask } from '../../../src/lessons/answers/task';
+import { solveCodeStep, solvedCodeSteps } from '../../../src/lessons/code-steps';
+import { room } from '../../../src/panels/view';
+import { bundledTests } from '../../../src/state/grader';
+import { plural } from '../../../src/ui/format';
+import { change, draft, reopen, replace, shown, tab } from '../draft';
+import { searchPanel } from '../checks/panel';
+import { searchDraft } from '../checks/search';
+import { forgetRun, leaveStage, openSchedule } from '../running';
+import { areOutdated, results, runTests } from '../checks/testing';
+import { earlierWorkOnStep, openWork, workOnStep } from '../storage/works';
+import { studentOf, type Owner } from '../../../src/lessons/answers/owner';
+
+export const solved = computed(() => solvedCodeSteps());
+
+/** A program names a bundled step by its ID, and carries a teacher's step whole. */
+function taskOf(step: unknown, owner: Owner): CodeTask {
+  if (typeof step === 'string') return { kind: 'code', owner, id: step };
+  const { id, title } = step as Step;
+  return { kind: 'code', owner, id, title, ...stepVersionOf(readStep(step)) };
+}
+
+openWork.subscribe((work) => {
+  const program = work?.program.peek();
+  if (work && program?.step) migrateCode(taskOf(program.step, work.owner), program);
+});
+
+/** The files that last passed their check. */
+const passed = signal<unknown>(null);
+
+/** Whether the code in the editor has passed. */
+export const hasPassed = computed(() => passed.value === draft.value?.files);
+
+export const showsTask = signal(false);
+
+// A phone has room for the task or the code.
+openWork.subscribe(() => (showsTask.value = room.peek() !== 'phone'));
+
+export function openStep(step: Step, language: Language, anew = false): void {
+  const written = ({ id }: Step) => earlierWorkOnStep(id, fileOfStep({ id }, language));
+  const own = anew ? undefined : workOnStep(step.id, fileOfStep(step, language));
+  const settings = { step: step.id, amongOurs: true, test: null, actions: [] };
+  forgetRun();
+  if (own) {
+    reopen(own);
+    change(settings);
+  } else {
+    const starter = starterOf(step, language, (other) => written(other)?.program.peek() ?? undefined);
+    replace({ ...starter, ...settings, meanings: {} });
+  }
+  const { main, files } = draft.peek()!;
+  shown.value = { file: main, line: files[main]!.split('\n').findIndex((line) => line.includes('TODO')) + 1 };
+}
+
+export async function check(step: Step): Promise<void> {
+  const { main, files, step: named = step.id } = draft.peek()!;
+  const { owner } = openWork.peek()!;
+  passed.value = null;
+  const found = await searchDraft(planOf(step));
+  if (found) tab.value = 'Bugs';
+  if (found !== null) return;
+  if (draft.peek()?.files === files) forgetFailure();
+  if (step.courseTests) leaveStage();
+  if (step.courseTests && !(await passesCourse())) return;
+  searchPanel.say(
+    `Solved: ${plural(step.schedules, 'schedule')}${step.courseTests ? ' and the course’s tests' : ''} passed.`,
+    true,
+    files,
+  );
+  passed.value = files;
+  storePassedCode(taskOf(named, owner), { main, files });
+  solveCodeStep(step.id, studentOf(owner));
+  // Show the code at work. The course's tests take minutes, and the user may be watching something else by then.
+  if (draft.peek()?.files === files && !step.courseTests) await openSchedule({ actions: [], now: 0 }, null);
+}
+
+/** The last failure is mended. A reload must not show it again. */
+function forgetFailure(): void {
+  if (draft.peek()!.test?.checks !== undefined) change({ test: null, actions: [], now: 0 });
+  if (tab.peek() === 'Bugs') tab.value = 'Code';
+}
+
+async function passesCourse(): Promise<boolean> {
+  const [course, { files }] = [bundledTests.peek(), draft.peek()!];
+  change({ amongOurs: false });
+  tab.value = 'Tests';
+  await runTests(course, 1);
+  const left = course.filter(
+    ({ name }) => areOutdated.peek() || results.peek().get(name)?.tally.passed !== 1,
+  );
+  if (left.length > 0)
+    searchPanel.say(`Not solved: ${plural(left.length, 'test')} from the course did not pass.`, false, files);
+  return course.length > 0 && left.length === 0;
+}

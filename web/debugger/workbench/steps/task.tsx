@@ -1,0 +1,154 @@
+/** The parts of the workbench that only a step has: its task, and the form that hands it in. */
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { methodsOfStep, STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
+import { languageOf } from '../../runtimes/guest';
+import { UPLOAD_RULE } from '../../../src/lessons/answers/upload-rule';
+import { MAX_TAG_LENGTH, tag } from '../../../src/lessons/current';
+import { NameQuestion } from '../../../src/lessons/name-question';
+import { Prose } from '../../../src/lessons/prose';
+import { course } from '../../../src/panels/course';
+import { idOfStep, type Course } from '../../../src/share/course';
+import { codeHandInFile } from '../../../src/share/shared-program';
+import { ActivityFrame } from '../../../src/site/frame';
+import { storeCodingLanguage } from '../../../src/state/coding-language';
+import { NextLink } from '../../../src/site/next';
+import { notify } from '../../../src/state/notices';
+import { fetched } from '../../../src/state/parts';
+import { download, fileName } from '../../../src/ui/download';
+import { draft, focusAsked, showLine } from '../draft';
+import { solved } from './stepping';
+import { enterName, pendingName } from '../../../src/lessons/answers/people';
+import { student } from '../../../src/state/student';
+
+/** The next step opens in the same language. */
+const storeDraftsLanguage = (): void => storeCodingLanguage(languageOf(draft.peek()!));
+
+export const assignmentOf = ({ id }: Step): Course | null =>
+  course.value?.steps?.some((one) => idOfStep(one) === id) ? course.value : null;
+
+interface TaskProps {
+  step: Step;
+  /** Whether Next is the workbench's main button. */
+  isDone: boolean;
+}
+
+export function Task({ step, isDone }: TaskProps) {
+  const language = languageOf(draft.value!);
+  const { missing, helpers } = useMemo(() => methodsOfStep(step, language), [step.id, language]);
+  const number = STEPS.indexOf(step) + 1;
+
+  return (
+    <ActivityFrame
+      kind="code"
+      id={step.id}
+      class="task"
+      label={number > 0 ? `Coding step ${number} of ${STEPS.length}` : undefined}
+      title="Your task"
+      isDone={isDone}
+      // The workbench moves the focus, since this card may be hidden.
+      focusKey={null}
+      onNext={storeDraftsLanguage}
+    >
+      <Prose of={step.text} />
+      <Methods title="Write" names={missing} />
+      <Methods title="Call" names={helpers} />
+    </ActivityFrame>
+  );
+}
+
+/** The card's button, for when the card is hidden. */
+export function NextAfterSolved({ step, isDone }: TaskProps) {
+  if (!solved.value.includes(step.id)) return null;
+  return <NextLink key={step.id} after={`code ${step.id}`} isDone={isDone} onClick={storeDraftsLanguage} />;
+}
+
+/** Each name leads to the head of its method. */
+function Methods({ title, names }: { title: string; names: string[] }) {
+  const show = (name: string, isByKey: boolean): void => {
+    const { main, files } = draft.peek()!;
+    const head = new RegExp(`^\\s+(def ${name}\\(|${name} ?\\(.*\\{)`);
+    const line = files[main]!.split('\n').findIndex((text) => head.test(text)) + 1;
+    if (line === 0) {
+      notify(`${main} no longer has a method ${name}.`);
+      return;
+    }
+
+    showLine({ file: main, line });
+    // Only for the keyboard: on a phone, a focused editor would bring up the keys.
+    if (isByKey) focusAsked.value += 1;
+  };
+  return names.length === 0 ? null : (
+    <div class="methods">
+      <h4>{title}</h4>
+      <ul aria-label={title}>
+        {names.map((name) => (
+          <li key={name}>
+            <button class="go" title="Show this method" onClick={({ detail }) => show(name, detail === 0)}>
+              <code translate={false}>{name}</code>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+async function saveAssignment(assignment: Course, step: Step): Promise<void> {
+  const inEditor = { step: step.id, code: draft.peek()! };
+  const author = student.peek();
+  const loaded = await fetched(() => import('../../../src/lessons/course-submission'));
+  if (loaded === null || student.peek() !== author) return;
+
+  const saved = await fetched(() => loaded.saveSubmission(assignment, inEditor));
+  if (saved) notify(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info');
+}
+
+export function HandIn({ step, close }: { step: Step; close(): void }) {
+  const field = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => field.current?.focus(), []);
+  const assignment = assignmentOf(step);
+  const typed = useSignal<string | null>(null);
+  const author = student.value;
+
+  function takeName(): void {
+    if (typed.value !== null) enterName(typed.value.trim());
+    typed.value = null;
+  }
+
+  const save = (event: Event): void => {
+    event.preventDefault();
+    takeName();
+    if (pendingName.peek() !== null || student.peek() !== author) return;
+
+    const [name, { main, files }] = [tag.peek().trim(), draft.peek()!];
+    if (name === '') notify('Enter your name or ID to save a submission.', 'bad');
+    else if (assignment) void saveAssignment(assignment, step);
+    else
+      download(
+        `${step.id}-${fileName(name, 'hand-in')}.json`,
+        'application/json',
+        codeHandInFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files }),
+      );
+  };
+  return (
+    <form class="bench-row step-hand-in" onSubmit={save}>
+      <input
+        ref={field}
+        id="step-name"
+        type="text"
+        aria-label="Name or ID"
+        placeholder="Name or ID"
+        maxLength={MAX_TAG_LENGTH}
+        value={typed.value ?? pendingName.value ?? tag.value}
+        onInput={(e) => (typed.value = e.currentTarget.value)}
+        onChange={takeName}
+      />
+      <button type="submit">Save submission</button>
+      <button type="button" class="quiet" onClick={close}>
+        Close
+      </button>
+      <NameQuestion field="step-name" />
+    </form>
+  );
+}

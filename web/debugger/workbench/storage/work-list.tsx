@@ -1,0 +1,204 @@
+/** What the workbench shows of storage: the list of the user's programs, and a warning if the browser refuses them. */
+import { signal } from '@preact/signals';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { readProgramFile } from '../../../src/share/shared-program';
+import { readStep } from '../../../src/grading/steps';
+import { plural } from '../../../src/ui/format';
+import { Icon } from '../../../src/ui/icons';
+import { atRisk, postponed, reopen, saveAsFile, whenStored } from '../draft';
+import { forgetRun } from '../running';
+import type { Work } from './work';
+import { openWork, refusal, remove, sync, works } from './works';
+import { isAvailable } from './owned';
+
+const DATE = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' });
+
+/** A long list would push the starters and the steps out of sight. */
+const ROWS_AT_FIRST = 4;
+
+/** The work, or all unedited ones, that the user is asked about before they are deleted. */
+const deleting = signal<Work | 'unedited' | null>(null);
+
+const isEdited = ({ isOwn, program }: Work): boolean =>
+  program.value === null || (isOwn && program.value.typed === true);
+
+export function WorkList() {
+  useEffect(() => {
+    void sync();
+    return () => (deleting.value = null);
+  }, []);
+  const [showsAll, setShowsAll] = useState(false);
+  const available = works.value.filter(isAvailable);
+  const hidden = works.value.filter((work) => isEdited(work) && !isAvailable(work));
+  const edited = available.filter(isEdited);
+  const unedited = available.filter((work) => !isEdited(work));
+  if (available.length + hidden.length === 0) return null;
+  return (
+    <section class="works" aria-label="Your programs">
+      <h3>Your programs</h3>
+      <Rows of={showsAll ? edited : edited.slice(0, ROWS_AT_FIRST)} />
+      {edited.length > ROWS_AT_FIRST ? (
+        <button onClick={() => setShowsAll(!showsAll)}>
+          {showsAll ? `Show the latest ${ROWS_AT_FIRST}` : `Show all ${edited.length}`}
+        </button>
+      ) : null}
+      {unedited.length > 0 ? (
+        <details>
+          <summary>Opened, but not edited here ({unedited.length})</summary>
+          <Rows of={unedited} />
+          {deleting.value === 'unedited' ? (
+            <Confirm what={plural(unedited.length, 'program')} of={unedited} />
+          ) : unedited.length > 1 ? (
+            <button class="quiet" onClick={() => (deleting.value = 'unedited')}>
+              Delete these {unedited.length}…
+            </button>
+          ) : null}
+        </details>
+      ) : null}
+      {hidden.length > 0 ? (
+        <p class="quiet-text">
+          Other students and assignments have their own code in this browser. You can switch to them in{' '}
+          <a href="#learn">Learn</a>.
+        </p>
+      ) : null}
+    </section>
+  );
+}
+
+const Rows = ({ of }: { of: Work[] }) =>
+  of.length === 0 ? null : (
+    <ul>
+      {of.map((work) => (
+        <Row key={work.id} work={work} />
+      ))}
+    </ul>
+  );
+
+function describe(work: Work): { name: string; about: string } {
+  const program = work.program.value;
+  if (!program) {
+    const read = readProgramFile(work.record.file);
+    return { name: 'Unreadable program', about: 'files' in read ? '' : `${read.place} ${read.message}` };
+  }
+  const { main, files, step } = program;
+  const ofStep = step === undefined ? null : readStep(step);
+  const lines = Object.values(files).reduce((sum, text) => sum + text.trimEnd().split('\n').length, 0);
+  const about = [
+    ...(ofStep && 'title' in ofStep ? [ofStep.title] : []),
+    plural(lines, 'line'),
+    work.isDirty.value && refusal.value !== null ? 'not stored' : DATE.format(work.changedAt),
+  ];
+  return { name: main, about: about.join(' · ') };
+}
+
+function Row({ work }: { work: Work }) {
+  const { name, about } = describe(work);
+  const isOpen = work === openWork.value;
+  const open = (): void => {
+    if (!isOpen) forgetRun();
+    reopen(work);
+  };
+  return (
+    <li>
+      <div class="bench-row listed">
+        <span>
+          <b>{name}</b> {isOpen ? <em>in the editor</em> : null}
+          <small>{about}</small>
+        </span>
+        {work.program.value && (
+          <button aria-label={`Open ${name}`} onClick={() => (isOpen ? open() : void whenStored(open))}>
+            Open
+          </button>
+        )}
+        <button
+          class="quiet square"
+          aria-label={`Save ${name} as a file`}
+          title="Save as a file"
+          onClick={() => saveAsFile(work)}
+        >
+          <Icon name="save" />
+        </button>
+        <button
+          class="quiet square"
+          aria-label={`Delete ${name}`}
+          title="Delete"
+          aria-expanded={deleting.value === work}
+          onClick={() => (deleting.value = deleting.value === work ? null : work)}
+        >
+          <Icon name="close" />
+        </button>
+      </div>
+      {deleting.value === work ? <Confirm what={work.program.value ? name : 'it'} of={[work]} /> : null}
+    </li>
+  );
+}
+
+function Confirm({ what, of }: { what: string; of: Work[] }) {
+  const cancel = useRef<HTMLButtonElement>(null);
+  useEffect(() => cancel.current?.focus(), []);
+  const confirm = (): void => {
+    deleting.value = null;
+    if (of.some((work) => work === openWork.peek())) forgetRun();
+    for (const work of of) void remove(work);
+  };
+  return (
+    <div class="bench-row listed confirm">
+      <span>Delete {what}? You cannot undo this.</span>
+      <button class="danger" onClick={confirm}>
+        Delete
+      </button>
+      <button ref={cancel} onClick={() => (deleting.value = null)}>
+        Cancel
+      </button>
+    </div>
+  );
+}
+
+const REFUSALS = {
+  full: 'The browser’s storage is full.',
+  unavailable: 'This browser cannot store your code.',
+};
+
+export function StorageWarning() {
+  const [why, next, unsaved] = [refusal.value, postponed.value, atRisk.value];
+  // Once the code is safe, the question is out of date.
+  useEffect(() => {
+    if (unsaved.length === 0) postponed.value = null;
+  }, [unsaved.length]);
+  if (why === null) return null;
+  const names = [...new Set(unsaved.map((work) => work.program.value?.main))].join(', ');
+  const save = (): void => unsaved.forEach(saveAsFile);
+  const proceed = (): void => {
+    postponed.value = null;
+    next?.();
+  };
+  return (
+    <div class="bench-warning" role="alert">
+      <p>
+        <b>{REFUSALS[why]}</b>{' '}
+        {unsaved.length === 0
+          ? 'Save your work as a file.'
+          : `Your changes to ${names} are not stored. Save them before you ${next ? 'open another program' : 'close this tab'}.`}
+      </p>
+      {unsaved.length === 0 ? null : next ? (
+        <div class="bench-row">
+          <button
+            class="primary"
+            onClick={() => {
+              save();
+              proceed();
+            }}
+          >
+            Save and open
+          </button>
+          <button onClick={proceed}>Open anyway</button>
+          <button onClick={() => (postponed.value = null)}>Cancel</button>
+        </div>
+      ) : (
+        <div class="bench-row">
+          <button onClick={save}>Save as a file</button>
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,80 @@
+/** A piece of work: one program in memory, and how it differs from its record in the database. */
+import { signal, type Signal } from '@preact/signals';
+import type { Program } from '../../runtimes/guest';
+import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
+import { firstTitleOf } from '../../../src/state/step-titles';
+import type { WorkRecord } from './database';
+import { ORIGINAL_OWNER, type Owner } from '../../../src/lessons/answers/owner';
+
+export const isSameCode = (one: Program, other: Program): boolean =>
+  one.main === other.main && JSON.stringify(one.files) === JSON.stringify(other.files);
+
+/** Tells steps apart. A teacher's step counts with its first title too, because teachers reuse the form's default id. */
+export function stepKey(step: unknown): string {
+  if (typeof step !== 'object' || step === null) return JSON.stringify(step ?? null);
+  const { id, title } = step as Record<string, unknown>;
+  return JSON.stringify([id, firstTitleOf({ id: String(id), title: String(title) })]);
+}
+
+export const isSameWork = (one: SharedProgram, other: SharedProgram): boolean =>
+  stepKey(one.step) === stepKey(other.step) && isSameCode(one, other);
+
+export function programIn(file: string): SharedProgram | null {
+  const read = readProgramFile(file);
+  return 'files' in read ? read : null;
+}
+
+/** Whether two files hold the same code, whatever their tests and seeds. */
+export function haveSameCode(one: string, other: string | null): boolean {
+  if (one === other || other === null) return one === other;
+  const [first, second] = [programIn(one), programIn(other)];
+  return first !== null && second !== null && isSameCode(first, second);
+}
+
+// `crypto.randomUUID` is missing on hosts without HTTPS.
+export const newId = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-');
+
+export class Work {
+  id: string;
+  isOwn: boolean;
+  changedAt: number;
+  writer: string;
+  readonly owner: Owner;
+  /** Null if this version cannot read it. It can still be saved as a file. */
+  readonly program: Signal<SharedProgram | null>;
+  /** The record's file as this tab last read or wrote it; null if there was no record. */
+  base: string | null;
+  /** Whether it has to be written. */
+  readonly isDirty: Signal<boolean>;
+  /** Whether its code has changes that exist only in this tab's memory. */
+  readonly isOnlyCopy = signal(false);
+  /** The names of its backups in `localStorage`. */
+  readonly backups = new Set<string>();
+  #read: string;
+
+  constructor({ id, file, isOwn, changedAt, writer, owner }: WorkRecord, base: string | null) {
+    this.id = id;
+    this.isOwn = isOwn;
+    this.changedAt = changedAt;
+    this.writer = writer;
+    this.owner = typeof owner === 'string' ? owner : ORIGINAL_OWNER;
+    this.program = signal(programIn(file));
+    this.base = base;
+    this.isDirty = signal(base !== file);
+    this.#read = file;
+  }
+
+  get record(): WorkRecord {
+    const { id, isOwn, changedAt, writer, owner } = this;
+    const program = this.program.peek();
+    return { id, file: program ? programFile(program) : this.#read, isOwn, changedAt, writer, owner };
+  }
+
+  /** Takes the version that another tab has stored. */
+  adopt({ file, isOwn, changedAt }: WorkRecord): void {
+    this.isOwn = isOwn;
+    this.changedAt = changedAt;
+    this.base = this.#read = file;
+    this.program.value = programIn(file);
+  }
+}

@@ -1,0 +1,40 @@
+/** Ways into the code from a finding that names no line: the conformance check sees only messages. */
+import type { FindingReport } from '../../../src/engine/pkg/raft_playground.js';
+import { lostEntry } from '../../../src/engine/playback/origins';
+import { changedFrame } from '../../../src/state/paced-frame';
+import { count } from '../../../src/ui/format';
+import { tab } from '../draft';
+import { PlaceLink } from './place';
+import { isOutdated, onStage } from '../running';
+import { walkStep } from './walk';
+
+/** These show long after their cause, if that is an entry which the replica dropped. */
+const ABOUT_ENTRIES = ['Entries refused', 'Wrong entries', 'Wrong last entry', 'Wrong previous entry'];
+
+/** The finding's run has to be on the stage. */
+export function Clues({ finding: { name, replica, at } }: { finding: FindingReport }) {
+  const tape = onStage.value?.player.tape;
+  // The tape grows with the frames.
+  if (!tape || !changedFrame.value || replica === undefined || isOutdated.value) return null;
+  const lost = ABOUT_ENTRIES.includes(name) ? lostEntry(tape, tape.addressOf(replica), at) : undefined;
+  const walk = (): void => {
+    tab.value = 'Code';
+    void walkStep(replica, at);
+  };
+  return (
+    <span class="finding-place">
+      {lost?.origin ? (
+        <>
+          The replica had entry {lost.index}, and removed it at {count(Math.round(lost.at / 1000))} ms:{' '}
+          <PlaceLink {...lost.origin} quotes />
+        </>
+      ) : (
+        <span class="place">
+          <button class="go" onClick={walk}>
+            Walk through the lines that {replica} ran here
+          </button>
+        </span>
+      )}
+    </span>
+  );
+}
