@@ -2,6 +2,7 @@ import { minify } from 'terser';
 import { defineConfig, type OxcOptions, type Plugin, type UserConfig } from 'vite';
 import { contentSecurityPolicy } from './build/config/content-security-policy.ts';
 import { essay } from './build/essay/plugin.ts';
+import { flakyLab } from './debugger/build/flaky-lab.ts';
 import { runtimeFiles } from './debugger/build/runtime-files.ts';
 import { iconInPage } from './build/config/icon-in-page.ts';
 import { manual } from './build/manual/plugin.ts';
@@ -91,7 +92,7 @@ export default defineConfig({
     bareImports(),
     runtimeFiles(),
     catalog(),
-    manual(),
+    manual(flakyLab),
     essay({ oxc, worker, plugins: [quickCore(), unusedClasses()] }),
     smallerFirstLoad(),
     serviceWorker(),

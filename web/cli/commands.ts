@@ -1,33 +1,28 @@
 import * as commander from 'commander';
+import { programCommands, programResults, wholeProjects } from '../debugger/cli/commands';
 import { version } from '../package.json';
 import { Unreadable } from '../src/sources/input';
-import { check } from '../debugger/cli/check/check';
 import { explore } from './runs/explore';
-import { grade } from '../debugger/cli/grade/grade';
 import { gradescope } from './teach/gradescope';
 import { lin } from './lin/lin';
 import { merge } from './teach/merge';
-import { open } from '../debugger/cli/go/open';
 import { puzzle } from './puzzle';
 import { run } from './runs/run';
-import { search } from '../debugger/cli/search/search';
 import { Failure, OK, WRONG } from './status';
-import { test } from '../debugger/cli/go-test/test';
 import { trace } from './runs/trace';
 import { parse, type Command } from './command';
 import { print, warn } from './output';
 import { serve } from './serve';
 import { PROGRAM_NAME } from './shell';
-import { show } from '../debugger/cli/show/show';
 import { verify } from './teach/verify';
 import { whatIf } from './what-if';
 import { why } from './why';
 
 /** The commands by who needs them, in the order of the help. */
 const GROUPS: Record<string, Command[]> = {
-  'For students who write Raft': [check, test, show, search, grade, open],
+  'For students who write Raft': programCommands,
   'For learners': [serve, puzzle, whatIf],
-  'For teachers': [verify, merge, gradescope],
+  'For teachers': [verify(wholeProjects), merge(programResults), gradescope],
   'For engineers': [why, lin, run, trace, explore],
 };
 

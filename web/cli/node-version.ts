@@ -41,3 +41,6 @@ export function newerNodeAdvice(): string {
     `  npx --yes ${name}@${RECOMMENDED_NODE} ${call}`
   );
 }
+
+/** The reason in the result of each submission that this Node cannot grade. */
+export const NODE_TOO_OLD = `its code was not run: Node ${process.versions.node} cannot keep a program off the network. Use Node ${RECOMMENDED_NODE}, or the page`;

@@ -9,14 +9,14 @@ import './forced-colors.css';
 import './zoomed.css';
 import './ui/notices.css';
 import { setSubmissionLoader } from './panels/own-submission';
-import { setProgramLoader } from './panels/programs';
+import { setDebuggerLoader } from './panels/programs';
 import { embedded } from './state/storage';
 import { setActivityLoader } from './state/learning';
 import { fetched } from './state/parts';
 import { watchForTranslation } from './ui/translation/watch';
 
 setActivityLoader(() => import('./lessons/addresses'));
-setProgramLoader(() => import('../debugger/workbench/open'));
+setDebuggerLoader(() => import('../debugger/page'));
 setSubmissionLoader(() => import('./lessons/continue-submission'));
 openPage();
 watchForTranslation();

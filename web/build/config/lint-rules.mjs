@@ -1,47 +1,107 @@
 /** The project's own rules for Oxlint. `.oxlintrc.json` says where each applies. */
 import { posix } from 'node:path';
 
-/** `cli`, `runtimes` and the folders of `src`, as in `crate/ARCHITECTURE.md`. Each may import those before it. */
+/** `cli` and the folders of `src`, as in `crate/ARCHITECTURE.md`. Each may import those before it. */
 export const LAYERS = [
-  ...['workers', 'engine', 'library', 'runtimes', 'sources', 'share', 'protocols', 'grading', 'cli'],
+  ...['workers', 'engine', 'library', 'sources', 'share', 'grading', 'cli'],
   ...['state', 'ui', 'site', 'stage', 'panels', 'diagram', 'export', 'puzzles', 'what-if', 'lessons'],
-  ...['search', 'workbench', 'teach', 'app', 'embed', 'essay', 'main'],
+  ...['search', 'teach', 'app', 'embed', 'essay', 'main'],
 ];
 
-/** Lower layers that a folder must not import either. Nothing imports `cli`. */
+/** The folders of `debugger`, as in its own map, each with the highest of the playground's layers that it may import. */
+const DEBUGGER_LAYERS = {
+  core: 'engine',
+  runtimes: 'share',
+  formats: 'share',
+  protocols: 'share',
+  grading: 'grading',
+  cli: 'cli',
+  panels: 'panels',
+  workbench: 'search',
+  teach: 'teach',
+  page: 'panels',
+};
+
+/** The only files outside `debugger` that may import it. Without those imports, the playground stands alone. */
+export const DEBUGGER_ENTRIES = [
+  'src/main.tsx',
+  'cli/main.ts',
+  'cli/commands.ts',
+  'cli/thread-calls.ts',
+  'vite.config.ts',
+];
+
+/** Lower layers that a folder must not import either. */
 const ALSO_FORBIDDEN = { state: ['share'], stage: ['share'], panels: ['stage'], diagram: ['share'] };
 
 /** Files whose layer is not their folder, without their extensions. */
 const LAYER_OF_FILE = { adopt: 'ui', later: 'ui', tokens: 'ui', 'forced-colors': 'ui', zoomed: 'ui' };
 
-/** Takes a path from `web`. */
+/** All paths here are from `web`. */
+const fileOf = (context) => context.filename.replaceAll('\\', '/').replace(/.*\/web\//, '');
+
+const isInDebugger = (path) => path.startsWith('debugger/');
+
 function layerOf(path) {
-  const [top] = path.replace(/^src\//, '').split(/[/.]/);
-  return LAYER_OF_FILE[top] ?? top;
+  const [top] = path.replace(/^(src|debugger)\//, '').split(/[/.]/);
+  return isInDebugger(path) ? `debugger/${top}` : (LAYER_OF_FILE[top] ?? top);
+}
+
+const above = (layer, order) => order.slice(order.indexOf(layer) + 1);
+
+/** Undefined for a folder that is no layer. */
+function forbiddenFor(layer) {
+  const folder = posix.basename(layer);
+  const others = folder === 'cli' ? [] : ['cli', 'debugger/cli', ...(ALSO_FORBIDDEN[folder] ?? [])];
+  if (LAYERS.includes(layer)) return [...others, ...above(layer, LAYERS)];
+  if (!isInDebugger(layer) || !Object.hasOwn(DEBUGGER_LAYERS, folder)) return undefined;
+
+  const inDebugger = above(folder, Object.keys(DEBUGGER_LAYERS)).map((name) => `debugger/${name}`);
+  return [...others, ...inDebugger, ...above(DEBUGGER_LAYERS[folder], LAYERS)];
+}
+
+/** Reports each relative import for which `mistakeIn` returns a message. */
+function checkImports(context, mistakeIn) {
+  const check = ({ source }) => {
+    const path = source?.value ?? source?.quasis?.[0].value.cooked;
+    if (!path?.startsWith('.')) return;
+
+    const message = mistakeIn(posix.join(posix.dirname(fileOf(context)), path));
+    if (message) context.report({ node: source, message });
+  };
+  return {
+    ImportDeclaration: check,
+    ImportExpression: check,
+    ExportAllDeclaration: check,
+    ExportNamedDeclaration: check,
+  };
 }
 
 /** Dependencies point one way. */
 const layers = {
   create(context) {
-    const file = context.filename.replaceAll('\\', '/').replace(/.*\/web\//, '');
-    const layer = layerOf(file);
-    const rank = LAYERS.indexOf(layer);
-    const message = `${layer} is not a layer. Add it to build/config/lint-rules.mjs and to crate/ARCHITECTURE.md.`;
-    if (rank < 0) return { Program: (node) => context.report({ node, message }) };
-    const forbidden = ['cli', ...LAYERS.slice(rank), ...(ALSO_FORBIDDEN[layer] ?? [])];
-    const check = ({ source }) => {
-      const path = source?.value ?? source?.quasis?.[0].value.cooked;
-      if (!path?.startsWith('.')) return;
-      const imported = layerOf(posix.join(posix.dirname(file), path));
-      if (imported !== layer && forbidden.includes(imported))
-        context.report({ node: source, message: `${layer} must not import ${imported}.` });
-    };
-    return {
-      ImportDeclaration: check,
-      ImportExpression: check,
-      ExportAllDeclaration: check,
-      ExportNamedDeclaration: check,
-    };
+    const layer = layerOf(fileOf(context));
+    const forbidden = forbiddenFor(layer);
+    if (!forbidden) {
+      const message = `${layer} is not a layer. Add it to build/config/lint-rules.mjs and to ARCHITECTURE.md.`;
+      return { Program: (node) => context.report({ node, message }) };
+    }
+
+    return checkImports(context, (path) => {
+      const imported = layerOf(path);
+      return forbidden.includes(imported) && `${layer} must not import ${imported}.`;
+    });
+  },
+};
+
+/** This holds for the playground's tests and build code too. */
+const debuggerEntries = {
+  create(context) {
+    const file = fileOf(context);
+    if (isInDebugger(file) || DEBUGGER_ENTRIES.includes(file)) return {};
+
+    const message = `Only these files may import the debugger: ${DEBUGGER_ENTRIES.join(', ')}.`;
+    return checkImports(context, (path) => isInDebugger(path) && message);
   },
 };
 
@@ -62,4 +122,4 @@ const poll = {
   }),
 };
 
-export default { meta: { name: 'playground' }, rules: { layers, poll } };
+export default { meta: { name: 'playground' }, rules: { layers, poll, 'debugger-entries': debuggerEntries } };

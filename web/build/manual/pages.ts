@@ -5,7 +5,7 @@ import { CHINESE, type Language } from '../../src/state/language.ts';
 import { glossaryOf } from '../../src/ui/glossary-entries.ts';
 import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '../../translations/pages.ts';
 import chineseWords from '../../translations/zh/words.json' with { type: 'json' };
-import { FLAKY_LAB, flakyLab, withoutLabLink } from '../../debugger/build/flaky-lab.ts';
+import { FLAKY_LAB, withoutLabLink } from './lab-link.ts';
 import { documentOf, groupsOf, HOME } from './layout.ts';
 import { escaped, pageOf, type Page } from './markdown.ts';
 import { removedPages } from './moved.ts';
@@ -48,11 +48,11 @@ function forwardingPage(file: string, target: string): Page {
   return { file, title, sections: [{ id: '', depth: 1, heading: title, text: '', html, links: [] }] };
 }
 
-/** The HTML pages and the files that they link to, by name. */
-export function manualFiles({ withLab } = { withLab: true }): Map<string, string | Uint8Array> {
+/** The HTML pages and the files that they link to, by name. `lab` is the Go tutorial's download. */
+export function manualFiles(lab?: Uint8Array): Map<string, string | Uint8Array> {
   const read = (name: string, language: Language): string => {
     const text = readText(`docs/${name}`, language);
-    return withLab ? text : withoutLabLink(text, language);
+    return lab ? text : withoutLabLink(text, language);
   };
   const names = readdirSync(DOCS).sort();
   const pages = names.filter((name) => name.endsWith('.md')).map((name) => pageOf(name, read(name, 'en')));
@@ -71,7 +71,7 @@ export function manualFiles({ withLab } = { withLab: true }): Map<string, string
     ...[...pages, ...forwarding].map((page) => [page.file, documentOf(page, groups)] as const),
     ...chinese.map((page) => [linkIn(CHINESE, page.file), documentOf(page, chineseGroups, CHINESE)] as const),
     ...attached.map((name) => [name, readFileSync(new URL(name, DOCS))] as const),
-    ...(withLab ? [[FLAKY_LAB, flakyLab()] as const] : []),
+    ...(lab ? [[FLAKY_LAB, lab] as const] : []),
   ]);
 }
 

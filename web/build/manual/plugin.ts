@@ -13,7 +13,9 @@ const TYPEFACE_SOURCE =
   '../../node_modules/@fontsource-variable/source-sans-3/files/source-sans-3-latin-wght-normal.woff2';
 
 /** Writes the manual to `manual/`. The page only links to it, so it adds nothing to the first load. */
-export function manual(): Plugin {
+export function manual(makeLab?: () => Uint8Array): Plugin {
+  const allFiles = () => filesWith(WITH_LAB ? makeLab?.() : undefined);
+
   return {
     name: 'manual',
     async generateBundle() {
@@ -33,7 +35,7 @@ export function manual(): Plugin {
   };
 }
 
-async function allFiles(): Promise<Map<string, string | Uint8Array>> {
+async function filesWith(lab: Uint8Array | undefined): Promise<Map<string, string | Uint8Array>> {
   // A build of its own: as a second entry of the page's build, the script would join the chunk of the first load.
   const built = await build({
     configFile: false,
@@ -53,7 +55,7 @@ async function allFiles(): Promise<Map<string, string | Uint8Array>> {
       },
     },
   });
-  const files = manualFiles({ withLab: WITH_LAB });
+  const files = manualFiles(lab);
   files.set(TYPEFACE, readFileSync(new URL(TYPEFACE_SOURCE, import.meta.url)));
   for (const file of [built].flat().flatMap((result) => ('output' in result ? result.output : [])))
     files.set(file.fileName, file.type === 'chunk' ? file.code : file.source);

@@ -1,80 +1,104 @@
 import { decoded } from '../../src/engine/decoded';
 import type { Result, ShardNumber } from '../../src/grading/results';
 import { isValidPoints } from '../../src/share/course';
-import { command } from '../command';
+import { command, type Command } from '../command';
 import { readText } from '../files';
-import { output } from '../options';
+import { output, type Values } from '../options';
 import { plain, warn } from '../output';
-import { isSearched, outputSearched } from '../../debugger/cli/search/merge';
 import { pathKey } from '../paths';
-import type { Searched } from '../../debugger/cli/search/table';
-import { outputTested, type Part } from '../../debugger/cli/go-test/merge';
-import { isFolderResult } from '../../debugger/cli/go-test/read';
-import type { FolderResult } from '../../debugger/cli/go-test/results';
 import { migratedResult } from './earlier-results';
 import { assignmentOf, gradeOptions, gradeOutputOf } from './grades';
 import { checkFiles, outputResults, resultOptions } from './results';
 import { Failure, OK, WRONG } from '../status';
 import { isAssignmentName } from '../../src/share/assignment-id';
 
-export const merge = command({
-  name: 'merge',
-  summary: 'Combine results from several machines',
-  usage: 'SHARD... [options]',
-  description:
-    'Combines --json output from verify, search or test, and reports it as that command would. If a submission has several results, the last one counts. Truncated lines are skipped with a warning.',
-  operands: { SHARD: 'a results file, or - for standard input' },
-  options: { ...resultOptions, junit: output('other', "write test's results as JUnit XML") },
-  examples: [['Combine shards into one table', 'merge shard-*.jsonl --csv class.csv']],
-  exitStatus: 'the same as verify, search or test on all results, or 2 if results are missing.',
-  async run({ values, positionals }) {
-    if (positionals.length === 0)
-      throw new Failure('merge needs files that verify, search or test printed with --json');
-    await checkFiles(values);
-    const results = new Map<string, Result | Searched>();
-    const tested: Part[] = [];
-    const cutOff: (string | undefined)[] = [];
-    const numbers: ShardNumber[] = [];
-    for (const name of positionals) {
-      const shard = await readShard(name);
-      cutOff.push(...shard.cutOff);
-      // An empty file may come from an empty shard, or from one that was killed.
-      if (shard.results.length + shard.tested.length === 0)
-        warn(`${name} has no results: was its shard stopped early?`);
-      for (const result of shard.tested) tested.push({ file: name, result });
-      for (const result of shard.results) {
-        if (isResult(result) && result.shard) {
-          numbers.push(result.shard);
-          delete result.shard;
-        }
-        const key = pathKey(nameOf(result));
-        const before = results.get(key);
-        if (before !== undefined && withoutPaths(before) !== withoutPaths(result))
-          warn(`${plain(nameOf(result))} has conflicting results: the last one counts`);
-        results.set(key, result);
+const OPTIONS = { ...resultOptions, junit: output('other', "write test's results as JUnit XML") };
+
+type MergeValues = Values<typeof OPTIONS>;
+
+/** A line of `search --json` or `test --json`. */
+interface FolderResult {
+  folder: string;
+}
+
+interface TestedPart {
+  file: string;
+  result: FolderResult;
+}
+
+/** The debugger's part of `merge`. Each output gets only the lines that its own check has accepted. */
+export interface ProgramResults {
+  isSearched(line: unknown): line is FolderResult;
+  outputSearched(all: FolderResult[], values: MergeValues, hasLostLine: boolean): Promise<number>;
+  isTested(line: unknown): line is FolderResult;
+  outputTested(all: readonly TestedPart[], values: MergeValues, hasLostLine: boolean): Promise<number>;
+}
+
+export const merge = (programs?: ProgramResults): Command =>
+  command({
+    name: 'merge',
+    summary: 'Combine results from several machines',
+    usage: 'SHARD... [options]',
+    description:
+      'Combines --json output from verify, search or test, and reports it as that command would. If a submission has several results, the last one counts. Truncated lines are skipped with a warning.',
+    operands: { SHARD: 'a results file, or - for standard input' },
+    options: OPTIONS,
+    examples: [['Combine shards into one table', 'merge shard-*.jsonl --csv class.csv']],
+    exitStatus: 'the same as verify, search or test on all results, or 2 if results are missing.',
+    run: ({ values, positionals }) => mergeShards(positionals, values, programs),
+  });
+
+async function mergeShards(
+  positionals: string[],
+  values: MergeValues,
+  programs?: ProgramResults,
+): Promise<number> {
+  if (positionals.length === 0)
+    throw new Failure('merge needs files that verify, search or test printed with --json');
+  await checkFiles(values);
+  const results = new Map<string, Result | FolderResult>();
+  const tested: TestedPart[] = [];
+  const cutOff: (string | undefined)[] = [];
+  const numbers: ShardNumber[] = [];
+  for (const name of positionals) {
+    const shard = await readShard(name, programs);
+    cutOff.push(...shard.cutOff);
+    // An empty file may come from an empty shard, or from one that was killed.
+    if (shard.results.length + shard.tested.length === 0)
+      warn(`${name} has no results: was its shard stopped early?`);
+    for (const result of shard.tested) tested.push({ file: name, result });
+    for (const result of shard.results) {
+      if (isResult(result) && result.shard) {
+        numbers.push(result.shard);
+        delete result.shard;
       }
+      const key = pathKey(nameOf(result));
+      const before = results.get(key);
+      if (before !== undefined && withoutPaths(before) !== withoutPaths(result))
+        warn(`${plain(nameOf(result))} has conflicting results: the last one counts`);
+      results.set(key, result);
     }
-    if (tested.length > 0 && results.size > 0)
-      throw new Failure('merge cannot combine results from test with results from verify or search');
-    const wantsGrades = Object.entries(values).some(([name, value]) => name in gradeOptions && value);
-    if (wantsGrades && (tested.length > 0 || ![...results.values()].every(isResult)))
-      throw new Failure(
-        '--grades and --roster take results from verify. For whole projects, use verify --points',
-      );
-    if (tested.length > 0) return outputTested(tested, values, cutOff.length > 0);
-    if (results.size === 0) throw new Failure('there are no results');
-    if (values.junit !== undefined) throw new Failure('--junit takes results from test');
-    const sorted = [...results.keys()].sort().map((key) => results.get(key)!);
-    const isLost = cutOff.some((name) => name === undefined || !results.has(pathKey(name)));
-    if (sorted.every(isResult)) {
-      if (wantsGrades) checkComplete(numbers, isLost);
-      const grades = wantsGrades ? await gradeOutputOf(values, assignmentOf(sorted)) : undefined;
-      return Math.max(await outputResults(sorted, values, grades), isLost ? WRONG : OK);
-    }
-    if (sorted.every(isSearched)) return outputSearched(sorted, values, isLost);
-    throw new Failure('merge takes results from verify or from search, not both');
-  },
-});
+  }
+  if (tested.length > 0 && results.size > 0)
+    throw new Failure('merge cannot combine results from test with results from verify or search');
+  const wantsGrades = Object.entries(values).some(([name, value]) => name in gradeOptions && value);
+  if (wantsGrades && (tested.length > 0 || ![...results.values()].every(isResult)))
+    throw new Failure(
+      '--grades and --roster take results from verify. For whole projects, use verify --points',
+    );
+  if (programs && tested.length > 0) return programs.outputTested(tested, values, cutOff.length > 0);
+  if (results.size === 0) throw new Failure('there are no results');
+  if (values.junit !== undefined) throw new Failure('--junit takes results from test');
+  const sorted = [...results.keys()].sort().map((key) => results.get(key)!);
+  const isLost = cutOff.some((name) => name === undefined || !results.has(pathKey(name)));
+  if (sorted.every(isResult)) {
+    if (wantsGrades) checkComplete(numbers, isLost);
+    const grades = wantsGrades ? await gradeOutputOf(values, assignmentOf(sorted)) : undefined;
+    return Math.max(await outputResults(sorted, values, grades), isLost ? WRONG : OK);
+  }
+  if (programs && sorted.every(programs.isSearched)) return programs.outputSearched(sorted, values, isLost);
+  throw new Failure('merge takes results from verify or from search, not both');
+}
 
 /** A student's files are spread over the shards, so a lost result would lower a total without a trace. */
 function checkComplete(numbers: readonly ShardNumber[], isLost: boolean): void {
@@ -89,10 +113,10 @@ function checkComplete(numbers: readonly ShardNumber[], isLost: boolean): void {
   }
 }
 
-const nameOf = (result: Result | Searched): string => (isResult(result) ? result.file : result.folder);
+const nameOf = (result: Result | FolderResult): string => (isResult(result) ? result.file : result.folder);
 
 /** Two results for one submission may spell its path differently. */
-const withoutPaths = (result: Result | Searched): string =>
+const withoutPaths = (result: Result | FolderResult): string =>
   JSON.stringify({
     ...result,
     file: undefined,
@@ -103,7 +127,7 @@ const withoutPaths = (result: Result | Searched): string =>
   });
 
 interface Shard {
-  results: (Result | Searched)[];
+  results: (Result | FolderResult)[];
   tested: FolderResult[];
   /** For each line that was cut off, the submission that it names, if it got that far. */
   cutOff: (string | undefined)[];
@@ -112,7 +136,7 @@ interface Shard {
 const LINE_STARTS = ['{"folder":"', '{"file":"'];
 
 /** A shard that was killed, or whose disk was full, can end in the middle of a line or of a character. */
-async function readShard(name: string): Promise<Shard> {
+async function readShard(name: string, programs?: ProgramResults): Promise<Shard> {
   const text = await readText(name, undefined, (bytes) => decoded(bytes, true));
   const shard: Shard = { results: [], tested: [], cutOff: [] };
   const lines = text.split(/\r\n?|\n/);
@@ -124,11 +148,11 @@ async function readShard(name: string): Promise<Shard> {
       (start) => line.startsWith(start) || (isLast && start.startsWith(line)),
     );
     // A damaged result of `test` could pass for one of `search`.
-    const isOfTest = (result as Partial<FolderResult> | null | undefined)?.command === 'test';
-    if (isFolderResult(result)) shard.tested.push(result);
+    const isOfTest = (result as { command?: unknown } | null | undefined)?.command === 'test';
+    if (programs?.isTested(result)) shard.tested.push(result);
     else if (isOfTest) throw new Failure(`${name}: line ${nth + 1}: this result of test --json is damaged`);
     else if (isResult(result)) shard.results.push(migratedResult(result));
-    else if (isSearched(result)) shard.results.push(result);
+    else if (programs?.isSearched(result)) shard.results.push(result);
     else if (result === undefined && beginsAsResult) {
       warn(`${name}: line ${nth + 1} was cut off or damaged, so it is skipped. Run that shard again`);
       const quotedName = /^\{"\w+":("(?:[^"\\]|\\.)*")/.exec(line)?.[1];

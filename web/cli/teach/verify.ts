@@ -4,10 +4,9 @@ import { skippedFile } from '../../src/grading/class/sheet';
 import { madeFor, unjudged, unread, type Result } from '../../src/grading/results';
 import { pointsOf } from '../../src/share/course';
 import type { Spellings } from '../../src/share/salt-spellings';
-import { command } from '../command';
-import { newerNodeAdvice } from '../node-version';
-import { NODE_TOO_OLD } from '../../debugger/cli/sandbox';
-import { inputs, value } from '../options';
+import { command, type Command } from '../command';
+import { newerNodeAdvice, NODE_TOO_OLD } from '../node-version';
+import { inputs, value, type Options, type Values } from '../options';
 import { exercises } from './exercises';
 import { gradeOutputOf } from './grades';
 import { filesIn, handInsAmong, shardOf, textOf, skippedNote, type Found, type Read } from './hand-ins';
@@ -16,82 +15,87 @@ import { checkFiles, outputResults, resultOptions } from './results';
 import { saltOf, saltOptions } from './salt';
 import { Failure } from '../status';
 import { startThreads, TWO_THREADS } from '../threads';
-import { projectOptions, verifyProjects } from '../../debugger/cli/project/project';
 
-export const verify = command({
-  name: 'verify',
-  summary: 'Grade student submissions',
-  usage: 'PATH... [options]',
-  description:
-    'Replays and grades submissions without trusting their claims. Grades every .json file in a folder or zip, such as an export from Canvas, Moodle, Blackboard, Brightspace or Gradescope, including nested folders and zips. For code submissions, use Node 26.\n\nWith --points, each submission is a whole project instead: a CS 3700 program in Python or JavaScript, or a Go lab.',
-  operands: { PATH: 'a submission, a folder, a zip, or - for standard input' },
-  options: {
-    ...saltOptions,
-    exercise: inputs('your own exercise or step, or an assignment containing them'),
-    shard: value('I/N', 'split the submissions into N shards, and grade only shard I'),
-    ...resultOptions,
-    ...projectOptions,
-  },
-  examples: [
-    ['Grade an export', 'verify submissions.zip --salt-file salt.txt --grades grades.csv'],
-    ['Fill in a gradebook', 'verify all.zip --exercise a.course.json --roster in.csv --grades out.csv'],
-    ['Grade CS 3700 projects', 'verify export.zip --points points.csv --grades grades.csv'],
-    ['Grade a quarter of the class', 'verify submissions --shard 1/4 --json > shard-1.jsonl'],
-  ],
-  exitStatus: '0 if all submissions solve their tasks, 1 if not.',
-  async run({ values, positionals }) {
-    if (positionals.length === 0) throw new Failure('verify needs files or folders of submissions');
-    await checkFiles(values);
-    if (values.grades !== undefined && values.shard !== undefined) {
-      throw new Failure("a shard has only some of each student's files: pass --grades to merge instead");
-    }
+const OPTIONS = {
+  ...saltOptions,
+  exercise: inputs('your own exercise or step, or an assignment containing them'),
+  shard: value('I/N', 'split the submissions into N shards, and grade only shard I'),
+  ...resultOptions,
+};
 
-    if (values.points !== undefined) {
-      const other = (['exercise', 'salt', 'salt-file', 'latest'] as const).find((name) => name in values);
-      if (other) throw new Failure(`--points grades whole projects, which take no --${other}`);
-      return verifyProjects(positionals, values.points, values);
-    }
+export type VerifyValues = Values<typeof OPTIONS>;
 
-    const forProjects = Object.keys(projectOptions).find((name) => name in values);
-    if (forProjects) throw new Failure(`--${forProjects} needs --points FILE, with the points for each test`);
+/** The debugger's part of `verify`. */
+export interface WholeProjects {
+  options: Options;
+  /** Returns the exit status, or nothing if the call is not about projects. */
+  verify(paths: readonly string[], values: VerifyValues): Promise<number | undefined>;
+}
 
-    const course = await exercises(values.exercise ?? [], await saltOf(values));
-    const grades = await gradeOutputOf(values, course.assignment);
-    const found = await filesIn(positionals);
-    const { submitters, warnings } = await readMetadata(found.metadata);
-    for (const warning of warnings) warn(warning);
-    if (found.skipped.length > 0) warn(skippedNote(found));
-    const named = new Set((values.exercise ?? []).map((file) => resolve(file)));
-    const handedIn = found.files.filter((file) => !named.has(resolve(file)));
-    const results = await judged({ ...found, files: shardOf(handedIn, values.shard) }, course);
-    // Finding no hand-ins must not count as "all solved". A shard of a few files may be empty, though.
-    if (results.length === 0 && values.shard === undefined) {
-      throw new Failure(`there are no submissions in ${positionals.join(', ')}`);
-    }
-    if (course.pointsByTask) {
-      // A task that the course does not have is worth nothing.
-      for (const result of results) result.max_points = pointsOf(course.pointsByTask, result.exercise, 0);
-    }
-    const [part, shards] = values.shard?.split('/').map(Number) ?? [];
-    for (const result of results) {
-      const gradescope = submissionAt(result.file, submitters);
-      if (gradescope) result.gradescope = gradescope;
-      if (course.assignment) result.assignment = course.assignment;
-      if (part && shards) result.shard = { part, of: Math.min(shards, handedIn.length) };
-    }
-    if (grades) {
-      const judgedFiles = new Set(results.map(({ file }) => file));
-      const others = [...found.skipped, ...handedIn.filter((file) => !judgedFiles.has(file))];
-      grades.skipped = others.map((path) => skippedFile(path, submitters));
-    }
+export const verify = (projects?: WholeProjects): Command =>
+  command({
+    name: 'verify',
+    summary: 'Grade student submissions',
+    usage: 'PATH... [options]',
+    description:
+      'Replays and grades submissions without trusting their claims. Grades every .json file in a folder or zip, such as an export from Canvas, Moodle, Blackboard, Brightspace or Gradescope, including nested folders and zips. For code submissions, use Node 26.\n\nWith --points, each submission is a whole project instead: a CS 3700 program in Python or JavaScript, or a Go lab.',
+    operands: { PATH: 'a submission, a folder, a zip, or - for standard input' },
+    options: { ...OPTIONS, ...projects?.options },
+    examples: [
+      ['Grade an export', 'verify submissions.zip --salt-file salt.txt --grades grades.csv'],
+      ['Fill in a gradebook', 'verify all.zip --exercise a.course.json --roster in.csv --grades out.csv'],
+      ['Grade CS 3700 projects', 'verify export.zip --points points.csv --grades grades.csv'],
+      ['Grade a quarter of the class', 'verify submissions --shard 1/4 --json > shard-1.jsonl'],
+    ],
+    exitStatus: '0 if all submissions solve their tasks, 1 if not.',
+    async run({ values, positionals }) {
+      if (positionals.length === 0) throw new Failure('verify needs files or folders of submissions');
+      await checkFiles(values);
+      if (values.grades !== undefined && values.shard !== undefined) {
+        throw new Failure("a shard has only some of each student's files: pass --grades to merge instead");
+      }
 
-    const status = await outputResults(results, values, grades);
-    if (results.some(({ reason }) => reason === NODE_TOO_OLD)) {
-      warn(`\nThe code was not graded, because this Node is too old.\n${newerNodeAdvice()}`);
-    }
-    return status;
-  },
-});
+      return (await projects?.verify(positionals, values)) ?? verifyAnswers(positionals, values);
+    },
+  });
+
+async function verifyAnswers(positionals: string[], values: VerifyValues): Promise<number> {
+  const course = await exercises(values.exercise ?? [], await saltOf(values));
+  const grades = await gradeOutputOf(values, course.assignment);
+  const found = await filesIn(positionals);
+  const { submitters, warnings } = await readMetadata(found.metadata);
+  for (const warning of warnings) warn(warning);
+  if (found.skipped.length > 0) warn(skippedNote(found));
+  const named = new Set((values.exercise ?? []).map((file) => resolve(file)));
+  const handedIn = found.files.filter((file) => !named.has(resolve(file)));
+  const results = await judged({ ...found, files: shardOf(handedIn, values.shard) }, course);
+  // Finding no hand-ins must not count as "all solved". A shard of a few files may be empty, though.
+  if (results.length === 0 && values.shard === undefined) {
+    throw new Failure(`there are no submissions in ${positionals.join(', ')}`);
+  }
+  if (course.pointsByTask) {
+    // A task that the course does not have is worth nothing.
+    for (const result of results) result.max_points = pointsOf(course.pointsByTask, result.exercise, 0);
+  }
+  const [part, shards] = values.shard?.split('/').map(Number) ?? [];
+  for (const result of results) {
+    const gradescope = submissionAt(result.file, submitters);
+    if (gradescope) result.gradescope = gradescope;
+    if (course.assignment) result.assignment = course.assignment;
+    if (part && shards) result.shard = { part, of: Math.min(shards, handedIn.length) };
+  }
+  if (grades) {
+    const judgedFiles = new Set(results.map(({ file }) => file));
+    const others = [...found.skipped, ...handedIn.filter((file) => !judgedFiles.has(file))];
+    grades.skipped = others.map((path) => skippedFile(path, submitters));
+  }
+
+  const status = await outputResults(results, values, grades);
+  if (results.some(({ reason }) => reason === NODE_TOO_OLD)) {
+    warn(`\nThe code was not graded, because this Node is too old.\n${newerNodeAdvice()}`);
+  }
+  return status;
+}
 
 /** Max files to read at once, to limit memory and open file descriptors. */
 const BATCH = 500;

@@ -1,18 +1,6 @@
 /** The Go tutorial's download: the lab that our own tests use, with a bug that fails a few runs in a hundred. */
 import { zipSync } from 'fflate';
-import type { Language } from '../../src/state/language.ts';
 import { testedLabFiles } from '../tests/programs/tested-lab.ts';
-
-export const FLAKY_LAB = 'flaky-lab.zip';
-
-/** For a site without the lab: replaces the link in a page's Markdown with what to do instead. */
-export function withoutLabLink(markdown: string, language: Language): string {
-  const note =
-    language === 'en'
-      ? ' (**not on this site**: ask your teacher, or follow along with your own lab)'
-      : '（**本站不提供**：请向老师索取，或改用你自己的实验代码）';
-  return markdown.replaceAll(`[${FLAKY_LAB}](${FLAKY_LAB})`, `\`${FLAKY_LAB}\`${note}`);
-}
 
 const BUG = `\t// Drop whatever an old leader left behind.
 \tif end := args.Index + len(args.Entries); end >= rf.commitIndex {

@@ -5,14 +5,14 @@ import { spawn } from 'node:child_process';
 import { constants } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { languageOf } from '../runtimes/guest';
+import { languageOf } from '../../src/engine/program';
 import { Service } from '../runtimes/service';
 import { TooMuchOutput, type JudgeSandbox } from '../grading/judge-code';
 import { Remote, type Answer, type Call, type Connect } from '../../src/workers/remote';
 import { serve } from '../../src/workers/serve';
 import { loadCore } from '../../cli/core';
 import { loadPython } from './grade/virtual';
-import { canSandbox, RECOMMENDED_NODE } from '../../cli/node-version';
+import { canSandbox, NODE_TOO_OLD } from '../../cli/node-version';
 
 /** The argument with which the command line starts itself as the sandbox. */
 export const IN_SANDBOX = '--sandbox';
@@ -23,9 +23,6 @@ const limit = { ms: 120_000, why: 'one run took more than 120 s' };
 
 /** Node can limit its heap, but not buffers. The limit on processor time ends a loop that outlives the judge. */
 const LIMITS = 'ulimit -c 0; ulimit -d 1500000; ulimit -t 1200; exec "$@"';
-
-/** The reason in the result of each submission that this Node cannot grade. */
-export const NODE_TOO_OLD = `its code was not run: Node ${process.versions.node} cannot keep a program off the network. Use Node ${RECOMMENDED_NODE}, or the page`;
 
 export function startSandbox(): JudgeSandbox {
   if (!canSandbox()) throw new Error(NODE_TOO_OLD);

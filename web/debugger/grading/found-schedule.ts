@@ -1,29 +1,14 @@
 /** A schedule that the search has found for a program, and how links and files hold it. This needs no core. */
-import type {
-  Check,
-  FaultKind,
-  FindingReport,
-  StoredSchedule,
-} from '../../src/engine/pkg/raft_playground.js';
+import type { FaultKind, FindingReport, StoredSchedule } from '../../src/engine/pkg/raft_playground.js';
 import { eventChecker } from '../../src/engine/playback/format';
-import type { Program } from '../runtimes/guest';
+import { fingerprintOf, type Program } from '../../src/engine/program';
 import { testOf, type StoredSettings } from '../protocols/descriptor';
 import { protocolOf } from '../protocols/protocols';
 import type { SharedProgram } from '../../src/share/shared-program';
-import type { Report } from '../../src/grading/report';
+import { FAULTS } from '../../src/grading/step-checks';
+import type { Report } from './report';
 
 export type { FaultKind };
-
-/** The kinds that a search tries by default. */
-export const FAULTS: readonly FaultKind[] = [
-  'crashes',
-  'restarts',
-  'slow-disks',
-  'cuts',
-  'loss',
-  'repetition',
-  'delay',
-];
 
 /** Pauses are only tried on request. */
 export const OFFERED_FAULTS: readonly FaultKind[] = [...FAULTS, 'pauses'];
@@ -34,18 +19,6 @@ export const RESTARTS: readonly FaultKind[] = ['restarts', 'slow-disks'];
 export const NO_RESTARTS =
   'Restarts and slow disks were skipped: in a trial run, no restarted replica read back what it had written.';
 
-/** Stored runs and teachers' steps of the first release name only these. */
-export const FIRST_CHECKS: readonly Check[] = [
-  'votes',
-  'elections',
-  'heartbeats',
-  'entries',
-  'commits',
-  'clients',
-];
-
-export const CHECKS: readonly Check[] = [...FIRST_CHECKS, 'saves', 'hints', 'conventions'];
-
 /** As kept tests and `--json` hold it. */
 export type Schedule = Omit<StoredSchedule, 'protocol'> & StoredSettings;
 
@@ -53,18 +26,6 @@ export type FoundSchedule = Schedule & Report;
 
 /** A found run opens this long before its finding, in µs: the last message is still in flight. */
 const BEFORE = 4000;
-
-/** Tells versions of a program apart: two 32-bit multiplicative hashes. It is no defence against forgery. */
-export function fingerprintOf(files: Program['files']): string {
-  // Reading a program's file sorts the paths, so their order must not count.
-  const text = JSON.stringify(files, Object.keys(files).sort());
-  let [first, second] = [0x811c9dc5, text.length];
-  for (let at = 0; at < text.length; at++) {
-    first = Math.imul(first ^ text.charCodeAt(at), 0x01000193);
-    second = Math.imul(second ^ text.charCodeAt(at), 0x5bd1e995) ^ (second >>> 15);
-  }
-  return [first, second].map((hash) => (hash >>> 0).toString(16).padStart(8, '0')).join('');
-}
 
 /** Whether a value from the browser's storage has the parts that a list of bugs reads. The core checks its actions. */
 export function isFoundSchedule(found: FoundSchedule): boolean {

@@ -10,7 +10,7 @@ import {
 } from '../../src/engine/pkg/raft_playground.js';
 import { protocolOf } from '../protocols/protocols';
 import type { FoundSchedule } from './found-schedule';
-import { lacksConsequence, NO_CONSEQUENCE } from '../../src/grading/report';
+import { lacksConsequence, NO_CONSEQUENCE } from './report';
 
 export interface ShownReport extends FullReport {
   /** "3 peers, seed 0." */

@@ -7,11 +7,12 @@ import {
   type TestJudgement,
 } from '../../src/engine/pkg/raft_playground.js';
 import { ownSeed } from '../../src/engine/test-file';
-import type { Program } from '../runtimes/guest';
+import type { Program } from '../../src/engine/program';
 import type { Runner } from '../runtimes/service';
 import { readCodeHandIn } from '../../src/share/shared-program';
 import { startWatchdog } from '../../src/workers/watchdog';
-import { BLANK, type FailedRun, type Result } from '../../src/grading/results';
+import { BLANK, type Result } from '../../src/grading/results';
+import type { FailedRun } from './failed-run';
 import { readStepFile, STEPS, stepVersionOf, type Step } from '../../src/grading/steps';
 
 /** Where one program runs, and no other. A call fails once it is closed. */

@@ -16,14 +16,10 @@ import type { MilestoneResult } from '../runtimes/service';
 import { protocolNamed, protocolOf } from '../protocols/protocols';
 import type { Closable, Pool } from '../../src/workers/pool';
 import { reasonOf } from '../../src/workers/serve';
-import { FAULTS, type FoundSchedule, type Schedule } from './found-schedule';
-import {
-  MAY_BE_HIDDEN,
-  type Bug,
-  type OnProgress,
-  type Report,
-  type SearchResult,
-} from '../../src/grading/report';
+import type { FoundSchedule, Schedule } from './found-schedule';
+import { FAULTS } from '../../src/grading/step-checks';
+import { MAY_BE_HIDDEN, type OnProgress } from '../../src/grading/report';
+import type { Bug, Report, SearchResult } from './report';
 import { notesOn, servesNobody, unfinishedIn, withCause, type Unfinished } from './unfinished';
 
 export type { SearchPlan };

@@ -2,7 +2,7 @@
 import { is_vague, type BugReport, type TrialOutcome } from '../../src/engine/pkg/raft_playground.js';
 import { readEvidence } from '../runtimes/replay/evidence';
 import type { MilestoneResult } from '../runtimes/service';
-import { FAILS_WITHOUT_FAULTS } from '../../src/grading/report';
+import { FAILS_WITHOUT_FAULTS } from './report';
 
 /** The first milestone that fails in a run without faults. */
 export interface Unfinished extends Pick<MilestoneResult, 'warnings'> {

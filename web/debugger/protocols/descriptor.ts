@@ -12,7 +12,7 @@ import type {
   SearchPlan,
 } from '../../src/engine/pkg/raft_playground.js';
 import type { Presentation } from '../../src/engine/playback/player';
-import type { Program } from '../runtimes/guest';
+import type { Program } from '../../src/engine/program';
 import type { SharedProgram } from '../../src/share/shared-program';
 
 export type Test = NonNullable<SharedProgram['test']>;

@@ -3,44 +3,6 @@ import type { Cause } from '../../src/engine/pkg/raft_playground.js';
 import type { SourceLocation, VariableChange } from '../../src/engine/playback/events';
 import type { Probe, Probed } from './probe';
 
-export type Language = 'python' | 'javascript';
-
-export interface Program {
-  /** The file that the course would start. Its name decides the language. */
-  main: string;
-  /** The text of each file, by its path. */
-  files: Record<string, string>;
-  /** Makes it a Raft of MIT's lab. Its files are then only for reading. */
-  go?: GoBuild;
-}
-
-export interface GoBuild {
-  /** The name of the Raft's folder. */
-  folder: string;
-  /** Compressed with gzip, in base64. */
-  wasm: string;
-  /** The same for all builds that `open` makes of one folder. */
-  origin?: string;
-  /** Makes it a Raft with a RawNode, and not one of MIT's lab. */
-  library?: 'etcd' | 'tinykv';
-  /** Makes it a key-value service above that Raft. */
-  service?: ServiceBuild;
-}
-
-export interface ServiceBuild {
-  /** The folders of the Raft and the service, from the lab's root. The name of each file begins with its folder. */
-  folders: string[];
-  /** From 2025 each key has a version, and there is no Append. */
-  hasVersions: boolean;
-}
-
-/** The program without what else the value holds. */
-export const codeIn = ({ main, files, go }: Program): Program => ({ main, files, ...(go && { go }) });
-
-/** Not for a Raft in Go, which cannot be written on the page. */
-export const languageOf = ({ main }: Pick<Program, 'main'>): Language =>
-  /\.[cm]?js$/i.test(main) ? 'javascript' : 'python';
-
 /** A warning of the language's own compiler, or of a milestone. */
 export interface CompilerWarning {
   text: string;

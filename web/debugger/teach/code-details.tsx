@@ -2,8 +2,9 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { adopt } from '../../src/adopt';
-import { starterOf, STEPS } from '../../src/grading/steps';
-import { languageOf, type Program } from '../runtimes/guest';
+import { STEPS } from '../../src/grading/steps';
+import { starterOf } from '../grading/step-code';
+import { languageOf, type Program } from '../../src/engine/program';
 import { nameOfStep } from '../../src/share/course';
 import { readProgramFile } from '../../src/share/shared-program';
 import { count } from '../../src/ui/format';

@@ -1,8 +1,9 @@
 /** Judges hand-ins of code on the page. The judge runs here, and each program in a sandbox of its own. */
 import { loadCoreOnPage } from '../core/on-page';
 import { firstFailure, type FirstFailure } from './first-failure';
-import type { FailedRun, Result } from '../../src/grading/results';
-import type { Program } from '../runtimes/guest';
+import type { Result } from '../../src/grading/results';
+import type { FailedRun } from '../grading/failed-run';
+import type { Program } from '../../src/engine/program';
 import { Sandbox } from '../runtimes/sandbox/sandbox';
 import { bundledTests, loadTests } from '../../src/state/grader';
 import { bundledScenarios } from '../../src/state/scenarios';

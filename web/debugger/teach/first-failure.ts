@@ -6,10 +6,10 @@ import type {
   TrialOutcome,
 } from '../../src/engine/pkg/raft_playground.js';
 import type { Stamped } from '../../src/engine/protocol';
-import type { FailedRun } from '../../src/grading/results';
+import type { FailedRun } from '../grading/failed-run';
 import { searchProgram } from '../grading/search-program';
-import { planOf } from '../../src/grading/steps';
-import type { Program } from '../runtimes/guest';
+import { planOf } from '../grading/step-code';
+import type { Program } from '../../src/engine/program';
 import type { Line } from '../runtimes/probe';
 import type { Runner } from '../runtimes/service';
 import { Replay } from '../workbench/walk/replay';

@@ -1,6 +1,6 @@
 /** The form for a step of code: a complete program, the methods that students write, and the check. */
 import { signal } from '@preact/signals';
-import type { Program } from '../runtimes/guest';
+import type { Program } from '../../src/engine/program';
 import { protocolOf } from '../protocols/protocols';
 import { copied, copyByHand } from '../../src/ui/clipboard';
 import { openDialog } from '../../src/ui/dialogs';
@@ -13,7 +13,7 @@ import { openExactly } from '../workbench/open';
 import { starter } from '../runtimes/starters';
 import { add, flush } from '../workbench/storage/works';
 import { Choices } from '../../src/search/search-panel';
-import { CHECKS, FAULTS } from '../grading/found-schedule';
+import { CHECKS, FAULTS } from '../../src/grading/step-checks';
 import { MAX_LINK_LENGTH } from '../../src/share/link';
 import { isLocalAddress, LOCAL_LINK } from '../../src/share/local-address';
 import {

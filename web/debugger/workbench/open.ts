@@ -3,7 +3,7 @@ import { computed, effect, untracked } from '@preact/signals';
 import type { BadInput } from '../../src/engine/protocol';
 import { readStep, type Step } from '../../src/grading/steps';
 import { gatherFolder, describeLeftOut, type Gathered } from '../runtimes/gather';
-import type { Language, Program } from '../runtimes/guest';
+import type { Language, Program } from '../../src/engine/program';
 import { programIn, withFiles } from '../../src/share/program-files';
 import { onDemand } from '../../src/ui/on-demand';
 import { isGuided, placeLink, runNote, workbench } from '../../src/panels/view';

@@ -14,7 +14,7 @@ import { beatOf, CHAPTERS, followsStory, type Beat } from './beats';
 import { Near, NearSelection } from './near';
 import { inStory, playStory } from './opening';
 import css from './story.css?inline';
-import { programs } from '../panels/programs';
+import { debuggerPart, programs } from '../panels/programs';
 import { isFocusFree } from '../ui/focus';
 import { prefersStill } from '../state/motion';
 
@@ -28,8 +28,7 @@ const leave = (): void => void (inStory.value = false);
 
 async function openWorkbench(): Promise<void> {
   // The column's content loads first, or it would open blank and then change its width.
-  if (await fetched(() => import('../../debugger/workbench/frame/workbench')))
-    (await programs())?.openProgram();
+  if (await fetched(() => debuggerPart('workbench'))) (await programs())?.openProgram();
 }
 
 /** Sets the pace, and ends the story when the visitor asks for another run or a panel. */

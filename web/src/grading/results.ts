@@ -5,8 +5,6 @@ import { keyOfName } from './class/names';
 import { uploadersOf, type Uploader } from './class/uploaders';
 import { BYTE_ORDER_MARK, csvOf } from './csv';
 import type { Points } from '../share/course';
-import type { Step } from './steps';
-import type { TrialJob } from '../engine/pkg/raft_playground.js';
 import { isZipName, type NoText } from '../engine/decoded';
 import type { HandInVerdict, Judgement } from '../engine/exercise-protocol';
 import { assignmentNamedIn, type AssignmentName } from '../share/assignment-id';
@@ -28,8 +26,6 @@ export interface Result extends Omit<Judgement, 'verdict'> {
   /** For a project's test: the command that repeats its failure, and further lines about it. */
   replay?: string;
   details?: string[];
-  /** Only the page keeps it, to find the failing line of a hand-in of code. */
-  failedRun?: FailedRun;
 }
 
 export interface AssignmentSummary {
@@ -52,14 +48,6 @@ export interface ShardNumber {
   part: number;
   /** How many shards have files. */
   of: number;
-}
-
-/** The run in which the judge failed a program. */
-export interface FailedRun {
-  step: Step;
-  job: TrialJob;
-  /** Whether it is one of the schedules that the student's own Check runs. */
-  isInCheck: boolean;
 }
 
 /** A result before anything is known of the hand-in. */

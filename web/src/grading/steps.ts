@@ -1,11 +1,9 @@
 /** The steps of "Write Raft": a program with a part left out, a text, and a check. Teachers write more of them. */
-import type { Case, Check, FaultKind, SearchPlan } from '../engine/pkg/raft_playground.js';
 import type { BadInput } from '../engine/protocol';
-import { languageOf, type Language, type Program } from '../../debugger/runtimes/guest';
-import { starter } from '../../debugger/runtimes/starters';
+import { languageOf, type Language, type Program, fingerprintOf } from '../engine/program';
 import { readProgramFile } from '../share/shared-program';
 import { objectAt, ValidationError, readJson, textAt, integerAt } from '../share/untrusted';
-import { CHECKS, FAULTS, fingerprintOf } from '../../debugger/grading/found-schedule';
+import { CHECKS, FAULTS, type StepCheck, type StepFault } from './step-checks';
 import texts from './step-texts.md?raw';
 
 export interface Step {
@@ -13,11 +11,11 @@ export interface Step {
   title: string;
   /** Markdown. */
   text: string;
-  checks: Check[];
-  faults: FaultKind[];
+  checks: StepCheck[];
+  faults: StepFault[];
   schedules: number;
   /** The case that all schedules target. Without one they are random. */
-  aim?: Case;
+  aim?: 'figure-8';
   /** Whether five processes also have to pass the course's tests. */
   courseTests: boolean;
 }
@@ -37,7 +35,7 @@ const PARTS: Record<string, [title: string, methods: string]> = {
   'figure-8': ['Commit only your own term', 'advanceCommit advance_commit'],
 };
 
-function checksOf(name: string): Check[] {
+function checksOf(name: string): StepCheck[] {
   // In Figure 8 a leader has entries that it never sends, which the check of AppendEntries cannot follow.
   if (name === 'figure-8') return ['commits', 'clients'];
   // In "All of it" a student may also change the code between the methods.
@@ -61,12 +59,9 @@ export const STEPS: Step[] = Object.entries(PARTS).map(([name, [title]]) => ({
   courseTests: name === 'all',
 }));
 
-export const planOf = ({ checks, faults, schedules, aim }: Step): SearchPlan => ({
-  protocol: { name: 'course', amongOurs: true, checks },
-  faults,
-  seeds: schedules,
-  ...(aim && { aim }),
-});
+/** The methods that a bundled step leaves out, by their names in both languages. */
+export const methodsToWrite = (step: Step): string[] =>
+  Object.values(PARTS)[STEPS.indexOf(step)]?.[1].split(' ') ?? [];
 
 /** The `version` in a submission: a digest of the graded parts of a teacher's step. Bundled steps have none. */
 export function stepVersionOf(step: Step | BadInput): { version?: string } {
@@ -123,31 +118,6 @@ export function withBodies(
   );
   const main = fileOfStep({ id }, language);
   return { main, files: { [main]: text, ...others } };
-}
-
-/** The starter of a bundled step. "All of it" takes what the student has written in the steps before it. */
-export function starterOf(
-  step: Step,
-  language: Language,
-  written: (step: Step) => Program | undefined,
-): Program {
-  const bodies = STEPS.flatMap((one, nth) => {
-    if (step.courseTests ? nth > STEPS.indexOf(step) : one !== step) return [];
-    const own = step.courseTests ? written(one) : undefined;
-    const [, names] = Object.values(PARTS)[nth]!;
-    return names.split(' ').map((name) => [name, own && methodsOf(own).get(name)] as const);
-  });
-  return withBodies(starter(language, 'complete'), step.id, new Map(bodies));
-}
-
-/** The methods that a bundled step leaves out, and the other methods that our solution calls there; in the file's order. */
-export function methodsOfStep(step: Step, language: Language): { missing: string[]; helpers: string[] } {
-  const all = methodsOf(starter(language, 'complete'));
-  const names = Object.values(PARTS)[STEPS.indexOf(step)]?.[1].split(' ') ?? [];
-  const missing = [...all.keys()].filter((name) => names.includes(name));
-  const solution = missing.map((name) => all.get(name)).join('');
-  const isCalled = (name: string): boolean => new RegExp(`\\b(this|self)\\.${name}\\(`).test(solution);
-  return { missing, helpers: [...all.keys()].filter((name) => !missing.includes(name) && isCalled(name)) };
 }
 
 /** Reads the `step` of a program: the id of a bundled step, or a teacher's own. */

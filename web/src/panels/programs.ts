@@ -1,6 +1,10 @@
-/** Opens students' programs. That code is a layer above the panels, so `main.tsx` says how to load it. */
+/** All that the page asks of the debugger. The playground must not import it, so `main.tsx` says how to load it. */
+import type { ComponentType } from 'preact';
+import type { Playback } from '../engine/playback/events';
+import type { Row } from '../grading/class/sheet';
+import type { Result } from '../grading/results';
 import type { Step } from '../grading/steps';
-import type { Language, Program } from '../../debugger/runtimes/guest';
+import type { Language, Program } from '../engine/program';
 import type { CourseStep } from '../share/course';
 import { fetched } from '../state/parts';
 import type { Owner } from '../state/student';
@@ -23,9 +27,33 @@ interface Programs {
   removeCodeOf(student: string): Promise<boolean>;
 }
 
-let load: () => Promise<Programs>;
+interface Parts {
+  programs: Programs;
+  /** Only loaded ahead of its use. */
+  workbench: object;
+  recordedTest: { openRecordedTest(file: Playback): Promise<boolean> };
+  servedTest: { openServedTest(secret: string): Promise<void> };
+  stepForm: { StepForm: ComponentType; openStepFile(text: string): boolean };
+  codeDetails: { CodeDetails: ComponentType<{ row: Row; program: Program }> };
+  codeJudge: {
+    judgeOnPage(
+      text: string,
+      known: { salt: string; own: readonly string[]; cancel: AbortSignal },
+    ): Promise<Omit<Result, 'file'>>;
+  };
+}
 
-export const setProgramLoader = (loader: typeof load): void => void (load = loader);
+export type DebuggerParts = { [Name in keyof Parts]: () => Promise<Parts[Name]> };
+
+let load: () => Promise<{ parts: DebuggerParts }>;
+
+export const setDebuggerLoader = (loader: typeof load): void => void (load = loader);
+
+/** Fails if the code could not be fetched. */
+export async function debuggerPart<Name extends keyof Parts>(name: Name): Promise<Parts[Name]> {
+  const { parts } = await load();
+  return parts[name]();
+}
 
 /** Null if the code could not be fetched, which is reported. */
-export const programs = (): Promise<Programs | null> => fetched(load);
+export const programs = (): Promise<Programs | null> => fetched(() => debuggerPart('programs'));

@@ -3,7 +3,6 @@ import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
-import type { Recheck, RuleOff } from '../engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../engine/playback/events';
 import { count, plural } from '../ui/format';
 import { Icon, type IconName } from '../ui/icons';
@@ -25,6 +24,8 @@ import { Badge } from './badge';
 import css from './search.css?inline';
 
 adopt(css);
+
+type Recheck = { verdict: 'fixed' | 'still-fails' } | { verdict: 'not-known'; why: string };
 
 /** What the panel needs to know of the thing that it searches. */
 interface Subject<Worker extends Closable, Found> {
@@ -158,7 +159,7 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
       pool: Pool<Worker>,
       onProgress: OnProgress,
       isCurrent: () => boolean,
-    ) => Promise<SearchResult<Found> & { rulesOff?: RuleOff[] }>,
+    ) => Promise<SearchResult<Found> & { rulesOff?: unknown[] }>,
     open = (found: Found): Promise<unknown> => this.show(found),
   ): Promise<Found | null | undefined> {
     const version = this.subject.version();

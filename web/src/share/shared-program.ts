@@ -1,6 +1,6 @@
 /** A program with its test and seed: in a link (`#program.2.…`), in a `.program.json`, and in the browser's storage. */
 import type { BadInput, Stamped } from '../engine/protocol';
-import type { GoBuild, Program, ServiceBuild } from '../../debugger/runtimes/guest';
+import type { GoBuild, Program, ServiceBuild } from '../engine/program';
 import { MAX_CHARACTERS, programOf } from './program-files';
 import type { Meanings } from '../engine/playback/variables';
 import { fileOf, LARGEST_PROGRAM_FILE, readFile, type FileFormat, type FileExtras } from './format';

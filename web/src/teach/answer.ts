@@ -1,5 +1,5 @@
 /** What a student answered, read from the hand-in for display. The file may hold anything. */
-import type { Program } from '../../debugger/runtimes/guest';
+import type { Program } from '../engine/program';
 import { isCode } from '../share/hand-in-files';
 import { readCodeHandIn } from '../share/shared-program';
 

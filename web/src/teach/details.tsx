@@ -5,10 +5,11 @@ import { onDemand } from '../ui/on-demand';
 import { answerIn, type Answer } from './answer';
 import { rows, textOfHandIn } from './hand-ins';
 import type { Row } from '../grading/class/sheet';
+import { debuggerPart } from '../panels/programs';
 import { textOfExercise } from './sheet-state';
 import { Verdict } from './verdict';
 
-const CodeDetails = onDemand(() => import('../../debugger/teach/code-details').then((m) => m.CodeDetails));
+const CodeDetails = onDemand(() => debuggerPart('codeDetails').then((m) => m.CodeDetails));
 
 const PuzzleDetails = onDemand(() => import('./puzzle-details').then((m) => m.PuzzleDetails));
 

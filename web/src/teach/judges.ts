@@ -5,6 +5,7 @@ import { madeFor, unjudged, unread, type Result } from '../grading/results';
 import { isCode, withoutSteps } from '../share/hand-in-files';
 import { judgedWithAny, type Spellings } from '../share/salt-spellings';
 import { Pool } from '../workers/pool';
+import { debuggerPart } from '../panels/programs';
 
 /** More workers than this take memory and gain little. */
 const MAX_WORKERS = 4;
@@ -55,7 +56,7 @@ async function resultOf(
   const hand_in = await text();
   if (typeof hand_in !== 'string') return unread(name, hand_in);
   if (isCode(hand_in)) {
-    const { judgeOnPage } = await import('../../debugger/teach/code-judge');
+    const { judgeOnPage } = await debuggerPart('codeJudge');
     return {
       file: name,
       ...(await judgeOnPage(hand_in, { salt: salts[0], own, cancel })),

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { onTestFinished } from 'vitest';
-import { FLAKY_LAB } from '../../debugger/build/flaky-lab';
+import { FLAKY_LAB } from '../../build/manual/lab-link';
 import { freshCache } from '../fresh-cache';
 import { writeProgram } from '../scripts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
-import type { Program } from '../../debugger/runtimes/guest';
+import type { Program } from '../../src/engine/program';
 import { idOfExercise } from '../../src/share/course';
 import { programFile, readCodeHandIn, UNPLAYED } from '../../src/share/shared-program';
 import {
@@ -46,7 +46,7 @@ function withEditor(tab: Tab, draft: Program | null) {
       return Promise.resolve();
     },
   };
-  tab.setProgramLoader(() => Promise.resolve(editor as never));
+  tab.setDebuggerLoader(() => Promise.resolve({ parts: { programs: () => editor } as never }));
   tab.course.value = COURSE;
   return editor;
 }

@@ -118,9 +118,9 @@ describe('results', () => {
     const shards = [result('a.json'), result('a.json'), result('a.json', { score: 0, verdict: 'unsolved' })];
     const names = shards.map((_, nth) => join(folder, `${nth}.ndjson`));
     for (const [nth, shard] of shards.entries()) await writeFile(names[nth]!, JSON.stringify(shard));
-    await merge.run(names.slice(0, 2));
+    await merge().run(names.slice(0, 2));
     expect(stderr).toBe('');
-    await merge.run(names);
+    await merge().run(names);
     expect(stderr).toBe('a.json has conflicting results: the last one counts\n');
     expect(printed).toContain('1 submission: 1 unsolved');
   });

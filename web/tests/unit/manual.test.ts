@@ -14,7 +14,7 @@ import { MANUAL_TOPICS } from '../../src/ui/manual-topics';
 const DOCS = new URL('../../docs/', import.meta.url);
 const sources = readdirSync(DOCS).filter((name) => name.endsWith('.md'));
 
-const files = manualFiles();
+const files = manualFiles(new Uint8Array());
 const textOf = (name: string): string => files.get(name) as string;
 const pages = [...files.keys()].filter((name) => name.endsWith('.html'));
 
@@ -94,7 +94,7 @@ test("the README's links work on a repository's page, and its animation is under
 });
 
 test('a manual without the lab says so in both languages, and lacks nothing else', () => {
-  const without = manualFiles({ withLab: false });
+  const without = manualFiles();
   expect([...files.keys()].filter((name) => !without.has(name))).toEqual(['flaky-lab.zip']);
   for (const page of pages) expect(without.get(page), page).not.toContain('href="flaky-lab.zip"');
   expect(without.get('go-tutorial.html')).toContain('<strong>not on this site</strong>');

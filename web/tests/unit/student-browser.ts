@@ -79,7 +79,7 @@ export class StudentBrowser {
       ...(await import('../../debugger/workbench/storage/works')),
     };
 
-    tab.setProgramLoader(() => Promise.resolve(editor));
+    tab.setDebuggerLoader(() => Promise.resolve({ parts: { programs: () => editor } as never }));
     await editor.loaded;
     return Object.assign(tab, { editor });
   }

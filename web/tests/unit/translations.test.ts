@@ -15,7 +15,10 @@ const DIGESTS = new URL('../../translations/zh/translated-from.json', import.met
 /** Commands, their output and diffs are not translated. */
 const CODE = /^```(?:sh|text|diff)\n[^]*?^```/gm;
 
-const files = new Map([...manualFiles(), ...(await essayFiles({ script: 'essay.js', style: 'essay.css' }))]);
+const files = new Map([
+  ...manualFiles(new Uint8Array()),
+  ...(await essayFiles({ script: 'essay.js', style: 'essay.css' })),
+]);
 const { notes: _notes, slides: _slides, ...englishWords } = WORDS;
 
 /** Rewrapping a paragraph does not change it. */

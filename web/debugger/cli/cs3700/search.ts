@@ -1,6 +1,7 @@
 /** What `search` does differently for Python and JavaScript programs of the course. */
 import { basicsSetup } from '../../grading/check/course';
-import { FAULTS, NO_RESTARTS, OFFERED_FAULTS, type FaultKind } from '../../grading/found-schedule';
+import { NO_RESTARTS, OFFERED_FAULTS, type FaultKind } from '../../grading/found-schedule';
+import { FAULTS } from '../../../src/grading/step-checks';
 import { planFor } from '../../grading/search-program';
 import { COURSE } from '../../protocols/cs3700/descriptor';
 import { readProgram } from '../programs/read-program';

@@ -5,7 +5,7 @@ import type * as Pyodide from 'pyodide';
 import type { Refusable } from '../../../src/engine/core-calls';
 import type { FindingReport, ProblemReport } from '../../../src/engine/pkg/raft_playground.js';
 import type { SourceLocation, PlaybackEvent } from '../../../src/engine/playback/events';
-import { placeWithCallers } from '../../../src/grading/report';
+import { placeWithCallers } from '../../grading/report';
 import { Python } from '../../runtimes/python/runtime';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';
 import type { Service, Setup, Verdict } from '../../runtimes/service';

@@ -6,7 +6,8 @@ import { isZipName } from '../../../src/engine/decoded';
 import type { BadInput } from '../../../src/engine/protocol';
 import { Budget, entriesOf, unpack } from '../../../src/engine/zip';
 import { gather, gatherFolder, describeLeftOut, type Gathered, type NoProgram } from '../../runtimes/gather';
-import { canSuspend, languageOf, type Program } from '../../runtimes/guest';
+import { canSuspend } from '../../runtimes/guest';
+import { languageOf, type Program } from '../../../src/engine/program';
 import {
   isSource,
   MAX_CHARACTERS,

@@ -1,6 +1,6 @@
 /** Grades Python and JavaScript programs with CS 3700's tests, in virtual time and in the sandbox. */
 import { gatherFolder, type Candidate } from '../../runtimes/gather';
-import type { Program } from '../../runtimes/guest';
+import type { Program } from '../../../src/engine/program';
 import { programIn } from '../../../src/share/program-files';
 import type { TestJudgement } from '../../../src/engine/pkg/raft_playground.js';
 import type { BadInput } from '../../../src/engine/protocol';

@@ -11,7 +11,8 @@ import { plain, warn } from '../../../cli/output';
 import { Failure, NoCompiler } from '../../../cli/status';
 import { gradeOutputOf } from '../../../cli/teach/grades';
 import { shardOf } from '../../../cli/teach/hand-ins';
-import { outputResults, type resultOptions } from '../../../cli/teach/results';
+import { outputResults } from '../../../cli/teach/results';
+import type { VerifyValues, WholeProjects } from '../../../cli/teach/verify';
 import { courseGrader } from './cs3700';
 import { finishedTests, storeFinished } from './finished';
 import { goGrader } from './go';
@@ -19,7 +20,7 @@ import { hashOf, type Outcome, type ProjectGrader } from './grader';
 import { MAX_POINTS_BYTES, readPoints } from './points';
 import { filesOf, submissionsIn, type Submission } from './submissions';
 
-export const projectOptions = grouped('For whole projects', {
+const projectOptions = grouped('For whole projects', {
   points: input("grade CS 3700 programs or Go labs, with this CSV table of each test's points"),
   tests: value('FOLDER', 'your copy of the Go package, whose tests run for everyone'),
   unsandboxed: flag("let students' Go code run with all your permissions; use a disposable machine"),
@@ -27,7 +28,22 @@ export const projectOptions = grouped('For whole projects', {
   regrade: flag('run every test again, instead of resuming'),
 });
 
-type ProjectValues = Values<typeof projectOptions & typeof resultOptions> & { shard?: string };
+type ProjectValues = Values<typeof projectOptions> & VerifyValues;
+
+export const wholeProjects: WholeProjects = {
+  options: projectOptions,
+  async verify(paths, values: ProjectValues) {
+    if (values.points !== undefined) {
+      const other = (['exercise', 'salt', 'salt-file', 'latest'] as const).find((name) => name in values);
+      if (other) throw new Failure(`--points grades whole projects, which take no --${other}`);
+      return verifyProjects(paths, values.points, values);
+    }
+
+    const forProjects = Object.keys(projectOptions).find((name) => name in values);
+    if (forProjects) throw new Failure(`--${forProjects} needs --points FILE, with the points for each test`);
+    return undefined;
+  },
+};
 
 async function graderFor({ tests, unsandboxed, count }: ProjectValues): Promise<ProjectGrader> {
   if (tests === undefined) {
@@ -56,7 +72,7 @@ async function pointsIn(file: string, { tests }: ProjectGrader, isGo: boolean): 
   throw new Failure(plain(`${file}: ${read.place}: ${read.message}${hint}`));
 }
 
-export async function verifyProjects(
+async function verifyProjects(
   paths: readonly string[],
   pointsFile: string,
   values: ProjectValues,

@@ -8,7 +8,7 @@ import type {
 } from '../../../src/engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
-import { MAY_FOLLOW, placeWithCallers } from '../../../src/grading/report';
+import { MAY_FOLLOW, placeWithCallers } from '../../grading/report';
 import { plain } from '../../../cli/output';
 import { nextText } from '../show/next-text';
 import { padded, widthOf, withoutTabs, type Colour, type Terminal } from '../../../cli/terminal';

@@ -1,6 +1,6 @@
 /** The end of a search's output: a line for each bug, and the command that prints the reports that were left out. */
 import type { SourceLocation } from '../../../src/engine/playback/events';
-import { blamedPlace, placeWithCallers } from '../../../src/grading/report';
+import { blamedPlace, placeWithCallers } from '../../grading/report';
 import type { ProgramBug } from '../../grading/search-program';
 import { plain } from '../../../cli/output';
 import { programCall } from '../../../cli/shell';

@@ -2,7 +2,7 @@
 import type { ObstacleReport, SearchVerdict } from '../../../src/engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { BYTE_ORDER_MARK, csvOf } from '../../../src/grading/csv';
-import { placeWithCallers } from '../../../src/grading/report';
+import { placeWithCallers } from '../../grading/report';
 import { plain } from '../../../cli/output';
 import { FOUND, OK, WRONG } from '../../../cli/status';
 import { padded, widthOf } from '../../../cli/terminal';

@@ -8,7 +8,7 @@ import {
   type TrialJob,
   type TrialOutcome,
 } from '../../../src/engine/pkg/raft_playground.js';
-import { blamedPlace } from '../../../src/grading/report';
+import { blamedPlace } from '../report';
 
 /** These rules would only repeat the problem. */
 const SYMPTOMS = ['Progress', 'ReadFresh'];

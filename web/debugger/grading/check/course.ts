@@ -6,12 +6,12 @@ import {
   type TrialOutcome,
 } from '../../../src/engine/pkg/raft_playground.js';
 import { ownSeed } from '../../../src/engine/test-file';
-import type { Program } from '../../runtimes/guest';
+import type { Program } from '../../../src/engine/program';
 import type { MilestoneResult, Runner, Setup } from '../../runtimes/service';
 import { COURSE } from '../../protocols/cs3700/descriptor';
 import { UNPLAYED, type SharedProgram } from '../../../src/share/shared-program';
 import type { Closable, Pool } from '../../../src/workers/pool';
-import { FAULTS } from '../found-schedule';
+import { FAULTS } from '../../../src/grading/step-checks';
 import type { TestResult } from '../run-test';
 import { brokenRulesIn, withBrokenRule, type Symptom } from './broken-rule';
 import type { Part, PartResult } from './check';

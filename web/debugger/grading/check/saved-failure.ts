@@ -10,13 +10,12 @@ import {
   WHOLE,
   type Rule,
 } from '../../../src/engine/playback/rules';
-import { codeIn } from '../../runtimes/guest';
+import { codeIn, fingerprintOf } from '../../../src/engine/program';
 import type { RecordedRun, ScriptedRun } from '../../runtimes/replay/replay';
 import type { RunTrace } from '../../runtimes/replay/trace';
 import { protocolOf } from '../../protocols/protocols';
 import { EXCERPT, REPORT_FIELDS } from '../../formats/recorded-test';
 import type { SharedProgram } from '../../../src/share/shared-program';
-import { fingerprintOf } from '../found-schedule';
 import type { CheckProblem } from './problem';
 
 export interface SavedReport {

@@ -5,6 +5,8 @@ import { opening } from '../../../src/state/diagram';
 import { goTo } from '../../../src/state/moment';
 import { showPlayback } from '../../../src/state/playback';
 import { playback } from '../../../src/state/run';
+import { recordedCode } from '../../../src/panels/inspector/recorded-code';
+import { CodeLink } from './code-link';
 import { shownTest, type ShownTest } from './shown';
 
 /** Without a report, the diagram shows this much before the moment, in µs. */
@@ -24,6 +26,8 @@ export async function showGroup(
   if (!isOnStage) {
     const player = await showPlayback(test.playbacks[group]!, { presentation: PRESENTATION });
     shownTest.value = { ...test, group, player };
+    recordedCode.value = { player, Link: CodeLink };
+
     const hasBug = report?.report.events.some(({ kind }) => kind === 'bug') === true;
     const span = hasBug
       ? spanOf(report.report)

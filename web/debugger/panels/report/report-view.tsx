@@ -4,7 +4,7 @@ import { adopt } from '../../../src/adopt';
 import type { Excerpt, LogTable, StoryLine } from '../../../src/engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
-import { FAILS_WITHOUT_FAULTS, MAY_FOLLOW } from '../../../src/grading/report';
+import { FAILS_WITHOUT_FAULTS, MAY_FOLLOW } from '../../grading/report';
 import { count } from '../../../src/ui/format';
 import css from './report-view.css?inline';
 import { TimedText, type GoTo } from './timed-text';

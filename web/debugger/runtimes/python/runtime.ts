@@ -3,7 +3,8 @@
  * suspended while it waits. `_playground` is the Python side.
  */
 import type { loadPyodide, PyodideAPI } from 'pyodide';
-import type { CompilerWarning, Process, Launch, Output, Program, Step } from '../guest';
+import type { CompilerWarning, Process, Launch, Output, Step } from '../guest';
+import type { Program } from '../../../src/engine/program';
 import type { Probed } from '../probe';
 import type { RecordedSites, WatchableGuest } from '../replay/watchable';
 import { FileLimits, limitMemory } from './limits';

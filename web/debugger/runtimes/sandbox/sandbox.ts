@@ -2,7 +2,8 @@
 import { firstOfCore, restOfCore } from '../../../src/engine/core-address';
 import { eventChecker, mistakeInHeader } from '../../../src/engine/playback/format';
 import { Remote, type Answer, type Port } from '../../../src/workers/remote';
-import { canSuspend, languageOf, type Program } from '../guest';
+import { canSuspend } from '../guest';
+import { languageOf, type Program } from '../../../src/engine/program';
 import { mistakeInStep } from '../probe';
 import { PYTHON_FILES, PYTHON_FOLDER, type PythonFiles } from '../../../src/share/python-files';
 import type { SandboxCalls } from './sandbox-worker';

@@ -1,8 +1,8 @@
 /** What the runtimes find out about a program: why it failed, and whether it reads back what it wrote. */
 import { expect, test } from 'vitest';
 import { starter } from '../../runtimes/starters';
-import { FAULTS } from '../../grading/found-schedule';
-import type { Program } from '../../runtimes/guest';
+import { FAULTS } from '../../../src/grading/step-checks';
+import type { Program } from '../../../src/engine/program';
 import { judged, searched, testFile } from './run';
 
 const programOf = (main: string, code: string) => ({ main, files: { [main]: code, 'settings.json': '{}' } });

@@ -5,7 +5,7 @@
 import type { FullReport, LogTable, TestExplanation } from '../../../src/engine/pkg/raft_playground.js';
 import type { FoundSchedule } from '../../grading/found-schedule';
 import { fullReportOf } from '../../grading/full-report';
-import type { Program } from '../../runtimes/guest';
+import type { Program } from '../../../src/engine/program';
 import { printedReports } from './printed-reports';
 
 interface Event {

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { firstFailure, marksOf } from '../../teach/first-failure';
 import { judgeCode } from '../../grading/judge-code';
-import type { FailedRun } from '../../../src/grading/results';
+import type { FailedRun } from '../../grading/failed-run';
 import { searchProgram } from '../../grading/search-program';
-import { planOf, starterOf, STEPS, type Step } from '../../../src/grading/steps';
-import type { Program } from '../../runtimes/guest';
+import { STEPS, type Step } from '../../../src/grading/steps';
+import { planOf, starterOf } from '../../grading/step-code';
+import type { Program } from '../../../src/engine/program';
 import { codeHandInFile, programFile } from '../../../src/share/shared-program';
 import { linesOf, writtenLines } from '../../teach/written';
 import { Pool } from '../../../src/workers/pool';

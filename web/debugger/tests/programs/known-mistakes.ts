@@ -6,7 +6,7 @@
  * vote, ignoring a reply's term, lowering nextIndex after a rejection by term, and starting matchIndex at nextIndex - 1.
  */
 import type { FullReport } from '../../../src/engine/pkg/raft_playground.js';
-import type { Program } from '../../runtimes/guest';
+import type { Program } from '../../../src/engine/program';
 import { bug, type Edit } from './lab-folders.ts';
 import { configured, edited, type Constants, type Edit as Change } from './rafts/rafts.ts';
 

@@ -1,6 +1,6 @@
 /** A build takes seconds, so one build holds many variants of a Raft. A text in its WebAssembly chooses one. */
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { Program } from '../../runtimes/guest';
+import type { Program } from '../../../src/engine/program';
 import type { Edit } from './lab-folders';
 
 const MARK = 'the variant is ';

@@ -1,9 +1,11 @@
 /** Raft's rules on a program's own variables. `cargo xtask bench search` runs all bugs in both languages. */
 import { expect, test } from 'vitest';
-import { FAULTS, foundIn, replayOf, RESTARTS } from '../../grading/found-schedule';
+import { foundIn, replayOf, RESTARTS } from '../../grading/found-schedule';
+import { FAULTS } from '../../../src/grading/step-checks';
 import { planFor, type SearchPlan } from '../../grading/search-program';
-import { planOf, STEPS } from '../../../src/grading/steps';
-import type { Program } from '../../runtimes/guest';
+import { STEPS } from '../../../src/grading/steps';
+import { planOf } from '../../grading/step-code';
+import type { Program } from '../../../src/engine/program';
 import { starter } from '../../runtimes/starters';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import { BUGS, CORRECT, functionsIn } from './rafts/rafts';

@@ -8,12 +8,13 @@ import { afterAll, expect, test } from 'vitest';
 import { courseTests } from '../../../cli/course-tests';
 import type { PlaybackEvent } from '../../../src/engine/playback/events';
 import type { Stamped } from '../../../src/engine/protocol';
-import type { Program } from '../../runtimes/guest';
+import type { Program } from '../../../src/engine/program';
 import { starter, type Starter } from '../../runtimes/starters';
 import { drawn_schedule, type FindingReport } from '../../../src/engine/pkg/raft_playground.js';
 import { readProgramFile } from '../../../src/share/shared-program';
-import { FIRST_CHECKS } from '../../grading/found-schedule';
-import { planOf, STEPS } from '../../../src/grading/steps';
+import { FIRST_CHECKS } from '../../../src/grading/step-checks';
+import { STEPS } from '../../../src/grading/steps';
+import { planOf } from '../../grading/step-code';
 import { service, setupOf, testFile, type Flat } from './run';
 import { edited, WRONG, WRONG_IN_PYTHON } from './wrong-solutions';
 

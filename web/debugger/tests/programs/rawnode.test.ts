@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { buildRawNode } from '../../cli/rawnode/build';
 import { readRawNode } from '../../cli/rawnode/folder';
-import { lacksConsequence } from '../../../src/grading/report';
+import { lacksConsequence } from '../../grading/report';
 import { RAW_NODE } from '../../protocols/rawnode/descriptor';
 import { freshCache } from '../../../tests/fresh-cache';
 import { BUGS, writeRawNode, type Edit, type Library } from './rawnode-folders';

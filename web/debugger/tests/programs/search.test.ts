@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { drawn_schedule } from '../../../src/engine/pkg/raft_playground.js';
-import { FAULTS } from '../../grading/found-schedule';
+import { FAULTS } from '../../../src/grading/step-checks';
 import { actionLinesOf, planFor, searchProgram, type SearchPlan } from '../../grading/search-program';
-import { methodsOf, planOf, readStep, starterOf, STEPS } from '../../../src/grading/steps';
-import { seeded, type Program } from '../../runtimes/guest';
+import { methodsOf, readStep, STEPS } from '../../../src/grading/steps';
+import { planOf, starterOf } from '../../grading/step-code';
+import { seeded } from '../../runtimes/guest';
+import type { Program } from '../../../src/engine/program';
 import { starter } from '../../runtimes/starters';
 import { testOf } from '../../protocols/descriptor';
 import { codeHandInFile, readCodeHandIn } from '../../../src/share/shared-program';

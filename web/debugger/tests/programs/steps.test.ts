@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { drawn_schedule } from '../../../src/engine/pkg/raft_playground.js';
-import { FIRST_CHECKS } from '../../grading/found-schedule';
-import { methodsOf, methodsOfStep, planOf, STEPS, withBodies, type Step } from '../../../src/grading/steps';
-import type { Program } from '../../runtimes/guest';
+import { FIRST_CHECKS } from '../../../src/grading/step-checks';
+import { methodsOf, STEPS, withBodies, type Step } from '../../../src/grading/steps';
+import { methodsOfStep, planOf } from '../../grading/step-code';
+import type { Program } from '../../../src/engine/program';
 import { starter } from '../../runtimes/starters';
 import { tried } from './run';
 import { BROKEN, CORRECT } from './step-solutions';

@@ -1,6 +1,6 @@
 /**
  * A whole lab that `go test` can run: our own Raft, network, tester and tests, in MIT's layout of 2024.
- * The site offers it as the Go tutorial's example (`build/manual/flaky-lab.ts`).
+ * The site offers it as the Go tutorial's example (`debugger/build/flaky-lab.ts`).
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';

@@ -20,16 +20,16 @@ function importsProtocol(file: string): boolean {
 }
 
 test('outside their own folders, only the lists of protocols, runtimes and checks import a protocol', () => {
-  const files = ['src', 'cli', 'runtimes']
+  const files = ['src', 'cli', 'debugger']
     .flatMap(filesIn)
-    .filter((file) => /\.tsx?$/.test(file) && !PROTOCOL_FOLDER.test(file));
+    .filter((file) => /\.tsx?$/.test(file) && !file.includes('/tests/') && !PROTOCOL_FOLDER.test(file));
 
   expect(new Set(files.filter(importsProtocol))).toEqual(
     new Set([
-      'cli/protocols.ts',
-      'src/grading/check/course.ts',
-      'runtimes/service.ts',
-      'src/protocols/protocols.ts',
+      'debugger/cli/protocols.ts',
+      'debugger/grading/check/course.ts',
+      'debugger/runtimes/service.ts',
+      'debugger/protocols/protocols.ts',
     ]),
   );
 });

@@ -7,7 +7,7 @@ import type {
   TrialJob,
   TrialOutcome,
 } from '../../../src/engine/pkg/raft_playground.js';
-import { FAULTS } from '../../grading/found-schedule';
+import { FAULTS } from '../../../src/grading/step-checks';
 import {
   planFor,
   searchProgram,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { starterOf, STEPS } from '../../../src/grading/steps';
+import { STEPS } from '../../../src/grading/steps';
+import { starterOf } from '../../grading/step-code';
 import { starter } from '../../runtimes/starters';
 import { linesOf, writtenLines } from '../../teach/written';
 

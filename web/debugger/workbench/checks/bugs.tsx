@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { adopt } from '../../../src/adopt';
 import { foundIn, type FoundSchedule } from '../../grading/found-schedule';
-import { ALSO_AT, blamedPlace } from '../../../src/grading/report';
+import { ALSO_AT, blamedPlace } from '../../grading/report';
 import { showBottomPanel } from '../../../src/panels/view';
 import { protocolOf } from '../../protocols/protocols';
 import { SaveAndShare, SavedTests, Notes, Outcome, Progress } from '../../../src/search/search-panel';

@@ -5,9 +5,11 @@ import type { TrialJob } from '../../../src/engine/pkg/raft_playground.js';
 import { variablesIn } from '../../../src/engine/playback/variables';
 import { withCounts } from '../../grading/check/counted-bug';
 import { basicsSetup } from '../../grading/check/course';
-import { fingerprintOf, foundIn, replayOf, type FoundSchedule } from '../../grading/found-schedule';
+import { foundIn, replayOf, type FoundSchedule } from '../../grading/found-schedule';
+import { fingerprintOf, codeIn, type Program } from '../../../src/engine/program';
 import { fullReportOf, spanOf } from '../../grading/full-report';
-import { blamedPlace, headingOf } from '../../../src/grading/report';
+import { headingOf } from '../../../src/grading/report';
+import { blamedPlace } from '../../grading/report';
 import {
   planFor,
   searchProgram,
@@ -15,7 +17,6 @@ import {
   type SearchHooks,
   type SearchPlan,
 } from '../../grading/search-program';
-import { codeIn, type Program } from '../../runtimes/guest';
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import { protocolOf } from '../../protocols/protocols';
 import { SearchPanel } from '../../../src/search/search-panel';

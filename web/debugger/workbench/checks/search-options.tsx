@@ -1,5 +1,6 @@
 /** The options of "Find bugs". */
-import { FAULTS, OFFERED_FAULTS } from '../../grading/found-schedule';
+import { OFFERED_FAULTS } from '../../grading/found-schedule';
+import { FAULTS } from '../../../src/grading/step-checks';
 import { protocolOf } from '../../protocols/protocols';
 import { Choices } from '../../../src/search/search-panel';
 import { plural } from '../../../src/ui/format';

@@ -2,7 +2,8 @@
 import { signal } from '@preact/signals';
 import type { Part, RawNodePart } from '../../../src/engine/pkg/raft_playground.js';
 import { variablesIn } from '../../../src/engine/playback/variables';
-import { FAULTS, NO_RESTARTS, OFFERED_FAULTS, RESTARTS, type FaultKind } from '../../grading/found-schedule';
+import { NO_RESTARTS, OFFERED_FAULTS, RESTARTS, type FaultKind } from '../../grading/found-schedule';
+import { FAULTS } from '../../../src/grading/step-checks';
 import {
   DEFAULT_SCHEDULES,
   type ProgramBug,

@@ -1,14 +1,8 @@
 /** Opens and checks the steps of "Write Raft", and remembers which are solved. */
 import { computed, signal } from '@preact/signals';
-import {
-  fileOfStep,
-  planOf,
-  readStep,
-  starterOf,
-  stepVersionOf,
-  type Step,
-} from '../../../src/grading/steps';
-import type { Language } from '../../runtimes/guest';
+import { fileOfStep, readStep, stepVersionOf, type Step } from '../../../src/grading/steps';
+import { planOf, starterOf } from '../../grading/step-code';
+import type { Language } from '../../../src/engine/program';
 import { storePassedCode, migrateCode } from '../../../src/lessons/answers/code';
 import type { CodeTask } from '../../../src/lessons/answers/task';
 import { solveCodeStep, solvedCodeSteps } from '../../../src/lessons/code-steps';

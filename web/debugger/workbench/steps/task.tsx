@@ -1,8 +1,9 @@
 /** The parts of the workbench that only a step has: its task, and the form that hands it in. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { methodsOfStep, STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
-import { languageOf } from '../../runtimes/guest';
+import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
+import { methodsOfStep } from '../../grading/step-code';
+import { languageOf } from '../../../src/engine/program';
 import { UPLOAD_RULE } from '../../../src/lessons/answers/upload-rule';
 import { MAX_TAG_LENGTH, tag } from '../../../src/lessons/current';
 import { NameQuestion } from '../../../src/lessons/name-question';

@@ -4,7 +4,7 @@
  * Times are whole microseconds from the start. Members and clients have the names that the source gives them.
  */
 import type { Commit, Denial, Tally } from '../mechanisms';
-import type { InitialValues, ShownRpc } from '../pkg/raft_playground';
+import type { InitialValues } from '../pkg/raft_playground';
 import type { EventKind, HistoryOperation, ReplicaView } from '../protocol';
 
 export interface Playback {
@@ -100,7 +100,28 @@ export interface VariableChange {
 }
 
 /** What a message between members means in Raft's terms. */
-export type Rpc = ShownRpc;
+export interface Rpc {
+  kind:
+    | 'PreVote'
+    | 'RequestVote'
+    | 'AppendEntries'
+    | 'Heartbeat'
+    | 'InstallSnapshot'
+    | 'TimeoutNow'
+    | 'Other';
+  isResponse: boolean;
+  /** The sender's term. */
+  term?: number;
+  accepted?: boolean;
+  /** The same for a request and its response. */
+  call?: string;
+  /** prevLogIndex and prevLogTerm, counted as the program counts. */
+  previous?: [number, number];
+  /** The index of a log's first entry, if the protocol fixes it. */
+  firstIndex?: number;
+  entries?: number;
+  commit?: number;
+}
 
 export type Loss = 'lost' | 'cut' | 'down' | 'dropped';
 

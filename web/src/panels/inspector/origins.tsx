@@ -4,13 +4,14 @@ import type { Player } from '../../engine/playback/player';
 import { rowOf } from '../../engine/playback/views';
 import { actions, playback } from '../../state/run';
 import { exactMs, placeName } from '../../ui/format';
-import { CodeLink } from '../../../debugger/panels/recorded-test/code-link';
-import { shownTest } from '../../../debugger/panels/recorded-test/shown';
 import { placeLink } from '../view';
+import { recordedCode } from './recorded-code';
 
 /** A link if the program is on the stage. Among playback files, only a recorded test has code to open. */
 export function OriginLink({ origin, alone = false }: { origin: Origin; alone?: boolean }) {
-  if (shownTest.value?.player === playback.value) return <CodeLink place={origin.place} alone={alone} />;
+  const recorded = recordedCode.value;
+  if (recorded?.player === playback.value) return <recorded.Link place={origin.place} alone={alone} />;
+
   const Link = playback.value?.can('act') === true ? placeLink.value : null;
   return Link ? <Link {...origin} alone={alone} /> : <span>{placeName(origin.place)}</span>;
 }

@@ -11,7 +11,7 @@ import { openDialog, openPlace, type PlaceName } from '../../ui/dialogs';
 import { comparePanel, openCompare } from '../compare/load';
 import { LINKED_CHAPTERS, openGallery } from '../gallery/open';
 import { openText } from '../open-text';
-import { programs } from '../programs';
+import { debuggerPart, programs } from '../programs';
 import { workbench } from '../view';
 
 /** `rest` is what follows the route's name and its dot. */
@@ -52,8 +52,7 @@ const ROUTES: Record<string, Open> = {
   '#logs': openLogs,
   // `raft-playground open` and `raft-playground test --open` make these two.
   '#go.': async (secret) => (await programs())?.openServed(secret),
-  '#test.': async (secret) =>
-    (await fetched(() => import('../../../debugger/panels/recorded-test/served')))?.openServedTest(secret),
+  '#test.': async (secret) => (await fetched(() => debuggerPart('servedTest')))?.openServedTest(secret),
 };
 
 /** The fragment that opens each place as it is now. */

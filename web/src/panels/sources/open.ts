@@ -16,6 +16,7 @@ import { onDemand } from '../../ui/on-demand';
 import { inWorker, Remote } from '../../workers/remote';
 import { openText } from '../open-text';
 import { room, showBottomPanel, workbench } from '../view';
+import { debuggerPart } from '../programs';
 
 const BENCH = {
   name: 'Your logs',
@@ -94,10 +95,7 @@ export async function openElsewhere(files: readonly File[]): Promise<void> {
 
 /** Shows a history, or a playback file. */
 export async function showOther(read: Playback, notes: string[] = []): Promise<void> {
-  const recorded =
-    read.header.test === undefined
-      ? null
-      : await fetched(() => import('../../../debugger/panels/recorded-test/open'));
+  const recorded = read.header.test === undefined ? null : await fetched(() => debuggerPart('recordedTest'));
   if (!(await recorded?.openRecordedTest(read))) await showPlayback(read);
   if (notes.length > 0) notifyAboutRun(notes.join(' '));
   if (read.header.members.length > 0) return;

@@ -16,6 +16,7 @@ import { StorageWarning } from '../../ui/storage-warning';
 import { Feedback, FilePicker } from '../parts';
 import { notify } from '../../state/notices';
 import { addOwn, type FeedbackMessage } from '../set-up';
+import { debuggerPart } from '../../panels/programs';
 import {
   copyDraft,
   draft,
@@ -41,7 +42,7 @@ adopt(css);
 // Loaded lazily: it is the largest chunk, and most authors use only the form.
 const JsonText = onDemand(() => import('./json-text').then((m) => m.JsonText));
 
-const StepForm = onDemand(() => import('../../../debugger/teach/step-form').then((m) => m.StepForm));
+const StepForm = onDemand(() => debuggerPart('stepForm').then((m) => m.StepForm));
 
 type View = 'form' | 'json' | 'step';
 
@@ -62,10 +63,7 @@ export function WritePart() {
     if (!file) return;
     try {
       const text = await textOf(file, COURSE_LIMITS.text);
-      if (
-        kindOf(text) === 'program' &&
-        (await import('../../../debugger/teach/step-form')).openStepFile(text)
-      )
+      if (kindOf(text) === 'program' && (await debuggerPart('stepForm')).openStepFile(text))
         view.value = 'step';
       else replace(text);
     } catch (failure) {

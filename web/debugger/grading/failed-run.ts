@@ -1,0 +1,17 @@
+import type { TrialJob } from '../../src/engine/pkg/raft_playground.js';
+import type { Step } from '../../src/grading/steps';
+
+/** The run in which the judge failed a program. */
+export interface FailedRun {
+  step: Step;
+  job: TrialJob;
+  /** Whether it is one of the schedules that the student's own Check runs. */
+  isInCheck: boolean;
+}
+
+declare module '../../src/grading/results' {
+  interface Result {
+    /** Only the page keeps it, to find the failing line of a hand-in of code. */
+    failedRun?: FailedRun;
+  }
+}

@@ -1,0 +1,12 @@
+/** What the debugger adds to the page. Each part loads when it is first used. */
+import type { DebuggerParts } from '../src/panels/programs';
+
+export const parts: DebuggerParts = {
+  programs: () => import('./workbench/open'),
+  workbench: () => import('./workbench/frame/workbench'),
+  recordedTest: () => import('./panels/recorded-test/open'),
+  servedTest: () => import('./panels/recorded-test/served'),
+  stepForm: () => import('./teach/step-form'),
+  codeDetails: () => import('./teach/code-details'),
+  codeJudge: () => import('./teach/code-judge'),
+};
