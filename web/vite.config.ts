@@ -4,6 +4,7 @@ import { contentSecurityPolicy } from './build/config/content-security-policy.ts
 import { essay } from './build/essay/plugin.ts';
 import { flakyLab } from './debugger/build/flaky-lab.ts';
 import { runtimeFiles } from './debugger/build/runtime-files.ts';
+import { stillCompiling } from './debugger/build/still-compiling.ts';
 import { iconInPage } from './build/config/icon-in-page.ts';
 import { manual } from './build/manual/plugin.ts';
 import { offerPackage } from './build/packaging/preview.ts';
@@ -35,7 +36,7 @@ function unusedClasses(): Plugin {
   return {
     name: 'unused-classes',
     transform: (code, id) =>
-      id.endsWith('pkg/raft_playground.js')
+      /pkg\/raft_\w+\.js$/.test(id)
         ? code
             .replace(/^if \(Symbol\.dispose\).*$/gm, '')
             .replaceAll('new FinalizationRegistry', '/* @__PURE__ */ new FinalizationRegistry')
@@ -91,6 +92,7 @@ export default defineConfig({
     iconInPage(),
     bareImports(),
     runtimeFiles(),
+    stillCompiling(),
     catalog(),
     manual(flakyLab),
     essay({ oxc, worker, plugins: [quickCore(), unusedClasses()] }),

@@ -41,9 +41,8 @@
 //! - [`search`]: finds a schedule of faults that breaks a cluster, and shrinks it.
 //! - `wasm`: what JavaScript sees, built for wasm32 only.
 //!
-//! Three more modules are private. Each is a crate of its own:
+//! Two more modules are private. Each is a crate of its own:
 //!
-//! - `programs` (`playground-programs`): runs students' programs, checks Raft's rules on them, and reports their bugs.
 //! - `puzzle` (`playground-puzzle`): log puzzles: can these logs occur, who can win, and which entries are safe?
 //! - `what_if` (`playground-what-if`): a model of the paper's Figure 2 whose rules can be changed.
 //!
@@ -71,13 +70,8 @@ pub use playground_raft::{codec, kv, raft};
 #[doc(inline)]
 pub use playground_sim::{check, course, grader, measure, predicate, scenario, search, sim};
 
-#[cfg(any(target_arch = "wasm32", fuzzing))]
-use playground_programs as programs;
 use playground_puzzle as puzzle;
 use playground_what_if as what_if;
 
 #[cfg(fuzzing)]
-pub use {
-    programs::protocols::fuzz::program as fuzz_program, puzzle::fuzz as fuzz_puzzle,
-    what_if::fuzz as fuzz_what_if,
-};
+pub use {puzzle::fuzz as fuzz_puzzle, what_if::fuzz as fuzz_what_if};

@@ -10,4 +10,5 @@ export async function loadCore(): Promise<Instance> {
   return (await loadWasm({ first: await readFile(beside(first)), rest: () => readFileSync(beside(rest)) }))();
 }
 
-const beside = (name: string): URL => new URL(`.${name}`, import.meta.url);
+/** Where the bundler has put a file that was imported with `?url`. */
+export const beside = (name: string): URL => new URL(`.${name}`, import.meta.url);

@@ -20,7 +20,11 @@ export interface Ended {
 
 vi.mock('../cli/core', async () => {
   const load = await (await import('./unit/real-core')).realCore();
-  return { loadCore: () => Promise.resolve(load()) };
+  return {
+    loadCore: () => Promise.resolve(load()),
+    // Without a bundle, an imported address is the file's path from `web`.
+    beside: (name: string) => new URL('..' + name, import.meta.url),
+  };
 });
 
 vi.mock('node:worker_threads', async (original) => ({

@@ -6,4 +6,4 @@
 
 use libfuzzer_sys::fuzz_target;
 
-fuzz_target!(|bytes: &[u8]| raft_playground::fuzz_program(bytes));
+fuzz_target!(|bytes: &[u8]| playground_programs::protocols::fuzz::program(bytes));

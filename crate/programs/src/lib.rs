@@ -3,15 +3,17 @@
 //! This crate does no I/O. A [`run::Run`] says which process is to step next, and takes what that step did. The
 //! runtimes in `web/debugger/runtimes` do the stepping. A *step* is what one process does between two waits.
 //!
-//! Each folder imports only from those before it, which `crate/tests/boundaries.rs` enforces:
+//! Each folder imports only from those before it, which `boundary_tests.rs` enforces:
 //! [`engine`], [`observe`], [`rules`], [`report`], [`show`], [`service`], [`run`], [`schedules`], [`protocols`], [`search`].
 //!
 //! Programs stay out of `sim::Cluster`, which is synchronous and is cloned for checkpoints.
 //!
-//! Everything here is public only for the crate `raft-playground`, and is unstable.
+//! Everything here is public only for the debugger's WebAssembly module in `../wasm`, and is unstable.
 
 #![doc(hidden)]
 
+#[cfg(test)]
+mod boundary_tests;
 pub mod engine;
 #[cfg(test)]
 #[path = "../../sim/src/scenario/manual_tables.rs"]

@@ -1,4 +1,4 @@
-//! Converts values between JavaScript and Rust.
+//! Converts values between JavaScript and Rust. The debugger's module includes this file too.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -12,19 +12,16 @@
 //! place only `#[inline(always)]`. `#[inline(never)]` and `#[cold]` keep rare code out of the first download. Add one of
 //! these only where the compiler decides otherwise without it.
 
-mod causes;
 mod compare;
 mod convert;
-mod course;
 mod diagram;
 pub mod exam;
 pub mod exercises;
 mod explanation;
 mod explore;
-mod failure_rates;
 mod faults;
+mod grade_report;
 pub mod grading;
-mod guest;
 mod handover;
 mod hosts;
 pub mod layout_view;
@@ -35,17 +32,15 @@ mod observer;
 mod packed;
 pub mod predicates;
 mod puzzle;
-mod real_time;
-mod recorded;
 mod replica;
 mod request_chart;
 mod rest;
 mod room;
 mod search;
 pub mod settings_view;
-mod show;
 mod simulation;
 mod stalls;
+mod start;
 mod types;
 pub mod views;
 mod what_if;
@@ -58,30 +53,9 @@ pub use packed::micros;
 pub use replica::Replica;
 pub use rest::load_rest;
 pub use simulation::Simulation;
+pub use start::start;
 
-use talc::wasm::{WasmDynamicTalc, new_wasm_dynamic_allocator};
 use wasm_bindgen::prelude::*;
-
-/// As fast as the standard library's allocator, and 2 kB less to download.
-#[global_allocator]
-static ALLOCATOR: WasmDynamicTalc = new_wasm_dynamic_allocator();
-
-/// Turns panics into JavaScript errors that carry the message. After a panic the instance is unusable.
-#[wasm_bindgen(start)]
-pub fn start() {
-    std::panic::set_hook(Box::new(|panic| {
-        let place = panic.location().map(|at| format!(" ({}:{})", at.file(), at.line())).unwrap_or_default();
-        let what = panic.payload();
-        let text = what
-            .downcast_ref::<&str>()
-            .copied()
-            .or_else(|| what.downcast_ref::<String>().map(String::as_str));
-        let text = format!("{}{place}", text.unwrap_or("a panic"));
-        // The page shows the message; the console also has the stack.
-        web_sys::console::error_1(&text.as_str().into());
-        wasm_bindgen::throw_str(&text);
-    }));
-}
 
 /// A random seed from 0 to 2^32 − 1, short enough to read out loud.
 ///

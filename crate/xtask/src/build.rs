@@ -1,13 +1,12 @@
-//! `cargo xtask build`: compiles the core to WebAssembly and writes the static site.
+//! `cargo xtask build`: compiles both cores to WebAssembly and writes the static site.
 
 use std::ffi::OsStr;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
+use std::{fs, thread};
 
-use xtask::{CORE, REST};
-
+use crate::half::{BOTH, Half};
 use crate::process::{bundled_script, command, finish, side_by_side};
 use crate::setup::{self, WASM_TARGET, prerequisites};
 use crate::{Outcome, imports, project, stamp, wasm_tool};
@@ -57,8 +56,8 @@ type Step = (&'static str, fn(Build) -> Outcome);
 
 const STEPS: [Step; 4] = [
     ("Checking Rust and Node", |_| prerequisites::check()),
-    ("Compiling the core and installing npm packages (minutes at first)", Build::compile),
-    ("Preparing the core for browsers", Build::write_core),
+    ("Compiling the cores and installing npm packages (minutes at first)", |build| build.compile(BOTH)),
+    ("Preparing the cores for browsers", Build::write_cores),
     ("Bundling the page", Build::bundle),
 ];
 
@@ -91,11 +90,11 @@ impl Build {
         BUILT[self as usize].get_or_init(|| self.bundle()).clone()
     }
 
-    /// Builds only the core, with its JavaScript and types.
+    /// Builds only the cores, with their JavaScript and types.
     pub fn prepare_core(self) -> Outcome {
         static BUILT: OncePerBuild = [const { OnceLock::new() }; 3];
 
-        let build = || self.compile().and_then(|()| self.write_core());
+        let build = || self.compile(BOTH).and_then(|()| self.write_cores());
         BUILT[self as usize].get_or_init(build).clone()
     }
 
@@ -130,17 +129,14 @@ impl Build {
         has("index.html") && has("quick-build.css") == (self != Self::Full)
     }
 
-    /// The folder of the core and its bindings.
-    fn core(self) -> PathBuf {
-        match self {
-            Self::Full | Self::Dev => project::web().join("src/engine/pkg"),
-            Self::Quick => project::web().join("src/engine/quick-pkg"),
-        }
+    /// The folder of a core and its bindings.
+    pub fn core(self, half: Half) -> PathBuf {
+        project::web().join(half.core_folder()).join(if self == Self::Quick { "quick-pkg" } else { "pkg" })
     }
 
-    /// The core as cargo writes it.
-    fn linked(self) -> PathBuf {
-        project::target().join(WASM_TARGET).join(self.profile()).join("raft_playground.wasm")
+    /// A core as cargo writes it.
+    fn linked(self, half: Half) -> PathBuf {
+        project::target().join(WASM_TARGET).join(self.profile()).join(format!("raft_{}.wasm", half.name()))
     }
 
     /// A command in `web`, with the variables that web/build/config/quick-build.ts reads.
@@ -157,41 +153,68 @@ impl Build {
 
     /// The folders that the site is not built from. The Go tutorial's example lab comes from `programs`.
     pub fn unread(self) -> Vec<PathBuf> {
-        let mut folders = project::entries(&project::web().join("tests"));
-        folders.retain(|path| !path.ends_with("programs"));
         let other = if self == Self::Quick { Self::Full } else { Self::Quick };
-        folders.push(other.core());
+        let mut folders = Vec::new();
+        for &half in BOTH {
+            folders.extend(project::entries(&project::web().join(half.test_folder())));
+            folders.push(other.core(half));
+        }
+
+        folders.retain(|path| !path.ends_with("programs"));
         folders
     }
 
-    /// rustc analyzes the core on one processor, so the tools are installed meanwhile.
-    fn compile(self) -> Outcome {
-        let mut cargo = command("cargo", &project::root());
+    /// rustc analyzes a crate on one processor, so the tools are installed meanwhile.
+    pub fn compile(self, halves: &[Half]) -> Outcome {
+        side_by_side(|| setup::wasm_target().and_then(|()| self.run_cargo(halves)), || prepare_tools(halves))
+    }
+
+    fn run_cargo(self, halves: &[Half]) -> Outcome {
+        let cargo = |job: &str| {
+            let mut cargo = command("cargo", &project::root());
+            cargo.args([job, "--lib", "--target", WASM_TARGET]);
+            cargo
+        };
+
         if self == Self::Full {
             // wasm-tests turns on more features of our dependencies. Without it here, its tests would compile
             // everything again.
-            cargo.args(["build", "--package", "wasm-tests"]).args(wasm_options());
-        } else {
+            let packages = halves.iter().flat_map(|half| ["--package", half.package()]);
+            return finish(
+                cargo("build").args(["--package", "wasm-tests"]).args(packages).args(wasm_options()),
+            );
+        }
+
+        for half in halves {
             // Without the rlib, rustc skips the public functions that the page never calls.
-            cargo.args(["rustc", "--crate-type", "cdylib", "--profile", self.profile()]);
+            let mut cargo = cargo("rustc");
+            cargo.args(["--crate-type", "cdylib", "--profile", self.profile(), "--package", half.package()]);
+            if self == Self::Quick {
+                cargo.args(FEW_PASSES);
+            }
+            finish(&mut cargo)?;
         }
-        cargo.args(["--lib", "--target", WASM_TARGET, "--package", "raft-playground"]);
-        if self == Self::Quick {
-            cargo.args(FEW_PASSES);
-        }
-        side_by_side(|| setup::wasm_target().and_then(|()| finish(&mut cargo)), prepare_tools)
+        Ok(())
     }
 
-    fn write_core(self) -> Outcome {
-        let (linked, package) = (self.linked(), self.core());
+    fn write_cores(self) -> Outcome {
+        thread::scope(|scope| {
+            let jobs: Vec<_> = BOTH.iter().map(|&half| scope.spawn(move || self.write_core(half))).collect();
+            jobs.into_iter().try_for_each(|job| job.join().expect("jobs return their errors"))
+        })
+    }
+
+    pub fn write_core(self, half: Half) -> Outcome {
+        let (linked, package) = (self.linked(half), self.core(half));
         // Splitting and optimizing take minutes, so they are skipped while nothing has changed.
         let stamp = package.join(".built-from");
-        let built = fingerprint(&linked, &package)?;
-        if built.is_some() && fs::read_to_string(&stamp).ok() == built {
+        if fs::read_to_string(&stamp).ok() == Some(fingerprint(half, &linked, &package)?) {
             return Ok(());
         }
-        wasm_tool::run(self.name(), &[&linked, &package])?;
-        project::write(&stamp, fingerprint(&linked, &package)?.unwrap_or_default())
+
+        let prefix = if half == Half::Debugger { "debugger-" } else { "" };
+        wasm_tool::run(&format!("{prefix}{}", self.name()), &[&linked, &package])?;
+        project::write(&stamp, fingerprint(half, &linked, &package)?)
     }
 
     fn bundle(self) -> Outcome {
@@ -226,32 +249,40 @@ impl Build {
     }
 }
 
-/// Does the part of the build that does not need the core.
-fn prepare_tools() -> Outcome {
+/// Does the part of the build that does not need a core.
+fn prepare_tools(halves: &[Half]) -> Outcome {
     setup::npm_packages()?;
     wasm_tool::compile()?;
+    if !halves.contains(&Half::Debugger) {
+        return Ok(());
+    }
+
     let python = bundled_script("debugger/build/compile-python.ts", &["pyodide"])?;
     finish(command("node", &project::web()).arg(python))
 }
 
-/// Identifies the package and everything that it is built from; nothing if there is no package.
-fn fingerprint(linked: &Path, package: &Path) -> Outcome<Option<String>> {
-    let length = |name: &str| fs::metadata(package.join(name)).map(|file| file.len());
-    let (Ok(core), Ok(rest)) = (length(CORE), length(REST)) else { return Ok(None) };
+/// Identifies the package and everything that it is built from.
+fn fingerprint(half: Half, linked: &Path, package: &Path) -> Outcome<String> {
+    let mut modules = project::entries(package);
+    modules.retain(|file| file.extension().is_some_and(|extension| extension == "wasm"));
+    let lengths: Vec<u64> = modules.iter().flat_map(fs::metadata).map(|file| file.len()).collect();
+
     let mut sources = Vec::new();
-    for source in sources_of(linked)? {
+    for source in sources_of(half, linked)? {
         let file = fs::metadata(&source).and_then(|file| Ok((file.len(), file.modified()?)));
         sources.push(file.map_err(|error| format!("cannot read {}: {error}", source.display()))?);
     }
-    Ok(Some(format!("{sources:?} {core} {rest}")))
+    Ok(format!("{sources:?} {lengths:?}"))
 }
 
 /// The files that decide what the package becomes.
-fn sources_of(linked: &Path) -> Outcome<Vec<PathBuf>> {
+fn sources_of(half: Half, linked: &Path) -> Outcome<Vec<PathBuf>> {
     // This program decides how the core is optimised and split.
     let mut sources = vec![linked.to_owned(), wasm_tool::program()];
-    // What these scripts call goes into the first file.
-    sources.extend(imports::files_of(&project::web().join("build/first-use/first-use.ts"))?);
+    if half == Half::Playground {
+        // What these scripts call goes into the first file.
+        sources.extend(imports::files_of(&project::web().join("build/first-use/first-use.ts"))?);
+    }
     Ok(sources)
 }
 
@@ -259,11 +290,11 @@ fn sources_of(linked: &Path) -> Outcome<Vec<PathBuf>> {
 mod tests {
     use std::path::Path;
 
-    use super::sources_of;
+    use super::{Half, sources_of};
 
     #[test]
     fn the_package_is_built_again_when_a_file_of_the_first_use_changes() {
-        let sources = sources_of(Path::new("core.wasm")).expect("the files are there");
+        let sources = sources_of(Half::Playground, Path::new("core.wasm")).expect("the files are there");
         for name in [
             "web/build/first-use/first-use.ts",
             "web/build/first-use/counters.ts",

@@ -10,3 +10,5 @@ pub type Outcome<T = ()> = Result<T, String>;
 pub const CORE: &str = "raft_playground_bg.wasm";
 /// The file with the rest of the core.
 pub const REST: &str = "raft_playground_rest.wasm";
+/// The debugger's core, which is one file.
+pub const DEBUGGER: &str = "raft_debugger_bg.wasm";

@@ -6,6 +6,7 @@
 mod bench;
 mod build;
 mod fuzz;
+mod half;
 mod imports;
 mod lint;
 mod mutants;
@@ -35,8 +36,10 @@ cargo xtask <command>
                        target/package. --without-lab leaves out the Go tutorial's lab
   release TAG          publish those files as a release on GitHub, with its command gh
   test --quick         run the tests that need only Rust and Node, on the build that serve makes
-  test [SUITE ...]     run the quick tests and then all others, or only the suites named: native web page
-                       cli lint wasm go programs oldest-go build e2e browsers install
+  test [SUITE ...]     run the lint and then all tests, or only the suites named: lint native web page
+                       cli wasm go programs oldest-go build e2e browsers install
+  test playground|debugger [SUITE ...]
+                       the same for one half of the project
   test SUITE [FILTER] --dev
                        run one suite's matching tests on an unoptimized build, to try an edit.
                        FILTER is part of a file's name, or in Rust and Go part of a test's name
@@ -73,7 +76,7 @@ fn main() -> ExitCode {
         ["package"] => package::with_lab(),
         ["package", "--without-lab"] => package::without_lab(),
         ["release", tag] => release::publish(tag),
-        ["lint"] => lint::everything(Build::Full),
+        ["lint"] => lint::everything(Build::Quick),
         ["test", arguments @ ..] => test::with_arguments(arguments),
         ["bench", names @ ..] => bench::named_benches(names),
         ["search", arguments @ ..] => search::random_runs(arguments),

@@ -3,22 +3,25 @@ import type { Plugin } from 'vite';
 
 export const IS_QUICK = process.env['RAFT_PLAYGROUND_QUICK'] !== undefined;
 
+/** The first `cargo xtask serve` shows such a page until it has compiled the debugger. */
+export const IS_EARLY = process.env['RAFT_PLAYGROUND_EARLY'] !== undefined;
+
 const OWN_FOLDER = process.env['RAFT_PLAYGROUND_QUICK_SITE'];
 
 /** Where the site is written. */
 export const SITE = OWN_FOLDER ?? 'dist';
 
-/** A site in its own folder has its own core too, so that `serve` does not disturb running tests. */
+/** A site in its own folder has its own cores too, so that `serve` does not disturb running tests. */
 export function quickCore(): Plugin[] {
   if (OWN_FOLDER === undefined) return [];
-  const usual = '/pkg/raft_playground';
+  const usual = '/pkg/raft_';
   return [
     {
       name: 'quick-core',
       enforce: 'pre',
       transform: {
         filter: { code: usual },
-        handler: (code) => ({ code: code.replaceAll(usual, '/quick-pkg/raft_playground'), map: null }),
+        handler: (code) => ({ code: code.replaceAll(usual, '/quick-pkg/raft_'), map: null }),
       },
     },
   ];
@@ -39,6 +42,7 @@ const LABEL_STYLE = `.quick-build {
 /** Labels the page, so that nobody publishes it or measures its speed by mistake. */
 export function quickLabel(): Plugin[] {
   if (!IS_QUICK) return [];
+  const label = IS_EARLY ? 'Quick build, without the debugger so far' : 'Quick build';
   const title = 'This build is larger and slower. For the full one, run: cargo xtask serve --release';
   return [
     {
@@ -48,7 +52,7 @@ export function quickLabel(): Plugin[] {
       },
       transformIndexHtml: () => [
         { tag: 'link', attrs: { rel: 'stylesheet', href: `./${LABEL_FILE}` }, injectTo: 'head' },
-        { tag: 'aside', attrs: { class: 'quick-build', title }, children: 'Quick build', injectTo: 'body' },
+        { tag: 'aside', attrs: { class: 'quick-build', title }, children: label, injectTo: 'body' },
       ],
     },
   ];

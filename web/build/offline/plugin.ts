@@ -1,12 +1,14 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
+import { IS_EARLY } from '../config/quick-build.ts';
 
 /** Writes the service worker, with the names of all files of the page and a version that changes when any of them does. */
 export function serviceWorker(): Plugin {
   return {
     name: 'service-worker',
-    apply: 'build',
+    // A reload must not bring the early page back from the cache.
+    apply: (_, { command }) => command === 'build' && !IS_EARLY,
     enforce: 'post',
     generateBundle(_, bundle) {
       const digest = createHash('sha256');

@@ -38,10 +38,10 @@ function authorsIn(folder: string): string[] {
   return author === undefined ? [] : [typeof author === 'string' ? author : author.name];
 }
 
-/** The crates that are linked into the core. */
+/** The crates that are linked into the cores. */
 function crates(): Component[] {
   const target = 'wasm32-unknown-unknown';
-  const tree = `tree --quiet --package raft-playground --target ${target} --edges normal,no-proc-macro --prefix none --no-dedupe`;
+  const tree = `tree --quiet --package *playground* --target ${target} --edges normal,no-proc-macro --prefix none --no-dedupe`;
   const linked = printed('cargo', tree).split('\n');
   const { packages } = JSON.parse(
     printed('cargo', `metadata --quiet --format-version 1 --filter-platform ${target}`),

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
+import { IS_EARLY } from '../../build/config/quick-build.ts';
 import { compiledLibrary } from './python-library.ts';
 import { PYTHON_FILES, PYTHON_FOLDER } from '../../src/share/python-files.ts';
 
@@ -13,7 +14,7 @@ import { PYTHON_FILES, PYTHON_FOLDER } from '../../src/share/python-files.ts';
 export function runtimeFiles(): Plugin {
   return {
     name: 'runtime-files',
-    apply: 'build',
+    apply: (_, { command }) => command === 'build' && !IS_EARLY,
     generateBundle() {
       this.emitFile({ type: 'asset', fileName: 'sandbox.html', source: sandboxPage() });
     },

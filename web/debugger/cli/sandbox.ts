@@ -10,7 +10,7 @@ import { Service } from '../runtimes/service';
 import { TooMuchOutput, type JudgeSandbox } from '../grading/judge-code';
 import { Remote, type Answer, type Call, type Connect } from '../../src/workers/remote';
 import { serve } from '../../src/workers/serve';
-import { loadCore } from '../../cli/core';
+import { loadDebuggerCore } from './core';
 import { loadPython } from './grade/virtual';
 import { canSandbox, NODE_TOO_OLD } from '../../cli/node-version';
 
@@ -83,7 +83,7 @@ export async function serveInSandbox(): Promise<void> {
   for (const name of ['kill', '_kill', '_debugProcess', 'getBuiltinModule'])
     Reflect.deleteProperty(process, name);
   Object.assign(process, { binding: () => ({ fs: constants }) });
-  await loadCore();
+  loadDebuggerCore();
   const service = new Service(loadPython);
   const transcribe: JudgeSandbox['transcribe'] = (program, job) => {
     // Pyodide needs them, but gives Python no globals of JavaScript.

@@ -1,28 +1,41 @@
 /** What the debugger adds to the command line's threads. */
 import { courseTests, type CourseTest } from '../../cli/course-tests';
 import { refusable } from '../../src/engine/core';
-import { judge_live_milestones } from '../../src/engine/pkg/raft_playground.js';
+import { judge_live_milestones } from '../core/pkg/raft_debugger.js';
 import type { Program } from '../../src/engine/program';
 import { judgeCode, judgeTests } from '../grading/judge-code';
 import { runTest } from '../grading/run-test';
 import { Service, type Setup } from '../runtimes/service';
+import { loadDebuggerCore } from './core';
 import { examineVirtually, loadPython } from './grade/virtual';
 import { startSandbox } from './sandbox';
+
+/** Most threads never run a program, so the first such call loads the debugger's core. */
+function withCore<Args extends unknown[], Answer>(call: (...args: Args) => Answer) {
+  return (...args: Args): Answer => {
+    loadDebuggerCore();
+    return call(...args);
+  };
+}
 
 export function programCalls(reportProgress: () => void) {
   const service = new Service(loadPython);
   return {
-    judgeTests: (program: Program, tests: readonly CourseTest[]) =>
+    judgeTests: withCore((program: Program, tests: readonly CourseTest[]) =>
       judgeTests(program, { courseTests: tests, startSandbox }),
-    examine: (setup: Setup, records: boolean) => examineVirtually(service, setup, records, reportProgress),
-    runTest: (setup: Setup, explainsTiers: boolean) => runTest(service, setup, explainsTiers),
-    milestones: service.milestones.bind(service),
-    ask: service.ask.bind(service),
-    annotate: service.annotate.bind(service),
-    judgeLiveMilestones: refusable(judge_live_milestones),
-    trial: service.trial.bind(service),
+    ),
+    examine: withCore((setup: Setup, records: boolean) =>
+      examineVirtually(service, setup, records, reportProgress),
+    ),
+    runTest: withCore((setup: Setup, explainsTiers: boolean) => runTest(service, setup, explainsTiers)),
+    milestones: withCore(service.milestones.bind(service)),
+    ask: withCore(service.ask.bind(service)),
+    annotate: withCore(service.annotate.bind(service)),
+    judgeLiveMilestones: withCore(refusable(judge_live_milestones)),
+    trial: withCore(service.trial.bind(service)),
   };
 }
 
-export const judgeCodeInSandbox = (text: string, salt: string, own: readonly string[]) =>
-  judgeCode(text, { salt, own, courseTests, startSandbox });
+export const judgeCodeInSandbox = withCore((text: string, salt: string, own: readonly string[]) =>
+  judgeCode(text, { salt, own, courseTests, startSandbox }),
+);

@@ -1,4 +1,4 @@
-import type { TrialJob } from '../../src/engine/pkg/raft_playground.js';
+import type { TrialJob } from '../core/pkg/raft_debugger.js';
 import type { Step } from '../../src/grading/steps';
 
 /** The run in which the judge failed a program. */

@@ -1,5 +1,5 @@
 /** A schedule that the search has found for a program, and how links and files hold it. This needs no core. */
-import type { FaultKind, FindingReport, StoredSchedule } from '../../src/engine/pkg/raft_playground.js';
+import type { FaultKind, FindingReport, StoredSchedule } from '../core/pkg/raft_debugger.js';
 import { eventChecker } from '../../src/engine/playback/format';
 import { fingerprintOf, type Program } from '../../src/engine/program';
 import { testOf, type StoredSettings } from '../protocols/descriptor';

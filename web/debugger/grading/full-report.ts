@@ -7,7 +7,7 @@ import {
   type LogTable,
   type SourceLine,
   type WritePath,
-} from '../../src/engine/pkg/raft_playground.js';
+} from '../core/pkg/raft_debugger.js';
 import { protocolOf } from '../protocols/protocols';
 import type { FoundSchedule } from './found-schedule';
 import { lacksConsequence, NO_CONSEQUENCE } from './report';

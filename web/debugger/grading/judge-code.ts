@@ -1,11 +1,11 @@
 /** Judges a hand-in of code by running it again, on the page and on the command line. The core must be loaded. */
+import { hidden_seed } from '../../src/engine/pkg/raft_playground.js';
 import {
   CodeJudge,
-  hidden_seed,
   ProjectJudge,
   type CodeJudgement,
   type TestJudgement,
-} from '../../src/engine/pkg/raft_playground.js';
+} from '../core/pkg/raft_debugger.js';
 import { ownSeed } from '../../src/engine/test-file';
 import type { Program } from '../../src/engine/program';
 import type { Runner } from '../runtimes/service';

@@ -1,10 +1,5 @@
 /** What a search finds in a student's program, beyond what every search finds. */
-import type {
-  FindingReport,
-  InTests,
-  ObstacleReport,
-  Trigger,
-} from '../../src/engine/pkg/raft_playground.js';
+import type { FindingReport, InTests, ObstacleReport, Trigger } from '../core/pkg/raft_debugger.js';
 import type { SourceLocation } from '../../src/engine/playback/events';
 import type * as common from '../../src/grading/report';
 

@@ -1,16 +1,18 @@
 /** Runs the search on a program. `crate/programs/src/search` decides which jobs it takes. The core must be loaded. */
 import { refusable } from '../../src/engine/core';
-import { is_vague, ProgramSearch, tell_schedule } from '../../src/engine/pkg/raft_playground.js';
-import type {
-  ActionLine,
-  Recheck,
-  Rechecked,
-  SearchFinding,
-  SearchPlan,
-  SearchState,
-  TrialJob,
-  TrialOutcome,
-} from '../../src/engine/pkg/raft_playground.js';
+import {
+  is_vague,
+  ProgramSearch,
+  tell_schedule,
+  type Recheck,
+  type Rechecked,
+  type SearchFinding,
+  type SearchPlan,
+  type SearchState,
+  type TrialJob,
+  type TrialOutcome,
+} from '../core/pkg/raft_debugger.js';
+import type { ActionLine } from '../../src/engine/pkg/raft_playground.js';
 import type { BadInput } from '../../src/engine/protocol';
 import type { MilestoneResult } from '../runtimes/service';
 import { protocolNamed, protocolOf } from '../protocols/protocols';

@@ -5,7 +5,7 @@ import type {
   ServiceCallList,
   TestExplanation,
   TestReport,
-} from '../../src/engine/pkg/raft_playground.js';
+} from '../core/pkg/raft_debugger.js';
 import type { ShownReport } from './full-report';
 
 export const labelOf = ({ isLinked }: TestReport, nth: number): string =>

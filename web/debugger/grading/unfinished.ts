@@ -1,5 +1,5 @@
 /** Gives a search's vague finding the cause that `check` finds, if the program already fails without any fault. */
-import { is_vague, type BugReport, type TrialOutcome } from '../../src/engine/pkg/raft_playground.js';
+import { is_vague, type BugReport, type TrialOutcome } from '../core/pkg/raft_debugger.js';
 import { readEvidence } from '../runtimes/replay/evidence';
 import type { MilestoneResult } from '../runtimes/service';
 import { FAILS_WITHOUT_FAULTS } from './report';

@@ -10,7 +10,7 @@ import type {
   RawNodeNetwork,
   RawNodePart,
   SearchPlan,
-} from '../../src/engine/pkg/raft_playground.js';
+} from '../core/pkg/raft_debugger.js';
 import type { Presentation } from '../../src/engine/playback/player';
 import type { Program } from '../../src/engine/program';
 import type { SharedProgram } from '../../src/share/shared-program';

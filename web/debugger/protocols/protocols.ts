@@ -1,5 +1,5 @@
 /** Picks the descriptor of a protocol. This file is the only one of the page that knows all of them. */
-import type { AnyProtocol } from '../../src/engine/pkg/raft_playground.js';
+import type { AnyProtocol } from '../core/pkg/raft_debugger.js';
 import { COURSE } from './cs3700/descriptor';
 import type { Descriptor } from './descriptor';
 import { KV } from './kv/descriptor';

@@ -13,7 +13,7 @@ import {
   type RunQuestion,
   type UncountedBug,
   type WritePath,
-} from '../../src/engine/pkg/raft_playground.js';
+} from '../core/pkg/raft_debugger.js';
 
 export interface AskedRun extends RunOutline {
   /** Throws if the replay's trace hash differs from the run's. */

@@ -1,5 +1,5 @@
 /** Finds the lines of a run's problems. The core names a few steps, and a replay records which lines run in them. */
-import type { Causes, ProblemReport, ProgramRun } from '../../src/engine/pkg/raft_playground.js';
+import type { Causes, ProblemReport, ProgramRun } from '../core/pkg/raft_debugger.js';
 import type { AskedRun } from './asked-run';
 import { Driver } from './driver';
 import type { Guest } from './guest';

@@ -1,5 +1,5 @@
 /** Steps the processes of a program as the core asks for it. `crate/programs/src` decides everything else. */
-import type { Launch, ProcessCall, ProgramNames } from '../../src/engine/pkg/raft_playground.js';
+import type { Launch, ProcessCall, ProgramNames } from '../core/pkg/raft_debugger.js';
 import type { Guest, Process, Step } from './guest';
 import type { StepCall } from './replay/trace';
 

@@ -1,5 +1,5 @@
 /** What the core needs from a program in any language: `crate/programs/src/engine/process.rs`. Times are whole microseconds of virtual time. */
-import type { Cause } from '../../src/engine/pkg/raft_playground.js';
+import type { Cause } from '../core/pkg/raft_debugger.js';
 import type { SourceLocation, VariableChange } from '../../src/engine/playback/events';
 import type { Probe, Probed } from './probe';
 

@@ -1,21 +1,24 @@
 /** Serves requests to run programs, one run at a time: in the page's sandbox, and in workers of the command line. */
 import { refusable } from '../../src/engine/core';
-import { baseline_job, Causes, ProgramRun, Trial } from '../../src/engine/pkg/raft_playground.js';
-import type {
-  AnyProtocol,
-  FindingReport,
-  MilestoneVerdict,
-  ProblemReport,
-  ProgramNames,
-  ProgramVerdict,
-  ReportFacts,
-  RunAnswer,
-  RunQuestion,
-  RunSetup,
-  TrialJob,
-  TrialOutcome,
-  UncountedBug,
-} from '../../src/engine/pkg/raft_playground.js';
+import {
+  baseline_job,
+  Causes,
+  ProgramRun,
+  Trial,
+  type AnyProtocol,
+  type FindingReport,
+  type MilestoneVerdict,
+  type ProblemReport,
+  type ProgramNames,
+  type ProgramVerdict,
+  type ReportFacts,
+  type RunAnswer,
+  type RunQuestion,
+  type RunSetup,
+  type TrialJob,
+  type TrialOutcome,
+  type UncountedBug,
+} from '../core/pkg/raft_debugger.js';
 import type { Progress } from '../../src/engine/playback/player';
 import type { Action, BadInput } from '../../src/engine/protocol';
 import { answer, bugFacts, type AskedRun, type Unanswered } from './asked-run';

@@ -1,5 +1,5 @@
 /** Judges hand-ins of code on the page. The judge runs here, and each program in a sandbox of its own. */
-import { loadCoreOnPage } from '../core/on-page';
+import { loadCoreOnPage, loadPlaygroundCoreOnPage } from '../core/on-page';
 import { firstFailure, type FirstFailure } from './first-failure';
 import type { Result } from '../../src/grading/results';
 import type { FailedRun } from '../grading/failed-run';
@@ -16,7 +16,7 @@ export async function judgeOnPage(
   text: string,
   { salt, own, cancel }: { salt: string; own: readonly string[]; cancel: AbortSignal },
 ): Promise<Omit<Result, 'file'>> {
-  await Promise.all([loadCoreOnPage(), loadTests(bundledScenarios)]);
+  await Promise.all([loadCoreOnPage(), loadPlaygroundCoreOnPage(), loadTests(bundledScenarios)]);
   return turns.judge(async () => {
     let sandbox: Sandbox | undefined;
     const failed: Pick<Result, 'failedRun'> = {};

@@ -1,10 +1,5 @@
 /** Finds the failure to show a teacher for a hand-in of code, and its lines. It never changes the verdict. */
-import type {
-  FindingReport,
-  SourceLocation,
-  TrialJob,
-  TrialOutcome,
-} from '../../src/engine/pkg/raft_playground.js';
+import type { FindingReport, SourceLocation, TrialJob, TrialOutcome } from '../core/pkg/raft_debugger.js';
 import type { Stamped } from '../../src/engine/protocol';
 import type { FailedRun } from '../grading/failed-run';
 import { searchProgram } from '../grading/search-program';

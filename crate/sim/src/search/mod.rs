@@ -12,6 +12,8 @@ mod host_faults;
 pub mod renumber;
 mod schedules;
 #[doc(hidden)]
+pub mod sentences;
+#[doc(hidden)]
 pub mod shrink;
 mod shrink_scenario;
 

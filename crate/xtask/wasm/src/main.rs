@@ -10,8 +10,8 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use bindings::Names;
-use first_load::{budget, hints, profile};
-use xtask::{CORE, Outcome, REST, project};
+use first_load::{budget, hints, optimise, profile};
+use xtask::{CORE, DEBUGGER, Outcome, REST, project};
 
 /// A WebAssembly module with nothing in it: the magic number and the version.
 const EMPTY_MODULE: &[u8] = b"\0asm\x01\0\0\0";
@@ -24,7 +24,9 @@ fn main() -> ExitCode {
         ("full", [linked, folder]) => split_core(linked, folder),
         ("quick", [linked, folder]) => unsplit_core(linked, folder, Names::Drop),
         ("dev", [linked, folder]) => unsplit_core(linked, folder, Names::Keep),
-        ("bindings", [linked, folder]) => bindings::generate(linked, folder, Names::Keep),
+        ("debugger-full", [linked, folder]) => optimized_debugger(linked, folder),
+        ("debugger-quick", [linked, folder]) => bindings::generate(linked, folder, Names::Drop),
+        ("debugger-dev" | "bindings", [linked, folder]) => bindings::generate(linked, folder, Names::Keep),
         ("bench", [ours, peer]) => for_bench("ours", ours).and_then(|()| for_bench("peer", peer)),
         ("budget", [site]) => budget::check(site),
         _ => Err("only `cargo xtask` calls this program".to_owned()),
@@ -45,6 +47,12 @@ fn unsplit_core(linked: &Path, folder: &Path, names: Names) -> Outcome {
     bindings::generate(linked, folder, names)?;
     bindings::declare_loader(folder)?;
     project::write(&folder.join(REST), EMPTY_MODULE)
+}
+
+/// No first visit loads the debugger, so its core is not split.
+fn optimized_debugger(linked: &Path, folder: &Path) -> Outcome {
+    bindings::generate(linked, folder, Names::Keep)?;
+    optimise::without_split(&folder.join(DEBUGGER))
 }
 
 /// Optimizes one side of the bench `work` as the page's core is optimized.

@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { whole } from '../../../cli/arguments';
 import { nextChange } from '../changes';
 import { command } from '../../../cli/command';
-import { loadCore } from '../../../cli/core';
+import { loadCore } from '../core';
 import { reading } from '../../../cli/files';
 import { stateOf } from '../go/saves';
 import { flag, value } from '../../../cli/options';

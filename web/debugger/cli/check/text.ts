@@ -1,5 +1,5 @@
 /** The result of a check, for a terminal or a pipe. */
-import type { CheckStage, StageStatus } from '../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage, StageStatus } from '../../core/pkg/raft_debugger.js';
 import { NOTHING_TO_FIX, OTHER_FAILURES, type CheckState } from '../../grading/check/check';
 import type { ErrorOutput } from '../../grading/check/problem';
 import { headingOf } from '../../../src/grading/report';

@@ -1,5 +1,5 @@
 /** Compares failure rates before and after an edit. The core decides what the counts show. */
-import { compare_failure_rates, type RunCounts } from '../../../src/engine/pkg/raft_playground.js';
+import { compare_failure_rates, type RunCounts } from '../../core/pkg/raft_debugger.js';
 import { pathKey } from '../../../cli/paths';
 import { Failure } from '../../../cli/status';
 import { inRecord, readJson, readSection, writeSection } from '../record/folder-record';

@@ -1,6 +1,6 @@
 /** A second build of a lab's tests, which records a run without changing it. */
 import { basename, dirname, join, posix, relative, sep } from 'node:path';
-import { fit_of_variable } from '../../../src/engine/pkg/raft_playground.js';
+import { fit_of_variable } from '../../core/pkg/raft_debugger.js';
 import type { RecordedPackage } from '../../runtimes/go/instrument';
 import { callsFile, overlayOfRecorder, RECORDER } from '../../runtimes/go/recorder/overlay';
 import { printable } from '../go/toolchain';

@@ -1,5 +1,5 @@
 /** The results of `test`, as `--json` prints them and `merge` reads them. */
-import type { RateChange } from '../../../src/engine/pkg/raft_playground.js';
+import type { RateChange } from '../../core/pkg/raft_debugger.js';
 import { FOUND, OK, WRONG } from '../../../cli/status';
 
 /** How a run can end. "No verdict" is one of our limits, and "not tried" is something that we cannot simulate. */

@@ -6,7 +6,7 @@ import {
   type SlowPlaceRun,
   type SlowPlaceRuns,
   type TestEnding,
-} from '../../../src/engine/pkg/raft_playground.js';
+} from '../../core/pkg/raft_debugger.js';
 import { shortPath } from '../../../cli/paths';
 import type { Code } from './code';
 import type { CodePlace, Delays, SlowPlace, TestRun } from './engine/types';

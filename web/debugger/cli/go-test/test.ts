@@ -1,5 +1,5 @@
 import { command, type Command } from '../../../cli/command';
-import { loadCore } from '../../../cli/core';
+import { loadCore } from '../core';
 import { writeText } from '../../../cli/files';
 import { Workspace } from '../go/workspace';
 import { print, warn } from '../../../cli/output';

@@ -1,5 +1,5 @@
 /** What `check` does for every Raft in Go: the search, and the words at the end. */
-import type { CheckStage } from '../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage } from '../../core/pkg/raft_debugger.js';
 import type { CheckState, Part, PartResult } from '../../grading/check/check';
 import type { CheckRecord } from '../../grading/check/record';
 import { searchPart } from '../../grading/check/search';

@@ -2,7 +2,7 @@ import { protocolOf } from '../../protocols/protocols';
 import { whole } from '../../../cli/arguments';
 import { command } from '../../../cli/command';
 import { flag, grouped, input, output, value } from '../../../cli/options';
-import { loadCore } from '../../../cli/core';
+import { loadCore } from '../core';
 import { testsNamed, type CourseTest } from '../../../cli/course-tests';
 import { readText, writeText } from '../../../cli/files';
 import type { Refusable } from '../../../src/engine/core-calls';

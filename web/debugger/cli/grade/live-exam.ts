@@ -4,7 +4,8 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { createSocket, type Socket } from 'node:dgram';
-import { Exam, type ExamNote, type ExamOutput } from '../../../src/engine/pkg/raft_playground.js';
+import { Exam, type ExamOutput } from '../../../src/engine/pkg/raft_playground.js';
+import type { ExamNote } from '../../core/pkg/raft_debugger.js';
 import type { BadInput } from '../../../src/engine/protocol';
 import { reading } from '../../../cli/arguments';
 import { Processes } from '../processes';

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { observe_exam } from '../../../src/engine/pkg/raft_playground.js';
+import { observe_exam } from '../../core/pkg/raft_debugger.js';
 import type { GradeReport } from '../../../src/engine/grading';
 import type { BadInput } from '../../../src/engine/protocol';
 import type { Playback } from '../../../src/engine/playback/events';

@@ -2,7 +2,7 @@
 import { gatherFolder, type Candidate } from '../../runtimes/gather';
 import type { Program } from '../../../src/engine/program';
 import { programIn } from '../../../src/share/program-files';
-import type { TestJudgement } from '../../../src/engine/pkg/raft_playground.js';
+import type { TestJudgement } from '../../core/pkg/raft_debugger.js';
 import type { BadInput } from '../../../src/engine/protocol';
 import { courseTests } from '../../../cli/course-tests';
 import { canSandbox, newerNodeAdvice } from '../../../cli/node-version';

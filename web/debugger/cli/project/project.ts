@@ -4,7 +4,7 @@ import { version } from '../../../package.json';
 import { decodeRoster } from '../../../src/grading/class/roster';
 import { BLANK, type Result } from '../../../src/grading/results';
 import type { Points } from '../../../src/share/course';
-import { loadCore } from '../../../cli/core';
+import { loadCore } from '../core';
 import { readText, why } from '../../../cli/files';
 import { flag, grouped, input, value, type Values } from '../../../cli/options';
 import { plain, warn } from '../../../cli/output';

@@ -1,5 +1,5 @@
 /** Counts the runs and failures of each Go test, across edits. The core decides what they show, so it must be loaded. */
-import { judge_fix, needs_more_failures } from '../../../src/engine/pkg/raft_playground.js';
+import { judge_fix, needs_more_failures } from '../../core/pkg/raft_debugger.js';
 import {
   fitsRule,
   FLAG,

@@ -1,11 +1,5 @@
 /** The report of a bug in a program, for a terminal or a pipe. */
-import type {
-  EventKind,
-  Excerpt,
-  LogTable,
-  ReportEvent,
-  Story,
-} from '../../../src/engine/pkg/raft_playground.js';
+import type { EventKind, Excerpt, LogTable, ReportEvent, Story } from '../../core/pkg/raft_debugger.js';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
 import { MAY_FOLLOW, placeWithCallers } from '../../grading/report';

@@ -1,5 +1,5 @@
 /** `search --like TEST` */
-import { refusal_of_like, type SearchPlan } from '../../../src/engine/pkg/raft_playground.js';
+import { refusal_of_like, type SearchPlan } from '../../core/pkg/raft_debugger.js';
 import { plain } from '../../../cli/output';
 import { Failure } from '../../../cli/status';
 

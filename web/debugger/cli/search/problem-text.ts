@@ -1,5 +1,5 @@
 /** Prints the cause of a failed milestone or test, for `check` and `search`. */
-import type { ProblemReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { ProblemReport } from '../../core/pkg/raft_debugger.js';
 import type { CompilerWarning } from '../../runtimes/guest';
 import { excerptText, placeText, type Printing } from './bug-text';
 

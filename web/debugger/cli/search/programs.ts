@@ -1,5 +1,5 @@
 /** `search PATH…` in every language: the search on each program, its output, and the exit status. */
-import type { NextQuestion, TrialJob } from '../../../src/engine/pkg/raft_playground.js';
+import type { NextQuestion, TrialJob } from '../../core/pkg/raft_debugger.js';
 import { withCounts, withQuestions } from '../../grading/check/counted-bug';
 import { withFailure } from '../../grading/check/saved-failure';
 import { replayOf } from '../../grading/found-schedule';
@@ -13,7 +13,7 @@ import {
 import type { Program } from '../../../src/engine/program';
 import { programFile } from '../../../src/share/shared-program';
 import { whole } from '../../../cli/arguments';
-import { loadCore } from '../../../cli/core';
+import { loadCore } from '../core';
 import { writeText } from '../../../cli/files';
 import { plain, print, printColored, warn } from '../../../cli/output';
 import { checkIsNoInput } from '../../../cli/overwrite';

@@ -1,5 +1,5 @@
 /** The table of `search` on several programs, with a row for each. */
-import type { ObstacleReport, SearchVerdict } from '../../../src/engine/pkg/raft_playground.js';
+import type { ObstacleReport, SearchVerdict } from '../../core/pkg/raft_debugger.js';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { BYTE_ORDER_MARK, csvOf } from '../../../src/grading/csv';
 import { placeWithCallers } from '../../grading/report';

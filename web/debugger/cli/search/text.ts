@@ -4,7 +4,7 @@ import type {
   NextQuestion,
   ObstacleReport,
   SearchVerdict,
-} from '../../../src/engine/pkg/raft_playground.js';
+} from '../../core/pkg/raft_debugger.js';
 import { variablesIn } from '../../../src/engine/playback/variables';
 import { foundIn, type FoundSchedule } from '../../grading/found-schedule';
 import { actionLinesOf, type ProgramBug, type ProgramResult } from '../../grading/search-program';

@@ -1,7 +1,7 @@
 /** The part of a folder's record that `show` replays: the failure that was reported last. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import type { NextQuestion } from '../../../src/engine/pkg/raft_playground.js';
+import type { NextQuestion } from '../../core/pkg/raft_debugger.js';
 import { allRecords, inRecord } from '../record/folder-record';
 import { readCached, writeCached } from '../user-cache';
 

@@ -1,4 +1,4 @@
-import type { NextQuestion } from '../../../src/engine/pkg/raft_playground.js';
+import type { NextQuestion } from '../../core/pkg/raft_debugger.js';
 import { programCall, quoted } from '../../../cli/shell';
 import { padded, widthOf, type Terminal } from '../../../cli/terminal';
 

@@ -1,4 +1,4 @@
-import type { RunAnswer, RunQuestion } from '../../../src/engine/pkg/raft_playground.js';
+import type { RunAnswer, RunQuestion } from '../../core/pkg/raft_debugger.js';
 import type { Unanswered } from '../../runtimes/asked-run';
 
 /** A stored failure that is ready for questions. */

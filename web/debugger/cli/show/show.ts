@@ -1,7 +1,7 @@
-import type { RunQuestion } from '../../../src/engine/pkg/raft_playground.js';
+import type { RunQuestion } from '../../core/pkg/raft_debugger.js';
 import { whole } from '../../../cli/arguments';
 import { command } from '../../../cli/command';
-import { loadCore } from '../../../cli/core';
+import { loadCore } from '../core';
 import { flag, value } from '../../../cli/options';
 import { print, printColored, Progress } from '../../../cli/output';
 import { OPENERS } from '../protocols';

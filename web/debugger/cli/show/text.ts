@@ -1,6 +1,6 @@
 /** An answer of `show`, for a terminal or a pipe. */
 import { basename } from 'node:path';
-import type { AnswerEvent, RunAnswer, WalkRow } from '../../../src/engine/pkg/raft_playground.js';
+import type { AnswerEvent, RunAnswer, WalkRow } from '../../core/pkg/raft_debugger.js';
 import { plain } from '../../../cli/output';
 import { excerptText, notedRow, placeText, type Printing } from '../search/bug-text';
 import { padded, widthOf, type Terminal } from '../../../cli/terminal';

@@ -7,7 +7,7 @@ import {
   type RunSetup,
   type TrialJob,
   type TrialOutcome,
-} from '../../../src/engine/pkg/raft_playground.js';
+} from '../../core/pkg/raft_debugger.js';
 import { blamedPlace } from '../report';
 
 /** These rules would only repeat the problem. */

@@ -7,7 +7,7 @@ import type {
   CheckStage,
   ProblemReport,
   SearchVerdict,
-} from '../../../src/engine/pkg/raft_playground.js';
+} from '../../core/pkg/raft_debugger.js';
 import type { Playback } from '../../../src/engine/playback/events';
 import type { CompilerWarning } from '../../runtimes/guest';
 import type { SharedProgram } from '../../../src/share/shared-program';

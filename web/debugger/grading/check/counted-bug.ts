@@ -1,5 +1,5 @@
 /** Adds a replay's counts and blocking conditions to a bug: for `check`, `search` and the page. */
-import type { Excerpt, NextQuestion, ReportFacts } from '../../../src/engine/pkg/raft_playground.js';
+import type { Excerpt, NextQuestion, ReportFacts } from '../../core/pkg/raft_debugger.js';
 import { extendEvidence, readEvidence } from '../../runtimes/replay/evidence';
 import type { RunTrace } from '../../runtimes/replay/trace';
 import type { Runner } from '../../runtimes/service';

@@ -1,6 +1,6 @@
 /** The course's tests as a part of the check, in virtual time or in real time. */
 import type { GradeReport } from '../../../src/engine/grading';
-import type { CheckStage, ProblemReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage, ProblemReport } from '../../core/pkg/raft_debugger.js';
 import { ownSeed } from '../../../src/engine/test-file';
 import type { Closable, Pool } from '../../../src/workers/pool';
 import type { Part, PartResult } from './check';

@@ -4,7 +4,7 @@ import {
   type ProblemReport,
   type TrialJob,
   type TrialOutcome,
-} from '../../../src/engine/pkg/raft_playground.js';
+} from '../../core/pkg/raft_debugger.js';
 import { ownSeed } from '../../../src/engine/test-file';
 import type { Program } from '../../../src/engine/program';
 import type { MilestoneResult, Runner, Setup } from '../../runtimes/service';

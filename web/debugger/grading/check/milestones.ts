@@ -1,9 +1,5 @@
 /** The milestones of a CS 3700 program, in virtual time or in real time. The core must be loaded. */
-import {
-  milestone_test,
-  type CheckStage,
-  type MilestoneTest,
-} from '../../../src/engine/pkg/raft_playground.js';
+import { milestone_test, type CheckStage, type MilestoneTest } from '../../core/pkg/raft_debugger.js';
 import type { Part, PartResult } from './check';
 
 export interface MilestoneRun extends MilestoneTest {

@@ -1,5 +1,5 @@
 /** The problem that ends a check. */
-import type { ProblemReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { ProblemReport } from '../../core/pkg/raft_debugger.js';
 import type { ShownReport } from '../full-report';
 
 /** What a replica has printed to standard error in real time. */

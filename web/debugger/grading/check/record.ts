@@ -1,5 +1,5 @@
 /** What earlier checks have found out about a program. The page keeps it in memory, and the command line in its cache. */
-import type { CheckStage, ProblemReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage, ProblemReport } from '../../core/pkg/raft_debugger.js';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { keyOfProblem } from './problem';
 

@@ -1,5 +1,5 @@
 /** A failing run's file also holds its trace for `show`, and its report for the page. */
-import type { CheckStage } from '../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage } from '../../core/pkg/raft_debugger.js';
 import {
   fitsRule,
   listOf,

@@ -1,5 +1,5 @@
 /** A part of the check, in any protocol: a short search that stops at its first bug. */
-import type { CheckStage, TrialJob, TrialOutcome } from '../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage, TrialJob, TrialOutcome } from '../../core/pkg/raft_debugger.js';
 import type { Program } from '../../../src/engine/program';
 import type { Runner } from '../../runtimes/service';
 import type { Closable, Pool } from '../../../src/workers/pool';

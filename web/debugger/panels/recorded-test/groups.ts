@@ -1,5 +1,5 @@
 /** Puts one group of a recorded test on the stage. */
-import type { TestReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { TestReport } from '../../core/pkg/raft_debugger.js';
 import { spanOf } from '../../grading/full-report';
 import { opening } from '../../../src/state/diagram';
 import { goTo } from '../../../src/state/moment';

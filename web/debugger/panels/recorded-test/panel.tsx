@@ -1,7 +1,7 @@
 /** The column beside the stage for a recorded test: why it failed, and its code. */
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../../src/adopt';
-import type { TestReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { TestReport } from '../../core/pkg/raft_debugger.js';
 import {
   callText,
   hasStory,

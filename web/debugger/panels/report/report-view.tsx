@@ -1,7 +1,7 @@
 /** Draws the report of a bug, below its title. `cli/search/bug-text.ts` prints the same report. */
 import type { ComponentChildren } from 'preact';
 import { adopt } from '../../../src/adopt';
-import type { Excerpt, LogTable, StoryLine } from '../../../src/engine/pkg/raft_playground.js';
+import type { Excerpt, LogTable, StoryLine } from '../../core/pkg/raft_debugger.js';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
 import { FAILS_WITHOUT_FAULTS, MAY_FOLLOW } from '../../grading/report';

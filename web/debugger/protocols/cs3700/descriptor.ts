@@ -1,5 +1,5 @@
 /** The course's protocol: a key-value store whose replicas and clients send JSON over UDP. */
-import type { AnyProtocol, Check } from '../../../src/engine/pkg/raft_playground.js';
+import type { AnyProtocol, Check } from '../../core/pkg/raft_debugger.js';
 import type { Descriptor } from '../descriptor';
 
 export const COURSE: Descriptor<AnyProtocol & { name: 'course' }> = {

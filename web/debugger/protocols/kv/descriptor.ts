@@ -1,5 +1,5 @@
 /** The key-value service of MIT's lab: servers above a Raft, and clerks that call them. */
-import type { AnyProtocol, Kv } from '../../../src/engine/pkg/raft_playground.js';
+import type { AnyProtocol, Kv } from '../../core/pkg/raft_debugger.js';
 import { testOf, type Descriptor } from '../descriptor';
 import { LAB } from '../lab/descriptor';
 

@@ -1,5 +1,5 @@
 /** The Raft of MIT's lab: peers that call each other, and a service that starts commands. */
-import type { AnyProtocol, Lab, Part } from '../../../src/engine/pkg/raft_playground.js';
+import type { AnyProtocol, Lab, Part } from '../../core/pkg/raft_debugger.js';
 import { testOf, type Descriptor } from '../descriptor';
 
 const play = (name: string, replicas: number, snapshotEvery: number) => ({

@@ -1,5 +1,5 @@
 /** etcd's Raft and TinyKV's: a RawNode, around which we play the application. */
-import type { AnyProtocol, RawNode } from '../../../src/engine/pkg/raft_playground.js';
+import type { AnyProtocol, RawNode } from '../../core/pkg/raft_debugger.js';
 import { testOf, type Descriptor } from '../descriptor';
 
 const play = (name: string, replicas: number, rawNode: RawNode) => ({

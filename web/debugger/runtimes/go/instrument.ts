@@ -1,5 +1,5 @@
 /** The instrumenter is a Go program that adds our calls to a package of a lab. These are its sources and its interface. */
-import type { Site } from '../../../src/engine/pkg/raft_playground.js';
+import type { Site } from '../../core/pkg/raft_debugger.js';
 import names from './names/names.go?raw';
 
 const SOURCES = import.meta.glob<string>(['./instrumenter/*.go', '!**/*_test.go'], {

@@ -1,5 +1,5 @@
 /** Runs a lab's Raft: one WebAssembly instance for each start of a replica. `lab/playground/host.go` is the other side. */
-import { fit_of_variable } from '../../../src/engine/pkg/raft_playground.js';
+import { fit_of_variable } from '../../core/pkg/raft_debugger.js';
 import { seeded, type Launch, type Output, type Process, type Step } from '../guest';
 import { exitIn, isOutOfMemory, READS_INPUT, trapIn, usesSocket } from './exits';
 import { Files, NOT_SUPPORTED, ROOT, SUCCESS } from './files';

@@ -1,5 +1,5 @@
 /** Records what the watched sites do in a replay. `python/_playground/facts.py` does the same for Python. */
-import type { ReplayWatch } from '../../../src/engine/pkg/raft_playground.js';
+import type { ReplayWatch } from '../../core/pkg/raft_debugger.js';
 import type { RecordedIndex, RecordedPass, RecordedSites, SiteRecorder } from '../replay/watchable';
 import { indexHooks } from './indexes';
 import { localsOf } from './lines';

@@ -1,6 +1,6 @@
 /** Lists the sites of a JavaScript program for `show`. `python/_playground/sites.py` does the same for Python. */
 import type { AnyNode, Function as FunctionNode, Node } from 'acorn';
-import type { Site, SiteExit, SiteKind } from '../../../src/engine/pkg/raft_playground.js';
+import type { Site, SiteExit, SiteKind } from '../../core/pkg/raft_debugger.js';
 import { readsItem } from './indexes';
 import {
   isFunction,

@@ -1,11 +1,5 @@
 /** Collects the facts about variables and messages from a replay's steps. */
-import type {
-  ReplayWatch,
-  Site,
-  ValueSighting,
-  VariableWrite,
-  When,
-} from '../../../src/engine/pkg/raft_playground.js';
+import type { ReplayWatch, Site, ValueSighting, VariableWrite, When } from '../../core/pkg/raft_debugger.js';
 import type { SourceLocation, VariableChange } from '../../../src/engine/playback/events';
 import type { Step } from '../guest';
 import { messageText, patternFor, readMessage, shortened } from './texts';

@@ -1,5 +1,5 @@
 /** What replays keep in a bug's evidence, which is a JSON object that otherwise belongs to the core. */
-import type { BugReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { BugReport } from '../../core/pkg/raft_debugger.js';
 import type { CuttableTrace, RunTrace } from './trace';
 
 interface ReplayEvidence {

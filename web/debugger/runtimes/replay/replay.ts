@@ -8,7 +8,7 @@ import {
   type RunSetup,
   type Site,
   type SitePass,
-} from '../../../src/engine/pkg/raft_playground.js';
+} from '../../core/pkg/raft_debugger.js';
 import { refusable } from '../../../src/engine/core';
 import type { Stamped } from '../../../src/engine/protocol';
 import type { AskedRun } from '../asked-run';

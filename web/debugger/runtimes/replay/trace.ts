@@ -1,5 +1,5 @@
 /** Hashes what a program does in a run, to prove that a replay is the same run. */
-import type { ProcessCall } from '../../../src/engine/pkg/raft_playground.js';
+import type { ProcessCall } from '../../core/pkg/raft_debugger.js';
 import type { Step } from '../guest';
 
 export type StepCall = Extract<ProcessCall, { do: 'step' }>;

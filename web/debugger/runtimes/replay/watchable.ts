@@ -6,7 +6,7 @@ import type {
   SitePass,
   SiteTally,
   WaitingThread,
-} from '../../../src/engine/pkg/raft_playground.js';
+} from '../../core/pkg/raft_debugger.js';
 import type { VariableChange } from '../../../src/engine/playback/events';
 import type { Guest } from '../guest';
 

@@ -1,6 +1,6 @@
 /** Runs programs inside the sandbox. It cannot fetch anything, so the page hands it every file. */
 import type * as Pyodide from 'pyodide';
-import { loadWasm } from '../../../src/engine/wasm';
+import initialize from '../../core/pkg/raft_debugger.js';
 import type { Call } from '../../../src/workers/remote';
 import { serve } from '../../../src/workers/serve';
 import { Python } from '../python/runtime';
@@ -9,11 +9,11 @@ import { Service, type Runner } from '../service';
 
 export type SandboxCalls = Runner & { takePython(files: PythonFiles): Promise<void> };
 
-globalThis.onmessage = async ({ data, ports }: MessageEvent<{ first: ArrayBuffer; rest: ArrayBuffer }>) => {
+globalThis.onmessage = async ({ data, ports }: MessageEvent<{ core: ArrayBuffer }>) => {
   const port = ports[0]!;
   port.postMessage('started');
   let loadPython: () => Promise<Python>;
-  await loadWasm({ first: data.first, rest: () => data.rest });
+  await initialize({ module_or_path: data.core });
   const service = new Service(() => loadPython());
   const takePython = async (files: PythonFiles): Promise<void> =>
     void (loadPython = await importPython(files));

@@ -1,5 +1,5 @@
 /** The page's end of a sandbox. `sandbox-frame.js` says what keeps a program from network and storage. */
-import { firstOfCore, restOfCore } from '../../../src/engine/core-address';
+import { coreAddress } from '../../core/address';
 import { eventChecker, mistakeInHeader } from '../../../src/engine/playback/format';
 import { Remote, type Answer, type Port } from '../../../src/workers/remote';
 import { canSuspend } from '../guest';
@@ -52,12 +52,12 @@ export class Sandbox implements Runner {
     /** What the sandbox is loading: its page, then the worker's scripts, then perhaps Python's. */
     let loading = loaded;
     document.body.append(frame);
-    const files = Promise.all([script, firstOfCore(), restOfCore()].map((address) => bytesOf(address)));
+    const files = Promise.all([script, coreAddress()].map((address) => bytesOf(address)));
     this.#loaded = Promise.all([files, Promise.race([loaded, ended])]).then(
-      ([[script, first, rest]]) => {
+      ([[script, core]]) => {
         if (!this.isOpen) return;
         loading = started;
-        frame.contentWindow?.postMessage({ script, first, rest }, '/', [port2, this.#watchPulse()]);
+        frame.contentWindow?.postMessage({ script, core }, '/', [port2, this.#watchPulse()]);
       },
       (failure: unknown) => this.close((failure as Error).message),
     );

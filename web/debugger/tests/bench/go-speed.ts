@@ -3,10 +3,10 @@
  *
  * Usage: node go-speed.mjs FOLDER
  */
-import { loadCore } from '../../../cli/core';
+import { loadCore } from '../../cli/core';
 import { buildRaft } from '../../cli/lab/build';
 import { readLab } from '../../cli/lab/folder';
-import { ProgramSearch } from '../../../src/engine/pkg/raft_playground.js';
+import { ProgramSearch } from '../../core/pkg/raft_debugger.js';
 import { Service } from '../../runtimes/service';
 import { LAB } from '../../protocols/lab/descriptor';
 

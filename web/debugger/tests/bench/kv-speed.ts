@@ -3,10 +3,10 @@
  *
  * Usage: node kv-speed.mjs FOLDER NAME
  */
-import { loadCore } from '../../../cli/core';
+import { loadCore } from '../../cli/core';
 import { readService } from '../../cli/kv/folder';
 import { buildRaft } from '../../cli/lab/build';
-import { ProgramSearch } from '../../../src/engine/pkg/raft_playground.js';
+import { ProgramSearch } from '../../core/pkg/raft_debugger.js';
 import { DEFAULT_SCHEDULES } from '../../grading/search-program';
 import { Service } from '../../runtimes/service';
 import { KV } from '../../protocols/kv/descriptor';

@@ -3,10 +3,10 @@
  *
  * Usage: node rawnode-speed.mjs FOLDER [SCHEDULES]
  */
-import { loadCore } from '../../../cli/core';
+import { loadCore } from '../../cli/core';
 import { buildRawNode } from '../../cli/rawnode/build';
 import { readRawNode } from '../../cli/rawnode/folder';
-import { ProgramSearch } from '../../../src/engine/pkg/raft_playground.js';
+import { ProgramSearch } from '../../core/pkg/raft_debugger.js';
 import { Service } from '../../runtimes/service';
 import { RAW_NODE } from '../../protocols/rawnode/descriptor';
 

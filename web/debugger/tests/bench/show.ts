@@ -5,8 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { loadPyodide } from 'pyodide';
-import { milestone_test, type RunQuestion } from '../../../src/engine/pkg/raft_playground.js';
-import { loadWasm } from '../../../src/engine/wasm';
+import { initSync, milestone_test, type RunQuestion } from '../../core/pkg/raft_debugger.js';
 import { COURSE } from '../../protocols/cs3700/descriptor';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';
 import { Python } from '../../runtimes/python/runtime';
@@ -16,8 +15,7 @@ import { starter } from '../../runtimes/starters';
 const WITH_CRASH = 1;
 const END = 20_000_000;
 
-const core = (part: string) => readFileSync(`src/engine/pkg/raft_playground_${part}.wasm`);
-await loadWasm({ first: core('bg'), rest: () => core('rest') });
+initSync({ module: readFileSync('debugger/core/pkg/raft_debugger_bg.wasm') });
 const service = new Service(() => Python.load(loadPyodide, { indexURL: resolve('dist', PYTHON_FOLDER) }));
 
 async function secondsOf(work: () => Promise<object>): Promise<number> {

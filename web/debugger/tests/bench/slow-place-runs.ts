@@ -14,7 +14,7 @@ import { buildRecorded, recordingRequest } from '../../cli/go-test/record';
 import { isFailure } from '../../cli/go-test/results';
 import { requestOf, runOnce, surveyOf, type Work } from '../../cli/go-test/runs';
 import { placeOfSeed, turnsOf } from '../../cli/go-test/slow-places';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 import { CORRECT_LABS, type CorrectLab } from './correct-labs';
 
 /** "unchecked" is a run without a verdict, or without a recording in which the rules could be checked. */

@@ -15,10 +15,10 @@ import * as analysis from '../../cli/go-test/explain/analyze';
 import * as explain from '../../cli/go-test/explain/explain';
 import * as recorder from '../../cli/go-test/record';
 import type { FolderResult } from '../../cli/go-test/results';
-import type { CheckStage, FailureCause } from '../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage, FailureCause } from '../../core/pkg/raft_debugger.js';
 import { inRecord } from '../../cli/record/folder-record';
 import type { CheckState } from '../../grading/check/check';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 import { inEmptyFolders, write } from '../../../tests/cli/scratch';
 
 inEmptyFolders();

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { milestone_test, type ProblemReport } from '../../../src/engine/pkg/raft_playground.js';
+import { milestone_test, type ProblemReport } from '../../core/pkg/raft_debugger.js';
 import { runCheck, type CheckState, type Part } from '../../grading/check/check';
 import { courseParts, type CourseCheck } from '../../grading/check/course';
 import { recordFor, type CheckRecord } from '../../grading/check/record';

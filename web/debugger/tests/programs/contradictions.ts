@@ -2,7 +2,7 @@
  * No report may contradict its own evidence. The tests and the benches that run planted bugs pass every report through
  * this. It reads a report as a student does: its sentences, its timeline, its states and its table of logs.
  */
-import type { FullReport, LogTable, TestExplanation } from '../../../src/engine/pkg/raft_playground.js';
+import type { FullReport, LogTable, TestExplanation } from '../../core/pkg/raft_debugger.js';
 import type { FoundSchedule } from '../../grading/found-schedule';
 import { fullReportOf } from '../../grading/full-report';
 import type { Program } from '../../../src/engine/program';

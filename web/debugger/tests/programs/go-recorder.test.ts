@@ -7,7 +7,7 @@ import { Workspace } from '../../cli/go/workspace';
 import { buildTests } from '../../cli/go-test/engine/build';
 import { analyze } from '../../cli/go-test/explain/analyze';
 import { buildRecorded } from '../../cli/go-test/record';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 import { writeTestedLab } from './tested-lab';
 
 const top = mkdtempSync(join(tmpdir(), 'raft-recorder-'));

@@ -9,7 +9,7 @@ import { hasSameTrace, repeatOf } from '../../cli/go-test/engine/stuck';
 import type { TestRun } from '../../cli/go-test/engine/types';
 import { analyze } from '../../cli/go-test/explain/analyze';
 import { buildRecorded } from '../../cli/go-test/record';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 import { expectConsistentExplanation } from './contradictions';
 import { writeShardedLab } from './sharded-lab';
 

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { FullReport, RunAnswer, TestExplanation } from '../../../src/engine/pkg/raft_playground.js';
+import type { FullReport, RunAnswer, TestExplanation } from '../../core/pkg/raft_debugger.js';
 import { freshCache } from '../../../tests/fresh-cache';
 import { writeTestedService } from './kv-tested';
 import { BUGS, writeLab } from './lab-folders';

@@ -5,7 +5,7 @@
  * Not here, because they do these Rafts no lasting harm: resetting the timer for an old leader, not resetting it for a
  * vote, ignoring a reply's term, lowering nextIndex after a rejection by term, and starting matchIndex at nextIndex - 1.
  */
-import type { FullReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { FullReport } from '../../core/pkg/raft_debugger.js';
 import type { Program } from '../../../src/engine/program';
 import { bug, type Edit } from './lab-folders.ts';
 import { configured, edited, type Constants, type Edit as Change } from './rafts/rafts.ts';

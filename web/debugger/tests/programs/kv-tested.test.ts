@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 import { expectConsistentExplanation } from './contradictions';
 import { SERVICE_BUGS, type Design, type ServiceBug } from './kv-folders';
 import { explainBugs } from './kv-tested';

@@ -8,7 +8,7 @@ import { analyze } from '../../cli/go-test/explain/analyze';
 import { failureOf } from '../../cli/go-test/explain/failure';
 import { problemWith } from './test-problem';
 import { buildRecorded } from '../../cli/go-test/record';
-import type { TestExplanation } from '../../../src/engine/pkg/raft_playground.js';
+import type { TestExplanation } from '../../core/pkg/raft_debugger.js';
 import { SERVICE_BUGS, serviceFiles, type Design } from './kv-folders';
 import { asVariants } from './lab-variants';
 import { writeTestedLab } from './tested-lab';

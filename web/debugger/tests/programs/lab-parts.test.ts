@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { whyNotBegun, whyServiceIsOutOfReach } from '../../cli/lab/check/lab-parts';
 import { inEmptyFolders, write } from '../../../tests/cli/scratch';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 
 inEmptyFolders();
 

@@ -1,6 +1,6 @@
 /** The search accuses a program only of its own bugs, and says "nothing broke" only with evidence. */
 import { expect, test } from 'vitest';
-import { baseline_job } from '../../../src/engine/pkg/raft_playground.js';
+import { baseline_job } from '../../core/pkg/raft_debugger.js';
 import { planFor, searchProgram } from '../../grading/search-program';
 import { Pool } from '../../../src/workers/pool';
 import { planForCourse, planForLab, searched, service } from './run';

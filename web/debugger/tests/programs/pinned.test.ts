@@ -10,7 +10,7 @@ import type { PlaybackEvent } from '../../../src/engine/playback/events';
 import type { Stamped } from '../../../src/engine/protocol';
 import type { Program } from '../../../src/engine/program';
 import { starter, type Starter } from '../../runtimes/starters';
-import { drawn_schedule, type FindingReport } from '../../../src/engine/pkg/raft_playground.js';
+import { drawn_schedule, type FindingReport } from '../../core/pkg/raft_debugger.js';
 import { readProgramFile } from '../../../src/share/shared-program';
 import { FIRST_CHECKS } from '../../../src/grading/step-checks';
 import { STEPS } from '../../../src/grading/steps';

@@ -1,5 +1,5 @@
 /** Reads the reports back from what the command line prints into a pipe, as far as contradictions.ts looks at them. */
-import type { Excerpt, FullReport, LogTable, ReportEvent } from '../../../src/engine/pkg/raft_playground.js';
+import type { Excerpt, FullReport, LogTable, ReportEvent } from '../../core/pkg/raft_debugger.js';
 
 export interface PrintedReport {
   report: FullReport;

@@ -19,10 +19,10 @@ import {
   milestone_test,
   type ExamNote,
   type LiveRun,
-} from '../../../src/engine/pkg/raft_playground.js';
+} from '../../core/pkg/raft_debugger.js';
 import { readPlayback } from '../../../src/engine/playback/format';
 import type { CheckState } from '../../grading/check/check';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 import { CLI } from './open-lab';
 
 await realCore();

@@ -7,7 +7,7 @@ import { analyze } from '../../cli/go-test/explain/analyze';
 import { failureOf } from '../../cli/go-test/explain/failure';
 import { problemWith } from './test-problem';
 import { buildRecorded } from '../../cli/go-test/record';
-import type { FullReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { FullReport } from '../../core/pkg/raft_debugger.js';
 import { expectConsistentExplanation } from './contradictions';
 import type { Bug } from './lab-folders';
 import { asVariants } from './lab-variants';

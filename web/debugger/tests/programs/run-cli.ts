@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { foundIn } from '../../grading/found-schedule';
 import { readProgramFile } from '../../../src/share/shared-program';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 import { expectConsistentBug, expectConsistentOutput } from './contradictions';
 import { CLI } from './open-lab';
 

@@ -3,7 +3,7 @@ import { loadPyodide } from 'pyodide';
 import { expect } from 'vitest';
 import { eventChecker } from '../../../src/engine/playback/format';
 import { Player, type Source } from '../../../src/engine/playback/player';
-import { ProgramSearch, type StoredSchedule } from '../../../src/engine/pkg/raft_playground.js';
+import { ProgramSearch, type StoredSchedule } from '../../core/pkg/raft_debugger.js';
 import type { Schedule } from '../../grading/found-schedule';
 import { FAULTS } from '../../../src/grading/step-checks';
 import { searchProgram, type SearchPlan } from '../../grading/search-program';
@@ -17,7 +17,7 @@ import type { SearchOptions, StoredSettings } from '../../protocols/descriptor';
 import { LAB } from '../../protocols/lab/descriptor';
 import { protocolOf } from '../../protocols/protocols';
 import { Pool } from '../../../src/workers/pool';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 import { expectConsistentBug } from './contradictions';
 
 const path = (name: string): string => fileURLToPath(new URL(`../../../${name}`, import.meta.url));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { drawn_schedule } from '../../../src/engine/pkg/raft_playground.js';
+import { drawn_schedule } from '../../core/pkg/raft_debugger.js';
 import { FAULTS } from '../../../src/grading/step-checks';
 import { actionLinesOf, planFor, searchProgram, type SearchPlan } from '../../grading/search-program';
 import { methodsOf, readStep, STEPS } from '../../../src/grading/steps';

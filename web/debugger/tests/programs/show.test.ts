@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { milestone_test, type RunAnswer, type RunQuestion } from '../../../src/engine/pkg/raft_playground.js';
+import { milestone_test, type RunAnswer, type RunQuestion } from '../../core/pkg/raft_debugger.js';
 import { withCounts } from '../../grading/check/counted-bug';
 import { fullReportOf } from '../../grading/full-report';
 import { blamedPlace } from '../../grading/report';

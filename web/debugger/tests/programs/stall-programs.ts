@@ -7,7 +7,7 @@ import { buildRaft } from '../../cli/lab/build';
 import { readLab } from '../../cli/lab/folder';
 import { buildRawNode } from '../../cli/rawnode/build';
 import { readRawNode } from '../../cli/rawnode/folder';
-import { ProgramSearch } from '../../../src/engine/pkg/raft_playground.js';
+import { ProgramSearch } from '../../core/pkg/raft_debugger.js';
 import type { Schedule } from '../../grading/found-schedule';
 import { FAULTS } from '../../../src/grading/step-checks';
 import { planFor } from '../../grading/search-program';

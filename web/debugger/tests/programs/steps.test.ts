@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { drawn_schedule } from '../../../src/engine/pkg/raft_playground.js';
+import { drawn_schedule } from '../../core/pkg/raft_debugger.js';
 import { FIRST_CHECKS } from '../../../src/grading/step-checks';
 import { methodsOf, STEPS, withBodies, type Step } from '../../../src/grading/steps';
 import { methodsOfStep, planOf } from '../../grading/step-code';

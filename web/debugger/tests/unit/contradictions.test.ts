@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { bugText } from '../../cli/search/bug-text';
 import { Terminal } from '../../../cli/terminal';
-import type { FullReport, ReportEvent } from '../../../src/engine/pkg/raft_playground.js';
+import type { FullReport, ReportEvent } from '../../core/pkg/raft_debugger.js';
 import { contradictionsIn, expectConsistent, expectConsistentOutput } from '../programs/contradictions';
 import { printedReports } from '../programs/printed-reports';
 

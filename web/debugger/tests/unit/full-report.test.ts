@@ -10,7 +10,7 @@ import type { FoundSchedule } from '../../grading/found-schedule';
 import { fullReportOf } from '../../grading/full-report';
 import { seeded } from '../../runtimes/guest';
 import { scenario } from '../../../src/state/scenario-list';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 
 await realCore();
 

@@ -5,7 +5,7 @@ import type { Analysis } from '../../cli/go-test/explain/analyze';
 import * as failures from '../../cli/go-test/show/failure';
 import { GoReplay } from '../../cli/go-test/show/replay';
 import { addFacts } from '../../cli/go-test/show/report';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 
 test('a report that gets no replay says so, with the command that gets its facts', async () => {
   (await realCore())();

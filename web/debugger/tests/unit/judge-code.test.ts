@@ -5,7 +5,7 @@ import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
 import { Service } from '../../runtimes/service';
 import { starter } from '../../runtimes/starters';
 import { codeHandInFile, programFile, UNPLAYED } from '../../../src/share/shared-program';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 
 const PROGRAM = starter('javascript', 'complete');
 const STEP = { ...STEPS[0]!, id: 'short', schedules: 1 };

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { refusal_of_like } from '../../../src/engine/pkg/raft_playground.js';
+import { refusal_of_like } from '../../core/pkg/raft_debugger.js';
 import { COURSE } from '../../protocols/cs3700/descriptor';
 import { KV } from '../../protocols/kv/descriptor';
 import { LAB } from '../../protocols/lab/descriptor';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 
 await realCore();
 

@@ -1,12 +1,13 @@
 /** How the search lists several bugs. The core is real, and the outcomes of its runs are made up. */
 import { expect, test } from 'vitest';
-import type {
-  BugReport,
-  FindingReport,
-  Rechecked,
-  TrialJob,
-  TrialOutcome,
-} from '../../../src/engine/pkg/raft_playground.js';
+import {
+  type BugReport,
+  type FindingReport,
+  type Rechecked,
+  type TrialJob,
+  type TrialOutcome,
+  drawn_schedule,
+} from '../../core/pkg/raft_debugger.js';
 import { FAULTS } from '../../../src/grading/step-checks';
 import {
   planFor,
@@ -16,8 +17,7 @@ import {
   type SearchPlan,
 } from '../../grading/search-program';
 import { Pool } from '../../../src/workers/pool';
-import { drawn_schedule } from '../../../src/engine/pkg/raft_playground.js';
-import { realCore } from '../../../tests/unit/real-core';
+import { realCore } from '../real-core';
 
 await realCore();
 

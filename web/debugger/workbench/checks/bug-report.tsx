@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { loadCoreOnPage } from '../../core/on-page';
-import type { FindingReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { FindingReport } from '../../core/pkg/raft_debugger.js';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import type { Origin } from '../../../src/engine/playback/origins';
 import type { FoundSchedule } from '../../grading/found-schedule';

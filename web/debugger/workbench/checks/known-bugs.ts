@@ -1,7 +1,7 @@
 /** The bugs that are known of the draft, the most likely first. The browser keeps the last list for its program. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import { loadCoreOnPage } from '../../core/on-page';
-import type { Recheck } from '../../../src/engine/pkg/raft_playground.js';
+import type { Recheck } from '../../core/pkg/raft_debugger.js';
 import { foundIn, isFoundSchedule, type FoundSchedule } from '../../grading/found-schedule';
 import { actionLinesOf, type ProgramBug } from '../../grading/search-program';
 import { writeStorage, readStorage } from '../../../src/state/storage';

@@ -1,7 +1,7 @@
 /** The search panel of the draft: runs searches on it, and puts their bugs on the stage. */
 import { computed } from '@preact/signals';
 import { loadCoreOnPage } from '../../core/on-page';
-import type { TrialJob } from '../../../src/engine/pkg/raft_playground.js';
+import type { TrialJob } from '../../core/pkg/raft_debugger.js';
 import { variablesIn } from '../../../src/engine/playback/variables';
 import { withCounts } from '../../grading/check/counted-bug';
 import { basicsSetup } from '../../grading/check/course';

@@ -1,6 +1,6 @@
 /** The result of the check: what works, and the next thing to fix. */
 import { adopt } from '../../../src/adopt';
-import type { CheckStage, ProblemReport, StageStatus } from '../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage, ProblemReport, StageStatus } from '../../core/pkg/raft_debugger.js';
 import { NOTHING_TO_FIX, OTHER_FAILURES, retryText, type CheckState } from '../../grading/check/check';
 import { headingOf } from '../../../src/grading/report';
 import type { SharedProgram } from '../../../src/share/shared-program';

@@ -1,6 +1,6 @@
 /** Follows the draft: after each edit, runs the schedules of its known bugs and saved tests again. */
 import { effect, signal, untracked } from '@preact/signals';
-import type { ObstacleReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { ObstacleReport } from '../../core/pkg/raft_debugger.js';
 import { headingOf } from '../../../src/grading/report';
 import type { ProgramBug } from '../../grading/search-program';
 import { Sandbox } from '../../runtimes/sandbox/sandbox';

@@ -1,6 +1,6 @@
 /** "Find bugs" for the draft: its options, and the search itself. */
 import { signal } from '@preact/signals';
-import type { Part, RawNodePart } from '../../../src/engine/pkg/raft_playground.js';
+import type { Part, RawNodePart } from '../../core/pkg/raft_debugger.js';
 import { variablesIn } from '../../../src/engine/playback/variables';
 import { NO_RESTARTS, OFFERED_FAULTS, RESTARTS, type FaultKind } from '../../grading/found-schedule';
 import { FAULTS } from '../../../src/grading/step-checks';

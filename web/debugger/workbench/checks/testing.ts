@@ -1,6 +1,6 @@
 /** Runs the course's tests on the draft, in one sandbox for each core. The browser keeps the results. */
 import { computed, signal } from '@preact/signals';
-import type { ProblemReport } from '../../../src/engine/pkg/raft_playground.js';
+import type { ProblemReport } from '../../core/pkg/raft_debugger.js';
 import { runTest, type TestResult } from '../../grading/run-test';
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import type { ShownFinding } from '../../runtimes/service';

@@ -22,7 +22,7 @@ mod symmetry;
 mod tables;
 #[cfg(test)]
 mod tests;
-mod words;
+pub(super) mod words;
 
 use serde::Serialize;
 

@@ -21,7 +21,7 @@ pub(super) fn count(number: usize, noun: &str) -> String {
 }
 
 /// "a, b and c".
-pub(super) fn list<T: std::borrow::Borrow<str>>(items: &[T]) -> String {
+pub(crate) fn list<T: std::borrow::Borrow<str>>(items: &[T]) -> String {
     match items {
         [] => String::new(),
         [only] => only.borrow().to_owned(),

@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { refusable, type Refusable } from '../../../../src/engine/core';
-import { judge_live_test, type LiveMilestones } from '../../../../src/engine/pkg/raft_playground.js';
+import { judge_live_test, type LiveMilestones } from '../../../core/pkg/raft_debugger.js';
 import { ownSeed } from '../../../../src/engine/test-file';
 import type { CheckState, Part } from '../../../grading/check/check';
 import { testsPart, type PlayedTest, type Test } from '../../../grading/check/course-tests';

@@ -1,10 +1,6 @@
 /** One run of a check in real time, with what its report needs: the lag, the error output and a playback. */
 import { basename } from 'node:path';
-import {
-  observe_exam,
-  type LiveRun,
-  type ProblemReport,
-} from '../../../../src/engine/pkg/raft_playground.js';
+import { observe_exam, type LiveRun, type ProblemReport } from '../../../core/pkg/raft_debugger.js';
 import type { PartResult } from '../../../grading/check/check';
 import type { ErrorOutput } from '../../../grading/check/problem';
 import type { CourseTest } from '../../../../cli/course-tests';

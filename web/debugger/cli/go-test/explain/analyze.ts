@@ -5,7 +5,7 @@ import {
   type ReportPlan,
   type TestExplanation,
   type TestFailure,
-} from '../../../../src/engine/pkg/raft_playground.js';
+} from '../../../core/pkg/raft_debugger.js';
 
 export interface Analysis {
   explanation: TestExplanation;

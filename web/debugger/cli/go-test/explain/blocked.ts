@@ -1,5 +1,5 @@
 /** Chooses the goroutine to show for a test that hangs. */
-import type { BlockedGoroutine, LockHolder } from '../../../../src/engine/pkg/raft_playground.js';
+import type { BlockedGoroutine, LockHolder } from '../../../core/pkg/raft_debugger.js';
 import { locationOf, type NameOf } from '../../../runtimes/go/traceback';
 import { runsTest } from '../engine/stuck';
 import type { Goroutine, Outcome } from '../engine/types';

@@ -1,9 +1,9 @@
 /** Records one run of a test of MIT's lab, and says why it has failed. */
 import { existsSync } from 'node:fs';
 import { join, normalize } from 'node:path';
-import type { TestExplanation, TestFailure } from '../../../../src/engine/pkg/raft_playground.js';
+import type { TestExplanation, TestFailure } from '../../../core/pkg/raft_debugger.js';
 import { linesOfRecordedTest, type RecordedTest } from '../../../formats/recorded-test';
-import { loadCore } from '../../../../cli/core';
+import { loadCore } from '../../core';
 import { writeText } from '../../../../cli/files';
 import { readSource } from '../../go/read-source';
 import type { Workspace } from '../../go/workspace';

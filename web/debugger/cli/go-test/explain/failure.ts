@@ -1,5 +1,5 @@
 /** What kind of failure a run has, and its lines in the student's code. */
-import type { TestFailure } from '../../../../src/engine/pkg/raft_playground.js';
+import type { TestFailure } from '../../../core/pkg/raft_debugger.js';
 import { accessesIn, goroutineStacksIn, locationOf, type NameOf } from '../../../runtimes/go/traceback';
 import type { TestRun } from '../engine/types';
 import type { Problem } from '../results';

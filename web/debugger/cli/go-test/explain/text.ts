@@ -1,5 +1,5 @@
 /** The explanation of a recorded test, for a terminal or a pipe. */
-import type { TestExplanation, TestReport } from '../../../../src/engine/pkg/raft_playground.js';
+import type { TestExplanation, TestReport } from '../../../core/pkg/raft_debugger.js';
 import {
   callText,
   hasStory,

@@ -1,6 +1,6 @@
 /** A build of the tests in which the student's statements and conditions are numbered sites. */
 import { basename, join } from 'node:path';
-import { is_tester_file } from '../../../../src/engine/pkg/raft_playground.js';
+import { is_tester_file } from '../../../core/pkg/raft_debugger.js';
 import type { GoSite } from '../../../runtimes/go/instrument';
 import { PROBE_PACKAGE } from '../../../runtimes/go/sim/probe/overlay';
 import type { Workspace } from '../../go/workspace';

@@ -9,7 +9,7 @@ import type {
   SourceLocation,
   ValueSighting,
   When,
-} from '../../../../src/engine/pkg/raft_playground.js';
+} from '../../../core/pkg/raft_debugger.js';
 import type { GoSite } from '../../../runtimes/go/instrument';
 import type { ProbedBuild } from './build';
 

@@ -1,5 +1,5 @@
 /** What `show` has to know about a failed run of a Go test. */
-import type { TestExplanation } from '../../../../src/engine/pkg/raft_playground.js';
+import type { TestExplanation } from '../../../core/pkg/raft_debugger.js';
 import { SCHEDULER_VERSION } from '../../../runtimes/go/sim/library';
 import { rememberFailure, rememberWithoutReplay } from '../../show/last-failure';
 import { repeatOf } from '../engine/stuck';

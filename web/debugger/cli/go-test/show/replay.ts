@@ -1,7 +1,7 @@
 /** Replays a failed run of a Go test with some sites switched on. The core must be loaded. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ReplayWatch, RunQuestion, Site } from '../../../../src/engine/pkg/raft_playground.js';
+import type { ReplayWatch, RunQuestion, Site } from '../../../core/pkg/raft_debugger.js';
 import type { AskedRun } from '../../../runtimes/asked-run';
 import type { GoSite } from '../../../runtimes/go/instrument';
 import type { Workspace } from '../../go/workspace';

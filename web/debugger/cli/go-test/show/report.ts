@@ -1,10 +1,5 @@
 /** Adds the facts of a replay to the reports about a test. `recorded/focus.rs` in the core says what to look at. */
-import type {
-  FullReport,
-  NextQuestion,
-  ReportPlan,
-  TestReport,
-} from '../../../../src/engine/pkg/raft_playground.js';
+import type { FullReport, NextQuestion, ReportPlan, TestReport } from '../../../core/pkg/raft_debugger.js';
 import { pathOfWrite, questionsFor, reportFacts } from '../../../runtimes/asked-run';
 import type { Workspace } from '../../go/workspace';
 import { shortPath } from '../../../../cli/paths';

@@ -1,5 +1,5 @@
 /** Runs tests on all cores until one fails, and reports that failure as `test` does. */
-import type { CheckStage, FailureCause } from '../../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage, FailureCause } from '../../../core/pkg/raft_debugger.js';
 import type { PartResult } from '../../../grading/check/check';
 import { Failure } from '../../../../cli/status';
 import { Terminal } from '../../../../cli/terminal';

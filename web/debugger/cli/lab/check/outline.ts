@@ -1,7 +1,7 @@
 /** Has Go's own parser read a package. */
 import { join } from 'node:path';
 import type { PackageOutline } from '../../../runtimes/go/instrument';
-import { is_tester_file } from '../../../../src/engine/pkg/raft_playground.js';
+import { is_tester_file } from '../../../core/pkg/raft_debugger.js';
 import { TEST_CHECK } from '../../go-test/engine/self-check';
 import { instrumenterOf } from '../../go/instrumenter';
 import { SEARCH_CHECK } from '../../go/self-check';

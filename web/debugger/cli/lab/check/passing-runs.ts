@@ -1,7 +1,7 @@
 /** The stage that records runs which have passed, and checks the rules in them. */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { CheckStage, TestExplanation, TestReport } from '../../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage, TestExplanation, TestReport } from '../../../core/pkg/raft_debugger.js';
 import type { Part, PartResult } from '../../../grading/check/check';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
 import { Terminal } from '../../../../cli/terminal';

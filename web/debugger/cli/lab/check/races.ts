@@ -4,7 +4,7 @@ import {
   is_students_race,
   type CheckStage,
   type TestExplanation,
-} from '../../../../src/engine/pkg/raft_playground.js';
+} from '../../../core/pkg/raft_debugger.js';
 import type { Part, PartResult } from '../../../grading/check/check';
 import { reasonOf } from '../../../../src/workers/serve';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';

@@ -1,5 +1,5 @@
 /** The stages that run the passing tests again and again: with more seeds, and with one slow place per seed. */
-import type { CheckStage } from '../../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage } from '../../../core/pkg/raft_debugger.js';
 import type { Part, PartResult } from '../../../grading/check/check';
 import { cannotRun, noRetry } from '../../go/check';
 import { Terminal } from '../../../../cli/terminal';

@@ -1,5 +1,5 @@
 /** What the stages of one check of a lab share. */
-import type { ProblemReport, TestReport } from '../../../../src/engine/pkg/raft_playground.js';
+import type { ProblemReport, TestReport } from '../../../core/pkg/raft_debugger.js';
 import type { Part } from '../../../grading/check/check';
 import type { Budget } from '../../go/budget';
 import type { Workspace } from '../../go/workspace';

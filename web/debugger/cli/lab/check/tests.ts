@@ -1,5 +1,5 @@
 /** The first stages of a lab's check: each test once, part by part. */
-import type { CheckStage } from '../../../../src/engine/pkg/raft_playground.js';
+import type { CheckStage } from '../../../core/pkg/raft_debugger.js';
 import type { Part, PartResult } from '../../../grading/check/check';
 import { cannotRun, noRetry } from '../../go/check';
 import { replayOf } from '../../go-test/runs';

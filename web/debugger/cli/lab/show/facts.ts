@@ -1,5 +1,5 @@
 /** Gives the facts from a search's many processes the form that a test's one process reports. No I/O. */
-import type { ReplayWatch, When } from '../../../../src/engine/pkg/raft_playground.js';
+import type { ReplayWatch, When } from '../../../core/pkg/raft_debugger.js';
 import { ownName, type OwnFolder } from '../../../runtimes/go/stacks';
 import type { GoFacts } from '../../go-test/show/facts';
 

@@ -1,5 +1,5 @@
 /** Replays a run of the search with some sites switched on. The core must be loaded. */
-import type { ReplayFacts, ReplayWatch, RunQuestion } from '../../../../src/engine/pkg/raft_playground.js';
+import type { ReplayFacts, ReplayWatch, RunQuestion } from '../../../core/pkg/raft_debugger.js';
 import type { AskedRun } from '../../../runtimes/asked-run';
 import { compiled } from '../../../runtimes/go/built';
 import { goGuest, type GoProgram } from '../../../runtimes/go/process';

@@ -1,7 +1,7 @@
 /** A replay's counts and blocking conditions, for the report of a bug that a search has found in one of MIT's labs. */
 import { bugFacts } from '../../../runtimes/asked-run';
 import type { RecordedRun } from '../../../runtimes/replay/replay';
-import type { ReportFacts, UncountedBug } from '../../../../src/engine/pkg/raft_playground.js';
+import type { ReportFacts, UncountedBug } from '../../../core/pkg/raft_debugger.js';
 import { Failure } from '../../../../cli/status';
 import { cachedLabBuild } from './build';
 import { searchedLab } from './failure';

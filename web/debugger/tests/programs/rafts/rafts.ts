@@ -1,6 +1,6 @@
 /** Two Rafts in styles and names unlike the starter's: their correct variants, and classic bugs as edits. */
 import { readFileSync } from 'node:fs';
-import type { FindingReport } from '../../../../src/engine/pkg/raft_playground.js';
+import type { FindingReport } from '../../../core/pkg/raft_debugger.js';
 import type { Language, Program } from '../../../../src/engine/program';
 
 export interface Variant {

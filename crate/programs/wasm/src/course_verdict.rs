@@ -17,7 +17,7 @@ use crate::programs::report::title::Title;
 use crate::programs::run::observer::Observer;
 
 use super::convert::{bad, object, refusal, shown, whole};
-use super::grading::GradeReport;
+use super::grade_report::GradeReport;
 use super::guest::{ProgramNames, ProgramRun};
 
 /// The course's verdict, and the first thing that went wrong.

@@ -1,0 +1,34 @@
+//! The debugger's WebAssembly module: everything of `playground-programs` that JavaScript can call.
+//!
+//! The module shares no memory with the playground's. A dependency on `raft-playground` would link all of that crate's
+//! exports, so three small files of its facade are included by their paths.
+
+#![cfg(target_arch = "wasm32")]
+
+mod causes;
+#[path = "../../../src/wasm/convert.rs"]
+#[allow(dead_code, reason = "the playground's module uses the rest")]
+mod convert;
+mod course_verdict;
+mod failure_rates;
+#[path = "../../../src/wasm/grade_report.rs"]
+mod grade_report;
+mod guest;
+mod real_time;
+mod recorded;
+mod search;
+mod show;
+#[path = "../../../src/wasm/start.rs"]
+mod start;
+
+use playground_programs as programs;
+use playground_raft::raft;
+use playground_sim::{check, course, scenario};
+use wasm_bindgen::prelude::*;
+
+/// The playground declares these types, and the generated ones refer to them.
+#[wasm_bindgen(typescript_custom_section)]
+const IMPORTS: &str = "
+import type { Action } from '../../../src/engine/pkg/raft_playground.js';
+import type * as Wire from '../../../src/engine/wire';
+";
