@@ -1,17 +1,20 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { globSync } from 'tinyglobby';
 import { defineConfig } from 'vitest/config';
+import { testFiles } from './build/config/test-files.ts';
 import { quickCore } from './build/config/quick-build.ts';
 import { BUILT } from './tests/built-files.ts';
 
-const UNIT = new URL('tests/unit/', import.meta.url);
+/** The modules that a test file mocks. */
+function mockedIn(file: string): string[] {
+  const names = readFileSync(file, 'utf8').match(/(?<=vi\.(mock|doMock)\(')[^']+/g) ?? [];
+  return names.map((name) => (name.startsWith('.') ? resolve(dirname(file), name) : name));
+}
 
-/** The modules that the files directly in tests/unit mock, for `between-files.ts`. */
-const mocked = readdirSync(UNIT)
-  .filter((name) => /\.test\.tsx?$/.test(name))
-  .flatMap(
-    (name) => readFileSync(new URL(name, UNIT), 'utf8').match(/(?<=vi\.(mock|doMock)\(')[^']+/g) ?? [],
-  );
+/** For `between-files.ts`. */
+const mocked = globSync(testFiles('unit/*.test.{ts,tsx}')).flatMap(mockedIn);
 
 export default defineConfig({
   plugins: [quickCore()],
@@ -31,7 +34,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'unit',
-          include: ['{tests,debugger/tests}/unit/**/*.test.{ts,tsx}'],
+          include: testFiles('unit/**/*.test.{ts,tsx}'),
           provide: { mocked: [...new Set(mocked)] },
           isolate: false,
           setupFiles: ['tests/unit/between-files.ts'],
@@ -43,7 +46,7 @@ export default defineConfig({
           name: 'page',
           // With this much room, most of a page's nodes are garbage by the first collection.
           execArgv: ['--min-semi-space-size=256', '--max-semi-space-size=256', '--single-threaded-gc'],
-          include: ['tests/page/*.test.ts'],
+          include: testFiles('page/*.test.ts'),
           isolate: false,
           // Each poll advances the page's fake clock, so polls need no interval.
           expect: { poll: { timeout: 60_000, interval: 0 } },
@@ -53,7 +56,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'cli',
-          include: ['{tests,debugger/tests}/cli/*.test.ts'],
+          include: testFiles('cli/*.test.ts'),
           isolate: false,
         },
       },

@@ -1,32 +1,15 @@
 //! `cargo xtask lint`: checks the code without running it.
 
 use crate::build::{self, Build};
+use crate::half::{BOTH, Half, crate_options};
 use crate::process::{command, finish, output, run, side_by_side};
 use crate::{Outcome, project, setup, stamp};
-
-/// The name of a check, and what runs it.
-type Check = (&'static str, fn() -> Outcome);
-
-const OF_THE_CORE: [Check; 4] = [
-    ("rustfmt", || run("cargo", &["fmt", "--all", "--check"], &project::root())),
-    ("clippy", clippy),
-    ("rustdoc", documentation),
-    ("benchmarks and fuzz targets", other_workspaces),
-];
-
-/// Oxlint also reports the errors of the TypeScript compiler.
-const OF_THE_PAGE: [Check; 5] = [
-    ("oxlint", || with_types("oxlint", &["--deny-warnings"])),
-    ("oxfmt", || run("oxfmt", &["--check"], &project::web())),
-    ("ruff", || run("node", &["debugger/build/lint-python.mjs"], &project::web())),
-    ("pyright", || with_types("pyright", &["--pythonversion", "3.14", "debugger/runtimes"])),
-    ("gofmt and go vet", go),
-];
 
 /// Checks the core and the page at the same time, since most checks keep only one processor busy.
 pub fn everything(build: Build) -> Outcome {
     setup::prerequisites::check()?;
-    side_by_side(core, || page(build))?;
+    formatting()?;
+    side_by_side(|| core(BOTH), || every([page(build), runtimes()]))?;
 
     if let Err(reason) = setup::protoc() {
         println!("Skipped the benchmarks' peer: {reason}");
@@ -35,21 +18,44 @@ pub fn everything(build: Build) -> Outcome {
     peer()
 }
 
-pub fn core() -> Outcome {
-    setup::wasm_target()?;
-    every(&OF_THE_CORE)
+pub fn formatting() -> Outcome {
+    setup::npm_packages()?;
+    every([
+        run("cargo", &["fmt", "--all", "--check"], &project::root()),
+        run("oxfmt", &["--check"], &project::web()),
+    ])
 }
 
-/// Oxlint reads the core's types, which are the same in every build.
+pub fn core(halves: &[Half]) -> Outcome {
+    setup::wasm_target()?;
+    every([clippy(halves), documentation(halves), other_workspaces(halves)])
+}
+
+/// Oxlint also reports the errors of the TypeScript compiler.
 pub fn page(build: Build) -> Outcome {
     build.prepare_core()?;
-    every(&OF_THE_PAGE)
+
+    // The sources import the full build's types. Every build has the same, so the lint need not wait for that one.
+    for &half in BOTH {
+        let types = format!("raft_{}.d.ts", half.name());
+        project::write(&Build::Full.core(half).join(&types), project::read(&build.core(half).join(&types))?)?;
+    }
+    with_types("oxlint", &["--deny-warnings"])
 }
 
-/// Continues after a failure, so that one run finds everything.
-fn every(checks: &[Check]) -> Outcome {
-    let failures: Vec<String> =
-        checks.iter().filter_map(|(name, check)| Some(format!("{name}: {}", check().err()?))).collect();
+/// The debugger's Python and Go.
+pub fn runtimes() -> Outcome {
+    setup::npm_packages()?;
+    every([
+        run("node", &["debugger/build/lint-python.mjs"], &project::web()),
+        with_types("pyright", &["--pythonversion", "3.14", "debugger/runtimes"]),
+        go(),
+    ])
+}
+
+/// Reports all failures, so that one run finds everything.
+fn every(outcomes: impl IntoIterator<Item = Outcome>) -> Outcome {
+    let failures: Vec<String> = outcomes.into_iter().filter_map(Result::err).collect();
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
@@ -73,9 +79,15 @@ fn go() -> Outcome {
 }
 
 /// These workspaces are rarely built, so a change to the core could break their code or their lock files unnoticed.
-fn other_workspaces() -> Outcome {
-    type_check("crate/fuzz", &[])?;
-    type_check("crate/benches", &["--workspace", "--exclude", "peer"])
+fn other_workspaces(halves: &[Half]) -> Outcome {
+    // The fuzz targets use both halves.
+    if halves.contains(&Half::Debugger) {
+        type_check("crate/fuzz", &[])?;
+    }
+    if halves.contains(&Half::Playground) {
+        type_check("crate/benches", &["--workspace", "--exclude", "peer"])?;
+    }
+    Ok(())
 }
 
 /// The benchmarks' peer is checked apart from them, because it needs protoc.
@@ -96,24 +108,29 @@ fn type_check(folder: &str, packages: &[&str]) -> Outcome {
 }
 
 /// Checks everything natively, and what the page and the wasm tests use for wasm32 too.
-fn clippy() -> Outcome {
+fn clippy(halves: &[Half]) -> Outcome {
     let lint = |what: &[&str]| {
         let strict = ["--", "--deny", "warnings"];
         run("cargo", &[&["clippy", "--quiet"], what, &strict].concat(), &project::root())
     };
     // The same two calls as for the tests, so that both use the same compiled macros.
     lint(&["--package", "xtask", "--package", "xtask-wasm", "--all-targets"])?;
-    lint(&["--workspace", "--exclude", "xtask*", "--all-targets"])?;
-    // This covers the core, too: clippy checks every dependency that belongs to the workspace.
-    let wasm = ["--package", "wasm-tests", "--all-targets", "--target", "wasm32-unknown-unknown"];
-    lint(&[&wasm[..], &build::wasm_options()].concat())
+    lint(&[&crate_options(halves)[..], &["--all-targets"]].concat())?;
+
+    // Clippy also checks every dependency that belongs to the workspace.
+    let mut wasm = vec!["--all-targets", "--target", setup::WASM_TARGET];
+    for &half in halves {
+        wasm.extend(["--package", if half == Half::Playground { "wasm-tests" } else { half.package() }]);
+    }
+    lint(&[wasm, build::wasm_options()].concat())
 }
 
 /// Finds broken links in the documentation.
-fn documentation() -> Outcome {
+fn documentation(halves: &[Half]) -> Outcome {
     finish(
         command("cargo", &project::root())
             .args(["doc", "--quiet", "--no-deps", "--document-private-items"])
+            .args(crate_options(halves))
             .env("RUSTDOCFLAGS", "--deny warnings --allow rustdoc::private-intra-doc-links"),
     )
 }

@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { testFiles } from './test-files.ts';
 
 /** `BROWSERS=firefox` or `BROWSERS=webkit` selects one. */
 const browsers = (process.env['BROWSERS'] || 'firefox,webkit').split(',');
@@ -6,7 +7,7 @@ const browsers = (process.env['BROWSERS'] || 'firefox,webkit').split(',');
 /** Tests the built page in Firefox and WebKit, in parallel, since both mostly wait. */
 export default defineConfig({
   test: {
-    include: browsers.map((name) => `tests/browsers/${name}.test.ts`),
+    include: browsers.flatMap((name) => testFiles(`browsers/${name}.test.ts`)),
     environment: 'node',
     globalSetup: ['tests/e2e/site.ts', 'tests/browsers/go-fault.ts'],
     maxWorkers: 2,

@@ -1,9 +1,10 @@
 import { defineConfig } from 'vitest/config';
+import { testFiles } from './test-files.ts';
 
 /** End to end: the built page in a real Chromium, one browser and one static server for all files. */
 export default defineConfig({
   test: {
-    include: ['{tests,debugger/tests}/e2e/**/*.test.ts'],
+    include: testFiles('e2e/**/*.test.ts'),
     environment: 'node',
     globalSetup: ['tests/e2e/site.ts'],
     // Each worker keeps a core busy. A third would only make pages play for longer while they wait.

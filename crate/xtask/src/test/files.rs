@@ -1,5 +1,6 @@
 //! Divides a suite's tests between the quick tier and the slow one. Each test is in at least one of them.
 
+use crate::half::BOTH;
 use crate::project;
 
 /// The crates that the quick tier tests: Raft with the store, and the crate that joins everything.
@@ -10,7 +11,7 @@ pub const MAIN_CRATES: &[&str] = &["playground-raft", "raft-playground"];
 /// Parts of the names of their tests that run for long.
 pub const SLOW_RUST_TESTS: &[&str] = &["under_any_faults_every_invariant_holds"];
 
-/// Files in `web/tests/unit` that run for long.
+/// Unit tests that run for long.
 const SLOW_UNIT_TESTS: &[&str] = &[
     "answers-random",
     "exported-runs",
@@ -41,7 +42,7 @@ pub struct Division {
 }
 
 pub fn unit_tests() -> Division {
-    let mut files = test_files("tests/unit");
+    let mut files = test_files("unit");
     files.retain(|file| !FULL_BUILD_TESTS.contains(&file.as_str()));
 
     let (slow, quick) = files.into_iter().partition(|file| is_among(file, SLOW_UNIT_TESTS));
@@ -49,22 +50,23 @@ pub fn unit_tests() -> Division {
 }
 
 pub fn page_tests() -> Division {
-    let (quick, slow) = test_files("tests/page").into_iter().partition(|file| is_among(file, MAIN_FLOWS));
+    let (quick, slow) = test_files("page").into_iter().partition(|file| is_among(file, MAIN_FLOWS));
     Division { quick, slow }
 }
 
 pub fn quick_cli_tests() -> Vec<String> {
-    test_files("tests/cli").into_iter().filter(|file| is_among(file, MAIN_COMMANDS)).collect()
+    test_files("cli").into_iter().filter(|file| is_among(file, MAIN_COMMANDS)).collect()
 }
 
 fn is_among(file: &str, names: &[&str]) -> bool {
     names.iter().any(|name| file.contains(&format!("/{name}.test.")))
 }
 
+/// The tests in this folder of both halves. Vitest leaves out a half that is not being tested.
 pub fn test_files(folder: &str) -> Vec<String> {
     let web = project::web();
     let mut files = Vec::new();
-    for file in project::files_in(&web.join(folder)) {
+    for file in BOTH.iter().flat_map(|half| project::files_in(&web.join(half.test_folder()).join(folder))) {
         let path = file.strip_prefix(&web).unwrap_or(&file).to_string_lossy().replace('\\', "/");
         if path.contains(".test.") {
             files.push(path);

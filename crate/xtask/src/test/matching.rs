@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::{files, suites};
 use crate::build::Build::Dev;
+use crate::half::BOTH;
 use crate::process::finish_tests;
 use crate::{Outcome, lint, project};
 
@@ -21,14 +22,14 @@ pub fn run(suite: &str, filter: Option<&str>) -> Outcome {
         "wasm" => suites::wasm(Dev, filters),
         "go" => suites::go(&["-run", pattern]),
         "web" => web(filter.unwrap_or_default()),
-        "page" => suites::page(Dev, filters),
-        "cli" => suites::cli(Dev, filters),
+        "page" => suites::page(Dev, BOTH, filters),
+        "cli" => suites::cli(Dev, BOTH, filters),
         "programs" => suites::programs(Dev, filters),
-        "e2e" => suites::end_to_end(Dev, filters),
+        "e2e" => suites::end_to_end(Dev, BOTH, filters),
         "oldest-go" => suites::oldest_go(Dev, &by_test_name),
         "browsers" => {
-            suites::firefox(Dev, &by_test_name)?;
-            suites::webkit(Dev, &by_test_name)
+            suites::firefox(Dev, BOTH, &by_test_name)?;
+            suites::webkit(Dev, BOTH, &by_test_name)
         }
         "lint" => lint::everything(Dev),
         _ => {
@@ -38,13 +39,13 @@ pub fn run(suite: &str, filter: Option<&str>) -> Outcome {
 }
 
 fn web(filter: &str) -> Outcome {
-    let mut files = files::test_files("tests/unit");
+    let mut files = files::test_files("unit");
     files.retain(|file| file.contains(filter) && file != files::SPLIT_TEST);
 
     if files.is_empty() {
         return Err(format!("No file of the suite web has {filter:?} in its name."));
     }
-    suites::web(Dev, &files)
+    suites::web(Dev, BOTH, &files)
 }
 
 /// Cargo would compile every test program before it filters. The sources tell us which ones can match.

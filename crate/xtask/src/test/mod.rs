@@ -1,9 +1,10 @@
-//! `cargo xtask test`: the quick tier of suites, and then the slow tier.
+//! `cargo xtask test`: formatting, lint, the quick tier, the slow tier, and last the browsers.
 //!
 //! A tier runs in lanes side by side. While one lane waits, for a compiler on a single core or for a page to draw,
 //! the others use the processor.
 
 mod files;
+mod log;
 mod matching;
 mod progress;
 mod suites;
@@ -17,8 +18,10 @@ use std::{env, iter, thread};
 use progress::{Progress, Verdict};
 
 use crate::build::Build::{Full, Quick};
+use crate::half::BOTH;
+use crate::half::Half::{self, Debugger, Playground};
 use crate::setup::{self, prerequisites};
-use crate::{Outcome, lint, package};
+use crate::{Outcome, lint, package, project};
 
 /// With this variable set, as in `.ci/run`, a suite fails instead of being skipped.
 const NO_SKIPS: &str = "RAFT_PLAYGROUND_NO_SKIPS";
@@ -33,14 +36,21 @@ struct Suite {
     title: &'static str,
     /// Sets up a tool that not every machine can have.
     optional_tool: fn() -> Outcome,
-    tests: fn() -> Outcome,
+    /// None if both halves have tests in it.
+    half: Option<Half>,
+    /// Gets the halves to test.
+    tests: fn(&[Half]) -> Outcome,
 }
 
-fn suite(title: &'static str, tests: fn() -> Outcome) -> Suite {
-    Suite { title, optional_tool: || Ok(()), tests }
+fn suite(title: &'static str, tests: fn(&[Half]) -> Outcome) -> Suite {
+    Suite { title, optional_tool: || Ok(()), half: None, tests }
 }
 
 impl Suite {
+    fn of(self, half: Half) -> Self {
+        Self { half: Some(half), ..self }
+    }
+
     fn skipped_without(self, optional_tool: fn() -> Outcome) -> Self {
         Self { optional_tool, ..self }
     }
@@ -49,11 +59,11 @@ impl Suite {
         self.title.split(' ').next().unwrap_or_default()
     }
 
-    fn run(&self, may_skip: bool) -> Verdict {
+    fn run(&self, halves: &[Half], may_skip: bool) -> Verdict {
         match (self.optional_tool)() {
             Err(reason) if may_skip => Verdict::Skipped(reason),
             Err(reason) => Verdict::Failed(reason),
-            Ok(()) => (self.tests)().map_or_else(Verdict::Failed, |()| Verdict::Passed),
+            Ok(()) => (self.tests)(halves).map_or_else(Verdict::Failed, |()| Verdict::Passed),
         }
     }
 }
@@ -63,62 +73,105 @@ type Lane = Vec<Suite>;
 
 struct Tier {
     name: &'static str,
+    /// Whether a failure here ends the run, because it is quick to fix and the rest is long.
+    ends_on_failure: bool,
     lanes: Vec<Lane>,
     /// Whichever lane is done takes the next of these. The short ones come last, so that the lanes end together.
     for_any_lane: Lane,
+}
+
+fn all_tiers() -> Vec<Tier> {
+    vec![formatting_tier(), lint_tier(), quick_tier(), slow_tier(), browser_tier()]
+}
+
+fn formatting_tier() -> Tier {
+    Tier {
+        name: "formatting",
+        ends_on_failure: true,
+        lanes: vec![vec![suite("lint of the formatting", |_| lint::formatting())]],
+        for_any_lane: Vec::new(),
+    }
+}
+
+fn lint_tier() -> Tier {
+    Tier {
+        name: "lint",
+        ends_on_failure: true,
+        lanes: vec![
+            vec![suite("lint of the core", lint::core)],
+            vec![suite("lint of the page", |_| lint::page(Quick))],
+        ],
+        for_any_lane: vec![
+            suite("lint of Python and Go", |_| lint::runtimes()).of(Debugger),
+            suite("lint of the peer", |_| lint::peer()).of(Playground).skipped_without(setup::protoc),
+        ],
+    }
 }
 
 /// Needs only Rust and Node, and uses the build that `serve` makes.
 fn quick_tier() -> Tier {
     Tier {
         name: "quick tier",
+        ends_on_failure: false,
         lanes: vec![
-            vec![suite("native (main crates)", suites::native)],
-            vec![suite("web", || suites::web(Quick, &files::unit_tests().quick))],
+            vec![suite("native (main crates)", |_| suites::native()).of(Playground)],
+            vec![suite("web", |halves| suites::web(Quick, halves, &files::unit_tests().quick))],
         ],
         for_any_lane: vec![
-            suite("page (main flows)", || suites::page(Quick, &files::page_tests().quick)),
-            suite("cli (main commands)", || suites::cli(Quick, &files::quick_cli_tests())),
+            suite("page (main flows)", |halves| suites::page(Quick, halves, &files::page_tests().quick))
+                .of(Playground),
+            suite("cli (main commands)", |halves| suites::cli(Quick, halves, &files::quick_cli_tests()))
+                .of(Playground),
         ],
     }
 }
 
-/// The first lane has the suites that need a browser. The second has those that cargo would run in turn anyway. The third
-/// downloads while the others compile.
+/// The first two lanes compile, and the third downloads meanwhile.
 fn slow_tier() -> Tier {
     Tier {
         name: "slow tier",
+        ends_on_failure: false,
         lanes: vec![
-            vec![
-                suite("build", suites::first_load),
-                suite("e2e", || suites::end_to_end(Full, ALL)),
-                suite("browsers (Firefox)", || suites::firefox(Full, ALL))
-                    .skipped_without(|| setup::firefox().map(drop)),
-                suite("browsers (WebKit)", || suites::webkit(Full, ALL)).skipped_without(setup::webkit),
-            ],
+            vec![suite("build", |_| suites::first_load()).of(Playground)],
             vec![
                 suite("native (all crates)", suites::all_native),
-                suite("lint of the core", lint::core),
-                suite("lint of the peer", lint::peer).skipped_without(setup::protoc),
-                suite("wasm", || suites::wasm(Full, ALL)),
-                suite("install", package::test),
+                suite("wasm (compiling)", |_| suites::compile_wasm_tests()).of(Playground),
+                suite("install", |_| package::test()).of(Playground),
             ],
             vec![
                 suite("set-up", suites::set_up),
-                suite("go", || suites::go(ALL)),
-                suite("web (slow tests)", || suites::web(Quick, &files::unit_tests().slow)),
-                suite("lint of the page", || lint::page(Full)),
+                suite("go", |_| suites::go(ALL)).of(Debugger),
+                suite("web (slow tests)", |halves| suites::web(Quick, halves, &files::unit_tests().slow)),
             ],
         ],
         for_any_lane: vec![
             // As one suite they would run on alone, long after the other lanes have ended.
-            suite("programs 1 of 2", || suites::programs(Full, &["--shard=1/2"])),
-            suite("programs 2 of 2", || suites::programs(Full, &["--shard=2/2"])),
-            suite("page (other flows)", || suites::page(Full, &files::page_tests().slow)),
-            suite("cli (all commands)", || suites::cli(Full, ALL)),
-            suite("oldest-go", || suites::oldest_go(Full, ALL))
+            suite("programs 1 of 2", |_| suites::programs(Full, &["--shard=1/2"])).of(Debugger),
+            suite("programs 2 of 2", |_| suites::programs(Full, &["--shard=2/2"])).of(Debugger),
+            suite("page (other flows)", |halves| suites::page(Full, halves, &files::page_tests().slow)),
+            suite("cli (all commands)", |halves| suites::cli(Full, halves, ALL)),
+            suite("oldest-go", |_| suites::oldest_go(Full, ALL))
+                .of(Debugger)
                 .skipped_without(|| setup::oldest_go().map(drop)),
         ],
+    }
+}
+
+/// Pages play in real time, so they wait until the compilers are done.
+fn browser_tier() -> Tier {
+    Tier {
+        name: "browsers",
+        ends_on_failure: false,
+        lanes: vec![
+            vec![suite("e2e", |halves| suites::end_to_end(Full, halves, ALL))],
+            vec![
+                suite("browsers (Firefox)", |halves| suites::firefox(Full, halves, ALL))
+                    .skipped_without(|| setup::firefox().map(drop)),
+                suite("browsers (WebKit)", |halves| suites::webkit(Full, halves, ALL))
+                    .skipped_without(setup::webkit),
+            ],
+        ],
+        for_any_lane: vec![suite("wasm", |_| suites::wasm(Full, ALL)).of(Playground)],
     }
 }
 
@@ -127,14 +180,16 @@ impl Tier {
         self.lanes.iter().flatten().chain(&self.for_any_lane)
     }
 
-    fn keep_only(&mut self, names: &[&str]) {
+    /// Without `names`, keeps all suites of these halves.
+    fn keep_only(&mut self, halves: &[Half], names: &[&str]) {
         for lane in self.lanes.iter_mut().chain([&mut self.for_any_lane]) {
-            lane.retain(|suite| names.contains(&suite.name()));
+            lane.retain(|suite| suite.half.is_none_or(|half| halves.contains(&half)));
+            lane.retain(|suite| names.is_empty() || names.contains(&suite.name()));
         }
     }
 
     /// A failure does not stop the other suites.
-    fn run(&self, progress: &mut Progress) {
+    fn run(&self, halves: &[Half], progress: &mut Progress) {
         let may_skip = env::var_os(NO_SKIPS).is_none();
         let shared = Mutex::new(self.for_any_lane.iter());
         let next_shared = || shared.lock().unwrap_or_else(PoisonError::into_inner).next();
@@ -150,7 +205,7 @@ impl Tier {
                     for suite in lane.iter().chain(iter::from_fn(next_shared)) {
                         progress().begin(suite.title);
                         let start = Instant::now();
-                        let verdict = suite.run(may_skip);
+                        let verdict = suite.run(halves, may_skip);
                         progress().end(suite.title, start.elapsed().as_secs(), verdict);
                     }
                     drop(running);
@@ -167,52 +222,69 @@ impl Tier {
 
 pub fn with_arguments(arguments: &[&str]) -> Outcome {
     let (options, words): (Vec<&str>, Vec<&str>) = arguments.iter().partition(|word| word.starts_with('-'));
-    prerequisites::check()?;
+    let (halves, names): (&[Half], &[&str]) = match words.as_slice() {
+        ["playground", names @ ..] => (&[Playground], names),
+        ["debugger", names @ ..] => (&[Debugger], names),
+        names => (BOTH, names),
+    };
 
-    match (options.as_slice(), words.as_slice()) {
-        ([], names) => run_tiers(vec![quick_tier(), slow_tier()], names),
+    prerequisites::check()?;
+    project::write(&log::file(), "")?;
+
+    match (options.as_slice(), names) {
+        ([], names) => run_tiers(all_tiers(), halves, names),
         (["--quick"], []) => {
-            let outcome = run_tiers(vec![quick_tier()], &[]);
+            let outcome = run_tiers(vec![quick_tier()], halves, &[]);
             print_left_out();
             outcome
         }
-        (["--dev"], [suite, filter @ ..]) if filter.len() <= 1 => {
+        (["--dev"], [suite, filter @ ..]) if filter.len() <= 1 && halves == BOTH => {
             check_known(&[suite])?;
             matching::run(suite, filter.first().copied())
         }
-        _ => Err("Use `test --quick`, `test [SUITE ...]` or `test SUITE [FILTER] --dev`.".to_owned()),
+        _ => {
+            Err("Use `test [HALF] --quick`, `test [HALF] [SUITE ...]` or `test SUITE [FILTER] --dev`."
+                .to_owned())
+        }
     }
 }
 
 /// Runs the named suites of these tiers, or all of them.
-fn run_tiers(mut tiers: Vec<Tier>, names: &[&str]) -> Outcome {
+fn run_tiers(mut tiers: Vec<Tier>, halves: &[Half], names: &[&str]) -> Outcome {
     check_known(names)?;
-    if !names.is_empty() {
-        for tier in &mut tiers {
-            tier.keep_only(names);
-        }
-        tiers.retain(|tier| tier.suites().next().is_some());
+    for tier in &mut tiers {
+        tier.keep_only(halves, names);
+    }
+    tiers.retain(|tier| tier.suites().next().is_some());
+    if tiers.is_empty() {
+        return Err(format!("This half has no tests in {}.", names.join(" or ")));
     }
 
     let mut progress = Progress::new(tiers.iter().flat_map(Tier::suites).count());
     for tier in &tiers {
         let start = Instant::now();
-        tier.run(&mut progress);
+        tier.run(halves, &mut progress);
         progress.end_tier(tier.name, start.elapsed().as_secs());
+
+        if tier.ends_on_failure && progress.has_failure() {
+            println!("── the {} failed, so no later suite runs", tier.name);
+            break;
+        }
     }
     progress.summary()
 }
 
 fn print_left_out() {
-    let titles: Vec<&str> = slow_tier().suites().map(|suite| suite.title).collect();
-    println!("\nLeft out: {}.", titles.join(", "));
+    let tiers = [slow_tier(), browser_tier()];
+    let titles: Vec<&str> = tiers.iter().flat_map(Tier::suites).map(|suite| suite.title).collect();
+    println!("\nLeft out: lint, {}.", titles.join(", "));
     println!(
         "`cargo xtask test` runs these too. It makes the optimized build, and gets Go and browsers if needed."
     );
 }
 
 fn check_known(names: &[&str]) -> Outcome {
-    let tiers = [quick_tier(), slow_tier()];
+    let tiers = all_tiers();
     let known: BTreeSet<&str> = tiers.iter().flat_map(Tier::suites).map(Suite::name).collect();
     let Some(unknown) = names.iter().find(|wanted| !known.contains(*wanted)) else {
         return Ok(());
@@ -226,14 +298,14 @@ fn check_known(names: &[&str]) -> Outcome {
 
 #[cfg(test)]
 mod tests {
-    use super::{Verdict, suite};
+    use super::{BOTH, Verdict, suite};
 
     #[test]
     fn only_a_missing_optional_tool_skips_a_suite_and_never_in_ci() {
-        let without_tool = suite("a", || panic!("it cannot run")).skipped_without(|| Err("no tool".into()));
-        assert!(matches!(without_tool.run(true), Verdict::Skipped(reason) if reason == "no tool"));
-        assert!(matches!(without_tool.run(false), Verdict::Failed(_)));
-        let failing = suite("b", || Err("a test".into())).skipped_without(|| Ok(()));
-        assert!(matches!(failing.run(true), Verdict::Failed(_)));
+        let without_tool = suite("a", |_| panic!("it cannot run")).skipped_without(|| Err("no tool".into()));
+        assert!(matches!(without_tool.run(BOTH, true), Verdict::Skipped(reason) if reason == "no tool"));
+        assert!(matches!(without_tool.run(BOTH, false), Verdict::Failed(_)));
+        let failing = suite("b", |_| Err("a test".into())).skipped_without(|| Ok(()));
+        assert!(matches!(failing.run(BOTH, true), Verdict::Failed(_)));
     }
 }

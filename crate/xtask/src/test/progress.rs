@@ -2,7 +2,8 @@
 
 use std::time::Instant;
 
-use crate::Outcome;
+use super::log;
+use crate::{Outcome, project};
 
 /// How a suite ended. The texts give the reason.
 pub enum Verdict {
@@ -77,17 +78,23 @@ impl Progress {
         self.ended.iter().for_each(Ended::print_reason);
         println!("── summary");
         for suite in &self.ended {
-            println!("{:<20} {:>4} s  {}", suite.title, suite.seconds, suite.word());
+            println!("{:<24} {:>4} s  {}", suite.title, suite.seconds, suite.word());
         }
         for (name, seconds) in &self.tiers {
-            println!("{name:<20} {seconds:>4} s");
+            println!("{name:<24} {seconds:>4} s");
         }
-        println!("{:<20} {:>4} s", "all, side by side", self.start.elapsed().as_secs());
-        if !self.titles(|verdict| matches!(verdict, Verdict::Failed(_))).is_empty() {
+        println!("{:<24} {:>4} s", "all, side by side", self.start.elapsed().as_secs());
+        print!("{}", log::summary(&project::read(&log::file()).unwrap_or_default()));
+
+        if self.has_failure() {
             return Err(self.tally());
         }
         println!("{}", self.tally());
         Ok(())
+    }
+
+    pub fn has_failure(&self) -> bool {
+        self.ended.iter().any(|suite| matches!(suite.verdict, Verdict::Failed(_)))
     }
 
     fn tally(&self) -> String {

@@ -5,7 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::files::{FULL_BUILD_TESTS, MAIN_CRATES, SLOW_RUST_TESTS};
+use super::log;
 use crate::build::{self, Build};
+use crate::half::{BOTH, Half, crate_options};
 use crate::process::{command, finish_tests};
 use crate::{Outcome, project, setup, wasm_tool};
 
@@ -14,20 +16,40 @@ fn run(program: &str, arguments: &[&str], folder: &Path) -> Outcome {
     finish_tests(command(program, folder).args(arguments))
 }
 
+fn vitest(build: Build, halves: &[Half], node: impl AsRef<OsStr>) -> Command {
+    let mut vitest = build.command(node);
+    vitest.args(["node_modules/vitest/vitest.mjs", "run"]);
+    vitest.args(["--reporter=default", "--reporter=./build/config/test-log.ts"]);
+    vitest.env("RAFT_PLAYGROUND_TEST_LOG", log::file());
+
+    if let [half] = halves {
+        vitest.env("RAFT_PLAYGROUND_HALF", half.name());
+    }
+    vitest
+}
+
 /// Installs early what the suites would install when they start.
-pub fn set_up() -> Outcome {
+pub fn set_up(halves: &[Half]) -> Outcome {
     setup::npm_packages()?;
     setup::chromium()?;
-    setup::node_for_python()?;
-    setup::go()?;
-    setup::wasm_pack()
+    if halves.contains(&Half::Debugger) {
+        setup::node_for_python()?;
+    }
+    go_for(halves)
+}
+
+fn go_for(halves: &[Half]) -> Outcome {
+    if halves.contains(&Half::Debugger) {
+        setup::go()?;
+    }
+    Ok(())
 }
 
 /// The size of the first load, and the core after it was optimized and split.
 pub fn first_load() -> Outcome {
     Build::Full.prepare_site()?;
     build::check_first_load()?;
-    web(Build::Full, &FULL_BUILD_TESTS)
+    web(Build::Full, BOTH, &FULL_BUILD_TESTS)
 }
 
 pub fn cargo_test() -> Command {
@@ -46,12 +68,22 @@ pub fn native() -> Outcome {
     finish_tests(cargo_test().args(packages).args(["--tests", "--"]).args(skips))
 }
 
-pub fn all_native() -> Outcome {
+pub fn all_native(halves: &[Half]) -> Outcome {
     // In one call with the others, cargo would compile the dependencies of xtask again, with more features.
     finish_tests(cargo_test().args(["--package", "xtask", "--package", "xtask-wasm"]))?;
 
     // This repeats the quick tests. Leaving out their crates would change the features too, which costs more.
-    finish_tests(&mut cargo_test())
+    finish_tests(cargo_test().args(crate_options(halves)))
+}
+
+/// Compiles all that the suite `wasm` needs, so that no compiler runs beside the browsers.
+pub fn compile_wasm_tests() -> Outcome {
+    setup::wasm_test_runner()?;
+    setup::wasm_pack()?;
+    Build::Full.prepare_core()?;
+
+    let tests = ["build", "--quiet", "--tests", "--package", "wasm-tests", "--target", setup::WASM_TARGET];
+    run("cargo", &[&tests[..], &build::wasm_options()].concat(), &project::root())
 }
 
 pub fn wasm(build: Build, filters: &[&str]) -> Outcome {
@@ -94,23 +126,23 @@ pub fn go(filters: &[&str]) -> Outcome {
 }
 
 /// The unit tests of the page, many of them with the core in WebAssembly.
-pub fn web(build: Build, filters: &[impl AsRef<OsStr>]) -> Outcome {
+pub fn web(build: Build, halves: &[Half], filters: &[impl AsRef<OsStr>]) -> Outcome {
     // The test of students' answers grades them with the command line.
     build.prepare_site()?;
-    finish_tests(build.command("vitest").args(["run", "--project", "unit"]).args(filters))
+    finish_tests(vitest(build, halves, "node").args(["--project", "unit"]).args(filters))
 }
 
 /// The built site, in a simulated browser and in virtual time.
-pub fn page(build: Build, filters: &[impl AsRef<OsStr>]) -> Outcome {
+pub fn page(build: Build, halves: &[Half], filters: &[impl AsRef<OsStr>]) -> Outcome {
     build.prepare_site()?;
-    finish_tests(build.command("vitest").args(["run", "--project", "page"]).args(filters))
+    finish_tests(vitest(build, halves, "node").args(["--project", "page"]).args(filters))
 }
 
 /// The command line and the module.
-pub fn cli(build: Build, filters: &[impl AsRef<OsStr>]) -> Outcome {
+pub fn cli(build: Build, halves: &[Half], filters: &[impl AsRef<OsStr>]) -> Outcome {
     build.prepare_site()?;
     build.prepare_types()?;
-    finish_tests(build.command("vitest").args(["run", "--project", "cli"]).args(filters))
+    finish_tests(vitest(build, halves, "node").args(["--project", "cli"]).args(filters))
 }
 
 /// Students' programs, in virtual time.
@@ -130,13 +162,8 @@ fn program_tests(build: Build) -> Outcome<Command> {
     build.prepare_site()?;
     setup::go()?;
 
-    let mut vitest = build.command(setup::node_for_python()?);
-    vitest.args([
-        "node_modules/vitest/vitest.mjs",
-        "run",
-        "--config",
-        "build/config/vitest.programs.config.ts",
-    ]);
+    let mut vitest = vitest(build, BOTH, setup::node_for_python()?);
+    vitest.args(["--config", "build/config/vitest.programs.config.ts"]);
     // The tests start the command line hundreds of times, and these share its compiled code.
     vitest.env("NODE_COMPILE_CACHE", project::target().join("node-cache"));
     // Go's compiler then spends less time on collecting garbage.
@@ -145,32 +172,31 @@ fn program_tests(build: Build) -> Outcome<Command> {
 }
 
 /// The site in web/dist, in a real browser.
-pub fn end_to_end(build: Build, filters: &[&str]) -> Outcome {
+pub fn end_to_end(build: Build, halves: &[Half], filters: &[&str]) -> Outcome {
     build.prepare_site()?;
-    setup::go()?;
+    go_for(halves)?;
     let chromium = setup::chromium()?;
     finish_tests(
-        build
-            .command("vitest")
-            .args(["run", "--config", "build/config/vitest.e2e.config.ts"])
+        vitest(build, halves, "node")
+            .args(["--config", "build/config/vitest.e2e.config.ts"])
             .args(filters)
             .env("CHROMIUM", chromium.headless),
     )
 }
 
-pub fn firefox(build: Build, filters: &[&str]) -> Outcome {
-    finish_tests(browser_tests(build, "firefox")?.args(filters).env("FIREFOX", setup::firefox()?))
+pub fn firefox(build: Build, halves: &[Half], filters: &[&str]) -> Outcome {
+    finish_tests(browser_tests(build, halves, "firefox")?.args(filters).env("FIREFOX", setup::firefox()?))
 }
 
-pub fn webkit(build: Build, filters: &[&str]) -> Outcome {
-    finish_tests(browser_tests(build, "webkit")?.args(filters))
+pub fn webkit(build: Build, halves: &[Half], filters: &[&str]) -> Outcome {
+    finish_tests(browser_tests(build, halves, "webkit")?.args(filters))
 }
 
 /// The most common uses of the site, in another browser than Chromium.
-fn browser_tests(build: Build, browser: &str) -> Outcome<Command> {
+fn browser_tests(build: Build, halves: &[Half], browser: &str) -> Outcome<Command> {
     build.prepare_site()?;
-    setup::go()?;
-    let mut vitest = build.command("vitest");
-    vitest.args(["run", "--config", "build/config/vitest.browsers.config.ts"]).env("BROWSERS", browser);
+    go_for(halves)?;
+    let mut vitest = vitest(build, halves, "node");
+    vitest.args(["--config", "build/config/vitest.browsers.config.ts"]).env("BROWSERS", browser);
     Ok(vitest)
 }
