@@ -111,8 +111,10 @@ function formPlace(): FormPlace {
   if (workbench.value) return isWide && others.length === 0 ? 'below-workbench' : 'right';
   if (isGuided.value) return isWide ? 'below-guide' : 'right';
 
-  // Above the chart, the logs need their whole column.
-  if (others.length === 0 && areLogsBeside.value) return showsChart.value ? 'right' : 'below-logs';
+  // Above the chart, the logs need their whole column. This must not ask `areLogsBeside`: the form's column changes
+  // the stage's width, which would change that answer again on every frame.
+  if (others.length === 0 && showsChart.value && hasOnlyLogs.value) return 'right';
+  if (others.length === 0 && areLogsBeside.value) return 'below-logs';
 
   // The right column has room for two panels.
   return isWide && others.length !== 1 ? 'left' : 'right';
