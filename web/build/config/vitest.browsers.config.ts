@@ -9,7 +9,7 @@ export default defineConfig({
   test: {
     include: browsers.flatMap((name) => testFiles(`browsers/${name}.test.ts`)),
     environment: 'node',
-    globalSetup: ['tests/e2e/site.ts', 'tests/browsers/go-fault.ts'],
+    globalSetup: ['tests/e2e/site.ts', 'debugger/tests/browsers/go-fault.ts'],
     maxWorkers: 2,
     // Generous, so that only a hang fails, not a slow machine.
     testTimeout: 300_000,

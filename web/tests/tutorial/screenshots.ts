@@ -5,8 +5,8 @@ import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { test } from '../e2e/browser';
 import { Person } from '../person';
-import { quoted, unpackLab } from './go-tutorial';
-import { CHECK, CORRECT, WRONG } from './page-tutorial';
+import { quoted, unpackLab } from '../../debugger/tests/tutorial/go-tutorial';
+import { CHECK, CORRECT, WRONG } from '../../debugger/tests/tutorial/page-tutorial';
 import { planCluster } from './plan';
 
 const [WIDTH, HEIGHT] = [1366, 900];

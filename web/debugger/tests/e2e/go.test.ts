@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { ms } from '../../../src/ui/format';
-import { goFault } from '../../../tests/browsers/go-fault';
+import { goFault } from '../browsers/go-fault';
 import type { Person } from '../../../tests/person';
 import { BUGS } from '../programs/lab-folders';
 import { openLab, PRINTS } from '../programs/open-lab';

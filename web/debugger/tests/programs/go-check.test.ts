@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import type { FolderResult } from '../../cli/go-test/results';
-import { freshCache } from '../../../tests/fresh-cache';
+import { freshCache } from '../fresh-cache';
 import { CLI } from './open-lab';
 import { runCli } from './run-cli';
 import { writeTestedLab } from './tested-lab';

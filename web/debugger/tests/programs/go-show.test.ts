@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { FullReport, RunAnswer, TestExplanation } from '../../core/pkg/raft_debugger.js';
-import { freshCache } from '../../../tests/fresh-cache';
+import { freshCache } from '../fresh-cache';
 import { writeTestedService } from './kv-tested';
 import { BUGS, writeLab } from './lab-folders';
 import { runCli } from './run-cli';

@@ -10,7 +10,7 @@ import type { FolderResult } from '../../cli/go-test/results';
 import type { Playback } from '../../../src/engine/playback/events';
 import { readPlayback } from '../../../src/engine/playback/format';
 import { readRecordedTest } from '../../formats/recorded-test';
-import { freshCache } from '../../../tests/fresh-cache';
+import { freshCache } from '../fresh-cache';
 import { expectConsistentOutput } from './contradictions';
 import { BUGS } from './lab-folders';
 import { writeTestedLab } from './tested-lab';

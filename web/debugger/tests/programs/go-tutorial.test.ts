@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { blocksIn, quoted, TUTORIAL, unpackLab } from '../../../tests/tutorial/go-tutorial';
+import { blocksIn, quoted, TUTORIAL, unpackLab } from '../tutorial/go-tutorial';
 
 /** Moves a line's values below it, as a narrow terminal does. */
 const noteBelow = (_: string, margin: string, code: string, note: string): string =>

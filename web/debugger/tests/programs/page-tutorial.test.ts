@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { freshCache } from '../../../tests/fresh-cache';
-import { blocksIn } from '../../../tests/tutorial/go-tutorial';
-import { WRONG } from '../../../tests/tutorial/page-tutorial';
+import { freshCache } from '../fresh-cache';
+import { blocksIn } from '../tutorial/go-tutorial';
+import { WRONG } from '../tutorial/page-tutorial';
 import { runCli } from './run-cli';
 
 const tutorial = readFileSync(new URL('../../../docs/debug.md', import.meta.url), 'utf8');

@@ -7,7 +7,7 @@ import { buildRawNode } from '../../cli/rawnode/build';
 import { readRawNode } from '../../cli/rawnode/folder';
 import { lacksConsequence } from '../../grading/report';
 import { RAW_NODE } from '../../protocols/rawnode/descriptor';
-import { freshCache } from '../../../tests/fresh-cache';
+import { freshCache } from '../fresh-cache';
 import { BUGS, writeRawNode, type Edit, type Library } from './rawnode-folders';
 import { goTo, searched, staged, testFile } from './run';
 import { runCli } from './run-cli';

@@ -1,12 +1,12 @@
 /** The workbench, as far as it needs no sandbox. Runs, checks and layout are in `debugger/tests/e2e/workbench.test.ts`. */
 import { expect } from 'vitest';
-import { opensWrite } from '../parts/site';
-import { NOTHING, type Tally } from '../../src/grading/tally';
-import { starter } from '../../debugger/runtimes/starters';
-import { courseFileOf } from '../../src/share/course-link';
-import { programFile } from '../../src/share/shared-program';
-import type { Person } from '../person';
-import { test } from './page';
+import { opensWrite } from '../../../tests/parts/site';
+import { NOTHING, type Tally } from '../../../src/grading/tally';
+import { starter } from '../../runtimes/starters';
+import { courseFileOf } from '../../../src/share/course-link';
+import { programFile } from '../../../src/share/shared-program';
+import type { Person } from '../../../tests/person';
+import { test } from '../../../tests/page/page';
 
 const bench = (she: Person) => she.page.locator('.bench');
 const button = (she: Person, name: string | RegExp) => bench(she).getByRole('button', { name, exact: true });

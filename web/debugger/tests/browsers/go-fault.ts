@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, wri
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { BUGS, writeLab } from '../../debugger/tests/programs/lab-folders';
-import { CLI } from '../../debugger/tests/programs/open-lab';
+import { BUGS, writeLab } from '../programs/lab-folders';
+import { CLI } from '../programs/open-lab';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -20,7 +20,7 @@ interface GoFault {
   at: number;
 }
 
-const CACHE_FILE = join(import.meta.dirname, '../../node_modules/.cache/go-fault.json');
+const CACHE_FILE = join(import.meta.dirname, '../../../node_modules/.cache/go-fault.json');
 
 /** The suites of all three browsers need the fault, so it is kept until the site is built again. */
 export function goFault(): GoFault {

@@ -1,5 +1,5 @@
 /** The program of `docs/debug.md`: the complete Python starter, without the line that compares the logs. */
-import { starter } from '../../debugger/runtimes/starters';
+import { starter } from '../../runtimes/starters';
 
 export const CHECK = 'and (msg["lastLogTerm"], msg["lastLogIndex"]) >= mine  # §5.4.1';
 export const CORRECT = starter('python', 'complete').files['replica.py']!;
