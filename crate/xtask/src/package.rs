@@ -5,7 +5,7 @@
 use std::path::PathBuf;
 
 use crate::build::Build;
-use crate::process::{bundled_script, command, finish, finish_tests, quietly, run};
+use crate::process::{bundled_script, command, finish, quietly, run};
 use crate::{Outcome, project, stamp};
 
 pub fn folder(build: Build) -> PathBuf {
@@ -52,21 +52,13 @@ pub fn write(build: Build) -> Outcome {
     })
 }
 
-/// Installs the project in every way and uses it.
-pub fn test() -> Outcome {
-    Build::Full.prepare_site()?;
-    write(Build::Full)?;
-    // The server is linted here, since it does not compile without the site.
+/// The server does not compile without the site, so `cargo xtask lint` leaves it out.
+pub fn lint_server() -> Outcome {
     let server = project::root().join("crate/cli");
     run("cargo", &["fmt", "--check"], &server)?;
     finish(
         command("cargo", &server)
             .args(["clippy", "--quiet", "--locked", "--", "--deny", "warnings"])
             .env("CARGO_TARGET_DIR", project::target().join("install")),
-    )?;
-    finish_tests(
-        command("vitest", &project::web())
-            .args(["run", "--config", "build/config/vitest.install.config.ts"])
-            .env("CARGO_TARGET_DIR", project::target()),
     )
 }

@@ -1,3 +1,4 @@
+import { globSync } from 'tinyglobby';
 import { defineConfig } from 'vitest/config';
 import { testFiles } from './test-files.ts';
 
@@ -9,8 +10,8 @@ export default defineConfig({
   test: {
     include: browsers.flatMap((name) => testFiles(`browsers/${name}.test.ts`)),
     environment: 'node',
-    globalSetup: ['tests/e2e/site.ts', 'debugger/tests/browsers/go-fault.ts'],
-    maxWorkers: 2,
+    globalSetup: ['tests/e2e/site.ts', ...globSync(testFiles('browsers/go-fault.ts'))],
+    maxWorkers: browsers.length,
     // Generous, so that only a hang fails, not a slow machine.
     testTimeout: 300_000,
     hookTimeout: 120_000,

@@ -1,9 +1,9 @@
 /** Everyday use of the page, which must work in every browser. */
 import { readFileSync } from 'node:fs';
-import { expect, test as base, inject } from 'vitest';
-import { ms } from '../../src/ui/format';
+import { expect, inject } from 'vitest';
 import type { Driver } from './driver';
-import { Visitor } from './visitor';
+import type { Visitor } from './visitor';
+import { testIn } from './test-in';
 
 /** Links made in Chromium, each with the hash of its run. */
 const LINKS = new Map(
@@ -29,52 +29,7 @@ const underlineOf = (she: Visitor, selector: string): Promise<string> =>
 
 /** Registers these tests for one browser instance, and returns `test` for adding more. */
 export function everyday<D extends Driver>(start: () => Promise<D>) {
-  const test = base.extend<{ browser: D; she: Visitor }>({
-    browser: [
-      // oxlint-disable-next-line no-empty-pattern -- Vitest reads a fixture's needs from this pattern.
-      async ({}, use) => {
-        const browser = await start();
-        await use(browser);
-        await browser.ends();
-      },
-      { scope: 'file' },
-    ],
-    she: async ({ browser }, use) => {
-      await use(new Visitor(browser, inject('pageAddress')));
-    },
-  });
-
-  test("a user's program runs, or the page names the browsers that can run Python", async ({ she }) => {
-    await she.opens();
-    await she.clicks('.site-sections a', 'Debug');
-    await she.clicks('.site-card strong', 'Write Raft');
-    const canSuspend = await she.runs(() => 'Suspending' in WebAssembly);
-    for (const name of ['Bring your own', 'Python', 'Complete Raft']) await she.clicks('button', name);
-    await she.clicks('button', 'Run');
-    if (!canSuspend) {
-      await she.sees('.bench-status', /Chrome and Edge 137, Firefox 153/);
-      await she.clicks('button', 'Steps and programs');
-      await she.clicks('input', 'JavaScript');
-      await she.clicks('button', 'Complete Raft');
-      await she.clicks('button', 'Run');
-    }
-    await she.clicks('button', 'Variables');
-    await she.sees('.copies', /['"]leader['"]/);
-    await she.clicks('button', 'Close your program');
-  });
-
-  test('a fault that was found in Go runs from its file as in Node', async ({ she }) => {
-    const { file, text, at } = inject('goFault');
-    await she.opens();
-    await she.drops('found.program.json', file);
-    await she.clicks('button', 'Run');
-    const status = () => expect.poll(async () => (await she.texts('.bench-status')).join());
-    await status().toContain('Your Raft is on the stage');
-    await she.clicks('button', 'Play');
-    await status().toContain(`Go to ${ms(at)} ms`);
-    await status().toContain(text);
-    await she.clicks('button', 'Close your program');
-  });
+  const test = testIn(start);
 
   test('a cluster elects a leader, answers a put, and elects another when that one crashes', async ({
     she,

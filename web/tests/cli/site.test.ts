@@ -1,12 +1,11 @@
-/** The server of `open` and `serve`, and how `open` notices saves. Every request goes to the server that starts here. */
+/** The server of `open` and `serve`. Every request goes to the server that starts here. */
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { nextSave, stateOf } from '../../debugger/cli/go/saves';
 import { filesIn, serveSite } from '../../cli/site';
 import { randomBelow, seeds } from '../unit/random';
 
@@ -83,34 +82,4 @@ test.each(seeds(2))('the server outlives odd requests (seed %i)', async (seed) =
     await answerTo(line, 'Host: localhost', `${name}: ${pick('', '*', `bytes=${below(30)}-${below(30)}`)}`);
   }
   expect(await get('/')).toMatch(WHOLE_PAGE);
-});
-
-function raftIn(name: string, text: string): string {
-  const raft = join(folder, name);
-  mkdirSync(raft, { recursive: true });
-  writeFileSync(join(raft, 'raft.go'), text);
-  utimesSync(join(raft, 'raft.go'), 1000, 1000);
-  return raft;
-}
-
-test('saves are seen after the folder was replaced, also with the same time and size', async () => {
-  const raft = raftIn('raft', 'one');
-  const replaced = nextSave(raft, await stateOf(raft));
-  renameSync(raft, join(folder, 'old'));
-  raftIn('raft', 'two');
-  expect(await replaced).toContain('two');
-  const saved = nextSave(raft, await replaced);
-  raftIn('raft', 'six');
-  expect(await saved).toContain('six');
-});
-
-test('a save without an edit counts, and so does a folder that has gone, but a log does not', async () => {
-  const raft = raftIn('quiet', 'one');
-  const first = await stateOf(raft);
-  writeFileSync(join(raft, 'test.log'), 'PASS');
-  expect(await stateOf(raft)).toBe(first);
-  utimesSync(join(raft, 'raft.go'), 2000, 2000);
-  expect(await stateOf(raft)).not.toBe(first);
-  rmSync(raft, { recursive: true });
-  expect(await stateOf(raft)).not.toContain('one');
 });

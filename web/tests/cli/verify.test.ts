@@ -364,20 +364,3 @@ test('an autograder for Gradescope runs in a bare folder and writes results.json
     { name: 'figure-8', score: 0, max_score: 10, status: 'failed', output: 'nothing was submitted' },
   ]);
 });
-
-test('a Node without a sandbox prints the whole command that grades the code', async () => {
-  const code = fileURLToPath(new URL('../stored/programs/hand-in-js.json', import.meta.url));
-  const pretend = join(folder, 'old-node.cjs');
-  await writeFile(pretend, 'process.allowedNodeEnvironmentFlags = new Set();');
-
-  const { stdout, stderr } = await ran(process.execPath, [
-    '--require',
-    pretend,
-    CLI,
-    'verify',
-    code,
-    '--json',
-  ]);
-  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'unjudged' });
-  expect(stderr).toMatch(/\n {2}npx --yes node-[\w-]+@26 .*cli\.mjs.* verify .*hand-in-js\.json.* --json\n$/);
-});

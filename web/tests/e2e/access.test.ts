@@ -140,10 +140,6 @@ async function* others(she: Person): AsyncGenerator<string> {
     await page.locator(shown).waitFor();
     yield name;
   }
-
-  await page.getByRole('dialog').getByRole('button', { name: 'JavaScript' }).click();
-  await page.locator('.cm-content').waitFor();
-  yield 'a coding step';
 }
 
 async function passes(she: Person, where: string, parts: AsyncGenerator<string>, alsoDark = false) {

@@ -1,5 +1,4 @@
 import { expect } from 'vitest';
-import { PACKAGE_FILE } from '../../src/share/npm-package';
 import { violations } from './axe';
 import { test } from './browser';
 
@@ -28,26 +27,4 @@ test('an old link leads to the page that now has its section', async ({ visit })
   await page.waitForURL(/go-reference\.html#slow-places$/);
   await page.goto(new URL('kv.html', page.url()).href, { waitUntil: 'commit' });
   await page.waitForURL(/go\.html#key-value-and-sharded-labs$/);
-});
-
-test('the page and the manual show the command for Go with the address of their site', async ({ visit }) => {
-  const { page } = await visit({
-    ...{ panels: '', at: '#write', permissions: ['clipboard-read', 'clipboard-write'] },
-    before: (tab) =>
-      tab.route('**/*.tgz', (route) => route.fulfill({ contentType: 'application/gzip', body: '' })),
-  });
-  const address = new URL(PACKAGE_FILE, page.url()).href;
-  const copies = async (command: string): Promise<void> => {
-    await page.evaluate(() => navigator.clipboard.writeText(''));
-    await page.getByRole('button', { name: 'Copy', exact: true }).first().click();
-    await expect
-      .poll(() => page.evaluate(() => navigator.clipboard.readText()))
-      .toBe(`npx --yes --allow-remote=all ${address} ${command}`);
-    await expect.poll(() => page.locator('a[download]').getAttribute('href')).toBe(address);
-    await expect.poll(() => violations(page, true)).toEqual([]);
-  };
-  for (const name of ['Bring your own', 'Go']) await page.getByRole('button', { name, exact: true }).click();
-  await copies('open .');
-  await page.goto(new URL('manual/install.html', page.url()).href);
-  await copies('check');
 });

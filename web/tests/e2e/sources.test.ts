@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect } from 'vitest';
 import { ORDERLY } from '../clusters';
-import { zipOf } from '../zips';
 import { test } from './browser';
+import { picksZip } from '../parts/sources';
 
 const pathOf = (name: string) => fileURLToPath(new URL(name, import.meta.url));
 const FOLDER = pathOf('../logs/zap-slow-disk');
@@ -68,23 +68,15 @@ test('a file opens that is dropped as soon as the page has its drop area', async
   await she.seesRun('Early');
 });
 
-test('a zip of logs or of a program opens like a folder', async ({ visit }) => {
+test('a zip of logs opens like a folder', async ({ visit }) => {
   const she = await visit();
-  const picks = async (files: Record<string, string>): Promise<void> => {
-    await she.page.getByRole('button', { name: /^Scenario: / }).click();
-    const [chooser] = await Promise.all([
-      she.page.waitForEvent('filechooser'),
-      she.page.getByRole('button', { name: 'Open file…' }).click(),
-    ]);
-    await chooser.setFiles({ name: 'all.zip', mimeType: 'application/zip', buffer: zipOf(files) });
-  };
-  await picks(Object.fromEntries(['m1', 'm2', 'm3'].map((member) => [`${member}.log`, log(member)])));
+  await picksZip(
+    she.page,
+    Object.fromEntries(['m1', 'm2', 'm3'].map((member) => [`${member}.log`, log(member)])),
+  );
   await expect
     .poll(() => she.page.getByRole('complementary', { name: 'Your logs' }).innerText())
     .toContain(WHY);
-  await picks({ 'kv/main.py': 'from socket import SOCK_DGRAM', 'kv/venv/pyvenv.cfg': '' });
-  await she.page.getByText('Left out: all.zip/kv/venv (a virtual environment).').waitFor();
-  await expect.poll(() => she.page.locator('.bench').innerText()).toContain('Run starts main.py');
 });
 
 test('a paste that no rule knows is quoted, and its markup stays text', async ({ visit }) => {

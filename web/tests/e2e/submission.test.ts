@@ -1,4 +1,4 @@
-/** The parts of an assignment that need a real browser and server: the editor, zip files, and the autograder. */
+/** The parts of an assignment that need a real browser and server: zip files and the autograder. */
 import { execFileSync } from 'node:child_process';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -8,19 +8,12 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import { courseFragment } from '../../src/share/course-link';
-import { textOfQuestion } from '../../src/share/single-question';
 import { dialogOf, saved } from '../parts/teach';
 import { realCore } from '../unit/real-core';
 import { test } from './browser';
 import { RECORD_FILE } from '../../src/share/hand-in-files';
 
 const PUZZLES = 'puzzles-v2-safe-medium-3';
-const WHAT_IF = textOfQuestion({
-  id: 'any-log',
-  title: 'Any log',
-  kind: 'what-if',
-  task: { question: 'no-log-check' },
-});
 
 test('the autograder from the page grades a submission with the points of the form', async ({
   skip,
@@ -69,65 +62,6 @@ test('the autograder from the page grades a submission with the points of the fo
   await dialog.getByRole('radio', { name: 'Submissions' }).check();
   await dialog.locator('input[type="file"]').last().setInputFiles(join(folder, 'submission/week-5-ann.zip'));
   await expect.poll(() => dialog.getByRole('row', { name: /^Ann/ }).innerText()).toMatch(/^Ann\s+4\s/);
-});
-
-test('the submission has the checked answer and the latest code, under the name typed last', async ({
-  open,
-}) => {
-  const course = {
-    title: 'Week 6',
-    lessons: [],
-    exercises: [{ id: 'shrink-it' }, { text: WHAT_IF }],
-    steps: [{ id: 'write-vote' }],
-  };
-  const page = await open({ at: await courseFragment(course) });
-  const list = page.getByRole('region', { name: 'Assignment', exact: true });
-  await list.getByRole('button', { name: /^Any log/ }).click();
-  await list.getByRole('radio', { name: 'Loses data' }).check();
-  await list.getByText('Needs a run', { exact: true }).waitFor();
-  await list.getByRole('button', { name: /^Shrink it/ }).click();
-  await page
-    .getByRole('region', { name: 'Exercise' })
-    .getByRole('button', { name: 'Add to submission' })
-    .click();
-  await page.getByRole('button', { name: 'Show all tasks' }).click();
-  await list.getByRole('button', { name: /^Answer a vote/ }).click();
-  await page.getByRole('button', { name: 'JavaScript', exact: true }).click();
-  await page.locator('.cm-content').click();
-  await page.keyboard.insertText('/* Ada was here */');
-  await page.getByRole('link', { name: 'Learn', exact: true }).click();
-  await list.getByText('Needs a check').waitFor();
-  await list.getByRole('button', { name: 'Save submission' }).click();
-  await list.getByText('Enter your name to save a submission.').waitFor();
-  await list.getByLabel('Name or ID').fill('Ada');
-  const zip = await saved(page, () => list.getByRole('button', { name: 'Save submission' }).click());
-  await list.getByText(/Your latest code for “Answer a vote” has not passed Check/).waitFor();
-
-  (await realCore())();
-  const files = unzipSync(await readFile(zip));
-  const textOf = (name: string): string => new TextDecoder().decode(files[name]);
-  expect(Object.keys(files)).toEqual(['shrink-it.json', 'any-log.json', 'write-vote.json', RECORD_FILE]);
-  expect(askExercise({ ask: 'judge', hand_in: textOf('shrink-it.json') })).toMatchObject({
-    tag: 'Ada',
-    verdict: 'unsolved',
-  });
-  expect(textOf('write-vote.json')).toMatch(/"tag":"Ada".*Ada was here/);
-
-  // Another computer continues from that file, and saves the same work.
-  const elsewhere = await open({ at: await courseFragment(course) });
-  const save = elsewhere.getByRole('button', { name: 'Save submission' });
-  await save.evaluate(
-    (button, bytes) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([new Uint8Array(bytes)], 'week-6-ada.zip'));
-      button.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-    },
-    [...(await readFile(zip))],
-  );
-  await elsewhere.getByText('Loaded the submission of Ada.').waitFor();
-  await elsewhere.getByText('Needs a run', { exact: true }).waitFor();
-  const again = unzipSync(await readFile(await saved(elsewhere, () => save.click())));
-  expect(again).toEqual(files);
 });
 
 const SHORT_COURSE = { title: 'Week 7', lessons: [], exercises: [{ id: 'puzzles-v2-winners-easy-2' }] };

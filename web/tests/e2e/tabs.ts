@@ -62,6 +62,8 @@ export class Tabs {
   async #create(painted: boolean, options: BrowserContextOptions): Promise<Page> {
     // The service worker would fetch the whole site in each test.
     const context = await this.#browser.newContext({ serviceWorkers: 'block', ...options });
+    // Only a hang should fail. On a busy machine, an action can take longer than the default of 30 s.
+    context.setDefaultTimeout(180_000);
     const page = await context.newPage();
     await page.addInitScript(quickFrames);
     if (!painted) await page.addInitScript(noPaint);

@@ -1,9 +1,7 @@
 /** The exercise editor, which needs a real text cursor. */
 import { expect } from 'vitest';
-import { codeHandInFile } from '../../src/share/shared-program';
 import { dialogOf } from '../parts/teach';
 import { Person } from '../person';
-import { edited } from '../../debugger/tests/programs/wrong-solutions';
 import { test } from './browser';
 
 test('the JSON editor locates an error, and the fixed exercise can be tried and added, and allows what it says', async ({
@@ -56,26 +54,4 @@ test("a goal built in the form appears in the exercise's JSON", async ({ open })
   await dialog.getByRole('radio', { name: 'JSON' }).check();
   const text = dialog.getByRole('textbox', { name: 'The exercise, as JSON' });
   await expect.poll(() => text.innerText()).toContain('"holds": "S2.up = false"');
-});
-
-test('a cell of code opens at the method that the student wrote, with its failing line marked', async ({
-  open,
-}) => {
-  const page = await open({ at: '#teach' });
-  const dialog = await dialogOf(page);
-  await dialog.getByRole('radio', { name: 'Submissions' }).check();
-  const program = edited('javascript', 'byIndex) >= 0', 'byIndex) > 0');
-  const buffer = Buffer.from(codeHandInFile({ step: 'write-vote', tag: 'Ada', ...program }));
-  await dialog
-    .locator('input[type=file]:not([webkitdirectory])')
-    .first()
-    .setInputFiles({ name: 'ada.json', mimeType: 'application/json', buffer });
-  await dialog.getByRole('button', { name: /unsolved/ }).click();
-  const cell = dialog.getByRole('region', { name: 'Submission', exact: true });
-  await cell.getByText('own Check reports this').waitFor();
-  await expect.poll(() => cell.locator('pre').innerText()).toMatch(/^\s*onRequestVote\(/);
-  await expect.poll(() => cell.locator('mark').innerText()).toContain('voteGranted');
-  await cell.getByRole('button', { name: /^Show all/ }).click();
-  await cell.getByText('startElection() {').waitFor();
-  await expect.poll(() => cell.locator('mark').count()).toBe(1);
 });

@@ -5,26 +5,13 @@
 import { exec } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import spawn from 'cross-spawn';
-import { unzipSync } from 'fflate';
 import { preview } from 'vite';
-import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { dependencies, version } from '../../package.json';
 import { killTree, startTree } from '../../cli/process-tree';
 import {
@@ -36,11 +23,10 @@ import {
   withAddress,
 } from '../../src/share/npm-package';
 import { IS_WINDOWS, PATIENTLY, writeProgram } from '../scripts';
+import { folder, install, ROOT, run, TARBALL, TARGET, unzipSite } from './installed';
 
-const ROOT = resolve('..');
 const DIST = resolve('dist');
-const TARGET = process.env['CARGO_TARGET_DIR'] ?? join(ROOT, 'target');
-const TARBALL = join(TARGET, `package/raft-playground-${version}.tgz`);
+const SOLUTION = resolve('tests/stored/hand-ins/two-leaders.json');
 /** Hosted sites have offered the package under this name. */
 const FIRST_PACKAGE_FILE = 'raft-playground-0.1.0.tgz';
 const SITE = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter((name) =>
@@ -56,31 +42,6 @@ const TYPES: Partial<Record<string, string>> = {
   svg: 'image/svg+xml',
   wasm: 'application/wasm',
 };
-
-let folder = '';
-
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'raft install '));
-  // These hooks run in reverse order, so a test's servers end first. Windows cannot remove a folder that is in use.
-  onTestFinished(() => rmSync(folder, { recursive: true, maxRetries: 10 }));
-});
-
-async function run(
-  program: string,
-  args: string[],
-  env: NodeJS.ProcessEnv = {},
-  cwd = folder,
-): Promise<string> {
-  const child = spawn(program, args, { cwd, env: { ...process.env, ...env } });
-  const [stdout, stderr] = await Promise.all([
-    text(child.stdout!),
-    text(child.stderr!),
-    once(child, 'close'),
-  ]);
-  const code = child.exitCode;
-  if (code !== 0) throw Object.assign(new Error(`${program} failed:\n${stdout}${stderr}`), { code });
-  return stdout;
-}
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
@@ -122,11 +83,7 @@ function expectLicences(within: string): void {
 }
 
 test('the zip has the whole site, and says in three lines how to host it', async () => {
-  const zip = readFileSync(join(TARGET, `package/raft-playground-site-${version}.zip`));
-  for (const [name, bytes] of Object.entries(unzipSync(zip))) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), bytes);
-  }
+  unzipSite();
   for (const name of SITE)
     expect(
       readFileSync(join(folder, 'raft-playground', name)).equals(readFileSync(join(DIST, name))),
@@ -137,7 +94,7 @@ test('the zip has the whole site, and says in three lines how to host it', async
   for (const name of [PACKAGE_FILE, FIRST_PACKAGE_FILE])
     expect(readFileSync(join(folder, 'raft-playground', name)).equals(readFileSync(TARBALL))).toBe(true);
   expect(read('raft-playground/service-worker.js')).not.toContain(PACKAGE_FILE);
-  expect(await run('node', ['raft-playground/cli.mjs', 'grade', 'simple-1'])).toMatch(/pass/i);
+  expect(await run('node', ['raft-playground/cli.mjs', 'verify', SOLUTION])).toContain(': solved');
 });
 
 test('the checksums cover the package and the zip', () => {
@@ -149,20 +106,6 @@ test('the checksums cover the package and the zip', () => {
 });
 
 describe('the npm package', () => {
-  // Offline and with an empty cache, any dependency would fail the install.
-  const install = (...how: string[]) =>
-    run('npm', [
-      'install',
-      '--offline',
-      '--no-audit',
-      '--cache',
-      'cache',
-      '--prefix',
-      folder,
-      ...how,
-      TARBALL,
-    ]);
-
   test('serves the page, opens it and provides the command line', async () => {
     await install('--global');
     expectLicences(`${IS_WINDOWS ? '.' : 'lib'}/node_modules/raft-playground`);
@@ -174,10 +117,8 @@ describe('the npm package', () => {
     const address = await start(program, { ...process.env, BROWSER });
     await expect.poll(() => read('opened'), PATIENTLY).toBe(address);
     await expectSite(program, address);
-    expect(await run(program, ['grade', 'simple-1', '--seeds', '2'])).toMatch(/pass/i);
-    expect(await run(program, ['help'])).toMatch(
-      /^Usage: raft-playground COMMAND.*\n {2}grade .*\n {2}serve /s,
-    );
+    expect(await run(program, ['verify', SOLUTION])).toContain(': solved');
+    expect(await run(program, ['help'])).toMatch(/^Usage: raft-playground COMMAND.*\n {2}serve /s);
     await expect(run(program, ['run', 'missing.json'])).rejects.toMatchObject({ code: 2 });
   });
 
@@ -327,7 +268,7 @@ describe('from a git URL', () => {
     await git('update-ref', 'HEAD', await git('commit-tree', '-m', 'test', await git('write-tree')));
   });
 
-  const install = (env: NodeJS.ProcessEnv) =>
+  const cargoInstall = (env: NodeJS.ProcessEnv) =>
     run('cargo', ['install', '--debug', '--root', folder, '--git', url, 'raft-playground-cli'], {
       CARGO_TARGET_DIR: join(TARGET, 'install'),
       ...env,
@@ -335,9 +276,9 @@ describe('from a git URL', () => {
 
   test('cargo install builds one program that serves the page by itself', async () => {
     const site = join(folder, 'site');
-    await expect(install({ RAFT_PLAYGROUND_SITE: site })).rejects.toThrow('a folder with index.html');
+    await expect(cargoInstall({ RAFT_PLAYGROUND_SITE: site })).rejects.toThrow('a folder with index.html');
     cpSync(DIST, site, { recursive: true });
-    await install({ RAFT_PLAYGROUND_SITE: site });
+    await cargoInstall({ RAFT_PLAYGROUND_SITE: site });
     rmSync(site, { recursive: true });
     expect(readdirSync(join(folder, 'bin'))).toEqual([
       IS_WINDOWS ? 'raft-playground.exe' : 'raft-playground',

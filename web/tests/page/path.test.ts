@@ -39,7 +39,6 @@ async function seesActivity(she: Person, { kind, key, title, isExperiment }: Act
   if (isExperiment) return;
 
   if (kind === 'lesson') await card(she).locator('.eyebrow', { hasText: title }).waitFor();
-  else if (kind === 'code') await she.page.locator('.bench-head h2', { hasText: title }).waitFor();
   else await card(she).getByRole('heading', { name: title, exact: true }).waitFor();
 }
 
@@ -164,13 +163,14 @@ test('a line of the rules has an address, and leads to what breaks without it', 
     .waitFor();
 });
 
-test.for(ACTIVITIES)('$address opens its activity in a new tab', async (activity, { open }) => {
+const WITHOUT_CODE = ACTIVITIES.filter(({ kind }) => kind !== 'code');
+
+test.for(WITHOUT_CODE)('$address opens its activity in a new tab', async (activity, { open }) => {
   if (activity.kind === 'read') {
     expect(chapterOf(activity.address.replace('raft.html#', ''))).toContain(`>${activity.title}</a></h2>`);
     return;
   }
 
   const she = new Person(await open({ panels: null, at: activity.address }));
-  if (activity.kind === 'code') await she.page.getByRole('button', { name: 'Python' }).click();
   await seesActivity(she, activity);
 });

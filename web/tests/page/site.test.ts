@@ -5,6 +5,7 @@ import { findActivity } from '../../src/site/catalog';
 import { exercise, lesson } from '../learner';
 import type { Person } from '../person';
 import { test } from './page';
+import { testDebugPanel } from './debug-panel';
 
 const WHAT_IF_TASK = {
   text: JSON.stringify({
@@ -33,36 +34,7 @@ test('a place has an address and a title, and the run waits behind it', async ({
   await she.untilClock(before + 1);
 });
 
-test.for([
-  ['#write', 'Your program'],
-  ['#logs', 'Your logs'],
-] as const)('%s belongs to Debug, keeps its address, and closes for Play', async ([at, name], { visit }) => {
-  const she = await visit({ panels: '', at });
-  const section = () => she.page.locator('.site-sections [aria-current="true"]').innerText();
-  const panel = she.page.locator(`aside[aria-label="${name}"]`);
-  await panel.waitFor();
-  await she.loadsAgain();
-  await panel.waitFor();
-  await expect.poll(section).toBe('Debug');
-  await expect.poll(() => she.page.evaluate(() => document.title)).toBe(`${name} · Raft Playground`);
-  await expect.poll(() => hashOf(she)).toBe(at);
-
-  await she.goesTo('Play');
-  await panel.waitFor({ state: 'detached' });
-  await expect.poll(section).toBe('Play');
-});
-
-test.for(['Your program', 'Your logs'])(
-  '"%s" stays open in a tab that updates from release 1.0.0',
-  async (name, { visit }) => {
-    const she = await visit({ panels: '' });
-    await she.seesLeader();
-    await she.page.evaluate((open) => sessionStorage.setItem('raft-playground.workbench', open), name);
-
-    await she.loadsAgain();
-    await expect.poll(() => she.page.locator(`aside[aria-label="${name}"]`).count()).toBe(1);
-  },
-);
+testDebugPanel('#logs', 'Your logs');
 
 test('a later visit continues with the activity that was open', async ({ visit }) => {
   const she = await visit({ panels: '', at: '#exercise.split-vote' });

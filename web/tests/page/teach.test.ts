@@ -1,30 +1,14 @@
 /** A course's round trip from the teacher to a student and back. */
 import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
-import type { Locator, Page } from 'playwright-core';
+import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import type { Course } from '../../src/share/course';
 import { readCourseLink } from '../../src/share/course-link';
 import { call } from '../command-line';
-import { dialogOf, saved } from '../parts/teach';
+import { dialogOf, saved, linkOfTeacher, SALT } from '../parts/teach';
 import { Person } from '../person';
 import { test } from './page';
-const SALT = 'between us';
-
-/** Sets up a course in the teachers' dialog, and returns its link. */
-async function linkOfTeacher(page: Page): Promise<string> {
-  const dialog = await dialogOf(page);
-  await expect.poll(() => dialog.getByRole('button', { name: 'Copy link' }).isDisabled()).toBe(true);
-  await dialog.getByLabel('Title').fill('Systems, week 5');
-  await dialog.getByLabel('Due').fill('Friday, 18:00');
-  await dialog.getByLabel('Salt', { exact: true }).fill(SALT);
-  await dialog.getByRole('checkbox', { name: /^Two leaders at once/ }).check();
-  await dialog.getByRole('textbox', { name: 'Actions' }).fill('5');
-  await dialog.getByRole('checkbox', { name: /^Answer a vote/ }).check();
-  await dialog.getByRole('button', { name: 'Copy link' }).click();
-  await dialog.getByText('Link copied.').waitFor();
-  return page.evaluate(() => navigator.clipboard.readText());
-}
 
 const part = (card: Locator, says: string): Locator =>
   card.getByRole('list', { name: 'Goal' }).getByRole('listitem').filter({ hasText: says });
@@ -114,29 +98,6 @@ test('a teacher makes a link, a student solves its exercise, and the hand-in is 
   const { status, stdout } = await call(['verify', handIn, '--exercise', course, '--salt', SALT]);
   expect(stdout).toMatch(/: solved, two-leaders of ada/);
   expect(status).toBe(0);
-});
-
-test('a teacher adds a step of her own to a course, and a student opens it from the list', async ({
-  open,
-}) => {
-  const teacher = await open({ at: '#teach' });
-  const dialog = await dialogOf(teacher);
-  await dialog.getByRole('radio', { name: 'Write an exercise' }).check();
-  await dialog.getByRole('radio', { name: 'Coding step' }).check();
-  await dialog.getByLabel('ID, used in submissions').waitFor();
-  await dialog.getByLabel('Title').fill('Vote with care');
-  await dialog.getByRole('button', { name: 'Add to the assignment' }).click();
-  await dialog.getByRole('radio', { name: 'Create an assignment' }).check();
-  const link = await linkOfTeacher(teacher);
-
-  for (const title of ['Vote with care', 'Answer a vote']) {
-    const page = await open({ at: new URL(link).hash });
-    await page.getByRole('region', { name: 'Assignment' }).getByRole('button', { name: title }).click();
-    if (title === 'Answer a vote') await page.getByRole('button', { name: 'Python', exact: true }).click();
-    await page.getByRole('region', { name: 'Coding step' }).waitFor();
-    await page.getByRole('region', { name: 'Assignment' }).waitFor({ state: 'detached' });
-    await page.getByRole('heading', { name: title }).first().waitFor();
-  }
 });
 
 test("the teachers' dialog reopens after a reload, until it is closed", async ({ open }) => {

@@ -31,7 +31,6 @@ test('the bare address stays bare until the reader acts', async ({ visit }) => {
 
 test.for([
   ['#learn', 'Learn Raft', 'learn.html'],
-  ['#write', 'Write Raft', 'programs.html'],
   ['#logs', 'Why is there no leader?', 'logs.html'],
 ] as const)(
   '%s opens its part of the page, which links to the manual',

@@ -1,5 +1,6 @@
 /** The dialog for teachers. For tests in both `page` and `e2e`. */
 import type { Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
 
 export async function dialogOf(page: Page): Promise<Locator> {
   const dialog = page.getByRole('main', { name: 'For teachers' });
@@ -11,4 +12,21 @@ export async function dialogOf(page: Page): Promise<Locator> {
 export async function saved(page: Page, press: () => Promise<void>): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent('download'), press()]);
   return download.path();
+}
+
+export const SALT = 'between us';
+
+/** Sets up a course in the teachers' dialog, and returns its link. */
+export async function linkOfTeacher(page: Page): Promise<string> {
+  const dialog = await dialogOf(page);
+  await expect.poll(() => dialog.getByRole('button', { name: 'Copy link' }).isDisabled()).toBe(true);
+  await dialog.getByLabel('Title').fill('Systems, week 5');
+  await dialog.getByLabel('Due').fill('Friday, 18:00');
+  await dialog.getByLabel('Salt', { exact: true }).fill(SALT);
+  await dialog.getByRole('checkbox', { name: /^Two leaders at once/ }).check();
+  await dialog.getByRole('textbox', { name: 'Actions' }).fill('5');
+  await dialog.getByRole('checkbox', { name: /^Answer a vote/ }).check();
+  await dialog.getByRole('button', { name: 'Copy link' }).click();
+  await dialog.getByText('Link copied.').waitFor();
+  return page.evaluate(() => navigator.clipboard.readText());
 }

@@ -2,30 +2,14 @@
  * Random work in two tabs, with reloads, late storage events and dropped submissions. The submission is saved after
  * every step, and `verify` must agree with the list. `ANSWER_SEEDS=50` tries more seeds.
  */
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion, Judgement } from '../../src/engine/exercise-protocol';
-import { rowsOf, sheetOf } from '../../src/grading/class/sheet';
-import { BLANK, type Result } from '../../src/grading/results';
-import { STEPS as CODING_STEPS } from '../../src/grading/steps';
-import { assignmentNamedIn, nameOfAssignment } from '../../src/share/assignment-id';
-import { idsOfTasks, type Course } from '../../src/share/course';
-import { courseFileOf } from '../../src/share/course-link';
-import { isCode } from '../../src/share/hand-in-files';
-import { readCodeHandIn, type CodeHandIn } from '../../src/share/shared-program';
-import { BUILT } from '../built-files';
 import { randomBelow, seeds } from './random';
 import {
-  COURSE,
   HUNT,
   LOSES_DATA,
   PUZZLES,
-  SALT,
   STOPPING_RUN,
   StudentBrowser,
   textsIn,
@@ -33,6 +17,7 @@ import {
   type Run,
   type Tab,
 } from './student-browser';
+import { verify } from './verified';
 
 vi.mock('../../src/lessons/examiner', () => {
   const examine = (question: ExerciseQuestion) => Promise.resolve(askExercise(question));
@@ -40,7 +25,6 @@ vi.mock('../../src/lessons/examiner', () => {
   return { examine, inquire };
 });
 
-const CLI = fileURLToPath(new URL('cli.mjs', BUILT));
 const STEPS = 50;
 
 /** Code takes seconds to grade. `answers.test.ts` has it. */
@@ -179,23 +163,6 @@ class Student {
   }
 }
 
-/** The verdict for each text. Most steps leave most files the same, so each is graded once. */
-function verify(texts: readonly string[]): Map<string, Judgement> {
-  const folder = mkdtempSync(join(tmpdir(), 'answers-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const files = new Map([...new Set(texts)].map((text, nth) => [`${nth}.json`, text]));
-  for (const [name, text] of files) writeFileSync(join(folder, name), text);
-  writeFileSync(join(folder, 'week.course.json'), courseFileOf({ ...COURSE, steps: [] }));
-
-  const args = [CLI, 'verify', ...files.keys(), '--exercise', 'week.course.json', '--salt', SALT, '--json'];
-  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
-  const lines = stdout.trim().split('\n');
-  expect(lines, stderr).toHaveLength(files.size);
-
-  const results = lines.map((line) => JSON.parse(line) as Judgement & { file: string });
-  return new Map(results.map((result) => [files.get(result.file)!, result]));
-}
-
 /** What the list must say about a file, given the teacher's verdict. */
 function labelFor(text: string, { kind, verdict, score, parts }: Judgement): string {
   const { rule, answers = [] } = JSON.parse(text) as { rule?: string; answers?: unknown[] };
@@ -260,164 +227,5 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 2)))(
         expect(scores.get(id), `${name}, ${id}`).toBeGreaterThanOrEqual(id === changed ? 0 : score);
       before = scores;
     }
-  },
-);
-
-const NAMES = ['Dana Fox', 'Omar Diaz'];
-
-/** The same tasks and the same salt, so that only the record keeps them apart. The first is from an earlier release. */
-const ASSIGNMENTS: Course[] = [COURSE, { ...COURSE, identity: 'week-4', title: 'Week 4' }];
-
-type EditorTab = Awaited<ReturnType<StudentBrowser['openWithEditor']>>;
-
-async function sitDown(tab: EditorTab, name: string, assignment: Course): Promise<void> {
-  tab.openCourse(assignment);
-  tab.enterName(name);
-  if (tab.pendingName.value !== null) tab.addStudent(name);
-  await tab.settle();
-}
-
-async function writeCode(tab: EditorTab, text: string, passes: boolean): Promise<void> {
-  const { editor } = tab;
-  const step = CODING_STEPS[0]!;
-  await editor.whenStored(() => editor.openStep(step, 'javascript'));
-
-  const { main } = editor.draft.value!;
-  editor.change({ typed: true, files: { [main]: text } });
-  if (passes)
-    tab.storePassedCode(tab.codeTaskOf({ id: step.id }, editor.openWork.value!.owner), editor.draft.value!);
-}
-
-/** One student's work on one assignment, as saved on one computer. */
-interface Saved {
-  name: string;
-  assignment: Course;
-  files: string[];
-}
-
-/** Code takes seconds to grade, so it counts as solved if it passed Check. */
-function resultOf(text: string, verdicts: ReadonlyMap<string, Judgement>): Omit<Result, 'file'> {
-  const made_for = assignmentNamedIn(text)!;
-  if (!isCode(text)) return { ...verdicts.get(text)!, made_for };
-
-  const { step, tag, ofFile } = readCodeHandIn(text) as CodeHandIn;
-  const checked = ofFile?.['checked'] !== undefined;
-  const verdict = checked ? 'solved' : 'unsolved';
-  return { ...BLANK, exercise: step, tag, verdict, reason: '', score: checked ? 1 : 0, made_for };
-}
-
-/** The total in the teacher's sheet, where the classmate's files are graded too. */
-function totalOf(
-  { name, assignment }: Saved,
-  all: readonly Saved[],
-  verdicts: ReadonlyMap<string, Judgement>,
-): number | null {
-  const texts = all.filter((one) => one.assignment === assignment).flatMap(({ files }) => files);
-  const results = texts.map((text, nth) => ({ ...resultOf(text, verdicts), file: `${nth}.json` }));
-
-  const syllabus = {
-    set: idsOfTasks(assignment),
-    titles: new Map(),
-    assignments: [nameOfAssignment(assignment)],
-  };
-  const row = sheetOf(rowsOf(results), syllabus).students.find((student) => student.name === name);
-  return row ? row.total : 0;
-}
-
-test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 2)))(
-  'two students, browsers and assignments: no action changes another record or score, seed %i',
-  async (seed) => {
-    const below = randomBelow(seed);
-    const pick = <Item>(items: readonly Item[]): Item => items[below(items.length)]!;
-
-    const seats = [];
-    for (const place of ['lab', 'library']) {
-      const browser = new StudentBrowser({});
-      const computer = { browser, tab: await browser.openWithEditor() };
-      for (const name of NAMES) {
-        for (const assignment of ASSIGNMENTS) {
-          const label = `${name}, ${assignment.title}`;
-          seats.push({ computer, name, assignment, label, place, files: [] as string[] });
-        }
-      }
-    }
-
-    const untouched: { when: string; seat: Saved; before: Saved[]; after: Saved[] }[] = [];
-    const zips: { zip: Uint8Array; label: string }[] = [];
-    for (let step = 0; step < STEPS; step++) {
-      const seat = pick(seats);
-      const { computer } = seat;
-      const { browser, tab } = computer;
-      const here = seats.filter((other) => other.computer === computer);
-      browser.use();
-      await sitDown(tab, seat.name, seat.assignment);
-
-      let changed: string | null = seat.label;
-      const moves = {
-        puzzle: () => tab.pickWinners(below(2), [below(3)]),
-        whatIf: () => tab.changeResponse(tab.task(WHAT_IF), pick([LOSES_DATA, { verdict: 'stalls' }])),
-        code: () => writeCode(tab, `// ${seat.label} ${step}`, false),
-        check: () => writeCode(tab, `// ${seat.label} ${step}`, true),
-        async schedule() {
-          await tab.enter('stop-the-cluster');
-          await tab.startOver();
-          await tab.perform({ ...STOPPING_RUN, actions: STOPPING_RUN.actions.slice(below(2)) });
-          await tab.add(true);
-        },
-        async drop() {
-          if (zips.length === 0) return;
-          const { zip, label } = pick(zips);
-          for (const assignment of ASSIGNMENTS) tab.openCourse(assignment);
-          await tab.drop(zip, pick(['browser', 'file']));
-          changed = label;
-        },
-        async leave() {
-          changed = null;
-          tab.leaveExercise();
-          if (below(3) > 0) {
-            browser.close(tab);
-            computer.tab = await browser.openWithEditor();
-            return;
-          }
-
-          await tab.removeStudent();
-          expect(JSON.stringify([...browser.storage]).toLowerCase()).not.toContain(seat.name.toLowerCase());
-          for (const own of here.filter(({ name }) => name === seat.name)) own.files = [];
-        },
-      };
-      const [move, act] = pick(Object.entries(moves));
-      await act();
-      await tab.settle();
-
-      const before = here.map((one) => ({ ...one }));
-      const after: Saved[] = [];
-      for (const other of here) {
-        await sitDown(computer.tab, other.name, other.assignment);
-        const zip = await computer.tab.save();
-        const files = zip ? textsIn(zip) : [];
-        const when = `step ${step}: ${move} by ${seat.label} in the ${seat.place}, for ${other.label}`;
-
-        if (other.label !== changed) expect(files, when).toEqual(other.files);
-        else if (zip) zips.push({ zip, label: other.label });
-        for (const code of files.filter((text) => text.includes('raft_playground_code')))
-          expect(code, when).toContain(`// ${other.label}`);
-
-        other.files = files;
-        after.push({ ...other });
-        if (other.label !== changed) untouched.push({ when, seat: other, before, after });
-      }
-    }
-    expect(new Set(zips.map(({ label }) => label)).size).toBe(4);
-
-    const texts = untouched.flatMap(({ after }) => after).flatMap(({ files }) => files);
-    const verdicts = verify(texts.filter((text) => !isCode(text)));
-    const totals = new Set<number | null>();
-    for (const { when, seat, before, after } of untouched) {
-      const total = totalOf(seat, after, verdicts);
-      expect(total, when).toBe(totalOf(seat, before, verdicts));
-      totals.add(total);
-    }
-    expect(totals).not.toContain(null);
-    expect(totals.size).toBeGreaterThan(2);
   },
 );

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { groupsOf } from '../../build/manual/layout';
-import { isSource, pageOf } from '../../build/manual/markdown';
+import { pageOf } from '../../build/manual/markdown';
 import { movedFrom, removedPages } from '../../build/manual/moved';
 import { manualEntries, manualFiles } from '../../build/manual/pages';
 import { searchIn } from '../../src/site/search';
@@ -99,13 +99,6 @@ test('a manual without the lab says so in both languages, and lacks nothing else
   for (const page of pages) expect(without.get(page), page).not.toContain('href="flaky-lab.zip"');
   expect(without.get('go-tutorial.html')).toContain('<strong>not on this site</strong>');
   expect(without.get('go-tutorial-zh.html')).toContain('<strong>本站不提供</strong>');
-});
-
-test('the source files that the manual names exist', () => {
-  const paths = sources
-    .flatMap((name) => pageOf(name, readFileSync(new URL(name, DOCS), 'utf8')).sections)
-    .flatMap(({ links }) => links.filter(isSource));
-  expect(paths.filter((path) => !existsSync(new URL(path, DOCS)))).toEqual([]);
 });
 
 test('a page that the home page does not list comes last in the navigation', () => {

@@ -67,23 +67,6 @@ export class StudentBrowser {
     for (const [name, value] of Object.entries(this.#globals)) vi.stubGlobal(name, value);
   }
 
-  /** A tab with the real store of programs. */
-  async openWithEditor() {
-    this.use();
-    vi.stubGlobal('navigator', {});
-    const tab = await this.open();
-    const editor = {
-      ...(await import('../../debugger/workbench/draft')),
-      ...(await import('../../debugger/workbench/open')),
-      ...(await import('../../debugger/workbench/steps/stepping')),
-      ...(await import('../../debugger/workbench/storage/works')),
-    };
-
-    tab.setDebuggerLoader(() => Promise.resolve({ parts: { programs: () => editor } as never }));
-    await editor.loaded;
-    return Object.assign(tab, { editor });
-  }
-
   async open(): Promise<Tab> {
     const tab = await loadTab();
     this.tabs.add(tab);

@@ -1,6 +1,6 @@
 //! Divides a suite's tests between the quick tier and the slow one. Each test is in at least one of them.
 
-use crate::half::BOTH;
+use crate::half::{BOTH, Half};
 use crate::project;
 
 /// The crates that the quick tier tests: Raft with the store, and the crate that joins everything.
@@ -12,17 +12,22 @@ pub const MAIN_CRATES: &[&str] = &["playground-raft", "raft-playground"];
 pub const SLOW_RUST_TESTS: &[&str] = &["under_any_faults_every_invariant_holds"];
 
 /// Unit tests that run for long.
-const SLOW_UNIT_TESTS: &[&str] = &[
-    "answers-random",
-    "exported-runs",
-    "log-parts",
-    "search-bugs",
-    "share-refusals",
-    "share-runs",
-    "stage-truth",
-    "story",
-    "timeline-wasm",
-];
+fn slow_unit_tests() -> Vec<&'static str> {
+    let of_half = |half: &Half| match half {
+        Half::Playground => vec![
+            "answers-random",
+            "exported-runs",
+            "log-parts",
+            "share-refusals",
+            "share-runs",
+            "stage-truth",
+            "story",
+            "timeline-wasm",
+        ],
+        Half::Debugger => vec!["records-random", "search-bugs"],
+    };
+    BOTH.iter().flat_map(of_half).collect()
+}
 
 /// Files in `web/tests/cli` that cover the main commands and the module.
 const MAIN_COMMANDS: &[&str] = &["cli", "compare", "help", "library", "lin", "measurement", "site"];
@@ -45,7 +50,7 @@ pub fn unit_tests() -> Division {
     let mut files = test_files("unit");
     files.retain(|file| !FULL_BUILD_TESTS.contains(&file.as_str()));
 
-    let (slow, quick) = files.into_iter().partition(|file| is_among(file, SLOW_UNIT_TESTS));
+    let (slow, quick) = files.into_iter().partition(|file| is_among(file, &slow_unit_tests()));
     Division { quick, slow }
 }
 
@@ -77,11 +82,11 @@ pub fn test_files(folder: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{MAIN_COMMANDS, MAIN_FLOWS, SLOW_UNIT_TESTS, page_tests, quick_cli_tests, unit_tests};
+    use super::{MAIN_COMMANDS, MAIN_FLOWS, page_tests, quick_cli_tests, slow_unit_tests, unit_tests};
 
     #[test]
     fn every_listed_file_exists() {
-        assert_eq!(unit_tests().slow.len(), SLOW_UNIT_TESTS.len(), "{:?}", unit_tests().slow);
+        assert_eq!(unit_tests().slow.len(), slow_unit_tests().len(), "{:?}", unit_tests().slow);
         assert_eq!(page_tests().quick.len(), MAIN_FLOWS.len(), "{:?}", page_tests().quick);
         assert_eq!(quick_cli_tests().len(), MAIN_COMMANDS.len(), "{:?}", quick_cli_tests());
     }

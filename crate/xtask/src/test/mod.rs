@@ -21,7 +21,7 @@ use crate::build::Build::{Full, Quick};
 use crate::half::BOTH;
 use crate::half::Half::{self, Debugger, Playground};
 use crate::setup::{self, prerequisites};
-use crate::{Outcome, lint, package, project};
+use crate::{Outcome, lint, project};
 
 /// With this variable set, as in `.ci/run`, a suite fails instead of being skipped.
 const NO_SKIPS: &str = "RAFT_PLAYGROUND_NO_SKIPS";
@@ -136,7 +136,7 @@ fn slow_tier() -> Tier {
             vec![
                 suite("native (all crates)", suites::all_native),
                 suite("wasm (compiling)", |_| suites::compile_wasm_tests()).of(Playground),
-                suite("install", |_| package::test()).of(Playground),
+                suite("install", suites::install),
             ],
             vec![
                 suite("set-up", suites::set_up),

@@ -9,7 +9,7 @@ use super::log;
 use crate::build::{self, Build};
 use crate::half::{BOTH, Half, crate_options};
 use crate::process::{command, finish_tests};
-use crate::{Outcome, project, setup, wasm_tool};
+use crate::{Outcome, package, project, setup, wasm_tool};
 
 /// Runs a test runner.
 fn run(program: &str, arguments: &[&str], folder: &Path) -> Outcome {
@@ -143,6 +143,21 @@ pub fn cli(build: Build, halves: &[Half], filters: &[impl AsRef<OsStr>]) -> Outc
     build.prepare_site()?;
     build.prepare_types()?;
     finish_tests(vitest(build, halves, "node").args(["--project", "cli"]).args(filters))
+}
+
+/// Installs the project in every way and uses it.
+pub fn install(halves: &[Half]) -> Outcome {
+    Build::Full.prepare_site()?;
+    package::write(Build::Full)?;
+    if halves.contains(&Half::Playground) {
+        package::lint_server()?;
+    }
+
+    finish_tests(
+        vitest(Build::Full, halves, "node")
+            .args(["--config", "build/config/vitest.install.config.ts"])
+            .env("CARGO_TARGET_DIR", project::target()),
+    )
 }
 
 /// Students' programs, in virtual time.

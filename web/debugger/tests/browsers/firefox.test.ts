@@ -1,0 +1,4 @@
+import { firefox } from '../../../tests/browsers/firefox';
+import { everyday } from './everyday';
+
+everyday(() => firefox());

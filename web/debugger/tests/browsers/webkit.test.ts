@@ -1,0 +1,4 @@
+import { webkit } from '../../../tests/browsers/webkit';
+import { everyday } from './everyday';
+
+everyday(() => webkit());

@@ -1,0 +1,138 @@
+/** The advice of the debugger's commands, and the manual's page that is generated from all declarations. */
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+// This comes first: it mocks the core, and later test files share the modules that load here.
+import { call, CLI } from '../../../tests/command-line';
+import { termOf, type About } from '../../../cli/command';
+import { COMMANDS } from '../../../cli/commands';
+
+const ALL = COMMANDS.map(({ about }) => about);
+
+test.each([
+  ['serach', 'Did you mean search?'],
+  ['search --seed 3', 'Did you mean --seeds?'],
+  ['search -- lab --sedes 3', 'Did you mean --seeds?'],
+  ['search --rule X --first', '--first is for your own code'],
+  ['search replica.py --rule X', '--rule is for the built-in Raft'],
+])('"%s" is a mistake, and the message helps', async (line, expected) => {
+  expect(await call(line.split(' '))).toEqual({
+    status: 2,
+    stdout: '',
+    stderr: expect.stringContaining(expected) as string,
+  });
+});
+
+test('a table of Python programs that need a newer Node ends with the command to paste', () => {
+  const pretend = 'data:text/javascript,Object.defineProperty(process.versions,"node",{value:"22.12.0"})';
+  const ended = spawnSync(process.execPath, ['--import', pretend, CLI, 'search', 'replica.py', '--csv'], {
+    cwd: new URL('../../../tests/stored/programs/', import.meta.url),
+    encoding: 'utf8',
+  });
+  expect(ended.stdout).toContain('cannot run Python with Node 22.12.0');
+  expect(ended.stderr).toMatch(/\n {2}npx --yes node-[\w-]+@26 .* search replica\.py --csv\n$/);
+});
+
+test('a Node without a sandbox prints the whole command that grades the code', () => {
+  const code = fileURLToPath(new URL('../../../tests/stored/programs/hand-in-js.json', import.meta.url));
+  const pretend = 'data:text/javascript,process.allowedNodeEnvironmentFlags = new Set()';
+  const args = ['--import', pretend, CLI, 'verify', code, '--json'];
+
+  const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'unjudged' });
+  expect(stderr).toMatch(/\n {2}npx --yes node-[\w-]+@26 .*cli\.mjs.* verify .*hand-in-js\.json.* --json\n$/);
+});
+
+test('no command of the debugger writes to the terminal past the filter', () => {
+  const folder = new URL('../../cli/', import.meta.url);
+  const writers = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts'))
+    .filter((name) =>
+      /process\.std(out|err)\.write|['"]inherit['"]/.test(readFileSync(new URL(name, folder), 'utf8')),
+    );
+  expect(writers, 'use print or warn from output.ts').toEqual([]);
+});
+
+/** Options become code, and other text stays literal. */
+const inMarkdown = (text: string): string =>
+  text.replaceAll(/[*_<]/g, '\\$&').replaceAll(/(?<![\w-])--[\w-]*/g, '`$&`');
+
+const item = (term: string, about: string): string => `- ${term}: ${inMarkdown(about)}`;
+
+const optionsOf = ({ options }: About) =>
+  Object.entries(options)
+    .filter(([, { isHidden }]) => !isHidden)
+    .map(([long, option]) => ({
+      name: `\`--${long}\``,
+      group: option.group,
+      line: item(`\`${termOf(long, option)}\``, option.about),
+    }));
+
+const LINES = ALL.flatMap(optionsOf).map(({ line }) => line);
+
+/** Options that several commands declare alike. `--json` and `--seed` mean something else in other commands. */
+const SHARED = new Set(
+  LINES.filter((line, nth) => LINES.indexOf(line) < nth && !/^- `--(json|seed)\b/.test(line)),
+);
+
+/** A guide describes these commands, so this page links to it instead. */
+const GUIDES: Partial<Record<string, string>> = {
+  check: 'index.md#debug-your-own-raft',
+  search: 'search.md',
+  test: 'go-reference.md#run-the-tests',
+  show: 'show.md',
+  run: 'scenarios.md',
+  explore: 'explore.md',
+  gradescope: 'teaching.md#gradescope',
+  open: 'go.md#watch-it-on-the-page',
+  grade: 'course-tests.md',
+  serve: 'install.md#install-the-command',
+  why: 'logs.md',
+  lin: 'histories.md',
+  puzzle: 'puzzles.md',
+  'what-if': 'what-if.md',
+  verify: 'teaching.md#grade-on-the-command-line',
+};
+
+function sectionOf(command: About): string[] {
+  const { name, usage, summary, description, operands = {}, exitStatus } = command;
+  const guide = GUIDES[name];
+  const groups = new Map<string | undefined, string[]>();
+  const add = (group: string | undefined, line: string) =>
+    groups.set(group, [...(groups.get(group) ?? []), line]);
+  for (const [operand, about] of Object.entries(operands)) add(undefined, item(`\`${operand}\``, about));
+  const options = optionsOf(command);
+  for (const { group, line } of options) if (!SHARED.has(line)) add(group, line);
+  const shared = options.filter(({ line }) => SHARED.has(line));
+  for (const group of new Set(shared.map((one) => one.group))) {
+    const names = shared.filter((one) => one.group === group).map((one) => one.name);
+    add(group, `- ${names.join(', ')} ([shared](#shared-options))`);
+  }
+  return [
+    `## ${name}`,
+    `    raft-playground ${name} ${usage}`,
+    guide === undefined ? inMarkdown(description) : `[${inMarkdown(summary)}](${guide}).`,
+    ...[...groups].map(([group, lines]) => (group ? `${group}:\n\n` : '') + lines.join('\n')),
+    `Exit status: ${inMarkdown(exitStatus)}`,
+  ];
+}
+
+test('the manual lists the commands as they are declared', () => {
+  const blocks = [
+    '# Commands and options',
+    'This page is generated from the same declarations as `raft-playground help COMMAND`, which adds examples. [Command-line conventions](command-line.md) describes files and output formats.',
+    ALL.map(({ name }) => `[\`${name}\`](#${name})`).join(', '),
+    ...ALL.flatMap(sectionOf),
+    '## Shared options',
+    [...SHARED].join('\n'),
+  ];
+  const [file, page] = [new URL('../../../docs/commands.md', import.meta.url), `${blocks.join('\n\n')}\n`];
+  if (process.env['RECORD'] === '1') writeFileSync(file, page);
+  // The formatter may change which characters are escaped.
+  const unescaped = (text: string): string => text.replaceAll('\\', '');
+  expect(
+    unescaped(readFileSync(file, 'utf8')),
+    'RECORD=1 npx vitest run --project cli commands && npm run format',
+  ).toBe(unescaped(page));
+});

@@ -1,0 +1,101 @@
+/** Code in a student's submission, and in the teacher's sheet. */
+import { readFile } from 'node:fs/promises';
+import { unzipSync } from 'fflate';
+import { expect } from 'vitest';
+import { askExercise } from '../../../src/engine/ask-exercise';
+import { courseFragment } from '../../../src/share/course-link';
+import { textOfQuestion } from '../../../src/share/single-question';
+import { dialogOf, saved } from '../../../tests/parts/teach';
+import { realCore } from '../../../tests/unit/real-core';
+import { test } from '../../../tests/e2e/browser';
+import { RECORD_FILE } from '../../../src/share/hand-in-files';
+import { codeHandInFile } from '../../../src/share/shared-program';
+import { edited } from '../programs/wrong-solutions';
+
+const WHAT_IF = textOfQuestion({
+  id: 'any-log',
+  title: 'Any log',
+  kind: 'what-if',
+  task: { question: 'no-log-check' },
+});
+
+test('the submission has the checked answer and the latest code, under the name typed last', async ({
+  open,
+}) => {
+  const course = {
+    title: 'Week 6',
+    lessons: [],
+    exercises: [{ id: 'shrink-it' }, { text: WHAT_IF }],
+    steps: [{ id: 'write-vote' }],
+  };
+  const page = await open({ at: await courseFragment(course) });
+  const list = page.getByRole('region', { name: 'Assignment', exact: true });
+  await list.getByRole('button', { name: /^Any log/ }).click();
+  await list.getByRole('radio', { name: 'Loses data' }).check();
+  await list.getByText('Needs a run', { exact: true }).waitFor();
+  await list.getByRole('button', { name: /^Shrink it/ }).click();
+  await page
+    .getByRole('region', { name: 'Exercise' })
+    .getByRole('button', { name: 'Add to submission' })
+    .click();
+  await page.getByRole('button', { name: 'Show all tasks' }).click();
+  await list.getByRole('button', { name: /^Answer a vote/ }).click();
+  await page.getByRole('button', { name: 'JavaScript', exact: true }).click();
+  await page.locator('.cm-content').click();
+  await page.keyboard.insertText('/* Ada was here */');
+  await page.getByRole('link', { name: 'Learn', exact: true }).click();
+  await list.getByText('Needs a check').waitFor();
+  await list.getByRole('button', { name: 'Save submission' }).click();
+  await list.getByText('Enter your name to save a submission.').waitFor();
+  await list.getByLabel('Name or ID').fill('Ada');
+  const zip = await saved(page, () => list.getByRole('button', { name: 'Save submission' }).click());
+  await list.getByText(/Your latest code for “Answer a vote” has not passed Check/).waitFor();
+
+  (await realCore())();
+  const files = unzipSync(await readFile(zip));
+  const textOf = (name: string): string => new TextDecoder().decode(files[name]);
+  expect(Object.keys(files)).toEqual(['shrink-it.json', 'any-log.json', 'write-vote.json', RECORD_FILE]);
+  expect(askExercise({ ask: 'judge', hand_in: textOf('shrink-it.json') })).toMatchObject({
+    tag: 'Ada',
+    verdict: 'unsolved',
+  });
+  expect(textOf('write-vote.json')).toMatch(/"tag":"Ada".*Ada was here/);
+
+  // Another computer continues from that file, and saves the same work.
+  const elsewhere = await open({ at: await courseFragment(course) });
+  const save = elsewhere.getByRole('button', { name: 'Save submission' });
+  await save.evaluate(
+    (button, bytes) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([new Uint8Array(bytes)], 'week-6-ada.zip'));
+      button.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [...(await readFile(zip))],
+  );
+  await elsewhere.getByText('Loaded the submission of Ada.').waitFor();
+  await elsewhere.getByText('Needs a run', { exact: true }).waitFor();
+  const again = unzipSync(await readFile(await saved(elsewhere, () => save.click())));
+  expect(again).toEqual(files);
+});
+
+test('a cell of code opens at the method that the student wrote, with its failing line marked', async ({
+  open,
+}) => {
+  const page = await open({ at: '#teach' });
+  const dialog = await dialogOf(page);
+  await dialog.getByRole('radio', { name: 'Submissions' }).check();
+  const program = edited('javascript', 'byIndex) >= 0', 'byIndex) > 0');
+  const buffer = Buffer.from(codeHandInFile({ step: 'write-vote', tag: 'Ada', ...program }));
+  await dialog
+    .locator('input[type=file]:not([webkitdirectory])')
+    .first()
+    .setInputFiles({ name: 'ada.json', mimeType: 'application/json', buffer });
+  await dialog.getByRole('button', { name: /unsolved/ }).click();
+  const cell = dialog.getByRole('region', { name: 'Submission', exact: true });
+  await cell.getByText('own Check reports this').waitFor();
+  await expect.poll(() => cell.locator('pre').innerText()).toMatch(/^\s*onRequestVote\(/);
+  await expect.poll(() => cell.locator('mark').innerText()).toContain('voteGranted');
+  await cell.getByRole('button', { name: /^Show all/ }).click();
+  await cell.getByText('startElection() {').waitFor();
+  await expect.poll(() => cell.locator('mark').count()).toBe(1);
+});

@@ -1,0 +1,26 @@
+/** For tests of the service worker, each with its own host. */
+import type { Page } from 'playwright-core';
+import type { Person } from '../person';
+import { test as base } from './browser';
+import { plainHost, type PlainHost } from './plain-host';
+import { withoutDelays } from './tabs';
+
+export const test = base.extend<{ host: PlainHost }>({
+  // oxlint-disable-next-line no-empty-pattern -- Vitest reads a fixture's needs from this pattern.
+  host: async ({}, use) => {
+    const host = await plainHost();
+    await use(host);
+    await host.close();
+  },
+});
+
+export const before = (page: Page) => page.addInitScript(withoutDelays);
+
+/** Waits until the service worker has cached all files. */
+export async function waitUntilCached(she: Person): Promise<void> {
+  await she.page.evaluate(async () => {
+    const { active } = await navigator.serviceWorker.ready;
+    if (active?.state === 'activated') return;
+    await new Promise((resolve) => active?.addEventListener('statechange', resolve));
+  });
+}
