@@ -28,6 +28,7 @@ export type VerifyValues = Values<typeof OPTIONS>;
 /** The debugger's part of `verify`. */
 export interface WholeProjects {
   options: Options;
+  examples: Command['about']['examples'];
   /** Returns the exit status, or nothing if the call is not about projects. */
   verify(paths: readonly string[], values: VerifyValues): Promise<number | undefined>;
 }
@@ -44,7 +45,7 @@ export const verify = (projects?: WholeProjects): Command =>
     examples: [
       ['Grade an export', 'verify submissions.zip --salt-file salt.txt --grades grades.csv'],
       ['Fill in a gradebook', 'verify all.zip --exercise a.course.json --roster in.csv --grades out.csv'],
-      ['Grade CS 3700 projects', 'verify export.zip --points points.csv --grades grades.csv'],
+      ...(projects?.examples ?? []),
       ['Grade a quarter of the class', 'verify submissions --shard 1/4 --json > shard-1.jsonl'],
     ],
     exitStatus: '0 if all submissions solve their tasks, 1 if not.',

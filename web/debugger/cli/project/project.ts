@@ -32,6 +32,7 @@ type ProjectValues = Values<typeof projectOptions> & VerifyValues;
 
 export const wholeProjects: WholeProjects = {
   options: projectOptions,
+  examples: [['Grade CS 3700 projects', 'verify export.zip --points points.csv --grades grades.csv']],
   async verify(paths, values: ProjectValues) {
     if (values.points !== undefined) {
       const other = (['exercise', 'salt', 'salt-file', 'latest'] as const).find((name) => name in values);
