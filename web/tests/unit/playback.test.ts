@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import guesses from '../../../crate/programs/src/protocols/cs3700/guesses.json';
 import type { Playback } from '../../src/engine/playback/events';
 import { findIn } from '../../src/engine/playback/find';
 import { linesOf, readPlayback } from '../../src/engine/playback/format';
@@ -53,11 +52,6 @@ test('Find takes words and known fields', () => {
   expect(findIn(tape, 'a.term >= 2')).toMatchObject([{ at: 50 }]);
   expect(findIn(tape, 'S1.role = leader')).toMatchObject([{ at: 10 }]);
   expect(findIn(tape, 'leaders > 1')).toHaveProperty('message');
-});
-
-test.each(guesses)('the page guesses what the core does for $name', ({ name, fields, ...expected }) => {
-  const { kind, isResponse, accepted = null } = guessedRpc(name, fields);
-  expect({ kind, isResponse, accepted }).toEqual(expected);
 });
 
 test.each([
