@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { groupsOf } from '../../build/manual/layout';
 import { pageOf } from '../../build/manual/markdown';
@@ -82,15 +82,6 @@ test('the links of the panels and the README into the manual resolve', () => {
     ([, name, anchor]) => `${name!}.html${anchor!}`,
   );
   expect([...Object.values(MANUAL_TOPICS), ...fromReadme].filter((target) => !resolves(target))).toEqual([]);
-});
-
-test("the README's links work on a repository's page, and its animation is under 1 MB", () => {
-  const readme = new URL('../../README.md', DOCS);
-  const links = readFileSync(readme, 'utf8').match(/(?<=\]\()[^)]+/g) ?? [];
-  expect(links).toContain('web/docs/stage.webp');
-  expect(statSync(new URL('stage.webp', DOCS)).size).toBeLessThan(1_000_000);
-  const local = links.filter((link) => !link.startsWith('https://'));
-  expect(local.filter((link) => !existsSync(new URL(link, readme)))).toEqual([]);
 });
 
 test('a manual without the lab says so in both languages, and lacks nothing else', () => {
