@@ -31,9 +31,10 @@ export const use = signal<Use>('begins');
 const last = signal<{ run: CapturedRun; put: string } | null>(null);
 
 /** The captured run, for as long as its scenario is unchanged in the draft. */
-export const captured = computed(() =>
-  last.value?.put === JSON.stringify(at(['scenario'])) ? last.value.run : null,
-);
+export const captured = computed(() => {
+  if (last.value === null) return null;
+  return last.value.put === JSON.stringify(at(['scenario'])) ? last.value.run : null;
+});
 
 /** Scenario fields to drop: the exercise has its own texts, and its budget sets the end. */
 const DROPPED_FIELDS = ['title', 'about', 'section', 'shows', 'captions', 'end_ms'];

@@ -1,6 +1,6 @@
 /** The "Write an exercise" tab: a form and a JSON view of one draft, and its validation result. */
 import { signal, useSignal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useErrorBoundary, useRef } from 'preact/hooks';
 import { textOf } from '../../engine/decoded';
 import { COURSE_LIMITS } from '../../share/course';
 import { kindOf } from '../../share/format';
@@ -31,6 +31,7 @@ import {
   undoReplace,
   tryIt,
 } from './draft';
+import { AssignmentChoice } from './assignment-choice';
 import { placed } from './draft-fields';
 import { Form } from './form';
 import { beginWithStage, watchSolution } from './from-stage';
@@ -48,8 +49,19 @@ type View = 'form' | 'json' | 'step';
 
 const view = signal<View>('form');
 
+/** The text of an assignment's file that was opened here. Release 1.2 stored such a file as the draft. */
+const assignment = signal(kindOf(draft.peek()) === 'course' ? draft.peek() : null);
+
+function edit(exercise: string): void {
+  assignment.value = null;
+  replace(exercise);
+}
+
+const closeAssignment = (): void => edit(kindOf(draft.peek()) === 'course' ? EXAMPLE : draft.peek());
+
 // Starting another exercise leaves the step form.
-replaceCount.subscribe(() => {
+replaceCount.subscribe((replacements) => {
+  if (replacements > 0) assignment.value = null;
   if (view.peek() === 'step') view.value = 'form';
 });
 
@@ -62,6 +74,10 @@ export function WritePart() {
     const [file] = files ?? [];
     if (!file) return;
     try {
+      const whole = await textOf(file, COURSE_LIMITS.bytes);
+      assignment.value = kindOf(whole) === 'course' ? whole : null;
+      if (assignment.value !== null) return;
+
       const text = await textOf(file, COURSE_LIMITS.text);
       if (kindOf(text) === 'program' && (await debuggerPart('stepForm')).openStepFile(text))
         view.value = 'step';
@@ -71,6 +87,14 @@ export function WritePart() {
     }
   };
   const take = useRef(({ files }: DataTransfer): void => void open(files));
+
+  if (assignment.value !== null) {
+    return (
+      <DropHere take={take.current}>
+        <AssignmentChoice file={assignment.value} choose={edit} close={closeAssignment} />
+      </DropHere>
+    );
+  }
   return (
     <DropHere take={take.current}>
       <Toolbar open={open} />
@@ -79,7 +103,7 @@ export function WritePart() {
       ) : (
         <div class="write">
           <div class="write-text">
-            {view.value === 'form' ? <Form key={replaceCount.value} /> : <JsonText />}
+            {view.value === 'form' ? <GuardedForm key={replaceCount.value} /> : <JsonText />}
           </div>
           <div class="write-about">
             <StorageWarning file="exercise" save={() => saveDraft({ id: 'draft' })} />
@@ -90,6 +114,13 @@ export function WritePart() {
       )}
     </DropHere>
   );
+}
+
+/** A draft can hold any JSON, and it outlasts a reload. So a form that fails must leave the rest of the tab working. */
+function GuardedForm() {
+  const [failure] = useErrorBoundary() as [unknown, () => void];
+  if (failure) return <p role="alert">The form cannot show this draft. Open “JSON” to correct it.</p>;
+  return <Form />;
 }
 
 /** Buttons that start a draft, and the choice of view. */
