@@ -8,6 +8,7 @@ use crate::sim::{Action, Timed};
 
 use super::Exercise;
 use super::assignment::{Course, Judged, Stop, seed_of};
+use super::edited;
 use super::engine::engine;
 use super::hand_in::{Envelope, LONGEST_HAND_IN, Work, newer_format};
 use super::idle::share_earned;
@@ -55,6 +56,24 @@ pub struct ScoredJudgement {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(target_arch = "wasm32", tsify(optional, type = "(number | null | undefined)[]"))]
     pub part_scores: Vec<Option<f64>>,
+    /// Whether the answer was made for another version of its exercise, and still counts for this one.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(target_arch = "wasm32", tsify(optional))]
+    pub edited: bool,
+}
+
+/// What a [`ScoredJudgement`] adds to a [`Judgement`].
+#[derive(Default)]
+struct Extras {
+    part_scores: Vec<Option<f64>>,
+    edited: bool,
+}
+
+/// How the exercise compares with the one that the student answered.
+#[derive(Clone, Copy)]
+enum Version {
+    Same,
+    Edited,
 }
 
 /// Judges the text of a hand-in, for a course with this salt. `known` looks up an exercise by id.
@@ -79,10 +98,12 @@ impl ScoredJudgement {
     ) -> Self {
         let mut judgement = Judgement::empty();
         match judgement.fill(known, questions, text, course) {
-            Ok(part_scores) => Self { judgement, part_scores },
-            Err(Stop(verdict, reason)) => {
-                Self { judgement: Judgement { verdict, reason, ..judgement }, part_scores: Vec::new() }
-            }
+            Ok(Extras { part_scores, edited }) => Self { judgement, part_scores, edited },
+            Err(Stop(verdict, reason)) => Self {
+                judgement: Judgement { verdict, reason, ..judgement },
+                part_scores: Vec::new(),
+                edited: false,
+            },
         }
     }
 }
@@ -103,14 +124,13 @@ impl Judgement {
         }
     }
 
-    /// Returns the scores of the parts, if the task has any.
     fn fill(
         &mut self,
         known: &dyn Fn(&str) -> Option<Exercise>,
         questions: &[SingleQuestion],
         text: &str,
         course: Course<'_>,
-    ) -> Result<Vec<Option<f64>>, Stop> {
+    ) -> Result<Extras, Stop> {
         let json = parsed(text)?;
         let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
         if let Some(version) = newer_format(&json) {
@@ -139,14 +159,29 @@ impl Judgement {
             return Ok(self.take_graded(graded));
         };
         self.kind = exercise.task.kind();
-        if !exercise.versions.include(&envelope.version, envelope.unordered.as_deref()) {
-            let (theirs, ours) = (&envelope.version, &exercise.version);
-            return Err(Stop(
-                HandInVerdict::OtherVersion,
-                format!("it was made for version {theirs} of the exercise, but this is {ours}"),
-            ));
+        if exercise.versions.include(&envelope.version, envelope.unordered.as_deref()) {
+            self.replay(exercise, &envelope, &json, course, Version::Same)?;
+            return Ok(Extras::default());
         }
-        let work = Work::read(&json, "hand-in", exercise).map_err(unreadable)?;
+
+        self.replay(exercise, &envelope, &json, course, Version::Edited).map_err(|stop| {
+            self.actions = 0;
+            self.sequence.clear();
+            edited::excuse(&exercise.task, stop)
+        })?;
+        Ok(Extras { edited: true, ..Extras::default() })
+    }
+
+    fn replay(
+        &mut self,
+        exercise: &Exercise,
+        envelope: &Envelope,
+        json: &Json,
+        course: Course<'_>,
+        version: Version,
+    ) -> Result<(), Stop> {
+        let work = Work::read(json, "hand-in", exercise)
+            .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
         let due = seed_of(exercise, &course.key, &envelope.student);
         if envelope.seed != due {
             let message = format!(
@@ -161,19 +196,29 @@ impl Judgement {
         }
         let assignment = exercise.assign(course, &envelope.student);
         let judged = assignment.judge(&work, &mut self.events)?;
-        if judged.trace != envelope.trace {
-            assignment.look_elsewhere(&work, envelope.trace.as_deref(), &mut self.events)?;
+        match version {
+            Version::Edited => {
+                edited::check(&exercise.task, envelope, &judged)?;
+                // The claim is about the earlier goal, so meeting more of this one is not tampering.
+                self.settle(&Envelope { claim: None, ..envelope.clone() }, judged)?;
+            }
+            Version::Same => {
+                if judged.trace != envelope.trace {
+                    assignment.look_elsewhere(&work, envelope.trace.as_deref(), &mut self.events)?;
+                }
+                self.settle(envelope, judged)?;
+            }
         }
-        self.settle(&envelope, judged)?;
+
         self.score = if self.verdict == HandInVerdict::Solved {
             1.0
         } else {
             share_earned(&self.parts, &*assignment, &work, &mut self.events)
         };
-        Ok(Vec::new())
+        Ok(())
     }
 
-    fn take_graded(&mut self, Graded { parts, part_scores, score, reason }: Graded) -> Vec<Option<f64>> {
+    fn take_graded(&mut self, Graded { parts, part_scores, score, reason }: Graded) -> Extras {
         if parts.iter().all(|part| part.met) {
             self.verdict = HandInVerdict::Solved;
         } else {
@@ -182,7 +227,7 @@ impl Judgement {
         }
         self.parts = parts;
         self.score = score;
-        part_scores
+        Extras { part_scores, edited: false }
     }
 
     /// Compares the replay with the claim.

@@ -16,6 +16,7 @@ mod attempt;
 mod bug;
 mod bundled;
 mod count;
+mod edited;
 mod engine;
 mod extension;
 mod goal;

@@ -290,6 +290,28 @@ fn an_honest_hand_in_is_solved_or_unsolved() {
     assert_eq!((unsolved.verdict, unsolved.reason.as_str()), (HandInVerdict::Unsolved, "not met: S1 leads."));
 }
 
+#[test]
+fn an_answer_counts_after_an_edit_unless_the_edit_may_have_lowered_it() {
+    use HandInVerdict::{OtherVersion, Solved, Unsolved};
+
+    let answers = [handed_in(TIMED_OUT), handed_in(r#""until_ms": 5, "actions": []"#)];
+    let added_goal = r#""goal": [{ "says": "S2 leads.", "holds": "S2.role = leader" }, "#;
+    for (from, to, expected) in [
+        ("S1 leads.", "S1 becomes the leader.", [Solved, Unsolved]),
+        ("1000", "2000", [Solved, Unsolved]),
+        ("1000", "400", [OtherVersion, Unsolved]),
+        (r#"["S1"]"#, r#"["S2"]"#, [OtherVersion, Unsolved]),
+        ("S1.role = leader", "S2.role = leader", [OtherVersion, Unsolved]),
+        ("ever(S1.role = leader)", "up = 3", [Solved, Solved]),
+        (r#""goal": ["#, added_goal, [OtherVersion, OtherVersion]),
+        (r#""replicas": 3"#, r#""replicas": 3, "seed": 2"#, [OtherVersion, OtherVersion]),
+    ] {
+        let edited = |_: &str| Exercise::read(&OWN.replace(from, to)).ok();
+        let verdicts = answers.each_ref().map(|text| judge(&edited, text, &Salt::new("")).verdict);
+        assert_eq!(verdicts, expected, "{to}");
+    }
+}
+
 /// Judges an honest hand-in after replacing some of its text.
 fn after(from: &str, to: &str) -> Judgement {
     let text = handed_in(TIMED_OUT);
@@ -334,7 +356,7 @@ fn each_kind_of_bad_hand_in_has_its_own_verdict() {
         after("\"exercise\": \"own\"", "\"exercise\": \"none\"").verdict,
         HandInVerdict::UnknownExercise
     );
-    assert_eq!(after(&own().version, "0").verdict, HandInVerdict::OtherVersion);
+    assert_eq!(after(&own().version, "0").verdict, HandInVerdict::Solved, "it still holds");
     let newer = after("\"hand_in\": 1", "\"hand_in\": 2");
     assert_eq!(newer.verdict, HandInVerdict::OtherVersion);
     assert!(newer.reason.starts_with("it was made by a newer version"), "{}", newer.reason);

@@ -21,6 +21,7 @@ import { student, tag } from '../state/student';
 import { openDialog } from '../ui/dialogs';
 import { plural } from '../ui/format';
 import { codeTaskOf, statusOfStep, titleOfStep } from './answers/code';
+import { isAnswerTo, storeOutdated } from './answers/edited';
 import { joinAnswer, joinCode, joinDraft } from './answers/join';
 import { migrate } from './answers/migrate';
 import { ownerIn, type Owner } from './answers/owner';
@@ -146,17 +147,29 @@ const extrasOf = ({ record, savedAt }: SubmittedFile, id: string): TaskExtras =>
   record === undefined ? { at: savedAt } : extrasIn(record, id);
 
 async function loadAnswer(file: SubmittedFile, tasks: readonly CourseTask[]): Promise<boolean> {
-  const { exercise } = objectIn(file.text);
-  const found = tasks.find(({ id }) => id === exercise);
+  const { text } = file;
+  const found = tasks.find(({ known }) => known && isAnswerTo(known.task, text));
   if (!found?.known) return false;
 
   const { task, title } = found.known;
-  const answer = scored(task, file.text, await judgeAnswer(task, file.text));
-  if (answer === null) return false;
+  const judged = await judgeAnswer(task, text);
+  if (judged === null) return false;
 
   await migrate(task);
-  const { at, dates } = extrasOf(file, found.id);
-  joinAnswer(task, title, { ...answer, at, dates });
+  const { at, dates, outdatedScore } = extrasOf(file, found.id);
+  const answer = scored(task, text, judged);
+  if (answer !== null && judged.exercise === found.id) {
+    joinAnswer(task, title, { ...answer, at, dates });
+    return true;
+  }
+
+  // A file that names no assignment may be for another one, and not for another version.
+  const isIntact = answer !== null || ['other-version', 'wrong-seed'].includes(judged.verdict);
+  if (!isIntact || assignmentNamedIn(text) === undefined) return false;
+
+  // Without its score, assume the best. Students never see a score for puzzles or a verdict.
+  const best = task.kind === 'puzzles' || task.kind === 'what-if' ? 0 : 1;
+  storeOutdated(task, { text, score: outdatedScore ?? best, at });
   return true;
 }
 

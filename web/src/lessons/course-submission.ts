@@ -12,7 +12,7 @@ import { codeOf, codeTaskOf, digestOfCode, titleOfStep } from './answers/code';
 import { migrate } from './answers/migrate';
 import { otherNamesIn } from './answers/other-names';
 import { statusOf } from './answers/status';
-import { answerOf, dateOfDraft, readDraft } from './answers/store';
+import { answerOf, dateOfDraft, outdatedAnswerOf, readDraft, type Answer } from './answers/store';
 import { answerKey, draftKey, needsName, type Answerable, type Task } from './answers/task';
 import { attemptsJudged } from './answers/unchecked';
 import { pendingResponses } from './answers/what-if';
@@ -32,9 +32,11 @@ interface Part {
   title: string;
   /** Null without an answer. */
   file: { task: Task; text: string } | null;
+  /** An answer that the teacher's edit has voided. Without it, the grader would take the task for undone. */
+  voided?: string | undefined;
   extras?: TaskExtras;
   /** `edited`: the file has code that passed Check, but the editor has other code. */
-  state: 'done' | 'missing' | 'unfinished' | 'unchecked' | 'edited' | 'outdated';
+  state: 'done' | 'missing' | 'unfinished' | 'unchecked' | 'edited' | 'outdated' | 'voided';
 }
 
 /** The code that the student is looking at. It may not be the version that they edited last. */
@@ -60,10 +62,13 @@ export async function saveSubmission(
   const parts = await partsOf(course, owner, name, inEditor);
 
   const files: Record<string, Uint8Array> = {};
-  for (const { id, file } of parts) {
+  const bytesOf = (text: string): Uint8Array =>
+    strToU8(`${JSON.stringify({ ...objectIn(text), made_for: nameOfAssignment(course) })}\n`);
+
+  for (const { id, file, voided } of parts) {
+    if (voided !== undefined) files[`${id}.earlier.json`] = bytesOf(voided);
     if (file === null) continue;
-    const named = { ...objectIn(file.text), made_for: nameOfAssignment(course) };
-    files[`${id}.json`] = strToU8(`${JSON.stringify(named)}\n`);
+    files[`${id}.json`] = bytesOf(file.text);
     markDownloaded([answerKey(file.task), draftKey(file.task)]);
   }
 
@@ -109,6 +114,12 @@ function caveatsOf(parts: readonly Part[]): string[] {
   const unchecked = quoted(titlesOf('unchecked'));
   if (unchecked) sentences.push(`Your latest code for ${unchecked} has not passed Check in this browser.`);
 
+  const voided = quoted(titlesOf('voided'));
+  if (voided)
+    sentences.push(
+      `Your teacher has changed ${voided}, so your earlier work no longer counts. Answer again, and save again.`,
+    );
+
   const outdated = quoted(titlesOf('outdated'));
   if (outdated) sentences.push(`Your teacher has changed ${outdated}. Check your code, and save again.`);
 
@@ -141,21 +152,26 @@ async function partsOf(course: Course, owner: Owner, tag: string, inEditor?: InE
   return parts;
 }
 
-async function answerTo(task: Answerable, tag: string): Promise<Pick<Part, 'file' | 'state'>> {
+async function answerTo(task: Answerable, tag: string): Promise<Pick<Part, 'file' | 'voided' | 'state'>> {
   await migrate(task);
-  const answer = answerOf(task);
-  if (answer === null) return { file: null, state: 'missing' };
 
-  let { text } = answer;
   // The student may have solved it before typing a name.
-  if (!needsName(task)) text = `${JSON.stringify({ ...(JSON.parse(text) as object), tag })}\n`;
-  return { file: { task, text }, state: statusOf(task).isDone ? 'done' : 'unfinished' };
+  const textOf = ({ text }: Answer): string =>
+    needsName(task) ? text : `${JSON.stringify({ ...objectIn(text), tag })}\n`;
+  const answer = answerOf(task);
+  const file = answer && { task, text: textOf(answer) };
+
+  const outdated = outdatedAnswerOf(task);
+  if (outdated) return { file, voided: textOf(outdated), state: 'voided' };
+  if (file === null) return { file, state: 'missing' };
+  return { file, state: statusOf(task).isDone ? 'done' : 'unfinished' };
 }
 
 function extrasOf(task: Answerable): TaskExtras {
   const { at, dates } = answerOf(task) ?? {};
-  if (!hasPortableDraft(task) || !hasOwnDraft(task)) return { at, dates };
-  return { at, draft: readDraft(task) ?? undefined, draftAt: dateOfDraft(task) };
+  const outdatedScore = outdatedAnswerOf(task)?.score;
+  if (!hasPortableDraft(task) || !hasOwnDraft(task)) return { at, dates, outdatedScore };
+  return { at, outdatedScore, draft: readDraft(task) ?? undefined, draftAt: dateOfDraft(task) };
 }
 
 async function codeFor(step: CourseStep, owner: Owner, tag: string, inEditor?: InEditor): Promise<Part> {

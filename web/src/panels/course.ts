@@ -142,7 +142,7 @@ function take(read: Course | BadInput, from?: string): boolean {
   if (before !== null && JSON.stringify(before) !== JSON.stringify(after)) {
     const undo = { text: 'Undo', press: () => openCourse(before) };
     notify(
-      `This version of “${assignment.title}” replaces the one that you had. Your answers stay.`,
+      `This version of “${assignment.title}” replaces the one that you had. The list marks any task to answer again.`,
       'info',
       undo,
     );

@@ -17,6 +17,7 @@ const HEADINGS: [Remark['kind'], string][] = [
   ['not graded', 'Could not be graded'],
   ['conflict', 'Conflicting uploads'],
   ['rejected', 'Rejected answers'],
+  ['edited', 'Counted after an edit'],
   ['late', 'Marked as late'],
   ['no submission', 'No submission, left blank'],
 ];

@@ -5,11 +5,15 @@
 import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion, Judgement } from '../../src/engine/exercise-protocol';
+import { rowsOf, sheetOf } from '../../src/grading/class/sheet';
+import type { Course } from '../../src/share/course';
 import { randomBelow, seeds } from './random';
 import {
+  COURSE,
   HUNT,
   LOSES_DATA,
   PUZZLES,
+  SALT,
   STOPPING_RUN,
   StudentBrowser,
   textsIn,
@@ -229,3 +233,96 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 2)))(
     }
   },
 );
+
+interface Editable {
+  goal: { says: string; holds: string }[];
+  budget: { actions: number; time_ms: number };
+  scenario: { seed: number };
+}
+
+test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 4)))(
+  'after any edits, a solution earns its points, or else both sides are told, seed %i',
+  async (seed) => {
+    const below = randomBelow(seed);
+    const id = 'stop-the-cluster';
+    let browser = new StudentBrowser();
+    let tab = await browser.open();
+    const original = (await tab.bundledExercises()).find((one) => one.id === id)!.text;
+
+    let assignment: Course = { ...COURSE, identity: 'edited', steps: [], exercises: [{ id }] };
+    tab.openCourse(assignment);
+    await tab.enter(id);
+    await tab.perform(STOPPING_RUN);
+    await tab.add();
+    tab.leaveExercise();
+    const first = (await tab.save())!;
+    let latest = first;
+
+    for (let step = 0; step < 12; step++) {
+      const exercise = JSON.parse(original) as Editable;
+      exercise.goal[0]!.says = `Wording ${below(3)}`;
+      exercise.budget = { actions: 5 + below(3), time_ms: 4000 + 1000 * below(3) };
+      const voidingEdit = [
+        () => (exercise.budget.actions = 4),
+        () => (exercise.budget.time_ms = 3000),
+        () => (exercise.scenario.seed = 2),
+        () => exercise.goal.push({ says: 'All crash.', holds: 'ever(up = 0)' }),
+      ][below(8)];
+      voidingEdit?.();
+
+      const text = JSON.stringify(exercise);
+      const points = { [id]: 1 + below(9) };
+      assignment = { ...assignment, exercises: [{ text }], points };
+
+      const changesComputer = below(4) === 0;
+      if (changesComputer) {
+        browser.close(tab);
+        browser = new StudentBrowser();
+        tab = await browser.open();
+      }
+      tab.openCourse(assignment);
+      if (changesComputer) await tab.drop(latest);
+
+      // An empty attempt must not turn a blank into a zero.
+      if (below(4) === 0) {
+        await tab.goToExercise({ exercise: text, key: COURSE.key! });
+        await tab.startOver();
+        await tab.add();
+        tab.leaveExercise();
+      }
+
+      const when = `step ${step}`;
+      const { text: message } = await tab.saveSubmission(assignment);
+      expect(message.includes('has changed “Stop the cluster”'), when).toBe(voidingEdit !== undefined);
+      expect(tab.label(id), when).toMatch(voidingEdit ? /^(Changed: answer again|Not solved)$/ : /^Solved$/);
+
+      latest = (await tab.save())!;
+      for (const zip of [first, latest]) {
+        const results = textsIn(zip).map((hand_in, nth) => ({
+          ...askExercise({ ask: 'judge', hand_in, salt: SALT, own: [text] }),
+          file: `${nth}.json`,
+        }));
+        const [row] = sheetOf(rowsOf(results), { set: [id], titles: new Map(), points }).students;
+        expect(row!.total, when).toBe(voidingEdit ? null : points[id]);
+        expect(
+          row!.remarks.map(({ kind }) => kind),
+          when,
+        ).toContain(voidingEdit ? 'other version' : 'edited');
+      }
+    }
+  },
+);
+
+test('a smaller puzzle set names the task, and keeps the earlier answers until there are new ones', async () => {
+  const tab = await new StudentBrowser().open();
+  tab.pickWinners(0, [1]);
+
+  const id = 'puzzles-v2-winners-easy-1';
+  tab.openCourse({ ...COURSE, steps: [], exercises: [{ id }], points: { [id]: 1 } });
+  expect(textsIn((await tab.save())!)).toEqual([expect.stringContaining(PUZZLES)]);
+  expect(tab.label(id)).toBe('Changed: answer again');
+
+  const blank = askExercise({ ask: 'hand_in', ...tab.task(id), answers: [null] });
+  tab.answerPuzzle(tab.task(id), blank, 0, { question: 'winners', winners: [1] });
+  expect(textsIn((await tab.save())!)).toEqual([expect.stringContaining(id)]);
+});

@@ -45,8 +45,10 @@ const read = (name: string): string => readFileSync(new URL(name, folder), 'utf8
 
 /** A teacher's variant of the exercise: another budget makes it another exercise. */
 const exercise = (actions: number): string => {
-  const given = JSON.parse(read('exercise.json')) as object;
-  return JSON.stringify({ ...given, budget: { actions, time_ms: 60_000 } });
+  const given = JSON.parse(read('exercise.json')) as { scenario: object };
+  // With its own seed, no version accepts the answers to another.
+  const scenario = { ...given.scenario, seed: actions };
+  return JSON.stringify({ ...given, scenario, budget: { actions, time_ms: 60_000 } });
 };
 const course = (text: string): string =>
   courseFileOf({

@@ -180,6 +180,7 @@ function graded(student: Identified<Row>, columns: readonly Column[], syllabus: 
   const remarks = [
     ...student.remarks,
     ...lateRemarks(student),
+    ...editRemarks(assigned),
     ...sharedNameRemarks(student, assigned),
     ...mixedPuzzleRemarks(assigned),
     ...conflictReasons(answered).map((text): Remark => ({ kind: 'conflict', text })),
@@ -228,6 +229,14 @@ function lateRemarks({ files, entry }: Identified<Row>): Remark[] {
   return [{ kind: 'late', text: `${source} marked the upload as late. No points were deducted.` }];
 }
 
+function editRemarks(tasks: readonly Answered[]): Remark[] {
+  const titles = tasks.filter(({ result }) => result.edited).map(({ title }) => `“${title}”`);
+  if (titles.length === 0) return [];
+
+  const text = `Answered another version of ${titles.join(', ')}. The work was replayed on this version, and counts.`;
+  return [{ kind: 'edited', text }];
+}
+
 /** Each name gets its own puzzles, and their `sequence` tells them apart. */
 function mixedPuzzleRemarks(cells: readonly Cell[]): Remark[] {
   const isMixed = ({ sources, files }: Cell): boolean =>
@@ -242,9 +251,11 @@ function mixedPuzzleRemarks(cells: readonly Cell[]): Remark[] {
 function sharedNameRemarks({ submitters }: Identified<Row>, cells: readonly Cell[]): Remark[] {
   const isDoubtful = ({ hasConflict, rule, files, result }: Cell): boolean =>
     hasConflict ||
-    files.some(
-      ({ alike, group, score }) => (alike > 0 && group === 0) || (rule === 'best' && score < result.score),
-    );
+    files
+      .filter(({ verdict }) => verdict !== 'other-version')
+      .some(
+        ({ alike, group, score }) => (alike > 0 && group === 0) || (rule === 'best' && score < result.score),
+      );
   if (submitters.some(({ uploader }) => uploader) || !cells.some(isDoubtful)) return [];
   const text = 'Several files under this name answer the same task. Check that they are from one student.';
   return [{ kind: 'unclear match', text }];

@@ -24,6 +24,7 @@ export interface Remark {
     | 'other name'
     | 'other assignment'
     | 'other version'
+    | 'edited'
     | 'late'
     | 'conflict'
     | 'rejected'

@@ -1,5 +1,6 @@
 /** Copies the answers of earlier releases into a record. Their keys stay, and an old tab may still write to them. */
 import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { adoptEarlierAnswers } from './edited';
 import { ORIGINAL_OWNER } from './owner';
 import { puzzleAnswersIn, withPuzzleAnswers } from './puzzles';
 import { isSameJson } from './same-json';
@@ -9,6 +10,11 @@ import { draftKey, legacyKey, type Answerable } from './task';
 
 /** Await this before comparing with a task's answer. In an effect, it also follows a tab of an earlier release. */
 export async function migrate(task: Answerable): Promise<void> {
+  await migrateReleases(task);
+  await adoptEarlierAnswers(task);
+}
+
+async function migrateReleases(task: Answerable): Promise<void> {
   if (task.owner === ORIGINAL_OWNER) return migrateLegacyKey(task);
 
   const original = originalOf(task);

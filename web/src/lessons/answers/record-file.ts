@@ -6,6 +6,8 @@ export interface TaskExtras extends Pick<Answer, 'at' | 'dates'> {
   /** As it is stored, or for code, a file like the answer's. */
   draft?: string | undefined;
   draftAt?: number | undefined;
+  /** What the student's outdated answer scored before the task was edited. */
+  outdatedScore?: number | undefined;
 }
 
 export function recordFileOf(tasks: Readonly<Record<string, TaskExtras>>): string {
@@ -15,11 +17,12 @@ export function recordFileOf(tasks: Readonly<Record<string, TaskExtras>>): strin
 /** Leaves out whatever is damaged. */
 export function extrasIn(recordFile: string, id: string): TaskExtras {
   const tasks = (objectIn(recordFile)['tasks'] ?? {}) as Record<string, unknown>;
-  const { at, dates, draft, draftAt } = (tasks[id] ?? {}) as Record<string, unknown>;
+  const { at, dates, draft, draftAt, outdatedScore } = (tasks[id] ?? {}) as Record<string, unknown>;
   return {
     at: dateIn(at),
     dates: datesIn(dates),
     draft: typeof draft === 'string' ? draft : undefined,
     draftAt: dateIn(draftAt),
+    outdatedScore: typeof outdatedScore === 'number' ? outdatedScore : undefined,
   };
 }

@@ -4,7 +4,7 @@ import { isSolved } from '../progress';
 import { storedDraft } from './exercise-draft';
 import { puzzleAnswersIn } from './puzzles';
 import { HUNT_SCORES } from './score';
-import { answerOf, type Answer } from './store';
+import { answerOf, outdatedAnswerOf, type Answer } from './store';
 import { hidesRule, type Answerable } from './task';
 
 export interface Status {
@@ -20,6 +20,8 @@ const unfinished = (label: string): Status => ({ label, isDone: false });
 export function statusOf(task: Answerable): Status {
   const answer = answerOf(task);
   if (answer === null) {
+    if (outdatedAnswerOf(task)) return unfinished('Changed: answer again');
+
     const hasWorked = storedDraft(task)?.blank === false || isSolved(task);
     return unfinished(hasWorked ? 'Not in submission' : '');
   }

@@ -24,6 +24,10 @@ export interface TaskRecord {
   previous: Answer | null;
   /** The value of the earlier releases' key when it was last copied. */
   migrated: string | null;
+  /** The best answer to another version of the task that does not count for this one. */
+  outdated: Answer | null;
+  /** Digests of the answers to other versions that have been replayed for this one. */
+  replayed: string[];
 }
 
 export function dateIn(stored: unknown): number | undefined {
@@ -91,11 +95,13 @@ export function readDraft(task: Task, read = readWork): string | null {
 export const dateOfDraft = (task: Task): number | undefined => dateIn(objectIn(readDraft(task))['at']);
 
 export function recordOf(task: Task): TaskRecord {
-  const { answer, previous, migrated } = fieldsOf(task);
+  const { answer, previous, migrated, outdated, replayed } = fieldsOf(task);
   return {
     answer: answerIn(answer),
     previous: answerIn(previous),
     migrated: typeof migrated === 'string' ? migrated : null,
+    outdated: answerIn(outdated),
+    replayed: Array.isArray(replayed) ? replayed.map(String) : [],
   };
 }
 
@@ -112,6 +118,12 @@ export function answerOf(task: Task): Answer | null {
   const { answer } = recordOf(task);
   if (answer !== null || task.kind === 'code' || task.owner !== ORIGINAL_OWNER) return answer;
   return answerIn(objectIn(readWork(legacyKey(task))));
+}
+
+/** An answer that the teacher's edit has voided. It stays in the submission until the student has done as well again. */
+export function outdatedAnswerOf(task: Task): Answer | null {
+  const { answer, outdated } = recordOf(task);
+  return answer && outdated && answer.score >= outdated.score ? null : outdated;
 }
 
 export const isWorse = (task: Task, answer: Answer): boolean => answer.score < (answerOf(task)?.score ?? 0);

@@ -46,7 +46,7 @@ const studentOf = (task: Answerable): string => (needsName(task) ? normalizeTag(
 
 const puzzlesKey = ({ key = '', exercise }: Answerable): string => `${key} ${exercise}`;
 
-/** Stays the same for as long as an answer stays valid, so a new title or deadline loses nothing. */
+/** Changes with any edit that might affect an answer. `edited.ts` then replays the answer for the new version. */
 function identityOf(task: Task): string {
   if (task.kind === 'code') {
     const { id, title } = task;
@@ -57,7 +57,9 @@ function identityOf(task: Task): string {
   return `${isGenerated ? puzzlesKey(task) : solvedKey(task)} ${studentOf(task)}`;
 }
 
-export const answerKey = (task: Task): string => keyOfOwner(task.owner, `task-answer ${identityOf(task)}`);
+export const answerPrefix = (owner: Owner): string => keyOfOwner(owner, 'task-answer ');
+
+export const answerKey = (task: Task): string => answerPrefix(task.owner) + identityOf(task);
 
 /** Drafts change often. With a key of their own, no such write can race with another tab's answer. */
 export const draftKey = (task: Task): string => keyOfOwner(task.owner, `task-draft ${identityOf(task)}`);

@@ -1,0 +1,78 @@
+/**
+ * Each version of a task has its own record. After a teacher's edit, this replays the answers to the other versions,
+ * and the core decides which of them still count. Their records stay, because the student may open the old link again.
+ */
+import { idsOfTasks, nameOf } from '../../share/course';
+import { digest } from '../../share/digest';
+import { course } from '../../site/assignment';
+import { puzzleSetOf } from '../../site/puzzle-set';
+import { objectIn, readWork, workKeys } from '../../state/saved-work';
+import { solve } from '../progress';
+import { assignmentOf } from './owner';
+import { judgeAnswer, scored } from './score';
+import { answerIn, answerOf, nameIn, recordOf, replaceAnswer, updateRecord, type Answer } from './store';
+import { answerKey, answerPrefix, hidesRule, isSameTag, needsName, type Answerable } from './task';
+
+const idOf = ({ exercise }: Answerable): string | undefined =>
+  exercise.startsWith('{') ? nameOf(exercise)?.id : exercise;
+
+/** Whether a file answers some version of this task. */
+export function isAnswerTo(task: Answerable, text: string): boolean {
+  const id = String(objectIn(text)['exercise']);
+  if (id === idOf(task)) return true;
+
+  // The ID of a puzzle set changes with its size and difficulty.
+  const set = puzzleSetOf(id);
+  const assignment = course.peek();
+  if (!set || !assignment || idsOfTasks(assignment).includes(id)) return false;
+  return set.question === puzzleSetOf(task.exercise)?.question;
+}
+
+/** Of two answers that look equally good, the student meant the later one. */
+function beats(one: Answer, other: Answer | null): boolean {
+  if (other === null) return true;
+  if (one.score !== other.score) return one.score > other.score;
+  return (one.at ?? 0) > (other.at ?? 0);
+}
+
+export function storeOutdated(task: Answerable, answer: Answer): void {
+  if (beats(answer, recordOf(task).outdated)) updateRecord(task, { outdated: answer });
+}
+
+export async function adoptEarlierAnswers(task: Answerable): Promise<void> {
+  // Outside an assignment, two exercises with one ID may have nothing in common.
+  if (assignmentOf(task.owner) === '') return;
+
+  const ownKey = answerKey(task);
+  const keys = workKeys().filter((key) => key.startsWith(answerPrefix(task.owner)) && key !== ownKey);
+  for (const key of keys) {
+    const record = objectIn(readWork(key));
+    for (const earlier of [answerIn(record['answer']), answerIn(record['outdated'])]) {
+      if (earlier === null || !isAnswerTo(task, earlier.text)) continue;
+      if (needsName(task) && !isSameTag(nameIn(earlier), task.tag ?? '')) continue;
+      await adopt(task, earlier, key);
+    }
+  }
+}
+
+async function adopt(task: Answerable, earlier: Answer, key: string): Promise<void> {
+  const mark = digest(earlier.text);
+  const isKnown = (): boolean => recordOf(task).replayed.includes(mark);
+  if (isKnown()) return;
+
+  const judged = await judgeAnswer(task, earlier.text);
+  // Meanwhile, another tab may have done the same, or removed the student.
+  if (isKnown() || readWork(key) === null) return;
+
+  const replayed = scored(task, earlier.text, judged);
+  if (replayed && judged?.exercise === idOf(task)) {
+    const answer = { ...earlier, score: replayed.score };
+    if (beats(answer, answerOf(task))) replaceAnswer(task, answer);
+    if (answer.score === 1 && !hidesRule(task)) solve(task);
+  } else {
+    storeOutdated(task, earlier);
+  }
+
+  // If the core has failed, the next call tries again.
+  if (judged !== null) updateRecord(task, { replayed: [...recordOf(task).replayed, mark] });
+}
