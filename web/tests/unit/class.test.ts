@@ -385,3 +385,48 @@ test('a result of release 1.1.0 gets the scores that its texts state', () => {
   expect(migratedResult(stored('what-if', '')).part_scores).toEqual([0]);
   expect(migratedResult(stored('tune', '5')).part_scores).toBeUndefined();
 });
+
+describe('teams', () => {
+  const worksheet = (heading: string, ...teams: string[]) => {
+    const rows = teams.map(
+      (team, nth) => `Participant ${5 + nth},${['Ann Lee', 'Bo Wu', 'Cy Ng'][nth]},,${team},,5.00`,
+    );
+    return rosterOf([`Identifier,Full name,Status,${heading},Grade,Maximum grade`, ...rows].join('\n'));
+  };
+  const moodle = (one: string, other: string) => [
+    puzzles(`${one}_assignsubmission_file/a.json`, 'Bo Wu', 1),
+    puzzles(`${other}_assignsubmission_file/a.json`, 'Cy Ng', 0.5),
+  ];
+  const GRADES = ['Ann Lee | 5', 'Bo Wu | 5', 'Cy Ng | 2.5'];
+
+  test.each([
+    ['Group', 'Team 1.1', 'Team 11', 'Team 1.1_5', 'Team 11_6'],
+    ['Ryhmä', 'R&D: a_b', 'Team Lee', 'RD a b_7', 'Team Lee_5'],
+    ['Group', '第一组', 'Default group', '第一组_9', 'Default group'],
+  ])('on Moodle share a grade: %s, %s', (heading, one, other, oneFolder, otherFolder) => {
+    const roster = worksheet(heading, one, one, other);
+    expect(summary(moodle(oneFolder, otherFolder), { roster })).toEqual(GRADES);
+  });
+
+  test('with the same name are not mixed up', () => {
+    const { students } = sheet(moodle('A_1', 'A_2'), { roster: worksheet('Group', 'A', 'A', 'A') });
+    expect(students.filter(({ entry }) => entry).map(({ total }) => total)).toEqual([null, null, null]);
+  });
+
+  test.each(['Project 6 Team', 'Project 6', 'Team'])('on Canvas may be called “%s 1”', (name) => {
+    const prefix = name.toLowerCase().replaceAll(' ', '');
+    const results = [
+      puzzles(`${prefix}1_101_9001_a.json`, '', 1),
+      puzzles(`${prefix}2_LATE_103_9002_a.json`, '', 0.5),
+    ];
+    const gradebook = (heading: string) =>
+      rosterOf(
+        `Student,ID,SIS Login ID,Section,${heading}\nAnn Lee,101,a,A,${name} 1\nBo Wu,102,b,A,${name} 1\nCy Ng,103,c,A,${name} 2`,
+      );
+    expect(summary(results, { roster: gradebook('Group') })).toEqual(GRADES.with(2, 'Cy Ng | 2.5 | late'));
+
+    const { students } = sheet(results, { roster: gradebook('Notes') });
+    expect(students.map(({ total }) => total)).toEqual([5, null, 2.5]);
+    expect(students[1]!.remarks[0]!.text).toContain('only one member of each team');
+  });
+});

@@ -51,6 +51,14 @@ test.each<[string, Record<string, string | Uint8Array>]>([
     'Canvas',
     { 'leeann_1_8_raft-1.py': '', 'leeann_1_9_log.py': '', 'wubo_2_7_a.zip': CODE, 'wubo_2_6_a.pdf': '' },
   ],
+  [
+    'Canvas, after many uploads by teams',
+    {
+      'project61_101_9001_raft-7.py': '',
+      'project61_101_9002_log-9b1deb4d-3b7d-4bad-9bdd-123456789012.py': '',
+      'project62_102_9003_a.zip': CODE,
+    },
+  ],
   ['Moodle', { 'Ann Lee_1_assignsubmission_file/a.zip': CODE, 'Bo Wu_2_assignsubmission_file_a.zip': CODE }],
   [
     'Gradescope',

@@ -3,6 +3,7 @@ import { indexBy, lookUp } from './index-by';
 import { fitsName, formsOf, idsIn, keyOfName, shareAWord, withoutIds, wordsOf } from './names';
 import { PLATFORMS } from './platforms';
 import type { Roster, RosterEntry } from './roster';
+import { teamFinder } from './teams';
 import type { Uploader } from './uploaders';
 
 /** An uploader or, outside an export, everyone who typed one name. */
@@ -17,8 +18,8 @@ export interface Submitter {
 export type ChosenRows = ReadonlyMap<string, number>;
 
 export interface Match {
-  /** Null if the teacher has to decide. */
-  entry: RosterEntry | null;
+  /** One row, or all members of a team. Empty if the teacher has to decide. */
+  entries: RosterEntry[];
   /** Without an entry, the likeliest rows. */
   candidates: RosterEntry[];
 }
@@ -118,6 +119,20 @@ class RosterIndex {
   }
 }
 
+/** The members behind each team's upload, by the submitter's key. */
+function teamsOf(submitters: readonly Submitter[], roster: Roster): Map<string, RosterEntry[]> {
+  const membersOf = teamFinder(roster);
+  const teams = submitters.map(({ key, uploader }) => ({
+    key,
+    members: uploader ? membersOf(uploader) : [],
+  }));
+
+  // Two uploads under one name are from two teams, which the roster does not tell apart.
+  const rivals = indexBy(teams, ({ members }) => members.slice(0, 1));
+  const clear = [...rivals.values()].filter(({ length }) => length === 1).flat();
+  return new Map(clear.map(({ key, members }) => [key, members]));
+}
+
 /** A match for each submitter, by key. */
 export function matchesOf(
   submitters: readonly Submitter[],
@@ -126,24 +141,29 @@ export function matchesOf(
 ): Map<string, Match> {
   const index = new RosterIndex(roster);
   const byRow = new Map(roster.entries.map((entry) => [entry.row, entry]));
-  const matched = new Map<string, RosterEntry>();
+  const matched = teamsOf(submitters, roster);
+  const inTeams = new Set([...matched.values()].flat());
   const claims: (Submitter & Claim)[] = [];
   for (const submitter of submitters) {
     const entry = byRow.get(chosen?.get(submitter.key) ?? -1);
-    if (entry) matched.set(submitter.key, entry);
-    claims.push({ ...submitter, ...index.claimOf(submitter) });
+    if (!matched.has(submitter.key)) claims.push({ ...submitter, ...index.claimOf(submitter) });
+    if (entry) matched.set(submitter.key, [entry]);
   }
   for (const [entry, rivals] of indexBy(claims, ({ entries }) => (entries.length === 1 ? entries : []))) {
     const evidence = EVIDENCE.find((one) => rivals.some(({ by }) => by === one));
+    if (evidence === 'typed name' && inTeams.has(entry)) continue;
     const strongest = rivals.filter(({ by }) => by === evidence);
     // Two uploaders are two people, whatever their names.
     if (new Set(strongest.map(({ uploader }) => uploader?.id)).size > 1) continue;
-    for (const { key } of strongest) if (!matched.has(key)) matched.set(key, entry);
+    for (const { key } of strongest) if (!matched.has(key)) matched.set(key, [entry]);
   }
   return new Map(
     submitters.map((submitter) => {
-      const entry = matched.get(submitter.key) ?? null;
-      return [submitter.key, { entry, candidates: entry ? [] : index.candidatesFor(submitter) }];
+      const entries = matched.get(submitter.key) ?? [];
+      return [
+        submitter.key,
+        { entries, candidates: entries.length > 0 ? [] : index.candidatesFor(submitter) },
+      ];
     }),
   );
 }

@@ -3,7 +3,7 @@ import { headingOf, isPointsRow, numberIn } from './roster-cells';
 import {
   blackboardUploads,
   brightspaceUpload,
-  canvasUpload,
+  canvasUploads,
   gradescopeUpload,
   moodleUpload,
   type Upload,
@@ -121,7 +121,7 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
 
   // See lib/gradebook_importer.rb in Canvas's source.
   Canvas: {
-    uploadsIn: (files) => files.map(canvasUpload),
+    uploadsIn: canvasUploads,
     matchBy: 'number',
     joinsNames: true,
     gradebook: {

@@ -4,7 +4,7 @@ import { decoded, encodingOf, NoText } from '../../engine/decoded';
 import type { BadInput } from '../../engine/protocol';
 import { BYTE_ORDER_MARK } from '../csv';
 import { keyOfName, tidy, wordsOf, type Person } from './names';
-import { formatOf, PLATFORM_NAMES, PLATFORMS, type PlatformName } from './platforms';
+import { formatOf, PLATFORM_NAMES, PLATFORMS, type PlatformName, type Table } from './platforms';
 import { headingOf, isEmptyRow, isPointsRow } from './roster-cells';
 
 export const MAX_ROSTER_BYTES = 10_000_000;
@@ -14,6 +14,8 @@ export interface RosterEntry extends Person {
   row: number;
   /** The number or username by which the roster's platform names this student's uploads. */
   platformId: string;
+  /** The student's team, if the roster has a column for it. */
+  team?: string;
   /** Set if the row marks the submission as late. */
   isLate?: true;
 }
@@ -143,6 +145,17 @@ function lateMarkReader(head: readonly string[]): (cells: readonly string[]) => 
   return (cells) => /\d \w+ late\b/.test(cells[status] ?? '') || /[1-9]/.test(cells[lateness] ?? '');
 }
 
+const TEAM_HEADING = /^((group|team)(name)?|gruppe|groupe|grupp?o|groep|小组)$/;
+
+function teamColumnIn(platform: PlatformName | null, table: Table): number {
+  const [named = -1] = columnsLike(TEAM_HEADING, table.head);
+  if (named >= 0 || platform !== 'Moodle') return named;
+
+  // In any language, the group comes before the grade (mod/assign/gradingtable.php). Without groups, this finds the
+  // status, which is no upload's name.
+  return table.head.findIndex((_, column) => formatOf(platform).takesGrades(column, table)) - 1;
+}
+
 export function readRoster(file: string): Roster | BadInput {
   const hasByteOrderMark = file.startsWith(BYTE_ORDER_MARK);
   const lineEnd = /^[^\n]*\r/.test(file) ? '\r\n' : '\n';
@@ -170,6 +183,7 @@ export function readRoster(file: string): Roster | BadInput {
   const idColumns = [...new Set([...(platform ? [platformColumn] : []), ...columnsLike(HEADINGS.id, head)])];
 
   const isMarkedLate = lateMarkReader(head);
+  const teamColumn = teamColumnIn(platform, { head, body });
   const entries: RosterEntry[] = [];
   for (const [row, cells] of rows.entries()) {
     if (row <= header || isPointsRow(cells) || cells.join() === head.join()) continue;
@@ -186,7 +200,15 @@ export function readRoster(file: string): Roster | BadInput {
     const platformId = platformIdOf(platform, { name, ids }, cells[platformColumn]);
     if (platformId === null) continue;
 
-    entries.push({ row, name, ids, platformId, ...(isMarkedLate(cells) && { isLate: true }) });
+    const [team] = at([teamColumn]);
+    entries.push({
+      row,
+      name,
+      ids,
+      platformId,
+      ...(team && { team }),
+      ...(isMarkedLate(cells) && { isLate: true }),
+    });
   }
   if (entries.length === 0) {
     return {

@@ -16,6 +16,7 @@ import {
 } from './names';
 import { PLATFORMS } from './platforms';
 import { labelOfEntry, nameOfEntry, type Roster, type RosterEntry } from './roster';
+import { standsForTeam } from './teams';
 
 /** Something that the teacher should look at before publishing a grade. */
 export interface Remark {
@@ -83,6 +84,9 @@ export function nameOfSubmitter({ uploader, typed }: Submitter): string {
   return own === undefined ? account : `${own} (${account})`;
 }
 
+const CANVAS_TEAMS =
+  'Canvas names only one member of each team. On import it gives the others the same grade, unless you grade them individually. To fill in every row here, add a “Group” column.';
+
 export function identify<File extends Placed>(
   all: readonly File[],
   roster?: Roster | null,
@@ -91,9 +95,13 @@ export function identify<File extends Placed>(
   const filesByKey = filesBySubmitter(all);
   const submitters = [...filesByKey.keys()].sort().map((key) => submitterOf(key, filesByKey.get(key)!));
   const matches = roster && matchesOf(submitters, roster, chosen);
-  const byEntry = indexBy(submitters, ({ key }) => [matches?.get(key)?.entry ?? null]);
-  const unmatched = byEntry.get(null) ?? [];
+  const byEntry = indexBy(submitters, ({ key }) => matches?.get(key)?.entries ?? []);
+  const unmatched = submitters.filter(({ key }) => !matches?.get(key)?.entries.length);
   const byCandidate = indexBy(unmatched, ({ key }) => matches?.get(key)?.candidates ?? []);
+
+  const hasUnlistedTeams = [...byEntry].some(
+    ([entry, own]) => !entry.team && own.some(({ uploader }) => standsForTeam(entry, uploader)),
+  );
 
   const students: Identified<File>[] = [];
   for (const entry of roster?.entries ?? []) {
@@ -108,7 +116,7 @@ export function identify<File extends Placed>(
       const text = likely
         ? `No submission was matched, but see “${nameOfSubmitter(likely)}”.`
         : 'No submission was found.';
-      remarks.push({ kind: 'no submission', text });
+      remarks.push({ kind: 'no submission', text: hasUnlistedTeams ? `${text} ${CANVAS_TEAMS}` : text });
     }
     const id = entry.platformId || (entry.ids[0] ?? '');
     students.push({
@@ -186,9 +194,10 @@ function noteOtherNames(students: readonly Identified<Placed>[]): void {
     peopleOf(student).flatMap(({ name, ids }) => [...formsOf(name), ...ids]),
   );
   const typists = indexBy(students, (student) => typedBy(student).map(keyOfName));
+  const teams = indexBy(students, ({ files }) => files.slice(0, 1));
   for (const student of students) {
     if (!student.submitters.some(({ uploader }) => uploader)) continue;
-    const people = peopleOf(student);
+    const people = teams.get(student.files[0]!)!.flatMap(peopleOf);
     const isOther = (other: Identified<Placed>): boolean => !other.files.includes(student.files[0]!);
     for (const typed of typedBy(student)) {
       if (people.some(({ name }) => isSameName(typed, name))) continue;

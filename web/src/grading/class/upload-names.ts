@@ -17,12 +17,12 @@ export interface Upload extends Person {
 
 const uploadBy = (id: string, name = ''): Upload => ({ id, key: id, ids: [id], name, isCertain: true });
 
-/** A folder, or the start of a file's name (Moodle's mod/assign/classes/downloader.php). */
-const MOODLE = /^(.*?)_(\d+)_assignsubmission_/;
+/** A folder, or the start of a file's name (Moodle's mod/assign/classes/downloader.php). The default group has no number. */
+const MOODLE = /^(.*?)(?:_(\d+))?_assignsubmission_/;
 
 export function moodleUpload(file: string): Upload | null {
   const [, name, id] = MOODLE.exec(file) ?? [];
-  return id === undefined ? null : uploadBy(id, name === 'Participant' ? '' : name);
+  return name === undefined ? null : uploadBy(id ?? name, name === 'Participant' ? '' : name);
 }
 
 /** `leeann_LATE_101_9001_week-5.zip`: name, user, attachment (Canvas's lib/content_zipper.rb). */
@@ -32,8 +32,32 @@ const DATED = /^\D*_(20\d\d_[01]?\d_[0-3]?\d|[0-3]?\d_[0-3]?\d_20\d\d)(?!\d)/;
 /** `hw_5_1_ann.zip` fits Canvas's pattern, but nobody is called "hw". */
 const COURSEWORK = /^(assignment|cs|exercise|export|homework|hw|lab|project|raft|submission|week)s?[\d_-]/i;
 
+const TEAM = /team|group/i;
+/** Smaller numbers in a name such as `lab1_2_3_` count parts or attempts. */
+const MIN_ATTACHMENT = 100;
+
+/** A team's upload has the team's name, which often begins like coursework: Canvas suggests "Project 6 1". */
+export function canvasUploads(files: readonly string[]): (Upload | null)[] {
+  const uploads = files.map(canvasUpload);
+  const numbered = uploads
+    .filter((upload) => upload !== null)
+    .filter(({ order = 0 }) => order >= MIN_ATTACHMENT);
+
+  // In an export, each team has its own name, user and attachments.
+  const [first] = numbered;
+  const isExport = numbered.some(
+    ({ name, id, order }) => name !== first!.name && id !== first!.id && order !== first!.order,
+  );
+
+  return uploads.map((upload, nth) => {
+    if (upload === null || !COURSEWORK.test(files[nth]!)) return upload;
+    const isOfTeam = isExport || upload.isLate === true || TEAM.test(upload.name);
+    return isOfTeam && upload.order! >= MIN_ATTACHMENT ? upload : null;
+  });
+}
+
 /** Canvas numbers attachments as they arrive. */
-export function canvasUpload(file: string): Upload | null {
+function canvasUpload(file: string): Upload | null {
   const anonymous = CANVAS_ANONYMOUS.exec(file);
   if (anonymous)
     return {
@@ -43,7 +67,7 @@ export function canvasUpload(file: string): Upload | null {
     };
 
   const match = CANVAS.exec(file);
-  if (!match || DATED.test(file) || COURSEWORK.test(file)) return null;
+  if (!match || DATED.test(file)) return null;
   const [prefix, name = '', late, id = '', attachment] = match;
 
   // Moodle also appends the student's own file name, so the pattern that ends first is the platform's.
@@ -129,12 +153,14 @@ function brightspaceTime([date = '', year, hour, minute, halfOfDay]: readonly st
   return Date.UTC(Number(year), month, Number(date.replace(/\D/g, '')), hours, Number(minute));
 }
 
+/** Canvas turns a second `raft.py` into `raft-1.py`. After `-7`, it appends a UUID (app/models/attachment.rb). */
+const CANVAS_COPY = /-(\d+|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12})(?=(\.[a-z]\w*)*$)/i;
+
 /** The name that the student gave to a file, without what the platform has added. */
 export function ownFileName(file: string): string {
-  // Canvas turns a second `raft.py` into `raft-1.py`.
-  if (canvasUpload(file)) {
+  if (canvasUpload(file) && !BLACKBOARD.test(file)) {
     const prefix = CANVAS_ANONYMOUS.test(file) ? CANVAS_ANONYMOUS : CANVAS;
-    return file.replace(prefix, '').replace(/-\d+(?=(\.\w+)?$)/, '');
+    return file.replace(prefix, '').replace(CANVAS_COPY, '');
   }
 
   if (MOODLE.test(file)) return file.replace(MOODLE, '').replace(/^file_/, '');
