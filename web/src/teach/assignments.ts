@@ -14,6 +14,7 @@ import {
   title,
   type CourseForm,
 } from './course-form';
+import { readSalt, writeSalt } from './salt-storage';
 import { freshSalt, publishedSalts, salt, saltKeyOf, storedSpelling } from './salts';
 import { rememberShared, sharedVersion } from './shared-version';
 
@@ -48,7 +49,7 @@ export function storedAssignment(id: string): Assignment | null {
   const course = readCourse(JSON.stringify(shared ?? null), 'course');
   return {
     form: parseForm({ ...form, identity: id }),
-    salt: readWork(saltKeyOf(id)) ?? '',
+    salt: readSalt(saltKeyOf(id)) ?? '',
     shared: 'place' in course ? null : course,
   };
 }
@@ -80,7 +81,7 @@ function putAside(): boolean {
 
   const id = ensureIdentity();
   const text = JSON.stringify({ form: formNow(), shared: sharedVersion.value });
-  const writes = [writeWork(saltKeyOf(id), salt.value || null), writeWork(PREFIX + id, text)];
+  const writes = [writeSalt(saltKeyOf(id), salt.value || null), writeWork(PREFIX + id, text)];
   return !writes.includes(false) || !canStore();
 }
 
@@ -131,6 +132,6 @@ export function copyOfAssignment(): Assignment {
 export function deleteAssignment(): void {
   const id = ensureIdentity();
   writeWork(PREFIX + id, null);
-  writeWork(saltKeyOf(id), null);
+  writeSalt(saltKeyOf(id), null);
   show(newAssignment());
 }

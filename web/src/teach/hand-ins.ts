@@ -16,7 +16,7 @@ import { courseFilesIn, type DroppedCourse } from './course-files';
 import { countsLatest, forgetAccepted } from './grading-choices';
 import { judgeAll } from './judges';
 import { rostersAmong, setRoster, takeRoster } from './roster-state';
-import { isBlank, salt as saltSetUp, saltOf, storedSpelling, spellingOfKey } from './salts';
+import { awaitingSalt, isBlank, salt as saltSetUp, saltOf, storedSpelling, spellingOfKey } from './salts';
 import { dependsOnSalt, tasksSetUp } from './set-up';
 import { withZipsOpened } from './zipped';
 import { assignmentNamedIn } from '../share/assignment-id';
@@ -61,7 +61,10 @@ export const wrongSalt = signal<string | null>(null);
 
 /** Whether some hand-ins were judged without a salt although their course may have one. */
 export const lacksSalt = computed(
-  () => isBlank(salt.value) && course.value === null && results.value.some(({ kind }) => dependsOnSalt(kind)),
+  () =>
+    isBlank(salt.value) &&
+    (course.value ?? awaitingSalt()) === null &&
+    results.value.some(({ kind }) => dependsOnSalt(kind)),
 );
 
 /** If every hand-in that reveals its salt has a different one, the teacher's salt is probably wrong. */
@@ -200,7 +203,7 @@ export async function judge(): Promise<void> {
     });
   show();
   judgedWith.value = salt.value;
-  const key = course.value?.key;
+  const key = (course.value ?? awaitingSalt())?.key;
   const spelling = key === undefined ? storedSpelling(salt.value) : await spellingOfKey(key, salt.value);
   const why = saltError(spelling);
   wrongSalt.value = why;
@@ -245,8 +248,9 @@ function lastOfEach(texts: readonly string[]): string[] {
 
 /** `spelling` is the spelling of the salt that matches the course's key, if any. */
 function saltError(spelling: string | undefined): string | null {
-  if (course.value === null) return null;
-  const { key, title } = course.value;
+  const assignment = course.value ?? awaitingSalt();
+  if (assignment === null) return null;
+  const { key, title } = assignment;
   if (key === undefined) {
     const leave = 'Leave the field empty, or puzzles, predictions, bug hunts and timeouts cannot be graded.';
     return isBlank(salt.value) ? null : `“${title}” has no salt. ${leave}`;

@@ -1,14 +1,17 @@
 /** The salt field, for setting up a course and for judging its hand-ins. */
 import { useId } from 'preact/hooks';
 import { MAX_SALT_LENGTH } from '../share/salt-spellings';
-import { AskFirst } from '../ui/fields';
+import { AskFirst, Switch } from '../ui/fields';
+import { FilePicker } from './parts';
+import { keepInFilesOnly, saltInFile } from './salt-files';
+import { isFilesOnly, setFilesOnly } from './salt-storage';
 import { forgetSalts, freshSalt, publishedSalts, hasStoredSalts } from './salts';
 
 interface SaltFieldProps {
   value: string;
   set(salt: string): void;
   explained: string;
-  /** Shows a "Generate" button. */
+  /** Shows a "Generate" button, and the choice of where salts are kept. */
   fresh?: boolean;
 }
 
@@ -19,6 +22,11 @@ export function SaltField({ value, set, explained, fresh = false }: SaltFieldPro
     forgetSalts();
     set('');
   };
+  const open = async (file: File | undefined): Promise<void> => {
+    const salt = file && (await saltInFile(file));
+    if (salt) set(salt);
+  };
+
   return (
     <div class="field">
       <label for={id}>Salt</label>
@@ -42,6 +50,9 @@ export function SaltField({ value, set, explained, fresh = false }: SaltFieldPro
           ))}
         </datalist>
         {fresh ? <button onClick={() => set(freshSalt())}>Generate</button> : null}
+        {isFilesOnly.value ? (
+          <FilePicker label="Open…" accept=".txt,text/plain" picked={({ files }) => void open(files?.[0])} />
+        ) : null}
       </span>
       <p class="quiet-text salt-about">
         <span id={`${id}-about`}>{explained}</span>{' '}
@@ -50,6 +61,22 @@ export function SaltField({ value, set, explained, fresh = false }: SaltFieldPro
             Forget all saved salts
           </AskFirst>
         ) : null}
+      </p>
+      {fresh ? <StorageChoice /> : null}
+    </div>
+  );
+}
+
+function StorageChoice() {
+  return (
+    <div class="salt-storage">
+      <Switch on={isFilesOnly.value} set={(on) => (on ? void keepInFilesOnly() : setFilesOnly(false))}>
+        Keep salts in files only
+      </Switch>
+      <p class="quiet-text salt-about">
+        {isFilesOnly.value
+          ? 'This browser stores no salts. Open the salt’s file to edit or grade.'
+          : `Any page on ${location.host} can read the salts in this browser, even a student’s page.`}
       </p>
     </div>
   );

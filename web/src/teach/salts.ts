@@ -1,26 +1,36 @@
 /**
- * The salts of a teacher's courses. The browser stores them, because hand-ins arrive weeks later and
+ * The salts of a teacher's courses. By default the browser stores them, because hand-ins arrive weeks later and
  * predictions, bugs and timeouts cannot be judged without the salt. Course links and files never contain it.
  */
-import { computed } from '@preact/signals';
+import { computed, effect, signal, untracked } from '@preact/signals';
 import { examine } from '../lessons/examiner';
 import type { Course } from '../share/course';
 import { spellingFor } from '../share/salt-spellings';
-import { markDownloaded, readWork, sharedText, workKeys, writeWork } from '../state/saved-work';
+import { markDownloaded } from '../state/saved-work';
+import { isFilesOnly, readSalt, SALT_PREFIX, saltKeys, writeSalt } from './salt-storage';
+import { sharedVersion } from './shared-version';
 
-const CURRENT_KEY = 'raft-playground.salt';
-const PUBLISHED_KEY = 'raft-playground.salts';
+const CURRENT_KEY = SALT_PREFIX;
+const PUBLISHED_KEY = `${SALT_PREFIX}s`;
 
 /** The max number of stored salts. The oldest are dropped. */
 const MAX_SALTS = 200;
 
+const storedSalt = computed(() => readSalt(CURRENT_KEY) ?? '');
+
 /** The salt of the course being set up. */
-export const salt = sharedText(CURRENT_KEY);
+export const salt = signal(storedSalt.peek());
+
+effect(() => void (salt.value = storedSalt.value));
+effect(() => {
+  const typed = salt.value;
+  if (typed !== storedSalt.peek()) untracked(() => writeSalt(CURRENT_KEY, typed || null));
+});
 
 /** Holds the salt of an assignment that is not in the form. */
 export const saltKeyOf = (identity: string): string => `${CURRENT_KEY} ${identity}`;
 
-const otherSaltKeys = (): string[] => workKeys().filter((key) => key.startsWith(saltKeyOf('')));
+const otherSaltKeys = (): string[] => saltKeys().filter((key) => key.startsWith(saltKeyOf('')));
 
 export const markSaltDownloaded = (): void => markDownloaded([CURRENT_KEY, PUBLISHED_KEY]);
 
@@ -51,7 +61,7 @@ export function storeSalt(title: string, key: string, salt: string): void {
   const its = { ...each.get(key), title, key, salt };
   // Move it to the end, as the newest.
   each.delete(key);
-  writeWork(PUBLISHED_KEY, JSON.stringify([...each.set(key, its).values()].slice(-MAX_SALTS)));
+  writeSalt(PUBLISHED_KEY, JSON.stringify([...each.set(key, its).values()].slice(-MAX_SALTS)));
 }
 
 export const hasStoredSalts = (): boolean =>
@@ -60,13 +70,19 @@ export const hasStoredSalts = (): boolean =>
 /** Clears all stored salts, for shared computers. */
 export function forgetSalts(): void {
   salt.value = '';
-  for (const key of otherSaltKeys()) writeWork(key, null);
-  writeWork(PUBLISHED_KEY, '[]', { asksBeforeClosing: false });
+  for (const key of otherSaltKeys()) writeSalt(key, null);
+  writeSalt(PUBLISHED_KEY, null);
 }
 
 /** The salt of a course published from this browser. */
 export const saltOf = ({ key }: Course): string | undefined =>
   publishedSalts.value.find((one) => one.key === key)?.salt;
+
+/** The shared version of the assignment in the form, if only a file has its salt. */
+export function awaitingSalt(): Course | null {
+  const shared = sharedVersion.value;
+  return isFilesOnly.value && shared?.key !== undefined && saltOf(shared) === undefined ? shared : null;
+}
 
 /** The spelling of this salt in a course published from this browser. */
 export const storedSpelling = (text: string): string | undefined =>
@@ -78,7 +94,7 @@ export const spellingOfKey = (key: string, text: string): Promise<string | undef
 
 function read(): PublishedSalt[] {
   try {
-    const found: unknown = JSON.parse(readWork(PUBLISHED_KEY) ?? '[]');
+    const found: unknown = JSON.parse(readSalt(PUBLISHED_KEY) ?? '[]');
     return Array.isArray(found) ? (found as unknown[]).filter(isPublishedSalt) : [];
   } catch {
     return [];

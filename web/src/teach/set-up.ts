@@ -41,7 +41,9 @@ import {
 } from './course-form';
 import { courseIn, parseExercise } from './course-files';
 import { addStep, stepsInOrder } from './course-steps';
-import { isBlank, storeSalt, markSaltDownloaded, salt, saltOf, storedSpelling } from './salts';
+import { saveSaltFile } from './salt-files';
+import { isFilesOnly } from './salt-storage';
+import { awaitingSalt, isBlank, storeSalt, salt, saltOf, storedSpelling } from './salts';
 import { rememberShared } from './shared-version';
 import { identityOf } from '../share/assignment-id';
 import { assignmentInForm, ensureIdentity, openAssignment, switchTo } from './assignments';
@@ -205,6 +207,14 @@ export async function courseSetUp(): Promise<Course | null> {
   if (all === null) return null;
   const key = isBlank(its) ? undefined : await examine({ ask: 'key', salt: its });
   if (key === null) return null;
+
+  // After a reload the field is empty, and sharing that would change every student's tasks.
+  const shared = awaitingSalt();
+  if (shared && shared.key !== key) {
+    const text = `Open the salt file of “${shared.title}” first. To start over with a new salt, press “Duplicate”.`;
+    feedback.value = { text, good: false };
+    return null;
+  }
   if (key !== undefined) storeSalt(title.value.trim(), key, its);
 
   // An unchanged assignment from an earlier release keeps its link and its file.
@@ -259,18 +269,17 @@ export async function copyLink(): Promise<void> {
 /** Adds a reminder to save the salt: judging needs it, and only this browser has it. */
 function withSalt(made: Course, came: FeedbackMessage): FeedbackMessage {
   if (made.key === undefined) return came;
+
+  const risk = isFilesOnly.value ? 'this tab forgets it when it closes' : 'only this browser has it';
   return {
     ...came,
-    text: `${came.text} Save its salt too: you need it to grade, and only this browser has it.`,
+    text: `${came.text} Save its salt too: you need it to grade, and ${risk}.`,
     remedy: { text: 'Save the salt', press: () => saveSalt(made) },
   };
 }
 
-/** Saves the salt in the format of `--salt-file`. */
 function saveSalt(made: Course): void {
-  const name = `${fileName(made.title, 'course')}.salt.txt`;
-  download(name, 'text/plain', `${saltOf(made)?.trim()}\n`);
-  markSaltDownloaded();
+  const name = saveSaltFile(made.title, saltOf(made) ?? '');
   feedback.value = { text: `Saved the salt as ${name}. Keep it from students.`, good: true };
 }
 

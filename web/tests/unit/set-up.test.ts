@@ -180,3 +180,21 @@ describe('a step of the teacher’s', () => {
     expect(setUp.missing.value).toContain('have the same id, who-wins');
   });
 });
+
+test('storing a salt or an answer asks for persistent storage', async () => {
+  const persist = vi.fn(() => Promise.resolve(true));
+  vi.stubGlobal('navigator', { storage: { persist } });
+
+  const { salts } = await loaded();
+  expect(persist).not.toHaveBeenCalled();
+  salts.salt.value = 'between us';
+  expect(persist).toHaveBeenCalledTimes(1);
+
+  vi.resetModules();
+  const { replaceAnswer } = await import('../../src/lessons/answers/store');
+  replaceAnswer(
+    { kind: 'schedule', exercise: 'a', owner: 'ann/week-5' },
+    { text: '{"hand_in":1}', score: 1 },
+  );
+  expect(persist).toHaveBeenCalledTimes(2);
+});

@@ -2,6 +2,7 @@
  * All the programs that the browser stores. Each edit is written at once, and only `remove` deletes. No tab overwrites
  * code that it has not seen: if two tabs edit one program, the second one's version gets a record of its own.
  */
+import { askForPersistence } from '../../../src/state/persistence';
 import { batch, signal } from '@preact/signals';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { writeStorage } from '../../../src/state/storage';
@@ -263,16 +264,6 @@ export function edit(work: Work, program: SharedProgram): void {
     askForPersistence();
   });
   void flush();
-}
-
-let hasAsked = false;
-
-/** Without this, a browser that runs short of disk space may evict the database. Firefox asks the user. */
-function askForPersistence(): void {
-  if (hasAsked) return;
-  hasAsked = true;
-  // `navigator.storage` is missing on hosts without HTTPS.
-  (navigator as Partial<Navigator>).storage?.persist().catch(() => false);
 }
 
 /** Deletes a work, unless another tab has changed its code since this one looked. */

@@ -1,4 +1,5 @@
 /** The answer that each task contributes to the submission, and the rules for replacing it. */
+import { askForPersistence } from '../../state/persistence';
 import { objectIn, readWork, writeWork } from '../../state/saved-work';
 import { isSameJson } from './same-json';
 import { answerKey, draftKey, isSameTag, legacyKey, needsName, type Task } from './task';
@@ -110,7 +111,10 @@ export function updateRecord(task: Task, change: Partial<TaskRecord>): void {
   const key = answerKey(task);
   const before = readWork(key);
   const after = JSON.stringify({ ...fieldsOf(task), ...change });
-  if (after !== before) writeWork(key, after);
+  if (after === before) return;
+
+  writeWork(key, after);
+  askForPersistence();
 }
 
 /** An earlier release's answer counts even before `migrate` has copied it. */

@@ -1,0 +1,48 @@
+/** A teacher on a shared host, where other pages can read the browser's storage. */
+import { readFile } from 'node:fs/promises';
+import { expect } from 'vitest';
+import { dialogOf, saved } from '../parts/teach';
+import { test } from './page';
+
+const SALT = 'between us';
+
+test('a salt moves from the browser to its file, which is needed to share again', async ({ open }) => {
+  const page = await open({ at: '#teach' });
+  const storage = () =>
+    page.evaluate(() =>
+      Array.from({ length: localStorage.length }, (_, nth) =>
+        localStorage.getItem(localStorage.key(nth)!),
+      ).join(),
+    );
+  const dialog = await dialogOf(page);
+  const field = dialog.getByLabel('Salt', { exact: true });
+  const save = () => dialog.getByRole('button', { name: 'Save file' }).click();
+  const textOf = async (press: () => Promise<void>) => readFile(await saved(page, press), 'utf8');
+
+  await dialog.getByText(/^Any page on .* can read the salts/).waitFor();
+  await dialog.getByLabel('Title').fill('Week 5');
+  await field.fill(SALT);
+  await dialog.getByRole('checkbox', { name: /^Who can win\?/ }).check();
+  const assignment = await textOf(save);
+  await expect.poll(storage).toContain(SALT);
+
+  const choice = dialog.getByRole('switch', { name: 'Keep salts in files only' });
+  const saltFile = await textOf(() => choice.check());
+  expect(saltFile).toBe(`${SALT}\n`);
+  await expect.poll(storage).not.toContain(SALT);
+
+  await page.reload();
+  await save();
+  await dialog.getByText(/^Open the salt file of “Week 5” first/).waitFor();
+
+  const buffer = Buffer.from(`\ufeff${SALT}\r\n`, 'utf16le');
+  await dialog.getByLabel('Open…').setInputFiles([{ name: 'a.salt.txt', mimeType: 'text/plain', buffer }]);
+  await expect.poll(() => field.inputValue()).toBe(SALT);
+  const sharedAgain = await textOf(save);
+  expect(sharedAgain).toBe(assignment);
+
+  await dialog.getByRole('button', { name: 'New assignment' }).click();
+  await expect.poll(() => field.inputValue()).not.toBe(SALT);
+  await expect.poll(storage).not.toContain(SALT);
+  await expect.poll(storage).not.toContain(await field.inputValue());
+});
