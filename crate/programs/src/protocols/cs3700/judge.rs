@@ -146,13 +146,13 @@ impl Judge {
             Part::Test(JudgeTest { name, .. }) => {
                 let graded = run.adapter_as::<CourseAdapter>()?.graded(&run.observer, run.has_exited);
                 let finding = graded.finding.filter(|_| !graded.report.passed())?;
-                let reason = format!("Test {name}: {}", finding.report(names).text);
+                let reason = format!("Test {name}: {}", text_of(&finding, names));
                 return misconduct(&finding, names)
                     .or(Some(CodeJudgement { verdict: CodeVerdict::Unsolved, reason }));
             }
         };
         let report = finding.report(names);
-        let reason = format!("{}, in {place}: {}", report.name.text(), report.text);
+        let reason = format!("{}, in {place}: {}", report.name.text(), text_of(&finding, names));
         misconduct(&finding, names).or(Some(CodeJudgement { verdict: CodeVerdict::Unsolved, reason }))
     }
 
@@ -175,6 +175,17 @@ pub(super) fn replay(mut trial: Trial, transcript: Vec<Step>) -> Option<Trial> {
         }
     }
     Some(trial)
+}
+
+/// A syntax error's text does not say where it is, and a grade has no editor beside it that would.
+pub(super) fn text_of(finding: &Finding, names: &Names) -> String {
+    let report = finding.report(names);
+    match (report.cause, report.place) {
+        (Some(Cause::Syntax | Cause::Python2), Some(place)) => {
+            format!("{} See {}:{}.", report.text, place.file, place.line)
+        }
+        _ => report.text,
+    }
 }
 
 /// The judgement for a finding that is worse than a wrong Raft.

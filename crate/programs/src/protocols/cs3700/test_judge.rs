@@ -6,13 +6,13 @@
 use serde::Serialize;
 
 use crate::engine::process::{Cause, Step};
-use crate::rules::finding::Finding;
+use crate::rules::finding::{Finding, Kind};
 use crate::scenario::BadInput;
 use crate::schedules::protocol::Protocol;
 use crate::schedules::trial::{Trial, TrialPlan};
 
 use super::adapter::CourseAdapter;
-use super::judge::{JudgeTest, TAMPERED, job_of_test, replay};
+use super::judge::{JudgeTest, TAMPERED, job_of_test, replay, text_of};
 use super::settings::Course;
 
 /// A program that fails this many seeds in a row is not just unlucky.
@@ -20,6 +20,8 @@ const MAX_SEEDS: usize = 5;
 
 const OVERLAP: &str =
     "The course’s grader would reject a get that overlapped a put, but every answer was linearizable.";
+
+const MISSING_FILE: &str = "The file may be missing only in our sandbox.";
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -113,15 +115,28 @@ fn outcome_of(Trial { run, .. }: &Trial) -> Option<Outcome> {
         return Some(Outcome::PassedWithOverlap);
     }
 
-    let text_of = |finding: &Finding| finding.report(&run.observer.names).text;
-    let prevents_run = |cause: Cause| cause.is_ours() || matches!(cause, Cause::Syntax);
+    let names = &run.observer.names;
     if let Some(obstacle) = run.observer.findings().find(|finding| finding.cause().is_some_and(prevents_run))
     {
-        return Some(Outcome::Unjudged(text_of(obstacle)));
+        return Some(Outcome::Unjudged(text_of(obstacle, names)));
+    }
+    if let Some(missing) = run.observer.findings().find(|finding| misses_file(finding)) {
+        return Some(Outcome::Unjudged(format!("{} {MISSING_FILE}", text_of(missing, names))));
     }
 
-    let reason = graded.finding.as_ref().map(text_of).unwrap_or_default();
+    let reason = graded.finding.as_ref().map(|finding| text_of(finding, names)).unwrap_or_default();
     Some(if graded.may_be_bad_luck() { Outcome::MaybeUnlucky(reason) } else { Outcome::Failed(reason) })
+}
+
+/// The course has no memory limit.
+const fn prevents_run(cause: Cause) -> bool {
+    cause.is_ours() || matches!(cause, Cause::Syntax | Cause::Memory)
+}
+
+/// In the course, `make` runs first and all replicas share one folder. This is no [`Cause`], because the debugger
+/// reports it as an ordinary error.
+fn misses_file(finding: &Finding) -> bool {
+    matches!(&finding.kind, Kind::Failed { text, .. } if text.contains("FileNotFoundError"))
 }
 
 #[cfg(test)]
