@@ -3,6 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pointsEarned, wasJudged } from '../../src/grading/class/counting';
 import { wordsOf } from '../../src/grading/class/names';
+import { filesRunNotes } from '../../src/grading/class/reasons';
 import type { Sheet, Student } from '../../src/grading/class/sheet';
 import { writeText, writing } from '../files';
 import { plain } from '../output';
@@ -28,6 +29,7 @@ export async function writeFeedback(folder: string, sheet: Sheet): Promise<void>
 function feedbackFor({ name, total, cells }: Student, { columns, most }: Sheet): string {
   const lines = [
     total === null ? `${name}: no total yet. Ask your teacher.` : `${name}: ${total} of ${most} points`,
+    ...filesRunNotes(cells.flatMap((cell) => cell?.result ?? [])),
   ];
   if (cells.some((cell) => cell?.result.replay))
     lines.push("Run the commands below in your code's folder, with your teacher's version of the tests.");

@@ -187,7 +187,7 @@ function isResult(result: unknown): result is Result {
 }
 
 function hasValidExtras(result: Partial<Result>): boolean {
-  const { assignment, gradescope, part_scores, made_for, replay = '', details = [] } = result;
+  const { assignment, gradescope, part_scores, made_for, replay = '', details = [], ran = [] } = result;
   const isText = (value: unknown): boolean => typeof value === 'string';
   const isScore = (value: unknown): boolean => value === null || typeof value === 'number';
 
@@ -196,7 +196,7 @@ function hasValidExtras(result: Partial<Result>): boolean {
     if (assignment && !(isText(assignment.title) && Object.values(assignment.points).every(isValidPoints)))
       return false;
     if (![made_for ?? [], assignment?.names ?? []].flat().every(isAssignmentName)) return false;
-    if (!isText(replay) || !details.every(isText)) return false;
+    if (!isText(replay) || !details.every(isText) || !ran.every(isText)) return false;
     if (!gradescope) return true;
     const { submitters } = gradescope;
     return submitters.length > 0 && submitters.every(({ name, ids }) => isText(name) && ids.every(isText));

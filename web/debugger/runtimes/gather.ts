@@ -77,6 +77,7 @@ export type NoProgram = BadInput & { language?: string };
 export async function gatherFolder(
   all: readonly Candidate[],
   skipped: readonly string[] = [],
+  knownMain?: string,
 ): Promise<Gathered | NoProgram> {
   const { included, environments } = withoutTools(all, ({ path }) => path);
   const language = otherLanguageOf(await samplesOf(included));
@@ -95,7 +96,7 @@ export async function gatherFolder(
     if (characters > MAX_LOADED) return { place: 'program', message: 'is larger than the 1 MB limit' };
   }
   const startable = files.filter(({ text }) => !startsPrograms(text));
-  const main = mainOf(new Map(startable.map(({ path, text }) => [path, text])));
+  const main = knownMain ?? mainOf(new Map(startable.map(({ path, text }) => [path, text])));
   const code = files.map(({ text }) => text).join('\n');
   for (const file of included)
     if (!isSource(file.path, '') && isDataOf(code, file.path)) files.push(await load(file, LARGEST_DATA));

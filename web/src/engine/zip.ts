@@ -76,14 +76,15 @@ const u64 = (view: DataView, at: number): number => Number(view.getBigUint64(at,
 const SIGNATURE = { local: 0x04034b50, central: 0x02014b50, end: 0x06054b50, zip64Locator: 0x07064b50 };
 
 /** The files in a zip, sorted by path. Leaves out the metadata that macOS adds. Unpacks nothing. */
-export async function entriesOf(zip: Bytes): Promise<Entry[]> {
+export async function entriesOf(zip: Bytes, { withFolders = false } = {}): Promise<Entry[]> {
   try {
     const { count, directory } = await directoryOf(zip);
     const entries: Entry[] = [];
     for (let [nth, at] = [0, 0]; nth < count; nth++) {
       const header = headerAt(directory, at);
       const { path, size, isLink, modifiedAt } = header;
-      if (!/(^|\/)(__MACOSX\/|$)/.test(path))
+      const isWanted = path.endsWith('/') ? withFolders : path !== '';
+      if (isWanted && !/(^|\/)__MACOSX\//.test(path))
         entries.push({
           path,
           size,

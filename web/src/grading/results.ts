@@ -26,6 +26,8 @@ export interface Result extends Omit<Judgement, 'verdict'> {
   /** For a project's test: the command that repeats its failure, and further lines about it. */
   replay?: string;
   details?: string[];
+  /** For a project's test: the student's files that ran, beginning with the main file if there is one. */
+  ran?: string[];
 }
 
 export interface AssignmentSummary {

@@ -1,18 +1,14 @@
 /** Grades Python and JavaScript programs with CS 3700's tests, in virtual time and in the sandbox. */
-import { gatherFolder, type Candidate } from '../../runtimes/gather';
-import type { Program } from '../../../src/engine/program';
-import { programIn } from '../../../src/share/program-files';
 import type { TestJudgement } from '../../core/pkg/raft_debugger.js';
-import type { BadInput } from '../../../src/engine/protocol';
 import { courseTests } from '../../../cli/course-tests';
 import { canSandbox, newerNodeAdvice } from '../../../cli/node-version';
 import { PROGRAM_NAME, quoted } from '../../../cli/shell';
 import { Failure } from '../../../cli/status';
 import { MAX_THREADS, startThreads } from '../../../cli/threads';
 import { hashOf, type Outcome, type ProjectGrader } from './grader';
-import { newBudget, type TreeFile } from './tree';
+import { submittedProgram, type Submitted } from './program';
 
-export function courseGrader(): ProjectGrader {
+export function courseGrader(mainNames: readonly string[]): ProjectGrader {
   if (!canSandbox()) {
     throw new Failure(
       `Node ${process.versions.node} is too old to grade Python and JavaScript safely. (For Go labs, pass --tests.)\n${newerNodeAdvice()}`,
@@ -27,40 +23,27 @@ export function courseGrader(): ProjectGrader {
     close: () => pool.close(),
 
     async prepare(files) {
-      const program = await programOf(files);
+      const submitted = await submittedProgram(files, mainNames);
+      const { program, ran, doubt } = submitted;
 
       async function run(names: readonly string[]): Promise<Outcome[]> {
         const tests = names.map((name) => courseTests.find((test) => test.name === name)!);
         const judgements = await pool.run((thread) => thread.call('judgeTests', [program, tests]));
-        return judgements.map((judgement, nth) => outcomeOf(judgement, names[nth]!, program));
+        return judgements.map((judgement, nth) => outcomeOf(judgement, names[nth]!, submitted));
       }
-      return { hash: hashOf(program), run };
+      return { hash: hashOf(program), ran, doubt, run };
     },
   };
 }
 
-async function programOf(files: ReadonlyMap<string, TreeFile>): Promise<Program> {
-  const budget = newBudget();
-  const candidates: Candidate[] = [];
-  for (const [path, file] of files) {
-    const content = await file.read(budget).catch((failure: unknown) => failure as Error);
-    candidates.push({ path: `project/${path}`, content });
-  }
-
-  const refusal = ({ place, message }: BadInput): Error =>
-    new Error(place === 'program' ? `it ${message}` : `${place}: ${message}`);
-
-  const gathered = await gatherFolder(candidates);
-  if ('place' in gathered) throw refusal(gathered);
-
-  const program = programIn(gathered.texts, gathered.main);
-  if ('place' in program) throw refusal(program);
-  return program;
-}
-
-function outcomeOf({ verdict, reason, seed }: TestJudgement, test: string, { main }: Program): Outcome {
+function outcomeOf(
+  { verdict, reason, seed }: TestJudgement,
+  test: string,
+  { program, usesOwnFiles }: Submitted,
+): Outcome {
   if (verdict === 'solved') return { verdict, reason };
 
-  const replay = `${PROGRAM_NAME} grade ${test} --first ${seed} --virtual ${quoted(`./${main}`)}`;
+  const start = usesOwnFiles ? '-- python3' : '--virtual';
+  const replay = `${PROGRAM_NAME} grade ${test} --first ${seed} ${start} ${quoted(`./${program.main}`)}`;
   return { verdict, reason, replay };
 }

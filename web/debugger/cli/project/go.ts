@@ -11,6 +11,7 @@ import { firstSeed, verdictOfTest, withPlace, type TestResult } from '../go-test
 import { runTests } from '../go-test/runs';
 import { firstError } from '../go-test/table';
 import { PROGRAM_NAME, quoted } from '../../../cli/shell';
+import { isOfTool } from '../../../src/share/program-files';
 import { isGoCode, withTeachersTests, type Files, type TeachersCopy } from './go-files';
 import { hashOf, type Outcome, type ProjectGrader } from './grader';
 import { childrenOf, filesBelow, newBudget, treeAt, type TreeFile } from './tree';
@@ -34,8 +35,11 @@ export async function goGrader(path: string, options: TestValues): Promise<Proje
     jobs: 1,
 
     async prepare(submitted) {
-      const files = withTeachersTests(await contentsOf(submitted, isGoCode), teacher);
+      const own = await contentsOf(submitted, (file) => isGoCode(file) && !isOfTool(file));
+      const files = withTeachersTests(own, teacher);
+      const used = new Set(files.values());
       return {
+        ran: [...own.keys()].filter((file) => used.has(own.get(file)!)),
         hash: hashOfFiles(files),
         run: (tests) => Workspace.with((workspace) => run({ ...teacher, files }, tests, options, workspace)),
       };

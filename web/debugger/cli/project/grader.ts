@@ -3,11 +3,15 @@ import { createHash } from 'node:crypto';
 import type { Result } from '../../../src/grading/results';
 import type { TreeFile } from './tree';
 
-export type Outcome = Pick<Result, 'verdict' | 'reason' | 'replay' | 'details'>;
+export type Outcome = Pick<Result, 'verdict' | 'reason' | 'replay' | 'details' | 'ran'>;
 
 export interface Prepared {
   /** The same for two submissions with the same code. */
   hash: string;
+  /** The student's files that run. */
+  ran: string[];
+  /** Why a failure might not be the student's fault. A failed test then gets no verdict. */
+  doubt?: string | undefined;
   /** An outcome for each test. */
   run(tests: readonly string[]): Promise<Outcome[]>;
 }

@@ -1,12 +1,13 @@
 /** `verify --points`: grades whole projects. Each test becomes a task, so the class table and `merge` need nothing new. */
 import { parse } from 'node:path';
 import { version } from '../../../package.json';
+import { filesRunNotes } from '../../../src/grading/class/reasons';
 import { decodeRoster } from '../../../src/grading/class/roster';
 import { BLANK, type Result } from '../../../src/grading/results';
 import type { Points } from '../../../src/share/course';
 import { loadCore } from '../core';
 import { readText, why } from '../../../cli/files';
-import { flag, grouped, input, value, type Values } from '../../../cli/options';
+import { flag, grouped, input, list, value, type Values } from '../../../cli/options';
 import { plain, warn } from '../../../cli/output';
 import { Failure, NoCompiler } from '../../../cli/status';
 import { gradeOutputOf } from '../../../cli/teach/grades';
@@ -18,10 +19,12 @@ import { finishedTests, storeFinished } from './finished';
 import { goGrader } from './go';
 import { hashOf, type Outcome, type ProjectGrader } from './grader';
 import { MAX_POINTS_BYTES, readPoints } from './points';
+import { endsWithName } from './program';
 import { filesOf, submissionsIn, type Submission } from './submissions';
 
 const projectOptions = grouped('For whole projects', {
   points: input("grade CS 3700 programs or Go labs, with this CSV table of each test's points"),
+  main: list('FILE', 'the file to start: node.py for everyone who has it, or ann/node.py for one student'),
   tests: value('FOLDER', 'your copy of the Go package, whose tests run for everyone'),
   unsandboxed: flag("let students' Go code run with all your permissions; use a disposable machine"),
   count: value('N', 'a Go test must pass with seeds 1 to N (default: 10)'),
@@ -46,15 +49,16 @@ export const wholeProjects: WholeProjects = {
   },
 };
 
-async function graderFor({ tests, unsandboxed, count }: ProjectValues): Promise<ProjectGrader> {
+async function graderFor({ tests, unsandboxed, count, main }: ProjectValues): Promise<ProjectGrader> {
   if (tests === undefined) {
     if (unsandboxed || count !== undefined)
       throw new Failure(
         '--unsandboxed and --count are for Go labs, which need your copy of the tests: --tests FOLDER',
       );
-    return courseGrader();
+    return courseGrader(main ?? []);
   }
 
+  if (main) throw new Failure('--main is for Python and JavaScript, and a Go lab has no main file');
   if (!unsandboxed) {
     throw new Failure(
       "Go has no sandbox: a student's code can read, change and send anything that you can, including these grades. Grade Go labs in a disposable machine, and add --unsandboxed there",
@@ -62,6 +66,15 @@ async function graderFor({ tests, unsandboxed, count }: ProjectValues): Promise<
   }
   await loadCore();
   return goGrader(tests, count === undefined ? {} : { count });
+}
+
+/** A misspelled name must not be ignored. */
+async function checkMainName(name: string, submissions: readonly Submission[]): Promise<void> {
+  for (const submission of submissions) {
+    const files = await filesOf(submission).catch(() => []);
+    if ([...files].some(([path, file]) => endsWithName(path, name) || endsWithName(file.path, name))) return;
+  }
+  throw new Failure(`--main ${name}: no submission has such a file`);
 }
 
 async function pointsIn(file: string, { tests }: ProjectGrader, isGo: boolean): Promise<Points> {
@@ -91,6 +104,8 @@ async function verifyProjects(
     );
     if (all.length === 0) throw new Failure(`there are no submissions in ${paths.join(', ')}`);
 
+    for (const name of values.main ?? []) await checkMainName(name, all);
+
     const submissions = shardOf(all, values.shard);
     const graded = await gradeAll(submissions, { grader, points, resumes: !values.regrade });
 
@@ -105,6 +120,9 @@ async function verifyProjects(
     grader.close?.();
   }
 }
+
+/** Raise this when the same run may get another verdict, so that no cached one is reused. */
+const RULES_REVISION = 2;
 
 interface Grading {
   grader: ProjectGrader;
@@ -127,6 +145,7 @@ async function gradeAll(submissions: readonly Submission[], grading: Grading): P
 
       const note = isResumed ? ' (this code was graded before)' : '';
       warn(plain(`[${++done}/${length}] ${submission.path}: ${summaryOf(outcomes)}${note}`));
+      for (const files of filesRunNotes(results[nth])) warn(plain(`  ${files}`));
     }
   }
 
@@ -142,7 +161,7 @@ async function outcomesOf(
   const tests = Object.keys(points);
   try {
     const prepared = await grader.prepare(await filesOf(submission));
-    const key = hashOf([version, grader.hash, prepared.hash]);
+    const key = hashOf([version, RULES_REVISION, grader.hash, prepared.hash]);
     const known = resumes ? finishedTests(key) : new Map<string, Outcome>();
 
     const left = tests.filter((test) => !known.has(test));
@@ -150,12 +169,28 @@ async function outcomesOf(
       for (const [nth, outcome] of (await prepared.run(left)).entries()) known.set(left[nth]!, outcome);
       storeFinished(key, known);
     }
-    return { outcomes: tests.map((test) => known.get(test)!), isResumed: left.length === 0 };
+    return {
+      outcomes: tests.map((test) => withDoubt({ ...known.get(test)!, ran: prepared.ran }, prepared.doubt)),
+      isResumed: left.length === 0,
+    };
   } catch (failure) {
     // Without Go, every submission would say the same.
     if (failure instanceof NoCompiler) throw failure;
     return { outcomes: tests.map(() => ({ verdict: 'unjudged', reason: why(failure) })), isResumed: false };
   }
+}
+
+/** A zero needs evidence that the student is at fault. */
+function withDoubt(outcome: Outcome, doubt: string | undefined): Outcome {
+  const { verdict, reason, details = [] } = outcome;
+  if (verdict === 'solved' || doubt === undefined) return outcome;
+  if (verdict === 'unjudged') return { ...outcome, reason: `${reason} Also, ${doubt}` };
+  return {
+    ...outcome,
+    verdict: 'unjudged',
+    reason: `the program failed, but ${doubt}`,
+    details: [reason, ...details],
+  };
 }
 
 function summaryOf(outcomes: readonly Outcome[]): string {

@@ -1,7 +1,7 @@
 /** Finds each student's project in a platform's export, or in a folder with an entry for each student. */
 import { resolve } from 'node:path';
 import { languageOfFile } from '../../../src/share/other-language';
-import { isSource } from '../../../src/share/program-files';
+import { isOfTool, isSource } from '../../../src/share/program-files';
 import { isZipName, NoText } from '../../../src/engine/decoded';
 import {
   readMetadata,
@@ -14,7 +14,18 @@ import { uploadersOf, type Uploader } from '../../../src/grading/class/uploaders
 import { isMetadataFile } from '../../../src/share/hand-in-files';
 import { reading } from '../../../cli/files';
 import { plain, warn } from '../../../cli/output';
-import { childrenOf, filesBelow, isContainer, newBudget, treeAt, type TreeFile, type TreeNode } from './tree';
+import { holdsSeveralStudents, isProjectFile } from './class-folder';
+import {
+  allChildrenOf,
+  childrenOf,
+  filesBelow,
+  isArchive,
+  isContainer,
+  newBudget,
+  treeAt,
+  type TreeFile,
+  type TreeNode,
+} from './tree';
 
 export interface Submission {
   path: string;
@@ -25,11 +36,7 @@ export interface Submission {
   nodes: TreeNode[];
 }
 
-const OTHER_ARCHIVE = /\.(tar|tgz|gz|bz2|xz|rar|7z)$/i;
 const EXTENSION = /(\.tar)?\.\w+$/;
-
-/** A folder with one of these is a project, and not a class. */
-const PROJECT_FILE = /^(go\.mod|makefile|src|\d{4}kvstore.*|.*_test\.go)$/i;
 
 /** How many folders or zips may be wrapped around an export or a project. */
 const MAX_WRAPPERS = 3;
@@ -48,10 +55,9 @@ export async function submissionsIn(
 
   for (const path of new Set(paths)) {
     const node = await reading(path, () => treeAt(path));
-    const entries = await reading(path, () => classIn(node, paths.length === 1));
+    const entries = await reading(path, () => classIn(node, paths.length === 1, excluded));
     if (entries === null) single.push(node);
-    else
-      found.push(...(await submissionsAmong(entries.filter((entry) => !excluded.has(resolve(entry.path))))));
+    else found.push(...(await submissionsAmong(entries)));
   }
   found.push(...(await submissionsAmong(single)));
 
@@ -72,26 +78,52 @@ const isExport = (nodes: readonly TreeNode[]): boolean =>
   nodes.some(({ name }) => isMetadataFile(name)) || uploaderOfEach(nodes).some(Boolean);
 
 /** The entries of a class, or null if this is one student's project. Among several paths, only an export is a class. */
-async function classIn(node: TreeNode, isOnlyPath: boolean): Promise<TreeNode[] | null> {
+async function classIn(
+  node: TreeNode,
+  isOnlyPath: boolean,
+  excluded: ReadonlySet<string>,
+): Promise<TreeNode[] | null> {
   if (!isContainer(node)) return null;
 
+  const withoutOurs = (entries: TreeNode[]) => entries.filter(({ path }) => !excluded.has(resolve(path)));
   // One student's damaged zip must not stop the others.
-  const entriesIn = (container: TreeNode) => childrenOf(container).catch(() => []);
+  const entriesIn = (container: TreeNode) => childrenOf(container).then(withoutOurs, () => []);
+  // Notes or a gradebook may lie beside the folder that has the class.
   const isWrapper = (entries: readonly TreeNode[]): boolean =>
-    entries.length === 1 && isContainer(entries[0]!);
+    entries.filter(isContainer).length === 1 &&
+    entries.every((entry) => isContainer(entry) || (isOnlyPath && !isCode(entry.name)));
 
-  const top = await (isOnlyPath ? childrenOf(node) : entriesIn(node));
+  const top = await (isOnlyPath ? childrenOf(node).then(withoutOurs) : entriesIn(node));
   const levels = [top];
   while (levels.length <= MAX_WRAPPERS && isWrapper(levels.at(-1)!))
-    levels.push(await entriesIn(levels.at(-1)![0]!));
+    levels.push(await entriesIn(levels.at(-1)!.find(isContainer)!));
 
   const uploads = levels.find(isExport);
   if (uploads) return uploads;
   if (!isOnlyPath || isExport([node])) return null;
 
+  const innermost = levels.at(-1)!;
+  const mayBeWrappedClass = innermost !== top && innermost.filter(isContainer).length > 1;
+  if (mayBeWrappedClass && (await holdsSeveralStudents(innermost))) return withoutProjectFiles(innermost);
+
   // Zipping a folder puts that folder into the zip.
-  const entries = 'read' in node ? (levels[1] ?? top) : top;
-  return entries.some(({ name }) => PROJECT_FILE.test(name)) ? null : entries;
+  const entries = 'read' in node && top.length === 1 ? (levels[1] ?? top) : top;
+  const sign = entries.find(isProjectFile);
+  if (sign === undefined) return entries;
+  if (await holdsSeveralStudents(entries)) return withoutProjectFiles(entries);
+
+  warn(
+    plain(
+      `${node.path} counts as one student's project, because it has ${sign.name}. If it is a class, move that elsewhere`,
+    ),
+  );
+  return null;
+}
+
+function withoutProjectFiles(entries: readonly TreeNode[]): TreeNode[] {
+  for (const { path } of entries.filter(isProjectFile))
+    warn(plain(`${path} was skipped: it belongs to no student`));
+  return entries.filter((entry) => !isProjectFile(entry));
 }
 
 async function submissionsAmong(all: readonly TreeNode[]): Promise<Submission[]> {
@@ -116,7 +148,7 @@ async function submissionsAmong(all: readonly TreeNode[]): Promise<Submission[]>
     if (gradescope) submissions.push({ path, tag: '', gradescope, nodes: [node] });
     else if (uploader) uploads.push({ node, uploader });
     else if ('list' in node) submissions.push({ path, tag: name, nodes: [node] });
-    else if (isContainer(node) || isCode(name) || OTHER_ARCHIVE.test(name))
+    else if (isCode(name) || isArchive(name))
       submissions.push({ path, tag: name.replace(EXTENSION, ''), nodes: [node] });
     else warn(plain(`${path} was skipped: it is not a folder, a zip or a program`));
   }
@@ -148,18 +180,18 @@ function projectsOf(uploads: readonly TreeNode[]): Submission[] {
 /** The project's files by their paths. Throws with the reason if it cannot be unpacked. */
 export async function filesOf({ nodes }: Submission): Promise<Map<string, TreeFile>> {
   const budget = newBudget();
-  let top = isContainer(nodes[0]!) ? await childrenOf(nodes[0]!, budget) : nodes;
+  let top = isContainer(nodes[0]!) ? await allChildrenOf(nodes[0]!, budget) : nodes;
 
   for (let depth = 0; ; depth++) {
-    const files = await filesBelow(top);
-    const all = [...files.values()];
+    const files = await filesBelow(top, { withHidden: true });
+    const all = [...files.values()].filter(({ name }) => !isOfTool(name));
     if (all.some(({ name }) => isCode(name)) || depth === MAX_WRAPPERS) return files;
 
-    const [archive, another] = all.filter(({ name }) => isZipName(name) || OTHER_ARCHIVE.test(name));
+    const [archive, another] = all.filter(({ name }) => isArchive(name));
     if (archive === undefined) return files;
     if (another)
       throw new NoText(`it has both ${archive.name} and ${another.name}. Keep only the one to grade`);
     if (!isZipName(archive.name)) throw new NoText(`${archive.name} is not a zip. Unpack it into a folder`);
-    top = await childrenOf(archive, budget);
+    top = await allChildrenOf(archive, budget);
   }
 }

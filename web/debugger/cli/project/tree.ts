@@ -1,5 +1,5 @@
 /** Folders and zips as one kind of tree, which is read only as far as it is needed. */
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, readlink, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { isEnvironment, isOfTool } from '../../../src/share/program-files';
 import { isZipName, NoText } from '../../../src/engine/decoded';
@@ -11,6 +11,9 @@ import { blobOf } from '../../../cli/files';
 const MAX_BYTES = 100_000_000;
 const MAX_FILES = 10_000;
 
+/** A program has only files, so a file of this name stands for its folder. `disk.py` creates just the folder. */
+export const FOLDER_MARK = '.raft-playground-folder';
+
 interface Named {
   /** As results show it. */
   path: string;
@@ -19,6 +22,8 @@ interface Named {
 
 export interface TreeFile extends Named {
   read(budget: Budget): Promise<Blob>;
+  /** For a symbolic link, the path that it names. */
+  linkTarget?(): Promise<string>;
 }
 
 export interface TreeFolder extends Named {
@@ -28,6 +33,10 @@ export interface TreeFolder extends Named {
 export type TreeNode = TreeFile | TreeFolder;
 
 export const newBudget = (): Budget => new Budget(MAX_BYTES);
+
+/** We open only zips. */
+export const isArchive = (name: string): boolean =>
+  isZipName(name) || /\.(tar|tgz|gz|bz2|xz|rar|7z)$/i.test(name);
 
 export const isContainer = (node: TreeNode): boolean => 'list' in node || isZipName(node.name);
 
@@ -43,15 +52,16 @@ function onDisk(path: string, isFolder: boolean): TreeNode {
     const entries = await readdir(path, { withFileTypes: true });
     return entries.map((entry) => {
       const node = onDisk(join(path, entry.name), entry.isDirectory());
-      return entry.isSymbolicLink() ? asLink(node) : node;
+      return entry.isSymbolicLink() ? asLink(node, () => readlink(node.path)) : node;
     });
   }
   return { path, name, list };
 }
 
 /** A link could lead to another student's work, or to the teacher's files. */
-function asLink({ path, name }: Named): TreeFile {
+function asLink({ path, name }: Named, linkTarget: () => Promise<string>): TreeFile {
   return {
+    linkTarget,
     path,
     name,
     read: () => Promise.reject(new NoText('it is a symbolic link, which is not followed')),
@@ -60,6 +70,8 @@ function asLink({ path, name }: Named): TreeFile {
 
 function inZip(parent: string, entries: readonly Entry[], depth: number): TreeNode[] {
   const byName = indexBy(entries, ({ path }) => [path.split('/')[depth]!]);
+  // A folder's own entry ends in "/".
+  byName.delete('');
 
   return Array.from(byName, ([name, below]) => {
     const path = `${parent}/${name}`;
@@ -67,26 +79,47 @@ function inZip(parent: string, entries: readonly Entry[], depth: number): TreeNo
     if (inside.length > 0) return { path, name, list: () => Promise.resolve(inZip(path, inside, depth + 1)) };
 
     const entry = below.at(-1)!;
-    if (entry.isLink) return asLink({ path, name });
 
     async function read(budget: Budget): Promise<Blob> {
       const { content } = (await unpack([entry], budget))[0]!;
       if (content instanceof Error) throw content;
       return content;
     }
+    if (entry.isLink) return asLink({ path, name }, async () => (await read(newBudget())).text());
     return { path, name, read };
   });
 }
 
-/** What a folder or a zip holds, by name. Names that begin with a dot are left out, and so is "..". */
-export async function childrenOf(node: TreeNode, budget = new Budget()): Promise<TreeNode[]> {
+/** Everything that a folder or a zip holds, by name. */
+export async function allChildrenOf(node: TreeNode, budget = new Budget()): Promise<TreeNode[]> {
   const all =
-    'list' in node ? await node.list() : inZip(node.path, await entriesOf(await node.read(budget)), 0);
-  return all.filter(({ name }) => !isOfTool(name)).sort((one, other) => (one.name < other.name ? -1 : 1));
+    'list' in node
+      ? await node.list()
+      : inZip(node.path, await entriesOf(await node.read(budget), { withFolders: true }), 0);
+  return all
+    .filter(({ name }) => name !== '.' && name !== '..')
+    .sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** All files by their paths from these nodes on. Zips stay closed. */
-export async function filesBelow(nodes: readonly TreeNode[]): Promise<Map<string, TreeFile>> {
+/** Leaves out hidden files, and the folders of tools. */
+export async function childrenOf(node: TreeNode, budget = new Budget()): Promise<TreeNode[]> {
+  return (await allChildrenOf(node, budget)).filter(({ name }) => !isOfTool(name));
+}
+
+const markOf = ({ path }: TreeFolder): TreeFile => ({
+  path,
+  name: FOLDER_MARK,
+  read: () => Promise.resolve(new Blob()),
+});
+
+/**
+ * All files by their paths from these nodes on. Zips stay closed. `withHidden` adds files such as `.env`, and a mark
+ * for each folder that is empty or not searched.
+ */
+export async function filesBelow(
+  nodes: readonly TreeNode[],
+  { withHidden = false } = {},
+): Promise<Map<string, TreeFile>> {
   const files = new Map<string, TreeFile>();
   const queue = nodes.map((node) => ({ node, path: node.name }));
 
@@ -94,11 +127,12 @@ export async function filesBelow(nodes: readonly TreeNode[]): Promise<Map<string
     if (queue.length > MAX_FILES)
       throw new NoText(`it has more than ${MAX_FILES.toLocaleString('en')} files`);
     if ('read' in node) {
-      files.set(path, node);
+      if (withHidden || !isOfTool(node.name)) files.set(path, node);
       continue;
     }
 
-    const children = await childrenOf(node);
+    const children = isOfTool(node.name) ? [] : await allChildrenOf(node);
+    if (withHidden && children.length === 0) files.set(`${path}/${FOLDER_MARK}`, markOf(node));
     if (isEnvironment(children.map(({ name }) => name))) continue;
     for (const child of children) queue.push({ node: child, path: `${path}/${child.name}` });
   }

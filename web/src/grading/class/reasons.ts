@@ -80,6 +80,11 @@ export function rejectionReasons(tasks: readonly Answered[]): string[] {
   });
 }
 
+/** Which of a project's files were graded. A student with several uploads may have several lists. */
+export function filesRunNotes(results: readonly Result[]): string[] {
+  return [...new Set(results.flatMap(({ ran }) => (ran ? `Files run: ${ran.join(', ')}` : [])))];
+}
+
 /** A student who tries every answer may upload hundreds. */
 const MAX_FILES_NAMED = 4;
 

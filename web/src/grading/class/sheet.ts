@@ -9,6 +9,7 @@ import { indexBy } from './index-by';
 import type { ChosenRows } from './matching';
 import {
   conflictReasons,
+  filesRunNotes,
   otherAssignmentReason,
   otherVersionReason,
   rejectionReasons,
@@ -274,6 +275,7 @@ export function sheetAsCsv({ columns, students, most, strays }: Sheet): string {
       notesOn(cell).map((note) => `${columns[nth]!.title}: ${note}`),
     );
     notes.unshift(...remarks.map(({ text }) => text));
+    notes.push(...filesRunNotes(cells.flatMap((cell) => cell?.result ?? [])));
     return [name, ...earned, total, most, missing.join('; '), notes.join('; '), id];
   });
   const blank = Array<null>(columns.length + 3).fill(null);

@@ -7,6 +7,9 @@ from pathlib import Path
 # Past this many synced files, those that no longer exist are forgotten.
 MAX_SYNCED = 16
 
+# Stands for its folder, which may be empty. See cli/project/tree.ts.
+FOLDER_MARK = ".raft-playground-folder"
+
 
 def replace_folder(folder: str, files: dict[str, bytes]) -> None:
     shutil.rmtree(folder, ignore_errors=True)
@@ -14,7 +17,8 @@ def replace_folder(folder: str, files: dict[str, bytes]) -> None:
     for name, content in files.items():
         path = Path(folder, name)
         path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_bytes(content)
+        if path.name != FOLDER_MARK:
+            path.write_bytes(content)
 
 
 def written_in(folder: str, given: dict[str, bytes]) -> list[str]:
@@ -60,7 +64,8 @@ class Disk:
 
     def crash(self, slow: bool) -> None:
         """Keeps what was flushed, as after `kill -9`. A slow disk keeps only what was synced, as after a power cut."""
-        before, self._files = self._files, {}
+        before = self._files
+        self._files = {name: b"" for name in before if name.endswith(FOLDER_MARK)}
         for path in self._paths():
             name = str(path.relative_to(self.folder))
             content = self._synced.get(path.stat().st_ino, before.get(name)) if slow else path.read_bytes()

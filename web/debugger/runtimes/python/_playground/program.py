@@ -32,6 +32,9 @@ _READS_INPUT = "reads standard input, which is empty here"
 _LIBRARY = [path for path in sys.path if path]
 _ENVIRONMENT = dict(os.environ)
 
+# What one run has left here must not reach the next.
+_SCRATCH = ("/tmp", "/var/tmp", "/dev/shm", os.path.expanduser("~"))
+
 # A search runs the same program hundreds of times.
 _compile = lru_cache(maxsize=1)(compile)
 
@@ -68,7 +71,8 @@ class Program:
         contents = {name: text.encode(errors="replace") for name, text in json.loads(files).items()}
         os.chdir("/")
         replace_folder(PROGRAM, contents)
-        replace_folder("/tmp", {})
+        for folder in _SCRATCH:
+            replace_folder(folder, {})
         modules.forget_program()
         Tracing.forget_program()
         Equality.read_program(contents.values())

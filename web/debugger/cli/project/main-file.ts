@@ -1,0 +1,175 @@
+/**
+ * Chooses the file that a student meant to be started. Projects often hold old copies and the handout too. The debugger
+ * may guess among them, because its user sees the guess. A grader may not.
+ */
+import { posix } from 'node:path';
+import { importsOf } from '../../runtimes/gather';
+import { isLauncher } from '../../../src/share/other-language';
+import { mainOf, moduleOf } from '../../../src/share/program-files';
+import { forwardsArguments, isMakefile, launchesOfMakefile, launchesOfScript, type Launch } from './launcher';
+
+const { dirname } = posix;
+
+type Texts = ReadonlyMap<string, string>;
+
+export interface ProjectTexts {
+  /** The Python and JavaScript files that could be started. */
+  sources: Texts;
+  /** Makefiles, and launchers that start another file. */
+  scripts: Texts;
+}
+
+export interface MainFile {
+  main: string;
+  /** The working directory. */
+  folder: string;
+  /** Why a failure might not be the student's fault. */
+  doubt?: string | undefined;
+}
+
+export interface Unclear {
+  candidates: string[];
+}
+
+const depthOf = (path: string): number => path.split('/').length;
+
+export const isInside = (folder: string, path: string): boolean =>
+  folder === '.' || path.startsWith(`${folder}/`);
+
+/** The items that pass the test, or all of them if none does. */
+function preferring<Item>(items: readonly Item[], test: (item: Item) => boolean): readonly Item[] {
+  return items.some(test) ? items.filter(test) : items;
+}
+
+/** A file and what it imports, directly or through other files. */
+export function filesRunBy(main: string, sources: Texts): string[] {
+  const modules = [...sources.keys()].filter((path) => path.endsWith('.py'));
+  const found = new Set([main]);
+
+  for (const importer of found) {
+    const names = new Set(importsOf(sources.get(importer)!));
+    for (const name of names) {
+      const named = modules.filter((path) => moduleOf(path) === name);
+      const near = preferring(named, (path) => isInside(dirname(main), path));
+      const isReachable = (path: string): boolean =>
+        dirname(path) === dirname(importer) || names.has(moduleOf(dirname(path)));
+      for (const path of preferring(near, isReachable)) found.add(path);
+    }
+  }
+  return [...found];
+}
+
+const TEST_FILE = /(^|\/)(tests?\/|test[^/]*$)|[_.]test\.\w+$/i;
+export const STARTS_REPLICA = /\b(argv|parse_(known_)?args|click|typer)\b|extends Server\b|\(Server\)/;
+
+/** The course's handout neither votes nor redirects, and a program that does neither passes no test. */
+export const hasRaft = (code: string): boolean => /vote|redirect/i.test(code);
+
+const codeRunBy = (main: string, sources: Texts): string =>
+  filesRunBy(main, sources)
+    .map((path) => sources.get(path))
+    .join('\n');
+
+/** The different programs in a project, each by its main file. */
+function programsIn(sources: Texts): string[] {
+  const all = [...sources.keys()].sort((one, other) => depthOf(one) - depthOf(other));
+  const code = new Map(all.map((path) => [path, codeRunBy(path, sources)]));
+
+  let paths = preferring(all, (path) => hasRaft(code.get(path)!));
+  paths = preferring(paths, (path) => !TEST_FILE.test(path));
+  paths = preferring(paths, (path) => STARTS_REPLICA.test(code.get(path)!));
+
+  const imported = new Set(paths.flatMap((path) => filesRunBy(path, sources).slice(1)));
+  paths = preferring(paths, (path) => !imported.has(path) || sources.get(path)!.includes('__main__'));
+
+  return paths.filter((path) => path === paths.find((copy) => code.get(copy) === code.get(path)));
+}
+
+function launchOfSource(path: string, sources: Texts): Launch {
+  // A zip may hold a link as a copy of its target, and `mainOf` knows when to start the target instead.
+  const likeliest = mainOf(sources)!;
+  const isTarget = isLauncher(path) && !isLauncher(likeliest) && sources.get(likeliest) === sources.get(path);
+  return { main: isTarget ? likeliest : path, script: path, folder: dirname(path), after: [] };
+}
+
+/** What the project says should be started, most binding first. The course runs `make`, and then the launcher. */
+function instructionsIn({ sources, scripts }: ProjectTexts): Launch[][] {
+  const paths = [...sources.keys()];
+  const built: Launch[] = [];
+  const launched = paths.filter(isLauncher).map((path) => launchOfSource(path, sources));
+  const run: Launch[] = [];
+
+  for (const [path, text] of scripts) {
+    if (isMakefile(path)) {
+      const launches = launchesOfMakefile(path, text, paths);
+      built.push(...launches.built);
+      run.push(...launches.run);
+    } else {
+      launched.push(...launchesOfScript(path, text, paths));
+    }
+  }
+
+  const named = paths.filter((path) => /(^|\/)\d{4}kvstore\.\w+$/.test(path));
+  return [built, launched, run, named.map((path) => launchOfSource(path, sources))];
+}
+
+/** What the launcher does for the program, and our sandbox does not. */
+function omittedPartOf(
+  { main, script, after }: Launch,
+  { sources, scripts }: ProjectTexts,
+): string | undefined {
+  const redirection = after.findIndex((word) => /^[\d&]?[<>]|^&$/.test(word));
+  const extra = after
+    .slice(0, redirection < 0 ? undefined : redirection)
+    .find((word) => !forwardsArguments(word));
+  if (extra !== undefined)
+    return `${script} passes “${extra}”, and our sandbox passes only the course's arguments`;
+
+  const code = codeRunBy(main, sources);
+  const variables = scripts.get(script)?.match(/\b[A-Z]\w*(?==)/g) ?? [];
+  const read = variables.find((name) => code.includes(`"${name}"`) || code.includes(`'${name}'`));
+  return read && `${script} sets ${read}, and our sandbox does not`;
+}
+
+const mainsOf = (launches: readonly Launch[]): string[] => [...new Set(launches.map(({ main }) => main))];
+
+/** `named` are the project's source files that the teacher has named. */
+export function mainFileOf(project: ProjectTexts, named: readonly string[] = []): MainFile | Unclear {
+  const { sources, scripts } = project;
+  const instructions = instructionsIn(project);
+
+  const start = (main: string, doubt?: string): MainFile => {
+    const launch = instructions.flat().find((one) => one.main === main);
+    if (launch === undefined) return { main, folder: dirname(main), doubt };
+    return { main, folder: launch.folder, doubt: doubt ?? omittedPartOf(launch, project) };
+  };
+  if (named.length > 0) return named.length === 1 ? start(named[0]!) : { candidates: [...named] };
+
+  const programs = programsIn(sources);
+  const isRaft = (main: string): boolean => hasRaft(codeRunBy(main, sources));
+
+  const unfollowed = [...scripts.keys()].find(
+    (path) => isLauncher(path) && !instructions.flat().some(({ script }) => script === path),
+  );
+  const doubt = unfollowed && `it is unclear whether ${unfollowed} starts this program`;
+
+  // A launcher in `old` or `handout` says nothing about the programs outside that folder.
+  const isInCharge = ({ script, main }: Launch): boolean =>
+    programs.every((other) => other === main || isInside(dirname(script), other));
+  const binding = instructions
+    .map((launches) => launches.filter(isInCharge))
+    .find(({ length }) => length > 0);
+  if (binding === undefined)
+    return programs.length === 1 ? start(programs[0]!, doubt) : { candidates: programs };
+
+  const [main, ...others] = mainsOf(binding) as [string, ...string[]];
+  if (others.length > 0) return { candidates: [main, ...others] };
+
+  // The handout's launcher often stays behind, but a launcher may also load its Raft in a way that we do not see.
+  // A name such as `3700kvstore.py` is only a hint.
+  const isHint = binding[0]!.script === main && !isLauncher(main);
+  const rivals = isRaft(main) && !isHint ? mainsOf(instructions.flat()) : programs;
+  const textsRun = new Set(filesRunBy(main, sources).map((path) => sources.get(path)));
+  const rival = rivals.filter((other) => isRaft(other) && !textsRun.has(sources.get(other))).join(' or ');
+  return start(main, rival ? `the student may have meant ${rival}. Name the file with --main` : doubt);
+}

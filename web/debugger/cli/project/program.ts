@@ -1,0 +1,116 @@
+/** Turns a submission's files into the Python or JavaScript program that we grade. */
+import { gatherFolder, load, type Candidate } from '../../runtimes/gather';
+import { languageOf, type Program } from '../../../src/engine/program';
+import { isLauncher, startsPrograms } from '../../../src/share/other-language';
+import { isOfTool, isSource, MAX_FILES, programOf } from '../../../src/share/program-files';
+import { foldersMadeBy, isMakefile } from './launcher';
+import { filesRunBy, mainFileOf, type ProjectTexts } from './main-file';
+import { withOwnFiles } from './own-files';
+import { isArchive, newBudget, type TreeFile } from './tree';
+
+type Files = ReadonlyMap<string, TreeFile>;
+
+export interface Submitted {
+  program: Program;
+  /** The main file, and what it imports. */
+  ran: string[];
+  /** Why a failure might not be the student's fault. */
+  doubt: string | undefined;
+  /** Whether the code names files or folders that `grade --virtual` would not give it. */
+  usesOwnFiles?: boolean;
+}
+
+/** `gatherFolder` expects all files in one folder. */
+const TOP = 'project/';
+
+/** Comparing more source files with each other would take too long. */
+const MAX_SOURCES = 5 * MAX_FILES;
+
+async function textsOf(files: Files, candidates: readonly Candidate[]): Promise<ProjectTexts> {
+  const sources = new Map<string, string>();
+  const scripts = new Map<string, string>();
+
+  for (const candidate of candidates) {
+    const { path } = candidate;
+    const hasExtension = /\.[^/]*$/.test(path);
+    if (isOfTool(path) || (hasExtension && !isSource(path, ''))) continue;
+
+    const { text } = await load(candidate);
+    // The course's grader is no candidate, but a replica may well call `os.system`.
+    const isRunner = startsPrograms(text) && (isLauncher(path) || /kvstore['"]|\.\/run\b/.test(text));
+
+    if (isMakefile(path)) scripts.set(path, text);
+    else if (isSource(path, text) && !isRunner) sources.set(path, text);
+    else if (isLauncher(path)) scripts.set(path, (await files.get(path)!.linkTarget?.()) ?? text);
+  }
+  return { sources, scripts };
+}
+
+/** Whether a value of `--main` is the end of this path. */
+export function endsWithName(path: string, name: string): boolean {
+  const normalized = (text: string): string =>
+    `/${text.replaceAll('\\', '/').replace(/^\.?\//, '')}`.normalize();
+  return normalized(path).endsWith(normalized(name));
+}
+
+/** The files that `--main` names. A longer name is more specific, so it wins. */
+function namedIn(files: Files, paths: readonly string[], names: readonly string[]): string[] {
+  for (const name of names.toSorted((one, other) => other.length - one.length)) {
+    if (paths.includes(name)) return [name];
+
+    const fitting = paths.filter(
+      (path) => endsWithName(path, name) || endsWithName(files.get(path)!.path, name),
+    );
+    if (fitting.length > 0) return fitting;
+  }
+  return [];
+}
+
+function doubtAbout({ main, files }: Program, paths: readonly string[]): string | undefined {
+  if (/^\s*from\s+\./m.test(files[main]!))
+    return `${main} belongs to a package, and our sandbox starts only files`;
+
+  const archive = paths.find((path) => isArchive(path) && !isOfTool(path));
+  return archive && `${archive} was not opened, and may hold the program that the student meant`;
+}
+
+/** Throws with the reason if the files hold no program, or several. */
+export async function submittedProgram(files: Files, mainNames: readonly string[] = []): Promise<Submitted> {
+  const budget = newBudget();
+  const candidates: Candidate[] = [];
+  for (const [path, file] of files)
+    candidates.push({ path, content: await file.read(budget).catch((failure: unknown) => failure as Error) });
+
+  const project = await textsOf(files, candidates);
+  if (project.sources.size > MAX_SOURCES) throw new Error(`it has more than ${MAX_SOURCES} source files`);
+  const chosen = mainFileOf(project, namedIn(files, [...project.sources.keys()], mainNames));
+
+  const refusal = ({ place, message }: { place: string; message: string }): Error =>
+    new Error(place === 'program' ? `it ${message}` : `${place.replace(TOP, '')}: ${message}`);
+
+  const inTop = candidates.map((file) => ({ ...file, path: TOP + file.path }));
+  const gathered = await gatherFolder(inTop, [], 'main' in chosen ? TOP + chosen.main : undefined);
+  if ('place' in gathered) throw refusal(gathered);
+  if ('candidates' in chosen)
+    throw new Error(`it has several programs: ${chosen.candidates.join(', ')}. Name the file with --main`);
+
+  const texts = Array.from(gathered.texts, ([path, text]) => [path.slice(TOP.length), text] as const);
+  const code = programOf(Object.fromEntries(texts), chosen.main);
+  if ('place' in code) throw refusal(code);
+
+  const doubt = chosen.doubt ?? doubtAbout(code, [...files.keys()]);
+  if (languageOf(code) === 'javascript') return { program: code, ran: [code.main], doubt };
+
+  const data = candidates.filter(({ path }) => !project.scripts.has(path));
+  const { program, withheld, usesOwnFiles } = await withOwnFiles(code, data, {
+    workingFolder: chosen.folder,
+    madeFolders: [...project.scripts].flatMap(([path, text]) => foldersMadeBy(path, text)),
+  });
+  const lack = withheld.length > 0 ? `our sandbox withheld ${withheld.join(', ')}` : undefined;
+  return {
+    program,
+    ran: filesRunBy(chosen.main, project.sources),
+    doubt: doubt ?? lack,
+    usesOwnFiles,
+  };
+}

@@ -1,0 +1,114 @@
+/** Which program `verify --points` takes from a project, and whose project a folder is. Nothing runs here. */
+import { symlinkSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { inEmptyFolders, write } from '../../../tests/cli/scratch';
+import { randomBelow, seeds } from '../../../tests/unit/random';
+import { zipOf } from '../../../tests/zips';
+import { mainFileOf } from '../../cli/project/main-file';
+import { submittedProgram } from '../../cli/project/program';
+import { filesOf, submissionsIn } from '../../cli/project/submissions';
+
+inEmptyFolders();
+
+type Files = Record<string, string>;
+
+const HANDOUT = 'import socket, sys\nsend("FFFF", "hello", sys.argv)\n';
+const RAFT = `${HANDOUT}vote("DEBUG")\n`;
+const OLD = `${RAFT}# old\n`;
+const TWO = { 'src/node.py': RAFT, 'src/main_old.py': OLD };
+
+async function firstProgram(names?: string[]) {
+  const [submission] = await submissionsIn(['class'], []);
+  return submittedProgram(await filesOf(submission!), names);
+}
+
+function programOf(files: Files, names?: string[]) {
+  write({ 'class/ann.zip': zipOf(files), 'class/bo.zip': 'damaged' });
+  return firstProgram(names);
+}
+
+test.each<Files>([
+  { '3700kvstore': '#!/bin/bash\r\n# python3 src/main_old.py "$@"\r\nexec python3 -u src/node.py "$@"\r\n' },
+  { '3700kvstore': 'python3 "$(dirname "$0")/src/node.py" $* 2> log' },
+  { '3700kvstore': 'DIR="$(cd "$(dirname "$0")" && pwd)"\nMAIN=src/node.py\npython3 "${DIR}/$MAIN" "$@"' },
+  { '3700kvstore': 'cd "$(dirname "$0")/src" && python3 node.py "$@"' },
+  { '3700kvstore': 'python3 -m src.node "$@"' },
+  { '3700kvstore': 'src/node.py' },
+  { Makefile: 'SRC = src/node.py\n3700kvstore: $(SRC)\n\tcp $< $@\n\tchmod +x $@' },
+  { Makefile: 'all:\n\tln -sf src/node.py 3700kvstore', '3700kvstore': HANDOUT },
+  { Makefile: `all:\n\t@echo 'python3 src/node.py "$$@"' >> 3700kvstore` },
+  { Makefile: 'run:\n\tpython3 src/node.py $(ARGS)\nclean:\n\trm src/main_old.py 3700kvstore' },
+])('follows %j', async (scripts) => {
+  expect(await programOf({ ...TWO, ...scripts })).toMatchObject({ ran: ['src/node.py'], doubt: undefined });
+});
+
+test.skipIf(process.platform === 'win32')('follows a launcher that is a link', async () => {
+  write({ 'class/ann/src/node.py': RAFT, 'class/ann/main.py': OLD });
+  symlinkSync('src/node.py', 'class/ann/3700kvstore');
+  expect((await firstProgram()).ran).toEqual(['src/node.py']);
+});
+
+test('the handout, tests and libraries are no rivals', async () => {
+  const files = {
+    'starter/3700kvstore': HANDOUT,
+    'test_raft.py': OLD,
+    'raft.py': RAFT,
+    'go.py': 'import raft',
+  };
+  expect(await programOf(files)).toMatchObject({ ran: ['go.py', 'raft.py'], doubt: undefined });
+});
+
+test('several programs are named, until the teacher chooses', async () => {
+  await expect(programOf({ 'node.py': RAFT, 'old/3700kvstore': OLD })).rejects.toThrow(
+    'node.py, old/3700kvstore',
+  );
+  expect((await programOf(TWO, ['main_old.py', 'ann.zip\\src\\node.py'])).ran).toEqual(['src/node.py']);
+});
+
+test.each([
+  [HANDOUT, 'may have meant node.py'],
+  ['python3 node.py --fast "$@"', 'passes “--fast”'],
+  ['DEBUG=0 python3 node.py "$@"', 'sets DEBUG'],
+  ['./start.sh "$@"', 'unclear whether'],
+])('a failure proves nothing with the launcher %j', async (launcher, doubt) => {
+  expect((await programOf({ 'node.py': RAFT, '3700kvstore': launcher })).doubt).toContain(doubt);
+});
+
+test.each<[string, Files]>([
+  ['final.zip was not opened', { '3700kvstore': HANDOUT, 'final.zip': '' }],
+  ['may have meant node.py', { '3700kvstore.py': OLD, 'node.py': RAFT }],
+  ['belongs to a package', { 'raft/__main__.py': `from . import log\n${RAFT}` }],
+])('a failure proves nothing: %s', async (doubt, files) => {
+  expect((await programOf(files)).doubt).toContain(doubt);
+});
+
+test.each(seeds(2))('any launcher and Makefile lead to files of the project, seed %i', (seed) => {
+  const below = randomBelow(seed);
+  const pieces = [
+    ...Object.keys(TWO),
+    ...'3700kvstore cd -m .. / $@ $( ) " ` A= $A run: ; # \\ \n \n\t'.split(' '),
+    ' ',
+    ' ',
+  ];
+  const text = () => Array.from({ length: below(20) }, () => pieces[below(pieces.length)]).join('');
+
+  for (let round = 0; round < 500; round++) {
+    const scripts = new Map(['Makefile', '3700kvstore'].map((path) => [path, text()]));
+    const chosen = mainFileOf({ sources: new Map(Object.entries(TWO)), scripts });
+    const paths = 'main' in chosen ? [chosen.main] : chosen.candidates;
+    expect(paths.length > 0 && paths.every((path) => path in TWO), JSON.stringify([...scripts])).toBe(true);
+  }
+});
+
+test.each<[string, Files]>([
+  ['ann,bo', { Makefile: 'grade:', 'ann/a.py': RAFT, 'bo/a.py': OLD }],
+  ['ann,bo', { '3700kvstore': HANDOUT, 'ann.py': RAFT, 'bo.py': OLD }],
+  ['ann,bo', { 'go.mod': '', 'ann/raft.go': 'package raft', 'bo/src/raft/raft.go': 'package raft' }],
+  ['ann,bo', { 'notes.txt': '', 'class/ann/a.py': RAFT, 'class/bo/a.py': OLD }],
+  ['all', { 'go.mod': '', 'raft/raft.go': 'package raft', 'labrpc/labrpc.go': 'package labrpc' }],
+  ['all', { '3700kvstore': 'python3 second/a.py "$@"', 'first/a.py': OLD, 'second/a.py': RAFT }],
+  ['all', { Makefile: '', ...TWO }],
+])('finds %s in %j', async (students, files) => {
+  write({ 'all.zip': zipOf(files) });
+  expect((await submissionsIn(['all.zip'], [])).map(({ tag }) => tag).join()).toBe(students);
+});
