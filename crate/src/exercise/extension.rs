@@ -2,6 +2,7 @@
 //! The student's own actions are the usual ones.
 
 use crate::raft::Rules;
+use crate::scenario::Revision;
 use crate::sim::faults::Defences;
 use crate::sim::layout::{Layout, Site};
 use crate::sim::{ExtendedScenario, Scenario, Scripted};
@@ -12,6 +13,7 @@ pub(super) struct Extension {
     defences: Defences,
     ordered: bool,
     start_with_sessions: bool,
+    revision: Revision,
     layout: Layout,
     first_leader: Option<Site>,
     script: Vec<Scripted>,
@@ -24,6 +26,7 @@ impl Extension {
             defences: scenario.defences,
             ordered: scenario.ordered,
             start_with_sessions: scenario.start_with_sessions,
+            revision: scenario.revision,
             layout: scenario.layout.clone(),
             first_leader: scenario.first_leader.clone(),
             script,
@@ -41,6 +44,7 @@ impl Extension {
         whole.defences = self.defences;
         whole.ordered = self.ordered;
         whole.start_with_sessions = self.start_with_sessions;
+        whole.revision = self.revision;
         whole.layout.clone_from(&self.layout);
         whole.first_leader.clone_from(&self.first_leader);
 

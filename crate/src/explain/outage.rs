@@ -51,6 +51,8 @@ fn describe(case: Case<'_>, failover: &Failover) -> Reason {
         LeaderLoss::Crash => "crashed",
         LeaderLoss::CutOff => "was cut off",
         LeaderLoss::Pause => "was paused",
+        LeaderLoss::SlowDisk => "began to wait for its disk",
+        LeaderLoss::Unheard => "was out of touch with its successor",
         _ => "stepped down",
     };
     let loss = format!("The leader {loss} at {}", ms(failover.from));

@@ -237,6 +237,12 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
         .because(opening(case, *client));
     };
     let what = format!("{client}'s {op}");
+    if exchange.is_held_back() {
+        return Answer::of(format!(
+            "{what} was redirected again and again. {client} holds it back until another of its requests gets through."
+        ));
+    }
+
     let carries = |body: &Body| matches!(body, Body::Request { id: other, .. } | Body::Answer { id: other, .. } if *other == id);
     if let Some(request) = case.under_way(*client, to, |envelope| carries(&envelope.body)) {
         return Answer::of(format!(

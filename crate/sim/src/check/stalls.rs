@@ -35,9 +35,9 @@ pub fn stalls(
     now: Micros,
 ) -> Vec<Stall> {
     let blueprint = cluster.blueprint();
-    let own_timeouts = cluster.layout().timeouts.iter().map(|&(_, (_, most))| most);
-    let least =
-        own_timeouts.fold(blueprint.settings.election_timeout_most, Micros::max).0.saturating_mul(TIMEOUTS);
+    let timeouts =
+        blueprint.roster.replicas.iter().map(|id| cluster.election_timeout_of(id, Micros::NEVER).1);
+    let least = timeouts.max().unwrap_or_default().0.saturating_mul(TIMEOUTS);
     let (quiet, mut changes) = read(cluster, trace, least, now);
     if quiet.is_empty() {
         return Vec::new();

@@ -43,7 +43,7 @@ impl Profile {
         let extended = ExtendedScenario::from_json(json)?;
 
         // The grader's links keep order anyway, and its clients have no sessions. So saved free play can be a profile.
-        let harmless = ["network.ordered", "start_with_sessions"];
+        let harmless = ["network.ordered", "start_with_sessions", "revision"];
         if let Some(name) = extended.beyond_base().into_iter().find(|name| !harmless.contains(name)) {
             return Err(BadInput::new("profile".into(), format!("the course's tests do not support {name}")));
         }

@@ -23,12 +23,16 @@ pub struct Leadership {
 pub enum LeaderLoss {
     /// The leader crashed.
     Crash,
-    /// Cut links separated the leader from every majority.
+    /// Links that are cut, or lose every message, separated the leader from every majority.
     CutOff,
     /// The leader's process was paused.
     Pause,
     /// The leader stepped down, for example in a transfer or because it saw a higher term.
     StepDown,
+    /// The leader lost its place while it waited for its disk.
+    SlowDisk,
+    /// Another replica stopped hearing from the leader, and was elected before the leader noticed.
+    Unheard,
 }
 
 impl LeaderLoss {
@@ -40,6 +44,8 @@ impl LeaderLoss {
             Self::CutOff => "cut_off",
             Self::Pause => "pause",
             Self::StepDown => "step_down",
+            Self::SlowDisk => "slow_disk",
+            Self::Unheard => "unheard",
         }
     }
 }
@@ -81,8 +87,14 @@ impl Failover {
 pub(super) struct Leaders {
     pub elections: u64,
     pub spurious_elections: u64,
-    /// The replica that was elected last, until it crashes.
+    /// The replica that was elected last, until it crashes. Its term may be an old one.
     last_elected: Option<NodeId>,
+    /// For each replica that seeks election, when its election timer last started.
+    waiting_since: [Option<Micros>; u32::BITS as usize],
+    /// The cause, start and end of the newest leader's last absence that has not cost it its place so far.
+    absence: Option<(LeaderLoss, Micros, Micros)>,
+    /// Whether the failover in progress began with lost messages alone.
+    began_with_loss: bool,
     /// The newest leadership and the failover that is in progress.
     current: Period,
     past: Chunks<Period>,
@@ -105,74 +117,138 @@ impl Leaders {
         };
 
         match record.what {
+            What::Node(Event::HeardNoLeader { since }) => self.waiting_since[id.index()] = Some(since),
+            What::Node(Event::LearntLeader { .. }) => self.waiting_since[id.index()] = None,
             What::Node(Event::BecameCandidate { .. }) => {
+                self.waiting_since[id.index()].get_or_insert(record.at);
                 self.elections += 1;
                 self.spurious_elections += u64::from(self.last_elected.is_some_and(|leader| leader != id));
             }
             What::Node(Event::BecameLeader { term, .. }) => {
-                self.elect(id, term, record.at);
+                self.elect(cluster, id, term, record.at);
                 self.check_leader(cluster);
             }
             What::Node(
                 Event::BecameFollower { was: Role::Leader, .. }
                 | Event::LostQuorum { .. }
                 | Event::Resigned { .. },
-            ) => self.lose(id, LeaderLoss::StepDown, record.at),
-            What::Crashed { .. } => self.lose(id, LeaderLoss::Crash, record.at),
+            ) => self.step_down(id, record.at),
+            What::Crashed { .. } => self.crash(id, record.at),
+            What::HeldUp { until } if self.is_newest(id) => self.block(record.at, until),
             // With a replica as its subject, this is a fault of its host, such as a pause.
             What::Tuned { .. } => self.check_leader(cluster),
             _ => {}
         }
     }
 
-    fn elect(&mut self, replica: NodeId, term: Term, now: Micros) {
-        self.last_elected = Some(replica);
-        let failover = self.current.failover.take().map(|failover| Failover { until: Some(now), ..failover });
-
-        // Delayed votes can elect the leader of an old term, which replaces nobody.
-        let mut leadership = None;
-        if self.current.leadership.is_none_or(|newest| newest.term <= term || newest.until <= now) {
-            let next = Leadership { replica, term, from: now, until: Micros::NEVER };
-            leadership = self.current.leadership.replace(next).map(|old| ended_by(old, now));
-        }
-
-        self.past.push(Period { leadership, failover });
+    fn is_newest(&self, id: NodeId) -> bool {
+        self.current.leadership.is_some_and(|newest| newest.replica == id)
     }
 
-    /// A replica crashed or stepped down.
-    fn lose(&mut self, id: NodeId, cause: LeaderLoss, now: Micros) {
-        if let Some(leadership) = &mut self.current.leadership
-            && leadership.replica == id
-        {
-            *leadership = ended_by(*leadership, now);
+    fn elect(&mut self, cluster: &Cluster, replica: NodeId, term: Term, now: Micros) {
+        self.last_elected = Some(replica);
+
+        let next = Leadership { replica, term, from: now, until: Micros::NEVER };
+        match self.current.leadership {
+            None => self.current.leadership = Some(next),
+            Some(old) => self.replace(cluster, old, next),
         }
-        if self.last_elected != Some(id) {
+    }
+
+    #[inline(never)]
+    fn replace(&mut self, cluster: &Cluster, old: Leadership, next: Leadership) {
+        let now = next.from;
+
+        // Delayed votes can elect the leader of an old term, which replaces nobody. Lost disks can make terms go back.
+        if next.term < old.term && (old.until > now || is_outvoted(cluster, next)) {
             return;
         }
 
-        let another_leads = self.current.leadership.is_some_and(|newest| newest.until > now);
-        if cause == LeaderLoss::Crash {
-            self.start_failover(cause, now).crashed = Some(now);
-            self.last_elected = None;
-        } else if !another_leads {
-            self.start_failover(cause, now);
+        let unheard_since = self.waiting_since[next.replica.index()].unwrap_or(now).max(old.from);
+        self.blame_absence(now);
+        self.start_failover(LeaderLoss::Unheard, unheard_since).until = Some(now);
+        self.end_leadership(now);
+
+        self.past.push(self.current);
+        self.current = Period { leadership: Some(next), failover: None };
+        self.absence = None;
+        self.began_with_loss = false;
+    }
+
+    #[inline(never)]
+    fn step_down(&mut self, id: NodeId, now: Micros) {
+        if self.is_newest(id) {
+            self.end_leadership(now);
+            self.blame_absence(now);
+            self.start_failover(LeaderLoss::StepDown, now);
+            self.began_with_loss = false;
         }
     }
 
-    /// Starts a failover if the leader is paused or cut off. If it is back before it was replaced, there was none.
+    #[inline(never)]
+    fn crash(&mut self, id: NodeId, now: Micros) {
+        self.last_elected.take_if(|last| *last == id);
+        if !self.is_newest(id) {
+            return;
+        }
+
+        // Scenarios drop messages to prepare a crash, as Figure 16 does. The crash is what they measure.
+        if std::mem::take(&mut self.began_with_loss) {
+            self.current.failover = None;
+        }
+        self.end_leadership(now);
+        self.start_failover(LeaderLoss::Crash, now).crashed.get_or_insert(now);
+    }
+
+    fn end_leadership(&mut self, now: Micros) {
+        self.current.leadership = self.current.leadership.map(|newest| ended_by(newest, now));
+    }
+
+    #[inline(never)]
+    fn block(&mut self, now: Micros, until: Micros) {
+        self.absence = Some((LeaderLoss::SlowDisk, now, until));
+    }
+
+    /// Most long writes and short pauses do no harm, so they start a failover only in hindsight.
+    fn blame_absence(&mut self, now: Micros) {
+        if let Some((cause, from, until)) = self.absence
+            && now <= until
+        {
+            self.start_failover(cause, from);
+        }
+    }
+
+    /// Starts a failover if the leader is paused or cut off. If it is back while it can still lead, there was none.
     #[cold]
     fn check_leader(&mut self, cluster: &Cluster) {
-        let Some(replica) = self.last_elected.and_then(|id| cluster.replica(id)) else { return };
-        if replica.node().is_none_or(|node| node.role() != Role::Leader) {
+        let Some(newest) = self.current.leadership else { return };
+        let Some(replica) = cluster.replica(newest.replica) else { return };
+        if newest.until != Micros::NEVER || replica.node().is_none() {
             return;
         }
+
+        let id = newest.replica;
+        let network = &cluster.post().network;
+        let is_linked = |other| !network.is_cut((id, other)) && !network.is_cut((other, id));
+        let may_lose_all = network.settings().loss >= 1.0 || !cluster.layout().links.is_empty();
 
         if replica.is_paused() {
             self.start_failover(LeaderLoss::Pause, cluster.now());
-        } else if is_cut_off(cluster, replica) {
+        } else if !has_quorum(cluster, id, &is_linked) {
             self.start_failover(LeaderLoss::CutOff, cluster.now());
-        } else {
+        } else if may_lose_all
+            && !has_quorum(cluster, id, &|other| is_linked(other) && delivers(cluster, id, other))
+        {
+            self.began_with_loss |= self.current.failover.is_none();
+            self.start_failover(LeaderLoss::CutOff, cluster.now());
+        } else if let Some(failover) = self.current.failover
+            && !is_outvoted(cluster, newest)
+        {
+            if self.absence.is_none_or(|(_, _, until)| until <= cluster.now()) {
+                self.absence = Some((failover.cause, failover.from, cluster.now()));
+            }
             self.current.failover = None;
+            self.began_with_loss = false;
         }
     }
 
@@ -198,16 +274,27 @@ fn ended_by(leadership: Leadership, time: Micros) -> Leadership {
     Leadership { until: leadership.until.min(time), ..leadership }
 }
 
-/// Whether a replica lacks open links to and from a majority.
-fn is_cut_off(cluster: &Cluster, replica: &Replica) -> bool {
-    let id = replica.id();
-    let network = &cluster.post().network;
+/// Whether the replicas that pass a test are a majority in the leader's configuration.
+#[inline(never)]
+fn has_quorum(cluster: &Cluster, leader: NodeId, counts: &dyn Fn(NodeId) -> bool) -> bool {
     let blueprint = cluster.blueprint();
+    let counted: NodeSet = blueprint.roster.replicas.iter().filter(|&id| counts(id)).collect();
 
-    let is_linked = |&other: &NodeId| !network.is_cut((id, other)) && !network.is_cut((other, id));
-    let linked: NodeSet = blueprint.roster.replicas.iter().filter(is_linked).collect();
+    let node = cluster.replica(leader).and_then(Replica::node);
+    node.is_some_and(|node| node.configuration().is_quorum(counted, NodeSet::default(), blueprint.rules))
+}
 
-    replica
-        .node()
-        .is_some_and(|node| !node.configuration().is_quorum(linked, NodeSet::default(), blueprint.rules))
+/// Whether any message survives the loss between two replicas.
+fn delivers(cluster: &Cluster, from: NodeId, to: NodeId) -> bool {
+    from == to || cluster.loss_between(from.into(), to.into(), Micros::NEVER) < 1.0
+}
+
+/// Whether so many replicas have stored a later term that this leader can never commit again.
+#[inline(never)]
+fn is_outvoted(cluster: &Cluster, leadership: Leadership) -> bool {
+    let would_follow = |id: NodeId| {
+        let (stored, _) = cluster.replicas()[id.index()].disk().durable();
+        stored.term <= leadership.term
+    };
+    !has_quorum(cluster, leadership.replica, &would_follow)
 }

@@ -45,7 +45,7 @@ pub struct Measurement {
     /// The longest wait that is normal with the current settings.
     pub normal_wait: Micros,
     /// The share of the time since the first request that was not in an outage, or the share of requests that
-    /// succeeded if that is lower. `None` without requests.
+    /// succeeded if that is lower. `None` if no request counts.
     pub availability: Option<f64>,
     /// The failovers, in order of time.
     pub failovers: Vec<Failover>,
@@ -124,17 +124,21 @@ impl Meter {
             elected: leaders.first().map_or(Micros::NEVER, |leadership| leadership.from),
             lost: failovers.first().map_or(Micros::NEVER, |failover| failover.from),
         };
-        let waits = Waits::of(cluster, &self.limits, first, now);
+        let waits = Waits::of(cluster, &self.limits, first, &failovers, now);
         let normal_wait = self.limits.at(now, cluster);
 
         // A cluster that answers only a few requests has no outage, but it is not fully available.
         let success_rate = requests::success_rate(cluster, now, normal_wait);
-        let availability = waits.uptime(cluster, now).map(|uptime| uptime.min(success_rate));
+        let availability =
+            waits.uptime(cluster, now).zip(success_rate).map(|(uptime, rate)| uptime.min(rate));
+
+        // A cluster that never gets a leader has no start to leave out.
+        let started = leaders.first().map_or(Micros::ZERO, |leadership| leadership.from);
 
         Measurement {
             until: now,
-            puts: Requests::of(cluster, RequestKind::Put, now, normal_wait),
-            gets: Requests::of(cluster, RequestKind::Get, now, normal_wait),
+            puts: Requests::of(cluster, RequestKind::Put, started, now, normal_wait),
+            gets: Requests::of(cluster, RequestKind::Get, started, now, normal_wait),
             longest_wait: waits.longest,
             normal_wait,
             availability,
@@ -154,6 +158,6 @@ impl Meter {
 #[must_use]
 pub fn current_outage(cluster: &Cluster) -> Option<Outage> {
     let unknown = FirstLeader { elected: Micros::NEVER, lost: Micros::NEVER };
-    let mut waits = Waits::of(cluster, &WaitLimits::current(cluster), unknown, cluster.now());
+    let mut waits = Waits::of(cluster, &WaitLimits::current(cluster), unknown, &[], cluster.now());
     waits.outages.pop().filter(|outage| !outage.is_over)
 }

@@ -3,8 +3,9 @@
 use crate::raft::Micros;
 use crate::sim::Cluster;
 
+use super::leaders::{Failover, LeaderLoss};
 use super::requests::{RequestKind, RequestStatus};
-use super::wait_limit::WaitLimits;
+use super::wait_limit::{WaitLimits, longest_timeout};
 
 /// A new cluster may take this many election timeouts for its first leader: one to start, and one for a split vote.
 const STARTUP_TIMEOUTS: u64 = 2;
@@ -46,14 +47,20 @@ pub(super) struct Waits {
 }
 
 impl Waits {
-    pub(super) fn of(cluster: &Cluster, limits: &WaitLimits, first: FirstLeader, now: Micros) -> Self {
+    pub(super) fn of(
+        cluster: &Cluster,
+        limits: &WaitLimits,
+        first: FirstLeader,
+        failovers: &[Failover],
+        now: Micros,
+    ) -> Self {
         let mut waits = Self::default();
 
         for mut wait in all_waits(cluster, now) {
             let mut is_startup = wait.from < first.elected;
             let mut normal_until = wait.from;
             if is_startup {
-                let timeout = cluster.blueprint_at(wait.from).settings.election_timeout_most;
+                let timeout = longest_timeout(cluster, wait.from);
                 normal_until = normal_until.max(Micros(STARTUP_TIMEOUTS * timeout.0));
             }
 
@@ -64,7 +71,8 @@ impl Waits {
                 normal_until = first.lost;
             }
 
-            let is_outage = wait.until > normal_until.after(limits.at(wait.from, cluster));
+            let is_outage = wait.until > normal_until.after(limits.at(wait.from, cluster))
+                || spans_disk_failover(&wait, failovers);
             if is_outage {
                 waits.outages.push(wait);
             }
@@ -84,6 +92,13 @@ impl Waits {
 
         Some(1.0 - lost as f64 / measured as f64)
     }
+}
+
+/// A slow disk raises the normal wait. But a write that costs the leader its place is never normal.
+fn spans_disk_failover(wait: &Outage, failovers: &[Failover]) -> bool {
+    let ends_by = |failover: &Failover, time| failover.until.is_some_and(|until| until <= time);
+    let next = failovers.get(failovers.partition_point(|failover| ends_by(failover, wait.from)));
+    next.is_some_and(|failover| failover.cause == LeaderLoss::SlowDisk && ends_by(failover, wait.until))
 }
 
 /// The wait before each success and after the last one, however short.

@@ -70,12 +70,21 @@ pub struct Requests {
     pub in_flight: usize,
     /// The latencies of all that are not in flight. Failed and unanswered requests count as [`Micros::NEVER`].
     pub latency: Durations,
+    /// Like `latency`, without the requests that were sent before the first leader was elected.
+    pub latency_after_start: Durations,
 }
 
 impl Requests {
-    pub(super) fn of(cluster: &Cluster, kind: RequestKind, now: Micros, normal_wait: Micros) -> Self {
+    pub(super) fn of(
+        cluster: &Cluster,
+        kind: RequestKind,
+        started: Micros,
+        now: Micros,
+        normal_wait: Micros,
+    ) -> Self {
         let mut requests = Self::default();
         let mut latencies = Vec::new();
+        let mut during_start = 0;
 
         let history = cluster.clients().history().iter_from(0);
         for exchange in history.filter(|exchange| RequestKind::of(exchange) == Some(kind)) {
@@ -99,15 +108,21 @@ impl Requests {
                     latencies.push(Micros::NEVER);
                 }
             }
+
+            // The history is in order of time, so these come first.
+            if exchange.asked < started {
+                during_start = latencies.len();
+            }
         }
 
+        requests.latency_after_start = latencies[during_start..].iter().copied().collect();
         requests.latency = latencies.into_iter().collect();
         requests
     }
 }
 
 /// The share of requests that succeeded, apart from those in flight and those for one particular replica.
-pub(super) fn success_rate(cluster: &Cluster, now: Micros, normal_wait: Micros) -> f64 {
+pub(super) fn success_rate(cluster: &Cluster, now: Micros, normal_wait: Micros) -> Option<f64> {
     let mut ok = 0_u32;
     let mut missed = 0_u32;
 
@@ -120,9 +135,6 @@ pub(super) fn success_rate(cluster: &Cluster, now: Micros, normal_wait: Micros) 
         }
     }
 
-    // If nothing has succeeded yet, the outages tell whether that is normal, as it is before the first election.
-    if ok == 0 {
-        return 1.0;
-    }
-    f64::from(ok) / f64::from(ok + missed)
+    let counted = ok + missed;
+    (counted > 0).then(|| f64::from(ok) / f64::from(counted))
 }

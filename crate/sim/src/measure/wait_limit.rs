@@ -37,8 +37,19 @@ impl WaitLimits {
 
     /// The limit at a time.
     pub(super) fn at(&self, time: Micros, cluster: &Cluster) -> Micros {
-        let last = self.0.iter_from(0).take_while(|&&(since, _)| since <= time).last();
-        last.or_else(|| self.0.get(0)).map_or_else(|| normal_wait(cluster), |&(_, limit)| limit)
+        // Binary search for the first later limit. A repeated fault can leave thousands.
+        let mut low = 0;
+        let mut high = self.0.len();
+        while low < high {
+            let middle = low.midpoint(high);
+            if self.0.get(middle).is_some_and(|&(since, _)| since <= time) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+
+        self.0.get(low.saturating_sub(1)).map_or_else(|| normal_wait(cluster), |&(_, limit)| limit)
     }
 }
 
@@ -62,7 +73,22 @@ fn normal_wait(cluster: &Cluster) -> Micros {
     }
 
     // Without the cap, one stalled disk or one very slow link would hide every outage.
-    let settings = &blueprint.settings;
-    let commit = (2 * to_replica + 2 * disk + settings.heartbeat.0).min(settings.election_timeout_most.0);
+    let cap = longest_timeout(cluster, Micros::NEVER);
+    let commit = (2 * to_replica + 2 * disk + blueprint.settings.heartbeat.0).min(cap.0);
     Micros(4 * to_client + commit)
+}
+
+/// The longest election timeout that any replica has at a time.
+pub(super) fn longest_timeout(cluster: &Cluster, time: Micros) -> Micros {
+    if cluster.layout_at(time).timeouts.is_empty() {
+        return cluster.blueprint_at(time).settings.election_timeout_most;
+    }
+    longest_own_timeout(cluster, time)
+}
+
+// A separate function, to keep it out of the page's first load.
+#[inline(never)]
+fn longest_own_timeout(cluster: &Cluster, time: Micros) -> Micros {
+    let replicas = cluster.blueprint().roster.replicas;
+    replicas.iter().map(|id| cluster.election_timeout_of(id, time).1).max().unwrap_or_default()
 }

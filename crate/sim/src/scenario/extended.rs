@@ -36,6 +36,19 @@ pub struct ExtendedScenario {
     pub first_leader: Option<Site>,
     /// Whether each client has a session from the start, and so need not open one through the log.
     pub start_with_sessions: bool,
+    /// Which corrections of the simulation apply.
+    pub revision: Revision,
+}
+
+/// A revision of the simulation. A stored run only replays with its own, so existing revisions must not change.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Revision {
+    /// For scenarios that name none.
+    #[default]
+    V1,
+    /// The repair of a temporary fault ends no lasting one, and clients hold back requests that keep being redirected.
+    V2,
 }
 
 /// An action of any kind, and its time.
@@ -95,6 +108,11 @@ impl ExtendedScenario {
         }
         object.set(&mut scenario.defences, "defences_off", defences)?;
         object.set(&mut scenario.start_with_sessions, "start_with_sessions", Item::flag)?;
+        if let Some(item) = object.get("revision")
+            && item.whole(1, 2)? == 2
+        {
+            scenario.revision = Revision::V2;
+        }
         scenario.layout = layout::read(&mut object, scenario.base.cast(), &mut scenario.base.warnings)?;
         if let Some(item) = object.get("first_leader") {
             scenario.first_leader = Some(scenario.read_first_leader(item)?);
@@ -190,6 +208,9 @@ impl ExtendedScenario {
         }
         if self.start_with_sessions {
             keys.push(("start_with_sessions", "true".into()));
+        }
+        if self.revision == Revision::V2 {
+            keys.push(("revision", "2".into()));
         }
         if !self.layout.is_empty() {
             keys.extend(layout::write(&self.layout));

@@ -39,7 +39,7 @@ use crate::sim::action::Action;
 
 pub use bad_input::BadInput;
 pub use captions::{Caption, Cue};
-pub use extended::{ExtendedScenario, Scripted};
+pub use extended::{ExtendedScenario, Revision, Scripted};
 pub use json::Json;
 pub(crate) use read::grader_version;
 pub(crate) use read::sort_by_time;

@@ -95,7 +95,7 @@ const RULES_OFF: [&str; 4] = [
 ];
 
 /// The keys of [`ExtendedScenario`] that a [`Scenario`] lacks.
-const FURTHER: [[&str; 4]; 6] = [
+const FURTHER: [[&str; 4]; 7] = [
     [
         "defences_off",
         "none",
@@ -107,6 +107,12 @@ const FURTHER: [[&str; 4]; 6] = [
         "false",
         "whether each client already has the session that `asking.sessions` needs. These sessions never expire",
         r#"{ "type": "boolean" }"#,
+    ],
+    [
+        "revision",
+        "1",
+        "the [revision](#revisions) of the simulation. Use 2 in new files",
+        r#"{ "type": "integer", "minimum": 1, "maximum": 2 }"#,
     ],
     [
         "regions",

@@ -20,6 +20,9 @@ use crate::grader::Beliefs;
 use crate::scenario::GraderVersion;
 use crate::trace::record::{Answered, Record, What};
 
+/// Finding a new leader takes a few redirects. This many mean that no replica has room for the request.
+const MAX_REDIRECTS: u8 = 5;
+
 /// One operation of a client, from the first request to the last answer.
 #[derive(Clone, Debug)]
 pub struct Exchange {
@@ -41,6 +44,9 @@ pub struct Exchange {
     last: LastRequest,
     /// How many of its requests timed out.
     timeouts: u8,
+    /// How many of its requests were redirected.
+    redirects: u8,
+    is_held_back: bool,
     timing: Timing,
 }
 
@@ -87,6 +93,13 @@ impl Exchange {
         self.last.message
     }
 
+    /// Whether it was redirected so often that its client now waits for another operation to get through.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_held_back(&self) -> bool {
+        self.is_held_back
+    }
+
     /// Where its time went. Only complete once it has its final answer.
     #[doc(hidden)]
     #[must_use]
@@ -108,6 +121,8 @@ pub struct Clients {
     sessions: Vec<ClientSession>,
     /// Whether clients open sessions.
     uses_sessions: bool,
+    /// Whether clients hold back operations that keep being redirected.
+    pub(super) holds_back: bool,
     retry_timers: RetryTimers,
     open: OpenRequests,
     history: Chunks<Exchange>,
@@ -138,6 +153,7 @@ impl Clients {
             inboxes: vec![Inbox::default(); usize::from(count)],
             sessions: vec![ClientSession::default(); usize::from(count)],
             uses_sessions: false,
+            holds_back: false,
             retry_timers: RetryTimers::default(),
             open: OpenRequests::default(),
             history: Chunks::default(),
@@ -175,6 +191,8 @@ impl Clients {
             command_id: None,
             last: LastRequest { id: RequestId::default(), to: NodeId(0), message: MessageId(0) },
             timeouts: 0,
+            redirects: 0,
+            is_held_back: false,
             timing: Timing::default(),
         });
         self.send_first(index, context);
@@ -417,13 +435,40 @@ impl Clients {
         };
         if !can_retry || !exchange.asks_again() {
             self.complete(client, index, by, reply, context);
+            if !self.inboxes[client.index()].redirected.is_empty() {
+                self.send_held_back(client, context);
+            }
             return;
         }
 
         // If a newer request for this operation is in flight, wait for that one instead.
-        if exchange.last.id == id {
+        if exchange.last.id != id {
+            return;
+        }
+
+        let Some(exchange) = self.history.get_mut(index) else { return };
+        exchange.redirects = exchange.redirects.saturating_add(1);
+        if self.holds_back && exchange.redirects >= MAX_REDIRECTS {
+            exchange.is_held_back = self.inboxes[client.index()].hold_back(index);
+        }
+
+        if !exchange.is_held_back {
             let to = self.beliefs.whom_to_ask(client, context.helpful, &mut self.random);
             self.send(index, to, context);
+        }
+    }
+
+    /// Sends what a client has held back, now that one of its operations got through.
+    #[inline(never)]
+    fn send_held_back(&mut self, client: ClientId, context: &mut ClientContext<'_>) {
+        for index in std::mem::take(&mut self.inboxes[client.index()].redirected) {
+            let Some(exchange) = self.history.get_mut(index) else { continue };
+
+            let was_held_back = std::mem::take(&mut exchange.is_held_back);
+            if was_held_back && exchange.answer.is_none() {
+                let to = self.beliefs.whom_to_ask(client, context.helpful, &mut self.random);
+                self.send(index, to, context);
+            }
         }
     }
 

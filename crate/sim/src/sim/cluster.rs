@@ -22,7 +22,7 @@ use super::post::{Post, Slot};
 use super::replica::{Blueprint, Replica, ReplicaContext};
 use super::setup::Changes;
 use super::workload::Generator;
-use crate::scenario::{ExtendedScenario, GraderVersion, Scenario, Workload};
+use crate::scenario::{ExtendedScenario, GraderVersion, Revision, Scenario, Workload};
 use crate::trace::record::{Record, What};
 
 /// How many events pass between calls of `share_logs`. Few enough for the new log entries to stay in the processor's
@@ -149,6 +149,8 @@ impl Cluster {
     pub fn extended(scenario: &ExtendedScenario) -> Self {
         let mut cluster = Self::new(&scenario.base);
         cluster.defences = scenario.defences;
+        cluster.injector.keeps_lasting_faults = scenario.revision >= Revision::V2;
+        cluster.clients.holds_back = scenario.revision >= Revision::V2;
 
         if scenario.ordered {
             cluster.post.network.keep_order();

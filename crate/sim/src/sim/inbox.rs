@@ -6,6 +6,8 @@ pub struct Inbox {
     /// The pending operations, oldest first.
     open: Vec<usize>,
     last: Option<usize>,
+    /// The operations that keep being redirected. The first goes on looking for a leader, and the others wait.
+    pub(super) redirected: Vec<usize>,
 }
 
 impl Inbox {
@@ -20,6 +22,18 @@ impl Inbox {
             self.open.remove(position);
         }
         self.last = Some(index);
+    }
+
+    /// Notes that an operation keeps being redirected, and returns whether it should wait. If all of them went on, the
+    /// cost of an outage would grow with the square of its length.
+    #[inline(never)]
+    pub(super) fn hold_back(&mut self, index: usize) -> bool {
+        if self.redirected.first() == Some(&index) {
+            return false;
+        }
+
+        self.redirected.push(index);
+        self.redirected.len() > 1
     }
 
     /// The pending operations, oldest first.

@@ -32,6 +32,10 @@ impl Cluster {
     pub fn act(&mut self, action: &Action, now: Micros) -> Option<QueueCommand> {
         self.begin(now);
         self.post.hash.mix(now.0);
+
+        if self.injector.deadline() != Micros::NEVER {
+            self.keep_effect_of(action);
+        }
         action.perform(self)
     }
 

@@ -43,7 +43,7 @@ impl Changes {
     /// The settings at `time`, if they have changed since. A change precedes everything else at the same
     /// time, except the start.
     pub fn at(&self, time: Micros) -> Option<&Setup> {
-        let is_later = |&&(at, _): &&(Micros, Rc<Setup>)| time < at || time == Micros::ZERO;
-        self.0.iter().find(is_later).map(|(_, before)| &**before)
+        let earlier = self.0.partition_point(|&(at, _)| at <= time && time > Micros::ZERO);
+        self.0.get(earlier).map(|(_, before)| &**before)
     }
 }

@@ -28,6 +28,9 @@ impl Cluster {
             return;
         }
 
+        if fault == HostFault::Pause {
+            self.keep_paused(id);
+        }
         self.apply_host_fault(id, fault);
     }
 

@@ -6,8 +6,10 @@
 //! - `kinds` has what a scenario can ask for.
 //! - `steps` carries out the plan, with one event for each step, because only one replica may run in an event.
 //! - `targets` chooses replicas, and `repairs` injects a single fault and undoes it.
+//! - `lasting` cancels the repairs that would end a later, longer fault.
 
 mod kinds;
+mod lasting;
 mod plan;
 mod repairs;
 mod steps;

@@ -24,6 +24,8 @@ pub(in crate::sim) struct Injector {
     pub(super) current: Option<RunningFault>,
     pub(super) faults_started: u64,
     pub(super) steps_taken: usize,
+    /// Whether the corrections in `lasting` apply.
+    pub keeps_lasting_faults: bool,
 }
 
 /// A fault that will still hit or repair something.
@@ -71,7 +73,14 @@ pub(super) enum Repair {
 impl Injector {
     pub fn new(seed: u64) -> Self {
         let random = Rand32::new_inc(seed, RANDOM_STREAM);
-        Self { random, plan: Vec::new(), current: None, faults_started: 0, steps_taken: 0 }
+        Self {
+            random,
+            plan: Vec::new(),
+            current: None,
+            faults_started: 0,
+            steps_taken: 0,
+            keeps_lasting_faults: false,
+        }
     }
 
     /// When the next step is due.

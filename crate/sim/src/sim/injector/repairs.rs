@@ -13,6 +13,11 @@ use super::plan::{Repair, Step};
 impl Cluster {
     /// Injects a fault. Without `lasts`, it is never repaired.
     pub(super) fn inject(&mut self, kind: FaultKind, target: FaultTarget, lasts: Option<Micros>) {
+        // A replica that is down cannot be hit, but it can stay down for longer.
+        if let (FaultKind::Crash, FaultTarget::Replica(id)) = (kind, target) {
+            self.postpone_repair(Repair::Restart(id), lasts);
+        }
+
         let Some(id) = self.choose(kind, target, NodeSet::default()) else { return };
 
         match kind {
@@ -55,7 +60,9 @@ impl Cluster {
         let was_paused = self.replicas[id.index()].is_paused();
         self.apply_host_fault(id, HostFault::Pause);
 
-        if !was_paused {
+        if was_paused {
+            self.postpone_repair(Repair::Resume(id), lasts);
+        } else {
             self.injector.cancel_repair(|repair| *repair == Repair::Resume(id));
             self.plan_repair(lasts, Repair::Resume(id));
         }

@@ -1,0 +1,70 @@
+//! What revision 2 of the simulation corrects, and that revision 1 stays as it was.
+
+use raft_playground::raft::{Micros, NodeId};
+use serde_json::{Value, json};
+
+use crate::played::play;
+
+#[test]
+fn a_repair_does_not_end_a_longer_fault() {
+    let fault = |kind: &str| json!({ "do": "fault", "kind": kind, "target": "S3" });
+    let action = |name: &str| json!({ "do": name, "replica": "S3" });
+    let slow_disk = json!({ "do": "fault", "kind": "slow_disk", "target": "S3", "sync_ms": 9 });
+
+    for (mut temporary, mut lasting) in [
+        (fault("pause"), fault("pause")),
+        (fault("pause"), json!({ "do": "fault", "kind": "pause", "target": "S3", "for_ms": 900 })),
+        (fault("pause"), action("pause")),
+        (fault("crash"), fault("crash")),
+        (fault("crash"), action("crash")),
+        (fault("isolate"), action("isolate")),
+        (fault("isolate"), json!({ "do": "cut", "links": [["S1", "S3"]] })),
+        (fault("isolate"), json!({ "do": "partition", "groups": [["S1", "S2"], ["S3"]] })),
+        (slow_disk, json!({ "do": "tune", "disk": { "sync_ms_of": { "S3": 20 } } })),
+    ] {
+        temporary["at_ms"] = 1000.into();
+        temporary["for_ms"] = 500.into();
+        lasting["at_ms"] = 1200.into();
+
+        let is_healthy = |revision: u8, at_ms| {
+            let played =
+                play(&json!({ "replicas": 3, "revision": revision, "actions": [temporary, lasting] }), at_ms);
+            let replica = &played.cluster().replicas()[2];
+            let is_fast = played.cluster().blueprint().sync_at(NodeId(2)) == Micros::ZERO;
+            replica.node().is_some() && !replica.is_paused() && played.cuts().is_empty() && is_fast
+        };
+        assert!(is_healthy(1, 2_000) && !is_healthy(2, 2_000), "{lasting}");
+        assert_eq!(is_healthy(2, 3_000), lasting.get("for_ms").is_some(), "{lasting}");
+    }
+}
+
+/// One of three replicas is up from 500 ms to 20 s, and soon has no room for requests.
+fn long_outage(revision: u8, retry_ms: u32) -> Value {
+    json!({
+        "replicas": 3, "revision": revision, "workload": { "rate": 300 }, "network": { "ordered": true },
+        "asking": { "retry_ms": retry_ms, "sessions": true }, "first_leader": "S1", "start_with_sessions": true,
+        "actions": [
+            { "at_ms": 500, "do": "crash", "replica": "S1" },
+            { "at_ms": 500, "do": "crash", "replica": "S2" },
+            { "at_ms": 20_000, "do": "restart", "replica": "S1" },
+            { "at_ms": 20_000, "do": "tune", "workload": { "rate": 0 } },
+        ],
+    })
+}
+
+#[test]
+fn an_outage_costs_events_in_proportion_to_its_requests() {
+    let events_per_request = |revision, until_ms| {
+        let counters = play(&long_outage(revision, 0), until_ms).cluster().post().counters;
+        counters.processed / counters.requests
+    };
+
+    assert!(events_per_request(1, 12_000) > 40);
+    assert!(events_per_request(2, 12_000) < 12 && events_per_request(2, 19_000) < 12);
+}
+
+#[test]
+fn requests_that_were_held_back_are_answered_after_the_outage() {
+    let latencies = play(&long_outage(2, 2_000), 26_000).latencies();
+    assert!(latencies.len() > 5_000 && latencies.iter().all(Option::is_some));
+}
