@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::raft::{Micros, Rule};
-use crate::scenario::{BadInput, Json};
+use crate::scenario::{BadInput, Json, Revision};
 use crate::sim::settings::{Kind, ROWS, WORDS};
 
 use super::json_path::{get, items, number, pairs, texts};
@@ -16,6 +16,19 @@ const MAX_ACTIONS: usize = 12;
 
 const LOSSES: &str = "0%, 10%, 30%, 50%, 70%";
 
+/// The keys that the page offers first.
+const COMMON: [&str; 9] = [
+    "raft",
+    "replicas",
+    "raft.election_timeout_ms",
+    "raft.pre_vote",
+    "raft.reads",
+    "network.latency_ms",
+    "network.loss",
+    "disk.sync_ms",
+    "disk.sync_ms_of.leader",
+];
+
 /// One thing that can vary.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -27,11 +40,22 @@ pub struct VaryChoice {
     pub(super) values: String,
     /// "ms", or empty.
     unit: &'static str,
+    /// Whether the page offers it before the reader asks for more.
+    pub(super) is_common: bool,
 }
 
 /// Everything that the page offers for this scenario.
 pub fn choices(scenario: &str) -> Result<Vec<VaryChoice>, BadInput> {
-    Ok(choices_for(&Source::read(scenario)?))
+    let mut source = Source::read(scenario)?;
+    if source.revision >= Revision::V2 {
+        source.start_with(&source.setup_steps(None))?;
+    }
+
+    let mut choices = choices_for(&source);
+    if !source.uses_common_latency() {
+        choices.retain(|choice| choice.key != "network.latency_ms");
+    }
+    Ok(choices)
 }
 
 pub fn choices_for(source: &Source) -> Vec<VaryChoice> {
@@ -60,12 +84,18 @@ struct List<'a> {
 impl<'a> List<'a> {
     fn add(&mut self, group: &str, label: &str, key: &str, values: &str) {
         let unit = if Quantity::of(key).is_time() { "ms" } else { "" };
+        let first_fault = self.source.steps.iter().find(|step| step.is_fault());
+        let is_common = COMMON.contains(&key)
+            || (key == "first_leader" && self.source.regions().len() > 1)
+            || first_fault.is_some_and(|step| key == format!("actions.{}", step.index));
+
         self.choices.push(VaryChoice {
             group: group.into(),
             label: label.into(),
             key: key.into(),
             values: values.into(),
             unit,
+            is_common,
         });
     }
 
@@ -76,6 +106,7 @@ impl<'a> List<'a> {
     }
 
     fn add_cluster(&mut self) {
+        self.add("Cluster", "Which Raft", "raft", "paper, etcd");
         self.add("Cluster", "Number of replicas", "replicas", "3, 4, 5, 7");
 
         let clients = number(self.source.file.get("clients")).unwrap_or_default().clamp(1.0, 25.0);
@@ -260,7 +291,7 @@ impl<'a> List<'a> {
         }
 
         let latencies = scaled(self.current("network", "latency_ms"), &[1.0, 5.0, 20.0]);
-        let timeouts = scaled(self.current("raft", "election_timeout_ms"), &[0.25, 0.5, 1.0]);
+        let timeouts = scaled(self.current("raft", "election_timeout_ms"), &[0.5, 1.0, 5.0]);
         for (label, key, values) in [
             ("Leader's disk write time", "disk.sync_ms_of.leader", "0, 10, 100"),
             ("One follower's disk write time", "disk.sync_ms_of.follower", "0, 10, 100"),

@@ -4,6 +4,7 @@ use crate::raft::Micros;
 use crate::scenario::{BadInput, Item, Json, Unit};
 
 use super::json_path::{get, items, list_of, pairs, remove, replica_named, replicas_in, set, text, texts};
+use super::rafts::RaftChoice;
 use super::resize::{set_clients, set_voters};
 use super::source::{MAX_TIME, ONE_MOMENT, Source};
 use super::variation::refuse;
@@ -28,6 +29,7 @@ pub fn apply(source: &mut Source, key: &str, value: &Json, notes: &mut Vec<Strin
         ("replicas", "") => set_voters(source, value, notes)?,
         ("clients", "") => set_clients(source, value)?,
         ("first_leader", "") => set_first_leader(source, value.clone(), notes),
+        ("raft", "") => set_raft(source, value, notes)?,
         ("voters", "") => set(&mut source.file, &[head], value.clone()),
         ("actions", _) => set_in_action(source, rest, value)?,
         ("links", _) => set_in_link(source, rest, value, notes)?,
@@ -52,6 +54,18 @@ fn unknown_key(source: &Source, key: &str) -> BadInput {
              such as links.S1-S2.loss, or an action such as actions.0"
         )),
     }
+}
+
+fn set_raft(source: &mut Source, name: &Json, notes: &mut Vec<String>) -> Result<(), BadInput> {
+    let choice = RaftChoice::named(text(Some(name)))
+        .ok_or_else(|| Item::root(name, "vary").refused("paper or etcd"))?;
+
+    for (section, settings) in pairs(Some(&choice.settings())) {
+        for (key, value) in pairs(Some(settings)) {
+            set_setting(source, &format!("{section}.{key}"), value, notes);
+        }
+    }
+    Ok(())
 }
 
 /// The value holds for the whole run, so later changes of the setting go.
@@ -113,9 +127,10 @@ fn name_for(source: &mut Source, word: &str, notes: &mut Vec<String>) -> String 
     let follower = source.voters.iter().find(|&id| Some(id) != leader);
     let (Some(leader), Some(follower)) = (leader, follower) else { return word.into() };
 
+    source.assumed_leader = Some(leader);
     set_first_leader(source, Json::Text(leader.to_string()), notes);
     notes.push(format!(
-        "{leader} starts the first election, so the leader is {leader} and the follower is {follower}."
+        "{leader} starts the first election, so “leader” means {leader} and “follower” means {follower}."
     ));
     if word == "leader" { leader } else { follower }.to_string()
 }

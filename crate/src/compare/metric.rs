@@ -23,6 +23,9 @@ pub enum Metric {
     Elections,
     LeaderChanges,
     Messages,
+    PutAfterStart,
+    PutP99AfterStart,
+    GetAfterStart,
 }
 
 /// A metric's value. "never" is a time that had not ended when the run did, and is worse than any number.
@@ -51,7 +54,7 @@ impl MetricValue {
 }
 
 impl Metric {
-    pub(super) const ALL: [Self; 13] = [
+    pub(super) const ALL: [Self; 16] = [
         Self::Outage,
         Self::Failover,
         Self::MembershipChange,
@@ -65,6 +68,9 @@ impl Metric {
         Self::Elections,
         Self::LeaderChanges,
         Self::Messages,
+        Self::PutAfterStart,
+        Self::PutP99AfterStart,
+        Self::GetAfterStart,
     ];
 
     pub(super) const fn label_and_unit(self) -> (&'static str, &'static str) {
@@ -72,9 +78,9 @@ impl Metric {
             Self::Outage => ("Longest outage or wait", "ms"),
             Self::Failover => ("Failover time", "ms"),
             Self::MembershipChange => ("Time to catch up and change members", "ms"),
-            Self::Put => ("Put latency (median)", "ms"),
-            Self::PutP99 => ("Put latency (99th percentile)", "ms"),
-            Self::Get => ("Get latency (median)", "ms"),
+            Self::Put | Self::PutAfterStart => ("Put latency (median)", "ms"),
+            Self::PutP99 | Self::PutP99AfterStart => ("Put latency (99th percentile)", "ms"),
+            Self::Get | Self::GetAfterStart => ("Get latency (median)", "ms"),
             Self::Availability => ("Availability", "%"),
             Self::Throughput => ("Successful requests per second", ""),
             Self::Unanswered => ("Unanswered or failed requests", ""),
@@ -82,6 +88,16 @@ impl Metric {
             Self::Elections => ("Elections", ""),
             Self::LeaderChanges => ("Leader changes", ""),
             Self::Messages => ("Messages", ""),
+        }
+    }
+
+    /// The same latency without the cluster's start.
+    pub(super) const fn after_start(self) -> Option<Self> {
+        match self {
+            Self::Put => Some(Self::PutAfterStart),
+            Self::PutP99 => Some(Self::PutP99AfterStart),
+            Self::Get => Some(Self::GetAfterStart),
+            _ => None,
         }
     }
 
@@ -105,6 +121,9 @@ impl Metric {
             Self::Put => time(puts.latency.median()),
             Self::PutP99 => time(puts.latency.percentile(99)),
             Self::Get => time(gets.latency.median()),
+            Self::PutAfterStart => time(puts.latency_after_start.median()),
+            Self::PutP99AfterStart => time(puts.latency_after_start.percentile(99)),
+            Self::GetAfterStart => time(gets.latency_after_start.median()),
             Self::Availability => run.availability.map(|share| MetricValue::of(100.0 * share)),
             Self::Throughput => {
                 let length = run.until.0.saturating_sub(load_from?.0).max(1);

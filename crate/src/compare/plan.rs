@@ -4,26 +4,26 @@ use serde::Serialize;
 
 use crate::raft::Micros;
 use crate::scenario::{
-    BadInput, ExtendedScenario, GREATEST_INTEGER, Item, Json, Scripted, Unit, plain, written,
+    BadInput, ExtendedScenario, GREATEST_INTEGER, Item, Json, Revision, Scripted, Unit, plain, written,
 };
 
 use super::choices::choices_for;
 use super::edit::apply;
-use super::json_path::{get, items, number, pairs, replicas_in};
+use super::json_path::{get, pairs, remove, replicas_in, text};
 use super::metric::Metric;
+use super::premise::Premise;
+use super::question::Question;
+use super::rafts::{ModeledRaft, RaftChoice};
 use super::repeat::{ComparedRun, ComparedScenario, Variant};
+use super::roles::aspect_of;
 use super::source::{MAX_TIME, ONE_MOMENT, Source, Step};
-use super::variation::{Variation, refuse, shown, typed};
+use super::timing::{common_timeout, election_time, end_of, longest, wait_for_leader};
+use super::unmodeled::unmodeled;
+use super::variation::{Variation, refuse, shown, typed, varied_action};
 use super::words::{count, describe, listed, plural, time};
 
 const MAX_SEEDS: u64 = 10_000;
 const DEFAULT_SEEDS: u64 = 200;
-
-/// A scenario without an end runs at least this long, as it does with `run`.
-const DEFAULT_END: Micros = Micros(10_000_000);
-
-/// It also gets at least this long to recover from its last action.
-const RECOVERY_TIME: Micros = Micros(5_000_000);
 
 /// How to repeat a scenario.
 #[derive(Debug)]
@@ -32,6 +32,8 @@ pub struct CompareOptions {
     variation: Option<Variation>,
     until: Option<Micros>,
     delay: Micros,
+    /// Whether the setup holds from 0 ms. By default, the scenario's revision decides.
+    setup_first: Option<bool>,
 }
 
 impl CompareOptions {
@@ -44,6 +46,7 @@ impl CompareOptions {
             delay: object
                 .read("delay_ms", |item| item.time(Unit::MS, Micros::ZERO, MAX_TIME))?
                 .unwrap_or(Micros::ZERO),
+            setup_first: object.read("setup_first", Item::flag)?,
         };
         object.finish()?;
         Ok(options)
@@ -77,6 +80,14 @@ pub struct ComparePlan {
     has_faults: bool,
     /// A delay of the actions after which nearly every run has had its first election.
     election_ms: f64,
+    /// Whether any setup was moved from mid-run to 0 ms.
+    moves_setup: bool,
+    /// Which Raft the runs model. Null if that is what varies.
+    pub(super) raft: Option<ModeledRaft>,
+    /// What this answer depends on, but the model lacks.
+    pub(super) not_modeled: Vec<&'static str>,
+    #[serde(skip)]
+    pub(super) premise: Premise,
 }
 
 /// A scenario, its seeds and one variation.
@@ -89,17 +100,41 @@ pub struct Comparison {
 
 impl Comparison {
     pub fn new(scenario: &str, options: &CompareOptions) -> Result<Self, BadInput> {
-        let source = Source::read(scenario)?;
+        let mut source = Source::read(scenario)?;
         let key = options.variation.as_ref().map(|variation| variation.key.as_str());
 
         let mut notes = Vec::new();
+        let original_timeout = common_timeout(&source.file);
+
+        let setup_first = options.setup_first.unwrap_or(source.revision >= Revision::V2);
+        let setup = source.setup_steps(varied_action(key));
+        let moves_setup = setup_first && setup.iter().any(|step| step.at >= ONE_MOMENT);
+        let mut setup_lines = Vec::new();
+        if setup_first {
+            source.start_with(&setup)?;
+            setup_lines.extend(merged_in_words(&setup, key));
+        }
+
         let mut variants = variants_of(&source, options.variation.as_ref(), &mut notes)?;
+        let mut delay = options.delay;
+        let starts_differently = moves_setup || longest(&variants, common_timeout) > original_timeout;
+        if (setup_first || key == Some("raft"))
+            && starts_differently
+            && let Some(wait) = wait_for_leader(&variants)
+        {
+            notes.push(format!(
+                "The actions come {} later, to leave time for the first election.",
+                time(wait)
+            ));
+            delay = delay.after(wait);
+        }
+
         for step in variants.iter_mut().flat_map(|variant| &mut variant.source.steps) {
             if step.at >= ONE_MOMENT {
-                step.at = step.at.after(options.delay);
+                step.at = step.at.after(delay);
             }
         }
-        let end = end_of(&variants, options)?;
+        let end = end_of(&variants, options.until, delay, setup_first)?;
 
         let mut left_out = Vec::new();
         for variant in &mut variants {
@@ -115,6 +150,10 @@ impl Comparison {
         let base = &fullest.scenario.base;
         let first_seed = base.seed.min(GREATEST_INTEGER - options.seeds + 1);
 
+        let question = Question::new(key.unwrap_or_default(), &variants, end);
+        let last_setup = fullest.source.setup_steps(varied_action(key)).last().map(|step| step.at);
+        let late_setup = last_setup.filter(|&at| !setup_first && at >= ONE_MOMENT);
+
         let plan = ComparePlan {
             title: base.title.clone(),
             key: key.map(Into::into),
@@ -124,13 +163,17 @@ impl Comparison {
             seeds: options.seeds,
             until_ms: end.0 as f64 / 1_000.0,
             setup: setup_in_words(fullest, key, end),
-            actions: actions_in_words(&fullest.source.steps, key),
+            actions: [setup_lines, actions_in_words(&fullest.source.steps, key)].concat(),
             left_out: without_repeats(left_out),
             notes: without_repeats(notes),
-            metric: likely_metric(fullest, key.unwrap_or_default(), end),
+            metric: question.metric(),
             has_load: fullest.load_from().is_some(),
-            has_faults: fullest.source.steps.iter().any(is_fault),
-            election_ms: (3 * longest_timeout(&variants).0).div_ceil(1_000_000) as f64 * 1_000.0,
+            has_faults: fullest.source.steps.iter().any(Step::is_fault),
+            election_ms: election_time(&variants).0 as f64 / 1_000.0,
+            moves_setup,
+            raft: (key != Some("raft")).then(|| question.samples[0].raft.clone()),
+            not_modeled: unmodeled(&question),
+            premise: Premise::of(&question, late_setup),
         };
         Ok(Self { variants, end, plan })
     }
@@ -188,6 +231,12 @@ fn variants_of(
 }
 
 fn variant_label(key: &str, value: &Json) -> String {
+    if key == "raft"
+        && let Some(choice) = RaftChoice::named(text(Some(value)))
+    {
+        return choice.name().into();
+    }
+
     match (key.split_once('.'), value) {
         (Some(("actions", index)), Json::Flag(on)) if !index.contains('.') => {
             if *on { "with" } else { "without" }.into()
@@ -202,40 +251,6 @@ fn variant_label(key: &str, value: &Json) -> String {
 fn label_of(source: &Source, key: &str) -> String {
     let choice = choices_for(source).into_iter().find(|choice| choice.key == key);
     choice.map_or_else(|| key.into(), |choice| choice.label)
-}
-
-fn longest_timeout(variants: &[Variant]) -> Micros {
-    let settings = variants.iter().flat_map(|variant| {
-        variant.source.steps.iter().map(|step| &step.action).chain([&variant.source.file])
-    });
-    let timeouts =
-        settings.filter_map(|json| number(items(get(json, &["raft", "election_timeout_ms"])).last()));
-    Micros((1_000.0 * timeouts.fold(0.0, f64::max)) as u64)
-}
-
-/// All variants run equally long, so that their counts can be compared.
-fn end_of(variants: &[Variant], options: &CompareOptions) -> Result<Micros, BadInput> {
-    let ends = variants
-        .iter()
-        .flat_map(|variant| variant.source.steps.iter().map(|step| end_of_step(step, variant)));
-    let recovered = ends.max().unwrap_or(0) + RECOVERY_TIME.0.max(5 * longest_timeout(variants).0);
-    let by_default = DEFAULT_END.max(Micros(recovered.next_multiple_of(1_000_000)));
-
-    let own = variants[0].scenario.base.end.map(|end| end.after(options.delay));
-    let end = options.until.or(own).unwrap_or(by_default);
-    if end > MAX_TIME {
-        let message = format!("a run of {} is too long to repeat: at most {}", time(end), time(MAX_TIME));
-        return Err(BadInput::new("scenario".into(), message));
-    }
-    Ok(end)
-}
-
-/// When an action has done all that it does at least once, in µs.
-fn end_of_step(step: &Step, variant: &Variant) -> u64 {
-    let lengths =
-        ["within_ms", "for_ms", "down_ms", "up_ms"].iter().filter_map(|key| number(step.action.get(key)));
-    let turns = if step.name() == "rolling_restart" { variant.scenario.base.replicas } else { 1 };
-    step.at.0 + (1_000.0 * lengths.sum::<f64>()) as u64 * u64::from(turns)
 }
 
 fn leave_out(source: &mut Source, key: Option<&str>, end: Micros, left_out: &mut Vec<String>) {
@@ -296,7 +311,8 @@ fn setup_in_words(variant: &Variant, key: Option<&str>, end: Micros) -> String {
         parts.push(plural(variant.source.regions().len(), "region"));
     }
     if variant.load_from().is_none() {
-        parts.push("no load".into());
+        let has_requests = variant.source.steps.iter().any(|step| step.name() == "request");
+        parts.push(if has_requests { "no steady load" } else { "no load" }.into());
     } else if keeps_load && key != Some("workload.rate") && base.workload.rate() > 0.0 {
         parts.push(format!("{} requests per second", plain(base.workload.rate())));
     }
@@ -309,8 +325,29 @@ fn setup_in_words(variant: &Variant, key: Option<&str>, end: Micros) -> String {
     format!("Each run lasts {length}, with {}.", listed(&parts))
 }
 
+/// The setup that was moved to 0 ms, without the settings that vary or were changed again.
+fn merged_in_words(setup: &[Step], key: Option<&str>) -> Option<String> {
+    let varied: Vec<&str> = key.unwrap_or_default().split('.').collect();
+    let mut kept = Vec::new();
+
+    for (nth, step) in setup.iter().enumerate() {
+        let mut step = step.clone();
+        if step.name() == "tune" {
+            remove(&mut step.action, &varied);
+        }
+
+        let is_replaced =
+            |later: &Step| sets_again(later, &step) || (later.name() == "layout" && step.changes_layout());
+        let is_empty = step.name() == "tune" && pairs(Some(&step.action)).len() == 1;
+        if !is_empty && !setup[nth + 1..].iter().any(is_replaced) {
+            kept.push(step);
+        }
+    }
+    (!kept.is_empty()).then(|| format!("From the start: {}.", describe(&kept).join(". ")))
+}
+
 fn actions_in_words(steps: &[Step], key: Option<&str>) -> Vec<String> {
-    let varied = key.and_then(|key| key.strip_prefix("actions.")?.split('.').next()?.parse().ok());
+    let varied = varied_action(key);
     let mut lines = Vec::new();
 
     for (nth, (step, sentence)) in steps.iter().zip(describe(steps)).enumerate() {
@@ -320,7 +357,7 @@ fn actions_in_words(steps: &[Step], key: Option<&str>) -> Vec<String> {
 
         let remark = if varied == Some(step.index) {
             " (this action varies)"
-        } else if step.is_by_role && sentence.ends_with("the leader") {
+        } else if step.hits_leader() && aspect_of(step).is_none_or(|(_, continues)| !continues) {
             ", whichever replica that is"
         } else {
             ""
@@ -328,55 +365,32 @@ fn actions_in_words(steps: &[Step], key: Option<&str>) -> Vec<String> {
         lines.push(format!("At {}: {sentence}{remark}.", time(step.at)));
     }
 
-    let requests = steps.iter().filter(|step| step.name() == "request").count();
-    if requests > 0 {
-        lines.push(format!("Send {}, as in the original run.", plural(requests, "request")));
+    let requests: Vec<Micros> =
+        steps.iter().filter(|step| step.name() == "request").map(|step| step.at).collect();
+    match requests[..] {
+        [] => {}
+        [only] => lines.push(format!("Also send one scripted request, at {}.", time(only))),
+        [first, .., last] => lines.push(format!(
+            "Also send {}, from {} to {}.",
+            plural(requests.len(), "scripted request"),
+            time(first),
+            time(last)
+        )),
     }
     lines
 }
 
 /// Whether `next` changes the same settings again at once, as when a reader types both ends of a range.
 fn overrides(next: &Step, step: &Step) -> bool {
+    next.at < step.at.after(ONE_MOMENT) && sets_again(next, step)
+}
+
+fn sets_again(next: &Step, step: &Step) -> bool {
     let is_set_again = |(section, settings): &(String, Json)| {
         pairs(Some(settings))
             .iter()
             .all(|(key, _)| key != "sync_ms_of" && get(&next.action, &[section, key]).is_some())
     };
 
-    step.name() == "tune"
-        && next.at < step.at.after(ONE_MOMENT)
-        && pairs(Some(&step.action)).iter().all(is_set_again)
-}
-
-fn is_fault(step: &Step) -> bool {
-    !step.changes_layout() && !matches!(step.name(), "request" | "tune" | "time_out" | "move_leader")
-}
-
-fn likely_metric(variant: &Variant, key: &str, end: Micros) -> Metric {
-    let steps = &variant.source.steps;
-    let has = |name: &str| steps.iter().any(|step| step.name() == name);
-    let has_load = variant.load_from().is_some();
-
-    let sample = variant.repeat(variant.scenario.base.seed, end).measurement;
-    let crashes_leader = steps.iter().any(|step| {
-        step.name() == "crash" && step.leader.is_some_and(|leader| replicas_in(&step.action) == [leader])
-    });
-    let loses_leader = crashes_leader || has("rolling_restart") || !sample.failovers.is_empty();
-
-    match key {
-        "raft.reads" | "rules_off.ReadAfterConfirmation" => Metric::Get,
-        _ if sample.longest_membership_change.is_some() && !loses_leader => Metric::MembershipChange,
-        "raft.thrifty" | "raft.commit_at_once" => Metric::Messages,
-        "raft.max_batch" | "raft.window" | "workload.rate" | "first_leader" => Metric::Put,
-        _ if has("flap") || has("cut") => Metric::Elections,
-        _ if has_load && (has("random_faults") || key == "network.loss") => Metric::Availability,
-        _ if loses_leader && has_load => Metric::Outage,
-        _ if loses_leader => Metric::Failover,
-        "raft.pre_vote" | "raft.check_quorum" | "network.loss" => Metric::Elections,
-        "raft.heartbeat_ms" => Metric::Messages,
-        "raft.election_timeout_ms" => Metric::FirstElection,
-        _ if sample.puts.sent > 0 => Metric::Put,
-        _ if sample.gets.sent > 0 => Metric::Get,
-        _ => Metric::FirstElection,
-    }
+    step.name() == "tune" && pairs(Some(&step.action)).iter().all(is_set_again)
 }

@@ -7,12 +7,13 @@ use serde::{Deserialize, Serialize};
 use crate::check::Checker;
 use crate::check::linearizability::{History, HistoryVerdict, Model, check};
 use crate::measure::{Measurement, Meter};
-use crate::raft::Micros;
+use crate::raft::{Event, Micros, NodeId};
 use crate::scenario::{ExtendedScenario, Scripted, written};
-use crate::sim::{Address, Cluster, Record, Run, Watcher};
+use crate::sim::{Address, Cluster, Record, Run, Watcher, What};
 
 use super::json_path::{get, number};
 use super::metric::{Metric, MetricValue};
+use super::rafts::bypasses_slow_disk;
 use super::roles::{Roles, Skipped};
 use super::source::{Source, run_before, working_leader};
 
@@ -49,6 +50,12 @@ pub struct ComparedRun {
     /// The leader's region at the end.
     pub(super) leader_region: Option<String>,
     pub(super) hash: String,
+    /// Whether the leader that the question is about stopped leading, without another fault.
+    #[serde(default)]
+    pub(super) leader_was_replaced: bool,
+    /// Whether a leader had a slow disk, and did not wait for it.
+    #[serde(default)]
+    pub(super) disk_was_bypassed: bool,
 }
 
 /// One run of a comparison as an ordinary scenario.
@@ -75,6 +82,9 @@ pub struct Variant {
 struct Watchers {
     checker: Checker,
     meter: Meter,
+    /// The first leader whose disk became slower than the common one, and when.
+    slow_leader: Option<(NodeId, Micros)>,
+    disk_was_bypassed: bool,
 }
 
 impl Watcher for Watchers {
@@ -82,6 +92,26 @@ impl Watcher for Watchers {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         self.checker.see(cluster, records);
         self.meter.see(cluster, records);
+
+        if !cluster.blueprint().sync_of.is_empty() {
+            self.see_disks(cluster, records);
+        }
+    }
+}
+
+impl Watchers {
+    fn see_disks(&mut self, cluster: &Cluster, records: &[Record]) {
+        let is_change = |record: &Record| {
+            matches!(record.what, What::Tuned { .. } | What::Node(Event::BecameLeader { .. }))
+        };
+        if !records.iter().any(is_change) {
+            return;
+        }
+
+        let blueprint = cluster.blueprint();
+        let slow = working_leader(cluster).filter(|&id| blueprint.sync_at(id) > blueprint.sync);
+        self.slow_leader = self.slow_leader.or(slow.map(|id| (id, cluster.now())));
+        self.disk_was_bypassed |= bypasses_slow_disk(cluster);
     }
 }
 
@@ -92,6 +122,7 @@ pub struct Repetition {
     run: Run<Watchers>,
     flags: Vec<RunFlag>,
     load_from: Option<Micros>,
+    leader_was_replaced: bool,
     pub measurement: Measurement,
 }
 
@@ -146,13 +177,29 @@ impl Variant {
         }
 
         let measurement = run.watcher.meter.measurement(run.cluster(), end);
-        Repetition { scenario, run, flags, load_from: self.load_from(), measurement }
+        let subject = self.source.assumed_leader.map(|id| (id, Micros::ZERO)).or(run.watcher.slow_leader);
+        let leader_was_replaced = subject.is_some_and(|(id, from)| self.is_replaced(id, from, &measurement));
+        Repetition { scenario, run, flags, load_from: self.load_from(), leader_was_replaced, measurement }
+    }
+
+    /// Whether another replica is elected after `from`, and before an action that is meant to cause that.
+    fn is_replaced(&self, leader: NodeId, from: Micros, run: &Measurement) -> bool {
+        let mut later = self.source.steps.iter().filter(|step| step.at >= from && !step.changes_one_disk());
+        let next_fault =
+            later.find(|step| step.is_fault() || matches!(step.name(), "move_leader" | "time_out"));
+        let until = next_fault.map_or(Micros::NEVER, |step| step.at);
+
+        run.leaders.iter().any(|led| led.replica != leader && (from..until).contains(&led.from))
     }
 }
 
 impl Repetition {
+    pub const fn cluster(&self) -> &Cluster {
+        self.run.cluster()
+    }
+
     pub fn into_figures(self, variant: usize) -> ComparedRun {
-        let Self { scenario, run, mut flags, load_from, measurement } = self;
+        let Self { scenario, run, mut flags, load_from, leader_was_replaced, measurement } = self;
         let cluster = run.cluster();
         let violation = run.watcher.checker.violation();
 
@@ -187,6 +234,8 @@ impl Repetition {
             invariant: violation.map(|violation| violation.invariant.name().into()),
             leader_region: leader_region.map(Into::into),
             hash: cluster.post().hash.to_string(),
+            leader_was_replaced,
+            disk_was_bypassed: run.watcher.disk_was_bypassed,
         }
     }
 

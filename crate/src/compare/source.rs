@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 
 use crate::course::read_any_extended;
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::{BadInput, Cast, ExtendedScenario, Json, MAX_CLIENTS, MAX_REPLICAS, Scripted, written};
+use crate::scenario::{
+    BadInput, Cast, ExtendedScenario, Json, MAX_CLIENTS, MAX_REPLICAS, Revision, Scripted, written,
+};
 use crate::sim::{Cluster, ClusterAction, Run, Watcher};
 
-use super::json_path::{items, pairs, remove, replicas_in, set, text};
+use super::json_path::{get, items, number, pairs, remove, replica_named, replicas_in, set, text};
 
 /// A run stops after this many events. That bounds the time and the memory of each worker.
 pub const MAX_EVENTS: u64 = 2_000_000;
@@ -19,7 +21,7 @@ pub const MAX_TIME: Micros = Micros(3_600_000_000);
 pub const ONE_MOMENT: Micros = Micros(500);
 
 /// The keys of a file that the action `layout` replaces.
-const LAYOUT_KEYS: [&str; 3] = ["regions", "links", "election_timeout_ms_of"];
+pub const LAYOUT_KEYS: [&str; 3] = ["regions", "links", "election_timeout_ms_of"];
 
 /// One action of the original run.
 #[derive(Clone, Debug)]
@@ -53,6 +55,32 @@ impl Step {
         Scripted::read(&written(&self.action), self.at, cast).ok()?.on_cluster().cloned()
     }
 
+    /// Whether it disturbs the cluster. A change of settings does if it hits one disk, or lets no message through.
+    pub fn is_fault(&self) -> bool {
+        match self.name() {
+            "tune" => self.changes_one_disk() || number(get(&self.action, &["network", "loss"])) == Some(1.0),
+            "link" => number(self.action.get("loss")) == Some(1.0),
+            "request" | "time_out" | "move_leader" => false,
+            _ => !self.changes_layout(),
+        }
+    }
+
+    /// Whether its one replica stands for the leader.
+    pub fn hits_leader(&self) -> bool {
+        self.is_by_role
+            && self.leader.is_some()
+            && self.leader == replica_named(text(self.action.get("replica")))
+    }
+
+    /// The kind of a `fault`, or else the action's name.
+    pub fn kind(&self) -> &str {
+        if self.name() == "fault" { text(self.action.get("kind")) } else { self.name() }
+    }
+
+    pub fn changes_one_disk(&self) -> bool {
+        self.kind() == "slow_disk" || get(&self.action, &["disk", "sync_ms_of"]).is_some()
+    }
+
     pub fn changes_layout(&self) -> bool {
         matches!(self.name(), "layout" | "move" | "link" | "election_timeout")
     }
@@ -68,6 +96,9 @@ pub struct Source {
     pub names: Vec<Option<NodeId>>,
     /// The original's initial voters.
     pub voters: NodeSet,
+    pub revision: Revision,
+    /// The replica that leads, if the varied key relies on that.
+    pub assumed_leader: Option<NodeId>,
 }
 
 impl Source {
@@ -82,7 +113,14 @@ impl Source {
         remove(&mut file, &["actions"]);
 
         let roster = scenario.base.roster();
-        Ok(Self { file, steps, names: roster.replicas.iter().map(Some).collect(), voters: roster.founders })
+        Ok(Self {
+            file,
+            steps,
+            names: roster.replicas.iter().map(Some).collect(),
+            voters: roster.founders,
+            revision: scenario.revision,
+            assumed_leader: None,
+        })
     }
 
     pub fn regions(&self) -> Vec<&str> {

@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::chance::{DifferenceVerdict, judge};
 use super::metric::{Metric, MetricValue};
 use super::plan::ComparePlan;
+use super::premise::{PremiseWarning, broken_variants, in_most};
 use super::repeat::{ComparedRun, RunFlag};
 use super::source::MAX_EVENTS;
 use super::words::{count, plural};
@@ -19,6 +20,12 @@ pub struct CompareSummary {
     pub(super) is_safe: bool,
     /// The most serious comes first.
     pub(super) flagged: Vec<FlaggedRuns>,
+    /// Why the figures may not answer the question.
+    pub(super) warnings: Vec<PremiseWarning>,
+    /// The variants that do not work at all.
+    pub(super) broken: Vec<usize>,
+    /// The metric to chart: the plan's, unless a failing variant could look good in that.
+    pub(super) metric: Metric,
     /// The metrics that at least one run has.
     pub(super) metrics: Vec<MetricSummary>,
     /// For each region, the percentage of each variant's runs that end with their leader there.
@@ -44,6 +51,8 @@ pub struct FlaggedRuns {
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct MetricSummary {
     pub(super) metric: Metric,
+    /// For a latency, the metric that leaves the cluster's start out. The page and the text show that one.
+    after_start: Option<Metric>,
     label: &'static str,
     unit: &'static str,
     is_higher_better: bool,
@@ -85,12 +94,33 @@ pub fn summarize(plan: &ComparePlan, runs: &[ComparedRun]) -> CompareSummary {
     CompareSummary {
         is_safe: !flagged.iter().any(|runs| runs.is_unsafe),
         flagged,
+        warnings: plan.premise.check(labels, &variants),
+        broken: broken_variants(&variants),
+        metric: metric_to_chart(plan, &variants),
         metrics: Metric::ALL
             .into_iter()
             .filter_map(|metric| metric_summary(metric, labels, &variants))
             .collect(),
         leader_regions: leader_regions(&variants),
         caveat: "The model has no limit on bandwidth, processors or disk throughput.",
+    }
+}
+
+fn metric_to_chart(plan: &ComparePlan, variants: &[Vec<&ComparedRun>]) -> Metric {
+    let never_ends = |metric| {
+        variants.iter().any(|runs| in_most(runs, |run| run.values.get(&metric) == Some(&MetricValue::Never)))
+    };
+
+    if plan.metric == Metric::Availability || never_ends(plan.metric) {
+        plan.metric
+    } else if let Some(metric) =
+        [Metric::Outage, Metric::FirstElection].into_iter().find(|&metric| never_ends(metric))
+    {
+        metric
+    } else if broken_variants(variants).is_empty() {
+        plan.metric
+    } else {
+        Metric::Availability
     }
 }
 
@@ -162,6 +192,7 @@ fn metric_summary(
     let (label, unit) = metric.label_and_unit();
     Some(MetricSummary {
         metric,
+        after_start: metric.after_start(),
         label,
         unit,
         is_higher_better: metric.is_higher_better(),

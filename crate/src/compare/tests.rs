@@ -7,6 +7,8 @@ use crate::sim::Run;
 
 use super::chance::{DifferenceVerdict, judge};
 use super::metric::MetricValue;
+use super::premise::PremiseKind;
+use super::rafts::RaftChoice;
 use super::repeat::RunFlag;
 use super::source::working_leader;
 use super::summary::{CompareSummary, Distribution};
@@ -345,4 +347,165 @@ fn chance_alone_is_rarely_called_clear_and_a_real_shift_is() {
     assert!(clear(0.25) > 990);
     assert_eq!(judge(&[(1.0, f64::INFINITY); 5]), DifferenceVerdict::MayBeChance);
     assert_eq!(judge(&[(f64::INFINITY, f64::INFINITY); 50]), DifferenceVerdict::Same);
+}
+
+#[test]
+fn a_different_tail_is_clear_although_the_shifts_cancel() {
+    let pair = |seed: u32| match seed % 10 {
+        0 | 1 => (500.0, 200.0),
+        2..7 => (190.0, 200.0),
+        _ => (201.0, 200.0),
+    };
+    assert_eq!(judge(&(0..200).map(pair).collect::<Vec<_>>()), DifferenceVerdict::Clear);
+}
+
+fn warnings(scenario: &Value, vary: &str) -> Vec<PremiseKind> {
+    compare(scenario, 3, vary).2.warnings.iter().map(|warning| warning.kind).collect()
+}
+
+fn under_load(raft: RaftChoice, actions: &[Value]) -> Value {
+    let mut scenario = serde_json::to_value(raft.settings()).expect("it is JSON");
+    scenario["revision"] = 2.into();
+    scenario["first_leader"] = "S1".into();
+    scenario["workload"] = json!({ "rate": 10 });
+    scenario["asking"] = json!({ "retry_ms": 300, "sessions": true });
+    scenario["actions"] = json!(actions);
+    scenario
+}
+
+fn fault(kind: &str, target: &str) -> Value {
+    json!({ "at_ms": 1000, "do": "fault", "kind": kind, "target": target, "for_ms": 3000 })
+}
+
+#[test]
+fn setup_before_the_first_fault_gives_the_same_runs_as_a_file_that_starts_with_it() {
+    let later = json!({ "at_ms": 1500, "do": "tune", "disk": { "sync_ms": 9 } });
+    let mut late = with_regions(vec![
+        json!({ "at_ms": 600, "do": "link", "between": ["Central", "East"], "latency_ms": [5, 6] }),
+        json!({ "at_ms": 700, "do": "tune", "raft": { "pre_vote": true } }),
+        fault("crash", "leader"),
+        later.clone(),
+    ]);
+    assert_eq!(warnings(&late, ""), [PremiseKind::LateSetup]);
+    late["revision"] = 2.into();
+
+    let mut early = late.clone();
+    early["regions"] = three_regions()["regions"].take();
+    early["links"] = three_regions()["links"].take();
+    early["links"][1]["latency_ms"] = json!([5, 6]);
+    early["raft"] = json!({ "pre_vote": true });
+    early["actions"] = json!([fault("crash", "leader"), later]);
+
+    assert_eq!(compare(&late, 5, "").1, compare(&early, 5, "").1);
+}
+
+#[test]
+fn a_fault_waits_for_the_later_first_leader_of_etcd() {
+    let scenario = json!({ "actions": [act(1000, "crash", &cast().0)] });
+    let (_, _, summary) = compare(&scenario, 10, "raft=paper,etcd");
+    let failovers = medians(&summary, Metric::Failover);
+
+    assert_eq!(summary.flagged, []);
+    assert!(failovers[0] < 400.0 && failovers[1] > 900.0, "{failovers:?}");
+}
+
+#[test]
+fn names_the_raft_and_what_was_changed() {
+    let name = |file: Value| ModeledRaft::of(played(&file.to_string(), 0).cluster()).text;
+
+    assert_eq!(name(json!({})), "the paper's Raft");
+    assert_eq!(name(under_load(RaftChoice::Etcd, &[])), "etcd's Raft");
+    assert_eq!(name(json!({ "raft": { "pre_vote": true } })), "the paper's Raft, except for “PreVote”");
+}
+
+#[test]
+fn warns_exactly_when_the_premise_fails() {
+    use PremiseKind::*;
+    use RaftChoice::{Etcd, Paper};
+
+    let mut slow_disk = fault("slow_disk", "leader");
+    slow_disk["sync_ms"] = 2500.into();
+    let crash = || Some(fault("crash", "leader"));
+
+    for (raft, action, vary, expected) in [
+        (Paper, crash(), "replicas=3,5", None),
+        (Etcd, None, "disk.sync_ms_of.leader=0,100", None),
+        (Etcd, crash(), "election_timeout_ms_of.follower=1000-2000,3000-4000", None),
+        (Paper, crash(), "election_timeout_ms_of.follower=150-300,750-1500", Some(NeedsEtcd)),
+        (Paper, Some(slow_disk.clone()), "", Some(NeedsEtcd)),
+        (Etcd, Some(slow_disk), "", Some(LeaderReplaced)),
+        (Paper, None, "disk.sync_ms_of.leader=0,300", Some(LeaderReplaced)),
+        (Etcd, Some(fault("isolate", "follower")), "", Some(NeedsPaper)),
+        (Paper, None, "raft.snapshot_chunk=16,256", Some(NoEffect)),
+        (Paper, None, "raft.election_timeout_ms=1000", Some(NoRandomness)),
+        (Paper, None, "network.latency_ms=10,400", Some(DoesNotWork)),
+    ] {
+        assert_eq!(
+            warnings(&under_load(raft, action.as_slice()), vary),
+            expected.as_slice(),
+            "{raft:?} {action:?} {vary}"
+        );
+    }
+}
+
+#[test]
+fn a_variant_that_does_not_work_is_the_worst_in_the_chart() {
+    for rate in [0, 10] {
+        let scenario = json!({ "network": { "latency_ms": [100, 100] }, "workload": { "rate": rate } });
+        let (_, _, summary) = compare(&scenario, 3, "raft.election_timeout_ms=75-150,600-1200");
+        let charted = medians(&summary, summary.metric);
+
+        assert_eq!(summary.broken, [0]);
+        assert!(charted[0].is_infinite() && charted[1].is_finite(), "{charted:?}");
+    }
+}
+
+#[test]
+fn a_latency_that_no_link_has_is_not_offered() {
+    let scenario = json!({
+        "replicas": 2, "regions": { "A": ["S1", "S2", "C1"] }, "links": [{ "between": ["A", "A"], "latency_ms": [1, 2] }],
+    });
+    let common = |scenario: &Value| -> Vec<String> {
+        let all = choices(&scenario.to_string()).expect("it reads");
+        all.into_iter().filter(|choice| choice.is_common).map(|choice| choice.key).collect()
+    };
+
+    assert_eq!(warnings(&scenario, "network.latency_ms=1,50"), [PremiseKind::NoEffect]);
+    assert!(!common(&scenario).contains(&"network.latency_ms".into()));
+    assert_eq!(common(&three_regions()).len(), 10);
+}
+
+#[test]
+fn names_what_the_answer_depends_on_but_the_model_lacks() {
+    for (action, vary, missing) in [
+        (Some(fault("isolate", "leader")), "", "TCP's backoff"),
+        (Some(fault("crash", "follower")), "", "Bandwidth"),
+        (None, "workload.rate=10,20", "Bandwidth"),
+        (None, "", "Rare long delays"),
+    ] {
+        let (comparison, ..) = compare(&under_load(RaftChoice::Paper, action.as_slice()), 1, vary);
+        assert!(
+            matches!(comparison.plan().not_modeled[..], [only] if only.starts_with(missing)),
+            "{missing}"
+        );
+    }
+}
+
+#[test]
+fn describes_the_sides_of_a_cut() {
+    for (links, expected) in [
+        ("12", "only the direction from the leader to a follower"),
+        ("12 21", "the link between the leader and a follower"),
+        ("12 34", "2 one-way links among the leader and 3 followers"),
+        (
+            "13 14 23 24 31 41 32 42",
+            "the links between the leader and a follower on one side, and 2 followers on the other",
+        ),
+    ] {
+        let links: Vec<Vec<String>> =
+            links.split(' ').map(|ends| ends.chars().map(|end| format!("S{end}")).collect()).collect();
+        let cut = json!({ "at_ms": 900, "do": "cut", "links": links });
+        let (comparison, ..) = compare(&json!({ "first_leader": "S1", "actions": [cut] }), 1, "");
+        assert_eq!(comparison.plan().actions, [format!("At 900 ms: Cut {expected}.")]);
+    }
 }

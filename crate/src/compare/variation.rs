@@ -141,3 +141,8 @@ pub fn shown(key: &str, value: &Json) -> String {
         text
     }
 }
+
+/// The index of the action that a key varies.
+pub fn varied_action(key: Option<&str>) -> Option<usize> {
+    key?.strip_prefix("actions.")?.split('.').next()?.parse().ok()
+}

@@ -1,8 +1,8 @@
 //! Says in words what a comparison repeats.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::raft::{Micros, NodeId};
+use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::Json;
 use crate::sim::settings::{ROWS, WORDS};
 
@@ -106,8 +106,8 @@ fn sentence(step: &Step, names: &BTreeMap<NodeId, String>) -> String {
             format!("Separate {}", groups.join(" from "))
         }
         "heal" if names.is_empty() => "Heal all links".into(),
-        "heal" => format!("Heal links between {}", group(action)),
-        "cut" => format!("Cut links between {}", group(action)),
+        "heal" => format!("Heal {}", links_in_words(action, names)),
+        "cut" => format!("Cut {}", links_in_words(action, names)),
         "request" => format!("{} sends a {}", text(action.get("client")), text(action.get("op"))),
         "deliver" | "delay" | "drop" | "duplicate" => format!("{} one message", capitalized(step.name())),
         "transfer" => format!("Transfer leadership to {who}"),
@@ -122,6 +122,29 @@ fn sentence(step: &Step, names: &BTreeMap<NodeId, String>) -> String {
             Some(action) => action.text().split(' ').map(name).collect::<Vec<_>>().join(" "),
             None => format!("{} {who}", capitalized(other)).trim_end().into(),
         },
+    }
+}
+
+/// Names the two sides, if the action's links are exactly those between two groups.
+fn links_in_words(action: &Json, names: &BTreeMap<NodeId, String>) -> String {
+    let ends = |link: &Json| if let [from, to] = replicas_in(link)[..] { Some((from, to)) } else { None };
+    let links: BTreeSet<(NodeId, NodeId)> = items(action.get("links")).iter().filter_map(ends).collect();
+    let Some(&(sender, receiver)) = links.first() else { return "no links".into() };
+
+    let near: NodeSet = links.iter().filter(|link| link.1 == receiver).map(|link| link.0).collect();
+    let far: NodeSet = links.iter().filter(|link| link.0 == sender).map(|link| link.1).collect();
+    let one_way: BTreeSet<_> = near.iter().flat_map(|from| far.iter().map(move |to| (from, to))).collect();
+    let both_ways: BTreeSet<_> = one_way.iter().flat_map(|&(from, to)| [(from, to), (to, from)]).collect();
+    let group = |side: NodeSet| group_of(side.iter().map(|id| names[&id].clone()).collect());
+
+    if links == one_way {
+        format!("only the direction from {} to {}", group(near), group(far))
+    } else if links != both_ways {
+        format!("{} among {}", plural(links.len(), "one-way link"), group(names.keys().copied().collect()))
+    } else if links.len() == 2 {
+        format!("the link between {} and {}", group(near), group(far))
+    } else {
+        format!("the links between {} on one side, and {} on the other", group(near), group(far))
     }
 }
 

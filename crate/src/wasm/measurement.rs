@@ -4,8 +4,9 @@ use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
+use crate::compare::ModeledRaft;
 use crate::explain::timing_warnings;
-use crate::measure::{self, Failover, Leadership, Outage, Requests};
+use crate::measure::{self, Durations, Failover, Leadership, Outage, Requests};
 use crate::raft::Micros;
 use crate::sim::Cluster;
 
@@ -28,7 +29,7 @@ pub struct Measurement {
     longest_wait_ms: Option<f64>,
     /// A longer wait than this is an outage, with the settings at the end.
     normal_wait_ms: f64,
-    /// The share of the time outside outages, from 0 to 1. Null without requests.
+    /// The share of the time outside outages, from 0 to 1. Null if no request counts.
     availability: Option<f64>,
     /// Each loss of a leader.
     failovers: Vec<MeasuredFailover>,
@@ -40,6 +41,8 @@ pub struct Measurement {
     elections: f64,
     /// Messages sent between replicas.
     messages: f64,
+    /// Which Raft was measured, by the settings at the end.
+    raft: ModeledRaft,
 }
 
 /// The puts or the gets of a run. A latency is null if there is no request to measure.
@@ -52,6 +55,17 @@ pub struct MeasuredRequests {
     unanswered: usize,
     /// The unanswered ones that were sent too recently to be late.
     in_flight: usize,
+    median_ms: Option<Latency>,
+    p99_ms: Option<Latency>,
+    max_ms: Option<Latency>,
+    /// The same, without the requests that were sent before the first leader was elected.
+    after_start: MeasuredLatency,
+}
+
+/// The latency of some requests.
+#[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
+pub struct MeasuredLatency {
     median_ms: Option<Latency>,
     p99_ms: Option<Latency>,
     max_ms: Option<Latency>,
@@ -78,7 +92,7 @@ pub struct MeasuredOutage {
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct MeasuredFailover {
-    #[tsify(type = "\"crash\" | \"cut_off\" | \"pause\" | \"step_down\"")]
+    #[tsify(type = "\"crash\" | \"cut_off\" | \"pause\" | \"step_down\" | \"slow_disk\" | \"unheard\"")]
     cause: &'static str,
     from_ms: f64,
     /// Null if nobody was elected.
@@ -105,6 +119,14 @@ impl Simulation {
     /// Only if JavaScript is out of memory.
     pub fn measurement(&self, now: f64) -> Result<Ts<Measurement>, JsValue> {
         shown(&Measurement::new(&self.measure(Micros(now as u64)), &self.moment.cluster))
+    }
+
+    /// The Raft that the current settings are closest to.
+    ///
+    /// # Errors
+    /// Only if JavaScript is out of memory.
+    pub fn modeled_raft(&self) -> Result<Ts<ModeledRaft>, JsValue> {
+        shown(&ModeledRaft::of(&self.moment.cluster))
     }
 
     /// What is wrong with the timing of the current settings, each with its remedy.
@@ -139,6 +161,7 @@ impl Measurement {
             leader_changes: measured.leader_changes(),
             elections: measured.elections as f64,
             messages: measured.messages as f64,
+            raft: ModeledRaft::of(cluster),
         }
     }
 }
@@ -146,6 +169,15 @@ impl Measurement {
 impl MeasuredRequests {
     fn new(requests: &Requests) -> Self {
         let &Requests { sent, ok, failed, unanswered, in_flight, ref latency, .. } = requests;
+        let MeasuredLatency { median_ms, p99_ms, max_ms } = MeasuredLatency::new(latency);
+        let after_start = MeasuredLatency::new(&requests.latency_after_start);
+
+        Self { sent, ok, failed, unanswered, in_flight, median_ms, p99_ms, max_ms, after_start }
+    }
+}
+
+impl MeasuredLatency {
+    fn new(latency: &Durations) -> Self {
         let percentile = |percent| {
             latency.percentile(percent).map(|time| match time {
                 Micros::NEVER => Latency::Never("never"),
@@ -153,16 +185,7 @@ impl MeasuredRequests {
             })
         };
 
-        Self {
-            sent,
-            ok,
-            failed,
-            unanswered,
-            in_flight,
-            median_ms: percentile(50),
-            p99_ms: percentile(99),
-            max_ms: percentile(100),
-        }
+        Self { median_ms: percentile(50), p99_ms: percentile(99), max_ms: percentile(100) }
     }
 }
 

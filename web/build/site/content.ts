@@ -203,7 +203,9 @@ export const rulesOffIn = (scenarioId: string): string[] => scenarioFile(scenari
 
 function scenarios(): Content[] {
   // The story of a real bug leads to its fixed run, and the course's tests are not for learning.
-  const tours = scenarioIndex.filter(({ id, group }) => group !== 'Course tests' && !id.endsWith('-fixed'));
+  const tours = scenarioIndex.filter(
+    ({ id, group, unlisted }) => !unlisted && group !== 'Course tests' && !id.endsWith('-fixed'),
+  );
 
   return tours.map(({ id, title, group, chapter }, nth) => {
     const { about, section = '', rules_off = [], defences_off = [] } = scenarioFile(id);

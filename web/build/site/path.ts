@@ -138,17 +138,17 @@ export const COVERED_BY: Record<string, ActivityKey> = {
 
 /** Experiments have no task, so they are not on the path. The gallery and the search have them. */
 export const CHAPTER_OF_EXPERIMENT: Record<string, ChapterId> = {
-  'failover-time': 'failover',
-  'cluster-size': 'failover',
+  'failover-time-etcd': 'failover',
+  'cluster-size-etcd': 'failover',
   'figure-16': 'elections',
   'short-timeouts': 'elections',
-  'preferred-region': 'elections',
-  'leader-placement': 'commit',
-  'lost-region': 'commit',
-  'flapping-link': 'election-restriction',
+  'preferred-region-etcd': 'elections',
+  'leader-placement-etcd': 'commit',
+  'lost-region-etcd': 'commit',
+  'flapping-link-etcd': 'election-restriction',
   'read-modes': 'clients',
   'unconfirmed-reads': 'clients',
-  'rolling-restart': 'membership',
+  'rolling-restart-etcd': 'membership',
 };
 
 /** A "What if?" question that the path does not name is optional, in the chapter for its own topic. */

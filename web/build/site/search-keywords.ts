@@ -19,20 +19,20 @@ export const KEYWORDS: Record<string, string> = {
     'Figure 3, safety properties: Election Safety, Leader Append-Only, Log Matching, Leader Completeness, State Machine Safety',
 
   // Experiments
-  'index.html#scenario.failover-time':
+  'index.html#scenario.failover-time-etcd':
     'failover time, downtime, recovery time, WAN, ping, tuning timeouts, etcd defaults',
   'index.html#scenario.figure-16': 'randomized election timeout, split votes, distribution',
   'index.html#scenario.short-timeouts': 'Figure 16, how low, minimum election timeout, broadcast time',
-  'index.html#scenario.cluster-size': '3 or 5 replicas, 4 7, how many nodes, cluster size, even number',
-  'index.html#scenario.leader-placement':
+  'index.html#scenario.cluster-size-etcd': '3 or 5 replicas, 4 7, how many nodes, cluster size, even number',
+  'index.html#scenario.leader-placement-etcd':
     'multi-region, geo-replication, data center, write latency, leader placement',
-  'index.html#scenario.lost-region': 'multi-region, data center failure, availability zone, disaster',
-  'index.html#scenario.preferred-region':
+  'index.html#scenario.lost-region-etcd': 'multi-region, data center failure, availability zone, disaster',
+  'index.html#scenario.preferred-region-etcd':
     'leader priority, preferred leader, pin the leader, two data centers',
   'index.html#scenario.read-modes': 'read modes, read latency, ReadIndex, lease',
   'index.html#scenario.unconfirmed-reads': 'local reads, read modes',
-  'index.html#scenario.flapping-link': 'flaky unstable network',
-  'index.html#scenario.rolling-restart': 'upgrade, maintenance, graceful shutdown',
+  'index.html#scenario.flapping-link-etcd': 'flaky unstable network',
+  'index.html#scenario.rolling-restart-etcd': 'upgrade, maintenance, graceful shutdown',
 
   // Activities
   'raft.html#one-server': 'safety, liveness, single point of failure',

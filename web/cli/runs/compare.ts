@@ -1,15 +1,20 @@
 /** `run --seeds N --vary KEY=A,B`: repeats a scenario over many seeds. */
 import {
+  caveatOf,
   figure,
   metricTable,
   metricToShow,
+  notModeledLines,
+  raftSentence,
   runSeeds,
   runTable,
   sampleNote,
+  shownMetrics,
+  variantLabels,
   type CompareResult,
 } from '../../src/engine/compare';
 import type { CompareRequest } from '../../src/engine/compare-calls';
-import type { ComparePlan } from '../../src/engine/pkg/raft_playground.js';
+import type { ComparePlan, PremiseKind } from '../../src/engine/pkg/raft_playground.js';
 import { csvOf } from '../../src/grading/csv';
 import type { Pool } from '../../src/workers/pool';
 import { moment, whole } from '../arguments';
@@ -24,6 +29,10 @@ export const COMPARE_OPTIONS = grouped('Comparing many runs', {
   // A list, so that a second --vary is refused and does not silently replace the first.
   vary: { ...list('KEY=A,B', ''), about: 'repeat each seed with up to eight values of one key' },
   delay: value('MS', 'delay the actions, to leave time for the first election'),
+  setup: value(
+    'WHEN',
+    'first: settings from before the first fault hold from 0 ms; timed: they keep their times',
+  ),
   jobs: value('N', 'the number of threads (default: one per core)'),
   csv: flag('print one CSV row per run'),
 });
@@ -33,7 +42,7 @@ type Given = Values<typeof COMPARE_OPTIONS> & { until?: string; json?: boolean }
 export function isComparison(given: Given): boolean {
   if (given.seeds !== undefined || given.vary !== undefined) return true;
 
-  const stray = (['delay', 'jobs', 'csv'] as const).find((name) => given[name] !== undefined);
+  const stray = (['delay', 'setup', 'jobs', 'csv'] as const).find((name) => given[name] !== undefined);
   if (stray) throw new Failure(`--${stray} needs --seeds or --vary`);
   return false;
 }
@@ -51,14 +60,18 @@ export async function compareSeeds(scenario: string, given: Given) {
   return result.summary.is_safe ? OK : FOUND;
 }
 
-function requestOf(scenario: string, { seeds, vary = [], until, delay }: Given): CompareRequest {
+function requestOf(scenario: string, { seeds, vary = [], until, delay, setup }: Given): CompareRequest {
   if (vary.length > 1) throw new Failure('--vary is given twice: a comparison varies one key');
+  if (setup !== undefined && setup !== 'first' && setup !== 'timed') {
+    throw new Failure(`--setup is "${setup}": expected first or timed`);
+  }
 
   const options = {
     seeds: seeds === undefined ? undefined : whole('seeds', seeds, 1, 10_000),
     vary: vary[0],
     until_ms: moment('until', until),
     delay_ms: moment('delay', delay),
+    setup_first: setup === undefined ? undefined : setup === 'first',
   };
   return { scenario, options };
 }
@@ -87,6 +100,13 @@ async function planOf(pool: Pool<Thread>, request: CompareRequest): Promise<Comp
   throw new Failure(`${option ? `--${option}` : place}: ${message}`);
 }
 
+const REMEDIES: Partial<Record<PremiseKind, string>> = {
+  needs_etcd: ' To see both, use --vary raft=paper,etcd.',
+  needs_paper: ' To see both, use --vary raft=paper,etcd.',
+  needs_load: ' Set workload.rate in the scenario.',
+  late_setup: ' To have it hold from 0 ms, add --setup first.',
+};
+
 function inWords(result: CompareResult): string {
   const { plan, summary } = result;
   const flagged = (isUnsafe: boolean) =>
@@ -97,8 +117,8 @@ function inWords(result: CompareResult): string {
   const metric = metricToShow(result);
   const worstSeeds = ['Worst seed', ...metric.variants.map((variant) => String(variant?.worst_seed ?? '–'))];
   const medians = [
-    ['Median run', ...plan.variants],
-    ...summary.metrics.map(({ label, unit, variants }) => [
+    ['Median run', ...variantLabels(result)],
+    ...shownMetrics(summary).map(({ label, unit, variants }) => [
       label,
       ...variants.map((one) => figure(one?.median, unit) + sampleNote(one)),
     ]),
@@ -112,18 +132,23 @@ function inWords(result: CompareResult): string {
     summary.is_safe ? ['All invariants held in every run.'] : flagged(true),
     [
       `Seeds ${plan.first_seed} to ${plan.first_seed + plan.seeds - 1}. ${plan.setup}`,
+      raftSentence(plan),
       ...plan.actions,
       ...plan.left_out.map((line) => `Not repeated. ${line}`),
       ...plan.notes,
     ],
-    flagged(false),
+    [
+      ...summary.warnings.map(({ kind, text }) => text + (REMEDIES[kind] ?? '')),
+      ...flagged(false),
+      ...notModeledLines(plan),
+    ],
     [
       plan.key === null ? metric.label : `${metric.label}, by ${plan.key}`,
-      ...aligned(metricTable(plan, metric).map((row, nth) => [...row, worstSeeds[nth]!])),
+      ...aligned(metricTable(result, metric).map((row, nth) => [...row, worstSeeds[nth]!])),
       metric.chance,
     ],
     aligned(medians),
-    [summary.caveat],
+    [caveatOf(summary)],
   ];
   const texts = paragraphs.map((lines) => lines.filter(Boolean).map(plain).join('\n'));
   return `${texts.filter(Boolean).join('\n\n')}\n`;

@@ -19,6 +19,7 @@ import { plain, print, Progress } from '../output';
 import { endOf, opened, readScenario, runTowards } from '../scenario';
 import { FOUND, OK } from '../status';
 import { COMPARE_OPTIONS, compareSeeds, isComparison } from './compare';
+import { checkFreeMemory, withinMemory } from './memory';
 
 /** Events at a stretch. */
 const BATCH = 65_536;
@@ -78,34 +79,43 @@ export const run = command({
 
     const queue = new Queue(core, instance.memory);
     const end = endOf(core, scenario, ms);
-    const becameTrue = predicate === null ? null : untilTrue(core, queue, predicate, end.now);
     const progress = new Progress();
-    while (becameTrue === null && !runTowards(queue, end, BATCH)) {
+    const afterBatch = (): void => {
+      checkFreeMemory(instance.memory, queue);
       progress.show(`${Math.floor(queue.now / 1000)} of ${end.now / 1000} ms`);
-    }
-    progress.clear();
-    const violation = core.violation() ?? null;
-    const report = core.linearizability();
-    const linearizable = report.verdict;
-    const now = becameTrue === true ? queue.now : end.now;
-    const outcome: Outcome = {
-      seed: core.settings().seed,
-      until_ms: now / 1000,
-      ...(becameTrue === null ? {} : { became_true: becameTrue }),
-      ...core.counters(),
-      violation,
-      linearizable,
-      ...(linearizable === 'not linearizable' ? { history: { ...report, ...core.history() } } : {}),
-      measurement: core.measurement(now),
-      stalls: core.stalls(now),
-      notes: core.lasting_causes(),
-      hash: core.hash(),
     };
+
+    const outcome = withinMemory(instance.memory, queue, () => {
+      const becameTrue = predicate === null ? null : untilTrue(core, queue, predicate, end.now, afterBatch);
+      while (becameTrue === null && !runTowards(queue, end, BATCH)) afterBatch();
+
+      if (queue.processed > BATCH) progress.write('Checking and measuring the run');
+      return outcomeOf(core, becameTrue === true ? queue.now : end.now, becameTrue);
+    });
+
     await print(values.json === true ? `${JSON.stringify(outcome)}\n` : inWords(outcome));
-    if (becameTrue !== null) return becameTrue ? OK : FOUND;
-    return violation === null && linearizable !== 'not linearizable' ? OK : FOUND;
+    if (predicate !== null) return outcome.became_true ? OK : FOUND;
+    return outcome.violation === null && outcome.linearizable !== 'not linearizable' ? OK : FOUND;
   },
 });
+
+function outcomeOf(core: Core, now: number, becameTrue: boolean | null): Outcome {
+  const report = core.linearizability();
+
+  return {
+    seed: core.settings().seed,
+    until_ms: now / 1000,
+    ...(becameTrue === null ? {} : { became_true: becameTrue }),
+    ...core.counters(),
+    violation: core.violation() ?? null,
+    linearizable: report.verdict,
+    ...(report.verdict === 'not linearizable' ? { history: { ...report, ...core.history() } } : {}),
+    measurement: core.measurement(now),
+    stalls: core.stalls(now),
+    notes: core.lasting_causes(),
+    hash: core.hash(),
+  };
+}
 
 /** Whatever is no number is a predicate. */
 function readUntil(text: string | undefined): { ms?: number | undefined; predicate: string | null } {
@@ -114,11 +124,18 @@ function readUntil(text: string | undefined): { ms?: number | undefined; predica
 }
 
 /** Runs until a predicate becomes true, or to the end. Says whether it does. */
-function untilTrue(core: Core, queue: Queue, predicate: string, end: number): boolean {
+function untilTrue(
+  core: Core,
+  queue: Queue,
+  predicate: string,
+  end: number,
+  afterBatch: () => void,
+): boolean {
   if (reading('--until', () => core.begin_search(predicate))) return true;
   while (queue.nextTime() <= end) {
     queue.step();
     if (core.becomes_true()) return true;
+    if (queue.processed % BATCH === 0) afterBatch();
   }
   return false;
 }
@@ -136,6 +153,11 @@ function inWords(outcome: Outcome): string {
     violation === null
       ? 'all held'
       : `${violation.invariant} is broken at ${violation.at / 1000} ms: ${plain(violation.text)}`;
+
+  const notes = [...outcome.notes];
+  const { raft } = outcome.measurement;
+  if (raft.note) notes.push(`${raft.note} To see both, add --vary raft=paper,etcd.`);
+
   const rows: [string, string | number][] = [
     ['seed', outcome.seed],
     ['until', `${outcome.until_ms} ms${becameTrue(outcome)}`],
@@ -151,7 +173,7 @@ function inWords(outcome: Outcome): string {
     ...(violation ? aboutInvariant(violation.invariant) : []).map((text): [string, string] => ['', text]),
     ['history', linearizable(outcome)],
     ...stalled(outcome),
-    ...outcome.notes.map((note): [string, string] => ['note', note]),
+    ...notes.map((note): [string, string] => ['note', note]),
     ['hash', outcome.hash],
   ];
   return rows.map(([name, shown]) => `${name.padEnd(12)}${shown}\n`).join('');

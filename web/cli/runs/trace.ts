@@ -8,6 +8,7 @@ import { loadCore } from '../core';
 import { print } from '../output';
 import { endOf, opened, readScenario, runTowards } from '../scenario';
 import { Failure, FOUND, OK } from '../status';
+import { withinMemory } from './memory';
 
 /** Events between two prints: a trace may be longer than memory. */
 const BATCH = 4096;
@@ -55,7 +56,7 @@ export const trace = command({
     } else {
       await print(core.take_journal());
       for (let done = false; !done;) {
-        done = runTowards(queue, end, BATCH);
+        done = withinMemory(instance.memory, queue, () => runTowards(queue, end, BATCH));
         await print(core.take_journal());
       }
     }

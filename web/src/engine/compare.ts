@@ -55,10 +55,39 @@ export async function runSeeds<Worker extends Closable>(
   return runs;
 }
 
+/** The metrics for readers. Each latency gives way to the one that leaves the cluster's start out. */
+export function shownMetrics({ metrics }: CompareSummary): MetricSummary[] {
+  const names = new Set(metrics.map(({ metric, after_start }) => after_start ?? metric));
+  return [...names].flatMap((name) => metrics.filter(({ metric }) => metric === name));
+}
+
 /** The wanted metric, or else the likeliest one that the runs have. */
-export function metricToShow({ plan, summary }: CompareResult, wanted?: string): MetricSummary {
-  const named = (name: string | undefined) => summary.metrics.find(({ metric }) => metric === name);
-  return named(wanted) ?? named(plan.metric) ?? summary.metrics[0]!;
+export function metricToShow({ summary }: CompareResult, wanted?: string): MetricSummary {
+  const shown = shownMetrics(summary);
+  const named = (name: string | undefined) => {
+    const afterStart = summary.metrics.find(({ metric }) => metric === name)?.after_start;
+    return shown.find(({ metric }) => metric === (afterStart ?? name));
+  };
+  return named(wanted) ?? named(summary.metric) ?? shown[0]!;
+}
+
+/** A cluster that does not work sends few messages, for example, and must not look best for that. */
+export function variantLabels({ plan, summary }: CompareResult): string[] {
+  return plan.variants.map((label, nth) => (summary.broken.includes(nth) ? `${label} (fails)` : label));
+}
+
+export function raftSentence({ raft }: ComparePlan): string {
+  return raft ? `This models ${raft.text}.` : '';
+}
+
+export function notModeledLines({ not_modeled }: ComparePlan): string[] {
+  return not_modeled.map((text) => `Not modeled: ${text}`);
+}
+
+/** What all figures leave out. */
+export function caveatOf({ metrics, caveat }: CompareSummary): string {
+  const hasLatency = metrics.some(({ after_start }) => after_start !== null);
+  return hasLatency ? `Latencies leave out requests from before the first leader. ${caveat}` : caveat;
 }
 
 const FORMATS = [0, 1, 2].map((decimals) => new Intl.NumberFormat('en', { maximumFractionDigits: decimals }));
@@ -88,8 +117,8 @@ export function statisticNames({ is_higher_better }: MetricSummary): string[] {
 }
 
 /** One metric: a header, and a row for each variant. */
-export function metricTable(plan: ComparePlan, metric: MetricSummary): string[][] {
-  const rows = plan.variants.map((label, nth) => [
+export function metricTable(result: CompareResult, metric: MetricSummary): string[][] {
+  const rows = variantLabels(result).map((label, nth) => [
     label + sampleNote(metric.variants[nth]),
     ...STATISTICS.map((statistic) => figure(metric.variants[nth]?.[statistic], metric.unit)),
   ]);

@@ -1,6 +1,7 @@
 import type { Stretch, StretchInquiry } from './diagram-protocol';
 import type {
   Measurement,
+  ModeledRaft,
   RequestDot,
   RequestParts,
   SettingView,
@@ -26,7 +27,9 @@ export type MeasureInquiry =
   /** Where the time of one of those requests went. */
   | { ask: 'parts'; request: number }
   /** What is wrong with the timing of the current settings. */
-  | { ask: 'timing' };
+  | { ask: 'timing' }
+  /** Which Raft the current settings model. */
+  | { ask: 'raft' };
 
 /** The last `count` events with a number below `before`. */
 export type EventsInquiry = { ask: 'events'; before: number; count: number };
@@ -108,6 +111,7 @@ export type InquiryAnswer =
   | { ask: 'chart'; measurement: Measurement; dots: RequestDot[] }
   | { ask: 'parts'; found: RequestParts | null }
   | { ask: 'timing'; warnings: string[] }
+  | { ask: 'raft'; raft: ModeledRaft }
   | { ask: 'values'; values: Valued[] }
   | { ask: 'events'; events: EventView[] }
   /** The next part of the journal, and the share of it that is written, from 0 to 1. */

@@ -106,6 +106,8 @@ export class Inquiries {
         return { ask: 'parts', found: readAt(on, () => on.core.request_parts(inquiry.request) ?? null) };
       case 'timing':
         return { ask: 'timing', warnings: on.core.timing_warnings() };
+      case 'raft':
+        return { ask: 'raft', raft: on.core.modeled_raft() };
     }
   }
 

@@ -36,17 +36,19 @@ export function outageText(outage: MeasuredOutage): string {
 }
 
 /** Rounds down, so that a run with an outage never shows 100%. */
-const percent = (share: number): string => `${Math.floor(share * 1000) / 10}%`;
+function percent(share: number | null): string {
+  return share === null ? '–' : `${Math.floor(share * 1000) / 10}%`;
+}
 
 /** The few figures that fit in one line. */
 export function mainFigures(measured: Measurement): Figure[] {
   const { puts, gets, availability } = measured;
   const figures: Figure[] = [];
 
-  if (puts.sent > 0) figures.push(['Median put', latencyText(puts.median_ms)]);
-  if (gets.sent > 0) figures.push(['Median get', latencyText(gets.median_ms)]);
+  if (puts.sent > 0) figures.push(['Median put', latencyText(puts.after_start.median_ms)]);
+  if (gets.sent > 0) figures.push(['Median get', latencyText(gets.after_start.median_ms)]);
 
-  if (availability === null) {
+  if (puts.sent + gets.sent === 0) {
     if (measured.failovers.length > 0) figures.push(['Longest failover', longestFailover(measured)]);
   } else {
     const [longest] = longestOutages(measured, 1);
@@ -71,12 +73,13 @@ export function allFigures(measured: Measurement): Figure[] {
   if (puts.sent > 0) figures.push(['puts', requestsText(puts)]);
   if (gets.sent > 0) figures.push(['gets', requestsText(gets)]);
 
-  if (availability !== null) {
+  if (puts.sent + gets.sent > 0) {
     const inFlight = puts.in_flight + gets.in_flight;
     const recent = inFlight > 0 ? ` (${count(inFlight)} still in flight)` : '';
     const [longest] = longestOutages(measured, 1);
 
     figures.push(
+      ['latency', 'leaves out requests from before the first leader'],
       ['unanswered', count(puts.unanswered + gets.unanswered) + recent],
       ['outages', longest ? `${count(outages.length)}; longest: ${outageText(longest)}` : '0'],
       ['available', percent(availability)],
@@ -87,10 +90,13 @@ export function allFigures(measured: Measurement): Figure[] {
   if (failovers.length > 0) {
     figures.push(['failovers', `${count(failovers.length)}; longest: ${longestFailover(measured)}`]);
   }
+
+  figures.push(['models', measured.raft.text]);
   return figures;
 }
 
-function requestsText({ sent, ok, median_ms, p99_ms, max_ms }: MeasuredRequests): string {
+function requestsText({ sent, ok, after_start }: MeasuredRequests): string {
+  const { median_ms, p99_ms, max_ms } = after_start;
   const answered = `${count(ok)} of ${count(sent)} ok`;
   if (median_ms === null) return answered;
 

@@ -1,3 +1,4 @@
+import { isOutOfMemory, tooLongText } from '../engine/out-of-memory';
 import type { Measurement } from '../engine/pkg/raft_playground.js';
 import { Queue } from '../engine/queue';
 import { core } from './core';
@@ -46,9 +47,11 @@ export function measure(scenario: object | string, options: MeasureOptions = {})
     throw new Refused({ place: 'scenario', message: 'expected an object or its JSON' });
 
   const run = refusing(() => core.open(text, seed));
+  const queue = new Queue(run, core.memory);
+  let hasTrapped = false;
+
   try {
     const end = Math.round((untilMs ?? run.settings().end_ms ?? DEFAULT_END_MS) * 1000);
-    const queue = new Queue(run, core.memory);
 
     // A broken invariant interrupts the run once.
     while (!queue.runUntil(end));
@@ -59,7 +62,12 @@ export function measure(scenario: object | string, options: MeasureOptions = {})
       violation: run.violation() ?? null,
       hash: run.hash(),
     };
+  } catch (thrown) {
+    hasTrapped = thrown instanceof WebAssembly.RuntimeError;
+    if (!isOutOfMemory(thrown, core.memory)) throw thrown;
+    throw new Refused({ place: 'scenario', message: tooLongText(queue.now) });
   } finally {
-    run.free();
+    // A run that has trapped is still borrowed, so freeing it would throw and hide the cause.
+    if (!hasTrapped) run.free();
   }
 }

@@ -44,6 +44,7 @@ function comparisonAt(value: unknown, place: string): SharedComparison {
       vary: option('vary', textAt),
       until_ms: option('until_ms', integerAt),
       delay_ms: option('delay_ms', integerAt),
+      setup_first: typeof given['setup_first'] === 'boolean' ? given['setup_first'] : undefined,
     },
     measure: typeof measure === 'string' ? measure : undefined,
   };

@@ -15,6 +15,8 @@ export interface Bundled {
   /** Its chapter, if it is in the gallery. */
   chapter?: string;
   compare?: Experiment;
+  /** Whether it only stays for the links that name it. */
+  unlisted?: boolean;
   /** The text of its file. */
   load(): Promise<string>;
 }
@@ -36,7 +38,7 @@ export const scenarios: readonly Bundled[] = index.map(({ id, title, group, chap
   title,
   group: group as Bundled['group'],
   ...(chapter === undefined ? {} : { chapter }),
-  ...(more as Pick<Bundled, 'compare'>),
+  ...(more as Pick<Bundled, 'compare' | 'unlisted'>),
   load: () => textOf(FOLDER + file),
 }));
 

@@ -10,6 +10,7 @@ export function newRun(title: string, latency_ms: [number, number]) {
     replicas: 5,
     clients: 1,
     seed: 1,
+    revision: 2,
     network: { latency_ms, ordered: true },
     asking: { retry_ms: 300, sessions: true },
     // A beginner's first put should be one request and one log entry.

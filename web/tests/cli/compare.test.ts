@@ -39,6 +39,15 @@ test('the text says what was repeated, what never recovered, and what may be cha
   expect(stdout).toContain('no limit on bandwidth');
 });
 
+test('an older file keeps its late setup and says so, until --setup first', async () => {
+  const late = { end_ms: 2000, actions: [{ at_ms: 500, do: 'tune', network: { latency_ms: [400, 400] } }] };
+
+  expect((await run('--seeds 2', late)).stdout).toContain('add --setup first');
+  expect((await run('--seeds 2 --setup first', late)).stdout).toContain(
+    'The cluster does not work. Nobody can win',
+  );
+});
+
 test('a broken invariant comes first, and sets the exit status', async () => {
   const broken = {
     end_ms: 1500,
@@ -64,6 +73,7 @@ test.each([
   ['--vary replicas=0', '--vary: 0 is not allowed'],
   ['--vary replicas=3 --vary clients=2', 'varies one key'],
   ['--seeds 2 --until 99999999', '--until: '],
+  ['--seeds 2 --setup last', 'expected first or timed'],
   ['--csv', 'needs --seeds or --vary'],
 ])('%s is refused', async (options, cause) => {
   const { status, stderr } = await run(options);

@@ -78,6 +78,27 @@ const CLAIMS: Record<string, (results: Results) => void> = {
   },
 };
 
+const ETCD_CLAIMS: typeof CLAIMS = {
+  'failover-time-etcd'(results) {
+    const [half, byDefault] = results('outage');
+    expectAbout(half, 700);
+    expectAbout(byDefault, 1300);
+  },
+  'cluster-size-etcd': CLAIMS['cluster-size']!,
+  'leader-placement-etcd': CLAIMS['leader-placement']!,
+  'lost-region-etcd': CLAIMS['lost-region']!,
+  'preferred-region-etcd'(results) {
+    CLAIMS['preferred-region']!(results);
+    expect(median(results('failover')[1]!)).toBeGreaterThan(4000);
+  },
+  'flapping-link-etcd': CLAIMS['flapping-link']!,
+  'rolling-restart-etcd'(results) {
+    const [without, withTransfer] = results('outage');
+    expectAbout(without, 1400);
+    expectAbout(withTransfer, 125);
+  },
+};
+
 test.for(index.filter(({ group }) => group === 'Experiments'))('$id', async ({ id, file, compare }) => {
   const text = readFileSync(new URL(`../../../crate/scenarios/${file}`, import.meta.url), 'utf8');
   const options = ['--seeds', String(SEEDS), '--vary', compare!.vary, '--jobs', '1', '--json'];
@@ -92,7 +113,10 @@ test.for(index.filter(({ group }) => group === 'Experiments'))('$id', async ({ i
   if (id !== 'figure-16' && id !== 'short-timeouts')
     expect(summary.flagged.filter((one) => !one.is_unsafe)).toEqual([]);
 
-  CLAIMS[id]!((metric) =>
+  if (id in ETCD_CLAIMS) expect(plan.raft).toMatchObject({ closest: 'etcd', is_exact: true });
+
+  const checkClaims = ETCD_CLAIMS[id] ?? CLAIMS[id]!;
+  checkClaims((metric) =>
     plan.variants.map((_, variant) => {
       const values = runs.filter((run) => run.variant === variant).map((run) => run.values[metric]);
       return values.map((value) => (value === 'never' ? Infinity : Number(value))).toSorted((a, b) => a - b);

@@ -27,6 +27,20 @@ test('run does not let an outage improve the median, and names its cause', async
   expect(stdout).toMatch(/^note +C1 never retries/m);
 });
 
+test('run leaves out the start, names its Raft, and says that it hides a slow disk', async () => {
+  const scenario = {
+    raft: { election_timeout_ms: [1000, 2000] },
+    network: { latency_ms: [1, 1] },
+    workload: { rate: 20, gets: 0 },
+    actions: [{ at_ms: 3000, do: 'fault', kind: 'slow_disk', target: 'leader', sync_ms: 100 }],
+  };
+  const { stdout } = await call(['run', '-'], JSON.stringify(scenario));
+
+  expect(stdout).toMatch(/^puts .* 99th percentile: 4 ms/m);
+  expect(stdout).toMatch(/^models +the paper's Raft, except for “Election timeout”$/m);
+  expect(stdout).toMatch(/^note .* does not wait for its own disk/m);
+});
+
 test('the module measures as run does, and refuses bad input', async () => {
   const { measure } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof library;
   const scenario = withFault('isolate');

@@ -59,3 +59,27 @@ test('an experiment keeps its question when the regions change, and a value can 
   });
   await expect.poll(() => panel.innerText()).toMatch(/Crash every replica in East\..*keep:.*\d+–\d+/s);
 });
+
+test('a slow disk that the paper’s Raft hides offers etcd’s, and keeps the question', async ({ visit }) => {
+  const she = await visit({ at: LINK });
+  const panel = she.page.getByRole('complementary', { name: 'Compare' });
+  await expect.poll(() => panel.innerText()).toContain('Finished 10 runs');
+
+  await she.opens({
+    title: 'Slow disk',
+    revision: 2,
+    actions: [
+      { at_ms: 400, do: 'tune', workload: { rate: 20 } },
+      { at_ms: 1000, do: 'fault', kind: 'slow_disk', target: 'leader', sync_ms: 100 },
+    ],
+  });
+  await expect.poll(() => panel.innerText()).toContain('does not wait for its own disk');
+
+  await panel.getByRole('button', { name: 'More choices' }).click();
+  await panel.getByLabel('Vary').selectOption('actions.1.sync_ms');
+  await panel.getByRole('button', { name: 'Use etcd’s Raft' }).click();
+
+  await expect.poll(() => panel.innerText()).toContain("This models etcd's Raft.");
+  await expect.poll(() => panel.getByLabel('Vary').inputValue()).toBe('actions.0.sync_ms');
+  await expect.poll(() => panel.innerText()).not.toMatch(/does not wait|had no leader/);
+});

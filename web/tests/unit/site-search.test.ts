@@ -24,9 +24,9 @@ test.for([
   // People's words
   ['how do I add a node?', 'index.html#scenario.adding-a-replica'],
   ['Figure 16', 'index.html#scenario.figure-16'],
-  ['3 or 5 nodes', 'index.html#scenario.cluster-size'],
-  ['rolling upgrade', 'index.html#scenario.rolling-restart'],
-  ['multi-region latency', 'index.html#scenario.leader-placement'],
+  ['3 or 5 nodes', 'index.html#scenario.cluster-size-etcd'],
+  ['rolling upgrade', 'index.html#scenario.rolling-restart-etcd'],
+  ['multi-region latency', 'index.html#scenario.leader-placement-etcd'],
   ['quiz', 'index.html#challenges'],
   ['leader keeps changing', 'manual/lost-leader.html#the-cluster-lost-its-leader'],
   ['prevLogTerm', 'glossary.html#consistency-check'],

@@ -1,6 +1,6 @@
 /** The cumulative distribution of one metric for each variant. Every point is a run, which a click or Enter opens. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { figure } from '../../engine/compare';
+import { figure, variantLabels } from '../../engine/compare';
 import type { MetricSummary } from '../../engine/pkg/raft_playground.js';
 import { curvesOf, nearest, pathOf, type Curves, type Point } from './curves';
 import { onStage, watch, type RunId } from './stage';
@@ -28,7 +28,7 @@ export function Chart({ result, metric }: { result: Result; metric: MetricSummar
     return () => sizes.disconnect();
   }, []);
 
-  const labels = result.plan.variants;
+  const labels = variantLabels(result);
   const curves = useMemo(() => curvesOf(result.runs, metric, width, height), [result, metric, width, height]);
   const plot = useMemo(() => <Plot curves={curves} labels={labels} unit={metric.unit} />, [curves]);
 

@@ -1,6 +1,14 @@
 /** A comparison as a link, a CSV file and a picture. */
 import { render } from 'preact';
-import { metricTable, metricToShow, runTable } from '../../engine/compare';
+import {
+  caveatOf,
+  metricTable,
+  metricToShow,
+  notModeledLines,
+  raftSentence,
+  runTable,
+  variantLabels,
+} from '../../engine/compare';
 import { BYTE_ORDER_MARK, csvOf } from '../../grading/csv';
 import { compareFragment } from '../../share/compare-link';
 import { MAX_LINK_LENGTH } from '../../share/link';
@@ -81,7 +89,7 @@ function Picture({ result }: { result: Result }) {
   const { plan, summary, runs } = result;
   const metric = metricToShow(result, measure.peek());
   const curves = curvesOf(runs, metric, WIDTH - 2 * MARGIN, PLOT_HEIGHT);
-  const table = metricTable(plan, metric);
+  const table = metricTable(result, metric);
 
   const actions = plan.actions.slice(0, MAX_ACTIONS);
   if (plan.actions.length > MAX_ACTIONS)
@@ -91,11 +99,13 @@ function Picture({ result }: { result: Result }) {
 
   const notes = [
     ...summary.flagged.map(({ text }) => text),
+    ...summary.warnings.map(({ text }) => text),
+    ...notModeledLines(plan),
     metric.chance,
     [`${plural(runs.length / plan.variants.length, 'seed')}.`, plan.setup, ...actions, ...plan.notes].join(
       ' ',
     ),
-    `Simulated with Raft Playground. ${summary.caveat}`,
+    `Simulated with Raft Playground. ${raftSentence(plan)} ${caveatOf(summary)}`,
   ].flatMap((note) => note.match(/\S.{0,112}(?=\s|$)/g) ?? []);
 
   const tableTop = PLOT_TOP + PLOT_HEIGHT + 30;
@@ -112,7 +122,7 @@ function Picture({ result }: { result: Result }) {
         {[plan.title, axisText(curves)].filter(Boolean).join(' · ')}
       </text>
       <g transform={`translate(${MARGIN} ${PLOT_TOP})`}>
-        <Plot curves={curves} labels={plan.variants} unit={metric.unit} />
+        <Plot curves={curves} labels={variantLabels(result)} unit={metric.unit} />
       </g>
       {table.map((cells, row) =>
         cells.map((cell, column) => (

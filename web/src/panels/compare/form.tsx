@@ -1,9 +1,11 @@
 /** What varies, over how many seeds, and for how long. A change starts the comparison again. */
 import { useId, useState } from 'preact/hooks';
-import type { CompareOptions } from '../../engine/pkg/raft_playground.js';
+import type { CompareOptions, VaryChoice } from '../../engine/pkg/raft_playground.js';
 import { pauseFor } from '../../state/run';
 import { plural } from '../../ui/format';
 import { Select } from '../../ui/select';
+import { RaftSelect } from '../settings/raft-choice';
+import { switchRaft } from './stage';
 import { changeOptions, choices, refusal, result } from './state';
 
 const SEEDS = [20, 200, 1000, 10_000];
@@ -45,12 +47,28 @@ export function SizeFields({ options }: { options: CompareOptions }) {
   );
 }
 
+const optionOf = ({ key, label }: VaryChoice) => (
+  <option key={key} value={key}>
+    {label}
+  </option>
+);
+
 export function VaryFields({ options }: { options: CompareOptions }) {
   const id = useId();
   const [, key = '', values = ''] = /^([^=]*)=(.*)$/s.exec(options.vary ?? '') ?? [];
   const chosen = choices.value.find((choice) => choice.key === key);
-  const groups = new Set(choices.value.map(({ group }) => group));
   const why = refusal.value;
+  const raft = result.value?.plan.raft;
+
+  const [showsAll, setShowsAll] = useState(false);
+  const common = choices.value.filter((choice) => choice.is_common);
+  const others = choices.value.filter((choice) => !choice.is_common && (showsAll || choice === chosen));
+  const groups = new Set(others.map(({ group }) => group));
+
+  const toggleAll = (): void => {
+    setShowsAll(!showsAll);
+    document.getElementById(`${id}-key`)?.focus();
+  };
 
   // Results that arrive must not overwrite what the reader is typing.
   const [typed, setTyped] = useState<string | null>(null);
@@ -69,18 +87,16 @@ export function VaryFields({ options }: { options: CompareOptions }) {
     <div class="compare-vary">
       <div class="field">
         <label for={`${id}-key`}>Vary</label>
+        <button class="go compare-more" onClick={toggleAll}>
+          {showsAll ? 'Fewer choices' : 'More choices'}
+        </button>
         <select id={`${id}-key`} value={key} onChange={(event) => choose(event.currentTarget.value)}>
           <option value="">Only the seed</option>
           {key !== '' && !chosen && <option value={key}>{key}</option>}
+          {common.map(optionOf)}
           {[...groups].map((group) => (
             <optgroup key={group} label={group}>
-              {choices.value
-                .filter((choice) => choice.group === group)
-                .map((choice) => (
-                  <option key={choice.key} value={choice.key}>
-                    {choice.label}
-                  </option>
-                ))}
+              {others.filter((choice) => choice.group === group).map(optionOf)}
             </optgroup>
           ))}
         </select>
@@ -103,6 +119,7 @@ export function VaryFields({ options }: { options: CompareOptions }) {
           onChange={(event) => takeValues(event.currentTarget.value)}
         />
       </div>
+      {raft && <RaftSelect raft={raft} set={(choice) => void switchRaft(choice)} />}
       <p class="wrong" id={`${id}-wrong`} role="alert">
         {why?.message}
       </p>

@@ -1,8 +1,7 @@
 /** Compare: repeats the run on the stage over many seeds, while one thing varies. */
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
-import { metricToShow } from '../../engine/compare';
-import type { FlaggedRuns } from '../../engine/pkg/raft_playground.js';
+import { caveatOf, metricToShow, raftSentence, shownMetrics } from '../../engine/compare';
 import { settings } from '../../state/run';
 import { scenarios } from '../../state/scenario-list';
 import { plural } from '../../ui/format';
@@ -25,17 +24,17 @@ import {
   obstacle,
   showOriginal,
   takeFromStage,
-  watch,
 } from './stage';
 import { changeOptions, measure, refusal, request, result, stop, workers, type Result } from './state';
 import { MediansTable, MetricTable } from './tables';
+import { Flagged, Warnings } from './warnings';
 
 for (const sheet of [benchCss, css]) adopt(sheet);
 
 /** Further actions are folded away. */
 const SHOWN_ACTIONS = 3;
 
-const EXPERIMENTS = scenarios.filter(({ compare }) => compare !== undefined);
+const EXPERIMENTS = scenarios.filter(({ compare, unlisted }) => compare !== undefined && !unlisted);
 
 function close(): void {
   workbench.value = null;
@@ -81,32 +80,35 @@ export function Panel() {
 function Results({ result }: { result: Result }) {
   const { plan, summary } = result;
   const metric = metricToShow(result, measure.value);
-  const isExperiment = EXPERIMENTS.some(({ title }) => title === plan.title);
+  const isExperiment = scenarios.some(({ compare, title }) => compare && title === plan.title);
 
   return (
     <div class="compare-results" aria-busy={result.request !== request.value}>
-      <Repeated result={result} />
-      <div class="compare-metric">
-        <Select
-          bare
-          label="Measurement"
-          value={metric.metric}
-          options={summary.metrics.map((one) => [one.metric, one.label])}
-          set={(chosen) => (measure.value = chosen)}
-        />
-        {summary.is_safe && (
-          <span class="passes">
-            <Icon name="ok" size={14} /> All invariants held
-          </span>
-        )}
+      <div class="compare-answer">
+        <Offers result={result} />
+        <Warnings result={result} />
+        <div class="compare-metric">
+          <Select
+            bare
+            label="Measurement"
+            value={metric.metric}
+            options={shownMetrics(summary).map((one) => [one.metric, one.label])}
+            set={(chosen) => (measure.value = chosen)}
+          />
+          {summary.is_safe && (
+            <span class="passes">
+              <Icon name="ok" size={14} /> All invariants held
+            </span>
+          )}
+        </div>
+        <Chart result={result} metric={metric} />
+        <MetricTable result={result} metric={metric} />
       </div>
-      <Chart result={result} metric={metric} />
-      <MetricTable result={result} metric={metric} />
-      <Flagged result={result} />
       <p class="quiet-text">
-        <b>{metric.chance}</b> {summary.caveat}
+        <b>{metric.chance}</b> {caveatOf(summary)}
         {!plan.has_load && ' Without load, an outage counts only if a request happens to fall into it.'}
       </p>
+      <Repeated result={result} />
       <KeepValue result={result} />
       {isExperiment && (
         <>
@@ -139,35 +141,51 @@ function KeepValue({ result }: { result: Result }) {
 }
 
 /** What each run does, in words. */
-function Repeated({ result: { plan, request } }: { result: Result }) {
+function Repeated({ result: { plan } }: { result: Result }) {
   const further = plan.actions.slice(SHOWN_ACTIONS);
 
   return (
     <div class="compare-repeated">
-      <p>{[plan.setup, ...plan.actions.slice(0, SHOWN_ACTIONS), ...plan.notes].join(' ')}</p>
+      <p>
+        {[raftSentence(plan), plan.setup, ...plan.actions.slice(0, SHOWN_ACTIONS), ...plan.notes].join(' ')}
+      </p>
       <Folded title={plural(further.length, 'more action')} lines={further} />
       <Folded
         title={`${plural(plan.left_out.length, 'action')} cannot be repeated`}
         lines={plan.left_out}
         open={plan.left_out.length <= SHOWN_ACTIONS}
       />
-      <div class="compare-offers">
-        {!plan.has_load && (
-          <button class="go" onClick={() => void addLoad()}>
-            Add load
-          </button>
-        )}
-        {!plan.has_faults && (
-          <button class="go" onClick={() => void addLeaderCrash(plan)}>
-            Add a leader crash
-          </button>
-        )}
-        {Boolean(request.options.delay_ms) && (
-          <button class="go" onClick={() => void changeOptions({ delay_ms: undefined })}>
-            Remove the delay
-          </button>
-        )}
-      </div>
+      {plan.moves_setup && (
+        <button class="go" onClick={() => void changeOptions({ setup_first: false })}>
+          Keep the setup’s original times
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** What the run lacks for the most common questions. */
+function Offers({ result: { plan, summary, request } }: { result: Result }) {
+  const warnsOfNoLoad = summary.warnings.some(({ kind }) => kind === 'needs_load');
+
+  return (
+    <div class="compare-offers compare-additions">
+      {plan.left_out.length > 0 && <b>{plural(plan.left_out.length, 'action')} left out: see below.</b>}
+      {!plan.has_load && !warnsOfNoLoad && (
+        <button class="go" onClick={() => void addLoad()}>
+          Add load
+        </button>
+      )}
+      {!plan.has_faults && (
+        <button class="go" onClick={() => void addLeaderCrash(plan)}>
+          Add a leader crash
+        </button>
+      )}
+      {Boolean(request.options.delay_ms) && (
+        <button class="go" onClick={() => void changeOptions({ delay_ms: undefined })}>
+          Remove the delay
+        </button>
+      )}
     </div>
   );
 }
@@ -182,35 +200,6 @@ function Folded({ title, lines, open = false }: { title: string; lines: string[]
         <p key={nth}>{line}</p>
       ))}
     </details>
-  );
-}
-
-function Flagged({ result, unsafe = false }: { result: Result; unsafe?: boolean }) {
-  const flagged = result.summary.flagged.filter((runs) => runs.is_unsafe === unsafe);
-  if (flagged.length === 0) return null;
-
-  const open = (runs: FlaggedRuns) => watch(result, runs, metricToShow(result, measure.value).metric);
-  const { election_ms } = result.plan;
-  const { delay_ms = 0, until_ms } = result.request.options;
-  const delay = () =>
-    changeOptions({ delay_ms: delay_ms + election_ms, until_ms: until_ms && until_ms + election_ms });
-
-  return (
-    <div class={unsafe ? 'compare-flagged unsafe' : 'compare-flagged'}>
-      {flagged.map((runs, nth) => (
-        <p key={nth}>
-          {runs.text}{' '}
-          <button class="go" onClick={() => void open(runs)}>
-            Watch seed {runs.seed}
-          </button>
-        </p>
-      ))}
-      {flagged.some(({ flag }) => flag === 'no_leader') && (
-        <button class="go" onClick={() => void delay()}>
-          Delay the actions by {election_ms / 1000} s
-        </button>
-      )}
-    </div>
   );
 }
 

@@ -1,7 +1,7 @@
 /** Takes the run to compare from the stage, and puts single runs of the comparison onto it. */
 import { computed, signal } from '@preact/signals';
 import { CoreWorker } from '../../engine/core-client';
-import type { ComparePlan, Metric } from '../../engine/pkg/raft_playground.js';
+import type { ComparePlan, Metric, RaftChoice } from '../../engine/pkg/raft_playground.js';
 import { exportRun, isSecret } from '../../state/export-run';
 import { guard } from '../../state/limits';
 import { goTo } from '../../state/moment';
@@ -10,11 +10,15 @@ import { notify } from '../../state/notices';
 import { changes, play, playback, scenarioText } from '../../state/run';
 import { reasonOf } from '../../workers/serve';
 import { openText } from '../open-text';
-import { carryVariation } from './carry-variation';
+import { hasOwnSettings } from '../settings/start-over';
+import { carryPastSetup, carryVariation } from './carry-variation';
 import { choices, refusal, replacement, request, start, type Result } from './state';
 
 /** A run opens this long before its outage, in µs. */
 const LEAD_IN = 20_000;
+
+/** How many seeds may be needed to find a run in which no fault is skipped. */
+const SEEDS_TO_TRY = 5;
 
 export interface RunId {
   variant: number;
@@ -56,6 +60,7 @@ export async function takeFromStage(): Promise<void> {
   if (before) options.vary = carryVariation(options.vary, before.scenario, scenario);
   // A repeated run's actions are already delayed.
   if (isRepeatedRun) options.delay_ms = undefined;
+  if (hasOwnSettings()) options.setup_first ??= true;
 
   const isRefused = async (vary: string | undefined): Promise<boolean> => {
     const wanted = { scenario, options: { ...options, vary } };
@@ -70,35 +75,64 @@ export async function takeFromStage(): Promise<void> {
 }
 
 /** A run of this variant that has skipped no action, and so can stand for all of them. */
-export function completeRun({ runs }: Result, variant: number): RunId | undefined {
+export function completeRun({ runs }: Pick<Result, 'runs'>, variant: number): RunId | undefined {
   const skips = new Set(['no_leader', 'too_few_replicas', 'too_many_events']);
   return runs.find((run) => run.variant === variant && !run.flags.some((flag) => skips.has(flag)));
 }
 
 /** Makes one of the runs the original, so that its value stays while something else varies. */
-export async function keepValue(result: Result, run: RunId): Promise<void> {
-  if (replacement.peek() !== null) return;
-
-  replacement.value = makeOriginal(result, run);
-  await replacement.peek();
-  replacement.value = null;
-}
-
-async function makeOriginal({ request: of, plan }: Result, { variant, seed }: RunId): Promise<void> {
-  const worker = new CoreWorker();
-
-  try {
+export function keepValue({ request: of, plan }: Result, { variant, seed }: RunId): Promise<void> {
+  return replaceOriginal(async (worker) => {
     const { text } = await worker.call('comparedScenario', [of, variant, seed, plan.metric]);
     if (request.peek() !== of || (await openText(text, null, { to: 0 }))) return;
 
     opened.value = null;
-    void start({ scenario: await exportRun(), options: { seeds: of.options.seeds } });
+    const { seeds, setup_first } = of.options;
+    void start({ scenario: await exportRun(), options: { seeds, setup_first } });
     document.querySelector<HTMLElement>('.compare-vary select')?.focus();
-  } catch (thrown) {
+  });
+}
+
+/** Other timers elect another leader. So the new original is a repeated run, whose faults hit the same roles. */
+export function switchRaft(choice: RaftChoice): Promise<void> {
+  return replaceOriginal(async (worker) => {
+    const of = request.peek()!;
+    const switched = { ...of, options: { ...of.options, until_ms: undefined, vary: `raft=${choice}` } };
+    const runs = await worker.call('compareRuns', [switched, 0, SEEDS_TO_TRY]);
+    const run = completeRun({ runs }, 0);
+    if (!run) throw new Error('with that Raft, a fault finds no leader. Delay the actions first.');
+
+    const { text } = await worker.call('comparedScenario', [switched, 0, run.seed, 'elections']);
+    const hadEnd = (JSON.parse(of.scenario) as ScenarioFile).end_ms !== undefined;
+    const file = { ...(JSON.parse(text) as ScenarioFile), ...(!hadEnd && { end_ms: undefined }) };
+    if (request.peek() !== of || (await openText(JSON.stringify(file), null, { to: 0 }))) return;
+
+    opened.value = null;
+    const scenario = await exportRun();
+    const vary = await suggestAgain(worker, carryPastSetup(of.options.vary, of.scenario, scenario), scenario);
+    void start({ scenario, options: { ...of.options, delay_ms: undefined, vary } });
+  });
+}
+
+/** Suggested timeouts suit only one Raft. Values that the reader has typed stay. */
+async function suggestAgain(worker: CoreWorker, vary: string | undefined, scenario: string) {
+  const before = choices.peek().find(({ key, values }) => vary === `${key}=${values}`);
+  const offered = await worker.call('varyChoices', [scenario]);
+  const after = 'answer' in offered && offered.answer.find(({ key }) => key === before?.key);
+  return after ? `${after.key}=${after.values}` : vary;
+}
+
+async function replaceOriginal(replace: (worker: CoreWorker) => Promise<void>): Promise<void> {
+  if (replacement.peek() !== null) return;
+  const worker = new CoreWorker();
+
+  replacement.value = replace(worker).catch((thrown: unknown) => {
     notify(`The run could not be opened: ${reasonOf(thrown)}`, 'bad');
-  } finally {
-    worker.close();
-  }
+  });
+  await replacement.peek();
+
+  worker.close();
+  replacement.value = null;
 }
 
 let replaying: CoreWorker | undefined;

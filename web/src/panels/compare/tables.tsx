@@ -1,5 +1,5 @@
 /** The figures of a comparison: one metric in detail, and the medians of all. */
-import { figure, sampleNote, statisticNames } from '../../engine/compare';
+import { figure, sampleNote, shownMetrics, statisticNames, variantLabels } from '../../engine/compare';
 import type { MetricSummary } from '../../engine/pkg/raft_playground.js';
 import { Icon } from '../../ui/icons';
 import { colorClass } from './chart';
@@ -25,7 +25,7 @@ export function MetricTable({ result, metric }: { result: Result; metric: Metric
         {variants.map((figures, variant) => (
           <tr key={variant}>
             <th scope="row" class={colorClass(variant)}>
-              {result.plan.variants[variant]}
+              {variantLabels(result)[variant]}
             </th>
             <td>
               <b>{figure(figures?.median, unit)}</b>
@@ -55,7 +55,8 @@ export function MetricTable({ result, metric }: { result: Result; metric: Metric
   );
 }
 
-export function MediansTable({ result: { plan, summary } }: { result: Result }) {
+export function MediansTable({ result }: { result: Result }) {
+  const { summary } = result;
   const showInChart = ({ metric }: MetricSummary): void => {
     measure.value = metric;
     document.querySelector<HTMLElement>('.compare-metric select')?.focus();
@@ -67,7 +68,7 @@ export function MediansTable({ result: { plan, summary } }: { result: Result }) 
         <thead>
           <tr>
             <th scope="col">Median of the runs</th>
-            {plan.variants.map((label, variant) => (
+            {variantLabels(result).map((label, variant) => (
               <th key={variant} scope="col" class={colorClass(variant)}>
                 {label}
               </th>
@@ -75,7 +76,7 @@ export function MediansTable({ result: { plan, summary } }: { result: Result }) 
           </tr>
         </thead>
         <tbody>
-          {summary.metrics.map((metric) => (
+          {shownMetrics(summary).map((metric) => (
             <tr key={metric.metric}>
               <th scope="row">
                 <button class="go" title="Show this in the chart" onClick={() => showInChart(metric)}>

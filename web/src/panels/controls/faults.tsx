@@ -6,6 +6,7 @@ import { NumberField, Segments, Switch } from '../../ui/fields';
 import type { MenuFormProps } from '../../ui/menu';
 import { Select } from '../../ui/select';
 import { replicaNames } from '../packed';
+import { SwitchToEtcd } from '../settings/raft-choice';
 import {
   actionOf,
   commandOf,
@@ -134,6 +135,11 @@ function Details() {
         <>
           {kind === 'cut' ? <Peer /> : <Target />}
           {kind === 'slow_disk' && <Time label="A write takes" of="syncMs" max={10_000} />}
+          {kind === 'slow_disk' && !settings.value?.disk.blocks && (
+            <p class="quiet-text">
+              In this Raft, the others commit without one slow disk, even the leader’s. <SwitchToEtcd />
+            </p>
+          )}
           <Segments
             label="How long"
             value={timing}

@@ -21,10 +21,18 @@ const READS: [ReadWay, string][] = [
 
 /** Extra content below individual settings, by key. */
 const BELOW: Partial<Record<string, FunctionComponent<SettingProps>>> = {
+  latency_ms: OwnLatencies,
   heartbeat_ms: TimingWarning,
   sync_ms: OwnDisks,
   blocks: () => <p class="quiet-text">Network, timer and disk settings apply from now on.</p>,
 };
+
+function OwnLatencies({ run }: SettingProps) {
+  if (!run.layout?.links.some((link) => link.latency_ms)) return null;
+  return (
+    <p class="quiet-text">Links with their own latency ignore this one. See Network, “Regions and links”.</p>
+  );
+}
 
 /** The declaration is the same for every run, so it is fetched once. The Load menu has the workload. */
 const declared = signal<readonly SettingView[]>([]);

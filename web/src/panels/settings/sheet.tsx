@@ -3,6 +3,7 @@ import { settings } from '../../state/run';
 import { Dialog } from '../../ui/dialog';
 import { Declared } from './declared';
 import { NewRun } from './new-run';
+import { RaftSettings } from './raft-choice';
 import { Rules } from './rules';
 import { settingsOpen } from '../view';
 
@@ -14,6 +15,7 @@ export function SettingsSheet() {
         // The key discards typed values when another run opens.
         <div class="settings" key={`${run.title}.${run.seed}.${run.replicas}`}>
           <NewRun run={run} />
+          <RaftSettings />
           <Declared run={run} />
           <Rules run={run} />
         </div>

@@ -5,6 +5,7 @@ import { adopt } from '../../../adopt';
 import { mainFigures } from '../../../engine/measurement';
 import { useInquiry } from '../../../state/use-inquiry';
 import { ManualLink } from '../../../ui/manual-link';
+import { SwitchToEtcd } from '../../settings/raft-choice';
 import { showsChart } from '../../view';
 import { FigureList } from '../figure-list';
 import css from './chart.css?inline';
@@ -25,6 +26,7 @@ export function Chart() {
     return () => (showsChart.value = false);
   }, []);
 
+  const raft = data?.measurement.raft;
   const Body = asText.value ? TextForm : Plot;
   return (
     <section class="client-chart" aria-label="What clients see">
@@ -37,6 +39,11 @@ export function Chart() {
         <ManualLink topic="measurements" />
       </header>
 
+      {raft?.note && (
+        <p class="client-note">
+          {raft.note} <SwitchToEtcd />
+        </p>
+      )}
       <div class="client-chart-body">{data && <Body measured={data.measurement} dots={data.dots} />}</div>
       <div aria-live="polite">{selectedRequest.value !== null && <RequestCard />}</div>
     </section>

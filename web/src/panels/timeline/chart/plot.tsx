@@ -14,6 +14,7 @@ import {
 import { slowFrame } from '../../../state/paced-frame';
 import { colours } from '../../../ui/format';
 import { trackDuration } from '../line';
+import { raftName } from '../../settings/raft-choice';
 import { dotsPath, nearestDot, NO_ANSWER_Y, PLOT_HEIGHT, scaleFor, type Scale } from './geometry';
 import { explainOutage, selectedRequest } from './selection';
 
@@ -57,7 +58,7 @@ export function Plot({ measured, dots: allDots }: { measured: Measurement; dots:
         ))}
       </div>
       <Playhead scale={scale} />
-      <Legend />
+      <Legend raft={measured.raft} />
     </div>
   );
 }
@@ -220,7 +221,7 @@ function Playhead({ scale }: { scale: Scale }) {
   );
 }
 
-function Legend() {
+function Legend({ raft }: Pick<Measurement, 'raft'>) {
   return (
     <div class="client-legend" aria-hidden="true">
       {(['put', 'get'] as const).map((kind) => (
@@ -232,6 +233,7 @@ function Legend() {
         </span>
       ))}
       <p>Select a request to see where its time went.</p>
+      <p title={`This models ${raft.text}.`}>{raftName(raft)}. Medians leave out the start.</p>
     </div>
   );
 }

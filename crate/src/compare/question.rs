@@ -1,0 +1,116 @@
+//! What a comparison asks about, judging by its key, its actions and one sample run of each variant.
+
+use crate::explain::timing_warnings;
+use crate::measure::Measurement;
+use crate::raft::{Micros, Settings};
+use crate::sim::Cluster;
+
+use super::metric::Metric;
+use super::rafts::ModeledRaft;
+use super::repeat::Variant;
+use super::source::Step;
+
+/// One run of a variant, with the settings at its end.
+pub struct Sample {
+    pub measurement: Measurement,
+    pub settings: Settings,
+    /// Each replica's election timeout.
+    pub timeouts: Vec<(Micros, Micros)>,
+    pub timing_warning: Option<String>,
+    pub raft: ModeledRaft,
+}
+
+pub struct Question<'a> {
+    /// Empty if only the seed varies.
+    pub key: &'a str,
+    pub variants: &'a [Variant],
+    pub samples: Vec<Sample>,
+}
+
+impl<'a> Question<'a> {
+    pub fn new(key: &'a str, variants: &'a [Variant], end: Micros) -> Self {
+        let sample = |variant: &Variant| {
+            let run = variant.repeat(variant.scenario.base.seed, end);
+            let cluster = run.cluster();
+            let replicas = cluster.blueprint().roster.replicas;
+
+            Sample {
+                settings: cluster.blueprint().settings.clone(),
+                timeouts: replicas.iter().map(|id| cluster.election_timeout_of(id, end)).collect(),
+                timing_warning: timing_warnings(cluster).into_iter().next(),
+                raft: ModeledRaft::over_run(key, &Cluster::extended(&variant.scenario), cluster),
+                measurement: run.measurement,
+            }
+        };
+        Self { key, variants, samples: variants.iter().map(sample).collect() }
+    }
+
+    pub fn steps(&self) -> impl Iterator<Item = &Step> {
+        self.variants.iter().flat_map(|variant| &variant.source.steps)
+    }
+
+    /// Whether there is an action or a fault of one of these kinds.
+    pub fn has(&self, kinds: &[&str]) -> bool {
+        self.steps().any(|step| kinds.contains(&step.kind()))
+    }
+
+    pub fn has_faults(&self) -> bool {
+        self.steps().any(Step::is_fault)
+    }
+
+    pub fn has_load(&self) -> bool {
+        self.variants.iter().any(|variant| variant.load_from().is_some())
+    }
+
+    pub fn in_any_sample(&self, holds: impl Fn(&Measurement) -> bool) -> bool {
+        self.samples.iter().any(|sample| holds(&sample.measurement))
+    }
+
+    pub fn varies_timeout(&self) -> bool {
+        self.key.contains("election_timeout_ms")
+    }
+
+    /// Whether a fault takes the leader away.
+    pub fn loses_leader(&self) -> bool {
+        let crashes_leader = self.steps().any(|step| step.name() == "crash" && step.hits_leader());
+        crashes_leader
+            || self.has(&["rolling_restart"])
+            || (self.has_faults() && self.in_any_sample(|run| !run.failovers.is_empty()))
+    }
+
+    /// The metric that most likely answers it.
+    pub fn metric(&self) -> Metric {
+        let has_load = self.has_load();
+        let loses_leader = self.loses_leader();
+        let is_unstable = self.in_any_sample(|run| !run.failovers.is_empty());
+        let is_interrupted =
+            (self.has_faults() || is_unstable) && self.in_any_sample(|run| !run.outages.is_empty());
+        let slows_disk_briefly =
+            self.steps().any(|step| step.changes_one_disk() && step.action.get("for_ms").is_some());
+
+        match self.key {
+            "raft.reads" | "rules_off.ReadAfterConfirmation" => Metric::Get,
+            _ if self.in_any_sample(|run| run.longest_membership_change.is_some()) && !loses_leader => {
+                Metric::MembershipChange
+            }
+            "raft.thrifty" | "raft.commit_at_once" => Metric::Messages,
+            "raft.max_batch" | "raft.window" | "workload.rate" | "first_leader" => Metric::Put,
+            _ if self.has(&["flap"]) => Metric::Elections,
+            _ if has_load && (self.has(&["random_faults"]) || self.key == "network.loss") => {
+                Metric::Availability
+            }
+            _ if has_load && (loses_leader || is_interrupted || self.varies_timeout()) => Metric::Outage,
+            _ if self.has(&["cut"]) && (!loses_leader || self.key == "raft.pre_vote") => Metric::Elections,
+            _ if loses_leader => Metric::Failover,
+            // The shortest timeout always starts first. What it costs shows in the number of elections.
+            _ if self.varies_timeout() || (is_unstable && !has_load) => Metric::Elections,
+            "raft.pre_vote" | "raft.check_quorum" | "network.loss" => Metric::Elections,
+            "raft.heartbeat_ms" => Metric::Messages,
+            _ if has_load && slows_disk_briefly => Metric::PutP99,
+            _ if self.in_any_sample(|run| run.puts.sent > 0) => Metric::Put,
+            _ if self.in_any_sample(|run| run.gets.sent > 0) => Metric::Get,
+            _ if self.has_faults() => Metric::Elections,
+            _ => Metric::FirstElection,
+        }
+    }
+}

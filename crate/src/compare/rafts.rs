@@ -1,0 +1,126 @@
+//! Which Raft a run models: the paper's or etcd's. Each is only a set of ordinary settings, which the page also reads.
+//!
+//! etcd's are its defaults at commit c34dc7ee0: the timers and PreVote in `server/embed/config.go`, CheckQuorum and
+//! reads in `server/etcdserver/bootstrap.go`. Its loop in `server/etcdserver/raft.go` sends nothing while it saves.
+
+use serde::Serialize;
+
+use crate::scenario::{ExtendedScenario, Json};
+use crate::sim::Cluster;
+use crate::sim::settings::ROWS;
+
+use super::json_path::get;
+use super::words::{listed, setting_label};
+
+pub const DISK_IS_NOT_AWAITED: &str = "In this Raft, a leader does not wait for its own disk, so a slow one delays no request. etcd's leader waits.";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[serde(rename_all = "snake_case")]
+pub enum RaftChoice {
+    Paper,
+    Etcd,
+}
+
+impl RaftChoice {
+    pub fn named(id: &str) -> Option<Self> {
+        [Self::Paper, Self::Etcd].into_iter().find(|choice| choice.id().eq_ignore_ascii_case(id))
+    }
+
+    const fn id(self) -> &'static str {
+        match self {
+            Self::Paper => "paper",
+            Self::Etcd => "etcd",
+        }
+    }
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Paper => "the paper's Raft",
+            Self::Etcd => "etcd's Raft",
+        }
+    }
+
+    /// The settings, as sections of a scenario.
+    pub fn settings(self) -> Json {
+        let all = Json::parse(include_str!("rafts.json")).unwrap_or(Json::Null);
+        all.get(self.id()).cloned().unwrap_or(Json::Null)
+    }
+
+    /// The labels of the settings in which a cluster differs, apart from the one that varies.
+    fn changes_in(self, cluster: &Cluster, varied: &str) -> Vec<String> {
+        let settings = self.settings();
+        let wanted = ExtendedScenario::from_json(&settings).unwrap_or_default().base.values();
+        let actual = cluster.setup().values();
+
+        let mut changes = Vec::new();
+        for (nth, row) in ROWS.iter().enumerate() {
+            let is_chosen = get(&settings, &[row.section, row.key]).is_some();
+            let is_varied = varied.split_once('.') == Some((row.section, row.key));
+            if is_chosen && !is_varied && wanted[nth] != actual[nth] {
+                changes.push(format!("“{}”", setting_label(row.section, row.key)));
+            }
+        }
+        changes
+    }
+}
+
+/// The Raft that a cluster's settings are closest to.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(missing_as_null))]
+pub struct ModeledRaft {
+    pub(super) closest: RaftChoice,
+    /// Whether none of that Raft's settings was changed.
+    is_exact: bool,
+    /// Its name, and what was changed.
+    pub(super) text: String,
+    /// Says so if a fault does nothing now, but would with etcd's settings.
+    pub(super) note: Option<&'static str>,
+}
+
+impl ModeledRaft {
+    pub fn of(cluster: &Cluster) -> Self {
+        Self::apart_from("", cluster)
+    }
+
+    /// Names both if the settings change between the start of a run and its end.
+    pub(super) fn over_run(varied: &str, start: &Cluster, end: &Cluster) -> Self {
+        let first = Self::apart_from(varied, start);
+        let last = Self::apart_from(varied, end);
+        if first.text == last.text {
+            return last;
+        }
+
+        Self { is_exact: false, text: format!("{}, and later {}", first.text, last.text), ..first }
+    }
+
+    fn apart_from(varied: &str, cluster: &Cluster) -> Self {
+        let from_paper = RaftChoice::Paper.changes_in(cluster, varied);
+        let from_etcd = RaftChoice::Etcd.changes_in(cluster, varied);
+        let (closest, changes) = if from_etcd.len() < from_paper.len() {
+            (RaftChoice::Etcd, from_etcd)
+        } else {
+            (RaftChoice::Paper, from_paper)
+        };
+
+        let mut text = closest.name().to_owned();
+        if !changes.is_empty() {
+            text = format!("{text}, except for {}", listed(&changes));
+        }
+
+        let note = bypasses_slow_disk(cluster).then_some(DISK_IS_NOT_AWAITED);
+        Self { closest, is_exact: changes.is_empty(), text, note }
+    }
+}
+
+/// Whether the leader commits with a majority of faster disks, and never waits for its own.
+pub(super) fn bypasses_slow_disk(cluster: &Cluster) -> bool {
+    let blueprint = cluster.blueprint();
+    let Some(leader) = cluster.newest_leader().filter(|_| !blueprint.sync_blocks) else { return false };
+
+    let voters = leader.configuration().voters;
+    let own = blueprint.sync_at(leader.id());
+    let reached = voters.without(cluster.post().network.cuts_from(leader.id()));
+    let up = reached.iter().filter(|id| cluster.replicas()[id.index()].node().is_some());
+    2 * up.filter(|&id| blueprint.sync_at(id) < own).count() > voters.len()
+}

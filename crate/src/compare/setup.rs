@@ -1,0 +1,103 @@
+//! Makes what the reader set up before the first fault hold from 0 ms.
+//!
+//! On the page, a run is already playing while its regions and settings are chosen. Repeating those choices at their
+//! times would hold the first election in a cluster that the reader never asked about.
+
+use crate::raft::Micros;
+use crate::scenario::{BadInput, ExtendedScenario, Json, Scripted, written};
+use crate::sim::{Address, ClientId, Cluster};
+
+use super::json_path::{get, pairs, remove, set};
+use super::source::{LAYOUT_KEYS, Source, Step};
+
+impl Source {
+    /// The steps that set the cluster up before any fault, and before the action that varies.
+    pub fn setup_steps(&self, varied: Option<usize>) -> Vec<Step> {
+        // A course's workload has no settings to merge with.
+        if get(&self.file, &["workload", "course"]).is_some() {
+            return Vec::new();
+        }
+
+        // A role means nothing before the first election.
+        let is_setting = |step: &Step| step.changes_layout() || step.name() == "tune";
+        let ends_setup = |step: &Step| {
+            step.is_fault() || (is_setting(step) && (step.is_by_role || Some(step.index) == varied))
+        };
+        self.steps
+            .iter()
+            .take_while(|step| !ends_setup(step))
+            .filter(|step| is_setting(step))
+            .cloned()
+            .collect()
+    }
+
+    /// Replaces these steps with the file's own keys.
+    pub fn start_with(&mut self, setup: &[Step]) -> Result<(), BadInput> {
+        if setup.iter().any(Step::changes_layout) {
+            self.merge_layout(setup)?;
+        }
+
+        for step in setup.iter().filter(|step| step.name() == "tune") {
+            // A new time for all disks resets those that had their own.
+            if get(&step.action, &["disk", "sync_ms"]).is_some() {
+                remove(&mut self.file, &["disk", "sync_ms_of"]);
+            }
+            for (section, settings) in pairs(Some(&step.action)) {
+                for (key, value) in pairs(Some(settings)) {
+                    set(&mut self.file, &[section, key], value.clone());
+                }
+            }
+        }
+
+        self.steps.retain(|step| setup.binary_search_by_key(&step.index, |merged| merged.index).is_err());
+        Ok(())
+    }
+
+    /// Lets a cluster carry out the steps, so that they mean here what they mean in a run.
+    fn merge_layout(&mut self, setup: &[Step]) -> Result<(), BadInput> {
+        let mut scenario = ExtendedScenario::from_json(&self.file)?;
+        let mut cluster = Cluster::extended(&scenario);
+        for step in setup.iter().filter(|step| step.changes_layout()) {
+            let scripted = Scripted::read(&written(&step.action), Micros::ZERO, scenario.base.cast())?;
+            cluster.perform(&scripted, Micros::ZERO);
+        }
+
+        scenario.layout = cluster.layout().clone();
+        let merged = Json::parse_any_length(&scenario.write())?;
+        for key in LAYOUT_KEYS {
+            remove(&mut self.file, &[key]);
+            if let Some(value) = merged.get(key) {
+                set(&mut self.file, &[key], value.clone());
+            }
+        }
+
+        // The first leader's region may be gone.
+        if scenario
+            .first_leader
+            .is_some_and(|site| cluster.layout().replicas_at(&site, self.voters).is_empty())
+        {
+            remove(&mut self.file, &["first_leader"]);
+        }
+        Ok(())
+    }
+
+    /// Whether any message takes the common latency once the cluster is set up.
+    pub fn uses_common_latency(&self) -> bool {
+        let mut source = self.clone();
+        let merged = source.start_with(&self.setup_steps(None));
+        let Ok(mut scenario) = merged.and_then(|()| ExtendedScenario::from_json(&source.file)) else {
+            return true;
+        };
+
+        // No link can have this latency as its own.
+        scenario.base.network.latency_least = Micros::ZERO;
+        let cluster = Cluster::extended(&scenario);
+
+        let replicas = || scenario.base.roster().replicas.iter().map(Address::Replica);
+        let members = || replicas().chain((0..scenario.base.clients).map(|nth| ClientId(nth).into()));
+        let is_common =
+            |from, to| from != to && cluster.latency_between(from, to, Micros::ZERO).0 == Micros::ZERO;
+        source.steps.iter().any(Step::changes_layout)
+            || replicas().any(|from| members().any(|to| is_common(from, to)))
+    }
+}

@@ -1,0 +1,89 @@
+//! How long a comparison's runs last, and how long their faults wait for the first leader.
+
+use crate::raft::Micros;
+use crate::scenario::{BadInput, Json};
+
+use super::json_path::{get, items, number, pairs};
+use super::repeat::Variant;
+use super::source::{MAX_TIME, ONE_MOMENT, Step};
+use super::words::time;
+
+/// A scenario without an end runs at least this long, as it does with `run`.
+const DEFAULT_END: Micros = Micros(10_000_000);
+
+/// It also gets at least this long to recover from its last action.
+const RECOVERY_TIME: Micros = Micros(5_000_000);
+
+fn upper_end(range: Option<&Json>) -> Micros {
+    Micros((1_000.0 * number(items(range).last()).unwrap_or_default()) as u64)
+}
+
+/// The longest common election timeout that a file or an action sets.
+pub fn common_timeout(json: &Json) -> Micros {
+    upper_end(get(json, &["raft", "election_timeout_ms"]))
+}
+
+/// The same for single replicas and regions.
+fn own_timeout(json: &Json) -> Micros {
+    let own = pairs(json.get("election_timeout_ms_of")).iter().map(|(_, range)| upper_end(Some(range)));
+    own.fold(upper_end(json.get("range_ms")), Micros::max)
+}
+
+pub fn longest(variants: &[Variant], timeout: fn(&Json) -> Micros) -> Micros {
+    let settings = variants.iter().flat_map(|variant| {
+        variant.source.steps.iter().map(|step| &step.action).chain([&variant.source.file])
+    });
+    settings.map(timeout).max().unwrap_or_default()
+}
+
+/// The time, in whole seconds, by which nearly every run has had its first election.
+pub fn election_time(variants: &[Variant]) -> Micros {
+    Micros((3 * longest(variants, common_timeout).0).next_multiple_of(1_000_000))
+}
+
+/// The delay, in whole seconds, after which the first fault finds a leader. `None` if it needs no delay.
+pub fn wait_for_leader(variants: &[Variant]) -> Option<Micros> {
+    let unaided = variants.iter().filter(|variant| variant.scenario.first_leader.is_none());
+    let steps = unaided.flat_map(|variant| &variant.source.steps).filter(|step| step.at >= ONE_MOMENT);
+    let first = steps.filter(|step| step.is_fault() || step.is_by_role).map(|step| step.at).min()?;
+
+    let missing = election_time(variants).0.saturating_sub(first.0);
+    (missing > 0).then(|| Micros(missing.next_multiple_of(1_000_000)))
+}
+
+/// All variants run equally long, so that their counts can be compared.
+pub fn end_of(
+    variants: &[Variant],
+    until: Option<Micros>,
+    delay: Micros,
+    setup_first: bool,
+) -> Result<Micros, BadInput> {
+    let mut recovery = RECOVERY_TIME.0.max(5 * longest(variants, common_timeout).0);
+
+    // Older links must keep their length, so only the newer kind of comparison waits for the slowest replica.
+    if setup_first {
+        recovery = recovery.max(2 * longest(variants, own_timeout).0);
+    }
+
+    let ends = variants
+        .iter()
+        .flat_map(|variant| variant.source.steps.iter().map(|step| end_of_step(step, variant)));
+    let recovered = ends.max().unwrap_or(0) + recovery;
+    let by_default = DEFAULT_END.max(Micros(recovered.next_multiple_of(1_000_000)));
+
+    let own = variants[0].scenario.base.end.map(|end| end.after(delay));
+    let end = until.or(own).unwrap_or(by_default);
+    if end > MAX_TIME {
+        let message = format!("a run of {} is too long to repeat: at most {}", time(end), time(MAX_TIME));
+        return Err(BadInput::new("scenario".into(), message));
+    }
+    Ok(end)
+}
+
+/// When an action has done all that it does at least once, in µs.
+fn end_of_step(step: &Step, variant: &Variant) -> u64 {
+    let lengths =
+        ["within_ms", "for_ms", "down_ms", "up_ms"].iter().filter_map(|key| number(step.action.get(key)));
+    let turns = if step.name() == "rolling_restart" { variant.scenario.base.replicas } else { 1 };
+    step.at.0 + (1_000.0 * lengths.sum::<f64>()) as u64 * u64::from(turns)
+}
