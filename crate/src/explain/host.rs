@@ -7,7 +7,7 @@ use crate::sim::{Record, Replica, What};
 use super::case::Case;
 use super::{Answer, Question, Reason};
 
-const REPLACE: &str = "An operator must remove it from the configuration, and add a spare under a new name.";
+const REPLACE: &str = "An operator must remove it from the configuration. Then it can rejoin with an empty disk, or a spare can take its place.";
 
 const JOINING: &str = "Until it has all entries that were committed by then, it starts no election, and it votes as if it had them.";
 
@@ -207,7 +207,7 @@ pub(super) fn meaning(case: Case<'_>, incident: &Incident) -> Vec<Reason> {
         Happened::BackedUp { .. } | Happened::Restored { .. } => &[
             forgets,
             forgets_vote,
-            "No check can tell a restored disk from a current one. Never restore a single replica: remove it from the configuration, and add a spare under a new name. A backup is for a new cluster.",
+            "No check can tell a restored disk from a current one. Never restore a single replica: remove it from the configuration, and then let it rejoin with an empty disk, or add a spare. A backup is for a new cluster.",
         ],
         Happened::Rejoined(_) => {
             &["This is safe, because the replica is not in the committed configuration.", JOINING]
