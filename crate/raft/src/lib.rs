@@ -80,10 +80,11 @@
 //! does not show whether that has already happened, so the host must know. To bring a replica back without its disk:
 //!
 //! 1. Stop it, and have the leader remove it with [`Change::Remove`](raft::Change::Remove).
-//! 2. Complete a read on the leader, which proves that it has not been deposed.
-//! 3. Wait until that leader's [`Node::invite`](raft::Node::invite) returns an invitation. Store it on the new disk.
-//! 4. Start the replica with `Node::new(…)`[`.joining(invitation)`](raft::Node::joining), now and after every restart.
-//! 5. Add it with [`Change::AddVoter`](raft::Change::AddVoter).
+//! 2. Create an [`InvitationRequest`](raft::InvitationRequest) for its new disk, and pass it to the leader's
+//!    [`request_invitation`](raft::Node::request_invitation) until that returns an invitation.
+//! 3. Start the replica with `Node::new(…)`[`.joining(invitation)`](raft::Node::joining), now and after every restart.
+//!    Store the invitation on the new disk before the node's first step, as [`codec::new_file`] does.
+//! 4. Add it with [`Change::AddVoter`](raft::Change::AddVoter).
 //!
 //! # Example
 //!
@@ -156,7 +157,7 @@
 //!         let mut durable = (HardState::default(), Log::default());
 //!         let mut unread = disk.as_slice();
 //!         while !unread.is_empty() {
-//!             // A real host cuts off a last write that is `Incomplete`, and stops on any other error.
+//!             // A host with a real file calls `codec::recover` instead, which handles a torn write.
 //!             let write = Persist::decode_next(&mut unread).unwrap();
 //!             write.apply_to(&mut durable.0, &mut durable.1);
 //!         }

@@ -7,12 +7,10 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use crate::course::{Member, Output, Status};
+use crate::raft::{Round, Term};
 
 use super::convert::{json_text, refusal, shown};
-use super::room;
-
-/// About how much memory one value of a JSON text needs once it is parsed, without its characters.
-const BYTES_PER_VALUE: usize = 128;
+use super::room::Room;
 
 /// Messages and writes have no types in Rust: `course::wire` writes them field by field.
 #[wasm_bindgen(typescript_custom_section)]
@@ -39,7 +37,7 @@ export interface ReplicaOptions {
     /** All writes from before a restart, in order. */
     durable?: Wire.Write[];
     /**
-     * Makes the replica join a running cluster instead of creating one. Get this from the leader's `invite`, store it
+     * Makes the replica join a running cluster instead of creating one. Get this from the leader's `requestInvitation`, store it
      * with the writes, and pass it again after every restart.
      */
     join?: Invitation;
@@ -64,24 +62,36 @@ pub struct Replica(Member);
 
 #[wasm_bindgen]
 impl Replica {
-    /// Starts a replica. `seed` is for options without one.
+    /// Starts a replica. `writes` replace the option `durable`, and `seed` is for options without one.
     ///
     /// # Errors
-    /// A `BadInput`: what is wrong with the options, and where.
+    /// A `BadInput`: what is wrong with the options, and where. Also whatever `writes` throws.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(unchecked_param_type = "ReplicaOptions")] options: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "Iterable<Wire.Write>")] writes: &JsValue,
         seed: u32,
         now: f64,
     ) -> Result<Self, JsValue> {
-        let options = json_text(options);
+        let mut room = Room::default();
+        let mut thrown = None;
+        let texts = js_sys::try_iter(writes)?.into_iter().flatten().map_while(|write| match write {
+            Ok(write) => {
+                room.keep_ahead();
+                Some(json_text(&write))
+            }
+            Err(error) => {
+                thrown = Some(error);
+                None
+            }
+        });
+        let member = Member::with_writes(&json_text(options), texts, seed.into(), now);
 
-        // On Node 20, growing a large memory causes a full garbage collection, so a long log must not grow it page by page.
-        // Each character is copied twice: into the parsed JSON, and into the log.
-        let values = options.matches("\":").count();
-        room::reserve(values.saturating_mul(BYTES_PER_VALUE).saturating_add(2 * options.len()));
-
-        Member::new(&options, seed.into(), now).map(Self).map_err(refusal)
+        // A replica must never start from only some of its writes.
+        match thrown {
+            Some(error) => Err(error),
+            None => member.map(Self).map_err(refusal),
+        }
     }
 
     /// The first message of a replica.
@@ -117,9 +127,31 @@ impl Replica {
         shown(&self.0.configure(&json_text(membership), now))
     }
 
+    /// Replaces the applied entries by a snapshot.
+    pub fn compact(&mut self, now: f64) -> Result<Ts<Output>, JsValue> {
+        shown(&self.0.compact(now))
+    }
+
+    /// Asks for an invitation. JavaScript keeps the request's `term` and `round`, and gets their new values back.
+    #[wasm_bindgen(unchecked_return_type = "[Output, Invitation | null, [number, number]]")]
+    pub fn request_invitation(
+        &mut self,
+        id: &str,
+        term: f64,
+        round: f64,
+        now: f64,
+    ) -> Result<JsValue, JsValue> {
+        let mut request = self.0.new_invitation_request(id).map_err(refusal)?;
+        request.round = (Term(term as u64), Round(round as u64));
+
+        let (output, invitation) = self.0.request_invitation(&mut request, now);
+        Ok((output, invitation, request.round).serialize(&Serializer::json_compatible())?)
+    }
+
     /// An invitation for a replica that is not a member, if this replica leads and is ready for a membership change.
     #[wasm_bindgen(unchecked_return_type = "Invitation | null")]
     pub fn invite(&self, id: &str) -> Result<JsValue, JsValue> {
+        #[expect(deprecated, reason = "the module keeps its released call")]
         let invitation = self.0.invite(id).map_err(refusal)?;
         Ok(invitation.serialize(&Serializer::json_compatible())?)
     }

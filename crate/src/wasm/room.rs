@@ -26,7 +26,7 @@ impl Room {
 }
 
 /// Grows the memory in one step, unless this many bytes are free.
-pub(super) fn reserve(bytes: usize) {
+fn reserve(bytes: usize) {
     // The allocator keeps what is freed and uses it up before it grows memory again. If there is no room for
     // this much, memory goes on growing page by page.
     let mut ahead: Vec<u8> = Vec::new();

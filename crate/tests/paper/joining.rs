@@ -1,11 +1,12 @@
 //! A former member returns with an empty disk. Each case shows what it does with an invitation, and without one.
 
 use raft_playground::raft::{
-    Change, Configuration, Event, Invitation, LogIndex, Message, Micros, Role, Term, VoteRefusal,
+    Change, ChangeRefusal, Configuration, Event, Invitation, InvitationRequest, LogIndex, Message, Micros,
+    Role, Term, VoteRefusal,
 };
 
 use super::messages::{
-    append, append_of, configured, entry, granted, matched, refused, s, set, vote_request, voters,
+    append, append_of, configured, entry, granted, matched, of_round, refused, s, set, vote_request, voters,
 };
 use super::node_rig::{Setup, cluster_of};
 
@@ -97,4 +98,55 @@ fn a_leader_invites_a_replica_only_after_its_removal_is_committed() {
 
     leader.hears(2, matched(1, 2));
     assert_eq!(leader.invites(3), Some(Invitation::new(Term(1), LogIndex(2))));
+}
+
+#[test]
+fn each_invitation_needs_a_round_that_started_after_its_request() {
+    let mut leader = cluster_of(3).among(4).leader();
+    leader.hears(2, matched(1, 1));
+    let mut request = InvitationRequest::new(s(4));
+
+    for round in [1, 2] {
+        assert_eq!(leader.is_asked_for(&mut request), None);
+        leader.hears(2, of_round(round - 1, matched(1, 1)));
+        assert_eq!(leader.is_asked_for(&mut request), None);
+
+        leader.hears(2, of_round(round, matched(1, 1)));
+        assert_eq!(leader.is_asked_for(&mut request), Some(Invitation::new(Term(1), LogIndex(1))));
+    }
+}
+
+#[test]
+fn a_lone_voter_invites_at_once_but_no_member_and_no_id_outside_the_roster() {
+    let mut leader = cluster_of(1).among(2).follower();
+    leader.times_out();
+
+    let invited =
+        [1, 2, 3, 34].map(|number| leader.is_asked_for(&mut InvitationRequest::new(s(number))).is_some());
+    assert_eq!(invited, [false, true, false, false]);
+}
+
+#[test]
+fn a_change_with_an_id_outside_the_roster_is_refused_and_cancels_nothing() {
+    for id in [s(5), s(34), s(255)] {
+        for change in [
+            Change::Remove(id),
+            Change::AddVoter(id),
+            Change::AddLearner(id),
+            Change::Replace { old: s(3), new: id },
+            Change::Replace { old: id, new: s(4) },
+        ] {
+            let mut leader = cluster_of(3).among(4).leader();
+            leader.hears(2, matched(1, 1));
+            leader.is_to(Change::AddVoter(s(4)));
+            leader.hears(2, matched(1, 2));
+
+            assert_eq!(leader.is_to(change), []);
+            assert_eq!(
+                leader.events().last(),
+                Some(&Event::ChangeRefused { why: ChangeRefusal::Nothing }),
+                "{change:?}"
+            );
+        }
+    }
 }

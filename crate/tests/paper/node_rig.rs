@@ -7,9 +7,9 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use raft_playground::raft::{
-    Change, Configuration, Effect, Entry, Event, HardState, Input, Invitation, Log, LogIndex, Message,
-    Micros, Node, NodeId, NodeSet, Pace, Persist, PersistId, ReadId, ReadWay, Role, Roster, Rule, Rules,
-    Settings, Snapshot, Term, Timer,
+    Change, Configuration, Effect, Entry, Event, HardState, Input, Invitation, InvitationRequest, Log,
+    LogIndex, Message, Micros, Node, NodeId, NodeSet, Pace, Persist, PersistId, ReadId, ReadWay, Role,
+    Roster, Rule, Rules, Settings, Snapshot, Term, Timer,
 };
 
 use super::messages::{command, entry, granted, pre_granted, s, snapshot, state};
@@ -244,8 +244,15 @@ impl Rig {
     }
 
     /// Its invitation for S`number`.
+    #[expect(deprecated, reason = "the released call must keep working")]
     pub(crate) fn invites(&self, number: u8) -> Option<Invitation> {
         self.node.invite(s(number))
+    }
+
+    pub(crate) fn is_asked_for(&mut self, request: &mut InvitationRequest) -> Option<Invitation> {
+        let invitation = self.node.request_invitation(self.now, request, &mut self.effects);
+        self.work_off();
+        invitation
     }
 
     /// Asks it to hand the leadership over to S`number`.

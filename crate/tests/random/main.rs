@@ -5,6 +5,7 @@
 //! failure prints. `SEEDS=A..B cargo test --test random` runs others, and `cargo xtask search` makes one that fails
 //! small enough to read.
 
+mod rejoining;
 mod vector_clocks;
 
 use std::ops::Range;

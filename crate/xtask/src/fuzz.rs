@@ -4,18 +4,19 @@ use crate::process::{command, finish, output};
 use crate::{Outcome, project, setup};
 
 /// Every target, some with a folder of good inputs to start from.
-const TARGETS: [(&str, Option<&str>); 5] = [
+const TARGETS: [(&str, Option<&str>); 6] = [
     ("facade", Some("../scenarios")),
     ("cluster", None),
     ("program", None),
     ("puzzle", None),
     ("what-if", Some("examples/what-if")),
+    ("codec", None),
 ];
 
 /// How long a target runs by default.
 const SECONDS: u32 = 60;
 
-const USAGE: &str = "cargo xtask fuzz [facade | cluster | program | puzzle | what-if] [--seconds N]";
+const USAGE: &str = "cargo xtask fuzz [facade | cluster | program | puzzle | what-if | codec] [--seconds N]";
 
 /// Runs the named target, or all of them in turn.
 pub fn named_target(arguments: &[&str]) -> Outcome {

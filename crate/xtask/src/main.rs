@@ -55,8 +55,8 @@ cargo xtask <command>
   fuzz [TARGET] [--seconds N]
                        run all fuzz targets, or the one named: facade (arbitrary texts), cluster
                        (arbitrary messages and schedules), program (whatever a student's program
-                       could send), puzzle (logs as text) or what-if (changes to Raft),
-                       each for N seconds (default 60)
+                       could send), puzzle (logs as text), what-if (changes to Raft) or codec
+                       (records and log files), each for N seconds (default 60)
   mutants [rules] [ARGUMENT ...]
                        check that the tests notice when the algorithm or the store is broken in one
                        place (hours). Arguments of cargo mutants select places: -F log.rs.

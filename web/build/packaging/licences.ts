@@ -2,7 +2,7 @@
  * Collects the licences of bundled third-party code from the lock files. So an npm package that ends up in `dist`
  * belongs in `dependencies`. `notices/NAME.txt` has what a package leaves out.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { outputOf } from './output-of';
 
@@ -61,6 +61,11 @@ function crates(): Component[] {
   ];
 }
 
+/** Some packages keep their licences in a folder named LICENSES. */
+function filesAt(path: string): string[] {
+  return statSync(path).isDirectory() ? readdirSync(path).map((file) => join(path, file)) : [path];
+}
+
 function textsOf({ name, folder, license, authors }: Component): string[] {
   const notice = `build/packaging/notices/${name.replace('@', '').replace('/', '-')}.txt`;
   const own =
@@ -68,7 +73,7 @@ function textsOf({ name, folder, license, authors }: Component): string[] {
       ? []
       : readdirSync(folder)
           .filter((file) => /^(licen[cs]e|copying|notice)/i.test(file))
-          .map((file) => join(folder, file));
+          .flatMap((file) => filesAt(join(folder, file)));
   const files = [...own, notice].filter((file) => existsSync(file));
   if (files.length === 0 && /^MIT($| OR)/.test(license) && authors.length > 0)
     return [

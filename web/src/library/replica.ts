@@ -9,10 +9,34 @@ import type {
 } from '../engine/pkg/raft_playground.js';
 import type { Address, Write } from '../engine/wire';
 import { core } from './core';
-import { refusing } from './refused';
+import { Refused, refusing } from './refused';
 
 /** Timing and batching, with the same fields and defaults as a scenario's `raft` key. */
 export type RaftSettings = Partial<Settings>;
+
+/** The options of a replica, with its writes in any iterable, such as a generator that reads a large file. */
+type Options = Omit<ReplicaOptions, 'durable'> & { durable?: Iterable<Write> };
+
+/** The output of {@link Replica.requestInvitation}. Carry it out like any other. */
+export interface InvitationOutput extends Output {
+  /** The option `join` for the replica; `null` if there is none yet. */
+  invitation: Invitation | null;
+}
+
+/** The heartbeat round that was started for each request. It is kept here so that a host cannot copy it to another. */
+const rounds = new WeakMap<InvitationRequest, [term: number, round: number]>();
+
+/** One empty disk's request for an invitation. Pass it to {@link Replica.requestInvitation}. */
+export class InvitationRequest {
+  readonly id: Address;
+
+  /** A request for the replica `id`, which has stopped and will never use its old disk again. */
+  constructor(id: Address) {
+    if (typeof id !== 'string') throw new Refused({ place: 'id', message: "expected a replica's address" });
+    this.id = id;
+    rounds.set(this, [0, 0]);
+  }
+}
 
 /**
  * One replica of a Raft cluster with a key-value store. The host owns the clock, the network and the disk.
@@ -32,10 +56,10 @@ export class Replica {
    * Starts a replica at time `now`. Throws a `Refused` if the options are invalid.
    *
    * Without `durable` and `join`, the replica creates a cluster, which must happen only once. That is unsafe for a
-   * replica that has been a member, even if it was removed since. See {@link invite}.
+   * replica that has been a member, even if it was removed since. See {@link requestInvitation}.
    */
-  constructor(options: ReplicaOptions, now: number) {
-    this.#core = refusing(() => new Core(options, core.freshSeed(), now));
+  constructor(options: Options, now: number) {
+    this.#core = refusing(() => startCore(options, now));
     this.#deadline = this.hello().deadline;
   }
 
@@ -70,15 +94,43 @@ export class Replica {
   }
 
   /**
-   * The option `join` for a replica with an empty disk. Start the replica with it, and only then add the replica.
-   * Each new disk needs a new invitation. A deposed leader's invitation is unsafe, so stop the old replica and have this
-   * one answer a `get` before you ask.
+   * Asks for the option `join` for a replica with an empty disk. Repeat the call with the same request, and carry out
+   * each output, until one has an `invitation`. You may ask any replica at any time.
    *
-   * Returns `null` unless this replica leads, is ready for a membership change, and `id` is not a member. Throws a
-   * `Refused` if there is no such replica.
+   * Only a leader invites, after the replica's removal is committed and a round of heartbeats has confirmed that it still
+   * leads. An invitation is only for the disk that asked. Throws a `Refused` if there is no such replica.
+   */
+  requestInvitation(request: InvitationRequest, now: number): InvitationOutput {
+    const round = rounds.get(request);
+    if (round === undefined)
+      throw new Refused({ place: 'request', message: 'expected a new InvitationRequest(id)' });
+
+    const [output, invitation, nextRound] = refusing(() =>
+      this.#core.request_invitation(request.id, ...round, now),
+    );
+    rounds.set(request, nextRound);
+    return { ...this.#noted(output), invitation };
+  }
+
+  /**
+   * An invitation, without the confirmation that this replica still leads. Returns `null` unless it is ready for a
+   * membership change and `id` is not a member. Throws a `Refused` if there is no such replica.
+   *
+   * @deprecated A deposed leader's invitation can lose acknowledged puts. Use {@link requestInvitation}.
    */
   invite(id: Address): Invitation | null {
     return refusing(() => this.#core.invite(id));
+  }
+
+  /**
+   * Replaces the applied entries by a snapshot of the store (§7). To shrink your file too, store {@link durable} instead
+   * of all earlier writes.
+   *
+   * A large snapshot is costly, so this does nothing if the keys and values exceed 64 MiB, or if they exceed both 1 MiB
+   * and half of the log.
+   */
+  compact(now: number): Output {
+    return this.#noted(this.#core.compact(now));
   }
 
   /** When the replica needs a `tick`, in ms; `null` if no timer is running. */
@@ -104,4 +156,17 @@ export class Replica {
     this.#deadline = output.deadline;
     return output;
   }
+}
+
+/** Passes the writes one by one, because a long log does not fit into one string. */
+function startCore(options: Options, now: number): Core {
+  const { durable, ...others } = { ...options };
+  if (isIterable(durable)) return new Core(others, durable, core.freshSeed(), now);
+
+  // There are no writes, or the options are invalid and the core will say why.
+  return new Core(options as ReplicaOptions, [], core.freshSeed(), now);
+}
+
+function isIterable(value: unknown): value is Iterable<unknown> {
+  return typeof value === 'object' && value !== null && Symbol.iterator in value;
 }

@@ -1,8 +1,11 @@
+/* oxlint-disable typescript/no-deprecated -- the released `invite` must keep working */
 import { expect, test } from 'vitest';
 import type * as Library from '../../src/library/index';
 import { BUILT } from '../built-files';
 
-const { Replica } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof Library;
+const { InvitationRequest, Replica } = (await import(
+  new URL('raft-playground.mjs', BUILT).href
+)) as typeof Library;
 
 const FOUNDER = '0001';
 const OTHERS = ['0002', '0003'];
@@ -12,6 +15,8 @@ const IDS = [FOUNDER, ...OTHERS];
 class Cluster {
   readonly replicas = new Map<string, Library.Replica>();
   readonly answers: Library.Message[] = [];
+  /** This replica neither sends nor receives. */
+  isolated: string | undefined;
   #now = 0;
 
   start(id: string, options: Partial<Library.ReplicaOptions> = {}): void {
@@ -34,8 +39,16 @@ class Cluster {
     );
   }
 
+  requestInvitation(id: string, request: Library.InvitationRequest): Library.Invitation | null {
+    const output = this.replicas.get(id)!.requestInvitation(request, this.#now);
+    this.call(id, () => output);
+    return output.invitation;
+  }
+
   #deliver({ messages }: Library.Output): void {
     for (const message of messages) {
+      if (message.src === this.isolated || message.dst === this.isolated) continue;
+
       const receiver = this.replicas.get(message.dst);
       if (receiver) this.#deliver(receiver.receive(message, this.#now));
       else this.answers.push(message);
@@ -63,6 +76,46 @@ test('a removed founder that joins with an empty disk waits to be added, and los
   cluster.call(leaderId, (replica, now) => replica.transfer(FOUNDER, now));
   cluster.ask(FOUNDER, { type: 'get', key: 'x' });
   expect(cluster.answers.at(-1)).toMatchObject({ src: FOUNDER, type: 'ok', value: '1' });
+});
+
+test('only a leader that a quorum confirms answers a request for an invitation', () => {
+  const spare = '0004';
+  const all = [...IDS, spare];
+  const cluster = new Cluster();
+  const start = (id: string, options = {}) =>
+    cluster.start(id, { peers: all.filter((other) => other !== id), ...options });
+
+  for (const id of all) start(id);
+  cluster.call(FOUNDER, (replica, now) => replica.tick(now));
+  cluster.call(FOUNDER, (replica, now) => replica.configure({ voters: IDS }, now));
+
+  // The founder does not learn that its successor has added the spare.
+  cluster.isolated = FOUNDER;
+  cluster.call(FOUNDER, (replica, now) => replica.tick(now));
+  const leader = OTHERS.find((id) => cluster.replicas.get(id)!.status().role === 'leader')!;
+  cluster.call(leader, (replica, now) => replica.configure({ voters: [...OTHERS, spare] }, now));
+  cluster.ask(leader, { type: 'put', key: 'x', value: '1' });
+
+  cluster.replicas.delete(spare);
+  const request = new InvitationRequest(spare);
+  expect(cluster.replicas.get(FOUNDER)!.invite(spare)).not.toBeNull();
+  for (const id of [...IDS, ...IDS]) expect(cluster.requestInvitation(id, request)).toBeNull();
+
+  cluster.call(leader, (replica, now) => replica.configure({ voters: OTHERS }, now));
+  expect(cluster.requestInvitation(leader, request)).toBeNull();
+  expect(cluster.requestInvitation(FOUNDER, request)).toBeNull();
+  start(spare, { join: cluster.requestInvitation(leader, request)! });
+
+  cluster.call(leader, (replica, now) => replica.configure({ voters: [spare] }, now));
+  cluster.ask(spare, { type: 'get', key: 'x' });
+  expect(cluster.answers.at(-1)).toMatchObject({ src: spare, type: 'ok', value: '1' });
+});
+
+test('a request must be an InvitationRequest for a known replica', () => {
+  const replica = new Replica({ id: FOUNDER, peers: OTHERS }, 0);
+
+  expect(() => replica.requestInvitation('0002' as never, 0)).toThrow('InvitationRequest');
+  expect(() => replica.requestInvitation(new InvitationRequest('0009'), 0)).toThrow('0009');
 });
 
 test.each([null, true])('join: %s is refused, so that it cannot create a cluster by mistake', (join) => {

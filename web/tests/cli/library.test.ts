@@ -91,3 +91,35 @@ test('a single replica leads and answers once its host lets time pass', () => {
   expect(ask('get', {}).messages).toMatchObject([{ type: 'ok', MID: 1, value: '3' }]);
   replica.free();
 });
+
+test('a replica restarts from a generator, but not from one that fails or skips a write', () => {
+  function* writes(second: () => number) {
+    yield { write: 1, term: 1, votedFor: null };
+    yield { write: second(), term: 2, votedFor: null };
+  }
+  const restart = (second: () => number) => new library.Replica({ ...OPTIONS, durable: writes(second) }, 0);
+  const unreadable = () => {
+    throw new Error('unreadable');
+  };
+
+  expect(restart(() => 2).status().term).toBe(2);
+  expect(() => restart(() => 3)).toThrow('options.durable[1].write');
+  expect(() => restart(unreadable)).toThrow('unreadable');
+});
+
+test.each([
+  [200, false],
+  [400, true],
+])('a large store is compacted only if that saves space: %i puts to 200 keys', (length, isCompacted) => {
+  const value = 'x'.repeat(10_000);
+  const entries = Array.from({ length }, (_, put) => ({
+    term: 1,
+    op: 'put' as const,
+    key: `${put % 200}`,
+    value,
+  }));
+  const replica = start({ peers: [], durable: [{ write: 1, term: 1, votedFor: null, from: 1, entries }] });
+
+  replica.tick(10_000);
+  expect(replica.compact(10_000).writes.some((write) => 'snapshot' in write)).toBe(isCompacted);
+});

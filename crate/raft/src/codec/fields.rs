@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use crate::raft::{
-    Appended, Configuration, Entries, Entry, HardState, LogIndex, MAX_BITS, Message, NodeId, NodeSet,
-    Payload, Persist, PersistId, Received, Round, Snapshot, Term,
+    Appended, Configuration, Entries, Entry, HardState, Invitation, LogIndex, MAX_BITS, Message, NodeId,
+    NodeSet, Payload, Persist, PersistId, Received, Round, Snapshot, Term,
 };
 
 /// A value in a record.
@@ -16,7 +16,7 @@ pub(super) trait Field: Sized {
 }
 
 /// Takes the first `length` bytes, if there are that many.
-pub(super) fn take<'a>(bytes: &mut &'a [u8], length: u64) -> Option<&'a [u8]> {
+fn take<'a>(bytes: &mut &'a [u8], length: u64) -> Option<&'a [u8]> {
     bytes.split_off(..usize::try_from(length).ok()?)
 }
 
@@ -38,6 +38,7 @@ macro_rules! structs {
 structs! {
     Persist { id, hard_state, truncate, append, snapshot }
     HardState { term, voted_for }
+    Invitation { term, index }
     Entry { term, payload }
     Snapshot { last_index, last_term, configuration, state }
     Configuration { voters, learners, outgoing }

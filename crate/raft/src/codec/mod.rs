@@ -1,7 +1,7 @@
 //! Messages and writes as bytes, for a host's network and disk.
 //!
-//! Each [`Message`] or [`Persist`] becomes one *record*, which has its own length and checksum. Send a record as a
-//! datagram, or append records to a stream or a file. Later releases will read the records that this one writes.
+//! Each [`Message`], [`Persist`] or [`Invitation`] becomes one *record*, which has its own length and checksum. Send a
+//! record as a datagram, or append records to a stream or a file. Later releases will read what this one writes.
 //!
 //! ```
 //! use playground_raft::codec::DecodeError;
@@ -17,57 +17,84 @@
 //! assert_eq!(Message::decode(&bytes), Err(DecodeError::Damaged));
 //! ```
 //!
-//! The checksum detects accidents, not attacks. A record does not name its sender or its cluster, and cannot show that
-//! other records are missing. The host must take care of these.
+//! The checksum detects accidents, not attacks. A record does not name its sender or its cluster, so the host must take
+//! care of that.
+//!
+//! # Keeping the log in a file
+//!
+//! Create the file with [`new_file`], append each write, and read it with [`recover`] after a restart.
+//!
+//! ```
+//! # use std::{collections::VecDeque, fs, io::{Seek, SeekFrom, Write}};
+//! # use playground_raft::{codec, raft::*};
+//! # let path = std::env::temp_dir().join(format!("raft-codec-{}", std::process::id()));
+//! # let (id, roster, now) = (NodeId(0), Roster::of(3), Micros::ZERO);
+//! let start = |durable| Node::new(id, roster, Settings::default(), Rules::default(), 7, durable, now);
+//! let mut node = start(Default::default());
+//! let mut file = fs::File::create(&path)?; // See `new_file` for how to do this atomically.
+//! file.write_all(&codec::new_file(&node))?;
+//!
+//! // The node votes for itself. Append and sync each write, and then mark it as synced.
+//! let mut effects = VecDeque::new();
+//! node.step(now, Input::TimeOut, &mut effects);
+//! for effect in effects {
+//!     let Effect::Persist(write) = effect else { continue };
+//!     file.seek(SeekFrom::End(0))?;
+//!     file.write_all(&write.encode())?;
+//!     file.sync_all()?;
+//!
+//!     let mark = codec::sync_mark(file.stream_position()?);
+//!     file.rewind()?;
+//!     file.write_all(&mark)?;
+//!     file.sync_all()?;
+//! }
+//!
+//! // The power fails during the next write, and leaves a tail of zeros.
+//! file.set_len(4096)?;
+//!
+//! // Restart. An error means damage, and then the replica must not start.
+//! let recovered = codec::recover(&fs::read(&path)?)?;
+//! file.set_len(recovered.length)?;
+//! file.sync_all()?;
+//! let mut node = start(recovered.durable);
+//! if let Some(invitation) = recovered.invitation {
+//!     node = node.joining(invitation);
+//! }
+//! assert_eq!((node.term(), node.voted_for()), (Term(1), Some(id)));
+//! # fs::remove_file(path)?;
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 //!
 //! # Format
 //!
 //! | Bytes | Contents |
 //! | --- | --- |
-//! | 1 | the kind: 1 for a message, 2 for a write |
+//! | 1 | the kind: 1 for a message, 4 for a write, 7 for an invitation, 8 for a sync mark |
 //! | 8 | the body's length, little-endian like all numbers |
 //! | 8 | that length with every bit inverted, so that a damaged length is not mistaken for a torn write |
 //! | any | the body: the fields, in the order of their declaration |
-//! | 8 | the body's [`Digest`] |
+//! | 8 | the CRC-32C of all the bytes above, and then four bytes of `0xFF` |
+//!
+//! A message ends with its body's [`Digest`](crate::kv::Digest) instead, as in release 1.2.0, so old and new replicas
+//! can talk. That checksum misses some patterns of three flipped bits. Writes of release 1.2.0 have kind 2 and the same
+//! checksum. They still decode, but that release cannot read the new kinds.
 
 mod fields;
+mod file;
+#[cfg(any(test, fuzzing))]
+mod fuzz;
+mod record;
 #[cfg(test)]
 mod tests;
 
-use std::fmt;
+use crate::raft::{Invitation, Message, Persist};
 
-use crate::kv::Digest;
-use crate::raft::{Message, Persist};
+use record::{INVITATION, MESSAGE, OLD_WRITE, WRITE, decode, decode_next, encode};
 
-use fields::{Field, take};
-
-const MESSAGE: u8 = 1;
-const WRITE: u8 = 2;
-
-/// Why bytes could not be decoded.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum DecodeError {
-    /// The bytes end before the record does. On a stream, wait for more. At the end of a file, a crash may have
-    /// interrupted the last write.
-    Incomplete,
-    /// The record's length or checksum is wrong. A replica must not start from a disk with such a record.
-    Damaged,
-    /// The bytes are not one valid record of the expected kind.
-    Invalid,
-}
-
-impl fmt::Display for DecodeError {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str(match self {
-            Self::Incomplete => "the bytes end in the middle of a record",
-            Self::Damaged => "the record's length or checksum is wrong",
-            Self::Invalid => "the bytes are not one valid record of the expected kind",
-        })
-    }
-}
-
-impl std::error::Error for DecodeError {}
+pub use file::{Recovered, new_file, recover, sync_mark};
+#[cfg(any(test, fuzzing))]
+pub use fuzz::fuzz;
+pub use record::{DecodeError, HEADER_LENGTH, record_length};
 
 impl Message {
     /// The message as one [record](crate::codec).
@@ -81,7 +108,7 @@ impl Message {
     /// # Errors
     /// If the bytes are not what [`Message::encode`] gives.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
-        decode(MESSAGE, bytes)
+        decode(&[MESSAGE], bytes)
     }
 
     /// Decodes the first message of a stream, and advances `bytes` past it.
@@ -89,7 +116,7 @@ impl Message {
     /// # Errors
     /// If the bytes do not start with a message. Then `bytes` stays as it was.
     pub fn decode_next(bytes: &mut &[u8]) -> Result<Self, DecodeError> {
-        decode_next(MESSAGE, bytes)
+        decode_next(&[MESSAGE], bytes)
     }
 }
 
@@ -105,70 +132,30 @@ impl Persist {
     /// # Errors
     /// If the bytes are not what [`Persist::encode`] gives.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
-        decode(WRITE, bytes)
+        decode(&[WRITE, OLD_WRITE], bytes)
     }
 
-    /// Decodes the first write of a file, and advances `bytes` past it.
+    /// Decodes the first write of a stream, and advances `bytes` past it. To read a file after a crash, use [`recover`].
     ///
     /// # Errors
     /// If the bytes do not start with a write. Then `bytes` stays as it was.
     pub fn decode_next(bytes: &mut &[u8]) -> Result<Self, DecodeError> {
-        decode_next(WRITE, bytes)
+        decode_next(&[WRITE, OLD_WRITE], bytes)
     }
 }
 
-fn encode(kind: u8, value: &impl Field) -> Vec<u8> {
-    let mut body = Vec::new();
-    value.write(&mut body);
-    record(kind, &body)
-}
-
-fn record(kind: u8, body: &[u8]) -> Vec<u8> {
-    let length = body.len() as u64;
-    [&[kind][..], &length.to_le_bytes(), &(!length).to_le_bytes(), body, &checksum(body).to_le_bytes()]
-        .concat()
-}
-
-fn decode<T: Field>(kind: u8, mut bytes: &[u8]) -> Result<T, DecodeError> {
-    let value = decode_next(kind, &mut bytes)?;
-    if bytes.is_empty() { Ok(value) } else { Err(DecodeError::Invalid) }
-}
-
-fn decode_next<T: Field>(kind: u8, bytes: &mut &[u8]) -> Result<T, DecodeError> {
-    let mut rest = *bytes;
-    let mut body = read_body(kind, &mut rest)?;
-
-    let value = T::read(&mut body).ok_or(DecodeError::Invalid)?;
-    if !body.is_empty() {
-        return Err(DecodeError::Invalid);
+impl Invitation {
+    /// The invitation as one [record](crate::codec), to send to the joining replica or to store.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        encode(INVITATION, self)
     }
 
-    *bytes = rest;
-    Ok(value)
-}
-
-/// Reads a record, and returns its body if the record is whole.
-fn read_body<'a>(kind: u8, bytes: &mut &'a [u8]) -> Result<&'a [u8], DecodeError> {
-    if u8::read(bytes).ok_or(DecodeError::Incomplete)? != kind {
-        return Err(DecodeError::Invalid);
+    /// Decodes exactly one invitation.
+    ///
+    /// # Errors
+    /// If the bytes are not what [`Invitation::encode`] gives.
+    pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
+        decode(&[INVITATION], bytes)
     }
-
-    let length = u64::read(bytes).ok_or(DecodeError::Incomplete)?;
-    let inverted_length = u64::read(bytes).ok_or(DecodeError::Incomplete)?;
-    if length != !inverted_length {
-        return Err(DecodeError::Damaged);
-    }
-
-    let body = take(bytes, length).ok_or(DecodeError::Incomplete)?;
-    let stored_checksum = u64::read(bytes).ok_or(DecodeError::Incomplete)?;
-    if stored_checksum != checksum(body) {
-        return Err(DecodeError::Damaged);
-    }
-    Ok(body)
-}
-
-fn checksum(body: &[u8]) -> u64 {
-    let mut digest = Digest::default();
-    digest.mix_bytes(body);
-    digest.number()
 }

@@ -3,10 +3,12 @@ use std::rc::Rc;
 use proptest::prelude::*;
 use proptest::sample::Index;
 
+use super::fields::Field;
+use super::record::{digest, record};
 use super::*;
 use crate::raft::{
-    Appended, Configuration, Entries, Entry, HardState, Log, LogIndex, NodeId, NodeSet, Payload, PersistId,
-    Received, Round, Snapshot, Term,
+    Appended, Configuration, Entries, Entry, HardState, Log, LogIndex, Micros, Node, NodeId, NodeSet,
+    Payload, PersistId, Received, Roster, Round, Rules, Settings, Snapshot, Term,
 };
 
 const JOINT: Configuration = Configuration { voters: NodeSet(3), learners: NodeSet(8), outgoing: NodeSet(5) };
@@ -97,8 +99,12 @@ fn a_write_round_trips_and_is_not_a_message() {
 
 #[test]
 fn the_format_never_changes() {
-    let all: Vec<u8> = messages().iter().flat_map(Message::encode).chain(write().encode()).collect();
-    assert_eq!((all.len(), checksum(&all)), (866, 12_908_849_663_681_148_023));
+    let all: Vec<u8> =
+        messages().iter().flat_map(Message::encode).chain(encode(OLD_WRITE, &write())).collect();
+    assert_eq!((all.len(), digest(&all)), (866, 12_908_849_663_681_148_023));
+
+    let file = new_file(&invited_node());
+    assert_eq!((file.len(), digest(&file)), (229, 5_335_174_366_906_327_662));
 }
 
 #[test]
@@ -134,6 +140,94 @@ fn numbers_that_a_node_cannot_use_are_invalid() {
     }
 }
 
+#[test]
+fn three_bits_that_the_old_checksum_misses_are_detected() {
+    let entry = Entry { term: Term(1), payload: Payload::Command(Rc::from([7; 100])) };
+    let write = Persist::of_entries(PersistId(1), &entry.into());
+
+    for (mut bytes, error) in
+        [(encode(OLD_WRITE, &write), None), (write.encode(), Some(DecodeError::Damaged))]
+    {
+        for position in [47, 51, 55] {
+            bytes[HEADER_LENGTH + position] ^= 0x80;
+        }
+        assert_eq!(Persist::decode(&bytes).err(), error);
+    }
+}
+
+const INVITED: Invitation = Invitation::new(Term(3), LogIndex(7));
+
+#[test]
+fn a_header_gives_the_length_of_its_record() {
+    for bytes in [messages()[0].encode(), write().encode(), encode(OLD_WRITE, &write()), INVITED.encode()] {
+        assert_eq!(record_length(&bytes[..HEADER_LENGTH]), Ok(bytes.len()));
+        assert_eq!(record_length(&bytes[..HEADER_LENGTH - 1]), Err(DecodeError::Incomplete));
+    }
+}
+
+/// A node with a vote, a snapshot, entries and an invitation.
+fn invited_node() -> Node {
+    let durable = recover(&write().encode()).expect("it is intact").durable;
+    let node =
+        Node::new(NodeId(0), Roster::of(4), Settings::default(), Rules::default(), 1, durable, Micros::ZERO);
+    node.joining(Invitation::decode(&INVITED.encode()).expect("it decodes"))
+}
+
+#[test]
+fn the_whole_state_replaces_earlier_writes_or_follows_them() {
+    let node = invited_node();
+    let appended = [INVITED.encode(), encode(OLD_WRITE, &write()), node.whole_state().encode()].concat();
+
+    for file in [new_file(&node), appended] {
+        let Recovered { durable: (hard_state, log), invitation, length } =
+            recover(&file).expect("it is intact");
+        assert_eq!(
+            (Some(hard_state), invitation, length),
+            (write().hard_state, Some(INVITED), file.len() as u64)
+        );
+        assert_eq!(log.snapshot(), write().snapshot.as_ref());
+        assert!(log.from(LogIndex(10)).eq(entries().as_slice()));
+    }
+}
+
+#[test]
+fn a_missing_or_zeroed_end_is_dropped_only_beyond_the_sync_mark() {
+    let synced = new_file(&invited_node());
+    let whole = [synced.clone(), write().encode()].concat();
+
+    for end in 0..whole.len() {
+        let expected = if end < synced.len() { Err(DecodeError::Damaged) } else { Ok(synced.len() as u64) };
+
+        for length in [end, end + 1, whole.len(), 4_096] {
+            let mut file = whole[..end].to_vec();
+            file.resize(length, 0);
+            assert_eq!(
+                recover(&file).map(|recovered| recovered.length),
+                expected,
+                "zeros in {end}..{length}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_flipped_bit_is_never_a_torn_tail_even_without_a_sync_mark() {
+    // The hardest case is a checksum that ends in a zero by chance.
+    let mut old_writes = (0..).map(|id| encode(OLD_WRITE, &Persist { id: PersistId(id), ..write() }));
+    let old_write = old_writes.find(|bytes| bytes.ends_with(&[0])).expect("there is one");
+
+    for record in [write().encode(), old_write] {
+        let whole = [&record[..], &record, &[0; 100]].concat();
+        assert_eq!(recover(&whole).map(|recovered| recovered.length), Ok(2 * record.len() as u64));
+
+        for bit in 0..2 * record.len() * 8 {
+            let mut file = whole.clone();
+            file[bit / 8] ^= 1 << (bit % 8);
+            assert!(recover(&file).is_err(), "bit {bit}");
+        }
+    }
+}
+
 /// A record with a changed body and the right checksum, so that decoding reaches its fields.
 fn mutated(kind: u8, value: &impl Field, changes: &[(Index, u8)]) -> Vec<u8> {
     let mut body = Vec::new();
@@ -146,6 +240,14 @@ fn mutated(kind: u8, value: &impl Field, changes: &[(Index, u8)]) -> Vec<u8> {
 }
 
 proptest! {
+    #[test]
+    fn any_bytes_can_be_decoded_safely(
+        bytes in proptest::collection::vec(prop_oneof![8 => Just(0), 2 => 0..10_u8, 1 => any::<u8>()], 0..60),
+    ) {
+        fuzz(&bytes);
+        fuzz(&[write().encode(), bytes].concat());
+    }
+
     #[test]
     fn a_mutated_body_is_rejected_or_encodes_to_the_same_bytes(
         changes in proptest::collection::vec((any::<Index>(), prop_oneof![0..10_u8, any::<u8>()]), 1..4),

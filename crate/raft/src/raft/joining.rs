@@ -7,11 +7,15 @@
 //! - starts in that leader's term, so that it rejects earlier leaders;
 //! - votes as if it already had that leader's committed entries (`check_log_up_to_date`);
 //! - starts no election until it really has them (`can_campaign`).
+//!
+//! A deposed leader may not know that its successor has added the replica again. So a leader first confirms with a round
+//! of heartbeats that it still leads, as it does for a read. It never relies on a lease for that.
 
 use serde::Serialize;
 
+use super::effect::Effects;
 use super::node::Node;
-use super::types::{LogIndex, NodeId, Term};
+use super::types::{LogIndex, Micros, NodeId, Round, Term};
 
 /// Lets a replica join with an empty disk. It names a committed entry at which the replica was not a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -27,24 +31,79 @@ impl Invitation {
     /// Restricts nothing. A node that was not invited has this one.
     pub(super) const NONE: Self = Self::new(Term::ZERO, LogIndex::ZERO);
 
-    /// Rebuilds an invitation from [`Node::invite`] that a host has sent or stored.
+    /// Rebuilds an invitation from [`Node::request_invitation`] that a host has sent or stored.
     #[must_use]
     pub const fn new(term: Term, index: LogIndex) -> Self {
         Self { term, index }
     }
 }
 
+/// One empty disk's request for an [`Invitation`]. Pass it to [`Node::request_invitation`].
+#[derive(Debug)]
+pub struct InvitationRequest {
+    id: NodeId,
+    /// The heartbeat round that was started for this request, and its leader's term. The request holds this instead of
+    /// the leader, so that a round for an earlier disk can never confirm it.
+    #[doc(hidden)]
+    pub round: (Term, Round),
+}
+
+impl InvitationRequest {
+    /// A request for the replica `id`, which has stopped and will never use its old disk again.
+    #[must_use]
+    pub const fn new(id: NodeId) -> Self {
+        Self { id, round: (Term::ZERO, Round::ZERO) }
+    }
+}
+
 impl Node {
-    /// An invitation for the replica `id`. There is none unless this node [accepts changes](Self::accepts_changes) and
-    /// `id` is not a member, so a former member gets one only after its removal is committed.
+    /// Asks for an invitation. Repeat the call with the same request until it returns one, and give that to
+    /// [`Node::joining`]. You may ask any node at any time, and need not start over if the leader changes.
     ///
-    /// Give it to [`Node::joining`], and only then add the replica. Each new disk needs a new invitation.
+    /// Once the replica's removal is committed, a call on the leader starts a round of heartbeats. The first call after
+    /// a quorum has answered them returns the invitation. A leader that was deposed before the request never gets those
+    /// answers. There is no invitation for a member, or for an ID outside the roster.
     ///
-    /// A deposed leader may not know that its successor has added the replica again, and its invitation is then unsafe.
-    /// So stop the replica, and complete a read on this node before you ask.
+    /// An invitation does not expire, but it is only for the disk that asked. If that disk is lost too, ask again.
+    #[must_use]
+    pub fn request_invitation(
+        &mut self,
+        now: Micros,
+        request: &mut InvitationRequest,
+        effects: &mut impl Effects,
+    ) -> Option<Invitation> {
+        let invitation = self.unconfirmed_invitation(request.id)?;
+
+        // Each new leader needs a round of its own. Heartbeats repeat the latest round, so a lost one needs no retry.
+        let (asked_term, _) = request.round;
+        if asked_term < self.current_term {
+            self.start_round(now, effects);
+            request.round = (self.current_term, self.reads.round);
+        }
+
+        let (term, round) = request.round;
+        if term != self.current_term || self.confirmed_round() < round {
+            return None;
+        }
+
+        // If the host uses this request again for another disk, that takes another round.
+        *request = InvitationRequest::new(request.id);
+        Some(invitation)
+    }
+
+    /// Like [`Node::request_invitation`], but does not confirm that this node still leads.
+    ///
+    /// A deposed leader's invitation can lose committed entries. So stop the replica, and complete a read on this node
+    /// before you ask.
+    #[deprecated(note = "unsafe on a deposed leader: use `request_invitation`")]
     #[must_use]
     pub fn invite(&self, id: NodeId) -> Option<Invitation> {
-        if !self.accepts_changes() || self.membership.latest.members().contains(id) {
+        self.unconfirmed_invitation(id)
+    }
+
+    fn unconfirmed_invitation(&self, id: NodeId) -> Option<Invitation> {
+        let non_members = self.membership.replicas.without(self.membership.latest.members());
+        if !self.accepts_changes() || !non_members.contains(id) {
             return None;
         }
 
@@ -65,6 +124,13 @@ impl Node {
             self.set_voted_for(None);
         }
         self
+    }
+
+    /// The invitation with which this node joined, if it did.
+    #[must_use]
+    pub fn invitation(&self) -> Option<Invitation> {
+        let invitation = self.membership.invitation;
+        (invitation != Invitation::NONE).then_some(invitation)
     }
 
     /// Whether this node has joined with an invitation, and still lacks the entry that the invitation names.

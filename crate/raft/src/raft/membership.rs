@@ -20,7 +20,7 @@ use super::rule::Rule;
 use super::snapshot::Snapshot;
 use super::types::{LogIndex, Micros, NodeId};
 
-/// A change that a leader is asked to make.
+/// A change that a leader is asked to make. The leader refuses one that names a replica outside its [`Roster`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     /// Makes a replica a voter.
@@ -101,6 +101,15 @@ pub(super) struct PendingChange {
 const MAX_CATCH_UP_ROUNDS: u8 = 10;
 
 impl Change {
+    /// Whether this change names only these replicas.
+    fn is_within(self, replicas: NodeSet) -> bool {
+        match self {
+            Self::AddVoter(id) | Self::AddLearner(id) | Self::Remove(id) => replicas.contains(id),
+            Self::Replace { old, new } => replicas.contains(old) && replicas.contains(new),
+            Self::Configure { voters, learners } => voters.with(learners).without(replicas).is_empty(),
+        }
+    }
+
     /// The configuration after this change.
     #[must_use]
     pub fn of(self, before: Configuration) -> Configuration {
@@ -239,6 +248,10 @@ impl Node {
             effects.tell(Event::ProposalRefused { to });
             return;
         }
+        if !change.is_within(self.membership.replicas) {
+            effects.tell(Event::ChangeRefused { why: ChangeRefusal::Nothing });
+            return;
+        }
 
         let latest = self.membership.latest;
         let configuration = change.of(latest);
@@ -264,7 +277,7 @@ impl Node {
     }
 
     fn check_change(&self, configuration: Configuration) -> Result<(), ChangeRefusal> {
-        let Membership { latest, latest_index, replicas, .. } = self.membership;
+        let Membership { latest, latest_index, .. } = self.membership;
 
         // Majorities that are two changes apart need not overlap (dissertation §4.1). A committed joint configuration
         // needs no check of its own, because a leader leaves it as soon as it may change anything.
@@ -275,8 +288,7 @@ impl Node {
             return Err(ChangeRefusal::NothingCommitted { term: self.current_term });
         }
 
-        let has_unknown_members = !configuration.members().without(replicas).is_empty();
-        if configuration == latest || has_unknown_members {
+        if configuration == latest {
             return Err(ChangeRefusal::Nothing);
         }
         if configuration.voters.is_empty() {

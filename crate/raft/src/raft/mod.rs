@@ -101,7 +101,7 @@ pub use event::{
     AppendRefusal, Assurance, ChangeRefusal, Event, Impossibility, Lateness, Role, TransferRefusal,
     VoteRefusal,
 };
-pub use joining::Invitation;
+pub use joining::{Invitation, InvitationRequest};
 pub use log::{Entries, Entry, Log, Payload};
 pub use membership::Change;
 pub use message::{Appended, Message, Received};

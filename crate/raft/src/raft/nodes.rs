@@ -4,7 +4,7 @@ use oorandom::Rand32;
 
 use super::types::NodeId;
 
-/// A set of replicas as bits, ordered by number.
+/// A set of replicas as bits, ordered by number. It cannot hold an ID from [`NodeSet::CAPACITY`] on, and leaves those out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct NodeSet(pub u32);
 
@@ -21,7 +21,7 @@ impl NodeSet {
     /// A set of one replica.
     #[must_use]
     pub const fn only(node: NodeId) -> Self {
-        Self(1 << node.0)
+        if node.0 < Self::CAPACITY { Self(1 << node.0) } else { Self(0) }
     }
 
     /// A random member; none if the set is empty.
@@ -43,7 +43,7 @@ impl NodeSet {
     /// Adds a replica. Returns whether it was new.
     pub fn insert(&mut self, node: NodeId) -> bool {
         let before = *self;
-        self.0 |= 1 << node.0;
+        *self = self.with(Self::only(node));
         *self != before
     }
 
@@ -129,6 +129,12 @@ mod tests {
         assert!(!set.contains(NodeId(0)));
         assert_eq!([4, 5].map(|number| set.clone().insert(NodeId(number))), [false, true]);
         assert!([NodeSet::CAPACITY, 200].iter().all(|&beyond| !set.contains(NodeId(beyond))));
+    }
+
+    #[test]
+    fn an_id_beyond_the_capacity_never_stands_for_another_replica() {
+        let set: NodeSet = [31, 32, 33, 255].map(NodeId).into_iter().collect();
+        assert_eq!(set.names(), ["S32"]);
     }
 
     #[test]

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use super::effect::{Effects, HardState, Persist};
 use super::event::Role;
-use super::log::Entries;
+use super::log::{Entries, Entry};
 use super::message::Message;
 use super::node::Node;
 use super::rule::Rule;
@@ -51,6 +51,22 @@ impl Writes {
 }
 
 impl Node {
+    /// The term, the vote and the log as one write, which can replace all writes that the node has issued. Its `id` is
+    /// the last of those. It lacks the node's invitation, which [`new_file`](crate::codec::new_file) adds.
+    #[must_use]
+    pub fn whole_state(&self) -> Persist {
+        let entries: Vec<Entry> = self.log.from(self.log.snapshot_index().next()).cloned().collect();
+
+        Persist {
+            id: self.writes.last_issued,
+            hard_state: Some(HardState { term: self.current_term, voted_for: self.voted_for }),
+            // With this, the write gives the same log whether it replaces the earlier ones or follows them.
+            truncate: Some(LogIndex(1)),
+            append: entries.into(),
+            snapshot: self.log.snapshot().cloned(),
+        }
+    }
+
     /// Sends a reply, which leaves once the state that it reports is durable.
     pub(super) fn reply(&mut self, to: NodeId, message: Message, effects: &mut impl Effects) {
         self.persist_hard_state(effects);

@@ -143,7 +143,7 @@ impl Node {
     }
 
     /// Starts a round, and sends its heartbeats at once.
-    fn start_round(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(super) fn start_round(&mut self, now: Micros, effects: &mut impl Effects) {
         self.advance_round(now);
 
         for to in self.peers() {
@@ -219,9 +219,15 @@ impl Node {
         true
     }
 
+    /// The latest round that a quorum has answered.
+    #[inline]
+    pub(super) fn confirmed_round(&self) -> Round {
+        Round(self.reached_by_quorum(|progress| progress.round.0))
+    }
+
     /// Answers the reads whose round a quorum has answered, and extends the lease.
     fn confirm_rounds(&mut self, now: Micros, effects: &mut impl Effects) {
-        let confirmed = Round(self.reached_by_quorum(|progress| progress.round.0));
+        let confirmed = self.confirmed_round();
 
         let duration = self.lease_duration();
         self.reads.lease.extend(confirmed, duration);

@@ -27,6 +27,9 @@ impl Node {
     ///
     /// Returns the first command's index. The others follow it in order, and all have the node's current term. Returns
     /// `None` and appends nothing if there are no commands, or if the node does not lead or is transferring its leadership.
+    ///
+    /// A lone voter is a quorum by itself. If its write is durable at once, it [applies](Effects::apply) the commands
+    /// **before this call returns.** So register a waiting client first, under the index `log().last_index().next()`.
     pub fn propose_all(
         &mut self,
         now: Micros,

@@ -9,7 +9,9 @@
 use serde::Serialize;
 
 use crate::kv::DecodeCache;
-use crate::raft::{self, Invitation, LogIndex, Micros, Node, Role, Roster, Rules, Term};
+use crate::raft::{
+    self, Invitation, InvitationRequest, LogIndex, Micros, Node, Payload, Role, Roster, Rules, Term,
+};
 use crate::scenario::{
     self, BadInput, GREATEST_INTEGER, GraderVersion, Item, Json, NetworkSettings, Object, plain, written,
 };
@@ -22,6 +24,13 @@ use super::wire::{self, AddressBook, Asker, Durable, Incoming, Request, Unanswer
 
 /// Max time that a host may pass, in ms. Every JavaScript clock, including `Date`, is far below it.
 const LATEST_MS: f64 = 9_000_000_000_000.0;
+
+/// The most bytes of keys and values that [`Member::compact`] puts into a snapshot. A snapshot is one write, which must
+/// fit into a JavaScript string, and the replica does nothing else while it encodes it.
+const MAX_SNAPSHOT_BYTES: usize = 64 << 20;
+
+/// A snapshot up to this size is cheap, even if it saves little space.
+const SMALL_SNAPSHOT_BYTES: usize = 1 << 20;
 
 /// A replica that is hosted by another program.
 ///
@@ -96,15 +105,33 @@ impl Member {
     /// the default for that option; it should differ on every restart.
     ///
     /// Without `durable` and `join`, the member creates a cluster. That is unsafe for a replica that has been a member
-    /// before. Such a replica needs `join`: the `term` and `index` from the leader's [`Member::invite`], on every start.
+    /// before. Such a replica needs `join`: the `term` and `index` from [`Member::request_invitation`], on every start.
     ///
     /// # Errors
     /// What is wrong with the options, and where.
     pub fn new(options: &str, seed: u64, now: f64) -> Result<Self, BadInput> {
+        Self::with_writes(options, std::iter::empty(), seed, now)
+    }
+
+    /// Like [`Member::new`], but takes the writes of `durable` one by one, so that they need not fit into one text.
+    #[doc(hidden)]
+    pub fn with_writes(
+        options: &str,
+        writes: impl Iterator<Item = String>,
+        seed: u64,
+        now: f64,
+    ) -> Result<Self, BadInput> {
         let now = moment(now, Micros::ZERO)?;
         let json = Json::parse_any_length(options)?;
-        let Options { book, blueprint, durable, invitation } =
+        let Options { book, blueprint, mut durable, invitation } =
             Options::read(Item::root(&json, "options"), seed)?;
+
+        for (position, write) in writes.enumerate() {
+            durable.read_next(&write, &book).map_err(|bad| {
+                BadInput::new(format!("options.durable[{position}]{}", bad.place), bad.message.clone())
+            })?;
+        }
+
         let last_write = durable.last_write;
         let disk = Disk::holding(durable.hard_state, durable.log);
         let mut post = Post::new(Network::new(AT_ONCE, 0), 0);
@@ -217,10 +244,61 @@ impl Member {
         Ok(())
     }
 
-    /// An invitation for a replica that joins with an empty disk: see [`Node::invite`].
+    /// Replaces the applied entries by a snapshot of the store (§7). A large snapshot is costly, so this does nothing if
+    /// the keys and values exceed 64 MiB, or if they exceed both 1 MiB and half of the log.
+    pub fn compact(&mut self, now: f64) -> Output {
+        let taken = moment(now, self.now).map(|now| {
+            self.now = now;
+            if self.is_worth_compacting() {
+                self.work(Replica::compact);
+            }
+        });
+        self.output(taken)
+    }
+
+    fn is_worth_compacting(&self) -> bool {
+        let store_bytes: usize =
+            self.replica.store().iter().map(|(key, value)| key.len() + value.len()).sum();
+
+        let log = self.replica.log();
+        let mut log_bytes = 0;
+        for entry in log.from(log.snapshot_index().next()) {
+            if let Payload::Command(command) = &entry.payload {
+                log_bytes += command.len();
+            }
+        }
+
+        store_bytes <= (log_bytes / 2).clamp(SMALL_SNAPSHOT_BYTES, MAX_SNAPSHOT_BYTES)
+    }
+
+    /// A request for [`Member::request_invitation`], for a replica that will never use its old disk again.
     ///
     /// # Errors
     /// If there is no such replica.
+    pub fn new_invitation_request(&self, id: &str) -> Result<InvitationRequest, BadInput> {
+        self.book.read_replica(Item::root(&Json::Text(id.into()), "id")).map(InvitationRequest::new)
+    }
+
+    /// Asks for an invitation: see [`Node::request_invitation`]. Handle the output even if there is no invitation yet.
+    pub fn request_invitation(
+        &mut self,
+        request: &mut InvitationRequest,
+        now: f64,
+    ) -> (Output, Option<Invitation>) {
+        let mut invitation = None;
+        let taken = moment(now, self.now).map(|now| {
+            self.now = now;
+            self.work(|replica, around| invitation = replica.request_invitation(request, around));
+        });
+        (self.output(taken), invitation)
+    }
+
+    /// An invitation without the confirmation that this replica still leads: see [`Node::invite`].
+    ///
+    /// # Errors
+    /// If there is no such replica.
+    #[deprecated(note = "unsafe on a deposed leader: use `request_invitation`")]
+    #[expect(deprecated, reason = "this call is deprecated too")]
     pub fn invite(&self, id: &str) -> Result<Option<Invitation>, BadInput> {
         let id = self.book.read_replica(Item::root(&Json::Text(id.into()), "id"))?;
         Ok(self.replica.node().and_then(|node| node.invite(id)))
@@ -337,7 +415,8 @@ impl Options {
 }
 
 fn read_invitation(item: Item<'_>) -> Result<Invitation, BadInput> {
-    let mut object = item.object().map_err(|_| item.refused("an invitation from the leader's invite()"))?;
+    let mut object =
+        item.object().map_err(|_| item.refused("an invitation from the leader's requestInvitation()"))?;
     let term = Term(object.need("term")?.whole(1, GREATEST_INTEGER)?);
     let index = LogIndex(object.need("index")?.whole(1, GREATEST_INTEGER)?);
 

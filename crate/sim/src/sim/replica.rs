@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use crate::kv::{DecodeCache, Digest, Store};
 use crate::raft::{
-    self, Change, Entry, Input, Invitation, Log, LogIndex, Message, Micros, Node, NodeId, Payload, Persist,
-    Role, Roster, Rules, Term,
+    self, Change, Entry, Input, Invitation, InvitationRequest, Log, LogIndex, Message, Micros, Node, NodeId,
+    Payload, Persist, Role, Roster, Rules, Term,
 };
 
 use super::address::Address;
@@ -306,6 +306,20 @@ impl Replica {
     /// Asks the node to change the configuration. Only a leader accepts this.
     pub fn change(&mut self, change: Change, context: &mut ReplicaContext<'_>) {
         self.step(Input::Change(change), context);
+    }
+
+    /// See [`Node::request_invitation`].
+    pub(crate) fn request_invitation(
+        &mut self,
+        request: &mut InvitationRequest,
+        context: &mut ReplicaContext<'_>,
+    ) -> Option<Invitation> {
+        let now = self.host.reading_at(context.now);
+        self.node.as_mut()?.request_invitation(
+            now,
+            request,
+            &mut HostEffects { host: &mut self.host, context },
+        )
     }
 
     /// Gives the node an input, then serves the requests that no longer need to wait.

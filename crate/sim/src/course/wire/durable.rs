@@ -40,6 +40,11 @@ impl Durable {
         Ok(durable)
     }
 
+    /// Reads one more write from its JSON text.
+    pub(crate) fn read_next(&mut self, write: &str, book: &AddressBook) -> Result<(), BadInput> {
+        self.take(Item::root(&Json::parse_any_length(write)?, ""), book)
+    }
+
     fn take(&mut self, item: Item<'_>, book: &AddressBook) -> Result<(), BadInput> {
         let mut object = item.object()?;
         let whole = object.read("whole", Item::flag)?.unwrap_or(false);

@@ -207,6 +207,10 @@ impl Cluster {
     }
 
     /// The leader's invitation for a replica, or the reason why there is none.
+    #[expect(
+        deprecated,
+        reason = "the simulation sees every replica, so it needs no round to rule out a deposed leader"
+    )]
     fn invitation_for(&self, id: NodeId) -> Result<Invitation, &'static str> {
         // A deposed leader would not know if its successor has added the replica again.
         let is_current =
