@@ -1,51 +1,105 @@
 // The folder of udp-cluster.mjs, which has one state file for each replica.
 
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import fs from 'node:fs';
 import { dirname, join } from 'node:path';
-import { createState, decodeHeader, migrateState, syncFolder } from './state-file.mjs';
+import {
+  createState,
+  decodeHeader,
+  migrateState,
+  needsMigration,
+  readStart,
+  replaceAtomically,
+  syncFolder,
+} from './state-file.mjs';
 
 /** Messages name their sender and receiver by four hex digits. People see the replicas as S1, S2 and S3. */
 export const REPLICAS = ['0001', '0002', '0003'];
 export const nameOf = (id) => `S${Number(id)}`;
 export const fileOf = (folder, id) => join(folder, `${nameOf(id)}.jsonl`);
 
-/** This empty file says that the cluster has been created. Without it, losing all state files would create a new one. */
+/**
+ * This file says that the cluster has been created, and has its ID. Without it, losing all state files would create a new
+ * cluster, and two files of another cluster would outvote the third. Release 1.2.0 left it empty.
+ */
 const CREATED = 'raft-example.created';
 
-/** Creates the cluster's files, or migrates those of release 1.1.0. Continues if that was interrupted. Returns the cluster's ID. */
+/** That file's name until every state file has a header. */
+const CREATING = 'raft-example.creating';
+
+/** This file has the ID of the process that uses the folder. */
+const LOCK = 'raft-example.lock';
+const CLAIM = /^raft-example\.lock\.(?<pid>\d+)-\w+$/;
+const CLAIM_ATTEMPTS = 40;
+const MAX_CLAIM_DELAY_MS = 100;
+
+/** Creates the cluster's files, or migrates those of earlier releases. Continues if that was interrupted. Returns the cluster's ID. */
 export function prepareFiles(folder) {
   const files = REPLICAS.map((replica) => inspect(folder, replica));
+  const isCreated = fs.existsSync(join(folder, CREATED));
+  const isNew = !isCreated && files.every(({ isUnused }) => isUnused);
+  const oldFiles = isCreated
+    ? []
+    : files.filter(({ file, isReadable }) => isReadable && needsMigration(file));
 
-  // One file may come from another cluster, so prefer an ID that two files share.
-  const ids = files.flatMap(({ header }) => header?.cluster ?? []);
-  const sharedId = ids.find((id, index) => ids.indexOf(id) < index);
-  const cluster = sharedId ?? ids[0] ?? randomBytes(8).toString('hex');
-  if (fs.existsSync(join(folder, CREATED))) return cluster;
+  const idFile = join(folder, isCreated ? CREATED : CREATING);
+  let cluster = /\b[\da-f]{16}\b/.exec(readIfPresent(idFile))?.[0];
+  if (cluster === undefined) {
+    const withHeader = files.filter(({ header }) => header?.cluster !== undefined);
+    cluster = sharedId([...withHeader, ...oldFiles], idFile) ?? randomBytes(8).toString('hex');
 
-  const isNew = files.every(({ isUnused }) => isUnused);
-  for (const { replica, isReadable } of files) {
-    if (isNew) createState(fileOf(folder, replica), { cluster, replica });
-    else if (isReadable) migrateState(fileOf(folder, replica), { cluster, replica });
+    // A single file may be a stray one, and the cluster cannot start from it anyway.
+    if (!isNew && withHeader.length < 2 && oldFiles.length === 0) return cluster;
+    replaceAtomically(idFile, (descriptor) => fs.writeFileSync(descriptor, `${cluster}\n`));
   }
+  if (isCreated) return cluster;
+
+  if (isNew) for (const { file, replica } of files) createState(file, { cluster, replica });
+  for (const { file, replica } of oldFiles) migrateState(file, { cluster, replica });
 
   // As long as one file has no header, someone may still put back its intact version of release 1.1.0.
   if (REPLICAS.every((replica) => inspect(folder, replica).header !== undefined)) {
-    fs.writeFileSync(join(folder, CREATED), '');
+    fs.renameSync(idFile, join(folder, CREATED));
     syncFolder(folder);
     syncFolder(dirname(folder));
   }
   return cluster;
 }
 
+/** The cluster that all these files name. If they differ, a majority does not prove which of them belong here. */
+function sharedId(files, idFile) {
+  const ids = files.map(({ header }) => header?.cluster);
+  if (new Set(ids).size <= 1) return ids[0];
+
+  const origins = files.map(
+    ({ replica, header }) =>
+      `${nameOf(replica)} is from ${header ? `cluster ${header.cluster}` : 'release 1.1.0'}`,
+  );
+  throw new Error(
+    `Its files do not name the same cluster: ${origins.join(', ')}. ` +
+      `Move away the files that do not belong here, or write this folder's cluster ID into ${idFile}.`,
+  );
+}
+
 function inspect(folder, replica) {
+  const file = fileOf(folder, replica);
   try {
-    const bytes = fs.readFileSync(fileOf(folder, replica));
+    const bytes = readStart(file);
     const header = decodeHeader(bytes);
-    return { replica, header, isReadable: true, isUnused: bytes.length === 0 || header?.length === 0 };
+    return { file, replica, header, isReadable: true, isUnused: bytes.length === 0 || header?.length === 0 };
   } catch (error) {
     // The replica reports the problem when it starts, and the others run without it.
-    return { replica, isReadable: false, isUnused: error.code === 'ENOENT' };
+    return { file, replica, isReadable: false, isUnused: error.cause?.code === 'ENOENT' };
+  }
+}
+
+/** Reads a file that has only an ID. PowerShell saves such a file as UTF-16, which adds zeros. */
+function readIfPresent(file) {
+  try {
+    return fs.readFileSync(file, 'utf8').replaceAll('\0', '');
+  } catch (error) {
+    if (error.code === 'ENOENT') return '';
+    throw error;
   }
 }
 
@@ -65,34 +119,60 @@ export function replaceFile(folder, owner) {
   return kept;
 }
 
-/** Two clusters that wrote to the same files would destroy each other's logs. */
+/**
+ * Two clusters that wrote to the same files would destroy each other's logs.
+ *
+ * A killed cluster leaves its lock behind, and checking and replacing that lock are two steps. So each start first writes
+ * a claim with a name of its own, and goes on only if it sees no other. Of two starts, at least one sees the other's.
+ */
 export function lockFolder(folder) {
-  const lock = join(folder, 'raft-example.lock');
+  const lock = join(folder, LOCK);
+  const claim = `${lock}.${process.pid}-${randomBytes(8).toString('hex')}`;
+  const inUse = (file) => new Error(`Another cluster is using it. If that is not so, delete ${file}.`);
 
-  // A cluster that was killed leaves its lock behind. An empty lock is still being written.
-  const owner = fs.existsSync(lock) ? fs.readFileSync(lock, 'utf8') : '';
-  if (owner !== '' && !isAlive(Number(owner))) fs.rmSync(lock, { force: true });
+  for (let attempt = 1; ; attempt++) {
+    try {
+      fs.writeFileSync(claim, String(process.pid));
 
-  // With "wx", only one of two processes that start together can create the file.
-  let descriptor;
-  try {
-    descriptor = fs.openSync(lock, 'wx');
-  } catch (error) {
-    if (error.code !== 'EEXIST') throw error;
-    throw new Error(`Another cluster is using it. If that is not so, delete ${lock}.`, { cause: error });
+      // A claim turns into the lock, so we must look at the claims first.
+      const rival = liveClaims(folder).find((other) => other !== claim);
+      if (isAlive(Number(readIfPresent(lock)))) throw inUse(lock);
+
+      if (rival === undefined) {
+        fs.renameSync(claim, lock);
+        process.on('exit', () => fs.rmSync(lock, { force: true }));
+        return;
+      }
+      if (attempt === CLAIM_ATTEMPTS) throw inUse(rival);
+    } finally {
+      fs.rmSync(claim, { force: true });
+    }
+
+    // Both starts may have withdrawn. As in an election, a random delay lets one of them win next time.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, randomInt(MAX_CLAIM_DELAY_MS));
   }
+}
 
-  // Remove the lock even if a full disk leaves it empty.
-  process.on('exit', () => fs.rmSync(lock, { force: true }));
-  fs.writeFileSync(descriptor, String(process.pid));
-  fs.closeSync(descriptor);
+/** The claims of running processes. Removes the others, which is safe because their names are never used again. */
+function liveClaims(folder) {
+  const claims = [];
+
+  for (const name of fs.readdirSync(folder)) {
+    const pid = CLAIM.exec(name)?.groups.pid;
+    if (pid === undefined) continue;
+
+    if (isAlive(Number(pid))) claims.push(join(folder, name));
+    else fs.rmSync(join(folder, name), { force: true });
+  }
+  return claims;
 }
 
 function isAlive(pid) {
   try {
     // Signal 0 only checks that the process exists.
     return pid > 0 && process.kill(pid, 0);
-  } catch {
-    return false;
+  } catch (error) {
+    // We may not signal another user's process.
+    return error.code === 'EPERM';
   }
 }

@@ -7,6 +7,8 @@
 // - Whatever is wrong or missing within that length is damage, and the replica must not start.
 //
 // The header fits into one sector, which disks write atomically. If one does not, the header's own checksum shows it.
+//
+// A file may be larger than any string or buffer, so it is always read in chunks.
 
 import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
@@ -15,6 +17,7 @@ import { dirname } from 'node:path';
 
 const FORMAT = 2;
 const HEADER_BYTES = 256;
+const CHUNK_BYTES = 64 * 1024;
 
 /** Release 1.1.0 wrote the same lines, but no header. */
 const HEADERLESS_START = '{"write":';
@@ -52,70 +55,89 @@ export function decodeHeader(bytes) {
 
 /** Creates a file in one step, so that a crash leaves either all of it, or whatever had its name before. */
 export function createState(file, owner, lines = Buffer.alloc(0)) {
-  const header = encodeHeader(owner, lines.length, checksumOf(hashOf(lines)));
-  const temporary = `${file}.new`;
+  createFromChunks(file, owner, [lines]);
+}
 
-  try {
-    changeAndSync(temporary, 'w', (descriptor) => writeAt(descriptor, Buffer.concat([header, lines]), 0));
-  } catch (error) {
-    fs.rmSync(temporary, { force: true });
-    throw error;
-  }
+/** Returns the length and the hash of the chunks. */
+function createFromChunks(file, owner, chunks) {
+  const hash = hashOf('');
+  let length = 0;
 
-  fs.renameSync(temporary, file);
-  syncFolder(dirname(file));
+  replaceAtomically(file, (descriptor) => {
+    for (const chunk of chunks) {
+      writeAt(descriptor, chunk, HEADER_BYTES + length);
+      hash.update(chunk);
+      length += chunk.length;
+    }
+    writeAt(descriptor, encodeHeader(owner, length, checksumOf(hash)), 0);
+  });
+  return { length, hash };
 }
 
 /** Adds a header to a file of release 1.1.0. Leaves any other file as it is, including a damaged one. */
 export function migrateState(file, owner) {
-  const bytes = readState(file);
-  if (!isHeaderless(bytes)) return;
+  if (needsMigration(file)) createFromChunks(file, owner, headerlessLines(file));
+}
 
-  const lines = withoutTornWrite(bytes);
-  if (lines.length > 0 && parseWrites(lines) !== undefined) createState(file, owner, lines);
+/** Whether this is an intact file of release 1.1.0. */
+export function needsMigration(file) {
+  if (!isHeaderless(readStart(file))) return false;
+
+  try {
+    const writes = parseWrites(file, headerlessLines(file));
+    let count = 0;
+    while (!writes.next().done) count++;
+    return count > 0;
+  } catch (error) {
+    if (error instanceof DamagedFile) return false;
+    throw error;
+  }
 }
 
 /** In a file without a header, only an unfinished last line shows a torn write. */
-function withoutTornWrite(bytes) {
-  const end = bytes.lastIndexOf('\n') + 1;
+function* headerlessLines(file) {
+  for (const line of splitLines(readChunks(file, 0, Infinity))) {
+    if (line.includes('\n')) {
+      yield line;
+    } else if (parseWrite(line) !== undefined) {
+      // An editor may have removed the line break after an acknowledged write. Keeping a whole write is always safe.
+      yield Buffer.concat([line, Buffer.from('\n')]);
+    }
+  }
+}
 
-  // An editor may have removed the line break after an acknowledged write. Keeping a whole write is always safe.
-  const lacksOnlyLineBreak = end < bytes.length && parseWrites(bytes) !== undefined;
-  return lacksOnlyLineBreak ? Buffer.concat([bytes, Buffer.from('\n')]) : bytes.subarray(0, end);
+/** Like `streamState`, but `kept` is an array, so all writes are in memory at once. */
+export function openState(file, owner) {
+  const state = streamState(file, owner);
+  return { ...state, kept: [...state.kept] };
 }
 
 /**
- * Opens the file of `owner`, which has the IDs `replica` and `cluster`. Returns the options `kept`, `keep` and `join` for
- * `host`. Throws a `DamagedFile`, and changes nothing, if the replica must not start from this file.
+ * Opens the file of `owner`, which has the IDs `replica` and `cluster`. Returns the options `kept`, `keep`, `size` and
+ * `join` for `host`. Throws a `DamagedFile`, and changes nothing, if the replica must not start from this file.
  */
-export function openState(file, owner = {}) {
+export function streamState(file, owner = {}) {
   // A cluster prepares its replicas' files. A replica that runs by itself cannot tell a lost file from a first start.
   if (owner.cluster === undefined) {
     if (fs.existsSync(file)) migrateState(file, owner);
     else createState(file, owner);
   }
 
-  const bytes = readState(file);
-  const header = checkHeader(file, bytes, owner);
-
+  const header = checkHeader(file, readStart(file), owner);
   let { length } = header;
-  const lines = bytes.subarray(HEADER_BYTES, HEADER_BYTES + length);
-  if (lines.length < length) {
-    throw new DamagedFile(
-      `${file} is damaged: only ${lines.length} of its ${length} bytes of completed writes are left.`,
-    );
-  }
-
-  const hash = hashOf(lines);
-  const kept = checksumOf(hash) === header.checksum ? parseWrites(lines) : undefined;
-  if (kept === undefined) throw new DamagedFile(`${file} is damaged: its checksum is wrong.`);
+  let hash = checkWrites(file, header);
 
   // Drop a torn write. Sync even if there is none, because a killed process may have left its last header unsynced.
   changeAndSync(file, 'r+', (descriptor) => fs.ftruncateSync(descriptor, HEADER_BYTES + length));
 
-  /** Makes writes durable. If this throws, the replica must stop. */
+  /** Makes writes durable. A `whole` write replaces the file. If this throws, the replica must stop. */
   function keep(writes) {
     const added = Buffer.from(writes.map((write) => `${JSON.stringify(write)}\n`).join(''));
+    if (writes[0]?.whole) {
+      // The file may be a link to another disk, and must stay there.
+      ({ length, hash } = createFromChunks(fs.realpathSync(file), header, [added]));
+      return;
+    }
     changeAndSync(file, 'r+', (descriptor) => writeAt(descriptor, added, HEADER_BYTES + length));
 
     length += added.length;
@@ -123,25 +145,82 @@ export function openState(file, owner = {}) {
     changeAndSync(file, 'r+', (descriptor) => writeAt(descriptor, updated, 0));
   }
 
-  return { kept, keep, join: header.join };
+  // Each iteration reads the file again. A generator would be empty the second time, like a lost disk.
+  const kept = {
+    [Symbol.iterator]: () => parseWrites(file, splitLines(readChunks(file, HEADER_BYTES, length))),
+  };
+  return { kept, keep, size: () => length, join: header.join };
 }
 
-function readState(file) {
+/** The bytes where a header belongs. */
+export function readStart(file) {
+  return Buffer.concat([...readChunks(file, 0, HEADER_BYTES)]);
+}
+
+/** Reads `length` bytes from `start` on, or fewer if the file ends. */
+function* readChunks(file, start, length) {
+  let descriptor;
   try {
-    return fs.readFileSync(file);
+    descriptor = fs.openSync(file, 'r');
+
+    for (let done = 0; done < length;) {
+      const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, length - done));
+      const count = fs.readSync(descriptor, chunk, 0, chunk.length, start + done);
+      if (count === 0) return;
+
+      done += count;
+      yield chunk.subarray(0, count);
+    }
   } catch (error) {
-    if (error.code === 'ENOENT') throw new DamagedFile(`${file} is missing.`);
+    if (error.code === 'ENOENT') throw new DamagedFile(`${file} is missing.`, { cause: error });
     if (error.code === 'EISDIR') throw new DamagedFile(`${file} is a folder, not a file.`);
     if (error.code === 'EIO') throw new DamagedFile(`${file} is damaged: the disk cannot read it.`);
     throw error;
+  } finally {
+    if (descriptor !== undefined) fs.closeSync(descriptor);
   }
+}
+
+/** The lines in these chunks, with their line breaks. The last one may have none. */
+function* splitLines(chunks) {
+  let parts = [];
+
+  for (let rest of chunks) {
+    for (let end = rest.indexOf('\n'); end !== -1; end = rest.indexOf('\n')) {
+      yield Buffer.concat([...parts, rest.subarray(0, end + 1)]);
+      parts = [];
+      rest = rest.subarray(end + 1);
+    }
+    if (rest.length > 0) parts.push(rest);
+  }
+
+  if (parts.length > 0) yield Buffer.concat(parts);
+}
+
+/** Checks the completed writes against the header, and returns their hash. */
+function checkWrites(file, header) {
+  const hash = hashOf('');
+  let length = 0;
+  for (const chunk of readChunks(file, HEADER_BYTES, header.length)) {
+    hash.update(chunk);
+    length += chunk.length;
+  }
+
+  if (length < header.length) {
+    throw new DamagedFile(
+      `${file} is damaged: only ${length} of its ${header.length} bytes of completed writes are left.`,
+    );
+  }
+  if (checksumOf(hash) !== header.checksum)
+    throw new DamagedFile(`${file} is damaged: its checksum is wrong.`);
+  return hash;
 }
 
 function checkHeader(file, bytes, owner) {
   if (bytes.length === 0) throw new DamagedFile(`${file} is empty.`);
 
   const header = decodeHeader(bytes);
-  if (header === undefined) throw new DamagedFile(`${file} is damaged: ${whyNoHeader(bytes)}.`);
+  if (header === undefined) throw new DamagedFile(`${file} is damaged: ${whyNoHeader(file, bytes)}.`);
 
   if (owner.cluster !== undefined && header.cluster !== owner.cluster) {
     throw new DamagedFile(`${file} belongs to another cluster.`);
@@ -152,13 +231,12 @@ function checkHeader(file, bytes, owner) {
   return header;
 }
 
-function whyNoHeader(bytes) {
+function whyNoHeader(file, bytes) {
   const start = bytes.toString('latin1', 0, HEADER_BYTES);
 
   if (BYTE_ORDER_MARKS.some((mark) => start.startsWith(mark))) return 'it was saved with a byte order mark';
   if (isHeaderless(bytes)) {
-    const isIntact = parseWrites(withoutTornWrite(bytes))?.length > 0;
-    return isIntact
+    return needsMigration(file)
       ? 'it has lost its header, or is an old copy from release 1.1.0'
       : 'a write is unreadable or missing';
   }
@@ -166,17 +244,26 @@ function whyNoHeader(bytes) {
   return 'it has no valid header';
 }
 
-/** The writes in these lines, or `undefined` if one is unreadable or missing. */
-function parseWrites(lines) {
-  if (!isUtf8(lines)) return undefined;
-  const texts = lines.toString().split('\n').filter(Boolean);
+/** The writes in these lines. Throws a `DamagedFile` if one is unreadable or missing. */
+function* parseWrites(file, lines) {
+  let previous = 0;
 
+  for (const line of lines) {
+    const isOnlyLineBreak = line.length === 1;
+    if (isOnlyLineBreak) continue;
+
+    const write = parseWrite(line);
+    const isNext = write?.whole || write?.write === previous + 1;
+    if (!isNext) throw new DamagedFile(`${file} is damaged: a write is unreadable or missing.`);
+
+    previous = write.write;
+    yield write;
+  }
+}
+
+function parseWrite(line) {
   try {
-    const writes = texts.map((text) => JSON.parse(text));
-    const hasGap = writes.some(
-      ({ write, whole }, index) => !whole && write !== (writes[index - 1]?.write ?? 0) + 1,
-    );
-    return hasGap ? undefined : writes;
+    return isUtf8(line) ? JSON.parse(line.toString()) : undefined;
   } catch {
     return undefined;
   }
@@ -188,6 +275,21 @@ export function reasonOf(error) {
     return 'the disk is full. Free some space, and try again.';
   if (error.code === 'EFBIG') return 'the file has reached the largest size that this system allows.';
   return error.message;
+}
+
+/** Has `write` fill a temporary file, which takes the place of `file` once it is durable. */
+export function replaceAtomically(file, write) {
+  const temporary = `${file}.new`;
+
+  try {
+    changeAndSync(temporary, 'w', write);
+  } catch (error) {
+    fs.rmSync(temporary, { force: true });
+    throw error;
+  }
+
+  fs.renameSync(temporary, file);
+  syncFolder(dirname(file));
 }
 
 /** A file's new name is durable only once its folder is. Node cannot sync a folder on Windows. */

@@ -20,11 +20,14 @@ import { reasonOf } from './state-file.mjs';
 const LOOPBACK = '127.0.0.1';
 const DEFAULT_FOLDER = 'raft-example';
 
+/** macOS refuses a datagram that is larger than the socket's send buffer, which has 9,216 bytes by default. */
+const SOCKET_OPTIONS = { type: 'udp4', sendBufferSize: 256 * 1024 };
+
 const CLIENT = '00C1';
 const UNKNOWN = 'FFFF';
 
 /** Slower than the library's defaults, so that a busy computer does not cause elections. */
-const RAFT = { election_timeout_ms: [500, 1000], heartbeat_ms: 100 };
+const RAFT = { election_timeout_ms: [500, 1000], heartbeat_ms: 100, snapshot_chunk: 32_768 };
 const ANSWER_TIMEOUT_MS = 500;
 const RETRY_DELAY_MS = 50;
 
@@ -58,7 +61,7 @@ class Cluster extends EventEmitter {
   #id;
   /** The replicas that have refused to start from their files. */
   #damaged = new Set();
-  #socket = createSocket('udp4');
+  #socket = createSocket(SOCKET_OPTIONS);
   /** The running replicas by ID. Each has a process, and a port once it has said hello. */
   #running = new Map();
   /** The sender of the AppendEntries with the latest term so far. */

@@ -8,13 +8,19 @@
 import { createSocket } from 'node:dgram';
 import { existsSync, realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { Replica } from '../dist/raft-playground.mjs';
-import { DamagedFile, openState, reasonOf } from './state-file.mjs';
+import { InvitationRequest, Replica } from '../dist/raft-playground.mjs';
+import { DamagedFile, openState, reasonOf, streamState } from './state-file.mjs';
 
 export { openState };
 
 /** A datagram holds 65,507 bytes. A request must leave room for the fields of the AppendEntries that will carry it. */
 const MAX_REQUEST_BYTES = 64_000;
+
+/** macOS refuses a datagram that is larger than the socket's send buffer, which has 9,216 bytes by default. */
+const SOCKET_OPTIONS = { type: 'udp4', sendBufferSize: 256 * 1024 };
+
+/** A file is compacted once it has this size, and has also doubled since its last compaction. */
+const MIN_COMPACTION_BYTES = 1024 * 1024;
 
 /** The default settings are tuned for the course, which counts messages and loses some. */
 export const COURSE_SETTINGS = {
@@ -31,6 +37,7 @@ export const COURSE_SETTINGS = {
 /**
  * Runs a replica until `stop` is called. `kept` are the writes from before a restart; `keep` must make new writes
  * durable before it returns. If it throws, the replica stops and calls `failed`. `join` is the option of `Replica`.
+ * With `size`, which returns the number of stored bytes, the replica compacts its log and gives `keep` a `whole` write.
  */
 export async function host({
   port,
@@ -39,19 +46,23 @@ export async function host({
   raft = COURSE_SETTINGS,
   kept = [],
   keep = () => {},
+  size,
   join,
   failed,
 }) {
   const replica = new Replica({ id, peers, raft, durable: kept, join }, performance.now());
-  const socket = createSocket('udp4');
+  const socket = createSocket(SOCKET_OPTIONS);
   let timer;
+  let compactAtSize = MIN_COMPACTION_BYTES;
+  let compactAtIndex;
 
   // The writes must be durable before the messages leave.
   function carryOut({ writes, messages, deadline, refused }) {
     if (refused) console.error(`${id} refuses a message: ${refused.place}: ${refused.message}`);
 
     try {
-      if (writes.length > 0) keep(writes);
+      store(writes);
+      compactIfDue();
     } catch (error) {
       // The replica's memory is now ahead of its disk, so it must not send anything again.
       stop();
@@ -64,6 +75,29 @@ export async function host({
 
     clearTimeout(timer);
     if (deadline !== null) timer = setTimeout(tick, Math.max(0, deadline - performance.now()));
+  }
+
+  function store(writes) {
+    const canShrink = size !== undefined && writes.some((write) => write.snapshot !== undefined);
+    if (canShrink) keep([replica.durable()]);
+    else if (writes.length > 0) keep(writes);
+  }
+
+  /** Without this, the file and the replica's memory would grow with every request, even for a single key. */
+  function compactIfDue() {
+    if (size === undefined || size() < compactAtSize) return;
+
+    // A snapshot covers only applied entries, so wait for those that have filled the file.
+    const { lastApplied, lastLogIndex } = replica.status();
+    compactAtIndex ??= lastLogIndex;
+    if (lastApplied < compactAtIndex) return;
+
+    const { writes, messages } = replica.compact(performance.now());
+    store(writes);
+    messages.forEach(send);
+
+    compactAtIndex = undefined;
+    compactAtSize = Math.max(MIN_COMPACTION_BYTES, 2 * size());
   }
 
   function tick() {
@@ -101,6 +135,12 @@ export async function host({
     carryOut(replica.configure({ voters }, performance.now()));
   }
 
+  function requestInvitation(request) {
+    const output = replica.requestInvitation(request, performance.now());
+    carryOut(output);
+    return output.invitation;
+  }
+
   function stop() {
     clearTimeout(timer);
     socket.close();
@@ -110,7 +150,7 @@ export async function host({
   await new Promise((resolve) => socket.bind(0, '127.0.0.1', resolve));
   carryOut(replica.hello());
 
-  return { replica, configure, stop };
+  return { replica, configure, requestInvitation, stop };
 }
 
 function parseObject(text) {
@@ -121,13 +161,20 @@ function parseObject(text) {
   }
 }
 
+/** The requests for invitations, by the ID of their membership change. Each is for one new file. */
+const invitationRequests = new Map();
+
 /** udp-cluster.mjs repeats a membership change until we answer that it is committed. */
-function changeVoters({ replica, configure }, { request, voters, invited }) {
+function changeVoters({ replica, configure, requestInvitation }, { request, voters, invited }) {
+  let invitation;
+  if (invited !== undefined) {
+    if (!invitationRequests.has(request)) invitationRequests.set(request, new InvitationRequest(invited));
+    invitation = requestInvitation(invitationRequests.get(request));
+  }
+
+  // There is no invitation while the invited replica is still a learner, or before a quorum has confirmed that we lead.
   const committed = replica.voters();
   const isDone = committed?.length === voters.length && voters.every((id) => committed.includes(id));
-  const invitation = invited === undefined ? undefined : replica.invite(invited);
-
-  // There is no invitation while the invited replica is still a learner.
   if (isDone && invitation !== null) process.send({ request, invitation });
   else configure(voters);
 }
@@ -163,7 +210,7 @@ async function main([port, id, ...peers]) {
   }
 
   try {
-    const state = file === undefined ? {} : openState(file, { cluster, replica: id });
+    const state = file === undefined ? {} : streamState(file, { cluster, replica: id });
     const raft = settings === undefined ? COURSE_SETTINGS : JSON.parse(settings);
     const failed = (error) =>
       exitWith(`has stopped, because it cannot write to ${file}: ${reasonOf(error)}`, false);

@@ -16,13 +16,14 @@ interface StateFile {
 interface ClusterFolder {
   REPLICAS: string[];
   fileOf: (folder: string, replica: string) => string;
+  lockFolder: (folder: string) => void;
   prepareFiles: (folder: string) => string;
 }
 
 const example = (name: string): Promise<unknown> =>
   import(new URL(`../../examples/${name}`, import.meta.url).href);
 const { DamagedFile, createState, openState } = (await example('state-file.mjs')) as StateFile;
-const { REPLICAS, fileOf, prepareFiles } = (await example('cluster-folder.mjs')) as ClusterFolder;
+const { REPLICAS, fileOf, lockFolder, prepareFiles } = (await example('cluster-folder.mjs')) as ClusterFolder;
 
 /** Written by release 1.1.0. */
 const RELEASED = 'tests/stored/example-store';
@@ -177,8 +178,86 @@ test.each<[string, (text: string) => string]>([
 });
 
 test('a file that the disk cannot read counts as damaged', () => {
-  vi.spyOn(fs, 'readFileSync').mockImplementationOnce(() => {
+  vi.spyOn(fs, 'readSync').mockImplementationOnce(() => {
     throw Object.assign(new Error('i/o error'), { code: 'EIO' });
   });
   expect(() => openState(file, OWNER)).toThrow(DamagedFile);
 });
+
+test('writes and characters may span the chunks in which a file is read', () => {
+  const long = { ...NEXT_WRITE, value: '€'.repeat(100_000) };
+  openState(file, OWNER).keep([long]);
+  expect(openState(file, OWNER).kept).toEqual([...WRITES, long]);
+});
+
+test('a kill while a whole write replaces the file leaves the old writes or the new one', () => {
+  const replacement = { ...NEXT_WRITE, whole: true };
+
+  for (let calls = 0, isFinished = false; !isFinished; calls++) {
+    fs.writeFileSync(file, whole);
+    const { keep } = openState(file, OWNER);
+    isFinished = killedAfter(calls, () => keep([replacement]));
+
+    const allowed = isFinished ? [[replacement]] : [WRITES, [replacement]];
+    expect(allowed).toContainEqual(openState(file, OWNER).kept);
+  }
+});
+
+function copyForeignFiles(replicas: string[]): void {
+  const other = fs.mkdtempSync(join(top, 'other'));
+  prepareFiles(other);
+  for (const replica of replicas) fs.copyFileSync(fileOf(other, replica), fileOf(top, replica));
+}
+
+/** Release 1.2.0 did not store the cluster's ID. */
+const forgetId = () => fs.truncateSync(join(top, 'raft-example.created'));
+
+test.each([1, 2, 3])("%i files of another cluster do not change a folder's ID", (count) => {
+  const cluster = prepareFiles(top);
+  forgetId();
+  expect(prepareFiles(top)).toBe(cluster);
+
+  copyForeignFiles(REPLICAS.slice(0, count));
+  expect(prepareFiles(top)).toBe(cluster);
+});
+
+test.each(['1.1.0', '1.2.0'])('a folder of release %s does not adopt a foreign majority', (release) => {
+  fs.cpSync(RELEASED, top, { recursive: true });
+  if (release === '1.2.0') {
+    prepareFiles(top);
+    forgetId();
+  }
+
+  copyForeignFiles(['0001', '0002']);
+  expect(() => prepareFiles(top)).toThrow('do not name the same cluster');
+});
+
+test.each(['writeFileSync', 'readdirSync', 'readFileSync', 'renameSync', 'rmSync'] as const)(
+  'only one start takes a stale lock if a second one runs just before its %s',
+  (step) => {
+    // No system has a process with this ID.
+    const dead = 2 ** 31 - 1;
+    fs.writeFileSync(join(top, 'raft-example.lock'), String(dead));
+    fs.writeFileSync(join(top, `raft-example.lock.${dead}-a`), '');
+    vi.spyOn(Atomics, 'wait').mockReturnValue('timed-out');
+
+    const refusals: string[] = [];
+    function start(): void {
+      try {
+        lockFolder(top);
+      } catch (error) {
+        refusals.push(String(error));
+      }
+    }
+
+    const original = fs[step] as (...args: unknown[]) => never;
+    vi.spyOn(fs, step).mockImplementationOnce((...args: unknown[]) => {
+      start();
+      return original(...args);
+    });
+    start();
+
+    expect(refusals).toEqual([expect.stringContaining('Another cluster is using it')]);
+    expect(fs.readdirSync(top).sort()).toEqual(['raft-example.lock', 'state']);
+  },
+);

@@ -1,6 +1,6 @@
 /** The example store as real processes, starting from the files of release 1.1.0. S1 lacks the last put there. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -81,6 +81,36 @@ test('a put on a full disk is not acknowledged, and harms no earlier one', () =>
   );
   expect(stderr).toMatch(/S\d has stopped, because it cannot write to .*: the disk is full/);
   expect(stdout).toMatch(/No answer.*Restarted.*"B"/s);
+});
+
+test("a replica is replaced under macOS's limit on datagrams", () => {
+  const limit = join(folder, 'limit.cjs');
+  writeFileSync(
+    limit,
+    `const dgram = require('node:dgram');
+     const { createSocket, Socket } = dgram;
+     dgram.createSocket = (options) => Object.assign(createSocket(options), {
+       send(text, ...rest) {
+         if (text.length <= (options.sendBufferSize ?? 9216)) Socket.prototype.send.call(this, text, ...rest);
+       },
+     });`,
+  );
+
+  const puts = Array.from({ length: 20 }, (_, key) => `put ${key} ${'x'.repeat(900)}`);
+  expect(type([...puts, 'replace S2'], ['--require', limit]).stdout).toContain('Replaced S2');
+});
+
+test('a long log of one key shrinks to a snapshot, from which replicas restart and are replaced', () => {
+  const entries = Array.from({ length: 200 }, () => ({ term: 1, key: 'gate', value: 'x'.repeat(10_000) }));
+  entries.push({ term: 1, key: 'gate', value: 'C' });
+  const files = ['S1', 'S2', 'S3'].map((name) => join(folder, `${name}.jsonl`));
+  const write = { write: 1, term: 1, votedFor: null, from: 1, entries };
+  for (const file of files) writeFileSync(file, `${JSON.stringify(write)}\n`);
+
+  expect(type(['put city Bern', 'replace S2']).stdout).toContain('Replaced S2');
+  for (const file of files) expect(statSync(file).size).toBeLessThan(100_000);
+  expect(readFileSync(files[1]!, 'utf8')).toContain('"join"');
+  expect(type(['kill S1', 'get gate', 'get city']).stdout).toMatch(/^Three.*"C".*"Bern"/s);
 });
 
 test('the replica starts through a symbolic link', () => {
