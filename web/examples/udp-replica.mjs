@@ -170,6 +170,9 @@ function changeVoters({ replica, configure, requestInvitation }, { request, vote
   if (invited !== undefined) {
     if (!invitationRequests.has(request)) invitationRequests.set(request, new InvitationRequest(invited));
     invitation = requestInvitation(invitationRequests.get(request));
+
+    // A request is answered only once. If our answer comes too late, the repeated change needs a new one.
+    if (invitation !== null) invitationRequests.delete(request);
   }
 
   // There is no invitation while the invited replica is still a learner, or before a quorum has confirmed that we lead.

@@ -104,9 +104,9 @@ fn a_leader_invites_a_replica_only_after_its_removal_is_committed() {
 fn each_invitation_needs_a_round_that_started_after_its_request() {
     let mut leader = cluster_of(3).among(4).leader();
     leader.hears(2, matched(1, 1));
-    let mut request = InvitationRequest::new(s(4));
 
     for round in [1, 2] {
+        let mut request = InvitationRequest::new(s(4));
         assert_eq!(leader.is_asked_for(&mut request), None);
         leader.hears(2, of_round(round - 1, matched(1, 1)));
         assert_eq!(leader.is_asked_for(&mut request), None);
@@ -114,6 +114,16 @@ fn each_invitation_needs_a_round_that_started_after_its_request() {
         leader.hears(2, of_round(round, matched(1, 1)));
         assert_eq!(leader.is_asked_for(&mut request), Some(Invitation::new(Term(1), LogIndex(1))));
     }
+}
+
+#[test]
+fn a_request_is_answered_only_once() {
+    let mut leader = cluster_of(1).among(2).follower();
+    leader.times_out();
+    let mut request = InvitationRequest::new(s(2));
+
+    assert!(leader.is_asked_for(&mut request).is_some());
+    assert_eq!(leader.is_asked_for(&mut request), None);
 }
 
 #[test]

@@ -26,6 +26,9 @@ export interface InvitationOutput extends Output {
 /** The heartbeat round that was started for each request. It is kept here so that a host cannot copy it to another. */
 const rounds = new WeakMap<InvitationRequest, [term: number, round: number]>();
 
+/** An answered request must start no more rounds. One of them could confirm a deposed leader for a later disk. */
+const answered = new WeakSet<InvitationRequest>();
+
 /** One empty disk's request for an invitation. Pass it to {@link Replica.requestInvitation}. */
 export class InvitationRequest {
   readonly id: Address;
@@ -98,17 +101,27 @@ export class Replica {
    * each output, until one has an `invitation`. You may ask any replica at any time.
    *
    * Only a leader invites, after the replica's removal is committed and a round of heartbeats has confirmed that it still
-   * leads. An invitation is only for the disk that asked. Throws a `Refused` if there is no such replica.
+   * leads. An invitation is only for the disk that asked, so a request is answered only once, and is `refused` after
+   * that. Throws a `Refused` if there is no such replica.
    */
   requestInvitation(request: InvitationRequest, now: number): InvitationOutput {
     const round = rounds.get(request);
     if (round === undefined)
       throw new Refused({ place: 'request', message: 'expected a new InvitationRequest(id)' });
 
+    if (answered.has(request)) {
+      const refused = {
+        place: 'request',
+        message: 'it was already answered: each disk needs a new InvitationRequest',
+      };
+      return { writes: [], messages: [], deadline: this.#deadline, refused, invitation: null };
+    }
+
     const [output, invitation, nextRound] = refusing(() =>
       this.#core.request_invitation(request.id, ...round, now),
     );
     rounds.set(request, nextRound);
+    if (invitation !== null) answered.add(request);
     return { ...this.#noted(output), invitation };
   }
 

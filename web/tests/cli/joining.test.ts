@@ -111,6 +111,25 @@ test('only a leader that a quorum confirms answers a request for an invitation',
   expect(cluster.answers.at(-1)).toMatchObject({ src: spare, type: 'ok', value: '1' });
 });
 
+test('a request that was repeated after its answer gets no invitation from a deposed leader', () => {
+  const spare = '0004';
+  const cluster = new Cluster();
+  for (const id of IDS) cluster.start(id, { peers: [...IDS, spare].filter((other) => other !== id) });
+  cluster.call(FOUNDER, (replica, now) => replica.tick(now));
+  cluster.call(FOUNDER, (replica, now) => replica.configure({ voters: IDS }, now));
+
+  const request = new InvitationRequest(spare);
+  const isInvited = () => cluster.requestInvitation(FOUNDER, request) !== null;
+  expect([isInvited(), isInvited(), isInvited()]).toEqual([false, true, false]);
+
+  cluster.isolated = FOUNDER;
+  cluster.call(FOUNDER, (replica, now) => replica.tick(now));
+  expect(isInvited()).toBe(false);
+  expect(cluster.replicas.get(FOUNDER)!.requestInvitation(request, 0).refused?.message).toContain(
+    'already answered',
+  );
+});
+
 test('a request must be an InvitationRequest for a known replica', () => {
   const replica = new Replica({ id: FOUNDER, peers: OTHERS }, 0);
 

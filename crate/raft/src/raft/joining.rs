@@ -46,13 +46,15 @@ pub struct InvitationRequest {
     /// the leader, so that a round for an earlier disk can never confirm it.
     #[doc(hidden)]
     pub round: (Term, Round),
+    /// An answered request must start no more rounds. One of them could confirm a deposed leader for a later disk.
+    is_answered: bool,
 }
 
 impl InvitationRequest {
     /// A request for the replica `id`, which has stopped and will never use its old disk again.
     #[must_use]
     pub const fn new(id: NodeId) -> Self {
-        Self { id, round: (Term::ZERO, Round::ZERO) }
+        Self { id, round: (Term::ZERO, Round::ZERO), is_answered: false }
     }
 }
 
@@ -64,7 +66,8 @@ impl Node {
     /// a quorum has answered them returns the invitation. A leader that was deposed before the request never gets those
     /// answers. There is no invitation for a member, or for an ID outside the roster.
     ///
-    /// An invitation does not expire, but it is only for the disk that asked. If that disk is lost too, ask again.
+    /// An invitation does not expire, but it is only for the disk that asked. A request is answered only once, so
+    /// create a new one if that disk is lost too.
     #[must_use]
     pub fn request_invitation(
         &mut self,
@@ -72,6 +75,9 @@ impl Node {
         request: &mut InvitationRequest,
         effects: &mut impl Effects,
     ) -> Option<Invitation> {
+        if request.is_answered {
+            return None;
+        }
         let invitation = self.unconfirmed_invitation(request.id)?;
 
         // Each new leader needs a round of its own. Heartbeats repeat the latest round, so a lost one needs no retry.
@@ -86,8 +92,7 @@ impl Node {
             return None;
         }
 
-        // If the host uses this request again for another disk, that takes another round.
-        *request = InvitationRequest::new(request.id);
+        request.is_answered = true;
         Some(invitation)
     }
 
