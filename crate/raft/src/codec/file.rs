@@ -14,12 +14,13 @@ pub struct Recovered {
     pub durable: (HardState, Log),
     /// The invitation with which the replica joined. If there is one, you must pass it to [`Node::joining`].
     pub invitation: Option<Invitation>,
-    /// Where the intact records end. Truncate the file to this length, and sync it, before the node takes a step.
+    /// Where the intact records end. Before the node takes a step, replace the file with a [`new_file`], or truncate
+    /// it to this length and sync it.
     pub length: u64,
 }
 
 /// The contents of a new file for `node`: a [`sync_mark`], its invitation if it has one, and its
-/// [whole state](Node::whole_state). Use this at the first start, and to shrink the file after a snapshot.
+/// [whole state](Node::whole_state). Use this at each start, and to shrink the file after a snapshot.
 ///
 /// Create the file atomically: write and sync a temporary file, rename it, and sync its folder. The file includes all
 /// writes that the node has issued, so do not append those that were still waiting.
@@ -34,6 +35,8 @@ pub fn new_file(node: &Node) -> Vec<u8> {
 
 /// A record which says that the first `length` bytes of its file are synced. After each sync, write it over the start
 /// of a file from [`new_file`]. Every mark has the same size and fits into one sector, which disks write atomically.
+///
+/// **A file of release 1.2.0 has no room for a mark,** which would overwrite its first write. Replace it first.
 ///
 /// If you sync again before you report the write as durable, [`recover`] detects the loss of any acknowledged write. If
 /// you leave that to the next write's sync, the mark may be one sync behind after a power failure.

@@ -22,17 +22,31 @@
 //!
 //! # Keeping the log in a file
 //!
-//! Create the file with [`new_file`], append each write, and read it with [`recover`] after a restart.
+//! Create the file with [`new_file`], append each write, and read it with [`recover`] after a restart. Then replace it
+//! with a new file, which drops a torn tail and converts a file of release 1.2.0.
 //!
 //! ```
 //! # use std::{collections::VecDeque, fs, io::{Seek, SeekFrom, Write}};
 //! # use playground_raft::{codec, raft::*};
-//! # let path = std::env::temp_dir().join(format!("raft-codec-{}", std::process::id()));
+//! # let folder = std::env::temp_dir();
+//! # let path = folder.join(format!("raft-codec-{}", std::process::id()));
 //! # let (id, roster, now) = (NodeId(0), Roster::of(3), Micros::ZERO);
 //! let start = |durable| Node::new(id, roster, Settings::default(), Rules::default(), 7, durable, now);
 //! let mut node = start(Default::default());
-//! let mut file = fs::File::create(&path)?; // See `new_file` for how to do this atomically.
-//! file.write_all(&codec::new_file(&node))?;
+//!
+//! let create_file = |node: &Node| -> std::io::Result<fs::File> {
+//!     let temporary = path.with_extension("new");
+//!     let mut file = fs::File::create(&temporary)?;
+//!     file.write_all(&codec::new_file(node))?;
+//!     file.sync_all()?;
+//!
+//!     fs::rename(&temporary, &path)?;
+//!     if cfg!(unix) {
+//!         fs::File::open(&folder)?.sync_all()?;
+//!     }
+//!     Ok(file)
+//! };
+//! let mut file = create_file(&node)?;
 //!
 //! // The node votes for itself. Append and sync each write, and then mark it as synced.
 //! let mut effects = VecDeque::new();
@@ -51,16 +65,17 @@
 //!
 //! // The power fails during the next write, and leaves a tail of zeros.
 //! file.set_len(4096)?;
+//! drop(file);
 //!
 //! // Restart. An error means damage, and then the replica must not start.
 //! let recovered = codec::recover(&fs::read(&path)?)?;
-//! file.set_len(recovered.length)?;
-//! file.sync_all()?;
 //! let mut node = start(recovered.durable);
 //! if let Some(invitation) = recovered.invitation {
 //!     node = node.joining(invitation);
 //! }
+//! let file = create_file(&node)?;
 //! assert_eq!((node.term(), node.voted_for()), (Term(1), Some(id)));
+//! # drop(file);
 //! # fs::remove_file(path)?;
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
