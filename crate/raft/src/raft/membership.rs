@@ -36,7 +36,8 @@ pub enum Change {
         /// The voter to add.
         new: NodeId,
     },
-    /// Sets all members at once.
+    /// Sets all members at once. Build the sets with [`NodeSet::checked`]: `collect` leaves out an ID that a set cannot
+    /// hold, so the leader never sees it and cannot refuse it.
     Configure {
         /// The voters.
         voters: NodeSet,

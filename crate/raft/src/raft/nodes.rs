@@ -18,6 +18,11 @@ impl NodeSet {
         (0..count).map(NodeId).collect()
     }
 
+    /// A set of these replicas, or `None` if it cannot hold one of them. Use this instead of `collect` for unchecked IDs.
+    pub fn checked(nodes: impl IntoIterator<Item = NodeId>) -> Option<Self> {
+        nodes.into_iter().map(|node| (node.0 < Self::CAPACITY).then_some(node)).collect()
+    }
+
     /// A set of one replica.
     #[must_use]
     pub const fn only(node: NodeId) -> Self {
@@ -135,6 +140,9 @@ mod tests {
     fn an_id_beyond_the_capacity_never_stands_for_another_replica() {
         let set: NodeSet = [31, 32, 33, 255].map(NodeId).into_iter().collect();
         assert_eq!(set.names(), ["S32"]);
+
+        assert_eq!(NodeSet::checked([NodeId(31)]), Some(set));
+        assert_eq!(NodeSet::checked([NodeId(31), NodeId(32)]), None);
     }
 
     #[test]
