@@ -1,6 +1,6 @@
 // The folder of udp-cluster.mjs, which has one state file for each replica.
 
-import { randomBytes, randomInt } from 'node:crypto';
+import { createHash, randomBytes, randomInt } from 'node:crypto';
 import fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
@@ -9,6 +9,7 @@ import {
   migrateState,
   needsMigration,
   readStart,
+  readWrites,
   replaceAtomically,
   syncFolder,
 } from './state-file.mjs';
@@ -46,7 +47,8 @@ export function prepareFiles(folder) {
   let cluster = /\b[\da-f]{16}\b/.exec(readIfPresent(idFile))?.[0];
   if (cluster === undefined) {
     const withHeader = files.filter(({ header }) => header?.cluster !== undefined);
-    cluster = sharedId([...withHeader, ...oldFiles], idFile) ?? randomBytes(8).toString('hex');
+    const filesToCompare = isHalfMigrated(withHeader, oldFiles) ? withHeader : [...withHeader, ...oldFiles];
+    cluster = sharedId(filesToCompare, idFile) ?? randomBytes(8).toString('hex');
 
     // A single file may be a stray one, and the cluster cannot start from it anyway.
     if (!isNew && withHeader.length < 2 && oldFiles.length === 0) return cluster;
@@ -64,6 +66,41 @@ export function prepareFiles(folder) {
     syncFolder(dirname(folder));
   }
   return cluster;
+}
+
+/** Whether release 1.2.0 has migrated only some files of one cluster. The others have no ID, so their logs must show that. */
+function isHalfMigrated(withHeader, oldFiles) {
+  if (withHeader.length === 0 || oldFiles.length === 0) return false;
+
+  const migratedLogs = withHeader.map(summarizeLog);
+  const oldLogs = oldFiles.map(summarizeLog);
+
+  // A majority has every committed entry, unless it is foreign. Then it would overwrite the end of the old log.
+  const isMajority = withHeader.length > REPLICAS.length / 2;
+  if (isMajority && migratedLogs.every((log) => log.length < oldLogs[0].length)) return false;
+
+  return oldLogs.every((old) => migratedLogs.every((migrated) => hasSameHistory(old, migrated)));
+}
+
+/** One log must be a prefix of the other. All clusters start alike, so that prefix must include the first old put. */
+function hasSameHistory(old, migrated) {
+  const firstPut = old.findIndex(({ isPut }) => isPut);
+  const prefix = old.slice(0, migrated.length);
+  return firstPut < prefix.length && prefix.every(({ hash }, position) => hash === migrated[position].hash);
+}
+
+/** A file's log, with hashes instead of values, which may be large. */
+function summarizeLog({ file, header }) {
+  const log = [];
+
+  for (const { from, entries = [] } of readWrites(file, header)) {
+    if (from !== undefined) log.splice(from - 1);
+    for (const entry of entries) {
+      const hash = createHash('sha256').update(JSON.stringify(entry)).digest('base64');
+      log.push({ hash, isPut: entry.value !== undefined });
+    }
+  }
+  return log;
 }
 
 /** The cluster that all these files name. If they differ, a majority does not prove which of them belong here. */

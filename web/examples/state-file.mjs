@@ -84,7 +84,7 @@ export function needsMigration(file) {
   if (!isHeaderless(readStart(file))) return false;
 
   try {
-    const writes = parseWrites(file, headerlessLines(file));
+    const writes = readWrites(file);
     let count = 0;
     while (!writes.next().done) count++;
     return count > 0;
@@ -92,6 +92,12 @@ export function needsMigration(file) {
     if (error instanceof DamagedFile) return false;
     throw error;
   }
+}
+
+/** The writes in a file with this header, or with none. Unlike `streamState`, this ignores the checksum and changes nothing. */
+export function readWrites(file, header) {
+  if (header === undefined) return parseWrites(file, headerlessLines(file));
+  return parseWrites(file, splitLines(readChunks(file, HEADER_BYTES, header.length)));
 }
 
 /** In a file without a header, only an unfinished last line shows a torn write. */
@@ -282,7 +288,13 @@ export function replaceAtomically(file, write) {
   const temporary = `${file}.new`;
 
   try {
-    changeAndSync(temporary, 'w', write);
+    changeAndSync(temporary, 'w', (descriptor) => {
+      // A private file must stay private.
+      const old = fs.statSync(file, { throwIfNoEntry: false });
+      if (old !== undefined && old.mode !== fs.fstatSync(descriptor).mode)
+        fs.fchmodSync(descriptor, old.mode | fs.constants.S_IWUSR);
+      write(descriptor);
+    });
   } catch (error) {
     fs.rmSync(temporary, { force: true });
     throw error;

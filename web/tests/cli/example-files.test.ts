@@ -10,7 +10,7 @@ interface Owner {
 }
 interface StateFile {
   DamagedFile: new () => Error;
-  createState: (file: string, owner: Owner) => void;
+  createState: (file: string, owner: Owner, lines?: Buffer) => void;
   openState: (file: string, owner: Owner) => { kept: unknown[]; keep: (writes: unknown[]) => void };
 }
 interface ClusterFolder {
@@ -230,6 +230,44 @@ test.each(['1.1.0', '1.2.0'])('a folder of release %s does not adopt a foreign m
 
   copyForeignFiles(['0001', '0002']);
   expect(() => prepareFiles(top)).toThrow('do not name the same cluster');
+});
+
+const MIGRATED_ID = '0123456789abcdef';
+
+/** Release 1.2.0 added the headers one by one, and stored the ID nowhere else. */
+function migrateFirst(count: number, edit = (text: string) => text): void {
+  fs.cpSync(RELEASED, top, { recursive: true });
+  for (const replica of REPLICAS.slice(0, count)) {
+    const lines = edit(fs.readFileSync(fileOf(top, replica), 'utf8'));
+    createState(fileOf(top, replica), { cluster: MIGRATED_ID, replica }, Buffer.from(lines));
+  }
+}
+
+test.each([1, 2])('a folder opens whole if release 1.2.0 has migrated only %i of its files', (count) => {
+  migrateFirst(count);
+
+  const cluster = prepareFiles(top);
+  for (const replica of REPLICAS) {
+    expect(openState(fileOf(top, replica), { cluster, replica }).kept).toEqual(releasedWrites(replica));
+  }
+});
+
+test.each<[string, number, (text: string) => string]>([
+  ['another value', 1, (text) => text.replace('Zürich', 'Bern')],
+  ['another value', 2, (text) => text.replace('Zürich', 'Bern')],
+  ['no put', 1, (text) => text.replace(/\{"write":4.*/s, '')],
+  ['fewer puts', 2, (text) => text.replace(/\{"write":5.*/s, '')],
+])('%s in %i files with a header is not taken for an interrupted migration', (_, count, edit) => {
+  migrateFirst(count, edit);
+  expect(() => prepareFiles(top)).toThrow('do not name the same cluster');
+});
+
+test('a whole write keeps the permissions of the file that it replaces', () => {
+  fs.chmodSync(file, 0o600);
+  const { mode } = fs.statSync(file);
+
+  openState(file, OWNER).keep([{ ...NEXT_WRITE, whole: true }]);
+  expect(fs.statSync(file).mode).toBe(mode);
 });
 
 test.each(['writeFileSync', 'readdirSync', 'readFileSync', 'renameSync', 'rmSync'] as const)(
