@@ -6,6 +6,7 @@
  */
 
 import { CLIENT_BASE } from '../engine/protocol';
+import type { Trays, TraySide } from './scene/trays';
 
 export interface Point {
   x: number;
@@ -33,6 +34,8 @@ export interface RegionSpot extends Box {
 /** A replica's circle, and the usual place of its role. */
 export interface ReplicaSpot extends Point {
   label: Point & { anchor: 'start' | 'middle' | 'end' };
+  /** Where its log is, if the layout has trays. */
+  side?: TraySide;
 }
 
 /** A client's box around its centre. */
@@ -50,6 +53,8 @@ export interface Layout extends StageSize {
   /** The replicas clockwise from the top. A partition may change it, so that each side sits together. */
   order: number[];
   clients: ClientSpot[];
+  /** Left out if there are no logs, or no room for them. */
+  trays?: Trays | undefined;
   /** Empty for a ring. */
   regions: RegionSpot[];
   /** Whether the ring leaves room for long labels at its sides. */
@@ -378,18 +383,21 @@ function clientsAbove(width: number, count: number, over: Overlay) {
 
 /**
  * Each direction of a link has its own lane, on the right-hand side, so that requests and answers pass each other.
- * Lanes within a ring are straight. All others bend around replicas in their way.
+ * Lanes within a ring are straight, unless `controlOf` curves them. All others bend around replicas in their way.
  */
-export function lanesOf(layout: Layout): Float64Array {
+export function lanesOf(
+  layout: Layout,
+  controlOf?: (a: number, b: number) => Point | undefined,
+): Float64Array {
   const n = layout.replicas.length;
   const slots = n + layout.clients.length;
   const lanes = new Float64Array(slots * slots * LANE);
   for (let a = 0; a < slots; a++) {
     for (let b = a + 1; b < slots; b++) {
       const mayBend = a < n && (b >= n || layout.regions.length > 0);
-      const bend = mayBend ? bendBetween(layout, a, b) : 0;
-      lanes.set(laneFrom(layout, a, b, bend), (a * slots + b) * LANE);
-      lanes.set(laneFrom(layout, b, a, -bend), (b * slots + a) * LANE);
+      const control = controlOf?.(a, b) ?? (mayBend ? bendBetween(layout, a, b) : undefined);
+      lanes.set(laneFrom(layout, a, b, control), (a * slots + b) * LANE);
+      lanes.set(laneFrom(layout, b, a, control), (b * slots + a) * LANE);
     }
   }
   return lanes;
@@ -398,20 +406,19 @@ export function lanesOf(layout: Layout): Float64Array {
 /** Numbers per lane in `Layout.lanes`. */
 const LANE = 6;
 
-/** `bend` moves the control point this many pixels to the right of the direction of travel. */
-function laneFrom(layout: Layout, from: number, to: number, bend: number): number[] {
+/** Without a control point in its `middle`, a lane is straight. */
+function laneFrom(layout: Layout, from: number, to: number, middle?: Point): number[] {
   const a = spotOf(layout, from);
   const b = spotOf(layout, to);
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const ux = (b.x - a.x) / length;
   const uy = (b.y - a.y) / length;
-  const middle = { x: (a.x + b.x) / 2 - uy * bend, y: (a.y + b.y) / 2 + ux * bend };
-  const start = rim(layout, from, a, bend === 0 ? b : middle, length);
-  const end = rim(layout, to, b, bend === 0 ? a : middle, length);
+  const start = rim(layout, from, a, middle ?? b, length);
+  const end = rim(layout, to, b, middle ?? a, length);
   const aside = laneOffset(layout);
   const x = -uy * aside;
   const y = ux * aside;
-  const control = bend === 0 ? between(start, end, 0.5) : middle;
+  const control = middle ?? between(start, end, 0.5);
   return [start.x + x, start.y + y, control.x + x, control.y + y, end.x + x, end.y + y];
 }
 
@@ -424,13 +431,13 @@ function rim(layout: Layout, slot: number, centre: Point, towards: Point, length
   return { x: centre.x + ux * distance, y: centre.y + uy * distance };
 }
 
-/** The smallest bend that stays on the stage and avoids all other replicas, as far as possible. */
-function bendBetween(layout: Layout, from: number, to: number): number {
+/** The control point of the smallest bend that stays on the stage and avoids all other replicas, as far as possible. */
+function bendBetween(layout: Layout, from: number, to: number): Point | undefined {
   const a = spotOf(layout, from);
   const b = spotOf(layout, to);
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const clear = layout.timerRadius + 7;
-  let best = 0;
+  let best: Point | undefined;
   let least = Infinity;
   for (let step = 0; step <= 12; step++) {
     const bend = Math.ceil(step / 2) * (step % 2 === 0 ? 1 : -1) * Math.min(length * 0.11, 60);
@@ -440,7 +447,7 @@ function bendBetween(layout: Layout, from: number, to: number): number {
     };
     let cost = Math.abs(bend) / 1000;
     if (cost >= least) break;
-    if (bend !== 0 && leavesStage(layout, laneFrom(layout, from, to, bend))) continue;
+    if (bend !== 0 && leavesStage(layout, laneFrom(layout, from, to, control))) continue;
 
     for (let share = 0.06; share < 1; share += 0.08) {
       const x = curve(a.x, control.x, b.x, share);
@@ -452,7 +459,7 @@ function bendBetween(layout: Layout, from: number, to: number): number {
     }
     if (cost < least) {
       least = cost;
-      best = bend;
+      best = bend === 0 ? undefined : control;
     }
   }
   return best;

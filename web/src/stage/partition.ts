@@ -1,6 +1,7 @@
 /** The sides of a partition: who is on them, where they sit in the ring, and the walls between them. */
 
 import { between, type Layout, type Point } from './geometry';
+import { trayReach, type Trays } from './scene/trays';
 
 export const isBlocked = (cuts: ArrayLike<number>, from: number, to: number): boolean =>
   ((cuts[from]! >>> to) & 1) === 1;
@@ -48,7 +49,9 @@ export function ringOrder(cuts: ArrayLike<number>): number[] {
 }
 
 /** Each wall as a line of points, from outside the ring through a gap between two sides. */
-export function wallsOf({ replicas, order, timerRadius }: Layout, sides: number[][]): Point[][] {
+export function wallsOf({ replicas, order, timerRadius, trays }: Layout, sides: number[][]): Point[][] {
+  if (trays?.view === 'table') return wallsBetweenRows(replicas, trays, sides);
+
   const mean = (axis: 'x' | 'y') => replicas.reduce((sum, spot) => sum + spot[axis], 0) / replicas.length;
   const center = { x: mean('x'), y: mean('y') };
   const gaps = order.flatMap((row, position) => {
@@ -69,3 +72,12 @@ export function wallsOf({ replicas, order, timerRadius }: Layout, sides: number[
 }
 
 const BEND_POINTS = 16;
+
+function wallsBetweenRows(replicas: Point[], trays: Trays, sides: number[][]): Point[][] {
+  return replicas.slice(1).flatMap((spot, above) => {
+    if (sides.some((side) => side.includes(above) && side.includes(above + 1))) return [];
+
+    const y = (replicas[above]!.y + spot.y) / 2;
+    return [[Math.max(20, spot.x - 200), spot.x + trayReach(trays)].map((x) => ({ x, y }))];
+  });
+}

@@ -3,15 +3,31 @@
 import { BASELINE, type Shape } from './shapes';
 import type { Theme } from './theme';
 
-/** Texts are painted last, font by font: cells have two fonts each, and changing the font is slow. */
+/** A group's texts are painted last, font by font: cells have two fonts each, and changing the font is slow. */
 const turnOf = (shape: Shape): number => (shape.kind === 'text' ? shape.size + (shape.bold ? 100 : 0) : 0);
 
-export function paint(context: CanvasRenderingContext2D, shapes: readonly Shape[], theme: Theme): void {
+export function paint(
+  context: CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D,
+  shapes: readonly Shape[],
+  theme: Theme,
+  opacity = 1,
+): void {
   let font = '';
   context.textRendering = 'geometricPrecision';
   context.lineJoin = 'round';
   for (const shape of shapes.toSorted((a, b) => turnOf(a) - turnOf(b))) {
-    context.globalAlpha = shape.opacity ?? 1;
+    const alpha = opacity * (shape.opacity ?? 1);
+    if (shape.kind === 'group') {
+      context.save();
+      context.translate(shape.x, shape.y);
+      if (shape.turn) context.rotate((shape.turn * Math.PI) / 180);
+      if (shape.scale) context.scale(shape.scale, shape.scale);
+      paint(context, shape.shapes, theme, alpha);
+      context.restore();
+      continue;
+    }
+
+    context.globalAlpha = alpha;
     if (shape.fill) context.fillStyle = theme.color(shape.fill);
     if (shape.kind === 'text') {
       // Setting a font is slow, even if it stays the same.

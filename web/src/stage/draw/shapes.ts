@@ -9,6 +9,7 @@ import { hueOf } from '../palette';
 /** A color of tokens.css, without the dashes. */
 export type Ink =
   | ('bg' | 'surface' | 'line' | 'line-strong' | 'ink' | 'ink-2' | 'ink-3' | 'k-vote' | 'k-client')
+  | ('raised' | 'line-field' | 'k-beat' | 'k-append' | 'crown' | 'shine' | 'shade')
   | `${'accent' | 'ok' | 'bad' | 'warn'}${'' | '-soft'}`
   | `term-${string}`;
 
@@ -39,6 +40,8 @@ export type Shape = Paint &
     | { kind: 'circle'; x: number; y: number; radius: number }
     | { kind: 'path'; d: string }
     | ({ kind: 'text'; x: number; y: number; text: string; anchor?: 'start' | 'middle' | 'end' } & Type)
+    /** Its shapes have their origin at (x, y). `turn` is in degrees. */
+    | { kind: 'group'; x: number; y: number; turn?: number; scale?: number; shapes: Shape[] }
   );
 
 /** Shapes from back to front, within a box whose top left corner is (0, 0). */
@@ -56,6 +59,20 @@ export interface Placed extends Drawing {
 
 /** The distance from the middle of a text to its baseline, in em. */
 export const BASELINE = 0.35;
+
+export const grouped = (shapes: Shape[], { x, y } = { x: 0, y: 0 }): Shape & { kind: 'group' } => ({
+  kind: 'group',
+  x,
+  y,
+  shapes,
+});
+
+export const grown = ({ x, y, width, height }: Box, by: number): Box => ({
+  x: x - by,
+  y: y - by,
+  width: width + 2 * by,
+  height: height + 2 * by,
+});
 
 export const faded = (shapes: Shape[], opacity: number): Shape[] =>
   shapes.map((shape) => ({ ...shape, opacity: opacity * (shape.opacity ?? 1) }));

@@ -18,6 +18,11 @@ function attributesOf(shape: Shape, theme: Theme): Attributes {
     opacity: shape.opacity,
   };
   switch (shape.kind) {
+    case 'group': {
+      const { x, y, turn = 0, scale = 1, opacity } = shape;
+      const transform = `translate(${short(x)} ${short(y)}) rotate(${short(turn)}) scale(${short(scale)})`;
+      return { transform, opacity };
+    }
     case 'rect':
       return { x: shape.x, y: shape.y, width: shape.width, height: shape.height, rx: shape.radius, ...paint };
     case 'circle':
@@ -39,6 +44,13 @@ function attributesOf(shape: Shape, theme: Theme): Attributes {
 
 const textOf = (shape: Shape): string | undefined => (shape.kind === 'text' ? shape.text : undefined);
 
+function elementOf(shape: Shape, theme: Theme): ComponentChildren {
+  if (shape.kind !== 'group') return h(shape.kind, attributesOf(shape, theme), textOf(shape));
+
+  const children = shape.shapes.map((child) => elementOf(child, theme));
+  return h('g', attributesOf(shape, theme), children);
+}
+
 interface ShapesProps {
   shapes: readonly Shape[];
   x?: number;
@@ -48,11 +60,7 @@ interface ShapesProps {
 
 /** A group of shapes, for use inside an `<svg>`. */
 export function Shapes({ shapes, x = 0, y = 0, theme = PAGE_THEME }: ShapesProps) {
-  return (
-    <g transform={`translate(${x} ${y})`}>
-      {shapes.map((shape) => h(shape.kind, attributesOf(shape, theme), textOf(shape)))}
-    </g>
-  );
+  return <g transform={`translate(${x} ${y})`}>{shapes.map((shape) => elementOf(shape, theme))}</g>;
 }
 
 interface FigureProps {
@@ -88,11 +96,17 @@ function fixedWidth(shape: Shape): Attributes {
   return { textLength: textWidth(shape.text, shape), lengthAdjust: 'spacingAndGlyphs' };
 }
 
+function markupOf(shape: Shape, theme: Theme): string {
+  const attributes = { ...attributesOf(shape, theme), ...fixedWidth(shape) };
+  if (shape.kind !== 'group') return tag(shape.kind, attributes, textOf(shape));
+
+  const children = shape.shapes.map((child) => markupOf(child, theme));
+  return tag('g', attributes, '').replace('</g>', () => `${children.join('')}</g>`);
+}
+
 /** A drawing as a `<g>` element. */
 export function svgGroup({ x, y, shapes }: Pick<Placed, 'x' | 'y' | 'shapes'>, theme: Theme): string {
-  const elements = shapes.map((shape) =>
-    tag(shape.kind, { ...attributesOf(shape, theme), ...fixedWidth(shape) }, textOf(shape)),
-  );
+  const elements = shapes.map((shape) => markupOf(shape, theme));
   return `<g transform="translate(${short(x)} ${short(y)})">${elements.join('')}</g>`;
 }
 

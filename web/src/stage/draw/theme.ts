@@ -19,7 +19,7 @@ export const PAGE_THEME: Theme = { color: (ink) => `var(--${ink})`, font: FONT, 
 /** Black and white, for paper. */
 export const PRINT_THEME: Theme = {
   color(ink) {
-    if (ink === 'bg' || ink === 'surface' || ink.endsWith('-soft')) return '#fff';
+    if (['bg', 'surface', 'raised', 'shine'].includes(ink) || ink.endsWith('-soft')) return '#fff';
     if (/^term-\d+$/.test(ink)) return '#e4e4e4';
     return ink === 'line' || ink === 'line-strong' ? '#999' : '#000';
   },

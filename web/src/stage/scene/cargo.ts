@@ -1,0 +1,174 @@
+/** What a message looks like. A yes is round and a no has corners, so color never tells them apart alone. */
+
+import {
+  checkMark,
+  crossMark,
+  grouped,
+  grown,
+  termFill,
+  termLine,
+  type Box,
+  type Ink,
+  type Shape,
+} from '../draw/shapes';
+import { textWidth } from '../draw/text';
+import { filled, type Cargo, type Flight, type Words } from './scene';
+import { centered, cornerOf, shadowOf, smallFont, stubShapes, tileShapes } from './tile';
+import type { Sizes } from './trays';
+
+/** The origin is the middle of the message, or of its first tile. */
+export interface Body {
+  box: Box;
+  shapes: Shape[];
+  ink: Ink;
+  /** A quiet message has none. */
+  wake?: { fill: Ink; width: number; opacity: number };
+}
+
+/** More entries fly as a counted stack. */
+export const MAX_TILES = 3;
+
+const around = (width: number, height: number): Box => ({ x: -width / 2, y: -height / 2, width, height });
+
+export function bodyOf({ cargo, isBrief }: Flight, sender: string, sizes: Sizes, words: Words): Body {
+  switch (cargo.kind) {
+    case 'entries':
+      return entriesBody(cargo, sizes, words);
+    case 'vote-request':
+      if (isBrief || !cargo.last)
+        return pillBody(cargo.isPreVote ? words.preVote : words.vote, 'k-vote', sizes);
+      return ballotBody(cargo, sender, sizes, words);
+    case 'reply':
+      return replyBody(cargo, sizes);
+    case 'pill':
+      return pillBody(cargo.text, cargo.ink ?? 'k-client', sizes);
+    case 'snapshot': {
+      const box = around(1.6 * sizes.tile.width, sizes.tile.height);
+      const shapes = [...shadowOf(box, cornerOf(box), 4), ...tileShapes({ state: 'snapshot' }, box, words)];
+      return { box, shapes, ink: 'ink-3', wake: { fill: 'line-strong', width: 20, opacity: 0.6 } };
+    }
+    case 'heartbeat':
+      return quietBody({ kind: 'circle', x: 0, y: 0, radius: 5.5, fill: 'bg', stroke: 'k-beat', line: 2 });
+    case 'heartbeat-reply':
+      return quietBody({ kind: 'circle', x: 0, y: 0, radius: 3.5, fill: 'k-beat', opacity: 0.6 });
+  }
+}
+
+const quietBody = (shape: Shape): Body => ({ box: around(13, 13), shapes: [shape], ink: 'k-beat' });
+
+function entriesBody(
+  { tiles, count = tiles.length, previous }: Cargo & { kind: 'entries' },
+  sizes: Sizes,
+  words: Words,
+): Body {
+  const first = around(sizes.tile.width, sizes.tile.height);
+  const pitch = first.width + sizes.gap;
+  const radius = cornerOf(first);
+  const isStack = count > Math.min(MAX_TILES, Math.max(1, tiles.length));
+  const shown = isStack || tiles.length === 0 ? [tiles[0]] : tiles;
+
+  const before = previous && first.height >= 30 ? 1 : 0;
+  const box = { ...first, x: first.x - before * pitch, width: (before + shown.length) * pitch - sizes.gap };
+  const shapes = shadowOf(box, radius, 5);
+  if (box.width > pitch)
+    shapes.push({
+      kind: 'rect',
+      ...grown(box, 3),
+      radius: radius + 3,
+      fill: 'raised',
+      stroke: 'line',
+      line: 1,
+    });
+  if (previous && before) shapes.push(...stubShapes(previous, { ...first, x: box.x }, words));
+
+  for (const depth of isStack ? [8, 4] : []) {
+    shapes.push({
+      kind: 'rect',
+      ...first,
+      x: first.x + depth,
+      y: first.y - depth / 2,
+      radius,
+      fill: 'raised',
+      stroke: 'line-field',
+      line: 1,
+    });
+  }
+  for (const [nth, tile] of shown.entries()) {
+    // An unknown entry is a plain gray tile: dashes would claim that it is not committed.
+    shapes.push(...tileShapes(tile ?? { state: 'committed' }, { ...first, x: first.x + nth * pitch }, words));
+  }
+  if (isStack) {
+    const badge = pillBody(filled(words.entries, count), 'ink-2', { ...sizes, font: smallFont(first) }, 1.45);
+    shapes.push(grouped(badge.shapes, { x: 3, y: (first.height + badge.box.height) / 2 }));
+  }
+
+  const term = tiles[0]?.term;
+  const wake = {
+    fill: term ? termFill(term) : 'line-strong',
+    width: first.height / 2,
+    opacity: 0.8,
+  } as const;
+  return { box, shapes, ink: term ? termLine(term) : 'ink-3', wake };
+}
+
+const thinWake = (fill: Ink, { font }: Sizes) => ({ fill, width: 0.7 * font, opacity: 0.35 });
+
+export function pillBody(text: string, ink: Ink, sizes: Sizes, lines = 1.85): Body {
+  const { font } = sizes;
+  const box = around(textWidth(text, { size: font, bold: true }) + 1.2 * font, lines * font);
+  const shapes: Shape[] = [
+    ...shadowOf(box, 9, 3),
+    { kind: 'rect', ...box, radius: 9, fill: 'raised', stroke: ink, line: 1.6 },
+    centered(text, 0, -0.5, font, ink, true),
+  ];
+  return { box, shapes, ink, wake: thinWake(ink, sizes) };
+}
+
+function replyBody({ isYes, word }: Cargo & { kind: 'reply' }, sizes: Sizes): Body {
+  const type = { size: sizes.font, bold: true };
+  const height = Math.round(1.9 * sizes.font);
+  const box = around(word ? textWidth(word, type) + 1.35 * height : height, height);
+  const radius = isYes ? height / 2 : 5;
+  const ink = isYes ? 'ok' : 'bad';
+  const x = box.x + height / 2;
+
+  const shapes: Shape[] = [
+    ...shadowOf(box, radius, 3),
+    { kind: 'rect', ...box, radius, fill: ink, stroke: 'bg', line: 1 },
+    {
+      kind: 'path',
+      d: isYes ? checkMark(x + 1, 0, height / 5.2) : crossMark(x, 0, height / 6.6),
+      stroke: 'bg',
+      line: height / 11.5,
+    },
+    { kind: 'text', x: box.x + height - 1, y: -0.5, text: word, ...type, fill: 'bg' },
+  ];
+  return { box, shapes, ink, wake: thinWake(ink, sizes) };
+}
+
+function ballotBody(
+  { last, isPreVote }: Cargo & { kind: 'vote-request' },
+  sender: string,
+  sizes: Sizes,
+  words: Words,
+): Body {
+  const isEmpty = !last?.index;
+  const isLarge = sizes.font >= 15;
+  const question = isPreVote ? words.preVote : isLarge ? filled(words.voteFor, sender) : words.vote;
+  const detail = isEmpty ? words.logIsEmpty : isLarge ? words.logEndsAt : '';
+  const large = { size: sizes.font + 2, bold: true };
+  const small = { size: Math.max(11, sizes.font - 2) };
+
+  const stub = { width: Math.max(52, 3.8 * sizes.font), height: Math.max(34, sizes.tile.height - 4) };
+  const textRoom = Math.max(textWidth(question, large), textWidth(detail, small)) + 22;
+  const box = around(textRoom + (isEmpty ? 0 : stub.width + 6), stub.height + 12);
+
+  const shapes: Shape[] = [
+    ...shadowOf(box, 13, 4),
+    { kind: 'rect', ...box, radius: 13, fill: 'k-vote', stroke: 'bg', line: 1 },
+    { kind: 'text', x: box.x + 12, y: detail ? -0.62 * sizes.font : 0, text: question, ...large, fill: 'bg' },
+    { kind: 'text', x: box.x + 12, y: 0.68 * sizes.font, text: detail, ...small, fill: 'bg' },
+  ];
+  if (!isEmpty) shapes.push(...stubShapes(last, { x: box.x + textRoom, y: box.y + 6, ...stub }, words));
+  return { box, shapes, ink: 'k-vote', wake: { fill: 'k-vote', width: 1.2 * sizes.font, opacity: 0.4 } };
+}

@@ -1,0 +1,348 @@
+/** Places a cluster as a ring or a table. Only the room and the counts choose the level of detail. */
+
+import { between, clamp, lanesOf, layOut, overlayOf } from '../geometry';
+import type { Box, ClientSpot, Layout, Point, ReplicaSpot, StageSize } from '../geometry';
+import { touches } from '../label-layout';
+import { COMPACT, FULL, MEDIUM, SMALL, rowSizes, stubSizes, widened } from './trays';
+import {
+  crownReach,
+  labelHeight,
+  trayBox,
+  trayReach,
+  type Sizes,
+  type Trays,
+  type TraySide,
+  type View,
+} from './trays';
+
+export interface Cast {
+  view: View;
+  replicas: number;
+  clients: number;
+  /** The most entries that a tray shows. With 0 there are no trays. */
+  columns: number;
+  hasLongCommands?: boolean | undefined;
+  /** The replicas clockwise from the top of a ring. */
+  order?: number[] | undefined;
+}
+
+const MARGIN = 6;
+
+export function layOutScene(stage: StageSize, cast: Cast): Layout {
+  if (cast.columns > 0 && cast.replicas > 0) {
+    const table = cast.view === 'table' && tableOf(stage, cast);
+    if (table) return table;
+
+    for (const [trays, spots] of rings(roomOn(stage), cast)) {
+      const ring = spots && ringOf(stage, cast, trays, spots);
+      if (ring) return ring;
+    }
+  }
+  return layOut(stage.width, stage.height, cast.replicas, cast.clients, cast.order, stage.hasToolbar);
+}
+
+function roomOn(stage: StageSize): Box {
+  const top = stage.hasToolbar ? Math.max(overlayOf(stage).top - 8, 46) : 2;
+  return { x: MARGIN, y: top, width: stage.width - 2 * MARGIN, height: stage.height - top - 2 };
+}
+
+export function traysOf(
+  sizes: Sizes,
+  columns: number,
+  cast: Pick<Cast, 'columns' | 'hasLongCommands'>,
+): Trays {
+  const own = cast.hasLongCommands ? widened(sizes) : sizes;
+  return { ...own, view: 'ring', columns: Math.min(columns, cast.columns) };
+}
+
+/** From the most detail to the least. */
+function* rings(room: Box, cast: Cast): Generator<[Trays, ReplicaSpot[] | undefined]> {
+  const count = cast.replicas;
+  const levels = [FULL, MEDIUM, COMPACT, SMALL].flatMap((sizes) =>
+    [4, 3].map((columns) => traysOf(sizes, columns, cast)),
+  );
+  const narrow = [COMPACT, SMALL].map((sizes) => traysOf(sizes, 2, cast));
+
+  if (count <= 9) {
+    for (const trays of [...levels, ...narrow]) yield [trays, withTraysBeside(room, count, trays)];
+    for (const trays of narrow) yield [trays, withTraysBelow(room, count, trays)];
+    for (const trays of levels.slice(-2)) yield [trays, inTwoRows(room, count, trays)];
+  }
+
+  const radii = count > 5 ? [29, 24, 20] : room.width > 400 || room.height > 380 ? [32] : [32, 25];
+  for (const radius of radii) {
+    const trays: Trays = { ...stubSizes(radius), view: 'ring', columns: 1, hasStubs: true };
+    yield [trays, withStubs(room, count, trays)];
+  }
+}
+
+export function spotAt(x: number, y: number, side: TraySide, { radius }: Sizes): ReplicaSpot {
+  const label = { x, y: side === 'below' ? y - radius - 10 : y + radius + 16, anchor: 'middle' } as const;
+  return { x: Math.round(x), y: Math.round(y), side, label };
+}
+
+/** Each replica's row from the top of a ring, and its distance from the middle, from −1 to 1. */
+function ringPlaces(count: number): { row: number; across: number }[] {
+  if (count === 2) return [-1, 1].map((across) => ({ row: 0, across }));
+
+  const sines = Array.from({ length: count }, (_, nth) => Math.sin((2 * Math.PI * nth) / count));
+  const widest = Math.max(0.01, ...sines);
+  return sines.map((sine, nth) => ({ row: Math.min(nth, count - nth), across: sine / widest }));
+}
+
+const heightOf = (trays: Trays, leads: boolean): number => trayBox({ x: 0, y: 0 }, trays, leads).height;
+
+function withTraysBeside(room: Box, count: number, trays: Trays): ReplicaSpot[] | undefined {
+  const places = ringPlaces(count);
+  const gaps = Math.max(...places.map(({ row }) => row));
+  const line = labelHeight(trays) + 5;
+  const below = heightOf(trays, true) / 2 + line;
+  const above = Math.max(crownReach(trays), trays.foot ? below + 2 : 0);
+
+  const free = room.height - above - below;
+  const pitch = Math.min(free / Math.max(1, gaps), (gaps > 1 ? 4.6 : 6) * trays.radius);
+  const leastPitch = heightOf(trays, false) + (trays.foot ? trays.foot / 2 + 2 * line : line);
+  const reach = Math.min(room.width / 2 - trayReach(trays), 6.3 * trays.radius);
+  if (free < gaps * leastPitch || (count > 1 && reach < (trays.columns > 3 ? 4.6 : 3.6) * trays.radius))
+    return undefined;
+
+  const middle = room.x + room.width / 2 - (count === 1 ? (trayReach(trays) - trays.radius) / 2 : 0);
+  const top = room.y + above + (free - gaps * pitch) / 2;
+  return places.map(({ row, across }) => {
+    const isLeft = across < -0.01 || (row > 0 && across < 0.01);
+    return spotAt(middle + across * reach, top + row * pitch, isLeft ? 'left' : 'right', trays);
+  });
+}
+
+/** On a phone, only the first replica has room for a tray at its side. */
+function withTraysBelow(room: Box, count: number, trays: Trays): ReplicaSpot[] | undefined {
+  const places = ringPlaces(count);
+  const gaps = Math.max(...places.map(({ row }) => row));
+  const line = labelHeight(trays) + 4;
+  const above = crownReach(trays);
+  const below = trays.leaderRadius + heightOf(trays, true) + line;
+  const firstPitch = heightOf(trays, false) / 2 + line + above;
+  const pitch = below + Math.max(trays.radius + 4, above - trays.foot);
+
+  const free = room.height - above - below - (gaps > 0 ? firstPitch + (gaps - 1) * pitch : 0);
+  if (free < 0) return undefined;
+
+  const spare = Math.min(free / Math.max(1, gaps), 70);
+  const top = room.y + above + (free - gaps * spare) / 2;
+  const middle = room.x + room.width / 2;
+  const reach = Math.min(180, (room.width - trayBox({ x: 0, y: 0 }, trays).width) / 2);
+  return places.map(({ row, across }) => {
+    if (gaps === 0) return spotAt(middle + across * reach, top, 'below', trays);
+    if (row === 0)
+      return spotAt(Math.min(middle, room.x + room.width - trayReach(trays)), top, 'right', trays);
+    return spotAt(
+      middle + across * reach,
+      top + firstPitch + (row - 1) * pitch + row * spare,
+      'below',
+      trays,
+    );
+  });
+}
+
+/** On a low, wide stage, the first of five replicas sits between its neighbors. */
+function inTwoRows(room: Box, count: number, trays: Trays): ReplicaSpot[] | undefined {
+  const line = labelHeight(trays) + 5;
+  const top = room.y + crownReach(trays);
+  const bottom = room.y + room.height - heightOf(trays, true) / 2 - line;
+  const second = bottom - heightOf(trays, true) - line;
+  const reach = Math.min(room.width / 2 - trayReach(trays), 380);
+  if (count !== 5 || second < top) return undefined;
+
+  const middle = room.x + room.width / 2;
+  return ringPlaces(count).map(({ row, across }) => {
+    const x = middle + (row === 0 ? -trayReach(trays) / 3 : across * reach);
+    return spotAt(x, [top, second, bottom][row]!, across < 0 ? 'left' : 'right', trays);
+  });
+}
+
+/** An ellipse with the stubs outside. A crowd is spaced evenly along it. */
+function withStubs(room: Box, count: number, trays: Trays): ReplicaSpot[] | undefined {
+  const isCrowd = count > 9;
+  const stub = isCrowd ? heightOf(trays, false) : 0;
+  const above = crownReach(trays) + stub;
+  const height = room.height - above - trays.radius - (stub || labelHeight(trays) + 6);
+  const reach = Math.min(room.width / 2 - trayReach(trays), Math.max(1.2 * height, 220));
+  if (reach < 2.6 * trays.radius || height < 3 * trays.radius) return undefined;
+
+  const middle = room.x + room.width / 2;
+  if (!isCrowd) {
+    const pitch = height / Math.max(1, Math.floor(count / 2));
+    return ringPlaces(count).map(({ row, across }) =>
+      spotAt(middle + across * reach, room.y + above + row * pitch, across < 0 ? 'left' : 'right', trays),
+    );
+  }
+
+  return evenAngles(count, reach, height / 2).map((angle) => {
+    const [across, down] = [Math.sin(angle), -Math.cos(angle)];
+    let side: TraySide = down < 0 ? 'above' : 'below';
+    if (Math.abs(across) * height > 1.6 * Math.abs(down) * reach) side = across < 0 ? 'left' : 'right';
+    return spotAt(middle + across * reach, room.y + above + ((1 + down) * height) / 2, side, trays);
+  });
+}
+
+/** The angles that divide an ellipse into arcs of equal length. */
+function evenAngles(count: number, halfWidth: number, halfHeight: number): number[] {
+  const step = Math.PI / 360;
+  const lengths = [0];
+  for (let angle = 0; angle < 2 * Math.PI; angle += step) {
+    lengths.push(lengths.at(-1)! + Math.hypot(halfWidth * Math.cos(angle), halfHeight * Math.sin(angle)));
+  }
+
+  const arc = lengths.at(-1)! / count;
+  return Array.from({ length: count }, (_, nth) => step * lengths.findIndex((length) => length >= nth * arc));
+}
+
+/** What a replica covers: its circle and its tray. */
+export function bodyBoxes(spot: ReplicaSpot, trays: Trays, leads = false): Box[] {
+  const radius = leads ? trays.leaderRadius : trays.radius;
+  const above = leads ? crownReach(trays) : radius;
+  const circle = { x: spot.x - radius, y: spot.y - above, width: 2 * radius, height: above + radius };
+  return [circle, trayBox(spot, trays, leads)];
+}
+
+/** Undefined if anything would touch, whoever leads. */
+function ringOf(stage: StageSize, cast: Cast, trays: Trays, spots: ReplicaSpot[]): Layout | undefined {
+  for (const leader of spots) {
+    const others = spots.flatMap((spot) => (spot === leader ? [] : bodyBoxes(spot, trays)));
+    const isBlocked = (box: Box) =>
+      box.x < 0 || box.x + box.width > stage.width || others.some((other) => touches(box, other));
+    if (bodyBoxes(leader, trays, true).some(isBlocked)) return undefined;
+  }
+
+  const clients = clientsInCorners(roomOn(stage), cast.clients, spots, trays);
+  if (clients.length < cast.clients) return undefined;
+
+  const order = cast.order ?? [...spots.keys()];
+  const replicas = order.map((_, row) => spots[order.indexOf(row)]!);
+  const layout = layoutOf(stage, trays, replicas, clients, order);
+
+  // Links bow toward the middle, which keeps them off the trays.
+  const heights = spots.map(({ y }) => y);
+  const center = { x: stage.width / 2, y: 0.44 * Math.min(...heights) + 0.56 * Math.max(...heights) };
+  layout.lanes = lanesOf(layout, (a, b) => {
+    const [one, other] = [replicas[a], replicas[b]];
+    if (!one || !other) return undefined;
+
+    const passesTray = [one, other].includes(spots[0]!) && [one, other].includes(spots[1]!);
+    return between(between(one, other, 0.5), center, passesTray && !trays.hasStubs ? 0.85 : 0.5);
+  });
+  return layout;
+}
+
+function layoutOf(
+  stage: StageSize,
+  trays: Trays,
+  replicas: ReplicaSpot[],
+  clients: ClientSpot[],
+  order: number[],
+): Layout {
+  const circles = { radius: trays.radius - 3, timerRadius: trays.radius };
+  return {
+    ...stage,
+    ...circles,
+    trays,
+    replicas,
+    clients,
+    order,
+    regions: [],
+    roomy: stage.width >= 760,
+    lanes: new Float64Array(0),
+  };
+}
+
+const clientSize = ({ font }: Sizes) => ({
+  halfWidth: Math.round(1.55 * font),
+  halfHeight: Math.round(1.05 * font),
+});
+
+/** As many as fit, from the top left corner on. Each keeps room at its right for what it says, if it can. */
+function clientsInCorners(room: Box, count: number, spots: ReplicaSpot[], trays: Trays): ClientSpot[] {
+  const { halfWidth, halfHeight } = clientSize(trays);
+  const line = trays.foot ? labelHeight(trays) + 6 : 0;
+  const bodies = spots.flatMap((spot) => bodyBoxes(spot, trays, true));
+  const taken = bodies.map((box) => ({ ...box, y: box.y - line, height: box.height + 2 * line }));
+
+  const left = Math.max(room.x + 2, Math.min(...bodies.map(({ x }) => x)) - (trays.foot ? 0 : 200));
+  const top = Math.max(
+    room.y + 6,
+    spots[0]!.y - (spots.length > 2 ? 1.1 : 3) * trays.radius - (trays.hasStubs ? 60 : 0),
+  );
+  const pitch = 2 * halfHeight + (trays.foot ? 16 : 6);
+  const right = room.x + room.width - 2 * halfWidth;
+  const bottom = room.y + room.height - 2 * halfHeight - 4;
+  const second = left + 15 * trays.font;
+
+  const corners = [
+    { x: left, y: top, step: pitch },
+    ...(second + 10 * trays.font < spots[0]!.x ? [{ x: second, y: top, step: pitch }] : []),
+    { x: room.x, y: bottom, step: -pitch },
+    { x: right, y: top, step: pitch },
+    { x: right, y: bottom, step: -pitch },
+    { x: left + 2 * halfWidth + 8, y: top, step: pitch },
+  ];
+  const clients: ClientSpot[] = [];
+  for (const { x, y: start, step } of corners) {
+    for (let y = start; clients.length < count && y >= room.y && y <= bottom; y += step) {
+      const box = { x, y, width: 2 * halfWidth, height: 2 * halfHeight };
+      if (taken.some((other) => touches(box, other))) break;
+
+      taken.push(box);
+      clients.push({ x: x + halfWidth, y: y + halfHeight, halfWidth, halfHeight });
+    }
+  }
+  return clients;
+}
+
+/** Lower rows have no room for a name. */
+const LOWEST_ROW = 19;
+
+/** Undefined if the rows do not fit. Messages arc at the left of the circles, and labels follow the rows. */
+function tableOf(stage: StageSize, cast: Cast): Layout | undefined {
+  const room = roomOn(stage);
+  const isNarrow = room.width < 560;
+  const hasClientRow = cast.clients > (room.width < 1000 ? 0 : 1);
+  const head = 24 + (hasClientRow ? 38 : 0);
+  const pitch = Math.min((room.height - head) / cast.replicas, 100);
+  if (pitch < LOWEST_ROW || cast.clients * 56 > room.width) return undefined;
+
+  const arcs = clamp(0.17 * room.width, 56, 230);
+  const labels = isNarrow ? 0 : clamp(0.21 * room.width, 150, 280);
+  const traysFor = (rowHeight: number): Trays => {
+    const one = traysOf(rowSizes(rowHeight), 1, cast);
+    const spare = room.width - arcs - labels - one.radius - trayReach(one);
+    const columns = clamp(1 + Math.floor(spare / (one.tile.width + one.gap)), 1, cast.columns);
+    return { ...one, view: 'table', columns };
+  };
+  const choices = [86, 72, 62, 54].map((height) => traysFor(Math.min(height, pitch)));
+  const trays = choices.find(({ columns }) => columns >= Math.min(cast.columns, 9)) ?? choices.at(-1)!;
+
+  const spare = room.width - arcs - labels - trays.radius - trayReach(trays);
+  const x = room.x + arcs + trays.radius + spare / 2;
+  const top = room.y + (room.height - head - cast.replicas * pitch) / 2;
+  const rows = [...Array(cast.replicas).keys()];
+  const replicas = rows.map((row) => spotAt(x, top + head + (row + 0.5) * pitch, 'right', trays));
+
+  const size = clientSize(trays);
+  const clients = Array.from({ length: cast.clients }, (_, nth) => ({
+    x: room.x + 2 + size.halfWidth + nth * Math.min(260, room.width / cast.clients),
+    y: top + 4 + size.halfHeight,
+    ...size,
+  }));
+
+  const layout = layoutOf(stage, trays, replicas, clients, rows);
+  const widest = 1.45 * Math.min(x - trays.radius, 240);
+  layout.lanes = lanesOf(layout, (a, b): Point | undefined => {
+    const [one, other] = [replicas[a], replicas[b]];
+    if (!one) return undefined;
+    if (!other) return { x: Math.max(room.x, x - widest), y: one.y };
+
+    const share = 0.4 + (0.6 * (b - a)) / (cast.replicas - 1);
+    return { x: x - trays.radius - share * widest, y: (one.y + other.y) / 2 };
+  });
+  return layout;
+}

@@ -1,0 +1,235 @@
+/** A replica: its circle, on a tray that holds the end of its log. */
+
+import { faded, grouped, grown, termFill, type Ink, type Shape } from '../draw/shapes';
+import { textWidth } from '../draw/text';
+import type { Point, ReplicaSpot } from '../geometry';
+import { filled, type SceneLog, type SceneReplica, type Words } from './scene';
+import {
+  centered,
+  cornerOf,
+  LEAST_FONT,
+  shadowOf,
+  smallFont,
+  stubShapes,
+  termText,
+  textIn,
+  tileShapes,
+} from './tile';
+import { tileBox, trayBox, type Sizes, type Trays } from './trays';
+
+/** Smaller circles have no room for the term. */
+const NAME_ONLY = 17;
+
+export function circleShapes(replica: SceneReplica, spot: Point, sizes: Sizes | Trays, words: Words): Shape {
+  const { name, role, term } = replica;
+  const outer = role === 'leader' ? sizes.leaderRadius : sizes.radius;
+  const isCrowned = role === 'leader' || role === 'deposed';
+  const inner = outer - Math.max(2.5, (isCrowned ? 0.1 : 0.16) * outer);
+  const disc = { kind: 'circle', x: 0, y: 0 } as const;
+  const shapes: Shape[] = [{ ...disc, radius: outer + Math.min(3, outer / 12), fill: 'bg' }];
+
+  let ink: Ink = 'ink';
+  if (role === 'down') {
+    ink = 'ink-3';
+    shapes.push({ ...disc, radius: outer - 2, stroke: 'line-field', line: 2, dash: [2, 5] });
+  } else if (isCrowned) {
+    ink = 'bg';
+    shapes.push({ ...disc, radius: outer, fill: role === 'leader' ? 'ink' : 'ink-3' });
+  } else {
+    if (role === 'candidate') ink = 'bg';
+    const line = timerWidth(outer);
+    const dash = role === 'outsider' ? [6, 5] : undefined;
+    shapes.push(
+      { ...disc, radius: inner, fill: role === 'candidate' ? 'k-vote' : dash ? 'bg' : 'raised' },
+      { ...disc, radius: outer - line / 2, stroke: 'ink', line, dash, opacity: 0.14 },
+    );
+  }
+
+  const small = Math.max(LEAST_FONT, Math.min(17, Math.round(0.34 * outer)));
+  const hasSecondLine = outer >= NAME_ONLY && (role === 'down' || term !== undefined);
+  if (hasSecondLine && role === 'down') shapes.push(centered(words.down, 0, 0.42 * inner, small, ink));
+  else if (hasSecondLine) shapes.push(...termBand(term!, inner, small, words));
+
+  const width = Math.max(28, 1.8 * inner);
+  const nameBox = { x: -width / 2, y: hasSecondLine ? -0.3 * inner : 0, width, height: 0 };
+  shapes.push(textIn(nameBox, name, [LEAST_FONT, Math.round(0.59 * outer)], ink, true));
+
+  if (isCrowned) {
+    const crown = { ...grouped(crownShapes(role === 'deposed'), { x: 0, y: 2 - outer }), scale: outer / 60 };
+    // In a table, an upright crown would cover the circle above.
+    shapes.push({ ...grouped([crown]), turn: 'view' in sizes && sizes.view === 'table' ? -48 : 0 });
+  }
+  return grouped(shapes, spot);
+}
+
+function termBand(term: number, radius: number, size: number, words: Words): Shape[] {
+  const top = (radius > 24 ? 0.22 : 0.12) * radius;
+  const half = Math.sqrt(radius ** 2 - top ** 2);
+  const text = termText(term, size, 1.5 * radius, words);
+  return [
+    {
+      kind: 'path',
+      d: `M${-half} ${top}A${radius} ${radius} 0 0 0 ${half} ${top}Z`,
+      fill: term > 0 ? termFill(term) : 'line',
+    },
+    centered(text, 0, 0.5 * radius, size, term > 0 ? 'term-ink' : 'ink', true),
+  ];
+}
+
+function crownShapes(isHollow: boolean): Shape[] {
+  const outline = { kind: 'path', d: 'M-19 0-23-21-10.5-11 0-27 10.5-11 23-21 19 0Z' } as const;
+  if (isHollow) return [{ ...outline, fill: 'bg', stroke: 'ink-2', line: 3 }];
+
+  const tips = [-23, 0, 23].map((x): Shape => ({
+    kind: 'circle',
+    x,
+    y: x ? -22 : -28,
+    radius: 3.6,
+    fill: 'crown',
+  }));
+  return [
+    { ...outline, stroke: 'bg', line: 7 },
+    { ...outline, fill: 'crown', stroke: 'crown', line: 2.5 },
+    ...tips,
+  ];
+}
+
+const timerWidth = (radius: number): number => Math.max(1.75, radius / 11.5);
+
+/** An arc that shrinks until the election timer fires. Over its last fifth it is darker. */
+export function timerShapes(
+  { role, timer }: Pick<SceneReplica, 'role' | 'timer'>,
+  { x, y }: Point,
+  { radius }: Sizes,
+): Shape[] {
+  if (!timer || role === 'leader' || role === 'deposed' || role === 'down') return [];
+
+  const line = timerWidth(radius);
+  const r = radius - line / 2;
+  const angle = 2 * Math.PI * Math.min(timer, 0.999);
+  const end = `${(x + r * Math.sin(angle)).toFixed(2)} ${(y - r * Math.cos(angle)).toFixed(2)}`;
+  const stroke = role === 'candidate' ? 'k-vote' : timer < 0.2 ? 'ink' : 'ink-3';
+  return [
+    { kind: 'path', d: `M${x} ${y - r}A${r} ${r} 0 ${Number(angle > Math.PI)} 1 ${end}`, stroke, line },
+  ];
+}
+
+export function trayShapes(
+  replica: SceneReplica,
+  spot: ReplicaSpot,
+  trays: Trays,
+  first: number,
+  words: Words,
+): Shape[] {
+  const { log, role } = replica;
+  if (!log) return [];
+
+  const leads = role === 'leader';
+  const box = trayBox(spot, trays, leads);
+  const boxAt = (column: number) => tileBox(spot, trays, column, leads);
+  const radius = cornerOf(boxAt(0)) + 0.75 * trays.padding;
+  const shapes: Shape[] = [];
+
+  if (role === 'down')
+    shapes.push({ kind: 'rect', ...box, radius, stroke: 'line-strong', line: 1.4, dash: [2, 5] });
+  else if (leads) shapes.push(...shadowOf(box, radius, 2), { kind: 'rect', ...box, radius, fill: 'ink' });
+  else
+    shapes.push(...shadowOf(box, radius, 1), {
+      kind: 'rect',
+      ...box,
+      radius,
+      fill: 'surface',
+      stroke: 'line',
+      line: 0.75,
+    });
+
+  const ink = leads ? 'line' : 'ink-3';
+  const font = smallFont(trays.tile);
+  const contents: Shape[] = [];
+  if (trays.hasStubs) {
+    contents.push(...(log.last ? stubShapes(log.last, boxAt(0), words) : [emptySlot(boxAt(0))]));
+  } else if (log.last && log.last.index < first) {
+    const all = { ...boxAt(0), width: boxAt(trays.columns).x - boxAt(0).x - trays.gap };
+    contents.push(emptySlot(all), textIn(all, filled(words.endsAt, log.last.index), [font, font + 2], ink));
+  } else {
+    contents.push(...slotShapes(log, trays.columns, boxAt, words));
+  }
+  shapes.push(...(role === 'down' ? faded(contents, 0.6) : contents));
+  if (trays.hasStubs) return shapes;
+
+  for (let column = 0; trays.head > 0 && column < trays.columns; column++) {
+    const { x, y, width } = boxAt(column);
+    shapes.push(centered(String(first + column), x + width / 2, y - trays.head / 2 - 3, font + 1, ink, true));
+  }
+
+  for (const { index, ink: stroke, word } of log.marks ?? []) {
+    if (index < first || index >= first + trays.columns) continue;
+
+    const slot = boxAt(index - first);
+    const ring = {
+      kind: 'rect',
+      ...grown(slot, trays.gap / 2),
+      radius: cornerOf(slot) + trays.gap / 2,
+    } as const;
+    if (leads) shapes.push({ ...ring, stroke: 'bg', line: 5 });
+    shapes.push({ ...ring, stroke, line: 2.5 });
+    if (word && !log.tiles[index - first])
+      shapes.push(textIn(grown(slot, 3), word, [LEAST_FONT, font], stroke));
+  }
+
+  if (leads && trays.foot > 0) shapes.push(...footShapes(log, replica.term, trays, boxAt, words));
+  return shapes;
+}
+
+type BoxAt = (column: number) => ReturnType<typeof tileBox>;
+
+const emptySlot = (box: ReturnType<BoxAt>): Shape => ({
+  kind: 'rect',
+  ...box,
+  radius: cornerOf(box),
+  fill: 'line-field',
+  opacity: 0.13,
+});
+
+/** The entries that a snapshot has replaced share one wide tile. */
+function slotShapes({ tiles }: SceneLog, columns: number, boxAt: BoxAt, words: Words): Shape[] {
+  const shapes: Shape[] = [];
+  for (let column = 0; column < columns; column++) {
+    const [tile, box] = [tiles[column], boxAt(column)];
+    while (tile?.state === 'snapshot' && column + 1 < columns && tiles[column + 1]?.state === 'snapshot')
+      column++;
+
+    box.width += boxAt(column).x - box.x;
+    shapes.push(...(tile ? tileShapes(tile, box, words) : [emptySlot(box)]));
+  }
+  return shapes;
+}
+
+/** An entry of an earlier term may be committed without the leader knowing, so it is "not known". */
+function footShapes(
+  { tiles }: SceneLog,
+  term: number | undefined,
+  trays: Trays,
+  boxAt: BoxAt,
+  words: Words,
+): Shape[] {
+  const said = tiles.slice(0, trays.columns).map((tile) => {
+    if (!tile || tile.state === 'removed') return '';
+    if (tile.state === 'committed' || tile.state === 'snapshot') return words.committed;
+    return tile.term === term ? words.notYet : words.notKnown;
+  });
+
+  const size = smallFont(trays.tile);
+  const y = boxAt(0).y + trays.tile.height + (trays.foot + trays.padding) / 2;
+  return [...new Set(said)].filter(Boolean).flatMap((text) => {
+    const left = boxAt(said.indexOf(text)).x + 2;
+    const right = boxAt(said.lastIndexOf(text)).x + trays.tile.width - 2;
+    const middle = (left + right) / 2;
+    const half = textWidth(text, { size }) / 2 + 6;
+
+    const shapes = [centered(text, middle, y - 0.5, size, 'line')];
+    const d = `M${left} ${y - 5}v5H${middle - half}M${middle + half} ${y}H${right}v-5`;
+    if (right - left > 2 * half + 10) shapes.push({ kind: 'path', d, stroke: 'line-field', line: 1.4 });
+    return shapes;
+  });
+}

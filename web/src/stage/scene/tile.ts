@@ -1,0 +1,160 @@
+/** An entry as a tile. It looks the same in a log, in a message and on paper. */
+
+import { crossMark, faded, grown, termFill, termLine, type Box, type Ink, type Shape } from '../draw/shapes';
+import { fitted, textWidth } from '../draw/text';
+import { filled, WORDS, type Stub, type Tile, type Words } from './scene';
+import { TWO_LINES } from './trays';
+
+export const LEAST_FONT = 11;
+
+export const cornerOf = ({ height }: Box): number => Math.round(height / 6);
+export const smallFont = ({ height }: Pick<Box, 'height'>): number =>
+  Math.max(LEAST_FONT, Math.min(14, Math.round(height / 3.6)));
+const bandHeight = ({ height }: Box): number => Math.max(13, Math.round(0.35 * height));
+
+export const centered = (
+  text: string,
+  x: number,
+  y: number,
+  size: number,
+  fill: Ink,
+  bold = false,
+): Shape => ({
+  kind: 'text',
+  x,
+  y,
+  text,
+  size,
+  fill,
+  bold,
+  anchor: 'middle',
+});
+
+/** A text in the middle of a box. It shrinks to the `least` size before it is cut. */
+export function textIn(
+  box: Box,
+  text: string,
+  [least, most]: [number, number],
+  fill: Ink,
+  bold = false,
+): Shape {
+  const room = box.width - 5;
+  const fitting = Math.floor((most * room) / Math.max(1, textWidth(text, { size: most, bold })));
+  const size = Math.max(least, Math.min(most, fitting));
+  return centered(
+    fitted(text, { size, bold }, room),
+    box.x + box.width / 2,
+    box.y + box.height / 2,
+    size,
+    fill,
+    bold,
+  );
+}
+
+/** "term 12", or "t12" where that is too wide. */
+export function termText(term: number, size: number, room: number, words: Words): string {
+  const long = filled(words.term, term);
+  return textWidth(long, { size }) <= room ? long : filled(words.shortTerm, term);
+}
+
+/** Two translucent layers cost far less than a blur. */
+export const shadowOf = (box: Box, radius: number, depth: number): Shape[] =>
+  [0.25, 0.7].map((spread) => ({
+    kind: 'rect',
+    ...grown({ ...box, y: box.y + 0.8 * depth }, spread * depth),
+    radius: radius + spread * depth,
+    fill: 'shade',
+    opacity: 0.045,
+  }));
+
+function bandShapes(box: Box, text: string, fill: Ink, opacity = 1): Shape[] {
+  const [height, r] = [bandHeight(box), cornerOf(box)];
+  const top = box.y + box.height - height;
+  const corner = `a${r} ${r} 0 0 1 ${-r}`;
+  const d = `M${box.x} ${top}h${box.width}v${height - r}${corner} ${r}h${2 * r - box.width}${corner} ${-r}z`;
+  return [
+    { kind: 'path', d, fill, opacity },
+    centered(
+      text,
+      box.x + box.width / 2,
+      top + height / 2 - 1,
+      smallFont(box),
+      fill === 'line' ? 'ink' : 'term-ink',
+    ),
+  ];
+}
+
+function edgeOf(box: Box, stroke: Ink, dash?: number[]): Shape {
+  const line = box.height > 44 && dash ? 2 : 1.5;
+  return { kind: 'rect', ...grown(box, -line / 2), radius: cornerOf(box) - line / 2, stroke, line, dash };
+}
+
+const DASHED = [5, 3.4];
+const DOTTED = [1.6, 3];
+
+export function tileShapes(tile: Tile, box: Box, words: Words = WORDS): Shape[] {
+  const { term, state } = tile;
+  const ground = { kind: 'rect', ...box, radius: cornerOf(box) } as const;
+
+  if (state === 'snapshot') {
+    return [{ ...ground, fill: 'line' }, textIn(box, words.snapshot, [LEAST_FONT, smallFont(box)], 'ink-2')];
+  }
+  if (state === 'removed') {
+    const d = crossMark(box.x + box.width / 2, box.y + box.height / 2, 0.3 * box.height);
+    const old = tileShapes({ ...tile, state: 'pending' }, box, words);
+    return [...faded(old, 0.5), { kind: 'path', d, stroke: 'bad', line: 2 }];
+  }
+
+  const face = faceOf(tile, box, words);
+  if (state === 'committed') return [{ ...ground, fill: term ? termFill(term) : 'line' }, ...face];
+
+  const edge = edgeOf(box, term ? termLine(term) : 'ink-3', state === 'unsynced' ? DOTTED : DASHED);
+  return [{ ...ground, fill: 'raised' }, ...face, edge];
+}
+
+/** The command and the term. */
+function faceOf({ term, command, state }: Tile, box: Box, words: Words): Shape[] {
+  const isCommitted = state === 'committed';
+  const ink = isCommitted && term ? 'term-ink' : 'ink';
+  const small = smallFont(box);
+  const large = Math.max(small, Math.round(0.41 * box.height));
+  if (!term) return [textIn(box, command ?? '?', [small, large], ink, true)];
+
+  if (box.height < TWO_LINES || command === undefined) {
+    const text = command
+      ? `${filled(words.shortTerm, term)} ${command}`
+      : termText(term, small, box.width - 9, words);
+    const tint: Shape = { kind: 'rect', ...box, radius: cornerOf(box), fill: termFill(term), opacity: 0.3 };
+    return [tint, textIn(box, text, [small, Math.max(12, Math.min(large, small + 2))], ink, !command)];
+  }
+
+  const isQuiet = command === 'no-op';
+  const upper = { ...box, y: box.y + 1, height: box.height - bandHeight(box) };
+  const below = state === 'unsynced' ? words.saving : termText(term, small, box.width - 4, words);
+  return [
+    ...(isCommitted ? bandShapes(box, below, 'shine', 0.36) : bandShapes(box, below, termFill(term))),
+    textIn(upper, command, [small, isQuiet ? Math.round(0.8 * large) : large], ink, !isQuiet),
+  ];
+}
+
+export function stubShapes({ index, term, isPending }: Stub, box: Box, words: Words = WORDS): Shape[] {
+  const small = { size: smallFont(box) };
+  const number = {
+    size: Math.max(small.size, Math.round((index > 99 ? 0.3 : 0.37) * box.height)),
+    bold: true,
+  };
+  const numberWidth = textWidth(String(index), number);
+  const word = textWidth(words.index, small) + numberWidth + 8 <= box.width ? words.index : '#';
+  const wordWidth = textWidth(word, small) + 3;
+  const x = box.x + (box.width - wordWidth - numberWidth) / 2;
+  const y = box.y + (box.height - bandHeight(box)) / 2 + 0.5;
+
+  const band = term > 0 ? termText(term, small.size, box.width - 4, words) : words.noEntry;
+  return [
+    { kind: 'rect', ...box, radius: cornerOf(box), fill: 'raised' },
+    ...bandShapes(box, band, term > 0 ? termFill(term) : 'line'),
+    edgeOf(box, isPending ? termLine(term) : 'line-field', isPending ? DASHED : undefined),
+    { kind: 'text', x, y: y + 0.35 * (number.size - small.size), text: word, ...small, fill: 'ink' },
+    { kind: 'text', x: x + wordWidth, y, text: String(index), ...number, fill: 'ink' },
+  ];
+}

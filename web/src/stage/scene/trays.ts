@@ -1,0 +1,143 @@
+/** The levels of detail, and where a replica's tray and its tiles are. */
+
+import type { Box, Layout, Point, ReplicaSpot, Size } from '../geometry';
+
+export type View = 'ring' | 'table';
+export type TraySide = 'left' | 'right' | 'above' | 'below';
+
+export interface Sizes {
+  tile: Size;
+  /** Between two tiles, and between a tile and the edge of its tray. */
+  gap: number;
+  padding: number;
+  /** Of a circle with its timer. */
+  radius: number;
+  leaderRadius: number;
+  /** The heights of a tray's line of indexes, and of the line in which a leader says what is committed. */
+  head: number;
+  foot: number;
+  /** The font size of labels and messages. */
+  font: number;
+}
+
+function sizes(width: number, height: number, radius: number, font: number): Sizes {
+  const line = Math.round(1.15 * font);
+  return {
+    tile: { width, height },
+    gap: Math.round(width / 10),
+    padding: Math.round(height / 5.5),
+    radius,
+    leaderRadius: Math.round(1.22 * radius),
+    head: line,
+    foot: line + 2,
+    font,
+  };
+}
+
+export const FULL = sizes(66, 54, 46, 17);
+export const MEDIUM = sizes(56, 46, 39, 15);
+export const COMPACT = sizes(48, 40, 34, 14);
+/** A leader is no larger than the others. */
+export const SMALL: Sizes = { ...sizes(46, 36, 32, 12.5), leaderRadius: 32, foot: 0 };
+
+/** A stub has its index inside. */
+export function stubSizes(radius: number): Sizes {
+  return { ...sizes(58, 36, radius, 12.5), leaderRadius: radius, head: 0, foot: 0, padding: 3 };
+}
+
+/** The rows of a table share one line of indexes. */
+export function rowSizes(rowHeight: number): Sizes {
+  const height = Math.round(Math.min(52, Math.max(0.64 * rowHeight, Math.min(rowHeight - 5, 22))));
+  const radius = Math.min(40, 0.46 * rowHeight);
+  const width = height < TWO_LINES ? 58 : Math.max(46, Math.round(1.27 * height));
+  const font = Math.max(11.5, Math.min(17, Math.round(height / 3)));
+  const padding = Math.min(8, (rowHeight - height) / 4);
+  return { ...sizes(width, height, radius, font), leaderRadius: radius, head: 0, foot: 0, padding };
+}
+
+/** From this height on, a tile has its term in a band below its command. */
+export const TWO_LINES = 30;
+
+export const widened = (usual: Sizes): Sizes => ({
+  ...usual,
+  tile: { ...usual.tile, width: Math.round(1.36 * usual.tile.width) },
+});
+
+export interface Trays extends Sizes {
+  view: View;
+  columns: number;
+  /** Each tray shows only the index and term of its last entry. */
+  hasStubs?: boolean;
+}
+
+type Spot = Point & Pick<ReplicaSpot, 'side'>;
+
+export const isBeside = ({ side }: Spot): boolean => side === 'left' || side === 'right';
+
+const tilesWidth = ({ columns, tile, gap }: Trays): number => columns * (tile.width + gap) - gap;
+
+/** From a circle's center to the far edge of a tray beside it. */
+export const trayReach = (trays: Trays): number =>
+  trays.leaderRadius + trays.gap + tilesWidth(trays) + trays.padding;
+
+export function trayBox(spot: Spot, trays: Trays, leads = false): Box {
+  const height = trays.head + trays.tile.height + 2 * trays.padding + (leads ? trays.foot : 0);
+  if (isBeside(spot)) {
+    const width = trayReach(trays);
+    return { x: spot.side === 'left' ? spot.x - width : spot.x, y: spot.y - height / 2, width, height };
+  }
+
+  const width = tilesWidth(trays) + 2 * trays.padding;
+  const below = spot.y + (leads ? trays.leaderRadius : trays.radius);
+  const above = spot.y - (leads ? crownReach(trays) : trays.radius) - height;
+  return { x: spot.x - width / 2, y: spot.side === 'below' ? below : above, width, height };
+}
+
+export function tileBox(spot: Spot, trays: Trays, column: number, leads = false): Box {
+  const tray = trayBox(spot, trays, leads);
+  const left = tray.x + (spot.side === 'right' ? trays.leaderRadius + trays.gap : trays.padding);
+  const { width, height } = trays.tile;
+  return { x: left + column * (width + trays.gap), y: tray.y + trays.padding + trays.head, width, height };
+}
+
+/** From a leader's center to the top of its crown. */
+export const crownReach = ({ leaderRadius }: Sizes): number => 1.5 * leaderRadius;
+
+/** The height of a line of labels above or below a tray. */
+export const labelHeight = ({ font }: Sizes): number => Math.round(1.25 * font);
+
+/** Without trays, the size of the circles chooses that of messages and labels. */
+export function sizesOf({ trays, timerRadius }: Layout): Sizes {
+  return trays ?? { ...(timerRadius > 36 ? MEDIUM : SMALL), radius: timerRadius, leaderRadius: timerRadius };
+}
+
+export type LabelKind = 'role' | 'store' | 'note';
+
+/** The role and the store are below a tray, and a note is above it. In a table, all three follow the row. */
+export function labelBox(spot: Spot, trays: Trays, kind: LabelKind, size: Size, leads = false): Box {
+  const { width, height } = size;
+  const tray = trayBox(spot, trays, leads);
+
+  if (trays.view === 'table') {
+    const hasTwoLines = trays.tile.height >= TWO_LINES;
+    const indent = { role: 0, store: 5.2, note: hasTwoLines ? 0 : 11 }[kind] * trays.font;
+    const stacked = spot.y - 0.7 * labelHeight(trays) + (kind === 'note' ? labelHeight(trays) + 3 : 0);
+    return {
+      x: tray.x + tray.width + 12 + indent,
+      y: hasTwoLines ? stacked : spot.y - height / 2,
+      width,
+      height,
+    };
+  }
+
+  const below = tray.y + tray.height + 3;
+  if (!isBeside(spot)) {
+    const x = kind === 'store' ? tray.x + tray.width - width : tray.x;
+    return { x, y: kind === 'note' ? below + labelHeight(trays) + 2 : below, width, height };
+  }
+
+  const left = tileBox(spot, trays, 0).x;
+  const isAtLeft = (spot.side === 'right') !== (kind === 'store');
+  const x = isAtLeft ? left : left + tilesWidth(trays) - width;
+  return { x, y: kind === 'note' ? tray.y - height - 5 : below, width, height };
+}
