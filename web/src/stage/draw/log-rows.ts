@@ -7,6 +7,7 @@
  */
 
 import type { Count } from '../../engine/mechanisms';
+import { tileShapes } from '../scene/tile';
 import { countShapes } from './cards';
 import { checkMark, crossMark, crownAt, faded, termFill, termLine } from './shapes';
 import type { Box, Drawing, Ink, Shape } from './shapes';
@@ -264,6 +265,8 @@ const grown = ({ x, y, width, height }: Box, by: number): Box => ({
 /** One entry in a box, with a font of this size. With an `inset`, its edge stays clear of a ring. */
 export function cellShapes(cell: LogCell, box: Box, size: number, inset = 0): Shape[] {
   const { term, style = 'solid' } = cell;
+  if (!cell.style && !cell.text) return tileShapes({ term, state: 'committed' }, grown(box, -inset));
+
   const y = box.y + box.height / 2;
   if (style === 'compacted') {
     const word = {
@@ -395,7 +398,7 @@ export function markShapes(kind: LogMark['kind'], around: Box, rise = 0): Shape[
   const box = grown(around, 0.5);
   const ink = MARK_INKS[kind];
   const line = kind === 'muted' || kind === 'new' ? 1.5 : 2;
-  const ring: Shape = { kind: 'rect', ...box, radius: 4.5, stroke: ink, line };
+  const ring: Shape = { kind: 'rect', ...box, radius: 6, stroke: ink, line };
   if (kind === 'muted' || kind === 'accent') return [ring];
   const [x, y] = [around.x + around.width - 7, around.y - rise];
   const disc: Shape = { kind: 'circle', x, y, radius: 6, fill: ink };

@@ -125,7 +125,7 @@ function faceOf({ term, command, state }: Tile, box: Box, words: Words): Shape[]
       ? `${filled(words.shortTerm, term)} ${command}`
       : termText(term, small, box.width - 9, words);
     const tint: Shape = { kind: 'rect', ...box, radius: cornerOf(box), fill: termFill(term), opacity: 0.3 };
-    return [tint, textIn(box, text, [small, Math.max(12, Math.min(large, small + 2))], ink, !command)];
+    return [tint, textIn(box, text, [small, Math.max(12, Math.min(large, small + 4))], ink, !command)];
   }
 
   const isQuiet = command === 'no-op';
