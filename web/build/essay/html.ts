@@ -7,6 +7,7 @@ import { ESSAY_LINK, LECTURE_NOTES_LINK } from '../../src/state/essay.ts';
 import { CHINESE, type Language } from '../../src/state/language.ts';
 import { withNamesUntranslated } from '../../translations/names.ts';
 import { alternateLinks, languageSwitch, withLinksIn } from '../../translations/pages.ts';
+import chineseScene from '../../translations/zh/scene.json';
 import chineseWords from '../../translations/zh/words.json';
 import { diagramHtml } from './diagrams.ts';
 import type { Block, Question } from './text.ts';
@@ -19,7 +20,8 @@ export interface Assets {
 
 export const THEME_SCRIPT = 'theme.js';
 
-export const wordsIn = (language: Language): Words => (language === CHINESE ? chineseWords : WORDS);
+export const wordsIn = (language: Language): Words =>
+  language === CHINESE ? { ...chineseWords, scene: { ...WORDS.scene, ...chineseScene } } : WORDS;
 
 const jsonInHtml = (value: unknown): string => JSON.stringify(value).replaceAll('<', '\\u003c');
 

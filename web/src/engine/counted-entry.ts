@@ -1,5 +1,6 @@
 /** Chooses the entry whose copies the stage counts, for the built-in Raft and for playbacks alike. */
-import type { Commit } from './mechanisms';
+import type { Core } from './core';
+import type { Commit, Mechanisms } from './mechanisms';
 
 /** What a leader knows about its log. */
 export interface Leading {
@@ -40,4 +41,17 @@ export function commitOf(leading: Leading, entryAt: EntryAt): Commit | undefined
     state = 'committed';
   }
   return { leader, index, term: entry.term, holders, stored, counts, state };
+}
+
+/** The built-in Raft's facts, with the entry that each leader counts. */
+export function mechanismsOf(core: Core): Mechanisms {
+  const { leaders, ...facts } = core.mechanisms();
+  const commits = leaders.flatMap((leading) => {
+    const entryAt: EntryAt = (index) => {
+      const entry = core.entry(`S${leading.leader + 1}`, index);
+      return entry && { term: entry.term, isOn: (row) => entry.on.includes(`S${row + 1}`) };
+    };
+    return commitOf(leading, entryAt) ?? [];
+  });
+  return { ...facts, commits };
 }

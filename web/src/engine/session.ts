@@ -1,5 +1,4 @@
-import { commitOf, type EntryAt } from './counted-entry';
-import type { Mechanisms } from './mechanisms';
+import { mechanismsOf } from './counted-entry';
 import { BEGINNING, Branches, type Moment } from './branches';
 import { isBadInput, type Core, type Instance } from './core';
 import type { InquiryAnswer } from './find-protocol';
@@ -469,16 +468,4 @@ function ifExists<T>(look: () => T): T | undefined {
     if (isBadInput(thrown)) return undefined;
     throw thrown;
   }
-}
-
-function mechanismsOf(core: Core): Mechanisms {
-  const { leaders, ...facts } = core.mechanisms();
-  const commits = leaders.flatMap((leading) => {
-    const entryAt: EntryAt = (index) => {
-      const entry = core.entry(`S${leading.leader + 1}`, index);
-      return entry && { term: entry.term, isOn: (row) => entry.on.includes(`S${row + 1}`) };
-    };
-    return commitOf(leading, entryAt) ?? [];
-  });
-  return { ...facts, commits };
 }

@@ -1,6 +1,6 @@
 /** A figure on paper: how each of its runs ends, with the steps that lead there. */
-import { Scene } from './drawing/scene';
 import { stepsOf, variantsOf } from './figures/figure';
+import { Picture } from './picture/picture';
 import type { Player } from './player';
 import { captionOf, WORDS } from './words';
 
@@ -23,7 +23,12 @@ export function FigurePrint({ player }: { player: Player }) {
                 </p>
               )}
               {take && (
-                <Scene figure={figure} take={take} time={take.stops.at(-1)!} isNarrow={variants.length > 1} />
+                <Picture
+                  figure={figure}
+                  take={take}
+                  time={take.stops.at(-1)!}
+                  isNarrow={variants.length > 1}
+                />
               )}
               <p dangerouslySetInnerHTML={{ __html: captionOf(text, 'start', variant) }} />
               <ol>

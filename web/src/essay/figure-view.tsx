@@ -1,17 +1,15 @@
 /** A figure on the page: its picture, caption and controls. It runs and moves only while it is in view. */
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { layoutOf, Scene } from './drawing/scene';
+import { useIsNarrow } from '../stage/figure/view';
 import { engine, loadEngine } from './engine';
 import { isRaft, stepsOf } from './figures/figure';
 import { verdictOf } from './figures/take';
+import { Picture } from './picture/picture';
 import type { Player } from './player';
 import { playgroundLink } from './playground-link';
 import { filled, WORDS } from './words';
 import { prefersStill } from '../state/motion';
-
-/** Below this width in px, a figure uses its layout for phones. */
-const NARROW = 560;
 
 /** After a longer wait between two frames, in seconds, the run does not jump ahead. */
 const LONGEST_FRAME = 0.1;
@@ -23,7 +21,8 @@ export async function prepare(player: Player): Promise<void> {
 
 export function FigureView({ player }: { player: Player }) {
   const root = useRef<HTMLDivElement>(null);
-  const isNarrow = useSignal(innerWidth < NARROW);
+  const picture = useRef<HTMLDivElement>(null);
+  const isNarrow = useIsNarrow(picture);
   const hasFailed = useSignal(false);
   const start = (): void => {
     hasFailed.value = false;
@@ -31,16 +30,12 @@ export function FigureView({ player }: { player: Player }) {
   };
 
   useLayoutEffect(() => {
-    const sizes = new ResizeObserver(([entry]) => {
-      if (entry!.contentRect.width > 0) isNarrow.value = entry!.contentRect.width < NARROW;
-    });
     const views = new IntersectionObserver(
       (entries) => (entries.at(-1)!.isIntersecting ? start() : player.pause()),
       { rootMargin: '200px' },
     );
-    sizes.observe(root.current!);
     views.observe(root.current!);
-    return () => [sizes, views].forEach((observer) => observer.disconnect());
+    return () => views.disconnect();
   }, [player]);
   useSignalEffect(() => (player.target.value === null ? undefined : play(player)));
 
@@ -50,8 +45,8 @@ export function FigureView({ player }: { player: Player }) {
         <span class="figure-title">{player.text.title}</span>
         <RuleSwitch player={player} />
       </div>
-      <div class="figure-picture">
-        <Picture player={player} isNarrow={isNarrow.value} />
+      <div class="figure-picture" ref={picture}>
+        <CurrentPicture player={player} isNarrow={isNarrow} />
         {!player.take.value && (
           <p class="figure-wait">
             {hasFailed.value ? WORDS.figure.failed : WORDS.figure.loading}
@@ -78,14 +73,11 @@ function play(player: Player): () => void {
   return () => cancelAnimationFrame(request);
 }
 
-function Picture({ player, isNarrow }: { player: Player; isNarrow: boolean }) {
-  const { figure } = player;
-  const take = player.take.value;
-  if (take) return <Scene figure={figure} take={take} time={player.time.value} isNarrow={isNarrow} />;
-  // An empty picture of the same size keeps the text from jumping later.
-  const { replicas } = isRaft(figure.source) ? figure.source : figure.source.on;
-  const { width, height } = layoutOf(figure, replicas, isNarrow);
-  return <svg class="scene" viewBox={`0 0 ${width} ${height}`} aria-hidden="true" />;
+/** A component of its own, so that a new frame does not render the whole figure again. */
+function CurrentPicture({ player, isNarrow }: { player: Player; isNarrow: boolean }) {
+  return (
+    <Picture figure={player.figure} take={player.take.value} time={player.time.value} isNarrow={isNarrow} />
+  );
 }
 
 function RuleSwitch({ player }: { player: Player }) {
@@ -113,8 +105,22 @@ function Caption({ player }: { player: Player }) {
   return (
     <p class={isMoving ? 'figure-caption moving' : 'figure-caption'} aria-live="polite">
       {verdict && <strong class={verdict}>{WORDS.figure[verdict]} </strong>}
-      {isMoving ? `${stepLabel(player)}…` : <span dangerouslySetInnerHTML={{ __html: player.caption }} />}
+      {isMoving ? (
+        <Sentence player={player} />
+      ) : (
+        <span dangerouslySetInnerHTML={{ __html: player.caption }} />
+      )}
     </p>
+  );
+}
+
+/** Sentences change faster than a screen reader speaks, so it announces only the caption at the end of the step. */
+function Sentence({ player }: { player: Player }) {
+  const sentence = player.sentence.value;
+  return (
+    <span class={sentence && 'figure-sentence'} aria-live="off">
+      {sentence?.text ?? `${stepLabel(player)}…`}
+    </span>
   );
 }
 

@@ -1,14 +1,17 @@
 /** Where the reader is in one figure: which run, and at what time. The view calls `advance` while it plays. */
 import { batch, computed, signal } from '@preact/signals';
 import type { Instance } from '../engine/core';
-import { isInFlight } from './drawing/messages';
 import { stepsOf, variantsOf, type Figure } from './figures/figure';
 import { takeOf, type Take } from './figures/take';
-import type { Variant } from './runs/film';
+import { sentencesOf } from './picture/sentences';
+import { isInFlight, type Variant } from './runs/film';
 import { captionOf, type FigureText } from './words';
 
 /** How many ms of the run pass in one second. */
 const SPEED = { message: 24, heartbeat: 40, timers: 70, idle: 130 };
+
+/** How long a sentence stays, in seconds. */
+export const READING_TIME = 2;
 
 export class Player {
   readonly figure: Figure;
@@ -25,6 +28,13 @@ export class Player {
   readonly done = computed(() => this.take.value?.stops.findLastIndex((at) => at <= this.time.value) ?? 0);
   readonly isAtStop = computed(() => this.take.value?.stops[this.done.value] === this.time.value);
   readonly isAtEnd = computed(() => this.done.value === this.take.value?.steps.length);
+
+  readonly #sentences = computed(() => (this.take.value ? sentencesOf(this.figure, this.take.value) : []));
+  /** What is moving now, unless that is only routine. */
+  readonly sentence = computed(() => {
+    const time = this.time.value;
+    return this.#sentences.value.find(({ start, end }) => start <= time && time < end);
+  });
 
   constructor(figure: Figure, text: FigureText) {
     this.figure = figure;
@@ -111,13 +121,20 @@ export class Player {
   advance(seconds: number): void {
     const target = this.target.value;
     if (target === null) return;
-    const time = this.time.value + seconds * this.#speed();
+
+    // A quick frame must not skip the start of a sentence. Only reduced motion skips everything.
+    const now = this.time.value;
+    const next = seconds === Infinity ? undefined : this.#sentences.value.find(({ start }) => start > now);
+    const time = Math.min(now + seconds * this.#speed(), next?.start ?? Infinity);
     if (time < target) this.time.value = time;
     else this.seek(target);
   }
 
   /** Time passes slowly while there is something to read, and quickly while nothing happens. */
   #speed(): number {
+    const sentence = this.sentence.value;
+    if (sentence) return (sentence.end - sentence.start) / READING_TIME;
+
     const time = this.time.value;
     const inFlight = this.take.value!.messages.filter((message) => isInFlight(message, time));
     if (inFlight.some(({ kind, lost }) => kind !== 'heartbeat' && !lost)) return SPEED.message;

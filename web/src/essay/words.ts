@@ -1,8 +1,11 @@
 /** The short texts of the pages and figures. All text is in `text/`, so that it can be translated. */
+import { SCENE_WORDS } from '../stage/figure/words';
 import words from './text/words.json';
 
+const ENGLISH = { ...words, scene: SCENE_WORDS };
+
 /** The words that a translation has: all but those of the lecture. */
-export type Words = Omit<typeof words, 'notes' | 'slides'>;
+export type Words = Omit<typeof ENGLISH, 'notes' | 'slides'>;
 
 /** A translated page carries its words, so that the script is the same for every language. */
 function wordsOfPage(): Partial<Words> {
@@ -10,7 +13,7 @@ function wordsOfPage(): Partial<Words> {
   return JSON.parse(document.querySelector('script#words')?.textContent ?? '{}') as Partial<Words>;
 }
 
-export const WORDS = { ...words, ...wordsOfPage() };
+export const WORDS = { ...ENGLISH, ...wordsOfPage() };
 
 export { filled } from '../ui/filled';
 

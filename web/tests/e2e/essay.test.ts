@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { violations } from './axe';
 import { test } from './browser';
+import { PHONE } from './tabs';
 
 test('the essay reads without the core, and a figure breaks and is fixed by keyboard', async ({ open }) => {
   let release = (): void => {};
@@ -98,6 +99,25 @@ test('a challenge loads when it comes into view, and reacts to a click on a repl
   await figure.getByRole('button', { name: /^S3.*candidate/ }).waitFor();
   await expect.poll(() => page.locator('#challenge-figure-8 button').count()).toBe(0);
 });
+
+test.for([{ width: 1366, height: 768 }, PHONE])(
+  'a paused figure says what is moving, in legible text at $width px',
+  async (viewport, { open }) => {
+    const page = await open({ at: 'raft.html#figure-figure-8', viewport, reducedMotion: 'reduce' });
+    const figure = page.getByRole('figure', { name: 'A majority is not enough' });
+    await figure.getByRole('img').waitFor();
+    await figure.getByRole('slider').fill('630');
+    await figure.getByText('S2 rejects S5’s message. Its entry 1 is from another term.').waitFor();
+    await figure.getByText('The consistency check fails').waitFor();
+
+    const sizes = await figure
+      .locator('.scene text')
+      .evaluateAll((texts: SVGTextElement[]) =>
+        texts.map((text) => Number(text.getAttribute('font-size')) * text.getScreenCTM()!.a),
+      );
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
+  },
+);
 
 test('a Chinese browser gets the translation at the same place, until its reader switches', async ({
   open,

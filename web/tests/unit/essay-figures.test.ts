@@ -41,7 +41,9 @@ function factsOf({ film }: Take, name: string, time: number): string[] {
     ['log', ...replica.log.map(entryName)].join(' '),
     ...(['term', 'votes', 'commit', 'durable', 'snapshot'] as const).map((key) => `${key} ${replica[key]}`),
     ...moment.replicas.flatMap((other) => (isCut(moment, name, other.name) ? [] : `reaches ${other.name}`)),
-    ...rejections.flatMap(({ mismatch }) => (mismatch === undefined ? [] : `rejects ${mismatch}`)),
+    ...rejections.flatMap(({ kind, compared }) =>
+      kind === 'rejected' && compared ? `rejects ${compared.own.index}` : [],
+    ),
   ];
 }
 
@@ -96,7 +98,7 @@ describe.each(RUNS)('$id with the rule $variant', ({ id, figure, variant }) => {
     const longest = Math.max(
       ...take.film.moments.flatMap(({ replicas }) => replicas.map(({ log }) => log.length)),
     );
-    if (figure.layers.includes('logs')) expect(longest).toBeLessThanOrEqual(figure.columns ?? 3);
+    if (figure.layers.includes('logs')) expect(longest).toBeLessThanOrEqual(figure.columns ?? 2);
   });
 
   const { source } = figure;

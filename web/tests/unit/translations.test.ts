@@ -8,6 +8,7 @@ import { manualFiles } from '../../build/manual/pages';
 import { WORDS } from '../../src/essay/words';
 import { CHINESE, preferredLanguage } from '../../src/state/language';
 import { linkIn, readText, TRANSLATED } from '../../translations/pages';
+import chineseScene from '../../translations/zh/scene.json';
 import chineseWords from '../../translations/zh/words.json';
 
 const DIGESTS = new URL('../../translations/zh/translated-from.json', import.meta.url);
@@ -19,7 +20,7 @@ const files = new Map([
   ...manualFiles(new Uint8Array()),
   ...(await essayFiles({ script: 'essay.js', style: 'essay.css' })),
 ]);
-const { notes: _notes, slides: _slides, ...englishWords } = WORDS;
+const { notes: _notes, slides: _slides, scene: englishScene, ...englishWords } = WORDS;
 
 /** Rewrapping a paragraph does not change it. */
 const digestOf = (text: string): string =>
@@ -59,6 +60,8 @@ test.for([...TRANSLATED.keys()])(
 test('the words in the figures have the same keys and placeholders in Chinese', () => {
   const skeleton = (words: object) => JSON.stringify(words).match(/"[\w-]+":|\{\w+\}/g);
   expect(skeleton(chineseWords)).toEqual(skeleton(englishWords));
+  // Some of the scene's words appear only in the playground, which is not translated.
+  expect(skeleton({ ...englishScene, ...chineseScene })).toEqual(skeleton(englishScene));
 });
 
 test.for([...TRANSLATED.values()])(

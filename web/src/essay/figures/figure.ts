@@ -47,7 +47,7 @@ export interface Figure {
   source: ModelSource | RaftSource;
   clients: number;
   layers: Layer[];
-  /** How many entries of each log are drawn; 3 by default. */
+  /** How many entries of each log are drawn; 2 by default. */
   columns?: number;
   /** What happens before the reader sees the figure. */
   setup?: Script;

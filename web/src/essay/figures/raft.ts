@@ -124,6 +124,7 @@ export const RAFT: Record<string, Figure> = {
   },
 
   log: {
+    columns: 3,
     source: { replicas: 3 },
     clients: 1,
     layers: ['terms', 'logs'],
@@ -209,6 +210,7 @@ export const RAFT: Record<string, Figure> = {
   },
 
   'election-restriction': {
+    columns: 3,
     source: { replicas: 3, rules: ['CandidateLogUpToDate'] },
     clients: 2,
     layers: ['terms', 'logs'],

@@ -1,5 +1,7 @@
 /** A recorded run of a figure, as plain data. The models and the Raft engine both produce it. Times are in ms. */
+import type { Count } from '../../engine/mechanisms';
 import type { Action } from '../../engine/protocol';
+import type { Stub } from '../../stage/scene/scene';
 
 /** Whether a figure's rule is in force. A figure without a rule only has `on`. */
 export type Variant = 'off' | 'on';
@@ -24,6 +26,8 @@ export interface Replica {
   member: 'voter' | 'learner' | 'outside';
   term: number;
   votes: number;
+  /** The votes or copies that it is counting. */
+  counts?: Count[];
   /** The value of the key x in its store. */
   x: string | null;
   /** How many commands the store has carried out. */
@@ -78,14 +82,30 @@ export interface Message {
   from: string;
   to: string;
   kind: MessageKind;
-  /** The values that it carries. A copy has one for each entry, which is empty unless the entry is a put. */
-  values: string[];
+  /** The value that is written or read. */
+  value: string | undefined;
   sent: number;
   arrives: number;
   /** Why it never arrives, if so. */
   lost?: 'on-the-way' | 'receiver-down';
-  /** For a rejection by the consistency check: the index of the entries that were compared. */
-  mismatch?: number;
+
+  // Only Raft's messages have the rest.
+  term?: number;
+  /** The first few entries of an AppendEntries, and how many it has in all. */
+  entries?: Entry[];
+  count?: number;
+  /** The entry before the new ones, or a candidate's last entry. */
+  named?: Stub;
+  /** The sender's commitIndex. */
+  commit?: number;
+  /** The leader sent it because of a rejection. */
+  isRepair?: boolean;
+  /** The receiver will deny or reject it. */
+  isRefused?: boolean;
+  /** For a denial or rejection: its cause. */
+  reason?: 'term' | 'voted' | 'log';
+  /** If the cause is the log: the entry that the request named, and the receiver's own. */
+  compared?: { named: Stub; own: Stub };
 }
 
 export interface Film {
@@ -96,6 +116,12 @@ export interface Film {
 
 /** The time that every message takes. */
 export const LATENCY = 20;
+
+/** The engine counts in microseconds. */
+export const MICROS = 1000;
+
+export const isInFlight = ({ sent, arrives }: Message, time: number): boolean =>
+  sent <= time && time < arrives;
 
 export const momentAt = (film: Film, time: number): Moment =>
   film.moments.findLast(({ at }) => at <= time) ?? film.moments[0]!;

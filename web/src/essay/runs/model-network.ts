@@ -50,8 +50,14 @@ export class ModelNetwork {
   }
 
   send(from: string, to: string, kind: MessageKind, request?: Request, value?: string | null): void {
-    const values = value ? [value] : [];
-    const message: Message = { from, to, kind, values, sent: this.now, arrives: this.now + LATENCY };
+    const message: Message = {
+      from,
+      to,
+      kind,
+      value: value ?? undefined,
+      sent: this.now,
+      arrives: this.now + LATENCY,
+    };
     this.#film.messages.push(message);
     this.after(LATENCY, () => {
       const replica = this.replicas.find(({ name }) => name === to);

@@ -1,14 +1,12 @@
 /** Runs a scenario on the playground's engine, one event at a time, and records it as a film. */
 import type { Core, Instance } from '../../engine/core';
-import { DROPPED_FLIGHT, OUTCOME } from '../../engine/outcomes';
-import { FLIGHT, KIND, MEMBERSHIP, REPLICA, type AnswerView } from '../../engine/protocol';
+import { mechanismsOf } from '../../engine/counted-entry';
+import { MEMBERSHIP, REPLICA, type AnswerView } from '../../engine/protocol';
 import { Queue } from '../../engine/queue';
 import type { SharedMoment } from '../../share/shared-run';
-import { names, pairsOf, valuesIn } from './film';
-import type { Entry, Film, Message, MessageKind, Moment, Replica, Request } from './film';
-
-/** The engine counts in microseconds. */
-const MICROS = 1000;
+import { MICROS, names, pairsOf, valuesIn } from './film';
+import type { Entry, Film, Moment, Replica, Request } from './film';
+import { MessageRecorder } from './record-messages';
 
 /** More than any figure makes. */
 const MAX_REQUESTS = 50;
@@ -17,15 +15,19 @@ export function recordRaft(instance: Instance, scenario: string, end: number): F
   const core = instance.open(scenario, undefined);
   try {
     const queue = new Queue(core, instance.memory);
-    const messages = new Map<number, Message>();
+    const recorder = new MessageRecorder(core);
     const moments = [momentOf(core, 0)];
     while (queue.nextTime() <= end * MICROS) {
       queue.step();
       moments.push(momentOf(core, queue.now / MICROS, moments.at(-1)));
-      noteSent(core, queue.flights(), messages);
-      noteDropped(queue.takeDropped(), messages);
+      recorder.noteFlights(queue.flights());
+      recorder.noteDropped(queue.takeDropped());
     }
-    return { moments, messages: [...messages.values()], clients: names('C', core.settings().clients) };
+    return {
+      moments,
+      messages: [...recorder.messages.values()],
+      clients: names('C', core.settings().clients),
+    };
   } finally {
     core.free();
   }
@@ -54,11 +56,19 @@ function momentOf(core: Core, at: number, before?: Moment): Moment {
   const all = names('S', packed.length / REPLICA.STRIDE);
   const cuts = core.cuts();
   const isCut = ([a, b]: [string, string]) => (cuts[all.indexOf(a)]! & (1 << all.indexOf(b))) !== 0;
+
+  const replicas = all.map((name, i) =>
+    replicaOf(core, name, packed.subarray(i * REPLICA.STRIDE), before?.replicas[i]),
+  );
+  const { tallies = [], commits = [] } = mechanismsOf(core);
+  for (const { candidate, counts } of tallies) replicas[candidate]!.counts = counts;
+  for (const { leader, counts, state } of commits) {
+    if (state === 'counting') replicas[leader]!.counts = counts;
+  }
+
   return {
     at,
-    replicas: all.map((name, i) =>
-      replicaOf(core, name, packed.subarray(i * REPLICA.STRIDE), before?.replicas[i]),
-    ),
+    replicas,
     requests: core.answers(MAX_REQUESTS).map(requestOf),
     cuts: pairsOf(all).filter(isCut),
   };
@@ -102,66 +112,4 @@ function requestOf({ client, op, outcome, value, asked, answered }: AnswerView):
     asked: asked / MICROS,
     answered: answered === null ? null : answered / MICROS,
   };
-}
-
-function noteSent(core: Core, flights: Float64Array, messages: Map<number, Message>): void {
-  for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
-    const id = flights[at + FLIGHT.ID]!;
-    if (messages.has(id)) continue;
-    const view = core.message(flights[at + FLIGHT.SLOT]!);
-    const fields = new Map(view.fields);
-    const note = flights[at + FLIGHT.NOTE]!;
-    const message: Message = {
-      from: view.from,
-      to: view.to,
-      kind: kindOf(flights[at + FLIGHT.KIND]!, note !== 0, fields),
-      values: fields.has('value') ? [fields.get('value')!] : valuesIn(fields.get('operation') ?? ''),
-      sent: flights[at + FLIGHT.SENT]! / MICROS,
-      arrives: flights[at + FLIGHT.ARRIVES]! / MICROS,
-    };
-    if (message.kind === 'copy') {
-      const first = flights[at + FLIGHT.INDEX]!;
-      const valueAt = (index: number) => valuesIn(core.entry(view.from, index)?.text ?? '')[0] ?? '';
-      message.values = Array.from({ length: note }, (_, i) => valueAt(first + i));
-    }
-    const compared = Number(fields.get('prevLogIndex'));
-    // A message from an old term is rejected before any entries are compared.
-    if (message.kind === 'rejected' && compared > 0 && core.replica(view.from).leader === view.to) {
-      message.mismatch = compared;
-    }
-    messages.set(id, message);
-  }
-}
-
-function kindOf(kind: number, isGood: boolean, fields: Map<string, string>): MessageKind {
-  switch (kind) {
-    case KIND.REQUEST_VOTE:
-      return 'ask-vote';
-    case KIND.VOTE:
-      return isGood ? 'vote' : 'denied';
-    case KIND.APPEND:
-      return 'copy';
-    case KIND.HEARTBEAT:
-      return 'heartbeat';
-    case KIND.INSTALL_SNAPSHOT:
-      return 'snapshot';
-    case KIND.APPEND_ANSWER:
-    case KIND.SNAPSHOT_ANSWER:
-      return isGood ? 'stored' : 'rejected';
-    case KIND.CLIENT_REQUEST:
-      return fields.get('operation')?.startsWith('get') ? 'get' : 'put';
-    case KIND.CLIENT_ANSWER:
-      if (!isGood) return 'refusal';
-      return fields.has('value') ? 'value' : 'ok';
-    default:
-      throw new Error(`the figures have no symbol for messages of kind ${kind}`);
-  }
-}
-
-function noteDropped(dropped: Float64Array, messages: Map<number, Message>): void {
-  for (let at = 0; at < dropped.length; at += DROPPED_FLIGHT.STRIDE) {
-    const message = messages.get(dropped[at + FLIGHT.ID]!);
-    if (message)
-      message.lost = dropped[at + DROPPED_FLIGHT.OUTCOME] === OUTCOME.DOWN ? 'receiver-down' : 'on-the-way';
-  }
 }

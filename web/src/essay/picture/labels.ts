@@ -1,0 +1,62 @@
+/** The words for a film's replicas, entries and requests: in the picture, and for screen readers. */
+import type { Figure } from '../figures/figure';
+import { entryKind, valuesIn } from '../runs/film';
+import type { Entry, Message, Moment, Replica, Request } from '../runs/film';
+import { filled, WORDS } from '../words';
+
+export function entryLabel(entry: Entry): string {
+  const kind = entryKind(entry);
+  return kind === 'put' ? `x=${valuesIn(entry.text).join('')}` : WORDS.log[kind];
+}
+
+/** The commands that a copy carries. The designs before Raft copy a value, and have no entries. */
+export function commandsOf({ entries, value = '' }: Message): string[] {
+  return entries?.map(entryLabel) ?? [`x=${value}`];
+}
+
+/** Empty in a design without roles. */
+export function roleLabel({ up, role, member }: Replica): string {
+  if (member !== 'voter') return WORDS.replica[member];
+  if (!up) return WORDS.replica.down;
+  return role === null ? '' : WORDS.replica[role];
+}
+
+/** What a client asked, and on a second line what it has heard. While the figure moves, an answer may yet come. */
+export function requestLabel({ op, value, status }: Request, isMoving: boolean): string {
+  const { message } = WORDS;
+  const answers = {
+    waiting: isMoving ? message.pending : message.waiting,
+    refused: message.refusal,
+    ok: op === 'get' ? message.value : message.ok,
+  };
+  return filled(`${message[op]}\n${answers[status]}`, { value: value ?? '' });
+}
+
+function describeReplica(replica: Replica, { layers }: Figure): string {
+  const { name, up, role, votes, term, x, log, commit, durable, snapshot } = replica;
+  const { scene } = WORDS;
+
+  const facts = [name, roleLabel(replica)];
+  if (up && role === 'candidate')
+    facts.push(filled(votes === 1 ? WORDS.replica.vote : WORDS.replica.votes, { votes }));
+  if (up && layers.includes('terms')) facts.push(filled(scene.term, { x: term }));
+  if (up) facts.push(x === null ? WORDS.replica.empty : `x=${x}`);
+  if (snapshot > 0) facts.push(scene.snapshot);
+
+  for (const entry of layers.includes('logs') ? log : []) {
+    const state = entry.index <= commit ? scene.committed : scene.notKnownCommitted;
+    facts.push(
+      `${scene.index} ${entry.index} ${entryLabel(entry)} ${filled(scene.term, { x: entry.term })} ${state}`,
+    );
+    if (layers.includes('disks') && entry.index > durable) facts.push(scene.saving);
+  }
+  return facts.filter(Boolean).join(', ');
+}
+
+export function describe(figure: Figure, { replicas, cuts }: Moment, requests: Request[]): string {
+  return [
+    ...replicas.map((replica) => describeReplica(replica, figure)),
+    ...requests.map((request) => `${request.client}, ${requestLabel(request, false).replace('\n', ', ')}`),
+    ...cuts.map(([a, b]) => filled(WORDS.replica.cut, { a, b })),
+  ].join('. ');
+}

@@ -1,0 +1,110 @@
+/** A whole scene as shapes. The stage draws the same parts in layers, since its links and labels can be pressed. */
+import { grouped, grown, type Box, type Drawing, type Placed, type Shape } from '../draw/shapes';
+import { linkCurve } from '../geometry';
+import { touches } from '../label-layout';
+import { alongLane } from '../lane-position';
+import { flightShapes, pathThrough } from '../scene/flights';
+import { drawComparison } from '../scene/notes';
+import { timerShapes } from '../scene/replica';
+import { restingShapes } from '../scene/resting';
+import type { Scene, Words } from '../scene/scene';
+import { centered } from '../scene/tile';
+import { sizesOf, trayBox, trayReach } from '../scene/trays';
+import { placeClients, placeLabels } from './labels';
+import type { FigureLayout } from './layout';
+
+export function drawScene(scene: Scene, layout: FigureLayout, words: Words): Drawing {
+  const notes = placeNotes(scene, layout, words);
+  const shapes = [
+    grouped(linkShapes(scene, layout, words)),
+    grouped(restingShapes(scene, layout, words)),
+    grouped(
+      scene.replicas.flatMap((replica, row) => timerShapes(replica, layout.replicas[row]!, sizesOf(layout))),
+    ),
+    grouped(notes.map((note) => grouped(note.shapes, note))),
+    grouped(flightShapes(scene, layout, words)),
+  ];
+
+  const height = Math.max(layout.height, ...notes.map((note) => note.y + note.height));
+  return { width: layout.width, height, shapes };
+}
+
+/** The clients, the labels and the comparison. A comparison that finds no room near its replica goes below the rest. */
+export function placeNotes(scene: Scene, layout: FigureLayout, words: Words): Placed[] {
+  const notes = [...placeClients(scene, layout), ...placeLabels(scene, layout)];
+  if (!scene.comparison) return notes;
+
+  const drawing = drawComparison(scene.comparison, sizesOf(layout), words);
+  const taken = [...notes, ...replicaBoxes(layout)].map((box) => grown(box, 3));
+  const wanted = layout.replicas[scene.comparison.replica]!.y - drawing.height / 2;
+
+  const free: Placed[] = [];
+  const lowest = layout.isNarrow ? 2 : layout.height - drawing.height;
+  for (let y = 2; y <= lowest; y += 4) {
+    const placed = { ...drawing, x: layout.width - drawing.width - 2, y };
+    if (!taken.some((box) => touches(placed, box))) free.push(placed);
+  }
+  free.sort((a, b) => Math.abs(a.y - wanted) - Math.abs(b.y - wanted));
+
+  return [...notes, free[0] ?? { ...drawing, x: layout.replicas[0]!.x, y: layout.height + 6 }];
+}
+
+/** Each replica's circle, and its tray. */
+export function replicaBoxes({ replicas, timerRadius, trays }: FigureLayout): Box[] {
+  return replicas.flatMap((spot) => {
+    const circle = grown({ ...spot, width: 0, height: 0 }, timerRadius);
+    return trays ? [circle, trayBox(spot, trays)] : [circle];
+  });
+}
+
+const WALL = { kind: 'path', stroke: 'bad', line: 2, dash: [7, 6] } satisfies Partial<Shape>;
+
+/** A wall between two rows stands for all the links that cross it. Any other cut link gets a short wall of its own. */
+function linkShapes({ cuts = [] }: Scene, layout: FigureLayout, words: Words): Shape[] {
+  const { order, replicas, trays } = layout;
+  const { font } = sizesOf(layout);
+  const pairs = order.flatMap((a) => order.slice(a + 1).map((b) => [a, b] as const));
+  const isCut = ([a, b]: readonly [number, number]) => cuts.some((cut) => cut.includes(a) && cut.includes(b));
+  const shapes: Shape[] = [];
+  const walled = new Set<readonly [number, number]>();
+
+  for (let row = 1; trays && row < replicas.length; row++) {
+    const crossing = pairs.filter(([a, b]) => a < row && row <= b);
+    if (!crossing.every(isCut)) continue;
+
+    for (const pair of crossing) walled.add(pair);
+    const [upper, lower] = [replicas[row - 1]!, replicas[row]!];
+    const y = (upper.y + lower.y) / 2;
+    // In a narrow table, the labels are between the trays.
+    const right = lower.x + (layout.isNarrow ? trays.radius - 6 : trayReach(trays));
+    shapes.push(
+      { ...WALL, d: `M${2.8 * font} ${y}H${right}` },
+      centered(words.cut, 1.3 * font, y, font, 'bad', true),
+    );
+  }
+
+  for (const pair of pairs.filter((one) => !walled.has(one))) {
+    const link = linkCurve(layout, ...pair);
+    const { a, b, control } = link;
+    shapes.unshift({
+      kind: 'path',
+      d: `M${a.x} ${a.y}Q${control.x} ${control.y} ${b.x} ${b.y}`,
+      stroke: 'line',
+      line: 1.4,
+    });
+    if (!isCut(pair)) continue;
+
+    const middle = alongLane(link, 0.5);
+    const length = Math.hypot(b.x - a.x, b.y - a.y) * (pair[1] - pair[0] === 1 ? 1 : -1);
+    const outward = (by: number) => ({
+      x: middle.x + (by * (b.y - a.y)) / length,
+      y: middle.y + (by * (a.x - b.x)) / length,
+    });
+    const word = outward(3.2 * font);
+    shapes.push(
+      { ...WALL, d: pathThrough([outward(-2 * font), outward(2 * font)]) },
+      centered(words.cut, word.x, word.y, font, 'bad', true),
+    );
+  }
+  return shapes;
+}
