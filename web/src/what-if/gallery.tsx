@@ -4,8 +4,7 @@ import type { Activity } from '../site/activity';
 import { Card, CardGroup, Intro } from '../site/cards';
 import { galleryOf } from '../site/catalog';
 import { Icon } from '../ui/icons';
-import { momentAt } from './figure/moment';
-import { Ring } from './figure/ring';
+import { Thumbnail } from './figure/picture';
 import { replay, useModel, type Catalog } from './model';
 import { goTo } from './place';
 import { predictionOf } from './predictions';
@@ -73,9 +72,7 @@ function Outcome({ question }: { question: WhatIfQuestion }) {
 function GameCard({ activity, game }: { activity: Activity; game: WhatIfChallenge }) {
   const { change, replicas, setup } = game;
   const run = useModel(replay, { change, replicas, moves: setup }).output;
-  const picture = (
-    <span class="whatif-thumbnail">{run && <Ring moment={momentAt(run, setup.length, setup.length)} />}</span>
-  );
+  const picture = <span class="whatif-thumbnail">{run && <Thumbnail run={run} />}</span>;
 
   return <Card to={{ ...activity, summary: '' }} picture={picture} open={() => openEntry(activity.id)} />;
 }

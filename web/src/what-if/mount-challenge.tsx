@@ -12,7 +12,7 @@ export type EssayChallenge = ChallengeText & { id: string };
 
 export async function mountChallenge(element: Element, text: EssayChallenge): Promise<void> {
   const isChinese = document.documentElement.lang === CHINESE;
-  const words = isChinese ? (await import('../../translations/zh/what-if.json')).default : ENGLISH;
+  const words = isChinese ? (await import('./figure/chinese')).CHINESE_WORDS : ENGLISH;
   const announceWin = () => element.dispatchEvent(new Event('level-won', { bubbles: true }));
 
   element.replaceChildren();

@@ -9,10 +9,10 @@ import {
 } from '../../src/share/what-if-link';
 import { differingPart } from '../../src/what-if/diff';
 import { mistakeIn, typedFor, withExpression } from '../../src/what-if/draft';
+import { CHINESE_WORDS } from '../../src/what-if/figure/chinese';
 import { momentAt } from '../../src/what-if/figure/moment';
 import { noteOf } from '../../src/what-if/figure/notes';
 import { ENGLISH } from '../../src/what-if/figure/words';
-import chinese from '../../translations/zh/what-if.json';
 import { realCore } from './real-core';
 
 beforeAll(async () => {
@@ -90,7 +90,7 @@ test('a store keeps what it applied when its log is overwritten', () => {
 });
 
 test('the Chinese words have the same keys and placeholders, and explain every challenge', () => {
-  const { captions, ...shared } = chinese;
+  const { captions, ...shared } = CHINESE_WORDS;
   const skeleton = (words: object) => JSON.stringify(words).match(/"[\w-]+":|\{\w+\}/g);
   expect(skeleton(shared)).toEqual(skeleton(ENGLISH));
 
@@ -98,5 +98,5 @@ test('the Chinese words have the same keys and placeholders, and explain every c
     return core.what_if_play_level({ level: id, moves: [...setup, ...solution], isRuleOn: false }).steps;
   });
   const changed = steps.flatMap(({ differences }) => differences.map(({ line }) => line));
-  expect(new Set(Object.keys(captions.differences))).toEqual(new Set(changed));
+  expect(new Set(Object.keys(captions!.differences))).toEqual(new Set(changed));
 });

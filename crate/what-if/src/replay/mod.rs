@@ -20,7 +20,7 @@ use super::rules::Rules;
 use differences::WhatIfDifference;
 use level_views::{WhatIfClients, WhatIfObstacle, WhatIfWin};
 use options::WhatIfOption;
-use quorums::WhatIfQuorums;
+use quorums::{WhatIfQuorums, WhatIfReason};
 use views::{WhatIfLoss, WhatIfMessage, WhatIfState};
 
 /// The microseconds that a step takes in a playback.
@@ -56,6 +56,9 @@ pub struct WhatIfStep {
     pub differences: Vec<WhatIfDifference>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<WhatIfMessage>,
+    /// Why the receiver denied or rejected the request, if it did so in this step.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refusal: Option<WhatIfReason>,
     /// The state after the move.
     pub state: WhatIfState,
     /// Only in a level that runs our real Raft.
@@ -78,6 +81,7 @@ impl WhatIfStep {
             skipped: trace.impossible.is_some(),
             differences: differences::differences(trace),
             message: trace.rpc.as_ref().map(WhatIfMessage::new),
+            refusal: trace.refusal().map(WhatIfReason::of),
             state: WhatIfState::new(after, quorums.clone()),
             clients: None,
         }

@@ -4,7 +4,7 @@
 
 use serde::Serialize;
 
-use crate::model::handler::Trace;
+use crate::model::handler::{Decision, Trace};
 use crate::model::state::{Cluster, WhatIfRole as Role};
 use crate::rules::Rules;
 use crate::rules::expression::Variable;
@@ -56,6 +56,17 @@ pub enum WhatIfReason {
     Voted,
     Log,
     ChangedRule,
+}
+
+impl WhatIfReason {
+    pub fn of(refusal: &Decision) -> Self {
+        match refusal.line {
+            _ if refusal.raft != 0 => Self::ChangedRule,
+            Line::VoteFresh | Line::AppendFresh => Self::Term,
+            Line::VoteFree => Self::Voted,
+            _ => Self::Log,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -111,12 +122,7 @@ fn tally(rules: &Rules, cluster: &Cluster, candidate: usize) -> Option<WhatIfTal
 
 fn denial(cluster: &Cluster, trace: &Trace, candidate: usize) -> Option<WhatIfDenial> {
     let refusal = trace.refusal()?;
-    let reason = match refusal.line {
-        _ if refusal.raft != 0 => WhatIfReason::ChangedRule,
-        Line::VoteFresh => WhatIfReason::Term,
-        Line::VoteFree => WhatIfReason::Voted,
-        _ => WhatIfReason::Log,
-    };
+    let reason = WhatIfReason::of(refusal);
     let last = |index, term| {
         (reason == WhatIfReason::Log).then(|| (refusal.values.get(index), refusal.values.get(term)))
     };

@@ -47,12 +47,18 @@ pub struct WhatIfHeld {
 /// `from` and `to` are the request's, also once there is a reply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
 pub struct WhatIfMessage {
     from: usize,
     to: usize,
     name: WhatIfRpcName,
     term: i32,
-    entries: i32,
+    /// lastLogIndex or prevLogIndex.
+    log_index: i32,
+    /// lastLogTerm or prevLogTerm.
+    log_term: i32,
+    entries: Vec<WhatIfEntry>,
+    leader_commit: i32,
     /// Present once there is a reply.
     #[serde(skip_serializing_if = "Option::is_none")]
     accepted: Option<bool>,
@@ -100,9 +106,21 @@ impl WhatIfState {
 
 impl WhatIfMessage {
     pub fn new(rpc: &Rpc) -> Self {
-        let &Rpc { from, to, name, term, .. } = rpc;
+        let &Rpc { from, to, name, term, log_index, log_term, leader_commit, .. } = rpc;
         let accepted = rpc.reply.map(|reply| reply.accepted);
-        Self { from, to, name, term, entries: rpc.entries.last_index(), accepted, text: message(rpc) }
+        let entries = entries(rpc.entries.entries());
+        Self {
+            from,
+            to,
+            name,
+            term,
+            log_index,
+            log_term,
+            entries,
+            leader_commit,
+            accepted,
+            text: message(rpc),
+        }
     }
 }
 

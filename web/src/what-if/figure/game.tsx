@@ -6,13 +6,11 @@ import { filled } from '../../ui/filled';
 import { replay, useModel } from '../model';
 import { obstacleText, StepCaption } from './captions';
 import { HintCaption, useHints } from './hints';
-import { Logs } from './logs';
-import { longestLog, momentAt } from './moment';
+import { momentAt } from './moment';
 import { actorOf, Moves } from './moves';
 import { Player } from './player';
-import { Requests } from './requests';
+import { Picture } from './picture';
 import type { Level } from './result';
-import { Ring } from './ring';
 import { useStallCheck, Waits } from './stall';
 import { useWords } from './words';
 
@@ -154,11 +152,13 @@ export function Game({ game, onMoves, setup = 0, level, onWon, hasHelp, head, go
       )}
       {moment && !isOver && !stall && (
         <>
-          <div class="whatif-picture">
-            <Ring moment={moment} selection={{ replica: selected, select }} />
-            <Logs moment={moment} entries={longestLog(run)} hasEntries={level?.hasLogs} />
-            <Requests requests={moment.requests} />
-          </div>
+          <Picture
+            run={run}
+            position={moment.position}
+            setup={setup}
+            hasLogs={level?.hasLogs}
+            selection={{ replica: selected, select }}
+          />
           {!run.loss && (
             <Moves
               key={selected}

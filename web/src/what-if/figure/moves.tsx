@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import type { WhatIfMove, WhatIfOption, WhatIfState } from '../../engine/pkg/raft_playground';
 import { filled } from '../../ui/filled';
-import { entriesText, isReply } from './messages';
+import { isReply } from './flights';
 import { replicaName, useWords, type Words } from './words';
 
 /** Identifies a move. Which free slot a message is held in makes no difference to the player. */
@@ -25,7 +25,10 @@ function moveLabel({ move, label }: WhatIfOption, state: WhatIfState, words: Wor
   const faults = move.fate === 'deliver' ? [] : [fates[move.fate]];
   if (move.type === 'deliver') return [moves.deliver, ...faults].join(' · ');
   if (move.entries !== undefined) {
-    const some = filled(moves.someEntries, { entries: entriesText(move.entries, words) });
+    const entries = filled(move.entries === 1 ? words.picture.entry : words.picture.entries, {
+      count: move.entries,
+    });
+    const some = filled(moves.someEntries, { entries });
     faults.unshift(move.entries === 0 ? moves.noEntries : some);
   }
   if (faults.length > 0) return faults.join(' · ');

@@ -1,4 +1,4 @@
-/** The note above a replica's log. The core counts under the changed rules, so nothing here assumes a majority. */
+/** The note beside a replica's log. The core counts under the changed rules, so nothing here assumes a majority. */
 import type { Count } from '../../engine/mechanisms';
 import type { WhatIfLoss, WhatIfState } from '../../engine/pkg/raft_playground';
 import { reasonText } from '../../stage/draw/facts';
@@ -21,7 +21,7 @@ export function lossNote(loss: WhatIfLoss | undefined, replica: number, words: W
 
 export function noteOf(state: WhatIfState, replica: number, words: Words): Note | undefined {
   const { notes } = words;
-  const { up, role, votedFor } = state.replicas[replica]!;
+  const { up, role, term, votedFor, log, commitIndex } = state.replicas[replica]!;
   const { tallies, commits, denials } = state.mechanisms;
   if (!up) return undefined;
 
@@ -44,6 +44,29 @@ export function noteOf(state: WhatIfState, replica: number, words: Words): Note 
     return { text: reason ? `${denied}: ${reason}` : denied, ink: 'bad' };
   }
 
+  // Its tile is dashed, although another replica of its term has committed the same entry.
+  const next = log[commitIndex];
+  const isUnaware = state.replicas.some((other) => {
+    const entry = other.log[commitIndex];
+    const hasCommitted = other.term === term && other.commitIndex > commitIndex;
+    return next && hasCommitted && entry?.term === next.term && entry.text === next.text;
+  });
+  if (isUnaware) return { text: filled(notes.unaware, { command: next!.text }), ink: 'ink-2' };
+
   if (role !== 'follower' || votedFor === undefined) return undefined;
   return { text: filled(notes.votedFor, { name: replicaName(votedFor) }), ink: 'ink-3' };
+}
+
+/** The notes and the logs in words, for screen readers. */
+export function describeLogs(state: WhatIfState, words: Words): string {
+  const { scene } = words;
+  const rows = state.replicas.map(({ name, log, commitIndex }, at) => {
+    const entries = log.map(({ term, text }, offset) => {
+      const status = offset < commitIndex ? scene.committed : scene.notKnownCommitted;
+      return `${scene.index} ${offset + 1} ${text} ${filled(scene.term, { x: term })} ${status}`;
+    });
+    const facts = [name, noteOf(state, at, words)?.text, entries.join(', ') || scene.emptyStore];
+    return facts.filter(Boolean).join(', ');
+  });
+  return [words.picture.logs, ...rows].join('. ');
 }

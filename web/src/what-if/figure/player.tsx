@@ -5,11 +5,9 @@ import type { WhatIfGame, WhatIfRun, WhatIfStep } from '../../engine/pkg/raft_pl
 import { filled } from '../../ui/filled';
 import { replay, useModel } from '../model';
 import { lossText, StepCaption } from './captions';
-import { Logs } from './logs';
-import { longestLog, momentAt } from './moment';
-import { Requests } from './requests';
+import { momentAt } from './moment';
+import { Picture } from './picture';
 import { Result, type Level } from './result';
-import { Ring } from './ring';
 import { useWords } from './words';
 import { prefersStill } from '../../state/motion';
 
@@ -97,11 +95,7 @@ export function Player({ game, run, setup = 0, playFrom, level, stuck }: Props) 
 
   return (
     <div class="whatif-player" tabIndex={-1} onKeyDown={onKeyDown}>
-      <div class="whatif-picture">
-        <Ring moment={moment} />
-        <Logs moment={moment} entries={longestLog(shown)} hasEntries={level?.hasLogs} />
-        <Requests requests={moment.requests} />
-      </div>
+      <Picture run={shown} position={position} setup={setup} hasLogs={level?.hasLogs} />
       {level && (
         <Result
           textId={resultId}

@@ -1,0 +1,163 @@
+/** The scene of a run at one position. It plays the step that led there. In a game, each replica is a button. */
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { WhatIfRun } from '../../engine/pkg/raft_playground';
+import { layOutFigure, type FigureLayout } from '../../stage/figure/layout';
+import { drawScene } from '../../stage/figure/shapes';
+import { SceneShapes, useIsNarrow } from '../../stage/figure/view';
+import { prefersStill } from '../../state/motion';
+import { filled } from '../../ui/filled';
+import { hasMotion } from './flights';
+import { longestLog, momentAt, type Moment } from './moment';
+import { describeLogs } from './notes';
+import { Requests } from './requests';
+import { roleOf, sceneOfStep } from './step-scene';
+import { useWords } from './words';
+
+interface Selection {
+  replica: number | undefined;
+  select(replica: number): void;
+}
+
+interface Props {
+  run: WhatIfRun;
+  position: number;
+  setup: number;
+  hasLogs?: boolean | undefined;
+  selection?: Selection;
+}
+
+/** How long a request and its reply take, in ms. */
+const STEP_TIME = 1800;
+
+const LEAST_COLUMNS = 3;
+
+/** Longer logs may have to scroll. Before that, a wide picture shrinks to this scale. */
+const FITTING_COLUMNS = 4;
+const LEAST_SCALE = 0.85;
+
+export function Picture({ run, position, setup, hasLogs = true, selection }: Props) {
+  const words = useWords();
+  const root = useRef<HTMLDivElement>(null);
+  const isNarrow = useIsNarrow(root);
+  const moment = momentAt(run, position, setup);
+  const clock = useStepClock(moment, selection !== undefined);
+
+  const columns = hasLogs ? Math.max(LEAST_COLUMNS, longestLog(run)) : 0;
+  const layout = layOutFigure({ replicas: moment.state.replicas.length, columns }, isNarrow);
+  const view = { previous: momentAt(run, Math.max(0, position - 1), setup), moment, clock, hasLogs };
+  // The picture takes its final size at once, so that the buttons below it don't move during the step.
+  const { width, height } = drawScene(sceneOfStep({ ...view, clock: 1 }, words), layout, words.scene);
+  const mayScroll = columns > FITTING_COLUMNS;
+  const leastWidth = isNarrow ? width : LEAST_SCALE * width;
+
+  return (
+    <div class="whatif-picture" ref={root}>
+      <div
+        class="whatif-scene"
+        role="group"
+        aria-label={words.picture.replicas}
+        tabIndex={mayScroll ? 0 : undefined}
+      >
+        <svg
+          viewBox={`0 0 ${width} ${height}`}
+          role="none"
+          style={{ minWidth: `${mayScroll ? leastWidth : 0}px`, maxWidth: `${1.05 * width}px` }}
+        >
+          {layout.order.map((at) => (
+            <Replica key={at} at={at} layout={layout} moment={moment} selection={selection} />
+          ))}
+          <g role="img" aria-label={describeLogs(moment.state, words)}>
+            <SceneShapes scene={sceneOfStep(view, words)} layout={layout} words={words.scene} />
+          </g>
+        </svg>
+      </div>
+      <Requests requests={(clock < 1 ? view.previous : moment).requests} />
+    </div>
+  );
+}
+
+/** A game's starting position, too small for labels. */
+export function Thumbnail({ run }: { run: WhatIfRun }) {
+  const words = useWords();
+  const moment = momentAt(run, run.steps.length, run.steps.length);
+  const scene = sceneOfStep({ previous: moment, moment, clock: 1, hasLogs: true }, words);
+  const replicas = scene.replicas.map(({ name, role, term, log }) => ({ name, role, term, log }));
+  const layout = layOutFigure({ replicas: replicas.length, columns: 2 }, false);
+  const left = layout.replicas[0]!.x - 2.2 * layout.timerRadius;
+
+  return (
+    <svg viewBox={`${left} 0 ${layout.labels[0]!.x - left} ${layout.height}`} aria-hidden="true">
+      <SceneShapes scene={{ ...scene, replicas }} layout={layout} words={words.scene} />
+    </svg>
+  );
+}
+
+/** Runs from 0 to 1 whenever another step is shown. In a game, Undo does not play the earlier move again. */
+function useStepClock(moment: Moment, isGame: boolean): number {
+  const lastPosition = useRef(moment.position);
+  const motion = useMemo(() => {
+    const isUndone = isGame && moment.position <= lastPosition.current;
+    lastPosition.current = moment.position;
+    return { isWanted: hasMotion(moment) && !isUndone && !prefersStill() };
+  }, [moment.step]);
+  const [latest, setLatest] = useState({ motion, clock: 0 });
+
+  useEffect(() => {
+    if (!motion.isWanted) return undefined;
+
+    let start: number | undefined;
+    let request = requestAnimationFrame(function frame(now) {
+      start ??= now;
+      const clock = Math.min(1, (now - start) / STEP_TIME);
+      setLatest({ motion, clock });
+      if (clock < 1) request = requestAnimationFrame(frame);
+    });
+    return () => cancelAnimationFrame(request);
+  }, [motion]);
+
+  if (!motion.isWanted) return 1;
+  return latest.motion === motion ? latest.clock : 0;
+}
+
+interface ReplicaProps {
+  at: number;
+  layout: FigureLayout;
+  moment: Moment;
+  selection: Selection | undefined;
+}
+
+/** A ring around a replica's circle, which has its spoken name and takes the clicks. */
+function Replica({ at, layout, moment, selection }: ReplicaProps) {
+  const { scene, roles } = useWords();
+  const replica = moment.state.replicas[at]!;
+  const { x, y } = layout.replicas[at]!;
+  const term = filled(scene.term, { x: replica.term });
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    selection?.select(at);
+  };
+
+  return (
+    <circle
+      class="whatif-replica"
+      cx={x}
+      cy={y}
+      r={layout.timerRadius + 6}
+      data-tone={toneOf(moment, at)}
+      role={selection ? 'button' : 'img'}
+      aria-label={[replica.name, roles[roleOf(replica)], term, moment.stores[at] ?? scene.emptyStore].join(
+        ', ',
+      )}
+      aria-pressed={selection && selection.replica === at}
+      tabindex={selection && 0}
+      onClick={() => selection?.select(at)}
+      onKeyDown={onKeyDown}
+    />
+  );
+}
+
+function toneOf({ loss, step }: Moment, replica: number): 'bad' | 'warn' | undefined {
+  if (loss?.first.replica === replica || loss?.second.replica === replica) return 'bad';
+  return step?.differences.some((difference) => difference.replica === replica) ? 'warn' : undefined;
+}

@@ -1,0 +1,304 @@
+/** Everything that a figure or a level draws or says can be read from its run at that moment. */
+import { beforeAll, describe, expect, test, vi } from 'vitest';
+import type { Instance } from '../../src/engine/core';
+import * as core from '../../src/engine/pkg/raft_playground.js';
+import {
+  crash,
+  heal,
+  isolate,
+  put,
+  restart,
+  timeOut,
+  variantsOf,
+  type Figure,
+} from '../../src/essay/figures/figure';
+import { FIGURES } from '../../src/essay/figures/figures';
+import { takeOf, type Take } from '../../src/essay/figures/take';
+import { layoutOf, sceneAt } from '../../src/essay/picture/film-scene';
+import { entryLabel } from '../../src/essay/picture/labels';
+import { sentencesOf, type Sentence } from '../../src/essay/picture/sentences';
+import { Player, READING_TIME } from '../../src/essay/player';
+import { momentAt as filmAt } from '../../src/essay/runs/film';
+import type { Box, Shape } from '../../src/stage/draw/shapes';
+import { layOutFigure, type FigureLayout } from '../../src/stage/figure/layout';
+import { drawScene, placeNotes, replicaBoxes } from '../../src/stage/figure/shapes';
+import { placeFlight } from '../../src/stage/scene/flights';
+import type { Comparison, Scene } from '../../src/stage/scene/scene';
+import { tileBox } from '../../src/stage/scene/trays';
+import { CHINESE_WORDS } from '../../src/what-if/figure/chinese';
+import { turnOf } from '../../src/what-if/figure/flights';
+import { longestLog, momentAt } from '../../src/what-if/figure/moment';
+import { describeLogs } from '../../src/what-if/figure/notes';
+import { sceneOfStep } from '../../src/what-if/figure/step-scene';
+import { ENGLISH } from '../../src/what-if/figure/words';
+import { randomBelow, seeds } from './random';
+import { realCore } from './real-core';
+
+/** Node cannot measure text. Half an em is about the average letter of the stage's typeface. */
+class Ruler {
+  font = '';
+  getContext = () => this;
+  measureText = (text: string) => ({ width: 0.5 * text.length * parseFloat(this.font.split(' ')[1]!) });
+}
+
+let instance: Instance;
+beforeAll(async () => {
+  vi.stubGlobal('OffscreenCanvas', Ruler);
+  instance = (await realCore())();
+  return () => vi.unstubAllGlobals();
+});
+
+const INSTANT = 0.0001;
+
+const textsOf = (shapes: Shape[]): string[] =>
+  shapes.flatMap((shape) => {
+    if (shape.kind === 'group') return textsOf(shape.shapes);
+    return shape.kind === 'text' ? [shape.text] : [];
+  });
+
+const overlap = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+
+/** The labels that cover something, or leave a picture of this height. */
+function misplaced(scene: Scene, layout: FigureLayout, height = layout.height): string[] {
+  const notes = placeNotes(scene, layout, ENGLISH.scene);
+  const all = [...notes, ...replicaBoxes(layout)];
+  const isOutside = (box: Box) =>
+    box.x < 0 || box.y < 0 || box.x + box.width > layout.width || box.y + box.height > height;
+  const wrong = notes.filter(
+    (note) => isOutside(note) || all.some((other) => other !== note && overlap(note, other)),
+  );
+  return wrong.map(({ shapes }) => `${textsOf(shapes).join(' ')} in ${layout.width} px`);
+}
+
+function expectTrueComparison({ left, right, sign }: Comparison, ownLog: { term: number }[]): void {
+  const [named, own] = [left.stub, right.stub];
+  expect(own.term).toBe(ownLog[own.index - 1]?.term ?? 0);
+  expect(own.index).toBe(sign === '<' ? ownLog.length : named.index);
+  if (sign === '<') expect(named.term - own.term || named.index - own.index).toBeLessThan(0);
+  else expect(named.term).not.toBe(own.term);
+}
+
+/** Each entry that a follower gains was, an instant earlier, a flying tile right above its slot. */
+function countLandings(before: Scene, after: Scene, layout: FigureLayout): number {
+  let landings = 0;
+  for (const [row, { log, role }] of after.replicas.entries()) {
+    if (role === 'leader' || role === 'deposed') continue;
+
+    for (const [column, tile] of log!.tiles.entries()) {
+      const old = before.replicas[row]!.log!.tiles[column];
+      if (!tile?.term || (old?.term === tile.term && old.command === tile.command)) continue;
+
+      const hasLanded = before.flights.some((flight) => {
+        const { cargo, to } = flight;
+        if (to !== row || cargo.kind !== 'entries') return false;
+
+        const carried = cargo.tiles[column + 1 - cargo.first!];
+        const slot = tileBox(layout.replicas[row]!, layout.trays!, cargo.first! - 1);
+        const { x, y } = placeFlight(flight, before, layout);
+        const distance = Math.hypot(x - slot.x - slot.width / 2, y - slot.y - slot.height / 2);
+        return distance < 1 && carried?.term === tile.term && carried?.command === tile.command;
+      });
+      expect(hasLanded, `entry ${column + 1} of S${row + 1}`).toBe(true);
+      landings += 1;
+    }
+  }
+  return landings;
+}
+
+const timesOf = ({ film, stops }: Take): number[] =>
+  [...new Set([...film.moments.map(({ at }) => at), ...stops])].filter((time) => time >= stops[0]!);
+
+/** Returns how many tiles landed. */
+function expectTrueLogs(figure: Figure, take: Take): number {
+  let landings = 0;
+  for (const time of timesOf(take)) {
+    const scene = sceneAt(figure, take, time);
+    const { replicas } = filmAt(take.film, time);
+    landings += countLandings(sceneAt(figure, take, time - INSTANT), scene, layoutOf(figure, take, false));
+
+    for (const [row, { log, commit, durable, snapshot }] of replicas.entries()) {
+      const expected = log.map((entry) => {
+        const state = entry.index <= commit ? 'committed' : 'pending';
+        return {
+          term: entry.term,
+          command: entryLabel(entry),
+          state: entry.index > durable ? 'unsynced' : state,
+        };
+      });
+      expect(scene.replicas[row]!.log!.tiles.slice(snapshot), `at ${time} ms`).toEqual(expected);
+    }
+
+    if (scene.comparison) expectTrueComparison(scene.comparison, replicas[scene.comparison.replica]!.log);
+  }
+  return landings;
+}
+
+function expectTrueSentences(figure: Figure, take: Take): void {
+  for (const { start, end, text, message } of sentencesOf(figure, take)) {
+    for (const time of [start, end - INSTANT]) {
+      const { replicas, clients, flights } = sceneAt(figure, take, time);
+      const names = [...replicas, ...clients].map(({ name }) => name);
+      const drawn = flights.filter(
+        ({ from, to }) => text.startsWith(names[from]!) && names[to] === message.to,
+      );
+      expect(drawn, text).not.toEqual([]);
+      for (const [command] of text.matchAll(/x=\w/g)) expect(JSON.stringify(drawn), text).toContain(command);
+    }
+  }
+}
+
+describe('the essay', () => {
+  const runs = Object.entries(FIGURES).flatMap(([id, figure]) =>
+    variantsOf(figure).map((variant) => ({ id, figure, variant })),
+  );
+
+  test.each(runs)(
+    '$id with the rule $variant is true to its run, and no label is covered',
+    ({ figure, variant }) => {
+      const take = takeOf(figure, variant, () => instance);
+      if (figure.layers.includes('logs')) expect(expectTrueLogs(figure, take)).toBeGreaterThan(0);
+      expectTrueSentences(figure, take);
+
+      for (const isNarrow of [false, true]) {
+        const layout = layoutOf(figure, take, isNarrow);
+        const wrong = timesOf(take).flatMap((time) => misplaced(sceneAt(figure, take, time), layout));
+        expect([...new Set(wrong)]).toEqual([]);
+        expect(layoutOf(figure, undefined, isNarrow).height).toBe(layout.height);
+      }
+    },
+  );
+
+  test.each(seeds(12))('a random run is drawn truly, with a rule off and on (seed %i)', (seed) => {
+    const below = randomBelow(seed);
+    const anyReplica = () => `S${below(3) + 1}`;
+    const actions = [timeOut(1, 'S1'), put(90, 'C1', 'S1', 'A')];
+    for (const [round, value] of ['B', 'C', 'D'].entries()) {
+      const [start, candidate, victim] = [200 + 400 * round, anyReplica(), anyReplica()];
+      actions.push(timeOut(start + below(40), candidate), put(start + 90, 'C1', candidate, value));
+      if (below(3) === 0) actions.push(crash(start + 60, victim), restart(start + 300, victim));
+      else actions.push(isolate(start + below(120), victim), heal(start + 300 + below(99)));
+    }
+
+    const rule = ['VoteOncePerTerm', 'CandidateLogUpToDate', 'CommitOnlyCurrentTerm', 'StepDownOnHigherTerm'][
+      below(4)
+    ]!;
+    const figure: Figure = {
+      source: { replicas: 3, rules: [rule] },
+      clients: 1,
+      layers: ['terms', 'logs'],
+      columns: 4,
+      steps: [{ id: 'all', actions, ms: 1700 }],
+    };
+    for (const variant of ['off', 'on'] as const) {
+      const take = takeOf(figure, variant, () => instance);
+      expect(expectTrueLogs(figure, take)).toBeGreaterThan(0);
+      expectTrueSentences(figure, take);
+    }
+  });
+
+  test('Figure 8 says what is moving, and each sentence stays long enough to be read', () => {
+    const player = new Player(FIGURES['figure-8']!, { id: 'figure-8', title: '', buttons: {}, captions: {} });
+    player.record(() => instance);
+    player.goToStop(3);
+    player.forward();
+
+    const frames = new Map<Sentence, number>();
+    while (player.target.value !== null) {
+      const sentence = player.sentence.value;
+      if (sentence) frames.set(sentence, (frames.get(sentence) ?? 0) + 1);
+      player.advance(1 / 60);
+    }
+    expect(Math.min(...frames.values())).toBeGreaterThanOrEqual(60 * READING_TIME);
+    expect([...frames.keys()].map(({ text }) => text)).toMatchInlineSnapshot(`
+      [
+        "S5 sends x=B to S2, S3 and S4.",
+        "S2 rejects S5’s message. It has already seen term 3.",
+        "S5 has timed out, so it asks for votes.",
+        "S2 votes for S5.",
+        "S5 sends S2, S3 and S4 a heartbeat for term 4.",
+        "S2 rejects S5’s message. Its entry 1 is from another term.",
+        "S5 sends x=B to S2 and S3.",
+        "S2 tells S5 that it has a copy.",
+        "S5 confirms the write to C2.",
+      ]
+    `);
+  });
+});
+
+describe('the levels', () => {
+  function sceneOf(run: core.WhatIfRun, position: number, clock: number, words = ENGLISH): Scene {
+    const [previous, moment] = [momentAt(run, position - 1, 0), momentAt(run, position, 0)];
+    return sceneOfStep({ previous, moment, clock, hasLogs: true }, words);
+  }
+
+  function randomGame(seed: number): core.WhatIfRun {
+    const below = randomBelow(seed);
+    const change = ['', 'vote.free = true', 'vote.upToDate = true', 'tally.wins = votes >= 2'][below(4)]!;
+    const game: core.WhatIfGame = { change, replicas: 3 + below(3), moves: [] };
+
+    let run = core.what_if_play(game);
+    while (game.moves.length < 40 && run.options.length > 0) {
+      // Without a bias toward progress, few games would get a leader.
+      const useful = run.options.filter(
+        ({ move, plain }) => plain && ['send', 'write', 'deliver'].includes(move.type),
+      );
+      const options = useful.length > 0 && below(5) > 1 ? useful : run.options;
+      game.moves.push(options[below(options.length)]!.move);
+      run = core.what_if_play(game);
+    }
+    return run;
+  }
+
+  test.each(seeds(16))('a random game is drawn truly, and no label is covered (seed %i)', (seed) => {
+    const run = randomGame(seed);
+    const cast = { replicas: run.start.replicas.length, columns: Math.max(3, longestLog(run)) };
+    const [wide, narrow] = [layOutFigure(cast, false), layOutFigure(cast, true)];
+
+    for (const [nth, { state, message }] of run.steps.entries()) {
+      const scene = sceneOf(run, nth + 1, 1);
+      for (const [row, { log, commitIndex }] of state.replicas.entries()) {
+        const drawn = scene.replicas[row]!.log!.tiles.map((tile) => [
+          tile!.term,
+          tile!.command,
+          tile!.state === 'pending',
+        ]);
+        expect(drawn).toEqual(log.map(({ term, text }, offset) => [term, text, offset >= commitIndex]));
+      }
+      expect(scene.flights.filter(({ loss }) => loss === undefined)).toHaveLength(state.held.length);
+      if (scene.comparison) expectTrueComparison(scene.comparison, state.replicas[message!.to]!.log);
+
+      const turn = turnOf(momentAt(run, nth + 1, 0));
+      if (message && turn > 0) {
+        const [justBefore, arrived] = [sceneOf(run, nth + 1, turn - INSTANT), sceneOf(run, nth + 1, turn)];
+        countLandings(justBefore, arrived, wide);
+        expect(justBefore.replicas).toEqual(sceneOf(run, nth + 1, 0).replicas);
+        expect(arrived.replicas[message.to]!.log!.tiles).toEqual(scene.replicas[message.to]!.log!.tiles);
+      }
+
+      for (const layout of [wide, narrow]) {
+        expect(misplaced(scene, layout, drawScene(scene, layout, ENGLISH.scene).height)).toEqual([]);
+      }
+      for (const clock of [0.3, 0.8]) {
+        const { shapes } = drawScene(sceneOf(run, nth + 1, clock, CHINESE_WORDS), wide, CHINESE_WORDS.scene);
+        expect(textsOf(shapes).join(' ')).not.toMatch(/[a-z]{2}/);
+      }
+    }
+  });
+
+  test('a follower that has not heard of a commit says so, and does not deny the commit', () => {
+    const { id, setup } = core.what_if_gallery().challenges.find((level) => level.id === 'read-the-past')!;
+    const moves: core.WhatIfMove[] = [
+      ...setup,
+      { type: 'write', replica: 0 },
+      { type: 'read', replica: 0 },
+      { type: 'send', from: 0, to: 1, fate: 'deliver' },
+    ];
+    const run = core.what_if_play_level({ level: id, moves, isRuleOn: false });
+    const { replicas } = sceneOf(run, moves.length, 1);
+
+    expect(replicas.map(({ log }) => log!.tiles[1]?.state)).toEqual(['committed', 'pending', undefined]);
+    expect(replicas[1]!.note?.text).toBe('doesn’t know x=2 is committed');
+    expect(describeLogs(run.steps.at(-1)!.state, ENGLISH)).toContain('x=2 term 1 not known to be committed');
+  });
+});
