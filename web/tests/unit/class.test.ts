@@ -52,6 +52,18 @@ test('answers combine per puzzle, with exact partial credit, and the worse of tw
   expect(counted([puzzles('a', 'Ann', 1, 0), puzzles('b', 'Ann', 0, 1)]).result.score).toBe(0);
 });
 
+test('an edit does not pick the right one among several predictions', () => {
+  const right: Result = { ...puzzles('a', 'Ann', 1), kind: 'predict', edited: true };
+  const wrong: Result = { ...puzzles('b', 'Ann', 0), kind: 'predict', verdict: 'other-version' };
+  expect(summary([right, wrong])).toEqual(['Ann | blank | other version']);
+
+  const rightIsLatest = (file: Result): number => Number(file === right);
+  expect(counted([right, wrong], rightIsLatest).result).toBe(right);
+
+  const answeredAgain = { ...right, edited: false };
+  expect(summary([answeredAgain, wrong])).toEqual(['Ann | 5']);
+});
+
 describe('students', () => {
   test.each([
     ['stonebob_1_7_a.json', '王伟_LATE_2_8_a.json'],

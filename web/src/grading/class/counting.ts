@@ -89,6 +89,13 @@ export function counted<File extends Result>(
   if (!worst) return { result: sorted[0]!, rule: 'best', sources: [], hasConflict: false };
   if (worst.kind === 'puzzles') return combined(guesses.toReversed(), orderOf);
 
+  // An edit voids wrong predictions and keeps right ones, which must not reward a student who has submitted both.
+  if (worst.kind === 'predict' && guesses.every(({ edited }) => edited)) {
+    const voided = sorted.filter(({ verdict }) => verdict === 'other-version');
+    const { file: chosen = worst } = chosenGuess([...voided, ...guesses], ({ score }) => score, orderOf);
+    if (voided.includes(chosen)) return { result: chosen, rule: 'worst', sources: [], hasConflict: false };
+  }
+
   const {
     file = worst,
     hasConflict,
