@@ -1,5 +1,6 @@
 /** A teacher on a shared host, where other pages can read the browser's storage. */
 import { readFile } from 'node:fs/promises';
+import { strFromU8, unzipSync } from 'fflate';
 import { expect } from 'vitest';
 import { dialogOf, saved } from '../parts/teach';
 import { test } from './page';
@@ -45,4 +46,23 @@ test('a salt moves from the browser to its file, which is needed to share again'
   await expect.poll(() => field.inputValue()).not.toBe(SALT);
   await expect.poll(storage).not.toContain(SALT);
   await expect.poll(storage).not.toContain(await field.inputValue());
+});
+
+test('several salts are saved in one zip, even if their assignments share a title', async ({ open }) => {
+  const page = await open({ at: '#teach' });
+  const dialog = await dialogOf(page);
+  const field = dialog.getByLabel('Salt', { exact: true });
+
+  for (const salt of [SALT, 'Größe 盐']) {
+    await dialog.getByLabel('Title').fill('Week 5');
+    await field.fill(salt);
+    await dialog.getByRole('checkbox', { name: /^Who can win\?/ }).check();
+    await saved(page, () => dialog.getByRole('button', { name: 'Save file' }).click());
+    await dialog.getByRole('button', { name: 'New assignment' }).click();
+    await expect.poll(() => field.inputValue()).not.toBe(salt);
+  }
+
+  const choice = dialog.getByRole('switch', { name: 'Keep salts in files only' });
+  const files = unzipSync(await readFile(await saved(page, () => choice.click())));
+  expect(Object.values(files).map((bytes) => strFromU8(bytes))).toEqual([`${SALT}\n`, 'Größe 盐\n']);
 });
