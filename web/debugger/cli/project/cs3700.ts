@@ -1,4 +1,5 @@
 /** Grades Python and JavaScript programs with CS 3700's tests, in virtual time and in the sandbox. */
+import { posix } from 'node:path';
 import type { TestJudgement } from '../../core/pkg/raft_debugger.js';
 import { courseTests } from '../../../cli/course-tests';
 import { canSandbox, newerNodeAdvice } from '../../../cli/node-version';
@@ -39,11 +40,14 @@ export function courseGrader(mainNames: readonly string[]): ProjectGrader {
 function outcomeOf(
   { verdict, reason, seed }: TestJudgement,
   test: string,
-  { program, usesOwnFiles }: Submitted,
+  { program, neededFolder }: Submitted,
 ): Outcome {
   if (verdict === 'solved') return { verdict, reason };
 
-  const start = usesOwnFiles ? '-- python3' : '--virtual';
-  const replay = `${PROGRAM_NAME} grade ${test} --first ${seed} ${start} ${quoted(`./${program.main}`)}`;
-  return { verdict, reason, replay };
+  const command = `${PROGRAM_NAME} grade ${test} --first ${seed}`;
+  const file = quoted(`./${posix.relative(neededFolder ?? '.', program.main)}`);
+  if (neededFolder === undefined) return { verdict, reason, replay: `${command} --virtual ${file}` };
+
+  const details = neededFolder === '.' ? [] : [`Run this command in the folder “${neededFolder}”.`];
+  return { verdict, reason, details, replay: `${command} -- python3 ${file}` };
 }

@@ -11,7 +11,8 @@ export interface Launch {
   script: string;
   /** The working directory. */
   folder: string;
-  /** The command's words after the file. */
+  /** The command's words before and after the file. */
+  before: string[];
   after: string[];
 }
 
@@ -71,7 +72,8 @@ function launchesIn(script: string, lines: readonly string[], sources: readonly 
       const module = word.replaceAll('.', '/');
       const names = words[nth - 1] === '-m' ? [`${module}.py`, `${module}/__main__.py`] : [word];
       const [main] = names.flatMap((name) => sourceNamed(name, folder, sources) ?? []);
-      if (main !== undefined) launches.push({ main, script, folder, after: words.slice(nth + 1) });
+      if (main !== undefined)
+        launches.push({ main, script, folder, before: words.slice(0, nth), after: words.slice(nth + 1) });
     }
   }
   return launches;
@@ -128,11 +130,15 @@ export function launchesOfMakefile(script: string, text: string, sources: readon
   return { built, run };
 }
 
+/** The words of each command in a launcher, or in a Makefile's recipes. */
+export function commandsOfScript(script: string, text: string): string[][] {
+  const lines = isMakefile(script) ? recipesIn(text).map(({ line }) => line) : linesOf(text);
+  return lines.flatMap(commandsIn);
+}
+
 /** The folders that a launcher or a Makefile creates. */
 export function foldersMadeBy(script: string, text: string): string[] {
-  const commands = linesOf(text)
-    .flatMap(commandsIn)
-    .filter(([name]) => name === 'mkdir');
+  const commands = commandsOfScript(script, text).filter(([name]) => name === 'mkdir');
   const names = commands.flatMap((words) => words.slice(1)).filter((word) => /^[\w.][\w./-]*$/.test(word));
   return names.map((name) => join(dirname(script), name)).filter((path) => !path.startsWith('..'));
 }

@@ -6,7 +6,8 @@ import { posix } from 'node:path';
 import { importsOf } from '../../runtimes/gather';
 import { isLauncher } from '../../../src/share/other-language';
 import { mainOf, moduleOf } from '../../../src/share/program-files';
-import { forwardsArguments, isMakefile, launchesOfMakefile, launchesOfScript, type Launch } from './launcher';
+import { isMakefile, launchesOfMakefile, launchesOfScript, type Launch } from './launcher';
+import { omittedFileOf, omittedPartOf } from './omitted';
 
 const { dirname } = posix;
 
@@ -89,7 +90,7 @@ function launchOfSource(path: string, sources: Texts): Launch {
   // A zip may hold a link as a copy of its target, and `mainOf` knows when to start the target instead.
   const likeliest = mainOf(sources)!;
   const isTarget = isLauncher(path) && !isLauncher(likeliest) && sources.get(likeliest) === sources.get(path);
-  return { main: isTarget ? likeliest : path, script: path, folder: dirname(path), after: [] };
+  return { main: isTarget ? likeliest : path, script: path, folder: dirname(path), before: [], after: [] };
 }
 
 /** What the project says should be started, most binding first. The course runs `make`, and then the launcher. */
@@ -113,24 +114,6 @@ function instructionsIn({ sources, scripts }: ProjectTexts): Launch[][] {
   return [built, launched, run, named.map((path) => launchOfSource(path, sources))];
 }
 
-/** What the launcher does for the program, and our sandbox does not. */
-function omittedPartOf(
-  { main, script, after }: Launch,
-  { sources, scripts }: ProjectTexts,
-): string | undefined {
-  const redirection = after.findIndex((word) => /^[\d&]?[<>]|^&$/.test(word));
-  const extra = after
-    .slice(0, redirection < 0 ? undefined : redirection)
-    .find((word) => !forwardsArguments(word));
-  if (extra !== undefined)
-    return `${script} passes “${extra}”, and our sandbox passes only the course's arguments`;
-
-  const code = codeRunBy(main, sources);
-  const variables = scripts.get(script)?.match(/\b[A-Z]\w*(?==)/g) ?? [];
-  const read = variables.find((name) => code.includes(`"${name}"`) || code.includes(`'${name}'`));
-  return read && `${script} sets ${read}, and our sandbox does not`;
-}
-
 const mainsOf = (launches: readonly Launch[]): string[] => [...new Set(launches.map(({ main }) => main))];
 
 /** `named` are the project's source files that the teacher has named. */
@@ -140,8 +123,13 @@ export function mainFileOf(project: ProjectTexts, named: readonly string[] = [])
 
   const start = (main: string, doubt?: string): MainFile => {
     const launch = instructions.flat().find((one) => one.main === main);
-    if (launch === undefined) return { main, folder: dirname(main), doubt };
-    return { main, folder: launch.folder, doubt: doubt ?? omittedPartOf(launch, project) };
+    const code = codeRunBy(main, sources);
+    const omitted = launch && omittedPartOf(launch, scripts.get(launch.script) ?? '', code);
+    return {
+      main,
+      folder: launch?.folder ?? dirname(main),
+      doubt: doubt ?? omitted ?? omittedFileOf(scripts, code),
+    };
   };
   if (named.length > 0) return named.length === 1 ? start(named[0]!) : { candidates: [...named] };
 

@@ -16,8 +16,8 @@ export interface Submitted {
   ran: string[];
   /** Why a failure might not be the student's fault. */
   doubt: string | undefined;
-  /** Whether the code names files or folders that `grade --virtual` would not give it. */
-  usesOwnFiles?: boolean;
+  /** The working directory, if the code names files or folders that `grade --virtual` would not give it. */
+  neededFolder?: string | undefined;
 }
 
 /** `gatherFolder` expects all files in one folder. */
@@ -111,6 +111,6 @@ export async function submittedProgram(files: Files, mainNames: readonly string[
     program,
     ran: filesRunBy(chosen.main, project.sources),
     doubt: doubt ?? lack,
-    usesOwnFiles,
+    neededFolder: usesOwnFiles ? chosen.folder : undefined,
   };
 }

@@ -34,6 +34,7 @@ test.each<Files>([
   { '3700kvstore': 'cd "$(dirname "$0")/src" && python3 node.py "$@"' },
   { '3700kvstore': 'python3 -m src.node "$@"' },
   { '3700kvstore': 'src/node.py' },
+  { '3700kvstore': 'source venv/bin/activate\npython3 -O src/node.py $1 $2 "${@:3}"' },
   { Makefile: 'SRC = src/node.py\n3700kvstore: $(SRC)\n\tcp $< $@\n\tchmod +x $@' },
   { Makefile: 'all:\n\tln -sf src/node.py 3700kvstore', '3700kvstore': HANDOUT },
   { Makefile: `all:\n\t@echo 'python3 src/node.py "$$@"' >> 3700kvstore` },
@@ -69,6 +70,7 @@ test.each([
   [HANDOUT, 'may have meant node.py'],
   ['python3 node.py --fast "$@"', 'passes “--fast”'],
   ['DEBUG=0 python3 node.py "$@"', 'sets DEBUG'],
+  ['python3 node.py $2 $1 "${@:3}"', 'reorders the arguments'],
   ['./start.sh "$@"', 'unclear whether'],
 ])('a failure proves nothing with the launcher %j', async (launcher, doubt) => {
   expect((await programOf({ 'node.py': RAFT, '3700kvstore': launcher })).doubt).toContain(doubt);
@@ -77,6 +79,11 @@ test.each([
 test.each<[string, Files]>([
   ['final.zip was not opened', { '3700kvstore': HANDOUT, 'final.zip': '' }],
   ['may have meant node.py', { '3700kvstore.py': OLD, 'node.py': RAFT }],
+  ['turns off assertions', { '3700kvstore': 'python3 -uO a.py "$@"', 'a.py': `${RAFT}assert x` }],
+  ['variables from .env', { '3700kvstore': '. .env\npython3 a.py "$@"', 'a.py': `${RAFT}os.getenv(x)` }],
+  ['joins a.py', { Makefile: 'all:\n\tcat head a.py > 3700kvstore', 'a.py': RAFT }],
+  ['writes a.ini', { Makefile: 'a.ini: sample\n\tcp $< $@', '3700kvstore': `${RAFT}read("a.ini")` }],
+  ['writes conf.py', { Makefile: 'all:\n\techo A=1 >conf.py', '3700kvstore': `${RAFT}import conf` }],
   ['belongs to a package', { 'raft/__main__.py': `from . import log\n${RAFT}` }],
 ])('a failure proves nothing: %s', async (doubt, files) => {
   expect((await programOf(files)).doubt).toContain(doubt);

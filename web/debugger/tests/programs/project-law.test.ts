@@ -41,6 +41,7 @@ const NEEDS: { line: string; files: Files; blank?: RegExp }[] = [
   },
   { line: 'open("built-by-make")', files: {}, blank: /built-by-make.*our sandbox/ },
   { line: 'import numpy', files: {}, blank: /numpy/ },
+  { line: 'import os; os.nice(0)', files: {}, blank: /nice/ },
 ];
 
 function grade(...options: string[]) {
@@ -95,4 +96,13 @@ test('a blank names the candidates or the syntax error, and the teacher can name
     ['5', 'Files run: node.py'],
     ['', expect.stringContaining('log.py:2')],
   ]);
+});
+
+test('the feedback starts a program with its own files in the folder that has them', () => {
+  const files = { 'p6/3700kvstore': `open("state/log", "w")\n${BROKEN}`, 'p6/state/': '' };
+  write({ 'points.csv': 'simple-1,5', 'class/ann.zip': zipOf(files) });
+
+  grade();
+  const feedback = readFileSync('out/ann.feedback.txt', 'utf8');
+  expect(feedback).toMatch(/in the folder “p6”\.\n.* -- python3 \.\/3700kvstore\n/);
 });

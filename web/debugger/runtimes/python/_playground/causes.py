@@ -12,6 +12,9 @@ from .modules import PROGRAM
 
 _PYTHON2_MODULES = frozenset("ConfigParser Queue SocketServer StringIO cPickle cStringIO thread urllib2".split())
 _PYTHON2_NAMES = frozenset("basestring long raw_input unicode xrange".split())
+_OS_FUNCTIONS_OF_LINUX = frozenset(
+    "fork register_at_fork nice getpriority setpriority sched_getaffinity sched_setaffinity getloadavg mkfifo".split()
+)
 _PRINT_STATEMENT = r"""(^|:)\s*print(\s+[\w"']|\s*["']|\s*>>)"""
 _PYTHON3 = rb"""\A#!.*python3|^[^#\n]*(\bf["'][^\n]*\{|\bdef .*\) *->)"""
 _UNIX_SOCKET = rb"^[^#\n]*\bsocket\([^)]*\bAF_UNIX\b"
@@ -66,7 +69,7 @@ def _is_lacking(failure: object) -> bool:
         is_missing = failure.errno in (errno.ENOSYS, errno.ENOSPC) or "emscripten" in str(failure)
         return isinstance(failure, Unavailable) or is_missing
     if isinstance(failure, AttributeError):
-        return failure.obj is os and failure.name in ("fork", "register_at_fork")
+        return failure.obj is os and failure.name in _OS_FUNCTIONS_OF_LINUX
     # `pickle` raises the same class for an empty file, which is the program's own bug.
     if isinstance(failure, EOFError):
         return failure.args == ("EOF when reading a line",)
