@@ -4,16 +4,17 @@ import { IS_EARLY } from '../../build/config/quick-build.ts';
 const NOTICE =
   'The debugger is still being compiled. Everything else works. Reload this page when the terminal says that it is ready.';
 
-/** No part ever arrives, so no error replaces the notice, and no submission gets a grade. */
+/** Every part fails to load. The reason comes after the page's general notice about that. */
 const PAGE_ENTRY = `
 import { notify } from '../src/state/notices';
 
-function waitForever() {
-  notify(${JSON.stringify(NOTICE)});
-  return new Promise(() => {});
+function fail() {
+  const reason = ${JSON.stringify(NOTICE)};
+  setTimeout(() => notify(reason));
+  throw new Error(reason);
 }
 
-export const parts = new Proxy({}, { get: () => waitForever });
+export const parts = new Proxy({}, { get: () => fail });
 `;
 
 /** Replaces `page.ts` while the debugger's core does not exist yet. */
