@@ -33,7 +33,7 @@ export interface SharedProgram extends FileExtras, Program {
     evidence?: string;
     /** The fingerprint of the files in which the bug was found. */
     code?: string;
-    /** For a failure of `check`, both as JSON. `grading/check/saved-failure.ts` reads them. */
+    /** For a failure of `check`, both as JSON. `debugger/grading/check/saved-failure.ts` reads them. */
     trace?: string;
     report?: string;
     lab?: string;

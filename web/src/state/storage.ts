@@ -1,7 +1,7 @@
 /**
  * Browser storage: from visit to visit, or in a tab until it is closed. Storage may be denied, as in a private
  * window, or full. People's work goes through `saved-work.ts`, which reports that. Programs are in IndexedDB instead
- * (`workbench/storage/works.ts`).
+ * (`debugger/workbench/storage/works.ts`).
  *
  * Everything that outlasts a visit shares one version; pages that wrote none had version 1. Whatever people stored
  * must open in every later version. To add something, add a field, which older pages preserve. Raise the version

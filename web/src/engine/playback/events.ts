@@ -29,7 +29,7 @@ export interface Header {
   skips?: [at: number, length: number][];
   /** What keys hold before the first request: one value for all, or one for each. */
   initial?: InitialValues;
-  /** The explanation of a recorded `go test`. `share/recorded-test.ts` checks and reads it. */
+  /** The explanation of a recorded `go test`. `debugger/formats/recorded-test.ts` checks and reads it. */
   test?: unknown;
 }
 
