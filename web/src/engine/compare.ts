@@ -128,19 +128,35 @@ export function metricTable(result: CompareResult, metric: MetricSummary): strin
 /** A header, and a row for each run. */
 export function runTable({ plan, summary, runs }: CompareResult): (string | number | null)[][] {
   const suffixes: Record<string, string> = { ms: '_ms', '%': '_percent' };
-  const columns = summary.metrics.map(({ metric, unit }) => metric + (suffixes[unit] ?? ''));
+  const heading = ({ metric, unit }: MetricSummary) => metric + (suffixes[unit] ?? '');
+
+  // Spreadsheets refer to columns by position, so newer ones come last.
+  const newer = summary.metrics.filter(({ metric }) =>
+    summary.metrics.some((one) => one.after_start === metric),
+  );
+  const older = summary.metrics.filter((one) => !newer.includes(one));
 
   const rows = runs.map((run) => [
     plan.variants[run.variant]!,
     run.seed,
-    ...summary.metrics.map(({ metric }) => run.values[metric] ?? null),
+    ...older.map(({ metric }) => run.values[metric] ?? null),
     run.leader_region,
     run.flags.join(' '),
     run.invariant,
     run.hash,
+    ...newer.map(({ metric }) => run.values[metric] ?? null),
   ]);
   return [
-    [plan.key ?? 'variant', 'seed', ...columns, 'leader_region', 'flags', 'invariant', 'hash'],
+    [
+      plan.key ?? 'variant',
+      'seed',
+      ...older.map(heading),
+      'leader_region',
+      'flags',
+      'invariant',
+      'hash',
+      ...newer.map(heading),
+    ],
     ...rows,
   ];
 }

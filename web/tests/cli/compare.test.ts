@@ -61,6 +61,16 @@ test('a broken invariant comes first, and sets the exit status', async () => {
   expect(stdout).toMatch(/^\d+ of 40 runs broke the invariant/);
 });
 
+test('CSV adds the latencies without the start behind the released columns', async () => {
+  const { stdout } = await run('--seeds 1 --csv', { end_ms: 1000, workload: { rate: 20, gets: 0 } });
+  const [header, row] = stdout.split('\r\n');
+
+  expect(header).toMatch(
+    /,messages,leader_region,flags,invariant,hash,put_after_start_ms,put_p99_after_start_ms$/,
+  );
+  expect(row).toMatch(/,[\da-f]{16},[\d.]+,[\d.]+$/);
+});
+
 test('CSV keeps a region that looks like a formula as text', async () => {
   const scenario = { end_ms: 300, replicas: 1, regions: { '=A1': ['S1', 'C1'] } };
   const { stdout } = await run('--seeds 1 --csv --vary first_leader==A1', scenario);
