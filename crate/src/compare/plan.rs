@@ -16,6 +16,7 @@ use super::question::Question;
 use super::rafts::{ModeledRaft, RaftChoice};
 use super::repeat::{ComparedRun, ComparedScenario, Variant};
 use super::roles::aspect_of;
+use super::setup::temporary_change;
 use super::source::{MAX_TIME, ONE_MOMENT, Source, Step};
 use super::timing::{common_timeout, election_time, end_of, longest, wait_for_leader};
 use super::unmodeled::unmodeled;
@@ -153,6 +154,7 @@ impl Comparison {
         let question = Question::new(key.unwrap_or_default(), &variants, end);
         let last_setup = fullest.source.setup_steps(varied_action(key)).last().map(|step| step.at);
         let late_setup = last_setup.filter(|&at| !setup_first && at >= ONE_MOMENT);
+        let lost_change = temporary_change(&setup, key).filter(|_| setup_first);
 
         let plan = ComparePlan {
             title: base.title.clone(),
@@ -173,7 +175,7 @@ impl Comparison {
             moves_setup,
             raft: (key != Some("raft")).then(|| question.samples[0].raft.clone()),
             not_modeled: unmodeled(&question),
-            premise: Premise::of(&question, late_setup),
+            premise: Premise::of(&question, late_setup, lost_change),
         };
         Ok(Self { variants, end, plan })
     }

@@ -27,7 +27,10 @@ pub enum PremiseKind {
     /// The same for the paper's settings.
     NeedsPaper,
     NeedsLoad,
+    NeedsCrash,
     LateSetup,
+    TemporaryChangeLost,
+    ChangeRefused,
     NoEffect,
     LeaderReplaced,
 }
@@ -59,19 +62,34 @@ pub struct Premise {
 
 impl Premise {
     /// `late_setup` is the time of the last step of the setup, if that happens in mid-run.
-    pub fn of(question: &Question<'_>, late_setup: Option<Micros>) -> Self {
+    /// `lost_change` is the start and the end of a temporary change that moving the setup to 0 ms has removed.
+    pub fn of(
+        question: &Question<'_>,
+        late_setup: Option<Micros>,
+        lost_change: Option<(Micros, Micros)>,
+    ) -> Self {
         let late = late_setup.map(|at| {
             PremiseKind::LateSetup.saying(format!(
                 "The setup is only complete at {}, so each run starts with other settings.",
                 time(at)
             ))
         });
+        let lost = lost_change.map(|(from, until)| {
+            PremiseKind::TemporaryChangeLost.saying(format!(
+                "These runs leave out the setting that held from {} to {}. Its last value holds from 0 ms.",
+                time(from),
+                time(until)
+            ))
+        });
+
         let warnings = [
             fixed_timeout(question),
             unused_latency(question),
             late,
+            lost,
             hidden_by_raft(question),
             missing_load(question),
+            missing_crash(question),
         ];
         let timing = |sample: &Sample| sample.timing_warning.clone().filter(|_| !has_fixed_timeout(sample));
 
@@ -96,6 +114,12 @@ impl Premise {
                 replaced.text += " To slow down a replica that already leads, use the fault “Slow disk”.";
             }
             warnings.push(replaced);
+        }
+
+        if let Some(runs) = runs_where(labels, variants, |run| run.change_was_refused) {
+            warnings.push(PremiseKind::ChangeRefused.saying(format!(
+                "A membership change was refused in {runs}. A leader accepts only one at a time, for example. Watch a run to see why."
+            )));
         }
 
         if are_identical(variants) && warnings.iter().all(|warning| warning.kind != PremiseKind::NoEffect) {
@@ -138,21 +162,28 @@ fn are_identical(variants: &[Vec<&ComparedRun>]) -> bool {
     agree && variants.len() > 1 && !by_seed.is_empty()
 }
 
-fn replaced_leaders(labels: &[String], variants: &[Vec<&ComparedRun>]) -> Option<PremiseWarning> {
+/// "3 of 20 runs (with)", or `None` if it holds in no run.
+fn runs_where(
+    labels: &[String],
+    variants: &[Vec<&ComparedRun>],
+    holds: fn(&ComparedRun) -> bool,
+) -> Option<String> {
     let mut shares = Vec::new();
     for (label, runs) in labels.iter().zip(variants) {
-        let replaced = runs.iter().filter(|run| run.leader_was_replaced).count();
-        if replaced > 0 {
+        let found = runs.iter().filter(|run| holds(run)).count();
+        if found > 0 {
             let which = if labels.len() > 1 { format!(" ({label})") } else { String::new() };
-            shares.push(format!("{} of {}{which}", count(replaced as u64), plural(runs.len(), "run")));
+            shares.push(format!("{} of {}{which}", count(found as u64), plural(runs.len(), "run")));
         }
     }
+    (!shares.is_empty()).then(|| listed(&shares))
+}
 
-    let text = format!(
-        "Another replica took the leader's place in {}. From then on, the figures describe that new leader.",
-        listed(&shares)
-    );
-    (!shares.is_empty()).then(|| PremiseKind::LeaderReplaced.saying(text))
+fn replaced_leaders(labels: &[String], variants: &[Vec<&ComparedRun>]) -> Option<PremiseWarning> {
+    let runs = runs_where(labels, variants, |run| run.leader_was_replaced)?;
+    Some(PremiseKind::LeaderReplaced.saying(format!(
+        "Another replica took the leader's place in {runs}. From then on, the figures describe that new leader."
+    )))
 }
 
 fn has_fixed_timeout(sample: &Sample) -> bool {
@@ -188,6 +219,15 @@ fn missing_load(question: &Question<'_>) -> Option<PremiseWarning> {
 
     (is_about_requests && !question.has_load()).then(|| {
         PremiseKind::NeedsLoad.saying("Without load, these runs say little about what clients would see.")
+    })
+}
+
+fn missing_crash(question: &Question<'_>) -> Option<PremiseWarning> {
+    let compares_timeouts = question.varies_timeout() && question.variants.len() > 1;
+    (compares_timeouts && !question.has_faults()).then(|| {
+        PremiseKind::NeedsCrash.saying(
+            "No leader crashes in these runs, so they hide the cost of a long timeout: a slower failover.",
+        )
     })
 }
 

@@ -17,6 +17,8 @@ pub struct Sample {
     /// Each replica's election timeout.
     pub timeouts: Vec<(Micros, Micros)>,
     pub timing_warning: Option<String>,
+    /// Whether a follower's disk is slower than the leader's.
+    pub has_slow_follower: bool,
     pub raft: ModeledRaft,
 }
 
@@ -33,11 +35,14 @@ impl<'a> Question<'a> {
             let run = variant.repeat(variant.scenario.base.seed, end);
             let cluster = run.cluster();
             let replicas = cluster.blueprint().roster.replicas;
+            let sync_at = |id| cluster.blueprint().sync_at(id);
+            let leaders_sync = cluster.newest_leader().map_or(Micros::NEVER, |leader| sync_at(leader.id()));
 
             Sample {
                 settings: cluster.blueprint().settings.clone(),
                 timeouts: replicas.iter().map(|id| cluster.election_timeout_of(id, end)).collect(),
                 timing_warning: timing_warnings(cluster).into_iter().next(),
+                has_slow_follower: replicas.iter().any(|id| sync_at(id) > leaders_sync),
                 raft: ModeledRaft::over_run(key, &Cluster::extended(&variant.scenario), cluster),
                 measurement: run.measurement,
             }
@@ -87,12 +92,14 @@ impl<'a> Question<'a> {
             (self.has_faults() || is_unstable) && self.in_any_sample(|run| !run.outages.is_empty());
         let slows_disk_briefly =
             self.steps().any(|step| step.changes_one_disk() && step.action.get("for_ms").is_some());
+        let changes_members = self.in_any_sample(|run| run.longest_membership_change.is_some());
+
+        // With and without an action, the question is what it does to the cluster, and not how long it takes.
+        let omits_action = self.key.strip_prefix("actions.").is_some_and(|index| !index.contains('.'));
 
         match self.key {
             "raft.reads" | "rules_off.ReadAfterConfirmation" => Metric::Get,
-            _ if self.in_any_sample(|run| run.longest_membership_change.is_some()) && !loses_leader => {
-                Metric::MembershipChange
-            }
+            _ if changes_members && !loses_leader && !omits_action => Metric::MembershipChange,
             "raft.thrifty" | "raft.commit_at_once" => Metric::Messages,
             "raft.max_batch" | "raft.window" | "workload.rate" | "first_leader" => Metric::Put,
             _ if self.has(&["flap"]) => Metric::Elections,

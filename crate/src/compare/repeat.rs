@@ -56,6 +56,9 @@ pub struct ComparedRun {
     /// Whether a leader had a slow disk, and did not wait for it.
     #[serde(default)]
     pub(super) disk_was_bypassed: bool,
+    /// Whether a replica refused a membership change.
+    #[serde(default)]
+    pub(super) change_was_refused: bool,
 }
 
 /// One run of a comparison as an ordinary scenario.
@@ -85,6 +88,7 @@ struct Watchers {
     /// The first leader whose disk became slower than the common one, and when.
     slow_leader: Option<(NodeId, Micros)>,
     disk_was_bypassed: bool,
+    change_was_refused: bool,
 }
 
 impl Watcher for Watchers {
@@ -92,6 +96,8 @@ impl Watcher for Watchers {
     fn see(&mut self, cluster: &Cluster, records: &[Record]) {
         self.checker.see(cluster, records);
         self.meter.see(cluster, records);
+        self.change_was_refused |=
+            records.iter().any(|record| matches!(record.what, What::Node(Event::ChangeRefused { .. })));
 
         if !cluster.blueprint().sync_of.is_empty() {
             self.see_disks(cluster, records);
@@ -236,6 +242,7 @@ impl Repetition {
             hash: cluster.post().hash.to_string(),
             leader_was_replaced,
             disk_was_bypassed: run.watcher.disk_was_bypassed,
+            change_was_refused: run.watcher.change_was_refused,
         }
     }
 

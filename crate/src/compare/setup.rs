@@ -3,12 +3,55 @@
 //! On the page, a run is already playing while its regions and settings are chosen. Repeating those choices at their
 //! times would hold the first election in a cluster that the reader never asked about.
 
+use std::collections::BTreeMap;
+
 use crate::raft::Micros;
 use crate::scenario::{BadInput, ExtendedScenario, Json, Scripted, written};
 use crate::sim::{Address, ClientId, Cluster};
 
-use super::json_path::{get, pairs, remove, set};
-use super::source::{LAYOUT_KEYS, Source, Step};
+use super::json_path::{get, pairs, remove, set, texts};
+use super::source::{LAYOUT_KEYS, ONE_MOMENT, Source, Step};
+
+/// A value that is replaced sooner was probably only a step in typing another.
+const MIN_TEMPORARY_TIME: Micros = Micros(200_000);
+
+/// When the setup first has a temporary state of the network, the disks or the load, and when that ends.
+///
+/// Only the last value holds from 0 ms. That suits a correction, but loses a burst that was meant as the fault.
+pub fn temporary_change(setup: &[Step], varied: Option<&str>) -> Option<(Micros, Micros)> {
+    let mut in_force = BTreeMap::new();
+
+    for step in setup.iter().filter(|step| step.at >= ONE_MOMENT) {
+        for (key, value) in conditions_in(step) {
+            if Some(key.as_str()) == varied {
+                continue;
+            }
+
+            let (from, earlier) = *in_force.entry(key.clone()).or_insert((step.at, value));
+            if earlier == value {
+                continue;
+            }
+            if step.at >= from.after(MIN_TEMPORARY_TIME) {
+                return Some((from, step.at));
+            }
+            in_force.insert(key, (step.at, value));
+        }
+    }
+    None
+}
+
+/// The keys and values that a step sets for the network, the disks and the load.
+fn conditions_in(step: &Step) -> Vec<(String, &Json)> {
+    if step.name() == "link" {
+        let mut ends = texts(step.action.get("between"));
+        ends.sort_unstable();
+        return vec![(ends.join("-"), &step.action)];
+    }
+
+    let value_of = |path: [&str; 2]| Some((path.join("."), get(&step.action, &path)?));
+    let paths = [["network", "latency_ms"], ["network", "loss"], ["disk", "sync_ms"], ["workload", "rate"]];
+    paths.into_iter().filter_map(value_of).collect()
+}
 
 impl Source {
     /// The steps that set the cluster up before any fault, and before the action that varies.

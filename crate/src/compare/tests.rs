@@ -400,6 +400,50 @@ fn setup_before_the_first_fault_gives_the_same_runs_as_a_file_that_starts_with_i
 }
 
 #[test]
+fn says_when_moving_the_setup_loses_a_temporary_change() {
+    let everywhere =
+        |at_ms: u64, loss: f64| json!({ "at_ms": at_ms, "do": "tune", "network": { "loss": loss } });
+    let one_link = |at_ms: u64, loss: f64| json!({ "at_ms": at_ms, "do": "link", "between": ["Central", "East"], "loss": loss });
+
+    for (actions, vary, is_lost) in [
+        ([everywhere(2000, 0.8), everywhere(6000, 0.0)], "", true),
+        ([one_link(2000, 0.8), one_link(6000, 0.0)], "", true),
+        ([everywhere(2000, 0.8), everywhere(2050, 0.0)], "", false),
+        ([everywhere(2000, 0.1), everywhere(6000, 0.1)], "", false),
+        ([everywhere(2000, 0.1), one_link(6000, 0.0)], "", false),
+        ([everywhere(2000, 0.8), everywhere(6000, 0.0)], "network.loss=0,5%", false),
+    ] {
+        let mut scenario = under_load(RaftChoice::Paper, &actions);
+        scenario["regions"] = three_regions()["regions"].take();
+
+        let found = warnings(&scenario, vary);
+        assert_eq!(found.contains(&PremiseKind::TemporaryChangeLost), is_lost, "{actions:?} {vary}");
+    }
+}
+
+#[test]
+fn charts_what_a_learner_costs_and_says_when_one_was_refused() {
+    let with_second_at = |at_ms: u64| {
+        let add = |at_ms: u64, replica: &str| json!({ "at_ms": at_ms, "do": "add", "replica": replica, "as": "learner" });
+        let mut scenario = under_load(RaftChoice::Paper, &[add(1000, "S4"), add(at_ms, "S5")]);
+        scenario["voters"] = 3.into();
+        scenario
+    };
+    assert_eq!(warnings(&with_second_at(1000), ""), [PremiseKind::ChangeRefused]);
+
+    let (comparison, _, summary) = compare(&with_second_at(2000), 3, "actions.1=off,on");
+    assert_eq!(summary.warnings, []);
+    assert_eq!(summary.metric, Metric::Put);
+    assert_eq!(comparison.plan().actions[0], "At 1,000 ms: Make S4 a learner.");
+}
+
+#[test]
+fn timeouts_that_touch_nothing_ask_for_a_crash() {
+    let found = warnings(&under_load(RaftChoice::Etcd, &[]), "raft.election_timeout_ms=1000-2000,2000-4000");
+    assert_eq!(found, [PremiseKind::NeedsCrash, PremiseKind::NoEffect]);
+}
+
+#[test]
 fn a_fault_waits_for_the_later_first_leader_of_etcd() {
     let scenario = json!({ "actions": [act(1000, "crash", &cast().0)] });
     let (_, _, summary) = compare(&scenario, 10, "raft=paper,etcd");
@@ -481,6 +525,7 @@ fn names_what_the_answer_depends_on_but_the_model_lacks() {
         (Some(fault("isolate", "leader")), "", "TCP's backoff"),
         (Some(fault("crash", "follower")), "", "Bandwidth"),
         (None, "workload.rate=10,20", "Bandwidth"),
+        (None, "disk.sync_ms_of.follower=0,100", "Bandwidth and processors. A slow follower"),
         (None, "", "Rare long delays"),
     ] {
         let (comparison, ..) = compare(&under_load(RaftChoice::Paper, action.as_slice()), 1, vary);

@@ -55,6 +55,8 @@ pub fn unmodeled(question: &Question<'_>) -> Vec<&'static str> {
     let has_high_load = highest(&["workload", "rate"]) >= HIGH_RATE;
     if catches_up || (reconnects && has_high_load) {
         missing.push("Bandwidth and processors. Catching up costs nothing here. In a real cluster it can slow down all requests, and these runs cannot tell how much.");
+    } else if question.samples.iter().any(|sample| sample.has_slow_follower) {
+        missing.push("Bandwidth and processors. A slow follower costs the leader nothing here. In a real cluster, its backlog can lower the throughput, and clients that are connected to it wait for it.");
     } else if KEYS_OF_CAPACITY.contains(&question.key) || has_high_load {
         missing.push("Bandwidth and processors. More replicas and requests cost nothing here, so these runs cannot tell a real cluster's capacity.");
     }

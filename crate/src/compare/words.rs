@@ -115,6 +115,7 @@ fn sentence(step: &Step, names: &BTreeMap<NodeId, String>) -> String {
         "clock" => format!("Change the clock of {who}"),
         "backup" => format!("Back up the disk of {who}"),
         "wipe" | "corrupt" | "restore" => format!("{} the disk of {who}", capitalized(step.name())),
+        "add" if text(action.get("as")) == "learner" => format!("Make {who} a learner"),
         "configure" => "Change the members".into(),
         "tune" => changed_settings(action, &name),
         "layout" if !pairs(action.get("regions")).is_empty() => new_regions(action),

@@ -104,6 +104,8 @@ const REMEDIES: Partial<Record<PremiseKind, string>> = {
   needs_etcd: ' To see both, use --vary raft=paper,etcd.',
   needs_paper: ' To see both, use --vary raft=paper,etcd.',
   needs_load: ' Set workload.rate in the scenario.',
+  needs_crash: ' Add a fault that crashes the leader.',
+  temporary_change_lost: ' To repeat it too, add --setup timed.',
   late_setup: ' To have it hold from 0 ms, add --setup first.',
 };
 

@@ -83,3 +83,21 @@ test('a slow disk that the paper’s Raft hides offers etcd’s, and keeps the q
   await expect.poll(() => panel.getByLabel('Vary').inputValue()).toBe('actions.0.sync_ms');
   await expect.poll(() => panel.innerText()).not.toMatch(/does not wait|had no leader/);
 });
+
+test('a burst of loss that was taken for setup can be repeated', async ({ visit }) => {
+  const she = await visit({ at: LINK });
+  const panel = she.page.getByRole('complementary', { name: 'Compare' });
+  await expect.poll(() => panel.innerText()).toContain('Finished 10 runs');
+
+  await she.opens({
+    title: 'Burst',
+    revision: 2,
+    actions: [
+      { at_ms: 1000, do: 'tune', network: { loss: 0.8 } },
+      { at_ms: 2000, do: 'tune', network: { loss: 0 } },
+    ],
+  });
+  await panel.getByRole('button', { name: 'Repeat it too' }).click();
+
+  await expect.poll(() => panel.innerText()).toContain('At 1,000 ms: Set Loss to 80%.');
+});

@@ -167,6 +167,7 @@ function Repeated({ result: { plan } }: { result: Result }) {
 /** What the run lacks for the most common questions. */
 function Offers({ result: { plan, summary, request } }: { result: Result }) {
   const warnsOfNoLoad = summary.warnings.some(({ kind }) => kind === 'needs_load');
+  const warnsOfNoCrash = summary.warnings.some(({ kind }) => kind === 'needs_crash');
 
   return (
     <div class="compare-offers compare-additions">
@@ -176,7 +177,7 @@ function Offers({ result: { plan, summary, request } }: { result: Result }) {
           Add load
         </button>
       )}
-      {!plan.has_faults && (
+      {!plan.has_faults && !warnsOfNoCrash && (
         <button class="go" onClick={() => void addLeaderCrash(plan)}>
           Add a leader crash
         </button>

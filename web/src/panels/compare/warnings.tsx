@@ -1,15 +1,18 @@
 /** What a reader must know before trusting the chart. The core decides that (`crate/src/compare/premise.rs`). */
 import { metricToShow } from '../../engine/compare';
-import type { FlaggedRuns, PremiseKind } from '../../engine/pkg/raft_playground.js';
-import { addLoad, switchRaft, watch } from './stage';
+import type { ComparePlan, FlaggedRuns, PremiseKind } from '../../engine/pkg/raft_playground.js';
+import { addLeaderCrash, addLoad, switchRaft, watch } from './stage';
 import { changeOptions, measure, type Result } from './state';
 
-const REMEDIES: Partial<Record<PremiseKind, { label: string; apply: () => Promise<void> }>> = {
-  needs_etcd: { label: 'Use etcd’s Raft', apply: () => switchRaft('etcd') },
-  needs_paper: { label: 'Use the paper’s Raft', apply: () => switchRaft('paper') },
-  needs_load: { label: 'Add load', apply: addLoad },
-  late_setup: { label: 'Apply it from 0 ms', apply: () => changeOptions({ setup_first: true }) },
-};
+const REMEDIES: Partial<Record<PremiseKind, { label: string; apply: (plan: ComparePlan) => Promise<void> }>> =
+  {
+    needs_etcd: { label: 'Use etcd’s Raft', apply: () => switchRaft('etcd') },
+    needs_paper: { label: 'Use the paper’s Raft', apply: () => switchRaft('paper') },
+    needs_load: { label: 'Add load', apply: addLoad },
+    needs_crash: { label: 'Add a leader crash', apply: addLeaderCrash },
+    temporary_change_lost: { label: 'Repeat it too', apply: () => changeOptions({ setup_first: false }) },
+    late_setup: { label: 'Apply it from 0 ms', apply: () => changeOptions({ setup_first: true }) },
+  };
 
 /** More lines than this would push the table out of view. */
 const MAX_LINES = 3;
@@ -28,7 +31,7 @@ export function Warnings({ result }: { result: Result }) {
             <p key={text}>
               {text}{' '}
               {remedy && (
-                <button class="go" onClick={() => void remedy.apply()}>
+                <button class="go" onClick={() => void remedy.apply(result.plan)}>
                   {remedy.label}
                 </button>
               )}
