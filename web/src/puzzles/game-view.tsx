@@ -275,11 +275,6 @@ function GameLayout({ played: { role, start, turns }, marks, onPick, children }:
               columns={Math.max(longestLog(start), longestLog(state.puzzle), 7) + 1}
               onPick={onPick}
             />
-            <p class="puzzle-legend" aria-hidden="true">
-              <span data-marker="commit">commitIndex</span>
-              <span data-marker="next">nextIndex</span>
-              <span data-marker="match">matchIndex</span>
-            </p>
           </div>
         </div>
         <div class="puzzle-right">

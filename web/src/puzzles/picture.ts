@@ -2,6 +2,7 @@
 import { drawLogs, type LogMark, type LogRow } from '../stage/draw/log-rows';
 import type { Drawing, Shape } from '../stage/draw/shapes';
 import { highestTerm, longestLog } from './edits';
+import { drawGameLogs } from './game-picture';
 import type { Puzzle, PuzzleGame, PuzzleMark } from './types';
 
 export interface Mark extends PuzzleMark {
@@ -41,7 +42,7 @@ export function drawPuzzle({ puzzle, marks = [], columns = 1, game, withNotes }:
   });
   // A mark may be on the empty place after a log.
   const needed = Math.max(columns, longestLog(puzzle), ...marks.map(({ index }) => index));
-  const drawing = drawLogs({ rows, columns: needed, size: 'large' });
+  const drawing = game ? drawGameLogs(rows, needed) : drawLogs({ rows, columns: needed, size: 'large' });
   if (!withNotes || !puzzle.no_later_term) return drawing;
   const note: Shape = {
     kind: 'text',

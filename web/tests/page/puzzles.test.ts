@@ -69,6 +69,9 @@ test('a game explains wrong moves, and ends when the logs are repaired', async (
   await button(she, 'Hint').click();
   await button(she, 'Send').click();
   await expect.poll(() => feedback(she)).toMatch(/^Allowed.*S2 accepts/);
+  await expect
+    .poll(() => dialog(she).locator('.puzzle-picture').textContent())
+    .toMatch(/matchIndex.*nextIndex/);
   await dialog(she).getByLabel('Commit up to index').selectOption('2');
   await button(she, 'Commit').click();
   await expect.poll(() => feedback(she)).toMatch(/^Not allowed.*earlier term/);
