@@ -6,6 +6,7 @@ import { startSearch } from '../../src/site/search-box.ts';
 import '../../src/tokens.css';
 import './manual.css';
 import '../../src/site/header.css';
+import '../../src/site/header-menu.css';
 
 redirectToTranslation();
 

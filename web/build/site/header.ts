@@ -3,7 +3,7 @@ import { SEARCH_HINT, SECTIONS, type Section } from '../../src/site/sections.ts'
 import { CHINESE, type Language } from '../../src/state/language.ts';
 
 const LABELS = {
-  en: { ...SECTIONS, site: 'Site', search: 'Search the site', hint: SEARCH_HINT, help: 'Help' },
+  en: { ...SECTIONS, site: 'Site', search: 'Search the site', hint: SEARCH_HINT, help: 'Help', more: 'More' },
   [CHINESE]: {
     learn: '学习',
     play: '演练',
@@ -14,8 +14,12 @@ const LABELS = {
     search: '搜索本站',
     hint: '搜索：脑裂、votedFor…',
     help: '手册',
+    more: '更多',
   },
 };
+
+const MORE_ICON =
+  '<svg width="16" height="16" aria-hidden="true"><path d="M3 8h.4M7.8 8h.4M12.6 8h.4" stroke="currentColor" stroke-width="1.6" stroke-linecap="round"/></svg>';
 
 interface Header {
   /** The way from the page to the site's root. */
@@ -33,13 +37,14 @@ export function headerHtml({ root, language, current, skipLink, links }: Header)
     (id) => `<a href="${root}index.html#${id}" aria-current="${id === current}">${labels[id]}</a>`,
   );
 
-  return `<header class="site-header site-header-wraps">
+  return `<header class="site-header site-header-static">
 ${skipLink}
 <a class="site-brand" href="${root}index.html"><img src="${root}favicon.svg" alt="" width="24" height="24"><b>Raft Playground</b></a>
 <nav class="site-sections" aria-label="${labels.site}">${sections.join('')}</nav>
 <div class="site-search" role="search" hidden>
 <input type="search" aria-label="${labels.search}" placeholder="${labels.hint}" autocomplete="off" spellcheck="false">
 </div>
-<div class="site-tools">${links}<a href="${root === '' ? 'manual/' : ''}index.html">${labels.help}</a></div>
+<button class="site-more" popovertarget="site-tools" aria-label="${labels.more}">${MORE_ICON}</button>
+<div class="site-tools" id="site-tools" popover>${links}<a href="${root === '' ? 'manual/' : ''}index.html">${labels.help}</a></div>
 </header>`;
 }

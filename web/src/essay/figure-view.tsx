@@ -2,6 +2,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { useIsNarrow } from '../stage/figure/view';
+import { IconButton, PlaybackButtons } from '../ui/playback-buttons';
 import { engine, loadEngine } from './engine';
 import { isRaft, stepsOf } from './figures/figure';
 import { verdictOf } from './figures/take';
@@ -137,11 +138,6 @@ function stepLabel({ text, figure, variant, done }: Player): string {
   return text.buttons[stepsOf(figure, variant.value)[done.value]!.id]!;
 }
 
-const PAUSE_ICON = 'M5.5 3.5v9M10.5 3.5v9';
-const PLAY_ICON = 'M5 3.5 12 8l-7 4.5z';
-const BACK_ICON = 'M11.5 3.5 5.5 8l6 4.5zM4 3.5v9';
-const REPLAY_ICON = 'M3.2 6.2A5.2 5.2 0 1 1 3 9.4M2.8 2.6v3.8h3.8';
-
 function Controls({ player }: { player: Player }) {
   const isDone = player.isAtEnd.value && player.variant.value === 'on';
   const isPlaying = player.target.value !== null;
@@ -159,25 +155,17 @@ function Controls({ player }: { player: Player }) {
       <button class={isQuiet ? 'next' : 'next primary'} disabled={!player.take.value} onClick={next}>
         {nextLabel(player)}
       </button>
+      <PlaybackButtons
+        isPlaying={isPlaying}
+        isPrimary={false}
+        toggle={{ label: isPlaying ? WORDS.figure.pause : WORDS.figure.play, press: playOrPause }}
+        back={{ label: WORDS.figure.back, press: () => player.back() }}
+        forward={{ label: WORDS.figure.step, press: () => player.skipStep() }}
+      >
+        <IconButton icon="restart" label={WORDS.figure.replay} press={() => player.goToStop(0)} />
+      </PlaybackButtons>
       <TimeSlider player={player} />
-      <IconButton
-        label={isPlaying ? WORDS.figure.pause : WORDS.figure.play}
-        icon={isPlaying ? PAUSE_ICON : PLAY_ICON}
-        onClick={playOrPause}
-      />
-      <IconButton label={WORDS.figure.back} icon={BACK_ICON} onClick={() => player.back()} />
-      <IconButton label={WORDS.figure.replay} icon={REPLAY_ICON} onClick={() => player.goToStop(0)} />
     </div>
-  );
-}
-
-function IconButton({ label, icon, onClick }: { label: string; icon: string; onClick: () => void }) {
-  return (
-    <button class="icon" aria-label={label} title={label} onClick={onClick}>
-      <svg viewBox="0 0 16 16" aria-hidden="true">
-        <path d={icon} />
-      </svg>
-    </button>
   );
 }
 

@@ -8,6 +8,8 @@ import { startLecture } from './lecture-page';
 import '../tokens.css';
 import './styles/text.css';
 import '../site/header.css';
+import '../site/header-menu.css';
+import '../ui/playback-buttons.css';
 import './styles/figure.css';
 import './styles/lecture.css';
 import './styles/diagram.css';

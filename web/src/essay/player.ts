@@ -74,6 +74,11 @@ export class Player {
     return true;
   }
 
+  /** Goes to the next stop without playing the step. */
+  skipStep(): void {
+    if (!this.isAtEnd.value) this.goToStop(this.done.value + 1);
+  }
+
   /** Goes to the previous stop. False at the start. */
   back(): boolean {
     const isWaiting = this.isAtStop.value && this.target.value === null;

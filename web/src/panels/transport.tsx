@@ -6,6 +6,8 @@ import { notify } from '../state/notices';
 import { SPEEDS, speedName } from '../state/transport';
 import { count, ms } from '../ui/format';
 import { Icon } from '../ui/icons';
+import { PlaybackButtons } from '../ui/playback-buttons';
+import buttonsCss from '../ui/playback-buttons.css?inline';
 import { changedFrame, slowFrame } from '../state/paced-frame';
 import { embedded } from '../state/storage';
 import { stepBack } from '../state/moment';
@@ -18,6 +20,7 @@ import { startOver } from './settings/start-over';
 import { hasReaderActed } from './share/opening-run';
 import css from './transport.css?inline';
 
+adopt(buttonsCss);
 adopt(css);
 
 export function Transport({ allowsChart = false }: { allowsChart?: boolean }) {
@@ -70,29 +73,14 @@ function StartOver() {
 export function Buttons() {
   const on = playing.value;
   return (
-    <div class="buttons">
+    <PlaybackButtons
+      isPlaying={on}
+      toggle={{ label: on ? 'Pause' : 'Play', title: on ? 'Pause (Space)' : 'Play (Space)', press: toggle }}
+      back={{ label: 'Step back', title: 'Go back one event (,)', press: () => void stepBack() }}
+      forward={{ label: 'Step', title: 'Process one event (.)', press: () => void step() }}
+    >
       {embedded ? <StartOver /> : null}
-      <button class="primary play" title={on ? 'Pause (Space)' : 'Play (Space)'} onClick={toggle}>
-        <Icon name={on ? 'pause' : 'play'} />
-        {on ? 'Pause' : 'Play'}
-      </button>
-      <button
-        class="quiet square back"
-        aria-label="Step back"
-        title="Go back one event (,)"
-        onClick={() => void stepBack()}
-      >
-        <Icon name="step" />
-      </button>
-      <button
-        class="quiet square"
-        aria-label="Step"
-        title="Process one event (.)"
-        onClick={() => void step()}
-      >
-        <Icon name="step" />
-      </button>
-    </div>
+    </PlaybackButtons>
   );
 }
 

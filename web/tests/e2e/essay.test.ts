@@ -100,7 +100,7 @@ test('a challenge loads when it comes into view, and reacts to a click on a repl
   await expect.poll(() => page.locator('#challenge-figure-8 button').count()).toBe(0);
 });
 
-test.for([{ width: 1366, height: 768 }, PHONE])(
+test.for([{ width: 1366, height: 768 }, PHONE, { width: 320, height: 568 }])(
   'a paused figure says what is moving, in legible text at $width px',
   async (viewport, { open }) => {
     const page = await open({ at: 'raft.html#figure-figure-8', viewport, reducedMotion: 'reduce' });
@@ -118,6 +118,31 @@ test.for([{ width: 1366, height: 768 }, PHONE])(
     expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
   },
 );
+
+test.for([{ width: 1366, height: 768 }, PHONE])(
+  'a comparison does not resize a level at $width px',
+  async (viewport, { open }) => {
+    const page = await open({ at: 'raft.html#challenge-figure-8', viewport, reducedMotion: 'reduce' });
+    const level = page.locator('#challenge-figure-8');
+    const height = () => level.locator('.whatif-scene').evaluate((scene) => scene.clientHeight);
+    await level.getByRole('button', { name: /^S1,/ }).click();
+    const before = await height();
+
+    await level.getByRole('button', { name: 'Send x=1 to S2', exact: true }).click();
+    await level.getByRole('button', { name: 'Send a heartbeat to S3', exact: true }).click();
+    await level.getByText('S1 expects').waitFor();
+    await expect.poll(height).toBe(before);
+  },
+);
+
+test('on a phone, the header has one row, and a menu holds its other links', async ({ open }) => {
+  const page = await open({ at: 'glossary.html', viewport: PHONE });
+  const header = page.locator('.site-header');
+  await expect.poll(() => header.evaluate((row) => row.clientHeight)).toBeLessThan(50);
+
+  await header.getByRole('button', { name: 'More' }).click();
+  await header.getByRole('link', { name: 'Help' }).waitFor();
+});
 
 test('a Chinese browser gets the translation at the same place, until its reader switches', async ({
   open,

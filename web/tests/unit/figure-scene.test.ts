@@ -22,6 +22,7 @@ import { momentAt as filmAt } from '../../src/essay/runs/film';
 import type { Box, Shape } from '../../src/stage/draw/shapes';
 import { layOutFigure, type FigureLayout } from '../../src/stage/figure/layout';
 import { drawScene, placeNotes, replicaBoxes } from '../../src/stage/figure/shapes';
+import { detourOf, placeWaiting } from '../../src/stage/figure/waiting';
 import { placeFlight } from '../../src/stage/scene/flights';
 import type { Comparison, Scene } from '../../src/stage/scene/scene';
 import { tileBox } from '../../src/stage/scene/trays';
@@ -59,16 +60,31 @@ const textsOf = (shapes: Shape[]): string[] =>
 const overlap = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-/** The labels that cover something, or leave a picture of this height. */
-function misplaced(scene: Scene, layout: FigureLayout, height = layout.height): string[] {
+/** The labels that cover something, or leave the picture. */
+function misplaced(scene: Scene, layout: FigureLayout): string[] {
   const notes = placeNotes(scene, layout, ENGLISH.scene);
   const all = [...notes, ...replicaBoxes(layout)];
   const isOutside = (box: Box) =>
-    box.x < 0 || box.y < 0 || box.x + box.width > layout.width || box.y + box.height > height;
+    box.x < 0 || box.y < 0 || box.x + box.width > layout.width || box.y + box.height > layout.height;
   const wrong = notes.filter(
     (note) => isOutside(note) || all.some((other) => other !== note && overlap(note, other)),
   );
   return wrong.map(({ shapes }) => `${textsOf(shapes).join(' ')} in ${layout.width} px`);
+}
+
+/** Every held message is drawn, and no message at rest covers anything. */
+function expectClearWaiting(scene: Scene, layout: FigureLayout): void {
+  const taken = [...placeNotes(scene, layout, ENGLISH.scene), ...replicaBoxes(layout)];
+  const waiting = placeWaiting(scene, layout, ENGLISH.scene, taken);
+  expect(waiting.flatMap(({ flight }) => flight.title ?? [])).toEqual(
+    scene.flights.flatMap(({ title }) => title ?? []),
+  );
+
+  for (const one of waiting) {
+    const { box } = placeFlight(one.flight, scene, detourOf(one, layout), ENGLISH.scene);
+    expect(taken.filter((other) => overlap(box, other))).toEqual([]);
+    taken.push(box);
+  }
 }
 
 function expectTrueComparison({ left, right, sign }: Comparison, ownLog: { term: number }[]): void {
@@ -197,6 +213,14 @@ describe('the essay', () => {
     }
   });
 
+  test('Figure 8 shows that the wall stops the first write', () => {
+    const figure = FIGURES['figure-8']!;
+    const take = takeOf(figure, 'off', () => instance);
+    const { arrives } = take.film.messages.find(({ kind, lost }) => kind === 'copy' && lost)!;
+    const lost = sceneAt(figure, take, arrives - 1).flights.filter(({ loss }) => loss !== undefined);
+    expect(lost).toMatchObject([{ from: 0, cargo: { tiles: [{ command: 'x=A' }] } }]);
+  });
+
   test('Figure 8 says what is moving, and each sentence stays long enough to be read', () => {
     const player = new Player(FIGURES['figure-8']!, { id: 'figure-8', title: '', buttons: {}, captions: {} });
     player.record(() => instance);
@@ -277,12 +301,36 @@ describe('the levels', () => {
       }
 
       for (const layout of [wide, narrow]) {
-        expect(misplaced(scene, layout, drawScene(scene, layout, ENGLISH.scene).height)).toEqual([]);
+        expect(misplaced(scene, layout)).toEqual([]);
+        expectClearWaiting(scene, layout);
+
+        // A comparison may displace a note, but never a role or a store.
+        const texts = textsOf(drawScene(scene, layout, ENGLISH.scene).shapes);
+        const stores = scene.replicas.flatMap(({ store }) => store?.text ?? []);
+        expect(texts.filter((text) => stores.includes(text))).toEqual(stores);
       }
       for (const clock of [0.3, 0.8]) {
         const { shapes } = drawScene(sceneOf(run, nth + 1, clock, CHINESE_WORDS), wide, CHINESE_WORDS.scene);
         expect(textsOf(shapes).join(' ')).not.toMatch(/[a-z]{2}/);
       }
+    }
+  });
+
+  test.each([0, 1, 2])('three held messages of %i entries fit on one link', (entries) => {
+    const moves: core.WhatIfMove[] = [
+      { type: 'timeout', replica: 0 },
+      { type: 'send', from: 0, to: 1, fate: 'deliver' },
+    ];
+    for (let nth = 0; nth < entries; nth++) moves.push({ type: 'write', replica: 0 });
+    for (let slot = 0; slot < 3; slot++)
+      moves.push({ type: 'send', from: 0, to: 1, fate: 'hold-request', slot });
+
+    const run = core.what_if_play({ change: '', replicas: 3, moves });
+    for (const words of [ENGLISH, CHINESE_WORDS]) {
+      const scene = sceneOf(run, moves.length, 1, words);
+      expect(scene.flights).toHaveLength(3);
+      for (const isNarrow of [false, true])
+        expectClearWaiting(scene, layOutFigure({ replicas: 3, columns: 3 }, isNarrow));
     }
   });
 

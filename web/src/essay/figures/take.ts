@@ -77,9 +77,9 @@ export function takeOf(figure: Figure, variant: Variant, engine: () => Instance)
 
 /**
  * The messages worth drawing. Routine answers to heartbeats are left out, and so are heartbeats that would hang in
- * the air while the figure waits for the reader. Among five replicas, lost messages would hide what matters.
+ * the air while the figure waits for the reader.
  */
-function shownMessages({ messages, moments }: Film, stops: readonly number[]): Message[] {
+function shownMessages({ messages }: Film, stops: readonly number[]): Message[] {
   const hasNews = ({ from, to, sent }: Message) =>
     messages.some(
       (asked) =>
@@ -92,7 +92,6 @@ function shownMessages({ messages, moments }: Film, stops: readonly number[]): M
   return messages.filter((message) => {
     if (message.kind === 'stored' && !hasNews(message)) return false;
     if (message.arrives > stops.at(-1)!) return false;
-    if (message.lost && moments[0]!.replicas.length > 4) return false;
     const isRoutine = message.kind === 'heartbeat' || message.lost !== undefined;
     return !(isRoutine && hangs(message));
   });

@@ -20,12 +20,21 @@ export function flightsAt(
   hasLogs: boolean,
 ): Flight[] {
   const flights: Flight[] = [];
+  const losses = new Set<string>();
   for (const message of messages) {
     const position = positionOf(message, time, endOf(message, film, hasLogs));
     if (!position || (position.bounce !== undefined && stops.includes(time))) continue;
     if (!slots.includes(message.from) || !slots.includes(message.to)) continue;
 
     const cargo = cargoOf(message, hasLogs);
+    if (hasLogs && message.lost === 'on-the-way') {
+      // In a table, equal messages would pile up at the same point of the wall, so one stands for them all.
+      const isDownward = slots.indexOf(message.from) < slots.indexOf(message.to);
+      const loss = JSON.stringify([message.from, message.sent, isDownward, cargo]);
+      if (losses.has(loss)) continue;
+      losses.add(loss);
+    }
+
     const isRepeated = flights.some((other) => other.cargo.kind === cargo.kind && !other.isBrief);
     flights.push({
       from: slots.indexOf(message.from),

@@ -1,4 +1,5 @@
 /** One moment of a figure as an SVG. */
+import { LEAST_NARROW_SCALE } from '../../stage/figure/layout';
 import { SceneShapes } from '../../stage/figure/view';
 import type { Figure } from '../figures/figure';
 import type { Take } from '../figures/take';
@@ -19,6 +20,7 @@ export function Picture({ figure, take, time, isNarrow }: Props) {
   const frame = {
     class: isNarrow ? 'scene narrow' : 'scene',
     viewBox: `0 0 ${layout.width} ${layout.height}`,
+    style: { '--least-height': `${LEAST_NARROW_SCALE * layout.height}px` },
   };
   // An empty picture of the same size keeps the text from jumping later.
   if (!take) return <svg {...frame} aria-hidden="true" />;

@@ -2,7 +2,7 @@
  * Places a scene within a text. The stage drops detail until a cluster fits its room. A figure's caption may refer to
  * any entry or label, so a figure takes the height that it needs instead. With logs it is a table, and otherwise a ring.
  */
-import { lanesOf, type ClientSpot, type Layout, type Point, type Size } from '../geometry';
+import { clamp, lanesOf, type Box, type ClientSpot, type Layout, type Point, type Size } from '../geometry';
 import { spotAt } from '../scene/layout';
 import { rowSizes, trayBox, trayReach, type Trays } from '../scene/trays';
 
@@ -27,12 +27,20 @@ export interface LabelPlace extends Point {
 export interface FigureLayout extends Layout {
   labels: LabelPlace[];
   isNarrow: boolean;
+  /** Kept free for a comparison, where there is no room beside or above the rows. */
+  strip?: Box;
 }
 
-const WIDTH = { wide: 820, narrow: 340 };
+export const FIGURE_WIDTH = { wide: 820, narrow: 340 };
 
 /** In less room, in px, the smallest text of a wide figure would be under 11 px. */
 export const LEAST_WIDE_ROOM = 694;
+
+/** No text of a narrow figure is smaller, so at this scale it still has 11 px. That fits a phone of 320 px. */
+export const LEAST_NARROW_FONT = 12;
+export const LEAST_NARROW_SCALE = 0.92;
+
+const STRIP_HEIGHT = 46;
 
 export function layOutFigure(cast: FigureCast, isNarrow: boolean): FigureLayout {
   if (cast.columns === 0) return ringOf(cast, isNarrow);
@@ -63,7 +71,9 @@ function clientsAt(centers: Point[], places: number[] | undefined, isNarrow: boo
 
 /** Replicas go clockwise from the bottom left, so C1 on the left is near S1, and C2 on the right is near the last one. */
 function ringOf({ replicas: count, clients }: FigureCast, isNarrow: boolean): FigureLayout {
-  const size = isNarrow ? { width: WIDTH.narrow, height: 380 } : { width: WIDTH.wide, height: 380 };
+  const size = isNarrow
+    ? { width: FIGURE_WIDTH.narrow, height: 380 }
+    : { width: FIGURE_WIDTH.wide, height: 380 };
   const { radius, top, bottom, reach } = isNarrow
     ? { radius: 36, top: 112, bottom: 268, reach: 120 }
     : { radius: 46, top: 68, bottom: 258, reach: 170 };
@@ -92,9 +102,12 @@ function wideTable({ replicas: count, clients, columns }: FigureCast): FigureLay
   const hasClients = clients !== undefined;
   const trays: Trays = { ...rowSizes(80), view: 'table', columns, font: 16 };
   const pitch = count > 4 ? 82 : hasClients && count < 4 ? 108 : 92;
-  const x = clients?.length ? (columns > 2 ? 250 : 285) : 170;
+
+  // Clients need room at the left, and so do a game's held messages.
+  let x = hasClients ? 170 : 205;
+  if (clients?.length) x = columns > 2 ? 250 : 285;
   const left = x + trayReach(trays) + 14;
-  const width = Math.max(WIDTH.wide, left + (hasClients ? 225 : 290));
+  const width = Math.max(FIGURE_WIDTH.wide, left + (hasClients ? 225 : 320));
   const height = 22 + count * pitch;
 
   const layout = { ...emptyLayout({ width, height }, count, trays.radius, false), trays };
@@ -115,11 +128,13 @@ function narrowTable({ replicas: count, clients, columns }: FigureCast): FigureL
   const trays: Trays = { ...rowSizes(60), view: 'table', columns, font: 13 };
   const pitch = 90;
   const top = hasClients ? 146 : 48;
-  const x = Math.max(88, Math.min(hasClients ? 140 : 96, WIDTH.narrow - 4 - trayReach(trays)));
-  const width = Math.max(WIDTH.narrow, x + trayReach(trays) + 2);
-  const height = top + count * pitch - 26;
+  const x = hasClients ? clamp(FIGURE_WIDTH.narrow - 4 - trayReach(trays), 88, 140) : 93;
+  const width = Math.max(FIGURE_WIDTH.narrow, Math.floor(x + trayReach(trays)) + 2);
+  const bottom = top + count * pitch - 26;
+  const height = hasClients ? bottom : bottom + STRIP_HEIGHT + 1;
 
   const layout = { ...emptyLayout({ width, height }, count, trays.radius, true), trays };
+  if (!hasClients) layout.strip = { x: 8, y: bottom, width: FIGURE_WIDTH.narrow - 16, height: STRIP_HEIGHT };
   layout.replicas = layout.order.map((row) => spotAt(x, top + row * pitch, 'right', trays));
   layout.labels = layout.replicas.map((spot) => {
     const tray = trayBox(spot, trays);

@@ -4,17 +4,24 @@ import { linkCurve } from '../geometry';
 import { touches } from '../label-layout';
 import { alongLane } from '../lane-position';
 import { flightShapes, pathThrough } from '../scene/flights';
-import { drawComparison } from '../scene/notes';
 import { timerShapes } from '../scene/replica';
 import { restingShapes } from '../scene/resting';
 import type { Scene, Words } from '../scene/scene';
 import { centered } from '../scene/tile';
 import { sizesOf, trayBox, trayReach } from '../scene/trays';
+import { placeComparison } from './comparison';
 import { placeClients, placeLabels } from './labels';
-import type { FigureLayout } from './layout';
+import { LEAST_NARROW_FONT, type FigureLayout } from './layout';
+import { placeWaiting, waitingShapes, type FigureScene } from './waiting';
 
-export function drawScene(scene: Scene, layout: FigureLayout, words: Words): Drawing {
+export function drawScene(scene: FigureScene, layout: FigureLayout, words: Words): Drawing {
   const notes = placeNotes(scene, layout, words);
+  const waiting = placeWaiting(scene, layout, words, [...notes, ...replicaBoxes(layout)]);
+
+  // Without a free place, a dropped message is left out, and any other keeps its usual lane.
+  const unplaced = scene.flights.filter((flight) => !waiting.some((one) => one.flight === flight));
+  const flights = unplaced.filter(({ atRest, loss }) => !atRest || loss === undefined);
+
   const shapes = [
     grouped(linkShapes(scene, layout, words)),
     grouped(restingShapes(scene, layout, words)),
@@ -22,31 +29,26 @@ export function drawScene(scene: Scene, layout: FigureLayout, words: Words): Dra
       scene.replicas.flatMap((replica, row) => timerShapes(replica, layout.replicas[row]!, sizesOf(layout))),
     ),
     grouped(notes.map((note) => grouped(note.shapes, note))),
-    grouped(flightShapes(scene, layout, words)),
+    grouped(waitingShapes(waiting, scene, layout, words)),
+    grouped(flightShapes({ ...scene, flights }, layout, words)),
   ];
 
-  const height = Math.max(layout.height, ...notes.map((note) => note.y + note.height));
-  return { width: layout.width, height, shapes };
+  const { width, height, isNarrow } = layout;
+  return { width, height, shapes: isNarrow ? shapes.map(withLegibleText) : shapes };
 }
 
-/** The clients, the labels and the comparison. A comparison that finds no room near its replica goes below the rest. */
+function withLegibleText(shape: Shape): Shape {
+  if (shape.kind === 'group') return { ...shape, shapes: shape.shapes.map(withLegibleText) };
+  return shape.kind === 'text' ? { ...shape, size: Math.max(shape.size, LEAST_NARROW_FONT) } : shape;
+}
+
+/** The clients, the labels and the comparison. A long note gives way to a comparison that finds no other room. */
 export function placeNotes(scene: Scene, layout: FigureLayout, words: Words): Placed[] {
   const notes = [...placeClients(scene, layout), ...placeLabels(scene, layout)];
   if (!scene.comparison) return notes;
 
-  const drawing = drawComparison(scene.comparison, sizesOf(layout), words);
-  const taken = [...notes, ...replicaBoxes(layout)].map((box) => grown(box, 3));
-  const wanted = layout.replicas[scene.comparison.replica]!.y - drawing.height / 2;
-
-  const free: Placed[] = [];
-  const lowest = layout.isNarrow ? 2 : layout.height - drawing.height;
-  for (let y = 2; y <= lowest; y += 4) {
-    const placed = { ...drawing, x: layout.width - drawing.width - 2, y };
-    if (!taken.some((box) => touches(placed, box))) free.push(placed);
-  }
-  free.sort((a, b) => Math.abs(a.y - wanted) - Math.abs(b.y - wanted));
-
-  return [...notes, free[0] ?? { ...drawing, x: layout.replicas[0]!.x, y: layout.height + 6 }];
+  const comparison = placeComparison(scene.comparison, layout, words, [...notes, ...replicaBoxes(layout)]);
+  return [...notes.filter((note) => !touches(note, comparison)), comparison];
 }
 
 /** Each replica's circle, and its tray. */

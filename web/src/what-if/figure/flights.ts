@@ -1,19 +1,19 @@
 /** A step's RPC and the held messages as the scene's flights. The model has no clock, so a step lasts from 0 to 1. */
 import type { WhatIfMessage, WhatIfState } from '../../engine/pkg/raft_playground';
 import { stubOf } from '../../stage/figure/refusal';
+import { WAITS_AT, type FigureFlight } from '../../stage/figure/waiting';
 import type { Cargo, Flight, Stub, Tile } from '../../stage/scene/scene';
 import { filled } from '../../ui/filled';
 import type { Moment } from './moment';
 import type { Words } from './words';
 
+type Held = WhatIfState['held'][number];
+
 /** The share of a step after which the request arrives, and the reply leaves. */
 const TURN = 0.6;
 
 /** A dropped message stays in the picture, faded by this much. */
-const DROPPED = { progress: 0.3, loss: 0.3 };
-
-/** Each slot has its own place on a link. */
-const heldAt = (slot: number): number => 0.42 + 0.13 * slot;
+const DROPPED_LOSS = 0.3;
 
 export const isReply = ({ accepted }: WhatIfMessage): boolean => accepted !== undefined;
 
@@ -22,7 +22,7 @@ export const hasMotion = ({ step }: Moment): boolean =>
   step?.message !== undefined && !step.skipped && 'fate' in step.move;
 
 /** The held message that this step delivers or drops. */
-function releasedBy({ step, before }: Moment): WhatIfState['held'][number] | undefined {
+function releasedBy({ step, before }: Moment): Held | undefined {
   const move = step?.move;
   if (move?.type !== 'deliver' && move?.type !== 'drop') return undefined;
   return before.held.find(({ slot }) => slot === move.slot);
@@ -48,7 +48,7 @@ export function namedEntry(
   return stubOf(named, log[logIndex - 1]?.term === logTerm ? commitIndex : 0);
 }
 
-export function flightsOf(moment: Moment, clock: number, hasLogs: boolean, words: Words): Flight[] {
+export function flightsOf(moment: Moment, clock: number, hasLogs: boolean, words: Words): FigureFlight[] {
   const { step, before, state } = moment;
   const isMoving = clock < 1 && hasMotion(moment);
   const released = releasedBy(moment);
@@ -62,48 +62,65 @@ export function flightsOf(moment: Moment, clock: number, hasLogs: boolean, words
     return { from: message.to, to: message.from, cargo: replyCargo(message, words) };
   };
 
-  const waiting = isMoving ? before.held.filter((held) => held !== released) : state.held;
-  const flights = waiting.map(({ slot, message }): Flight => {
+  const held = ({ slot, message }: Held): Flight => {
     const title = filled(words.picture.held, { number: slot + 1 });
-    return atRest({ ...latest(message), progress: heldAt(slot), title });
-  });
+    return shortened({ ...latest(message), progress: WAITS_AT, title });
+  };
+  const resting = (flight: Flight): FigureFlight => ({ ...flight, atRest: flight });
+
+  const waiting = isMoving ? before.held.filter((one) => one !== released) : state.held;
+  const flights = waiting.map(held).map(resting);
   if (!step?.message || step.skipped) return flights;
 
   const { message, move } = step;
-  const turn = turnOf(moment);
-  const start = released ? heldAt(released.slot) : 0;
-  const end = endOf(moment);
-  const between = (from: number, to: number, share: number) => from + (to - from) * share;
+  const isDropped = !('fate' in move) || move.fate.startsWith('drop');
+  const dropped = isDropped
+    ? shortened({ ...latest(message), progress: WAITS_AT, loss: DROPPED_LOSS })
+    : undefined;
+  if (!isMoving) return dropped ? [...flights, resting(dropped)] : flights;
 
-  if (!isMoving) {
-    const isDropped = !('fate' in move) || move.fate.startsWith('drop');
-    if (isDropped) flights.push(atRest({ ...latest(message), ...DROPPED }));
-  } else if (clock < turn) {
-    flights.push({ ...request(message), progress: between(start, turn === 1 ? end : 1, clock / turn) });
+  // Where the step's first message has waited, and where its last one will.
+  const caught = caughtBy(moment);
+  const origin = released && held(released);
+  const destination = caught ? held(caught) : dropped;
+  const travel = (from: Flight | undefined, to: Flight | undefined, share: number) => {
+    const [start, end] = [from?.progress ?? 0, to?.progress ?? 1];
+    return { progress: start + (end - start) * share, atRest: from ?? to };
+  };
+
+  const turn = turnOf(moment);
+  if (clock < turn) {
+    flights.push({
+      ...request(message),
+      ...travel(origin, turn === 1 ? destination : undefined, clock / turn),
+    });
   } else {
     const share = (clock - turn) / (1 - turn);
     if (step.refusal && message.entries.length > 0)
       flights.push({ ...request(message), progress: 1, bounce: share });
-    flights.push({ ...latest(message), progress: between(turn === 0 ? start : 0, end, share) });
+    flights.push({ ...latest(message), ...travel(turn === 0 ? origin : undefined, destination, share) });
   }
-  return flights;
+  return flights.sort(bySlot);
+}
+
+/** Earlier flights choose their places first, so a moving one keeps the turn that it has at rest. */
+function bySlot({ atRest: one }: FigureFlight, { atRest: other }: FigureFlight): number {
+  if (one?.title && other?.title) return one.title.localeCompare(other.title);
+  return Number(!one?.title) - Number(!other?.title);
 }
 
 /** A message that stays in the picture takes its shortest form, so that it leaves the replicas in view. */
-function atRest(flight: Flight): Flight {
+function shortened(flight: Flight): Flight {
   const { cargo } = flight;
   if (cargo.kind === 'reply') return { ...flight, cargo: { ...cargo, word: '' } };
   if (cargo.kind !== 'entries') return { ...flight, isBrief: true };
   return { ...flight, cargo: { kind: 'entries', tiles: cargo.tiles.slice(0, 1), count: cargo.tiles.length } };
 }
 
-/** How far the step's last message gets. */
-function endOf({ step, state }: Moment): number {
-  if (!step || !('fate' in step.move) || step.move.fate === 'deliver') return 1;
-  if (step.move.fate.startsWith('drop')) return DROPPED.progress;
-
-  const held = state.held.findLast(({ message }) => message.text === step.message?.text);
-  return heldAt(step.move.slot ?? held?.slot ?? 0);
+/** The message that the network holds from this step on. */
+function caughtBy(moment: Moment): Held | undefined {
+  const stillHeld = moment.before.held.filter((held) => held !== releasedBy(moment));
+  return moment.state.held.find(({ slot }) => !stillHeld.some((held) => held.slot === slot));
 }
 
 function requestCargo(

@@ -1,8 +1,7 @@
 /** The scene of a run at one position. It plays the step that led there. In a game, each replica is a button. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { WhatIfRun } from '../../engine/pkg/raft_playground';
-import { layOutFigure, type FigureLayout } from '../../stage/figure/layout';
-import { drawScene } from '../../stage/figure/shapes';
+import { FIGURE_WIDTH, layOutFigure, type FigureLayout } from '../../stage/figure/layout';
 import { SceneShapes, useIsNarrow } from '../../stage/figure/view';
 import { prefersStill } from '../../state/motion';
 import { filled } from '../../ui/filled';
@@ -32,8 +31,18 @@ const STEP_TIME = 1800;
 const LEAST_COLUMNS = 3;
 
 /** Longer logs may have to scroll. Before that, a wide picture shrinks to this scale. */
-const FITTING_COLUMNS = 4;
 const LEAST_SCALE = 0.85;
+const GREATEST_SCALE = 1.05;
+
+const usualWidthOf = (isNarrow: boolean): number => (isNarrow ? FIGURE_WIDTH.narrow : FIGURE_WIDTH.wide);
+
+/** The height depends only on the room, so the buttons below stay in place while the logs grow. */
+function sizeOf({ width, height, isNarrow }: FigureLayout, mayScroll: boolean) {
+  const usualWidth = usualWidthOf(isNarrow);
+  const scaled = (length: number) => `min(${(100 * length) / usualWidth}cqw, ${GREATEST_SCALE * length}px)`;
+  const leastWidth = isNarrow ? scaled(width) : `${LEAST_SCALE * width}px`;
+  return { height: scaled(height), minWidth: mayScroll ? leastWidth : '0' };
+}
 
 export function Picture({ run, position, setup, hasLogs = true, selection }: Props) {
   const words = useWords();
@@ -45,10 +54,8 @@ export function Picture({ run, position, setup, hasLogs = true, selection }: Pro
   const columns = hasLogs ? Math.max(LEAST_COLUMNS, longestLog(run)) : 0;
   const layout = layOutFigure({ replicas: moment.state.replicas.length, columns }, isNarrow);
   const view = { previous: momentAt(run, Math.max(0, position - 1), setup), moment, clock, hasLogs };
-  // The picture takes its final size at once, so that the buttons below it don't move during the step.
-  const { width, height } = drawScene(sceneOfStep({ ...view, clock: 1 }, words), layout, words.scene);
-  const mayScroll = columns > FITTING_COLUMNS;
-  const leastWidth = isNarrow ? width : LEAST_SCALE * width;
+  const { width, height } = layout;
+  const mayScroll = width > usualWidthOf(isNarrow);
 
   return (
     <div class="whatif-picture" ref={root}>
@@ -58,11 +65,7 @@ export function Picture({ run, position, setup, hasLogs = true, selection }: Pro
         aria-label={words.picture.replicas}
         tabIndex={mayScroll ? 0 : undefined}
       >
-        <svg
-          viewBox={`0 0 ${width} ${height}`}
-          role="none"
-          style={{ minWidth: `${mayScroll ? leastWidth : 0}px`, maxWidth: `${1.05 * width}px` }}
-        >
+        <svg viewBox={`0 0 ${width} ${height}`} role="none" style={sizeOf(layout, mayScroll)}>
           {layout.order.map((at) => (
             <Replica key={at} at={at} layout={layout} moment={moment} selection={selection} />
           ))}

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import type { WhatIfGame, WhatIfRun, WhatIfStep } from '../../engine/pkg/raft_playground';
 import { filled } from '../../ui/filled';
+import { PlaybackButtons } from '../../ui/playback-buttons';
 import { replay, useModel } from '../model';
 import { lossText, StepCaption } from './captions';
 import { momentAt } from './moment';
@@ -71,7 +72,6 @@ export function Player({ game, run, setup = 0, playFrom, level, stuck }: Props) 
     event.preventDefault();
     goTo(position + by);
   };
-  const playLabel = position === end ? player.again : player.play;
 
   // Raft's rules first decide differently at this step. If only the setup differs, the last move shows the effect.
   const firstMarked = run.steps.slice(setup).findIndex(isMarked);
@@ -109,15 +109,13 @@ export function Player({ game, run, setup = 0, playFrom, level, stuck }: Props) 
       )}
       {steps.length > 0 && (
         <div class="whatif-controls">
-          <button
-            type="button"
-            class={position === end ? 'whatif-play' : 'whatif-play primary'}
-            onClick={togglePlay}
-          >
-            {isPlaying ? player.pause : playLabel}
-          </button>
-          <ArrowButton label={player.back} path="M10 3 5 8l5 5" onClick={() => goTo(position - 1)} />
-          <ArrowButton label={player.next} path="M6 3l5 5-5 5" onClick={() => goTo(position + 1)} />
+          <PlaybackButtons
+            isPlaying={isPlaying}
+            isPrimary={position < end}
+            toggle={{ label: isPlaying ? player.pause : player.play, press: togglePlay }}
+            back={{ label: player.back, press: () => goTo(position - 1) }}
+            forward={{ label: player.next, press: () => goTo(position + 1) }}
+          />
           <Steps steps={steps} current={position - setup} goTo={(number) => goTo(setup + number)} />
           {run.loss && !level && ruleSwitch}
         </div>
@@ -142,16 +140,6 @@ export function Player({ game, run, setup = 0, playFrom, level, stuck }: Props) 
 }
 
 const isMarked = ({ differences }: WhatIfStep): boolean => differences.length > 0;
-
-function ArrowButton({ label, path, onClick }: { label: string; path: string; onClick: () => void }) {
-  return (
-    <button type="button" class="whatif-square" aria-label={label} title={label} onClick={onClick}>
-      <svg viewBox="0 0 16 16" aria-hidden="true">
-        <path d={path} />
-      </svg>
-    </button>
-  );
-}
 
 interface StepsProps {
   steps: WhatIfStep[];

@@ -1,7 +1,8 @@
 /** A step of the model as a scene. The receiver changes when the request arrives, and the sender when the reply does. */
 import type { WhatIfReplica } from '../../engine/pkg/raft_playground';
 import { comparedMarks, comparisonOf, stubOf, type Refusal } from '../../stage/figure/refusal';
-import type { Scene, SceneLog, SceneReplica, Stub, Tile } from '../../stage/scene/scene';
+import type { FigureScene } from '../../stage/figure/waiting';
+import type { SceneLog, SceneReplica, Stub, Tile } from '../../stage/scene/scene';
 import { filled } from '../../ui/filled';
 import { flightsOf, hasMotion, namedEntry, turnOf } from './flights';
 import type { Moment } from './moment';
@@ -19,7 +20,7 @@ export interface StepView {
 
 export const roleOf = ({ up, role }: WhatIfReplica) => (up ? role : 'down');
 
-export function sceneOfStep({ previous, moment, clock, hasLogs }: StepView, words: Words): Scene {
+export function sceneOfStep({ previous, moment, clock, hasLogs }: StepView, words: Words): FigureScene {
   const isOver = clock >= 1 || !hasMotion(moment);
   const hasArrived = isOver || clock >= turnOf(moment);
   const refusals = hasArrived && hasLogs ? refusalsOf(moment) : [];
