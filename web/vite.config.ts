@@ -55,7 +55,7 @@ function smallerFirstLoad(): Plugin {
     renderChunk: {
       order: 'post',
       async handler(code, { name }) {
-        if (IS_QUICK || !['index', 'worker', 'painter-worker'].includes(name)) return null;
+        if (IS_QUICK || !['index', 'worker'].includes(name)) return null;
         return (await minify(code, { module: true, ecma: 2020, compress: { passes: 2 } })).code ?? null;
       },
     },
@@ -120,7 +120,7 @@ export default defineConfig({
             // Every visit needs these right after the stage. With their imports they would be fifty requests.
             {
               name: 'controls',
-              test: /src\/(app\/(commentary|globals|header-tools|near|panels|place|rules-off|run-bar|settled|story|toolbar)|panels\/transport|stage\/(cuts|gestures|overlays))\.tsx?$/,
+              test: /src\/(app\/(commentary|globals|header-tools|near|panels|place|rules-off|run-bar|settled|story|toolbar)|panels\/transport|stage\/(gestures|network-marks|overlays|painter))\.tsx?$/,
             },
             // All scenarios but the first are a few lines each, so they share one chunk.
             { name: 'scenarios', test: /scenarios\/.*\.json/ },

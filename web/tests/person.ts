@@ -301,6 +301,11 @@ export class Person {
     await expect.poll(isStill, { message: 'the run stands still', interval: 0 }).toBe(true);
   }
 
+  /** The layout, and how many entries each tray shows: "ring of 4". */
+  logsOnStage(): Promise<string | null> {
+    return this.stage.locator('.scene-field').getAttribute('data-logs');
+  }
+
   /** Drops a file on the stage. */
   async drops(name: string, text: string): Promise<void> {
     await this.dropsAll([[name, text]]);
@@ -373,13 +378,24 @@ export class Person {
    * few pixels beside it.
    */
   async onTheWay(from: string, to: string, share: number): Promise<Point> {
-    const [a, b] = await Promise.all([this.placeOf(from), this.placeOf(to)]);
-    const rim = Number(await this.stage.locator(`[data-name="${from}"] .halo`).getAttribute('r'));
-    const distance = Math.hypot(b.x - a.x, b.y - a.y);
-    const [dx, dy] = [(b.x - a.x) / distance, (b.y - a.y) / distance];
-    const gone = rim + share * (distance - 2 * rim);
-    const aside = 4;
-    return { x: a.x + dx * gone - dy * aside, y: a.y + dy * gone + dx * aside };
+    const sender = await this.placeOf(from);
+    const isForward = Number(from.slice(1)) < Number(to.slice(1));
+    const link = this.stage.locator(`[data-link="${isForward ? `${from} ${to}` : `${to} ${from}`}"]`);
+    const [ends, place] = await Promise.all([
+      link.getAttribute('d'),
+      this.stage.locator(`[data-name="${from}"]`).getAttribute('transform'),
+    ]);
+    const [left = 0, top = 0] = place!.match(/[\d.]+/g)!.map(Number);
+
+    // A link is a quadratic curve.
+    const [ax = 0, ay = 0, cx = 0, cy = 0, bx = 0, by = 0] = ends!.slice(1).split(/[ Q]/).map(Number);
+    const t = isForward ? share : 1 - share;
+    const along = (a: number, c: number, b: number) => (1 - t) ** 2 * a + 2 * t * (1 - t) * c + t ** 2 * b;
+    const aside = (isForward ? 4 : -4) / Math.hypot(bx - ax, by - ay);
+    return {
+      x: sender.x - left + along(ax, cx, bx) - (by - ay) * aside,
+      y: sender.y - top + along(ay, cy, by) + (bx - ax) * aside,
+    };
   }
 }
 

@@ -26,7 +26,7 @@ printCounters((initSync as () => object)());
 /** Opens free play with the logs visible. */
 function openPage(): void {
   request({ type: 'open', text: FREE_PLAY });
-  request({ type: 'watch', watch: { logs: { first: 1, count: 40 } } });
+  request({ type: 'watch', watch: { logs: { first: 1, count: 40 }, trays: { count: 4 } } });
 }
 
 /** Runs for `ms` of virtual time. */

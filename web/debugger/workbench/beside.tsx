@@ -2,7 +2,8 @@
 import { adopt } from '../../src/adopt';
 import { isTimer } from '../../src/engine/playback/variables';
 import { variablesAt } from '../../src/engine/playback/views';
-import { layOutLabels } from '../../src/stage/label-layout';
+import { isInsideRing, nearestFirst, placesAround } from '../../src/stage/draw/label-places';
+import { layOutLabels, outlinesOf, trayOutlines } from '../../src/stage/label-layout';
 import { placedLabels, stageLayout } from '../../src/stage/stage-view';
 import { changedFrame } from '../../src/state/paced-frame';
 import { isStageEmpty } from '../../src/panels/view';
@@ -17,8 +18,6 @@ adopt(css);
 const MAX_SHOWN = 3;
 /** The height of a line, in CSS pixels. */
 const LINE = 16;
-/** The stage's legend takes this much of its lower edge. */
-const LEGEND = 24;
 /** A list needs this much room, in CSS pixels. */
 const NARROWEST = 110;
 const WIDEST = 190;
@@ -71,26 +70,23 @@ function BesideReplicas() {
     <div class="beside" aria-hidden="true">
       {layout.replicas.map(({ x, y }, row) => {
         const { variables, last } = variablesAt(tape, row, now, (change) => !isTimer(change));
-        // The log has a row of its own below, and its count here would include a placeholder.
+        // The log has its tray, and its count here would include a placeholder.
         const log = tape.interpreters[row]?.meanings.log;
         const changed = [...variables.values()].filter(
           ({ name }) => name !== log && last.changes.some((one) => one.name === name),
         );
         const isLeft = x < middle - 1;
-        const edge = (isLeft ? layout.width - x : x) + layout.timerRadius + 8;
-        const room = Math.min(WIDEST, layout.width - edge - (isLeft ? (layout.clients[0]?.x ?? 0) + 32 : 8));
-        const top = row === 0 ? y - 26 : y + 12;
-        const lines = Math.min(MAX_SHOWN, changed.length, Math.floor((layout.height - LEGEND - top) / LINE));
-        if (room < NARROWEST || lines <= 0 || standings[row]?.downSince !== undefined) return null;
+        const lines = Math.min(MAX_SHOWN, changed.length);
+        if (lines === 0 || standings[row]?.downSince !== undefined) return null;
 
-        const box = {
-          x: isLeft ? layout.width - edge - room : edge,
-          y: top,
-          width: room,
-          height: lines * LINE,
-        };
+        const outline = trayOutlines(layout)[row] ?? outlinesOf(layout)[row]!;
+        const boxes = [WIDEST, NARROWEST].flatMap((width) => {
+          const around = placesAround(outline, { width, height: lines * LINE }, [6, 18, 30, 42], layout);
+          const outside = around.filter((box) => !isInsideRing(box, layout));
+          return nearestFirst(outside, { x: isLeft ? x - width : x, y });
+        });
         // The store and the votes say more, and the variables also have a tab of their own.
-        const [place] = layOutLabels([{ importance: 0, owners: [row], places: () => [box] }], layout, taken);
+        const [place] = layOutLabels([{ importance: 0, owners: [row], places: () => boxes }], layout, taken);
         if (!place) return null;
 
         taken.push(place);
@@ -98,9 +94,9 @@ function BesideReplicas() {
           <div
             key={row}
             style={{
-              top: `${top}px`,
-              maxWidth: `${room}px`,
-              [isLeft ? 'right' : 'left']: `${edge}px`,
+              top: `${place.y}px`,
+              maxWidth: `${place.width}px`,
+              [isLeft ? 'right' : 'left']: `${isLeft ? layout.width - place.x - place.width : place.x}px`,
             }}
           >
             {changed.slice(0, lines).map((variable) => (

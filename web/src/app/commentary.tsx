@@ -11,7 +11,10 @@ import { useComputed } from '@preact/signals';
 import { Named } from '../panels/inspector/parts';
 import { runNote } from '../panels/view';
 import { Caption } from '../stage/caption';
+import { RepairBar, RepairButton } from '../stage/repair-bar';
+import { repairFocus } from '../stage/repair-steps';
 import { tool } from '../stage/tool';
+import { scrolledTo } from '../state/view-choice';
 import { frame, playback } from '../state/run';
 
 adopt(css);
@@ -31,8 +34,15 @@ export function Commentary() {
           Draw a line across links to cut them.<button onClick={() => (tool.value = 'select')}>Done</button>
         </p>
       ) : null}
+      {repairFocus.value && <RepairBar />}
       {captions.value.length > 0 ? <Tour /> : null}
       {hasLeftStory.value ? <OwnRun /> : <Caption />}
+      <div class="log-buttons">
+        {scrolledTo.value !== null && (
+          <button onClick={() => (scrolledTo.value = null)}>Newest entries</button>
+        )}
+        <RepairButton />
+      </div>
     </>
   );
 }

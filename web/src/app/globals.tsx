@@ -7,7 +7,7 @@ import { openDialog, openPlace, PLACES } from '../ui/dialogs';
 import { DropArea } from '../panels/drop-area';
 import { onDemand } from '../ui/on-demand';
 import { syncPanelsToStorage, presenting, workbench } from '../panels/view';
-import { Legend } from '../stage/legend';
+import { ViewSwitch } from '../stage/view-switch';
 import { isStoredByNewerVersion } from '../state/storage';
 import { notify } from '../state/notices';
 import { activityOnStage, learning } from '../state/learning';
@@ -50,7 +50,8 @@ export function Globals() {
   }, []);
   useEffect(keepFocus, []);
   useEffect(speakSteps, []);
-  useEffect(syncPanelsToStorage, []);
+  // Stored panels mark a returning visitor, who gets no introduction.
+  useEffect(() => (inStory.value ? undefined : syncPanelsToStorage()), [inStory.value]);
   useEffect(highlightLinked, []);
   useEffect(() => {
     if (isStoredByNewerVersion()) notify(STORED_BY_NEWER_VERSION);
@@ -64,7 +65,7 @@ export function Globals() {
   const place = openPlace.value;
   return (
     <>
-      {presenting.value ? <Presenter legend={<Legend />} /> : null}
+      {presenting.value ? <Presenter tools={<ViewSwitch />} /> : null}
       <Announcer />
       <SeekProgress />
       <DropArea />

@@ -1,5 +1,5 @@
 /** The button bar beside the selected replica, client or message. */
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
@@ -8,7 +8,9 @@ import { Icon } from '../ui/icons';
 import { Offers } from '../panels/inspector/parts';
 import { ask, shown, togglePanel, workbench } from '../panels/view';
 import { clamp, laneBetween, type Layout, type Point } from '../stage/geometry';
-import { stageLayout } from '../stage/stage-view';
+import { trayOutlines } from '../stage/label-layout';
+import { sizesOf } from '../stage/scene/trays';
+import { placedLabels, stageLayout } from '../stage/stage-view';
 import { openMenu, tool } from '../stage/tool';
 import { alongLane, fractionGone, slotOf } from '../stage/lane-position';
 import { embedded } from '../state/storage';
@@ -55,7 +57,7 @@ export function NearSelection() {
     const showsFields = playback.value !== null && !shown.value.includes('inspector');
     const message = showsFields && now.message?.id === pick.id ? now.message : undefined;
     return (
-      <Near name="the message" at={placeOf(pick.id, now, layout)} reach={20} size={message?.id}>
+      <Near name="the message" at={placeOf(pick.id, now, layout)} reach={44} size={message?.id}>
         {message && <Fields message={message} />}
         <Offers of={messageOffers(pick.id)} />
         {details}
@@ -133,12 +135,16 @@ interface NearProps {
   children: ComponentChildren;
 }
 
+/** The labels follow a new layout a moment later, and the bar must not cover them. */
+const labeledLayout = computed(() => placedLabels.value?.madeFor);
+
 export function Near({ name, at, reach, size, children }: NearProps) {
   const box = useRef<HTMLDivElement>(null);
   const layout = stageLayout.value;
   useLayoutEffect(() => {
-    if (box.current && at && layout) place(box.current, at, reach ?? layout.timerRadius + 10, layout);
-  }, [at?.x, at?.y, layout, size]);
+    if (box.current && at && layout)
+      place(box.current, at, reach ?? sizesOf(layout).leaderRadius + 10, layout);
+  }, [at?.x, at?.y, layout, labeledLayout.value, size]);
   return at ? (
     <div ref={box} class="near" role="group" aria-label={`Actions for ${name}`}>
       {children}
@@ -148,12 +154,12 @@ export function Near({ name, at, reach, size, children }: NearProps) {
 
 /** Elements that the bar should not cover, with the cost per covered pixel. */
 const OBSTACLES = {
-  '.body, .toolbar > button': 20,
-  '.name, .term, .notice, .story, [role="alert"]': 60,
+  '.body, .toolbar > button': 40,
+  '.name, .notice, .story, [role="alert"]': 60,
   '.say': 0.2,
   '.stage-card': 8,
   '.role': 6,
-  '.scene-legend': 2,
+  '.log-buttons': 20,
   '.scene-links > g:first-child': 0.1,
 };
 
@@ -176,15 +182,31 @@ function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void
     })),
   );
   obstacles.push({ box: new DOMRect(x - 12, y - 12, 24, 24), weight: 200 });
+  for (const { x: left, y: top, ...size } of [
+    ...trayOutlines(layout),
+    ...(placedLabels.peek()?.taken ?? []),
+  ]) {
+    const box = new DOMRect(
+      room.left + left * zoom,
+      room.top + top * zoom,
+      size.width * zoom,
+      size.height * zoom,
+    );
+    obstacles.push({ box, weight: 10 });
+  }
+
   const beside = [y - height / 2, y + 12 * zoom, y - 12 * zoom - height].flatMap((top) => [
     [x + gap, top],
     [x - gap - width, top],
   ]);
   // Where its own replica has no room around it, the bar goes above or below another one.
   const rows = [y, ...layout.replicas.map((spot) => room.top + spot.y * zoom)];
+  rows.push(floor);
   const around = rows
-    .flatMap((row) => [row + gap, row - gap - height])
-    .flatMap((top) => [x - width / 2, x - gap, x + gap - width].map((left) => [left, top]));
+    .flatMap((row) => [gap, gap + 28].flatMap((away) => [row + away, row - away - height]))
+    .flatMap((top) =>
+      [x - width / 2, x - gap, x + gap - width, x + gap, x - gap - width].map((left) => [left, top]),
+    );
   const places = [...beside, ...around].map(([wantedLeft = 0, wantedTop = 0]) => {
     const left = clamp(wantedLeft, room.left + 4, room.right - width - 4);
     const top = clamp(wantedTop, room.top + 2, floor - height - 2);

@@ -1,5 +1,6 @@
 /** Chooses what a visit opens with: a link's run, the story, or free play. */
 import { signal } from '@preact/signals';
+import { hasLongCommands } from '../state/view-choice';
 import { embedded, readStorage, PANELS_KEY } from '../state/storage';
 import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../state/loading';
 import { fetched } from '../state/parts';
@@ -24,6 +25,8 @@ export async function playStory(): Promise<void> {
   inStory.value = false;
   if (await open(STORY)) return;
   inStory.value = true;
+  // The tiles have room for "color=red" from the start.
+  hasLongCommands.value = true;
   transport.speedOverride.value = RACE_SPEED;
 }
 
@@ -33,7 +36,7 @@ export function openPage(): void {
   void start(null);
   if (!embedded && !isLink && leavesStage(location.hash)) beginLoadingPlace();
   void (isLink ? fetched : onceRunning)(() => import('./settled')).then((part) =>
-    part ? part.settled() : endLoadingPlace(),
+    part ? part.settled(inStory) : endLoadingPlace(),
   );
 
   if (!embedded && readStorage(PANELS_KEY) === null && location.hash === '') {

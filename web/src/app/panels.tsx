@@ -1,7 +1,6 @@
 /** The panels beside and below the stage. Each is fetched when it is first opened. */
 import { useSignalEffect } from '@preact/signals';
 import type { ComponentType } from 'preact';
-import { useLayoutEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { Icon } from '../ui/icons';
 import { ManualLink } from '../ui/manual-link';
@@ -9,15 +8,12 @@ import { onDemand } from '../ui/on-demand';
 import {
   closePanel,
   bottomPanels,
-  hasTask,
   isGuided,
   isSeen,
-  isTall,
-  lessonShowsLogs,
+  logDetails,
   room,
   settingsOpen,
   showBottomPanel,
-  showsChart,
   shown,
   togglePanel,
   workbench,
@@ -25,12 +21,12 @@ import {
   type View,
   presenting,
 } from '../panels/view';
-import { showOnly } from '../stage/layers';
+import { showOnly, stageChoice } from '../stage/layers';
 import { Logs } from '../stage/logs';
 import { can, narration, onceRunning } from '../state/run';
 import { canEditRegions, regionEditor } from '../state/region-editor';
 import { hasRunControls } from '../state/run-controls';
-import { areLogsBeside, hasOnlyLogs, isBesideTask } from './logs-place';
+import { needsLogs } from '../state/view-choice';
 import { inStory } from './opening';
 import css from './panels.css?inline';
 import { question } from '../state/selection';
@@ -48,7 +44,7 @@ const PANELS: Record<View | BottomPanel, ComponentType> = {
   client: onDemand(() => import('../panels/client').then((m) => m.ClientPanel), onceRunning),
   inspector: onDemand(() => import('../panels/inspector/inspector').then((m) => m.Inspector), onceRunning),
   events: onDemand(() => import('../panels/events').then((m) => m.EventsPanel), onceRunning),
-  logs: () => (areLogsBeside.value ? null : <LogsPanel />),
+  logs: LogsPanel,
   history: onDemand(() => import('../panels/history/history').then((m) => m.History)),
   branches: onDemand(() => import('../panels/timeline/branches').then((m) => m.Branches)),
   find: onDemand(() => import('../panels/find/find').then((m) => m.Find)),
@@ -75,10 +71,7 @@ export function panelNamed(name: View | BottomPanel) {
 const ORDER = ['client', 'inspector', 'events'] as const;
 
 export function Panels() {
-  const isAlone = inStory.value || (bottomPanels.value.join() === 'logs' && lessonShowsLogs.value !== false);
-  const mayBeBeside = isAlone && room.value !== 'phone';
-  useLayoutEffect(() => void (hasOnlyLogs.value = mayBeBeside), [mayBeBeside]);
-  useLayoutEffect(() => void (isBesideTask.value = isGuided.value), [isGuided.value]);
+  useSignalEffect(() => void (needsLogs.value = isGuided.value || narration.value !== null));
   // The introduction explains none of the indexes.
   useSignalEffect(() => (inStory.value ? showOnly({ symbols: ['committed', 'uncommitted'] }) : undefined));
   useSignalEffect(
@@ -100,7 +93,7 @@ export function Panels() {
   );
 }
 
-type FormPlace = 'below-guide' | 'below-workbench' | 'below-logs' | 'left' | 'right';
+type FormPlace = 'below-guide' | 'below-workbench' | 'left' | 'right';
 
 /** The client form takes its room from a column that is already there, so that the ring keeps its size. */
 function formPlace(): FormPlace {
@@ -111,42 +104,16 @@ function formPlace(): FormPlace {
   if (workbench.value) return isWide && others.length === 0 ? 'below-workbench' : 'right';
   if (isGuided.value) return isWide ? 'below-guide' : 'right';
 
-  // Above the chart, the logs need their whole column. This must not ask `areLogsBeside`: the form's column changes
-  // the stage's width, which would change that answer again on every frame.
-  if (others.length === 0 && showsChart.value && hasOnlyLogs.value) return 'right';
-  if (others.length === 0 && areLogsBeside.value) return 'below-logs';
-
   // The right column has room for two panels.
   return isWide && others.length !== 1 ? 'left' : 'right';
 }
 
-/** The column beside the ring. */
-export function LogsColumn() {
-  const hasForm = !inStory.value && shown.value.includes('client') && formPlace() === 'below-logs';
-  return (
-    <>
-      <LogsPanel />
-      {hasForm && (
-        <div class="below-logs">
-          <Closable panel="client" />
-        </div>
-      )}
-    </>
-  );
-}
-
 function OfRun() {
-  if (inStory.value) return <BottomPanels of={['logs']} />;
+  if (inStory.value) return <BottomPanels of={[]} />;
   const open = ORDER.filter((panel) => shown.value.includes(panel));
   if (room.value === 'phone') {
-    // Captions speak of the logs, so these stay in view unless something else needs their room.
-    const isTour = narration.value !== null && !hasTask.value;
-    const isTaken = workbench.value !== null || settingsOpen.value || presenting.value || showsChart.value;
-    const hasRoom = (isTall.value || isTour) && !isTaken;
-    const keepsLogs = shown.value.length === 0 ? (lessonShowsLogs.value ?? hasRoom) : open[0] === 'client';
     return (
       <>
-        {keepsLogs ? <div class="kept-logs">{panelNamed('logs')}</div> : null}
         {shown.value.length > 0 ? (
           <aside class="bottom-sheet" aria-label="Panel">
             {open[0] || isSeen('logs') ? (
@@ -161,7 +128,7 @@ function OfRun() {
     );
   }
   const form = open.includes('client') ? formPlace() : null;
-  const isWithoutLogs = lessonShowsLogs.value === false && bottomPanels.value.join() === 'logs';
+  const isWithoutLogs = !logDetails.value && bottomPanels.value.join() === 'logs';
   const right = open.filter((panel) => panel !== 'client' || form === 'right');
   return (
     <>
@@ -208,8 +175,10 @@ function Closable({ panel }: { panel: View }) {
 
 /** A second press closes the sheet. "Logs" means the logs, not the diagram that may be in their place. */
 function Tabs() {
+  // An activity's card then leaves the stage enough room for the logs.
+  const keepsLogs = stageChoice.value.logs !== false && shown.value.every((panel) => panel === 'client');
   return (
-    <nav class="tabs" aria-label="Panels">
+    <nav class="tabs" aria-label="Panels" data-keeps-logs={keepsLogs}>
       {(Object.keys(NAMES) as View[]).map((panel) => {
         const isOpen = shown.value.includes(panel) && (panel !== 'logs' || isSeen(panel));
         return (

@@ -1,6 +1,8 @@
 /** The row above the stage: the run's name, and the tools that work on this run. */
 import { openDialog, openPlace, type DialogName } from '../ui/dialogs';
 import {
+  areLogDetailsSeen,
+  toggleLogDetails,
   splitBottomPanel,
   toggleBottomPanel,
   bottomPanels,
@@ -23,6 +25,7 @@ import { openCompare } from '../panels/compare/load';
 import { title } from '../panels/open-text';
 import { openStageLogs } from '../puzzles/open';
 import { mayHaveProgress } from '../site/position';
+import { tableItem, ViewSwitch } from '../stage/view-switch';
 import { redo, undo } from '../state/moment';
 import { fetched } from '../state/parts';
 import { can } from '../state/run';
@@ -55,6 +58,7 @@ export function viewGroups(phone: boolean) {
     // A phone has tabs for these.
     phone ? [] : [panel('Details', 'inspector'), panel('Events', 'events'), panel('Client', 'client')],
     [
+      phone ? tableItem() : { text: 'Whole logs', on: areLogDetailsSeen(), run: toggleLogDetails },
       bottomPanelItem('Diagram', 'diagram', '0'),
       bottomPanelItem('History', 'history', 'Y'),
       can('act') && bottomPanelItem('Branches', 'branches', 'B'),
@@ -111,6 +115,7 @@ export function RunBar() {
         <Icon name="down" size={12} />
       </button>
       {isFreePlay && mayHaveProgress() && <ContinueLink />}
+      <ViewSwitch />
       {!phone && isFreePlay && can('tune') && (
         <button
           class="quiet"

@@ -1,4 +1,5 @@
 /** Start-up work that waits until the cluster runs. */
+import type { Signal } from '@preact/signals';
 import { cacheForOffline } from '../panels/offline';
 import { syncAddress } from '../panels/share/address';
 import { isActivityAddress, routeOf } from '../panels/share/routes';
@@ -7,7 +8,8 @@ import { syncSpeedToStorage } from '../state/preferences';
 import { embedded, writeStorage, readStorageOnReload } from '../state/storage';
 import { activities, openLessonBefore } from '../state/learning';
 import { fetched } from '../state/parts';
-import { frame, open } from '../state/run';
+import { prefersStill } from '../state/motion';
+import { frame, open, play } from '../state/run';
 import { notices } from '../state/notices';
 import { FIRST_SCENARIO, FREE_PLAY } from '../state/scenarios';
 
@@ -43,7 +45,19 @@ function reopenWorkbench(hadRoute: boolean): void {
   else if (!hadRoute) void routeOf(address)?.();
 }
 
-export async function settled(): Promise<void> {
+/** The sessionStorage key that is set while the introduction runs. */
+const IN_INTRODUCTION = 'raft-playground.introduction';
+
+/** A reload opens the link in the address, which has the introduction's run but not its words. */
+function resumeIntroduction(inStory: Signal<boolean>): void {
+  if (readStorageOnReload(IN_INTRODUCTION) && /^#\d/.test(location.hash)) {
+    inStory.value = true;
+    if (!prefersStill()) play();
+  }
+  inStory.subscribe((runs) => writeStorage(IN_INTRODUCTION, runs ? 'yes' : null, 'sessionStorage'));
+}
+
+export async function settled(inStory: Signal<boolean>): Promise<void> {
   const hadRoute = routeOf(location.hash) !== null;
   // The address of a lesson or exercise would open it without the work that the tab has saved.
   const restoresFirst = !embedded && isActivityAddress(location.hash);
@@ -55,6 +69,7 @@ export async function settled(): Promise<void> {
     notices.value = earlierNotices;
   }
   if (embedded) return;
+  resumeIntroduction(inStory);
   syncSpeedToStorage();
   reopenWorkbench(hadRoute);
   workbench.subscribe((shown) => writeStorage(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));

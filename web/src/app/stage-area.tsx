@@ -1,20 +1,16 @@
 /** The stage with the line below it, for the page, the presenter, lessons and embeds. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
 import { Notices } from '../ui/notices';
 import { onDemand } from '../ui/on-demand';
 import { Stage } from '../stage/stage';
 import { onceRunning } from '../state/run';
-import { areLogsBeside, stageWidth } from './logs-place';
 import { inStory } from './opening';
 
 const Overlays = onDemand(() => import('../stage/overlays').then((m) => m.Overlays), onceRunning);
 const Near = onDemand(() => import('./near').then((m) => m.Beside), onceRunning);
 const Commentary = onDemand(() => import('./commentary').then((m) => m.Commentary), onceRunning);
-const Logs = onDemand(() => import('./panels').then((m) => m.LogsColumn), onceRunning);
 const RulesOff = onDemand(() => import('./rules-off').then((m) => m.RulesOff), onceRunning);
 const Story = onDemand(() => import('./story').then((m) => m.Story), onceRunning);
-const StoryButton = onDemand(() => import('./story').then((m) => m.StoryButton), onceRunning);
 
 interface StageAreaProps {
   /** The row above the stage. The introduction has its first sentence there instead. */
@@ -25,15 +21,8 @@ interface StageAreaProps {
 
 export function StageArea({ bar, children }: StageAreaProps) {
   const story = inStory.value;
-  const root = useRef<HTMLElement>(null);
-  useEffect(() => {
-    const stage = root.current!;
-    const sizes = new ResizeObserver(() => (stageWidth.value = stage.clientWidth));
-    sizes.observe(stage);
-    return () => sizes.disconnect();
-  }, []);
   return (
-    <main ref={root} class="stage" id="stage" data-region data-story={story} tabIndex={-1} aria-label="Stage">
+    <main class="stage" id="stage" data-region data-story={story} tabIndex={-1} aria-label="Stage">
       {story ? null : bar}
       {story ? <WhatRaftIs /> : <RulesOff />}
       <div class="stage-row">
@@ -43,14 +32,9 @@ export function StageArea({ bar, children }: StageAreaProps) {
             <Stage>
               <Overlays />
             </Stage>
-            {story ? <StoryButton /> : <Near />}
+            <Near />
           </div>
         </div>
-        {areLogsBeside.value ? (
-          <div class="stage-logs">
-            <Logs />
-          </div>
-        ) : null}
       </div>
       <div class="say">
         <Notices />

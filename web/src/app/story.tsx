@@ -6,12 +6,10 @@ import { adopt } from '../adopt';
 import { REPLICA } from '../engine/protocol';
 import { openDialog } from '../ui/dialogs';
 import { read, replicaCount, replicaName } from '../panels/packed';
-import { bottomPanels, room, shown, view, workbench, settingsOpen } from '../panels/view';
-import { stageLayout } from '../stage/stage-view';
+import { bottomPanels, shown, view, workbench, settingsOpen } from '../panels/view';
 import { fetched } from '../state/parts';
 import { act, actions, frame, play, playing, runsSeen, notifyAboutRun, transport } from '../state/run';
 import { beatOf, CHAPTERS, followsStory, type Beat } from './beats';
-import { Near, NearSelection } from './near';
 import { inStory, playStory } from './opening';
 import css from './story.css?inline';
 import { debuggerPart, programs } from '../panels/programs';
@@ -93,7 +91,7 @@ export function Story() {
             Put color=red
           </Next>
         ) : null}
-        {typeof next === 'number' && room.value === 'phone' ? <Crash row={next} /> : null}
+        {typeof next === 'number' ? <Crash key={next} row={next} /> : null}
         {next === 'finish' ? (
           <>
             <Next press={() => finish(() => (openDialog.value = 'lessons'))}>Learn</Next>
@@ -101,26 +99,12 @@ export function Story() {
             <button onClick={() => void finish()}>Play freely</button>
           </>
         ) : (
-          <button class="quiet" title="Skip the introduction (Esc)" onClick={leave}>
+          <button key="skip" class="quiet" title="Skip the introduction (Esc)" onClick={leave}>
             Skip
           </button>
         )}
       </div>
     </section>
-  );
-}
-
-/** The button beside the replica that is to crash. At other times a selection has its usual buttons. */
-export function StoryButton() {
-  const { next } = beat.value;
-  // In a phone's ring the button would cover another replica, so it is below the caption there.
-  if (typeof next !== 'number' || room.value === 'phone') return <NearSelection />;
-
-  const replica = replicaName(next);
-  return (
-    <Near key={replica} name={replica} at={stageLayout.value?.replicas[next]}>
-      <Crash row={next} />
-    </Near>
   );
 }
 

@@ -7,6 +7,7 @@ import { storyOf } from '../panels/gallery/real-bugs';
 import { title } from '../panels/open-text';
 import { presenting } from '../panels/view';
 import { showOnly } from '../stage/layers';
+import { showTable } from '../state/view-choice';
 import { fetched } from '../state/parts';
 import { scenarioText } from '../state/run';
 import { captions, ending, latest } from '../state/tour';
@@ -23,7 +24,7 @@ import {
   tourPosition,
   wantsCard,
 } from './tour-parts';
-import { symbolsOfTour } from './tour-symbols';
+import { comparesLogs, symbolsOfTour } from './tour-symbols';
 import { isFocusFree } from '../ui/focus';
 import css from './tour.css?inline';
 
@@ -69,6 +70,7 @@ export function Tour() {
 
   useEffect(() => followStory(text), [text]);
   useEffect(() => showOnly({ symbols: symbolsOfTour(title.peek(), text) }), [text]);
+  useEffect(() => (comparesLogs(title.peek()) ? showTable() : undefined), [text]);
 
   return wantsCard.value ? null : <Strip />;
 }

@@ -9,7 +9,7 @@ import { title } from '../panels/open-text';
 import { fragmentOfRun } from '../panels/share/address';
 import { Transport } from '../panels/transport';
 import { ViolationBanner } from '../app/commentary';
-import { hasOnlyLogs } from '../app/logs-place';
+import { chosenView } from '../state/view-choice';
 import { StageArea } from '../app/stage-area';
 import { question } from '../state/selection';
 import { applyTheme, theme } from '../state/theme';
@@ -28,7 +28,7 @@ const BELOW = ['logs', 'diagram', 'history'] as const;
 export function show(root: HTMLElement): void {
   const { panels, theme: asked, wrong } = parametersOf(location.search);
   theme.value = asked;
-  hasOnlyLogs.value = panels.includes('stage') && panels.includes('logs');
+  if (panels.includes('logs')) chosenView.value = 'table';
   root.classList.add('embed');
   keepFocus();
   speakSteps();
@@ -40,6 +40,8 @@ function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {
   // A "why?" question opens the inspector for its answer, even if the URL does not list that panel.
   const answers = question.value !== null;
   const has = (panel: Panel) => panels.includes(panel) || (panel === 'inspector' && answers);
+  // A stage shows the logs itself, as a table.
+  const below = BELOW.filter((panel) => has(panel) && !(panel === 'logs' && has('stage')));
   const side = SIDE.filter(has);
   return (
     <>
@@ -56,7 +58,7 @@ function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {
               <WholePage />
             </StageArea>
           ) : null}
-          {BELOW.filter(has).map(panelNamed)}
+          {below.map(panelNamed)}
         </div>
         {side.length > 0 ? (
           <aside class="embed-side" aria-label="Details">

@@ -1,10 +1,11 @@
+import { CargoReader } from './cargo';
 import { mechanismsOf } from './counted-entry';
 import { BEGINNING, Branches, type Moment } from './branches';
 import { isBadInput, type Core, type Instance } from './core';
 import type { InquiryAnswer } from './find-protocol';
 import {
   FLIGHT,
-  MAX_NAMED,
+  MAX_WHOLE,
   REPLICA,
   restoredText,
   type Frame,
@@ -18,7 +19,7 @@ import {
   type Watch,
 } from './protocol';
 import type { Inquiries } from './inquiries';
-import { firstFollowed } from './followed-index';
+import { firstFollowed, firstInTrays } from './followed-index';
 import { Queue } from './queue';
 import { startingAt, Timeline, type Checkpoints } from './timeline';
 
@@ -49,6 +50,7 @@ interface Run {
  * whole run, to the moment before the request.
  */
 export class Session {
+  readonly #cargo = new CargoReader();
   readonly #load: () => Instance;
   readonly #clock: () => number;
   #instance: Instance;
@@ -305,10 +307,10 @@ export class Session {
   }
 
   #wholeFrame({ core, queue, timeline, settings }: Run): Frame {
-    const watched = this.#watchedParts(core, queue);
+    const flights = queue.flights();
+    const watched = this.#watchedParts(core, queue, flights);
     this.#seen = this.#watch;
     this.#settled = queue.acted + core.injector_steps();
-    const flights = queue.flights();
     return {
       now: queue.now,
       end: Math.max(timeline.branch.end.now, queue.now),
@@ -334,8 +336,8 @@ export class Session {
     };
   }
 
-  #watchedParts(core: Core, queue: Queue): Partial<Frame> {
-    const { replica, message, logs, events } = this.#watch;
+  #watchedParts(core: Core, queue: Queue, flights: Float64Array): Partial<Frame> {
+    const { replica, message, logs, trays, events } = this.#watch;
     const parts: Partial<Frame> = {};
     if (replica !== undefined) {
       const seen = ifExists(() => core.replica(replica));
@@ -349,6 +351,12 @@ export class Session {
       const count = Math.min(logs.count, MAX_PER_FRAME.entries);
       const first = logs.newest ? firstFollowed(core.replicas(), count) : logs.first;
       parts.logs = { first, count, terms: core.log_terms(first, count) };
+    }
+    if (trays !== undefined) {
+      const count = Math.min(trays.count, MAX_PER_FRAME.entries);
+      const first = trays.first ?? firstInTrays(core.replicas(), count);
+      parts.trays = { first, logs: core.log_tiles(first, count) };
+      Object.assign(parts, this.#cargo.read(core, flights, parts.trays.logs.length, message));
     }
     if (events !== undefined) {
       const count = Math.min(events.count, MAX_PER_FRAME.events);
@@ -396,7 +404,7 @@ export class Session {
 
 /** The content of requests and answers, in the order of `flights`. */
 function namesOf(core: Core, flights: Float64Array): (string | undefined)[] {
-  if (flights.length === 0 || flights.length > MAX_NAMED * FLIGHT.STRIDE) return [];
+  if (flights.length === 0 || flights.length > MAX_WHOLE * FLIGHT.STRIDE) return [];
   const labels = core.labels();
   const names = [];
   for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {

@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { AskFirst } from '../ui/fields';
 import { ActivityFrame } from '../site/frame';
 import { showOnly, type Layer } from '../stage/layers';
-import { lessonShowsLogs, presenting } from '../panels/view';
+import { presenting } from '../panels/view';
 import { actions, frame, lessonScriptEnd, play, playing } from '../state/run';
 import { visitCount, goToLesson } from './resume';
 import { beginLesson, leaveLesson, step as at } from './current';
@@ -104,11 +104,9 @@ function arrangeStage({ shows, scenario }: Lesson, hidden: Layer | undefined): (
   const { actions: script = [] } = JSON.parse(scenario) as { actions?: { at_ms: number }[] };
   lessonScriptEnd.value = (script.at(-1)?.at_ms ?? 0) * 1000;
   const showAll = showOnly({ ...shows, layers: shows.layers?.filter((layer) => layer !== hidden) });
-  lessonShowsLogs.value = shows.logs;
   return () => {
     showAll();
     lessonScriptEnd.value = 0;
-    lessonShowsLogs.value = null;
   };
 }
 

@@ -32,13 +32,13 @@ export const hasTourCard = signal(false);
 /** Whether an activity's card is beside the stage. */
 export const isGuided = computed(() => hasTask.value || hasTourCard.value);
 
-/** Whether the lesson on the stage needs the logs; null without a lesson. */
-export const lessonShowsLogs = signal<boolean | null>(null);
+/** Whether the panel with the whole logs and their markers is below the stage, while no other panel is. */
+export const logDetails = signal(wasOpen('log-details').length > 0);
 
 /** Whether the time line has its second row: undo, jumps and counters. */
 export const timeTools = signal(wasOpen('time').length > 0);
 
-/** Whether the chart above the timeline is on screen. On a phone it takes the place of the logs. */
+/** Whether the chart above the timeline is on screen. */
 export const showsChart = signal(false);
 
 export type BottomPanel = 'logs' | 'history' | 'branches' | 'find' | 'diagram';
@@ -62,6 +62,7 @@ export const syncPanelsToStorage = (): (() => void) =>
     const open = [
       ...opened.value,
       ...bottomPanels.value,
+      logDetails.value && 'log-details',
       timeTools.value && 'time',
       settingsOpen.value && !regionEditor.value && 'settings',
     ];
@@ -123,13 +124,6 @@ for (const query of [phone, wide]) {
   });
 }
 
-const tall = matchMedia('(min-height: 740px)');
-
-/** Whether a phone has room for both the ring and the logs. */
-export const isTall = signal(tall.matches);
-
-tall.addEventListener('change', () => (isTall.value = tall.matches));
-
 // On a phone a sheet covers half the stage, so it opens only on request.
 if (room.value === 'medium') view.value = opened.value.at(-1) ?? null;
 
@@ -186,12 +180,13 @@ export function closePanel(panel: View): void {
   opened.value = opened.value.filter((other) => room.value === 'wide' && other !== panel);
 }
 
-/** Leaves only the stage and the logs, so that what was open before does not squeeze a lesson or a tour. */
+/** Leaves only the stage, so that what was open before does not squeeze a lesson or a tour. */
 export function closeAllPanels(): void {
   releaseDetails();
   view.value = null;
   opened.value = [];
   bottomPanels.value = ['logs'];
+  logDetails.value = false;
   settingsOpen.value = false;
 }
 
@@ -233,4 +228,13 @@ export function splitBottomPanel(): void {
   const [first = 'logs', second] = bottomPanels.value;
   if (second !== undefined) bottomPanels.value = [first];
   else if (room.value !== 'phone') bottomPanels.value = [first, first === 'logs' ? 'diagram' : 'logs'];
+}
+
+export const areLogDetailsSeen = (): boolean =>
+  isSeen('logs') && (logDetails.value || bottomPanels.value.length > 1);
+
+export function toggleLogDetails(): void {
+  logDetails.value = !areLogDetailsSeen();
+  if (logDetails.value) showBottomPanel('logs');
+  else closeBottomPanel('logs');
 }

@@ -3,7 +3,8 @@ import { effect } from '@preact/signals';
 import type { Refusable } from '../engine/core';
 import { REPLICA } from '../engine/protocol';
 import { openText } from '../panels/open-text';
-import { room, showBottomPanel } from '../panels/view';
+import { room } from '../panels/view';
+import { chosenView } from '../state/view-choice';
 import { entry } from '../state/moment';
 import { leaderRow, memberOf } from '../state/roles';
 import { ask, frame, pause, play, runsSeen, shownName, notifyAboutRun } from '../state/run';
@@ -68,7 +69,7 @@ export async function showRun(puzzle: Puzzle, run: PuzzleRun, start: Start): Pro
   const to = start === 'from the start' ? 0 : Math.round(run.drawn_at_ms * 1000);
   if (await openText(run.scenario, null, { to })) return;
   close();
-  showBottomPanel('logs');
+  chosenView.value = 'table';
   if (start === 'from the start') void beginTour();
   if (start === 'from the logs') play();
   // On a phone, a notice would take the place of the captions.

@@ -47,6 +47,8 @@ export interface SharedView {
   panel?: (typeof PANELS)[number];
   /** The bottom panel. Omitted if it shows only the logs. */
   foot?: (typeof BOTTOM_PANELS)[number];
+  /** Omitted unless the stage was switched. */
+  layout?: 'ring' | 'table';
   /** The panel to the left of the bottom panel. */
   beside?: (typeof BOTTOM_PANELS)[number];
 }
@@ -76,7 +78,7 @@ const KNOWN_FIELDS = {
   run: ['scenario', 'seed', 'actions', 'moment', 'view', 'grader'],
   scenario: ['text', 'name'],
   moment: ['now', 'processed', 'hash'],
-  view: ['selected', 'panel', 'foot', 'beside'],
+  view: ['selected', 'panel', 'foot', 'beside', 'layout'],
 } as const;
 
 /** Fields that later versions added to a run. Actions keep their own unknown fields. */
@@ -175,7 +177,7 @@ function momentOf(value: unknown, place: string): SharedMoment {
 
 function viewOf(value: unknown, place: string): SharedView {
   const read = objectAt(value, place);
-  const { selected, panel, foot, beside } = read;
+  const { selected, panel, foot, beside, layout } = read;
   const view: SharedView = { ...unknownFields(read, place, KNOWN_FIELDS.view) };
   if (selected !== undefined) {
     if (typeof selected !== 'string' || !/^[SC]\d{1,2}$/.test(selected)) {
@@ -189,6 +191,7 @@ function viewOf(value: unknown, place: string): SharedView {
   const panels = {
     panel: oneOf(PANELS, panel, `${place}.panel`),
     foot: oneOf(BOTTOM_PANELS, foot, `${place}.foot`),
+    layout: oneOf(['ring', 'table'], layout, `${place}.layout`),
     beside: oneOf(BOTTOM_PANELS, beside, `${place}.beside`),
   };
   return Object.assign(view, Object.fromEntries(Object.entries(panels).filter(([, name]) => name)));

@@ -4,26 +4,35 @@ import { computed, useSignalEffect } from '@preact/signals';
 import { canEditRegions, editRegions } from '../state/region-editor';
 import { stageCards, stageLabels, type Card, type StageCard } from './draw/stage-labels';
 import { Shapes } from './draw/svg';
+import { comparisonOf } from './draw/tray-labels';
+import type { Comparison } from './scene/scene';
 import { networkSentences } from './network';
 import { factFrame, logOptions } from './shown-facts';
-import { placedLabels, shownStage, stageLayout } from './stage-view';
+import { factOptions, placedLabels, shownStage, stageLayout } from './stage-view';
 import { tool } from './tool';
 import { hasTypeface } from './typeface';
 
 // Compared as a string, so that the same cards in the next frame are neither placed nor rendered again.
 const written = computed(() => {
   const [now, layout] = [factFrame.value, stageLayout.value];
-  return JSON.stringify([now && layout ? stageCards(now, layout, logOptions.value) : [], hasTypeface.value]);
+  return JSON.stringify([
+    now && layout ? stageCards(now, layout, logOptions.value) : [],
+    now && comparisonOf(now, logOptions.value),
+    hasTypeface.value,
+  ]);
 });
 
-const contents = computed(() => (JSON.parse(written.value) as [StageCard[]])[0]);
+const contents = computed(() => JSON.parse(written.value) as [StageCard[], Comparison | null]);
 
-const labels = computed(() => shownStage.value && stageLabels(shownStage.value, contents.value));
+const labels = computed(
+  () => shownStage.value && stageLabels(shownStage.value, contents.value[0], contents.value[1]),
+);
 
-export const cardSentences = computed(() => contents.value.map(({ sentence }) => sentence));
+export const cardSentences = computed(() => contents.value[0].map(({ sentence }) => sentence));
 
 export function Cards() {
   useSignalEffect(() => void (placedLabels.value = labels.value));
+  useSignalEffect(() => void (factOptions.value = logOptions.value));
 
   const cards = labels.value?.cards ?? [];
   const buttons = canEditRegions.value && tool.value === 'select' ? cards.filter(({ button }) => button) : [];

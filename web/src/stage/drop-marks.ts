@@ -2,7 +2,7 @@
 
 import { FLIGHT } from '../engine/protocol';
 import { laneBetween, type Layout, type Point } from './geometry';
-import type { Palette } from './palette';
+import { crossMark, type Shape } from './draw/shapes';
 import { alongLane, fractionGone, slotOf } from './lane-position';
 import { DROPPED_FLIGHT, OUTCOME } from '../engine/outcomes';
 
@@ -59,29 +59,12 @@ export class DropMarks {
       return { ...alongLane(lane, gone), opacity: reducedMotion ? 1 : 1 - age * age };
     });
   }
-
-  /** Draws the crosses that are still visible. Returns whether there are any. */
-  draw(context: Context, layout: Layout, colours: Palette, time: number, reducedMotion: boolean): boolean {
-    const crosses = this.crosses(layout, time, reducedMotion);
-    context.lineCap = 'round';
-    for (const cross of crosses) drawCross(context, colours, cross);
-    context.globalAlpha = 1;
-    return crosses.length > 0;
-  }
 }
 
-function drawCross(context: Context, colours: Palette, { x, y, opacity }: Cross): void {
-  const arm = 5.5;
-  context.globalAlpha = opacity;
-  context.beginPath();
-  context.moveTo(x - arm, y - arm);
-  context.lineTo(x + arm, y + arm);
-  context.moveTo(x + arm, y - arm);
-  context.lineTo(x - arm, y + arm);
-  context.lineWidth = 5.5;
-  context.strokeStyle = colours.bg;
-  context.stroke();
-  context.lineWidth = 2.5;
-  context.strokeStyle = colours.bad;
-  context.stroke();
+export function crossShapes({ x, y, opacity }: Cross): Shape[] {
+  const cross = { kind: 'path', d: crossMark(x, y, 6.5), opacity } as const;
+  return [
+    { ...cross, stroke: 'bg', line: 6 },
+    { ...cross, stroke: 'bad', line: 2.75 },
+  ];
 }

@@ -1,16 +1,23 @@
 /** Chooses a frame's layout: its regions, or else a ring in which each side of a partition sits together. */
 
 import type { Frame } from '../engine/protocol';
-import { layOut, type Layout, type StageSize } from './geometry';
+import type { Layout, StageSize } from './geometry';
 import { ringOrder } from './partition';
 import { layOutRegions } from './region-geometry';
+import { layOutStage, type LayoutOptions } from './stage-layout';
 
 type Cast = Pick<Frame, 'cuts' | 'clients' | 'layout'>;
 
-export function layOutFrame(stage: StageSize, { cuts, clients, layout }: Cast): Layout {
-  if (layout?.regions.length) return layOutRegions(stage, cuts.length, layout.regions);
+export function layOutFrame(
+  stage: StageSize,
+  { cuts, clients, layout }: Cast,
+  options: LayoutOptions = {},
+): Layout {
+  const plain = layOutStage(stage, { replicas: cuts.length, clients, order: ringOrder(cuts) }, options);
+  const isTable = options.view === 'table' && plain.trays?.view === 'table';
+  if (isTable || !layout?.regions.length) return plain;
 
-  return layOut(stage.width, stage.height, cuts.length, clients, ringOrder(cuts), stage.hasToolbar);
+  return layOutRegions(stage, cuts.length, layout.regions, options);
 }
 
 /** Frames with the same key have the same layout. */

@@ -6,7 +6,7 @@
  */
 
 import { CLIENT_BASE } from '../engine/protocol';
-import type { Trays, TraySide } from './scene/trays';
+import { trayBox, type Trays, type TraySide } from './scene/trays';
 
 export interface Point {
   x: number;
@@ -67,8 +67,7 @@ export interface Layout extends StageSize {
 }
 
 /**
- * The space that the page takes at the top and bottom of the stage, for the toolbar in the upper corners and the
- * legend at the foot. A short stage has no legend, and a narrow one neither: there the toolbar is above the stage.
+ * The free space at the top and bottom of the stage. The toolbar may lie over its upper corners.
  */
 interface Overlay {
   top: number;
@@ -105,8 +104,6 @@ const UNLABELLED = 12;
 /** The size of each upper corner that the toolbar takes (`.toolbar` in menu.css). */
 const TOOLS_HEIGHT = 56;
 const toolsWidth = (width: number): number => (width < NARROW ? 112 : width < 800 ? 206 : 310);
-/** The legend with all of its symbols. */
-const LEGEND = { width: 600, height: 21 };
 /** The buttons for requests and the network need more than a narrow stage's corner. */
 const REQUEST_TOOLS_WIDTH = 240;
 /** Between the edge of a circle and the arc of its timer. */
@@ -206,18 +203,15 @@ function arranged(stage: StageSize, replicas: number, clients: number) {
   return worth(above) >= worth(beside) ? above : beside;
 }
 
-/** Where the page's toolbar and legend lie over the stage. */
+/** Where the page's toolbar lies over the stage. */
 export function controlBoxes(stage: StageSize): Box[] {
-  const { width, height } = stage;
+  const { width } = stage;
   const corner = { y: 0, width: toolsWidth(width), height: TOOLS_HEIGHT - 10 };
   const boxes: Box[] = [];
 
   if (isUnderToolbar(stage)) {
     boxes.push({ ...corner, x: width - corner.width });
     if (width >= NARROW) boxes.push({ ...corner, x: 0, width: Math.max(corner.width, REQUEST_TOOLS_WIDTH) });
-  }
-  if (width >= NARROW && height > SHORT) {
-    boxes.push({ x: width - LEGEND.width, y: height - LEGEND.height, ...LEGEND });
   }
   return boxes;
 }
@@ -431,12 +425,13 @@ function rim(layout: Layout, slot: number, centre: Point, towards: Point, length
   return { x: centre.x + ux * distance, y: centre.y + uy * distance };
 }
 
-/** The control point of the smallest bend that stays on the stage and avoids all other replicas, as far as possible. */
+/** The control point of the smallest bend that stays on the stage and avoids trays and other replicas, as far as possible. */
 function bendBetween(layout: Layout, from: number, to: number): Point | undefined {
   const a = spotOf(layout, from);
   const b = spotOf(layout, to);
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const clear = layout.timerRadius + 7;
+  const trays = layout.replicas.flatMap((spot) => (layout.trays ? trayBox(spot, layout.trays, true) : []));
   let best: Point | undefined;
   let least = Infinity;
   for (let step = 0; step <= 12; step++) {
@@ -452,6 +447,10 @@ function bendBetween(layout: Layout, from: number, to: number): Point | undefine
     for (let share = 0.06; share < 1; share += 0.08) {
       const x = curve(a.x, control.x, b.x, share);
       const y = curve(a.y, control.y, b.y, share);
+      for (const tray of trays) {
+        if (x > tray.x && x < tray.x + tray.width && y > tray.y - 24 && y < tray.y + tray.height + 12)
+          cost += 5;
+      }
       for (const spot of layout.replicas) {
         if (spot === a || spot === b) continue;
         cost += Math.max(0, clear - Math.sqrt((spot.x - x) ** 2 + (spot.y - y) ** 2));

@@ -3,6 +3,7 @@
  *
  * - press a message to select it, or drag it along its path to speed it up or delay it
  * - drag the leader's crown onto a replica to transfer the leadership
+ * - press an entry to select it, and swipe or turn the wheel to scroll the logs
  * - press a link for its menu
  * - press a region, or a link between regions, to edit it
  * - draw a stroke to cut links
@@ -12,8 +13,18 @@
 import { FLIGHT, flightOf, type Frame } from '../engine/protocol';
 import { act, pause, play, playing } from '../state/run';
 import { canEditRegions, editRegions, type RegionEditorTarget } from '../state/region-editor';
+import { embedded } from '../state/storage';
 import { fetched } from '../state/parts';
-import { pointedMessage, linkAt, messageAt, REACH, regionPartAt, replicaAt } from './hit';
+import {
+  entryAt,
+  wholeMessageAt,
+  pointedMessage,
+  linkAt,
+  messageAt,
+  REACH,
+  regionPartAt,
+  replicaAt,
+} from './hit';
 import { hovered, samePick, selected, type Pick } from '../state/selection';
 import type { HeldCrown } from './crown';
 import { replicaName, zoomOf, type Layout, type Point } from './geometry';
@@ -21,6 +32,8 @@ import type { Links } from './links';
 import { openMenu, tool } from './tool';
 import { heldAt, type Held } from './held';
 import { linksCrossed } from './stroke';
+import type { Scene } from './scene/scene';
+import { scrolledTo } from '../state/view-choice';
 
 /** The parts of the stage that gestures work on. */
 export interface GestureTargets {
@@ -30,6 +43,7 @@ export interface GestureTargets {
   stroke: SVGPolylineElement;
   layout(): Layout | null;
   frame(): Frame | null;
+  scene(): Scene | null;
   /** Shows a message as held; null releases it. */
   hold(held: Held | null): void;
 }
@@ -42,6 +56,8 @@ type Gesture =
 
 /** A press that moves less than this is a click. */
 const SLACK = 4;
+/** The wheel scrolls the logs by one entry for this many pixels. */
+const WHEEL_STEP = 60;
 const LONG_PRESS = 550;
 /** Smaller shifts, in µs, count as accidental. */
 const NO_SHIFT = 50;
@@ -53,6 +69,7 @@ export class Gestures {
   #gesture: Gesture | null = null;
   /** The press that the next click belongs to. */
   #pressed: (Gesture & { kind: 'press' }) | null = null;
+  #wheeled = 0;
   #lookAt: Point | null = null;
   #longPress: ReturnType<typeof setTimeout> | undefined;
 
@@ -89,6 +106,7 @@ export class Gestures {
       first(() => this.#cancel()),
     );
     on('pointerleave', () => this.#look(null));
+    root.addEventListener('wheel', (event) => this.#wheel(event), { signal, passive: true });
     on('click', (event) => this.#click(event));
     on('contextmenu', (event) => this.#menu(event));
     on('keydown', (event) => this.#key(event));
@@ -102,6 +120,36 @@ export class Gestures {
       },
       { signal, capture: true },
     );
+  }
+
+  #messageAt(layout: Layout, frame: Frame, point: Point, reach: number): number {
+    const scene = this.#targets.scene();
+    const whole = scene ? wholeMessageAt(layout, scene, frame, point) : -1;
+    return whole >= 0 ? whole : messageAt(layout, frame.flights, frame.now, point, reach);
+  }
+
+  #entryAt(point: Point): Pick {
+    const [layout, scene] = [this.#targets.layout(), this.#targets.scene()];
+    return layout && scene && entryAt(layout, scene, point);
+  }
+
+  /** In an embed, a vertical turn belongs to the surrounding page. */
+  #wheel({ deltaX, deltaY, ctrlKey }: WheelEvent): void {
+    if (ctrlKey) return;
+
+    this.#wheeled += deltaX || (embedded ? 0 : deltaY);
+    const steps = Math.trunc(this.#wheeled / WHEEL_STEP);
+    this.#wheeled -= steps * WHEEL_STEP;
+    this.#scroll(steps);
+  }
+
+  #scroll(steps: number): void {
+    const [trays, shown] = [this.#targets.layout()?.trays, this.#targets.frame()?.trays];
+    if (steps === 0 || !trays || trays.hasStubs || !shown) return;
+
+    const lastStart = Math.max(...shown.logs.map(({ index }) => index)) - trays.columns + 1;
+    const first = Math.max(1, (scrolledTo.peek() ?? shown.first) + steps);
+    scrolledTo.value = first > lastStart || lastStart <= 1 ? null : first;
   }
 
   #down(event: PointerEvent): void {
@@ -121,7 +169,7 @@ export class Gestures {
       // Do not capture the pointer yet: a press that does not move is a click on the node.
       return;
     } else {
-      const at = messageAt(space, now.flights, now.now, point, reachOf(event));
+      const at = this.#messageAt(space, now, point, reachOf(event));
       const id = at < 0 ? null : now.flights[at + FLIGHT.ID]!;
       this.#gesture =
         id === null
@@ -159,6 +207,8 @@ export class Gestures {
     }
     if (gesture?.kind === 'press' && apart(gesture.from, this.#point(event)) <= SLACK)
       this.#pressed = gesture;
+    else if (gesture?.kind === 'press' && space?.trays && this.#entryAt(gesture.from))
+      this.#scroll(Math.round((gesture.from.x - this.#point(event).x) / space.trays.tile.width));
   }
 
   #cancel(): void {
@@ -273,15 +323,17 @@ export class Gestures {
     const { root, links, layout, frame } = this.#targets;
     const [space, now] = [layout(), frame()];
     if (!space || !now || this.#gesture) return;
-    const at = tool.value === 'cut' ? -1 : messageAt(space, now.flights, now.now, point, REACH.mouse);
+    const at = tool.value === 'cut' ? -1 : this.#messageAt(space, now, point, REACH.mouse);
     const id = at < 0 ? null : now.flights[at + FLIGHT.ID]!;
     const old = hovered.peek();
-    if (id === null ? old !== null : old?.kind !== 'message' || old.id !== id) {
-      hovered.value = id === null ? null : pointedMessage(now.flights, at);
+    const entry = id === null && tool.value !== 'cut' ? this.#entryAt(point) : null;
+    const pointed = id === null ? entry : ({ kind: 'message', id } as const);
+    if (old?.kind === 'operation' || !samePick(old, pointed)) {
+      hovered.value = id === null ? entry : pointedMessage(now.flights, at);
     }
-    const link = id === null && tool.value !== 'cut' ? linkAt(space, point, REACH.link, links.isDrawn) : null;
+    const link = !pointed && tool.value !== 'cut' ? linkAt(space, point, REACH.link, links.isDrawn) : null;
     links.light(link ? [link] : [], 'hovered');
-    root.dataset['over'] = id !== null ? 'message' : link || this.#editableAt(point) ? 'link' : '';
+    root.dataset['over'] = id !== null ? 'message' : entry || link || this.#editableAt(point) ? 'link' : '';
   }
 
   /** Opens menus and selects. A menu that opened any earlier would be closed by the same press that opened it. */
@@ -291,7 +343,10 @@ export class Gestures {
     const node = nodeOf(event.target);
     // With a selection, a press beside it only deselects.
     const edited = pressed && !selected.peek() && this.#editableAt(pressed.from);
-    if (pressed?.link) openMenu({ kind: 'link', ends: pressed.link, x: event.clientX, y: event.clientY });
+    const entry = pressed && this.#entryAt(pressed.from);
+    if (entry) selected.value = entry;
+    else if (pressed?.link)
+      openMenu({ kind: 'link', ends: pressed.link, x: event.clientX, y: event.clientY });
     else if (edited) editRegions(edited);
     else if (pressed) selected.value = null;
     else if (node) choose(node);

@@ -1,12 +1,18 @@
 /** Finds what is under the pointer. Messages are on a canvas, so the document cannot tell. */
 
-import { FLIGHT, KIND } from '../engine/protocol';
-import { clamp, laneAt, linkCurve, type Layout, type Point } from './geometry';
+import { FLIGHT, KIND, type Frame } from '../engine/protocol';
+import { flightsOf } from './frame-flights';
+import { centerOf, pointBox, touches } from './label-layout';
+import { trafficOf } from './picture';
+import { placeFlight } from './scene/flights';
+import type { Scene } from './scene/scene';
+import { tileBox } from './scene/trays';
+import { clamp, laneAt, linkCurve, replicaName, type Layout, type Point } from './geometry';
 import { distanceToLane, laneX, laneY, slotOf } from './lane-position';
 import type { LinkTest } from './network';
 import { pathBetween } from './region-geometry';
 import type { RegionEditorTarget } from '../state/region-editor';
-import type { Hover } from '../state/selection';
+import type { Hover, Pick } from '../state/selection';
 
 /** How close a pointer must come, in pixels. A finger is less precise than a mouse. */
 export const REACH = { mouse: 11, touch: 22, link: 7 };
@@ -39,6 +45,32 @@ export function messageAt(
     }
   }
   return found;
+}
+
+/** The offset of the message that is drawn whole under a point; −1 if there is none. */
+export function wholeMessageAt(layout: Layout, scene: Scene, frame: Frame, point: Point): number {
+  let best = { at: -1, distance: Infinity };
+  for (const flight of flightsOf(trafficOf(frame))) {
+    const { box } = placeFlight(flight, scene, layout);
+    const distance = Math.hypot(centerOf(box).x - point.x, centerOf(box).y - point.y);
+    if (touches(box, pointBox(point)) && distance < best.distance) best = { at: flight.at, distance };
+  }
+  return best.at;
+}
+
+/** The entry whose tile or stub is under a point. */
+export function entryAt({ trays, replicas }: Layout, scene: Scene, point: Point): Pick {
+  for (const [row, spot] of replicas.entries()) {
+    const { log, role } = scene.replicas[row] ?? {};
+    if (!trays || !log?.last) continue;
+
+    for (let column = 0; column < trays.columns; column++) {
+      const index = trays.hasStubs ? log.last.index : scene.first + column;
+      const isOnTile = touches(tileBox(spot, trays, column, role === 'leader'), pointBox(point));
+      if (isOnTile && index <= log.last.index) return { kind: 'entry', replica: replicaName(row), index };
+    }
+  }
+  return null;
 }
 
 /** The replica whose circle, including its timer, contains the point; −1 if there is none. */

@@ -4,13 +4,14 @@
  */
 
 import { controlBoxes, type Box, type Layout, type Point } from './geometry';
+import { trayBox } from './scene/trays';
 
 export interface Label<Place extends Box = Box> {
   /** A label that finds no free place takes that of less important ones. */
   importance: number;
   /** The slots of the replicas or clients that it describes. A label on a link or a message has none. */
   owners?: readonly number[];
-  /** Where it may be, the best place first. */
+  /** Where it may be, the best place first. A place with `isReserved` is its owner's, whoever is nearer. */
   places(): Iterable<Place>;
   /** A further condition, which is checked last. */
   accepts?(place: Box): boolean;
@@ -34,7 +35,8 @@ export function layOutLabels<Place extends Box>(
   obstacles: readonly Box[] = [],
 ): (Place | undefined)[] {
   const outlines = outlinesOf(layout);
-  const fixed = [...controlBoxes(layout), ...obstacles].map(boxOf);
+  const trays = trayOutlines(layout);
+  const fixed = [...controlBoxes(layout), ...trays, ...obstacles].map(boxOf);
   let placed: { label: Label<Place>; place: Place }[] = [];
 
   const waiting = [...labels];
@@ -51,7 +53,8 @@ export function layOutLabels<Place extends Box>(
       }
       if (loss >= leastLoss || !isOnStage(place, layout)) continue;
       if (outlines.some((outline) => gapTo(place, outline) < 1)) continue;
-      if (owners && !belongsTo(place, owners, outlines, layout)) continue;
+      const isReserved = 'isReserved' in place && place.isReserved === true;
+      if (owners && !isReserved && !belongsTo(place, owners, [outlines, trays], layout)) continue;
       if (fixed.some((box) => touches(place, box)) || label.accepts?.(place) === false) continue;
 
       best = place;
@@ -83,18 +86,31 @@ export function outlinesOf({ replicas, clients, timerRadius }: Layout): Outline[
   return [...circles, ...boxes];
 }
 
+/** By replica; empty without trays. */
+export function trayOutlines({ replicas, trays }: Layout): Outline[] {
+  return trays ? replicas.map((spot) => ({ ...trayBox(spot, trays), radius: 0 })) : [];
+}
+
 /** Readers go by a label's nearest edge, by its center, and by the region that it lies in. */
-function belongsTo(place: Box, owners: readonly number[], outlines: Outline[], layout: Layout): boolean {
+function belongsTo(
+  place: Box,
+  owners: readonly number[],
+  [outlines, trays]: [Outline[], Outline[]],
+  layout: Layout,
+): boolean {
   for (const region of layout.regions) {
     if (touches(place, region) && !owners.some((slot) => region.slots.includes(slot))) return false;
   }
 
   const center = pointBox(centerOf(place));
-  return [place, center].every((from) => {
-    const own = Math.min(...owners.map((slot) => gapTo(from, outlines[slot]!)));
-    return outlines.every(
-      (other, slot) => owners.includes(slot) || gapTo(from, other) >= own + CLEARLY_NEARER,
-    );
+
+  // Trays leave a client little room, and its card points to it.
+  const isOfClient = trays.length > 0 && owners[0]! >= trays.length;
+  return (isOfClient ? [place] : [place, center]).every((from) => {
+    const gap = (slot: number) =>
+      Math.min(gapTo(from, outlines[slot]!), gapTo(from, trays[slot] ?? outlines[slot]!));
+    const own = Math.min(...owners.map(gap));
+    return outlines.every((_, slot) => owners.includes(slot) || gap(slot) >= own + CLEARLY_NEARER);
   });
 }
 

@@ -6,7 +6,7 @@ import { signal } from '@preact/signals';
 export const LAYERS = ['store', 'answers', 'lease', 'votes', 'repair', 'commit'] as const;
 export type Layer = (typeof LAYERS)[number];
 
-/** The symbols in the legends of the stage and of the logs. */
+/** The symbols that an activity has introduced. */
 export const SYMBOLS = [
   ...(['append', 'snapshot', 'heartbeat', 'vote', 'pre-vote', 'yes', 'no', 'client'] as const),
   ...(['committed', 'uncommitted', 'unsynced'] as const),
@@ -16,6 +16,8 @@ export type LegendSymbol = (typeof SYMBOLS)[number];
 
 /** A list that is left out means all. The logs also omit the markers of the four indexes that are not listed. */
 export interface StageChoice {
+  /** Whether the replicas have their logs; true by default. */
+  logs?: boolean;
   layers?: readonly Layer[] | undefined;
   symbols?: readonly LegendSymbol[] | undefined;
 }

@@ -33,7 +33,10 @@ export class Links {
     const count = layout.replicas.length;
     for (let a = 0; a < count; a++) {
       for (let b = a + 1; b < count; b++) {
-        this.#lines.set(keyOf(a, b), line(linkCurve(layout, a, b), { class: plain(layout) }));
+        this.#lines.set(
+          keyOf(a, b),
+          line(linkCurve(layout, a, b), { class: plain(layout), 'data-link': `S${a + 1} S${b + 1}` }),
+        );
       }
     }
     this.#group.replaceChildren(...this.#lines.values());
@@ -74,10 +77,10 @@ export class Links {
   }
 }
 
-/** A large ring has many links, so each one is thinner. */
-function plain({ replicas, regions }: Layout): string {
+/** A large ring or a table has many links close together, so they show only while the reader cuts links. */
+function plain({ replicas, regions, trays }: Layout): string {
   if (regions.length > 0) return 'link among-regions';
-  return replicas.length > 9 ? 'link dense' : 'link';
+  return replicas.length > 9 || trays?.view === 'table' ? 'link dense' : 'link';
 }
 
 const keyOf = (a: number, b: number): number => a * 256 + b;

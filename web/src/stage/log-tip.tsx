@@ -9,7 +9,7 @@ import { clamp, replicaName, zoomOf } from './geometry';
 import { pointed, type Pointed } from './logs-view';
 import { entry } from '../state/moment';
 import css from './log-tip.css?inline';
-import { isCommitted } from './draw/frame-logs';
+import { isCommitted } from './entries';
 
 adopt(css);
 

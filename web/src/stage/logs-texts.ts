@@ -74,5 +74,5 @@ export class EntryTexts {
   }
 }
 
-/** The texts of the logs on the page, which exported pictures show too. */
+/** The texts of the logs on the page. */
 export const entryTexts = new EntryTexts();

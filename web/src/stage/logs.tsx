@@ -1,7 +1,7 @@
 /** The logs, one row per replica: their entries, how far they are committed, and what the leader knows about them. */
 
 import { signal, useComputed, useSignalEffect } from '@preact/signals';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { REPLICA } from '../engine/protocol';
 import { isDeposed, isLeader } from '../state/roles';
 import { frame, playback, shownName } from '../state/run';
@@ -16,28 +16,20 @@ import css from './logs.css?inline';
 import { hueOf } from './palette';
 import { changedFrame, replicas as replicaCount } from '../state/paced-frame';
 import { hasSymbol, stageChoice, type LegendSymbol } from './layers';
-import { RepairBar, RepairButton } from './repair-bar';
+import { RepairBar, RepairButton, SpokenNotes } from './repair-bar';
 import { repairFocus } from './repair-steps';
-import { shownNotes } from './shown-facts';
+import { stageLayout } from './stage-view';
 
 adopt(css);
 
 const LABEL =
   'Log entries. Arrow keys move between cells, Home and End jump to either end, and Enter selects.';
 
-/** Opening a panel can move the logs from beside the ring to below it. They take the focus along. */
-let hadFocus = false;
-
 export function Logs() {
   const scroller = useRef<HTMLDivElement>(null);
   const spacer = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const names = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const box = scroller.current!;
-    if (hadFocus && document.activeElement === document.body) box.focus();
-    return () => void (hadFocus = document.activeElement === box);
-  }, []);
   useEffect(
     () =>
       new LogsView({
@@ -72,7 +64,7 @@ export function Logs() {
           <canvas class="logs-canvas" ref={canvas} aria-hidden="true" />
         </div>
       </div>
-      <SpokenNotes />
+      {!stageLayout.value && <SpokenNotes />}
       <PointedTip />
     </div>
   );
@@ -84,7 +76,10 @@ function Head() {
     const notes = notesWithoutRoom.value.filter(({ tone }) => tone);
     return notes.find(({ tone }) => tone === 'bad') ?? notes.find(({ tone }) => tone !== 'warn') ?? notes[0];
   }).value;
-  if (repairFocus.value) return <RepairBar />;
+
+  // An embed may show the logs without the stage, which otherwise has these controls.
+  const isAlone = stageLayout.value === null;
+  if (isAlone && repairFocus.value) return <RepairBar />;
   return (
     <>
       {urgent ? (
@@ -94,15 +89,9 @@ function Head() {
       ) : (
         <LogLegend />
       )}
-      <RepairButton />
+      {isAlone && <RepairButton />}
     </>
   );
-}
-
-/** The notes of the canvas, for screen readers. */
-function SpokenNotes() {
-  const text = useComputed(() => shownNotes.value.rows.flatMap(({ note }) => note?.text ?? []).join(' '));
-  return <p class="unseen logs-spoken">{text}</p>;
 }
 
 const tip = signal<{ LogTip: typeof LogTip } | null>(null);

@@ -1,9 +1,9 @@
-/** Draws the network: regions and their links, a partition's sides and walls, and cut or changed links. */
+/** Draws the network: regions and their links, a partition's walls, and cut or changed links. */
 
 import { laneBetween, type Lane, type Layout, type Point } from './geometry';
 import { alongLane } from './lane-position';
 import { line, type NetworkMarks } from './links';
-import { singleCuts, walledLinks, type Network } from './network';
+import { networkOn, singleCuts, walledLinks, type Network } from './network';
 import { svg } from './nodes';
 import { sidesOf, wallsOf } from './partition';
 import { pathBetween, regionNamed } from './region-geometry';
@@ -11,8 +11,10 @@ import { pathBetween, regionNamed } from './region-geometry';
 // The stage loads these together with the marks.
 export { layOutFrame, layoutKey } from './frame-layout';
 export { networkOf } from './network';
+export { markScene } from './scene-marks';
 
-export function networkMarks(layout: Layout, network: Network): NetworkMarks {
+export function networkMarks(layout: Layout, whole: Network): NetworkMarks {
+  const network = networkOn(layout, whole);
   const sides = sidesOf(network.cuts);
   const hasWalls = sides.length > 1 && layout.regions.length === 0;
   const marks = hasWalls ? partitionMarks(layout, sides) : [];
@@ -41,15 +43,7 @@ function regionMarks(layout: Layout, { regions, links }: Network): Node[] {
 
 function partitionMarks(layout: Layout, sides: number[][]): Node[] {
   const path = (points: Point[]) => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
-  const areas = sides.map((side) => {
-    const spots = layout.order.filter((row) => side.includes(row)).map((row) => layout.replicas[row]!);
-    return svg('path', {
-      class: 'partition-side',
-      d: `${path(spots)}Z`,
-      'stroke-width': 2 * layout.timerRadius + 12,
-    });
-  });
-  return [...areas, svg('path', { class: 'partition-wall', d: wallsOf(layout, sides).map(path).join('') })];
+  return [svg('path', { class: 'partition-wall', d: wallsOf(layout, sides).map(path).join('') })];
 }
 
 /** Marks a link that is cut in one direction: that lane is dashed, with an arrow that stops at a bar. */

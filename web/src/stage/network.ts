@@ -1,6 +1,7 @@
 /** What the stage says about regions and links: their times, their losses and their cuts. */
 
 import type { Frame, Settings } from '../engine/protocol';
+import type { Layout } from './geometry';
 import { isBlocked, sidesOf } from './partition';
 
 type RunLayout = NonNullable<Frame['layout']>;
@@ -53,6 +54,10 @@ export function networkOf(frame: Pick<Frame, 'cuts' | 'layout'>, usual?: Setting
   }
   return { cuts, regions, links: shown };
 }
+
+/** A table has no boxes for regions, so it shows only which links are cut. */
+export const networkOn = ({ trays }: Layout, network: Network): Network =>
+  trays?.view === 'table' ? { ...network, regions: [], links: [] } : network;
 
 const numberText = (value: number): string => value.toLocaleString('en-US', { maximumFractionDigits: 4 });
 

@@ -1,23 +1,13 @@
 /**
  * Replicas and clients as SVG: named, focusable buttons that are updated only where they changed.
  *
- * Roles differ in shape and label, not just in colour. A leader has a double ring and a crown, a candidate a dashed
- * edge, a follower a plain one. A crashed replica is hollow and dotted.
+ * The canvas below draws a replica's circle and log. Its button adds the role in words, and the rings of focus and faults.
  */
 
 import { NOTE, ROLE, type Frame } from '../engine/protocol';
 import type { Hover, Pick } from '../state/selection';
 import { playback, playing, shownName, wallClock } from '../state/run';
-import {
-  clientName,
-  CROWN,
-  replicaName,
-  TINY,
-  type ClientSpot,
-  type Layout,
-  type ReplicaSpot,
-} from './geometry';
-import { hueOf } from './palette';
+import { clientName, replicaName, type ClientSpot, type Layout, type ReplicaSpot } from './geometry';
 import { linksText, regionOf, timerText } from './replica-words';
 import {
   NOTES,
@@ -30,6 +20,7 @@ import {
   type ReplicaState,
   type RoleLabel,
 } from './role-label';
+import { sizesOf, type Sizes } from './scene/trays';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -44,11 +35,6 @@ export function svg<Name extends keyof SVGElementTagNameMap>(
   return element;
 }
 
-/** In smaller circles, "crashed" would cross the edge. */
-const FITS_CRASHED = 24;
-/** Smaller circles have no room for the term. */
-const NAME_ONLY = 13;
-
 interface Look extends ReplicaState {
   violated: boolean;
   /** Its region and its cut links, in words. */
@@ -59,8 +45,9 @@ class ReplicaNode {
   readonly element: SVGGElement;
   readonly #name: string;
   readonly #spot: ReplicaSpot;
-  readonly #small: boolean;
-  readonly #term = svg('text', { class: 'term' });
+  readonly #sizes: Sizes;
+  readonly #halo = svg('circle', { class: 'halo' });
+  readonly #body = svg('circle', { class: 'body' });
   readonly #role = svg('text', { class: 'role' });
   readonly #note = svg('tspan', { class: 'note' });
   readonly #word = svg('tspan');
@@ -72,23 +59,10 @@ class ReplicaNode {
 
   constructor(name: string, spot: ReplicaSpot, layout: Layout) {
     this.#name = shownName(name);
-    const r = layout.radius;
     this.#spot = spot;
-    this.#small = r < 27;
-    const size = Math.max(r < TINY ? 9 : 11, Math.min(19, r * 0.52));
-    const below = r < TINY ? 9 : Math.max(11, Math.min(11.5, r * 0.36));
-    const label = r < NAME_ONLY ? 0.32 * r : this.#small ? -0.02 * r : 0.04 * r;
-    const shown = shownName(name, Math.max(4, Math.floor(r / 3.6)));
-    const text = svg('text', {
-      class: 'name',
-      y: label,
-      'font-size': Math.min(size, Math.max(9, (2.6 * r) / shown.length)),
-    });
-    text.textContent = shown;
-    this.#term.setAttribute('y', String(label + below * (this.#small ? 1 : 1.3)));
-    this.#term.setAttribute('font-size', String(below));
+    this.#sizes = sizesOf(layout);
     this.#moveRole(spot.label);
-    this.#role.setAttribute('font-size', String(roleFontSize(r)));
+    this.#role.setAttribute('font-size', String(roleFontSize(layout)));
     this.#yours = playback.peek()?.yours === name ? svg('tspan', { class: 'yours' }) : null;
     this.#role.append(this.#word, this.#note, this.#yours ?? '');
     this.element = svg(
@@ -101,23 +75,10 @@ class ReplicaNode {
         'data-name': name,
         transform: `translate(${spot.x} ${spot.y})`,
       },
-      svg('circle', { class: 'halo', r: layout.timerRadius + 5 }),
-      svg('circle', { class: 'body', r }),
-      svg('circle', { class: 'inner', r: r - Math.max(3, r * 0.14) }),
-      svg('path', {
-        class: 'crown',
-        d: CROWN,
-        transform: `translate(0 ${1.5 - r}) scale(${Math.max(0.5, r / 38)})`,
-      }),
-      text,
-      // These invisible spaces keep screen readers from running the texts together.
-      new Text(' '),
+      this.#halo,
+      this.#body,
       this.#role,
-      new Text(' '),
-      this.#term,
     );
-    this.element.classList.toggle('narrow', r < FITS_CRASHED);
-    this.element.classList.toggle('tiny', r < NAME_ONLY);
   }
 
   /** Returns whether anything has changed. */
@@ -132,7 +93,9 @@ class ReplicaNode {
 
   placeRole(place: PlacedRole | undefined): void {
     this.element.classList.toggle('unlabelled', !place);
-    if (place) this.#moveRole({ x: place.x + place.width / 2, y: place.y + 12, anchor: 'middle' });
+    if (place)
+      this.#moveRole({ x: place.x + place.width / 2, y: place.y + 0.75 * place.height, anchor: 'middle' });
+    else this.#moveRole({ ...this.#spot, anchor: 'middle' });
 
     const isLong = place?.isLong ?? false;
     if (isLong === this.#isLong) return;
@@ -153,16 +116,6 @@ class ReplicaNode {
     this.element.setAttribute('aria-description', description);
   }
 
-  /** A small circle shows only "t12", but it still reads as "term 12". */
-  #termText(term: number): (string | Node)[] {
-    // A playback may have no role or term.
-    if (term < 0) return [];
-    if (!this.#small && term < 1000) return [`term ${term}`];
-    const unseen = svg('tspan', { 'font-size': 0.01 });
-    unseen.textContent = 'erm ';
-    return ['t', unseen, String(term)];
-  }
-
   #render(look: Look): void {
     const { up, role, term, downSince, member, host, deposed, violated, links } = look;
     const word = roleWord(look);
@@ -170,15 +123,16 @@ class ReplicaNode {
     const state = !up ? 'down' : role === ROLE.PRE_CANDIDATE ? 'candidate' : word;
     const { dataset } = this.element;
     dataset['state'] = state;
-    this.element.style.setProperty('--hue', `var(--${term > 0 ? `term-${hueOf(term) + 1}` : 'surface'})`);
-    dataset['hue'] = term > 0 ? String(hueOf(term) + 1) : '0';
     dataset['member'] = member;
     dataset['violated'] = String(violated);
     const [trouble, refuses] = [NOTES[host]!, host >= NOTE.EMPTY_DISK];
     dataset['held'] = String(host === NOTE.WAITS_FOR_DISK || host === NOTE.PAUSED);
     dataset['fault'] = String(host >= NOTE.PAUSED);
     dataset['deposed'] = String(deposed);
-    this.#term.replaceChildren(...(up ? this.#termText(term) : [refuses ? 'refuses' : 'crashed']));
+
+    const radius = state === 'leader' && !deposed ? this.#sizes.leaderRadius : this.#sizes.radius;
+    this.#body.setAttribute('r', String(radius - 2));
+    this.#halo.setAttribute('r', String(radius + 4));
 
     const since = sinceText(look, wallClock(downSince)?.slice(0, 8));
     this.label = roleLabel(look, this.#yours !== null, since);
@@ -209,7 +163,7 @@ class ClientNode {
 
   constructor(name: string, spot: ClientSpot, region: string | undefined) {
     const { halfWidth: w, halfHeight: h } = spot;
-    const text = svg('text', { class: 'name', y: h < 15 ? 4 : 4.5, 'font-size': h < 15 ? 11.5 : 13 });
+    const text = svg('text', { class: 'name', y: 0.33 * h, 'font-size': Math.max(11.5, 0.94 * h) });
     text.textContent = shownName(name, 5);
     this.element = svg(
       'g',
@@ -287,6 +241,7 @@ export class Nodes {
       name: shownName(replicaName(row), 8),
       label,
       hasCrown: element.dataset['state'] === 'leader',
+      isDeposed: element.dataset['deposed'] === 'true',
     }));
   }
 

@@ -1,9 +1,10 @@
-/** The stage's overlays: the cards, the legend, the list of messages, and the menu of a replica or link. */
+/** The stage's overlays: the cards, the list of messages, and the menu of a replica or link. */
 
 import { signal, useSignalEffect } from '@preact/signals';
 import { fetched } from '../state/parts';
 import { Cards } from './cards';
-import { Legend } from './legend';
+import { EntryCursor } from './entry-cursor';
+import { SpokenNotes } from './repair-bar';
 import { target } from './tool';
 import type { OpenMenu } from './open-menu';
 import type * as Part from './message-lines';
@@ -16,8 +17,9 @@ export function Overlays() {
   return (
     <>
       <Cards />
-      <Legend />
+      <SpokenNotes />
       <MessageList />
+      <EntryCursor />
       <StageMenu />
     </>
   );

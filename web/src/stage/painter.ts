@@ -3,7 +3,7 @@
  * messages are in flight. In other browsers the same code draws in the page.
  */
 
-import type { MessageLayer } from './messages';
+import type { StageCanvas } from './stage-canvas';
 import type { PainterUpdate } from './picture';
 
 export interface Painter {
@@ -21,8 +21,8 @@ export function painterFor(canvas: HTMLCanvasElement): Painter {
 
 /** Few browsers need this, so the code is loaded only for them. Updates queue until it has loaded. */
 function paintHere(canvas: HTMLCanvasElement): Painter {
-  const layer = import('./messages').then(({ MessageLayer: Layer }) => new Layer(canvas));
-  const then = (use: (layer: MessageLayer) => void) => void layer.then(use);
+  const layer = import('./stage-canvas').then(({ StageCanvas: Layer }) => new Layer(canvas));
+  const then = (use: (layer: StageCanvas) => void) => void layer.then(use);
   return {
     send: (update) => then((ready) => ready.take(update)),
     end: () => then((ready) => ready.end()),

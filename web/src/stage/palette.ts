@@ -23,6 +23,9 @@ const NAMES = {
   termInk: '--term-ink',
 } as const;
 
+/** The other tokens that a scene uses. */
+const OF_SCENE = ['--raised', '--line-field', '--warn', '--crown', '--shine', '--shade'];
+
 /** How many hues tell terms apart. After that they repeat. */
 export const HUES = 8;
 
@@ -30,6 +33,8 @@ export type Palette = Record<keyof typeof NAMES, string> & {
   /** The fill and line colours, by hue from 0. */
   terms: string[];
   termLines: string[];
+  /** By the names that shapes use. */
+  inks: Record<string, string>;
   font: string;
   mono: string;
 };
@@ -69,10 +74,13 @@ function start(): () => void {
 /** The colours of the current theme. */
 export function readPalette(): Palette {
   const probe = addColorProbe();
+  const inks: Palette['inks'] = {};
   const colour = (name: string): string => {
     probe.style.color = `var(${name})`;
-    return getComputedStyle(probe).color;
+    return (inks[name.slice(2)] = getComputedStyle(probe).color);
   };
+  for (const name of OF_SCENE) colour(name);
+
   const font = (name: string): string => {
     probe.style.fontFamily = `var(${name})`;
     return getComputedStyle(probe).fontFamily;
@@ -83,6 +91,7 @@ export function readPalette(): Palette {
     ...(Object.fromEntries(entries) as Record<keyof typeof NAMES, string>),
     terms: hues.map((hue) => colour(`--term-${hue}`)),
     termLines: hues.map((hue) => colour(`--term-${hue}-line`)),
+    inks,
     font: font('--font'),
     mono: font('--mono'),
   };

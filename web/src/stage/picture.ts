@@ -1,40 +1,57 @@
 /** The part of the state that the drawing thread needs for one frame. */
 
 import { FLIGHT, MAX_NAMED, type Frame } from '../engine/protocol';
-import { clientName, type Box, type Layout } from './geometry';
+import { clientName, type Layout } from './geometry';
+import type { Scene } from './scene/scene';
 import type { Held } from './held';
 import type { Palette } from './palette';
 
-export interface Picture {
-  now: number;
-  replicas: Float64Array;
-  flights: Float64Array;
-  /** The messages dropped since the last picture. */
-  dropped: Float64Array;
-  /** The operation that each client waits for: a message's record does not have its name. */
-  asked: string[];
-  names?: Frame['names'];
-  /** The messages to highlight: hovered, belonging to the hovered item, or selected. */
-  marked: readonly number[];
-  chosen: number | null;
-  /** The engine's name for the selected message. */
-  chosenName: string | null;
-  held: Held | null;
-  /** Messages that stand still show their direction. */
-  paused: boolean;
-  /** The cards beside replicas and clients, which names must not cover. */
-  cards: readonly Box[];
-  /** Whether the user prefers reduced motion: then nothing fades. */
-  reducedMotion: boolean;
+export type Traffic = Pick<Frame, 'now' | 'replicas' | 'flights' | 'progress'> & {
+  [Part in 'names' | 'cargo' | 'followed']?: Frame[Part] | undefined;
+} & {
+  /** The followers whose logs are being repaired. */
+  repaired?: number[] | undefined;
+};
+
+export function trafficOf({
+  now,
+  replicas,
+  flights,
+  progress,
+  names,
+  cargo,
+  followed,
+  mechanisms,
+}: Frame): Traffic {
+  const repaired = mechanisms?.repairs
+    ?.filter(({ step }) => step !== 'accepted')
+    .map(({ follower }) => follower);
+  return { now, replicas, flights, progress, names, cargo, followed, repaired };
 }
 
-/** A message to the drawing thread. Layout and palette are sent only when they change. */
-export type PainterUpdate =
-  | { size: { width: number; height: number; ratio: number } }
-  | { typeface: ArrayBuffer }
-  | { layout: Layout }
-  | { palette: Palette }
-  | { picture: Picture };
+export type Picture = Traffic & {
+  /** The messages dropped since the last picture. */
+  dropped: Float64Array;
+  /** The messages to highlight: hovered, belonging to the hovered item, or selected. */
+  marked: readonly number[];
+  /** The follower whose repair the reader steps through. Other replicas' messages are then small. */
+  focus: number | undefined;
+  held: Held | null;
+  paused: boolean;
+  reducedMotion: boolean;
+};
+
+export interface PainterState {
+  size: { width: number; height: number; ratio: number };
+  layout: Layout;
+  palette: Palette;
+  /** Without its flights, which the picture has. */
+  scene: Scene;
+  picture: Picture;
+}
+
+/** A message to the drawing thread, with the parts that have changed. */
+export type PainterUpdate = Partial<PainterState> & { typeface?: ArrayBuffer };
 
 /** The pending operations, for the names of requests. Empty if there are too many messages for names. */
 export function askedIn(frame: Frame): string[] {

@@ -16,6 +16,18 @@ import {
   type StageSize,
 } from './geometry';
 import { centerOf, outlinesOf, pointBox, touches } from './label-layout';
+import { spotAt, traysOf } from './scene/layout';
+import {
+  COMPACT,
+  crownReach,
+  labelHeight,
+  SMALL,
+  stubSizes,
+  trayBox,
+  trayReach,
+  type Trays,
+} from './scene/trays';
+import type { LayoutOptions } from './stage-layout';
 
 interface Group {
   name: string;
@@ -32,6 +44,7 @@ interface Style {
   /** The height for labels below each circle. */
   below: number;
   areClientsBeside: boolean;
+  trays?: Trays;
 }
 
 interface Plan {
@@ -54,12 +67,13 @@ const RADII = [34, 31, 28.5, 25, 21, 17, 14, 11, 8, 5];
 const LINK_LABEL = { width: 84, height: 42 };
 
 /** On a larger stage, the regions stay this close together. */
-const LARGEST = { width: 900, height: 600 };
+const LARGEST = { width: 1140, height: 640 };
 
 export function layOutRegions(
   stage: StageSize,
   replicas: number,
   regions: readonly { name: string; members: string[] }[],
+  options: LayoutOptions,
 ): Layout {
   const groups = regions.map(({ name, members }): Group => {
     const slots = members.map((member) => slotNamed(member, replicas)).sort((a, b) => a - b);
@@ -69,12 +83,14 @@ export function layOutRegions(
       clients: slots.filter((slot) => slot >= replicas),
     };
   });
-  const { style, boxes } = bestPlan(groups, roomOn(stage), wantedRadius(stage));
+  const { style, boxes } =
+    planWithTrays(groups, roomOn(stage), options) ?? bestPlan(groups, roomOn(stage), wantedRadius(stage));
 
   const layout: Layout = {
     ...stage,
     radius: style.radius,
-    timerRadius: timerAround(style.radius),
+    timerRadius: style.trays?.radius ?? timerAround(style.radius),
+    trays: style.trays,
     order: [...Array(replicas).keys()],
     roomy: false,
     replicas: [],
@@ -107,6 +123,37 @@ function* styles(): Generator<Style> {
       }
     }
   }
+}
+
+/** The plan with the most detail in which every link is clear. */
+function planWithTrays(
+  groups: Group[],
+  room: Box,
+  { hidesLogs, hasLongCommands }: LayoutOptions,
+): Plan | undefined {
+  if (hidesLogs) return undefined;
+
+  const levels = [4, 3, 2].flatMap((columns) =>
+    [COMPACT, SMALL].map((sizes) => traysOf(sizes, columns, { columns, hasLongCommands })),
+  );
+  levels.push({ ...stubSizes(32), view: 'ring', columns: 1, hasStubs: true });
+
+  for (const trays of levels) {
+    for (const areClientsBeside of [false, true]) {
+      const style = {
+        radius: trays.radius - 3,
+        columns: 1,
+        below: labelHeight(trays) + 5,
+        areClientsBeside,
+        trays,
+      };
+      const sizes = groups.map((group) => insideOf(group, style).size);
+      for (const boxes of arrangements(sizes, room)) {
+        if (fits(boxes, room) && unclearShare(boxes) === 0) return { style, boxes, worth: 0 };
+      }
+    }
+  }
+  return undefined;
 }
 
 /** Less than any plan is worth that fits. If none does, the smallest one is used. */
@@ -212,11 +259,27 @@ function unclearShare(boxes: Box[]): number {
   return unclear.length / Math.max(1, pairs.length);
 }
 
-/** The grids of a region's replicas and clients, and the size of the box around them. */
-function insideOf(group: Group, { radius, columns, below, areClientsBeside }: Style) {
+/** The room of one replica, and how far below its top the circle's center is. */
+function cellOf({ radius, below, trays }: Style): Size & { circleY: number } {
+  if (trays) {
+    const half = trayBox({ x: 0, y: 0 }, trays, true).height / 2;
+    const circleY = Math.max(crownReach(trays), trays.foot ? half + below + 2 : 0);
+    return { width: trays.leaderRadius + trayReach(trays) + 10, height: circleY + half + below, circleY };
+  }
+
   const diameter = 2 * timerAround(radius);
   const crown = radius / 5;
-  const cell = { width: diameter + Math.max(6, 0.85 * below), height: crown + diameter + below };
+  return {
+    width: diameter + Math.max(6, 0.85 * below),
+    height: crown + diameter + below,
+    circleY: crown + diameter / 2,
+  };
+}
+
+/** The grids of a region's replicas and clients, and the size of the box around them. */
+function insideOf(group: Group, style: Style) {
+  const { radius, columns, areClientsBeside } = style;
+  const cell = cellOf(style);
   const replicas = gridOf(group.replicas.length, columns, cell);
 
   const count = group.clients.length;
@@ -230,7 +293,7 @@ function insideOf(group: Group, { radius, columns, below, areClientsBeside }: St
     : replicas.height + clients.height;
   const nameWidth = Math.min(7 * group.name.length + 16, 40 + 3 * radius);
   const size = { width: Math.max(width, nameWidth) + 2 * PADDING, height: HEADING + height + PADDING };
-  return { replicas, clients, size, circleY: crown + diameter / 2 };
+  return { replicas, clients, size, circleY: cell.circleY };
 }
 
 function gridOf(count: number, mostColumns: number, cell: Size) {
@@ -256,7 +319,20 @@ function addRegion(layout: Layout, group: Group, box: Box, style: Style): void {
     const cell = replicas.topOf(nth);
     const x = middle + cell.x + (isBeside ? clients.width / 2 : 0);
     const y = top + cell.y + circleY;
-    layout.replicas[slot] = { x, y, label: { x, y: y + layout.timerRadius + 14, anchor: 'middle' } };
+    if (!style.trays) {
+      layout.replicas[slot] = { x, y, label: { x, y: y + layout.timerRadius + 14, anchor: 'middle' } };
+      continue;
+    }
+
+    // The circles face the middle of the stage, where the messages are.
+    const offset = (trayReach(style.trays) - style.trays.leaderRadius) / 2;
+    const isLeft = middle < layout.width / 2 - 1;
+    layout.replicas[slot] = spotAt(
+      isLeft ? x + offset : x - offset,
+      y,
+      isLeft ? 'left' : 'right',
+      style.trays,
+    );
   }
 
   for (const [nth, slot] of group.clients.entries()) {

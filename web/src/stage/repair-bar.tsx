@@ -1,4 +1,4 @@
-/** The controls of "Step through the repair", above the logs. */
+/** The controls of "Step through the repair", and the notes on the logs for screen readers. */
 
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
@@ -7,7 +7,6 @@ import { shownName } from '../state/run';
 import { Select } from '../ui/select';
 import { replicaName } from './geometry';
 import { hasLayer, stageChoice } from './layers';
-import { notesWithoutRoom } from './logs-view';
 import {
   endRepairSteps,
   isRepaired,
@@ -23,7 +22,7 @@ export function RepairButton() {
   const isOffered = useComputed(
     () => hasLayer(stageChoice.value, 'repair') && (changedFrame.value?.mechanisms?.repairs ?? []).length > 0,
   );
-  if (!isOffered.value) return null;
+  if (!isOffered.value || repairFocus.value) return null;
   return (
     <button type="button" class="repair-start" onClick={() => void stepThroughRepair()}>
       Step through<span> the repair</span>
@@ -45,12 +44,11 @@ export function RepairBar() {
   useEffect(() => next.current?.focus({ preventScroll: true }), []);
   const { follower = 0, part = 'match' } = repairFocus.value ?? {};
   const { repair, note } = shownNotes.value.rows[follower] ?? {};
-  const isNoteInView = notesWithoutRoom.value.length === 0;
   const others = changedFrame.value?.mechanisms?.repairs?.map((repair) => repair.follower) ?? [];
   const followers = [...new Set([follower, ...others])].sort((a, b) => a - b);
   const end = (): void => {
     // The buttons disappear, so keyboard users need the focus somewhere else.
-    next.current?.closest('.logs')?.querySelector<HTMLElement>('.logs-scroller')?.focus();
+    next.current?.closest<HTMLElement>('[data-region]')?.focus();
     endRepairSteps();
   };
   return (
@@ -67,7 +65,7 @@ export function RepairBar() {
           Step {repairStep.value}
           {repair && `: ${TITLES[repair.step === 'accepted' ? part : repair.step]}`}.
         </b>{' '}
-        <span class={isNoteInView ? 'unseen' : undefined}>{note?.text}</span>
+        {note?.text}
       </p>
       <button type="button" aria-disabled={repairStep.value <= 1} onClick={() => void previousRepairStep()}>
         Back
@@ -85,4 +83,9 @@ export function RepairBar() {
       </button>
     </div>
   );
+}
+
+export function SpokenNotes() {
+  const text = useComputed(() => shownNotes.value.rows.flatMap(({ note }) => note?.text ?? []).join(' '));
+  return <p class="unseen logs-spoken">{text}</p>;
 }

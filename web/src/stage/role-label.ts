@@ -2,7 +2,7 @@
 
 import { MEMBERSHIP, NOTE, REPLICA, ROLE } from '../engine/protocol';
 import { isDeposed, memberOf, type Member } from '../state/roles';
-import type { Box } from './geometry';
+import type { Box, Layout } from './geometry';
 
 /** Indexed by `ROLE`. */
 const ROLE_WORDS = ['follower', 'pre-candidate', 'candidate', 'leader'];
@@ -47,7 +47,8 @@ export interface PlacedRole extends Box {
   isLong: boolean;
 }
 
-export const roleFontSize = (radius: number): number => (radius < 20 ? 11 : 12.5);
+export const roleFontSize = ({ radius, trays }: Layout): number =>
+  trays?.font ?? (radius < 20 ? 11 : radius < 36 ? 12.5 : 15);
 
 export function statesOf(replicas: Float64Array): ReplicaState[] {
   const rows = [...Array(replicas.length / REPLICA.STRIDE).keys()];

@@ -1,6 +1,6 @@
 /** Connects the drawings to the page: its choice of layers, its names, its speed, and the repair in focus. */
 
-import { computed, signal } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import { FLIGHT, type Frame } from '../engine/protocol';
 import { changedFrame, slowFrame } from '../state/paced-frame';
 import { rulesOff } from '../state/rules-off';
@@ -10,6 +10,7 @@ import { logNotes, type LogNotes } from './draw/log-notes';
 import { stageChoice } from './layers';
 import { repairFocus } from './repair-steps';
 import { hasTypeface } from './typeface';
+import { comparedIndex } from '../state/view-choice';
 
 export const logOptions = computed((): FactOptions => {
   const player = playback.value;
@@ -54,3 +55,10 @@ const written = computed(() => {
 });
 
 export const shownNotes = computed(() => (JSON.parse(written.value) as [LogNotes])[0]);
+
+// Stepping through a repair lines up the logs at the compared entry.
+effect(() => {
+  const focus = repairFocus.value;
+  comparedIndex.value =
+    focus && (shownNotes.value.rows[focus.follower]?.repair?.index ?? comparedIndex.peek() ?? 0);
+});

@@ -1,12 +1,13 @@
 /**
- * The signs of messages as shapes, for the canvas of the stage and for picture files. The shape tells the kind:
+ * The signs of messages, for when there are too many to draw them whole. The shape tells the kind:
  *
- * - a square for each entry of an AppendEntries
+ * - a small tile for each entry of an AppendEntries, gray because its term is not known here
  * - a ring for a heartbeat
  * - a diamond for a RequestVote, a hollow one for a PreVote
  * - a crown for a TimeoutNow, which hands the leadership over
  * - a hexagon for a part of a snapshot
- * - a small disc with a tick or a cross for an answer, with a dashed edge for a pre-vote's
+ * - a dot for an accepted AppendEntries
+ * - a small disc with a tick or a cross for any other answer, with a dashed edge for a pre-vote's
  * - an arrowhead for a client's request (filled) and its answer (hollow)
  */
 
@@ -83,19 +84,6 @@ export function signOf(kind: number, note: number, angle: number): number {
   }
 }
 
-/** Whether the sign has a number on it. */
-export const isTray = (sign: number): boolean => sign === SIGN.MANY;
-
-/** That number, as "×7" where there is room, so that it does not look like the number of a replica. */
-export const trayText = (entries: number): string =>
-  entries > 999 ? '1k+' : `${entries < 100 ? '×' : ''}${entries}`;
-
-/** How far a sign extends to the right of its centre, in sign units. Labels begin there. */
-export function reachOf(kind: number, note: number): number {
-  if (kind === KIND.APPEND) return note > 3 ? 13 : 5 + 4.5 * Math.max(1, note);
-  return 9;
-}
-
 /** The layers of a sign, from back to front, and its rotation in steps of which `ANGLES` make a full turn. */
 export function shapeOf(sign: number): { layers: Layer[]; turn: number } {
   if (sign < ARROWS) return { layers: SIGNS[sign] ?? [], turn: 0 };
@@ -123,10 +111,12 @@ const solid = (d: string, fill: Ink, width = 0): Layer[] => [
   { d, fill, ...(width > 0 ? { stroke: fill, width, round: true } : {}) },
 ];
 
-const squares = (entries: number): Layer[] =>
-  Array.from({ length: entries }, (_, i) =>
-    solid(`M${(i - (entries - 1) / 2) * 9 - 3.5}-3.5h7v7h-7z`, 'append', 5),
-  ).flat();
+const tiles = (entries: number): Layer[] =>
+  Array.from({ length: entries }, (_, nth) => {
+    const offset = 3 * ((entries - 1) / 2 - nth);
+    const d = `M${offset - 4} ${-offset - 6.5}h8q4 0 4 4v5q0 4-4 4h-8q-4 0-4-4v-5q0-4 4-4z`;
+    return { d, fill: 'surface', stroke: 'beat', width: 1.75 };
+  });
 
 const answer = (good: boolean, stroke: Ink, dash?: number[]): Layer[] => [
   { d: circle(6.75), fill: 'surface', stroke, width: 1.75, ...(dash ? { dash } : {}) },
@@ -154,12 +144,8 @@ const DIAMOND = 'M0-7.5L7.5 0L0 7.5L-7.5 0Z';
 const SIGNS: Layer[][] = [
   [{ d: circle(5.25), fill: 'surface', stroke: 'beat', width: 2.5 }],
   solid('M0-8.5L8.5 0L0 8.5L-8.5 0Z', 'vote'),
-  squares(1),
-  squares(2),
-  squares(3),
-  // Four or more entries: a wide square with their number on it.
-  solid('M-10-5h20v10h-20z', 'append', 6),
-  answer(true, 'ok'),
+  ...[1, 2, 3, 4].map(tiles),
+  [{ d: circle(3.5), fill: 'ok' }],
   answer(false, 'bad'),
   answer(true, 'vote'),
   answer(false, 'vote'),

@@ -1,24 +1,30 @@
 /**
  * Keeps the stage in step with the state. It draws when it is resized, and otherwise at most once per refresh of the
  * screen, if something has changed. There are no components in between: attributes are set where they differ. Gestures,
- * regions and the marks of cut links are loaded once the cluster runs.
+ * the painter, regions and the marks of cut links are loaded once the cluster runs.
  */
 
-import { effect, signal } from '@preact/signals';
-import { carries, FLIGHT, MAX_NAMED, type Frame } from '../engine/protocol';
-import { frame, onceRunning, playback, playing, settings } from '../state/run';
-import { hovered, selected, type Hover } from '../state/selection';
+import { computed, effect, signal } from '@preact/signals';
+import { carries, FLIGHT, type Frame } from '../engine/protocol';
+import { frame, onceRunning, playback, playing, settings, shownName } from '../state/run';
+import { hovered, selected, trayWindow, type Hover } from '../state/selection';
 import type { PlacedLabels, ShownStage } from './draw/stage-labels';
-import { layOut, zoomOf, type Layout, type StageSize } from './geometry';
+import type { FactOptions } from './draw/facts';
+import { sceneOf } from './frame-scene';
+import { stageChoice } from './layers';
+import { replicaName, zoomOf, type Layout, type StageSize } from './geometry';
 import type { GestureTargets } from './gestures';
 import { Links } from './links';
 import type { Held } from './held';
 import type { Network } from './network';
 import type * as Marks from './network-marks';
-import { Nodes } from './nodes';
-import { painterFor, type Painter } from './painter';
+import { Nodes, svg } from './nodes';
+import type { Painter } from './painter';
 import { palette, watchPalette } from './palette';
-import { askedIn } from './picture';
+import { trafficOf, type PainterUpdate } from './picture';
+import type { Scene } from './scene/scene';
+import { layOutStage, type LayoutOptions } from './stage-layout';
+import { comparedIndex, hasLongCommands, needsLogs, scrolledTo, wantedView } from '../state/view-choice';
 
 export interface Parts {
   root: HTMLElement;
@@ -36,6 +42,22 @@ export const stageLayout = signal<Layout | null>(null);
 export const shownStage = signal<ShownStage | null>(null);
 export const placedLabels = signal<PlacedLabels | null>(null);
 
+export const factOptions = signal<FactOptions>({});
+
+/** Longer commands need wide tiles. */
+const SHORT_COMMAND = 7;
+
+const hidesLogs = computed(() => stageChoice.value.logs === false || frame.value?.hasNoLogs === true);
+
+export const layoutOptions = computed((): LayoutOptions => ({
+  view: wantedView.value,
+  hidesLogs: hidesLogs.value,
+  needsLogs: needsLogs.value,
+  hasLongCommands: hasLongCommands.value,
+}));
+
+export const circleName = (row: number): string => shownName(replicaName(row), 10);
+
 /** The font file, once it has loaded. The painter's worker has fonts of its own. */
 export const typefaceFile = signal<ArrayBuffer | null>(null);
 
@@ -43,7 +65,11 @@ export class StageView {
   readonly #root: HTMLElement;
   readonly #links: Links;
   readonly #nodes: Nodes;
-  readonly #painter: Painter;
+  readonly #circles = svg('g', { class: 'plain-circles' });
+  readonly #canvas: HTMLCanvasElement;
+  /** Until the painter has loaded, its updates are collected. */
+  readonly #unpainted: PainterUpdate = {};
+  #painter: Painter = { send: (update) => void Object.assign(this.#unpainted, update), end: () => undefined };
   readonly #targets: GestureTargets;
   readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
   #layout: Layout | null = null;
@@ -53,6 +79,11 @@ export class StageView {
   /** What the layout and the network were made from. */
   #keys = { layout: '', network: '' };
   #size: StageSize = { width: 0, height: 0 };
+  #ratio = 1;
+  #scene: Scene | null = null;
+  /** What the scene was made from, and the scene as text. */
+  #sceneSources: unknown[] = [];
+  #sceneText = '';
   #held: Held | null = null;
   /** The dropped messages of frames that have not been drawn yet. */
   #dropped: Float64Array[] = [];
@@ -61,8 +92,9 @@ export class StageView {
   constructor({ root, links, marks, canvas, nodes, stroke }: Parts) {
     this.#root = root;
     this.#links = new Links(links, marks);
+    marks.after(this.#circles);
     this.#nodes = new Nodes(nodes);
-    this.#painter = painterFor(canvas);
+    this.#canvas = canvas;
     this.#targets = {
       root,
       links: this.#links,
@@ -70,6 +102,7 @@ export class StageView {
       stroke,
       layout: () => this.#layout,
       frame: () => frame.peek(),
+      scene: () => this.#scene,
       hold: (held) => {
         this.#held = held;
         this.#ask();
@@ -85,6 +118,14 @@ export class StageView {
     void onceRunning(() => import('./gestures')).then(
       (part) => part && new part.Gestures(this.#targets).listen(over.signal),
     );
+    void onceRunning(() => import('./painter')).then((part) => {
+      if (!part || over.signal.aborted) return;
+      this.#painter = part.painterFor(this.#canvas);
+
+      const { typeface, ...state } = this.#unpainted;
+      this.#painter.send(state);
+      if (typeface) this.#painter.send({ typeface });
+    });
     void onceRunning(() => import('./network-marks')).then((part) => {
       this.#marks = part;
       this.#root.style.opacity = '';
@@ -96,8 +137,10 @@ export class StageView {
       typefaceFile.subscribe((typeface) => typeface && this.#painter.send({ typeface })),
       // Another playback has other names.
       playback.subscribe(() => this.#place()),
+      layoutOptions.subscribe(() => this.#place()),
+      effect(watchTrays),
       effect(() => this.#take(frame.value)),
-      ...[playing, settings].map((source) => source.subscribe(() => this.#ask())),
+      ...[playing, settings, factOptions].map((source) => source.subscribe(() => this.#ask())),
       placedLabels.subscribe((labels) => {
         if (labels) this.#nodes.placeRoles(labels.roles);
         this.#ask();
@@ -138,13 +181,11 @@ export class StageView {
     const { clientWidth: width, clientHeight: height } = this.#root;
     if (width === 0 || height === 0) return;
 
-    const toolbar = this.#root.closest('.stage-ring')?.querySelector('.toolbar');
+    const toolbar = this.#root.closest('.stage-ring')?.querySelector('.toolbar, .whole-page');
     const style = toolbar ? getComputedStyle(toolbar) : undefined;
-    const hasToolbar = style && style.display !== 'none' && style.position === 'absolute';
+    const hasToolbar = style !== undefined && style.display !== 'none' && style.position === 'absolute';
     this.#size = { width, height, hasToolbar };
-    this.#painter.send({
-      size: { width, height, ratio: Math.min(3, (devicePixelRatio || 1) * zoomOf(this.#root)) },
-    });
+    this.#ratio = Math.min(3, (devicePixelRatio || 1) * zoomOf(this.#root));
     this.#place();
 
     // The browser paints before the next animation frame. It would show the new nodes without role and term, and
@@ -154,19 +195,24 @@ export class StageView {
 
   #place(): void {
     const now = frame.peek();
-    const { width, height, hasToolbar } = this.#size;
-    if (!now || width === 0) return;
+    const options = layoutOptions.peek();
+    if (!now || this.#size.width === 0) return;
 
     this.#keys = { layout: this.#marks?.layoutKey(now) ?? '', network: '' };
     this.#layout =
-      this.#marks?.layOutFrame(this.#size, now) ??
-      layOut(width, height, now.cuts.length, now.clients, undefined, hasToolbar);
+      this.#marks?.layOutFrame(this.#size, now, options) ??
+      layOutStage(this.#size, { replicas: now.cuts.length, clients: now.clients }, options);
     // Regions get more height. Their marks cannot say so, since each resize removes them for a moment.
     this.#root.classList.toggle('has-regions', this.#layout.regions.length > 0);
-    this.#painter.send({ layout: this.#layout });
+    const { trays } = this.#layout;
+    this.#root.dataset['logs'] = trays ? `${trays.view} of ${trays.columns}` : 'none';
+    this.#painter.send({ layout: this.#layout, size: { ...this.#size, ratio: this.#ratio } });
     this.#links.place(this.#layout);
+    this.#circles.replaceChildren(...plainCircles(this.#layout));
     this.#nodes.place(this.#layout);
+    this.#nodes.show(now);
     stageLayout.value = this.#layout;
+    this.#ask();
   }
 
   #ask(): void {
@@ -193,10 +239,30 @@ export class StageView {
     return true;
   }
 
+  /** The scene, if it has changed. While nothing happens, frames share their records. */
+  #changedScene(now: Frame): PainterUpdate {
+    const [options, pick, hover] = [factOptions.peek(), selected.peek(), hovered.peek()];
+    const sources = [now.replicas, options, pick, hover, this.#marks];
+    if (sources.every((source, nth) => source === this.#sceneSources[nth])) return {};
+    this.#sceneSources = sources;
+
+    const scene = sceneOf(now, circleName);
+    this.#marks?.markScene(scene, now, options, pick, hover);
+    const text = JSON.stringify(scene);
+    if (text === this.#sceneText) return {};
+
+    this.#scene = scene;
+    this.#sceneText = text;
+    const tiles = scene.replicas.flatMap(({ log }) => log?.tiles ?? []);
+    if (tiles.some((tile) => (tile?.command?.length ?? 0) > SHORT_COMMAND)) hasLongCommands.value = true;
+    return { scene };
+  }
+
   #draw(): void {
     const now = frame.peek();
     if (!this.#layout || !now) return;
 
+    const changes = this.#changedScene(now);
     const hasNewNetwork = this.#showNetwork(now);
     const hasNewRoles = this.#nodes.show(now);
     if (this.#network && (hasNewNetwork || hasNewRoles)) {
@@ -206,24 +272,39 @@ export class StageView {
     const pick = selected.peek();
     const chosen = pick?.kind === 'message' ? pick.id : null;
     this.#painter.send({
+      ...changes,
       picture: {
-        now: now.now,
-        replicas: now.replicas,
-        flights: now.flights,
+        ...trafficOf(now),
         dropped: joined(this.#dropped),
-        asked: askedIn(now),
-        names: now.names,
-        marked: [...messagesOf(hovered.peek(), now.flights), ...(chosen === null ? [] : [chosen])],
-        chosen,
-        chosenName: now.message?.id === chosen ? now.message.name : null,
+        marked: [
+          ...new Set([...messagesOf(hovered.peek(), now.flights), ...(chosen === null ? [] : [chosen])]),
+        ],
+        focus: factOptions.peek().focus?.follower,
         held: this.#held,
         paused: !playing.peek(),
-        cards: now.flights.length > MAX_NAMED * FLIGHT.STRIDE ? [] : (placedLabels.peek()?.taken ?? []),
         reducedMotion: this.#still.matches,
       },
     });
     this.#dropped = [];
   }
+}
+
+/** These stand for the replicas until the painter has loaded, and covers them. */
+const plainCircles = ({ replicas, radius }: Layout): Node[] =>
+  replicas.map(({ x, y }) => svg('circle', { cx: x, cy: y, r: radius - 1 }));
+
+/** Asks for the entries that the trays have room for. */
+function watchTrays(): void {
+  const count = stageLayout.value?.trays?.columns ?? 1;
+  const compared = comparedIndex.value;
+  const aroundCompared =
+    compared === null
+      ? undefined
+      : Math.max(1, compared - count + Math.floor(count / 5) + Math.min(2, count - 1));
+  const first = scrolledTo.value ?? aroundCompared;
+
+  const old = trayWindow.peek();
+  if (count !== old?.count || first !== old.first) trayWindow.value = { count, first };
 }
 
 /** The hovered message, or all messages that carry the hovered entry. */

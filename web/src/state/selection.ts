@@ -51,6 +51,9 @@ export function samePick(a: Pick, b: Pick): boolean {
 /** The log indexes on screen. A count of 0 asks for none. */
 export const logWindow = signal<NonNullable<Watch['logs']>>({ first: 1, count: 0 });
 
+/** The log indexes on the stage; null without a stage. */
+export const trayWindow = signal<NonNullable<Watch['trays']> | null>(null);
+
 export interface EventFilter {
   /** How many of the newest events to fetch. 0 asks for none. */
   count: number;
@@ -69,6 +72,7 @@ export const watched = computed<Watch>(() => {
   if (pick?.kind === 'replica') watch.replica = pick.name;
   if (pick?.kind === 'message') watch.message = pick.id;
   if (logWindow.value.count > 0) watch.logs = logWindow.value;
+  if (trayWindow.value) watch.trays = trayWindow.value;
   if (eventFilter.value.count > 0) watch.events = eventFilter.value;
   return watch;
 });

@@ -15,7 +15,7 @@ test('at 400% zoom, the lesson, the stage and the logs can be reached by scrolli
 
   await expect.poll(() => heightOf('.guide-body')).toBeGreaterThan(100);
   await expect.poll(() => heightOf('.scene')).toBeGreaterThan(240);
-  await expect.poll(() => heightOf('.logs-scroller')).toBeGreaterThan(100);
+  await expect.poll(() => page.locator('.scene-field').getAttribute('data-logs')).toMatch(/ of [2-9]$/);
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
 
   await page.mouse.move(160, 24);
@@ -24,10 +24,13 @@ test('at 400% zoom, the lesson, the stage and the logs can be reached by scrolli
 });
 
 test('with forced colors, the logs keep the colors of their terms', async ({ visit }) => {
-  const she = await visit({ at: LESSON, panels: '', forcedColors: 'active' });
+  const she = await visit({ at: LESSON, panels: '', forcedColors: 'active', painted: true });
   const hasFirstTermColor = () =>
-    she.logs.locator('canvas').evaluate((canvas: HTMLCanvasElement) => {
-      const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height);
+    she.stage.locator('canvas').evaluate((canvas: HTMLCanvasElement) => {
+      // A worker owns the canvas, so only a copy can be read.
+      const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d')!;
+      copy.drawImage(canvas, 0, 0);
+      const { data } = copy.getImageData(0, 0, canvas.width, canvas.height);
       return data.some(
         (red, at) => at % 4 === 0 && [red, data[at + 1], data[at + 2]].join() === '158,202,233',
       );

@@ -70,7 +70,7 @@ test('the diagram saves as a self-contained SVG, zooms, pans, fits and follows t
   await she.page.keyboard.press(' ');
   await expect.poll(async () => (await seen(she))[1]).toBeGreaterThan(700);
   await she.page.keyboard.press('0');
-  await she.logs.waitFor();
+  await she.diagram.waitFor({ state: 'detached' });
 });
 
 test('a playback with only messages has a diagram', async ({ visit }) => {

@@ -36,7 +36,7 @@ test('the stage saves as a self-contained SVG and as a PNG of twice its size', a
   expect(found.words).toContainEqual(
     expect.stringMatching(/^Orderly, seed \d+ · 230\.0 ms · run [0-9a-f]{16}$/),
   );
-  expect(found.words).toContainEqual(expect.stringMatching(/^AppendEntries 2$/));
+  expect(found.words).toContainEqual(expect.stringMatching(/^AppendEntries$/));
 });
 
 test('the run returns to its moment after a film is exported or cancelled', async ({ visit }) => {

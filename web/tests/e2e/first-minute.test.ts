@@ -37,13 +37,31 @@ test("Enter alone drives the first visit's story, which ends with a working clus
   await expect.poll(() => boxes(she.stage)).toEqual(stage);
 });
 
-test('the default page has at most 15 controls below its header, and remembers its panels', async ({
+test('the introduction resumes after a reload, with its button in the same place', async ({ visit }) => {
+  const she = await visit({ panels: null, viewport: PHONE });
+  await story(she).getByRole('button', { name: 'Put color=red' }).click();
+  await story(she).getByText('Every log has color=red').waitFor();
+  await expect.poll(() => she.logsOnStage()).toBe('ring of 2');
+  await she.pause();
+  await she.page.waitForURL(/#\d/);
+
+  await she.page.reload();
+  await story(she)
+    .getByRole('button', { name: /^Crash S/ })
+    .waitFor();
+
+  await story(she).getByRole('button', { name: 'Skip' }).click();
+  await she.page.reload();
+  await she.stage.getByRole('button', { name: 'Get', exact: true }).waitFor();
+});
+
+test('the default page has at most 15 controls besides its header and Ring or Table, and remembers its panels', async ({
   visit,
 }) => {
   const she = await visit({ panels: '' });
   await she.stage.getByRole('button', { name: /leads term 1/ }).waitFor();
   const controls = she.page.locator(
-    ':is(button, input, select, a:not(.skip), [role="slider"]):not(.top *):visible',
+    ':is(button, input, select, a:not(.skip), [role="slider"]):not(.top *, .view-switch *):visible',
   );
   for (const size of [PHONE, LAPTOP]) {
     await she.page.setViewportSize(size);
@@ -148,13 +166,15 @@ test('no text on the presented stage is smaller than 24 px at 1080p', async ({ v
   const she = await visit({ panels: '', viewport: { width: 1920, height: 1080 } });
   await she.standsAt(100, ORDERLY);
   await she.picks('Tools', 'Present');
-  const texts = she.page.locator(
-    ':is(.scene text, .scene li, .say p, .standing, .logs-canvas, .logs-names span):visible',
-  );
+  const texts = she.page.locator(':is(.scene text, .say p, .standing):visible');
   const smallest = () =>
     texts.evaluateAll((all) =>
       Math.min(...all.map((one) => parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom)),
     );
   await expect.poll(smallest).toBeGreaterThanOrEqual(24);
-  await expect.poll(() => texts.count()).toBeGreaterThan(20);
+  await expect.poll(() => texts.count()).toBeGreaterThan(5);
+  // The canvas has no text under 11 px, as `scene-layout.test.ts` checks.
+  await expect
+    .poll(() => she.stage.locator('canvas').evaluate((canvas) => 11 * canvas.currentCSSZoom))
+    .toBeGreaterThanOrEqual(24);
 });

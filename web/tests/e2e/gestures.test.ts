@@ -24,6 +24,23 @@ test('a message can be clicked for its fields, dragged along its path and droppe
   await expect.poll(async () => (await she.inFlight()).join()).toContain('S3 to S1, due in 20.0 ms');
 });
 
+test('the wheel and the arrow keys reach early entries, and a button returns to the newest', async ({
+  visit,
+}) => {
+  const she = await visit({ panels: '' });
+  await she.standsAt(900, { ...ORDERLY, workload: { rate: 50 } });
+  const newest = she.stage.getByRole('button', { name: 'Newest entries' });
+
+  await she.replica('S1').locator('.body').hover();
+  await she.page.mouse.wheel(0, -300);
+  await newest.click();
+  await newest.waitFor({ state: 'detached' });
+
+  await she.stage.getByRole('application').press('Home');
+  await she.stage.getByText('S1, index 1: no-op, term 1, committed').waitFor({ state: 'attached' });
+  await newest.waitFor();
+});
+
 test('dragging the crown onto a replica makes it the next leader', async ({ visit }) => {
   const she = await visit();
   await she.setSpeed('1/4');
@@ -76,8 +93,8 @@ test('on a touch screen, a long press opens a menu that stays open, and a tap pi
 
   await she.page.setViewportSize(TABLET);
   await she.standsAt(300, ORDERLY);
-  const box = (await she.logs.locator('canvas').boundingBox())!;
-  // The first entry is below the row of indexes.
-  await she.page.touchscreen.tap(box.x + 12, box.y + 32);
+  // The first entry is right beside the circle.
+  const box = (await she.replica('S1').locator('.body').boundingBox())!;
+  await she.page.touchscreen.tap(box.x + box.width + 30, box.y + box.height / 2);
   await expect.poll(() => she.inspector.getByRole('heading', { level: 2 }).innerText()).toMatch(/^no-op/);
 });

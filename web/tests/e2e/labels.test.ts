@@ -59,7 +59,7 @@ function problemsOnStage(leastCircle: number): string[] {
   const stage = document.querySelector('.scene')!.getBoundingClientRect();
   const bodies = boxesOf('.scene-nodes .body');
   const labels = boxesOf('.replica:not(.unlabelled) .role, .stage-card rect:first-of-type');
-  const controls = boxesOf('.toolbar button, .scene-legend li');
+  const controls = boxesOf('.toolbar button');
   const problems: string[] = labels.length === 0 ? ['no labels'] : [];
 
   for (const { element, box } of bodies) {

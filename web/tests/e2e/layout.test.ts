@@ -3,6 +3,7 @@ import { expect } from 'vitest';
 import figure7 from '../../../crate/scenarios/figure-7.json';
 import { ORDERLY } from '../clusters';
 import { worksAt } from '../learner';
+import { address } from '../parts/share';
 import { test } from './browser';
 import { DESKTOP, PHONE } from './tabs';
 
@@ -69,21 +70,19 @@ test('while the stage is resized, every frame shows the role of each replica', a
   expect(counts).toEqual([5, 5, 5, 5, 5, 5, 5, 5]);
 });
 
-test('on a laptop, the logs are beside the ring, and all of Figure 7 fits with large cells', async ({
-  visit,
-}) => {
+test('on a laptop, one press lines up all of Figure 7, and a link keeps the table', async ({ visit }) => {
   const she = await visit({ panels: '' });
   await she.page.setViewportSize({ width: 1366, height: 768 });
   await she.standsAt(1025, { ...figure7, captions: [] });
-  const [ring, logs] = [await she.stage.locator('.scene').boundingBox(), await she.logs.boundingBox()];
-  expect(logs!.x).toBeGreaterThanOrEqual(ring!.x + ring!.width - 1);
-  // A row's name is as high as its cells.
-  const name = await she.logs.getByRole('img', { name: 'S7' }).boundingBox();
-  expect(name!.height).toBeGreaterThanOrEqual(36);
-  const hidden = await she.logs
-    .getByRole('application')
-    .evaluate((box) => [box.scrollWidth - box.clientWidth, box.scrollHeight - box.clientHeight]);
-  expect(hidden).toEqual([0, 0]);
+  await she.stage.getByRole('button', { name: 'Table' }).click();
+  await expect.poll(() => she.logsOnStage()).toMatch(/^table of 1[2-6]$/);
+  const circle = await she.replica('S7').locator('.body').boundingBox();
+  expect(circle!.height).toBeGreaterThanOrEqual(56);
+
+  await she.picks('View', 'Time tools');
+  const link = await address(she, { layout: 'table' });
+  const other = await visit({ panels: '', at: new URL(link).hash });
+  await expect.poll(() => other.logsOnStage()).toMatch(/^table/);
 });
 
 test('on a laptop, five replicas stay large when the request form opens', async ({ visit }) => {
@@ -96,7 +95,9 @@ test('on a laptop, five replicas stay large when the request form opens', async 
 
     await she.shows('client');
     await she.seesPictures(3);
-    await expect.poll(ring, { message: at }).toEqual(before);
+    // Without a task's card, the form needs a column of its own.
+    if (at === '#play') await expect.poll(() => she.logsOnStage()).toBe('ring of 4');
+    else await expect.poll(ring, { message: at }).toEqual(before);
     const circle = await she.stage.locator('[data-name="S5"] .body').boundingBox();
     expect(circle!.width, at).toBeGreaterThanOrEqual(56);
   }
@@ -125,7 +126,7 @@ test('21 replicas fit at every size', async ({ visit }) => {
 test('nothing covers a replica or its role', async ({ visit }) => {
   const she = await visit();
   const covered = () =>
-    overlaps(she.page, '.toolbar > *, .scene-legend li, .scene-caption, .hint', '.replica :is(.body, .role)');
+    overlaps(she.page, '.toolbar > *, .scene-caption, .hint', '.replica :is(.body, .role)');
   for (const replicas of [5, 9]) {
     await she.page.setViewportSize({ width: 1440, height: 900 });
     await she.standsAt(400, { title: `${replicas} replicas`, replicas, clients: 1, seed: 1 });
@@ -296,6 +297,7 @@ test('on a phone a long caption above a sheet is fully readable, with no line cl
 
 test('the legends of logs and diagram are complete at every size', async ({ visit }) => {
   const she = await visit();
+  await she.picks('View', 'Whole logs');
   /** The list's items that are not clipped. */
   const seen = (marks: Locator) =>
     marks.getByRole('listitem').evaluateAll((items) =>

@@ -52,7 +52,7 @@ test("on a phone a lesson's task and an exercise's goal are visible, whatever wa
   // The task and the logs stay in view beside the form.
   await she.page.getByRole('button', { name: 'Client', exact: true }).click();
   await she.client.getByRole('button', { name: 'Send' }).click({ trial: true });
-  await she.logs.getByRole('application').click({ trial: true });
+  await expect.poll(() => she.logsOnStage()).toMatch(/ of [2-9]$/);
   await lesson(she).getByRole('button', { name: 'Put x = 1' }).click({ trial: true });
   await expect.poll(() => linesInSight(she, 'S1 is a server')).toBeGreaterThan(1);
 
@@ -63,7 +63,9 @@ test("on a phone a lesson's task and an exercise's goal are visible, whatever wa
     await expect.poll(() => goalsOutOfSight(she), { message: title }).toBe(0);
   }
   await she.stage.getByRole('button', { name: 'Why?' }).click({ trial: true });
-  await she.replica('S1').locator('.term').waitFor();
+  // A circle of this size shows its term.
+  const circle = await she.replica('S1').locator('.body').boundingBox();
+  expect(circle!.width).toBeGreaterThanOrEqual(30);
   await exercise(she).getByRole('button', { name: 'Read all' }).click();
   await expect.poll(() => outOfSight(she, '.prose')).toBe(0);
 });

@@ -20,6 +20,7 @@ test('hovering a message highlights its entries, and hovering an entry highlight
   visit,
 }) => {
   const she = await visit();
+  await she.picks('View', 'Whole logs');
   await she.standsAt(230, PUT);
   const canvas = she.logs.locator('.logs-canvas');
   await she.page.mouse.move(700, 60);
@@ -49,6 +50,7 @@ test('logs open beside the diagram or the history, and a request and its entry h
   visit,
 }) => {
   const she = await visit();
+  await she.picks('View', 'Whole logs');
   await she.standsAt(400, PUT);
   await she.page.keyboard.press(';');
   await she.diagram.waitFor();

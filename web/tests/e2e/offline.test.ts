@@ -14,6 +14,8 @@ test('after one visit everything works offline, even from a host without a wasm 
   await she.page.goBack();
   await she.seesLeader();
 
+  await she.page.getByRole('button', { name: 'Skip' }).click();
+
   // Use lazily loaded parts, and a scenario that needs the core's second file.
   await she.chooses('Joint consensus');
   await she.seesLeader();

@@ -15,7 +15,7 @@ test('presenter mode has a large stage, few controls and one key for each comman
   const bar = she.page.getByRole('contentinfo', { name: 'Presenter' });
   await expect.poll(() => bar.isVisible()).toBe(true);
   await expect.poll(() => she.inspector.isVisible()).toBe(false);
-  await expect.poll(() => she.logs.isVisible()).toBe(true);
+  await expect.poll(() => she.logsOnStage()).toMatch(/^ring of [34]$/);
   await expect.poll(async () => (await circle.boundingBox())!.width).toBeGreaterThan(before * 1.2);
 
   // Clicks still hit their target on the enlarged stage.
@@ -50,7 +50,7 @@ test('presenter mode has a large stage, few controls and one key for each comman
   await expect.poll(() => bar.count()).toBe(0);
 });
 
-test('a clicker goes one caption a press, below the title and the legend', async ({ visit }) => {
+test('a clicker goes one caption a press, below the title and the layout switch', async ({ visit }) => {
   const she = await visit();
   await she.seesLeader();
   await she.page.keyboard.press('q');
@@ -59,7 +59,10 @@ test('a clicker goes one caption a press, below the title and the legend', async
   await tour.getByText('A tour with 7 captions').waitFor();
   await she.page.locator('body').press('z');
   await she.page.getByRole('heading', { name: 'Figure 8: an old entry is not counted' }).waitFor();
-  await she.page.getByRole('group', { name: 'Legend', exact: true }).getByText('RequestVote').waitFor();
+  await she.page
+    .getByRole('group', { name: 'Layout' })
+    .getByRole('button', { name: 'Table', pressed: true })
+    .waitFor();
   // The last press goes back before the run has reached the third caption.
   for (const key of ['PageDown', 'PageDown', 'PageDown', 'PageUp']) await she.page.keyboard.press(key);
   await tour.getByText('(b) S1 has crashed').waitFor();

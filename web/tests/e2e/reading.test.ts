@@ -5,6 +5,7 @@ import { test } from './browser';
 
 test('logs of 10,000 entries draw only the visible ones, from the newest to the first', async ({ visit }) => {
   const she = await visit();
+  await she.picks('View', 'Whole logs');
   await she.setSpeed('10');
   await she.opens({
     title: 'Long logs',
@@ -38,6 +39,7 @@ test('logs of 10,000 entries draw only the visible ones, from the newest to the 
 
 test('the logs show the newest entries at any speed', async ({ visit }) => {
   const she = await visit();
+  await she.picks('View', 'Whole logs');
   await she.opens({ ...ORDERLY, title: 'Busy', clients: 3, workload: { rate: 30, gets: 0 } });
   await she.setSpeed('100');
   await expect.poll(() => lastIndex(she)).toBeGreaterThan(100);

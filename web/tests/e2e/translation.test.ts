@@ -38,6 +38,7 @@ test("text stays current under imitations of the browsers' translators", async (
   const pausedRun = async (): Promise<Person> => {
     const she = await visit();
     await she.standsAt(400, ORDERLY);
+    await she.picks('View', 'Whole logs');
     await she.picks('View', 'What clients see');
     return she;
   };

@@ -5,10 +5,12 @@ import { test } from './page';
 test('an embed shows the stage and the transport by default, or else the named panels', async ({ open }) => {
   for (const [at, shown] of Object.entries({
     '?embed': ['Stage', 'Playback controls'],
-    '?embed=logs,stage,events': ['Stage', 'Logs', 'Events'],
+    '?embed=logs,stage,events': ['Stage', 'Events'],
   })) {
     const embed = await open({ at, panels: null });
     await embed.getByRole('button', { name: /leader, term/ }).waitFor();
+    const layout = () => embed.locator('.scene-field').getAttribute('data-logs');
+    await expect.poll(layout).toMatch(at.includes('logs') ? /^table/ : /^ring/);
     await expect.poll(() => regions(embed)).toEqual(shown);
     await expect.poll(() => embed.locator('header.top').count()).toBe(0);
   }

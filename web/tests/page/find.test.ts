@@ -155,5 +155,5 @@ test('closing Find brings back the logs', async ({ visit }) => {
   await she.standsAt(100, ORDERLY);
   await she.picks('View', 'Find');
   await she.find.getByRole('button', { name: 'Close find' }).click();
-  await she.logs.waitFor();
+  await she.find.waitFor({ state: 'detached' });
 });

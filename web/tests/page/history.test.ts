@@ -82,7 +82,7 @@ test('closing the history brings back the logs', async ({ visit }) => {
   const she = await visit();
   await standsOnHistory(she, 800, ASKED);
   await she.history.getByRole('button', { name: 'Close the history' }).click();
-  await she.logs.waitFor();
+  await she.history.waitFor({ state: 'detached' });
   await she.client.getByRole('button', { name: 'History' }).click();
   await she.history.waitFor();
 });

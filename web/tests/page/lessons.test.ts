@@ -315,7 +315,7 @@ test('a link opens a lesson, which closes the open panels and defines its terms'
 test('lesson 4 steps through the repair, and explains it only at its end', async ({ visit }) => {
   const she = await visit({ at: '#lesson.04-the-log' });
   const card = lesson(she);
-  const repair = she.logs.getByRole('group', { name: 'Step through the repair' });
+  const repair = she.stage.getByRole('group', { name: 'Step through the repair' });
   await card.getByRole('button', { name: /^5: / }).click();
   await she.setSpeed('1');
   await card.getByRole('button', { name: 'Elect S2 and reconnect S3' }).click();

@@ -11,8 +11,8 @@ test('stepping through the repair of Figure 7 stops at each step, for one follow
 }) => {
   const she = await visit();
   await she.standsAt(1090, { ...FIGURE_7, captions: [] });
-  await she.logs.getByRole('button', { name: /^Step through/ }).click();
-  const bar = she.logs.getByRole('group', { name: 'Step through the repair' });
+  await she.stage.getByRole('button', { name: /^Step through/ }).click();
+  const bar = she.stage.getByRole('group', { name: 'Step through the repair' });
   const said = () => expect.poll(() => bar.locator('p').innerText());
   await said().toContain('asks if S7 has entry 10 of term 6');
   for (const step of [
@@ -44,7 +44,7 @@ test('screen readers get the tallies and the notes on the logs', async ({ visit 
   await expect
     .poll(() => she.page.locator('.scene-cards').getAttribute('aria-label'))
     .toContain('S1: 1 of 7 votes, needs 4.');
-  await she.logs
+  await she.stage
     .getByText(/S4 denies its vote: S1's log ends at entry 10/)
     .first()
     .waitFor({ state: 'attached' });

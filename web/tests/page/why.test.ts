@@ -60,7 +60,7 @@ test('explains why an entry on a majority is not committed, with the rule and a 
   await she.inspector.getByRole('button', { name: 'What is it waiting for?' }).click();
   await says(she, /^S1 is waiting for an entry of its own term, 3: /);
   await she.page.keyboard.press('Escape');
-  await she.logs.getByRole('application').focus();
+  await she.stage.getByRole('application').focus();
   await she.page.keyboard.press('Home');
   await she.page.keyboard.press('Enter');
   await she.inspector.getByRole('button', { name: 'Why?' }).click();

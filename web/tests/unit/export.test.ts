@@ -3,30 +3,21 @@ import type { InquiryAnswer, JournalFormat } from '../../src/engine/find-protoco
 import { Session } from '../../src/engine/session';
 import { momentsOf, spanOf } from '../../src/export/span';
 import { layOut } from '../../src/stage/geometry';
-import { messagesSvg } from '../../src/stage/messages-svg';
-import type { Palette } from '../../src/stage/palette';
+import { svgGroup } from '../../src/stage/draw/svg';
+import { sceneOf } from '../../src/stage/frame-scene';
+import { movingShapes } from '../../src/stage/moving-shapes';
 import { documentOf } from '../../src/panels/history/file';
-import { askedIn } from '../../src/stage/picture';
 import { escaped } from '../../src/engine/xml';
 import { FIRST_SCENARIO } from '../../src/state/scenarios';
 import { client, frameOf, type FlightLike } from './frames';
 import { realCore } from './real-core';
 
 describe('the messages of a picture', () => {
-  const inks =
-    'bg surface line lineStrong ink ink2 ink3 accent accentSoft ok bad cut vote append beat client';
-  const palette = {
-    ...Object.fromEntries(inks.split(' ').map((name) => [name, name])),
-    font: '"Some Sans", sans-serif',
-  } as Palette;
+  const theme = { color: (ink: string) => ink, font: '"Some Sans", sans-serif', mono: '' };
   const picture = (flights: FlightLike[], more: Parameters<typeof frameOf>[0] = {}) => {
     const frame = frameOf({ now: 5000, flights, ...more });
-    const { now, replicas } = frame;
     const layout = layOut(800, 500, 5, frame.clients);
-    return messagesSvg(
-      { now, replicas, flights: frame.flights, asked: askedIn(frame), crosses: [], layout, palette },
-      (text) => 6 * text.length,
-    );
+    return svgGroup({ x: 0, y: 0, shapes: movingShapes(frame, sceneOf(frame, String), layout) }, theme);
   };
   const flight = (kind: FlightLike['kind'], note = 0): FlightLike => ({
     id: 1,
@@ -34,6 +25,7 @@ describe('the messages of a picture', () => {
     to: 2,
     kind,
     note,
+    index: 1,
     sent: 0,
     arrives: 10_000,
   });
@@ -43,19 +35,19 @@ describe('the messages of a picture', () => {
       (kind) => picture([flight(kind, 1)]),
     );
     expect(new Set(signs).size).toBe(signs.length);
-    expect(signs[0]).toContain('fill="vote"');
-    expect(signs[1]).toContain('fill="append"');
-    expect(signs[2]).toContain('stroke="beat"');
-    expect(signs[3]).toContain('stroke="ok"');
-    expect(signs[4]).toContain('fill="client"');
+    expect(signs[0]).toContain('fill="k-vote"');
+    expect(signs[1]).toContain('>AppendEntries<');
+    expect(signs[2]).toContain('stroke="k-beat"');
+    expect(signs[3]).toContain('fill="ok"');
+    expect(signs[4]).toContain('fill="k-client"');
   });
 
   test('an append of many entries says how many', () => {
-    expect(picture([flight('APPEND', 40)])).toContain('>×40</text>');
+    expect(picture([flight('APPEND', 40)])).toContain('>40 entries</text>');
   });
 
   test('notable messages are labelled', () => {
-    expect(picture([{ ...flight('REQUEST_VOTE'), term: 3 }])).toContain('>RequestVote t3</text>');
+    expect(picture([{ ...flight('REQUEST_VOTE'), term: 3 }])).toContain('>RequestVote for term 3</text>');
     expect(picture([flight('HEARTBEAT')])).not.toContain('</text>');
   });
 

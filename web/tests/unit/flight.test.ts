@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { carries, FLIGHT, flightOf, KIND, MAX_NAMED } from '../../src/engine/protocol';
-import { between, laneBetween, layOut, linkCurve, type Box, type Layout } from '../../src/stage/geometry';
+import { between, laneBetween, layOut, linkCurve, type Layout } from '../../src/stage/geometry';
 import { heldAt } from '../../src/stage/held';
 import { linkAt, messageAt, REACH, replicaAt } from '../../src/stage/hit';
-import { placeLabels, type LabelRequest, type Written } from '../../src/stage/message-labels';
+import { flightsOf } from '../../src/stage/frame-flights';
+import { sceneOf } from '../../src/stage/frame-scene';
+import { placeFlight } from '../../src/stage/scene/flights';
 import { inDueOrder, neighbour } from '../../src/stage/message-lines';
 import { nameOf, sentenceOf, signedMilliseconds } from '../../src/stage/message-names';
 import { signOf } from '../../src/stage/signs';
@@ -155,64 +157,41 @@ describe('the list of messages', () => {
   });
 });
 
-describe('names beside the signs', () => {
-  const request = (id: number, x: number, y: number, always = false): LabelRequest => ({
-    id,
-    x,
-    y,
-    text: 'name',
-    width: 90,
-    reach: 9,
-    always,
-  });
-  const signs = (requests: LabelRequest[]): Box[] =>
-    requests.map(({ x, y }) => ({ x: x - 9, y: y - 7, width: 18, height: 14 }));
-  const clash = (a: Box, b: Box) =>
-    a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-  const place = (
-    requests: LabelRequest[],
-    memory: Parameters<typeof placeLabels>[3] = new Map(),
-  ): Written[] => placeLabels(requests, signs(requests), layout, memory);
+describe('the titles of messages', () => {
+  const broadcast = [1, 2, 3, 4].map((to) => flight(to, 0, to));
+  const titled = (flights: FlightLike[], now = 5_000) =>
+    flightsOf(frameOf({ now, flights }))
+      .filter(({ title }) => title)
+      .map(({ id }) => id);
 
-  it('cover neither each other nor another sign nor a circle', () => {
-    const requests = Array.from({ length: MAX_NAMED }, (_, i) =>
-      request(i, 420 + (i % 4) * 50, 180 + Math.floor(i / 4) * 30),
-    );
-    const written = place(requests);
-    expect(written.length).toBeGreaterThan(3);
-    for (const [i, a] of written.entries()) {
-      for (const b of written.slice(i + 1)) expect(clash(a, b)).toBe(false);
-      for (const [k, sign] of signs(requests).entries())
-        if (requests[k]!.id !== a.id) expect(clash(a, sign)).toBe(false);
-      for (const spot of layout.replicas)
-        expect(clash(a, { x: spot.x - 8, y: spot.y - 8, width: 16, height: 16 })).toBe(false);
-    }
+  it('appear once for a broadcast, so that they do not cover each other', () => {
+    expect(titled(broadcast)).toHaveLength(1);
   });
 
-  it('keep their previous side', () => {
-    const memory: Parameters<typeof placeLabels>[3] = new Map();
-    const first = request(2, 600, 300);
-    place([request(1, 640, 300), first], memory);
-    const alone = place([first], memory);
-    expect(alone[0]!.x).toBeLessThan(600);
+  it('stay with the same message', () => {
+    expect(titled(broadcast.slice(1).reverse(), 9_000)).toEqual(titled(broadcast));
   });
 
   it('are always shown for a hovered message', () => {
-    const crowd = Array.from({ length: 30 }, (_, i) => request(i, 600 + i, 300, i === 29));
-    expect(place(crowd).some(({ id }) => id === 29)).toBe(true);
+    const crowd = frameOf({
+      flights: Array.from({ length: MAX_NAMED + 1 }, (_, id) => flight(id, 0, 1, { index: 7 })),
+    });
+    expect(flightsOf(crowd)).toEqual([]);
+    expect(flightsOf(crowd, [9], [9])).toMatchObject([
+      { id: 9, title: 'AppendEntries 7', isPointedAt: true },
+    ]);
   });
 
   it('stay inside the stage', () => {
-    for (const box of place([request(1, 995, 300, true), request(2, 3, 598, true)])) {
-      expect(box.x).toBeGreaterThanOrEqual(0);
-      expect(box.x + box.width).toBeLessThanOrEqual(1000);
-      expect(box.y + box.height).toBeLessThanOrEqual(600);
-    }
+    const frame = frameOf({ flights: [flight(1, client(0), 1, { kind: 'CLIENT_REQUEST' })] });
+    const [request] = flightsOf({ ...frame, names: ['put a-very-long-key=and-its-value'] });
+    const { box } = placeFlight(request!, sceneOf(frame, String), layOut(390, 300, 5, 1));
+    expect(Math.min(box.x, box.y, 390 - box.x - box.width)).toBeGreaterThanOrEqual(0);
   });
 });
 
 describe('signs', () => {
-  it('show up to three entries, and from four on a number', () => {
+  it('show up to three entries, and from four on a stack', () => {
     const of = (entries: number) => signOf(KIND.APPEND, entries, 0);
     expect(new Set([of(1), of(2), of(3), of(4)]).size).toBe(4);
     expect(of(4)).toBe(of(400));

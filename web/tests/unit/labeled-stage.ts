@@ -5,10 +5,12 @@ import { layOutFrame } from '../../src/stage/frame-layout';
 import { controlBoxes, replicaName, type Box, type StageSize } from '../../src/stage/geometry';
 import { networkOf } from '../../src/stage/network';
 import { roleLabel, statesOf } from '../../src/stage/role-label';
+import { trayBox } from '../../src/stage/scene/trays';
+import type { LayoutOptions } from '../../src/stage/stage-layout';
 import { isLeader } from '../../src/state/roles';
 
-export function labelsOf(frame: Frame, size: StageSize) {
-  const layout = layOutFrame(size, frame);
+export function labelsOf(frame: Frame, size: StageSize, options: LayoutOptions = {}) {
+  const layout = layOutFrame(size, frame, options);
   const network = networkOf(frame);
   const replicas = statesOf(frame.replicas).map((state, row) => ({
     name: replicaName(row),
@@ -44,8 +46,11 @@ export function labelProblems({ layout, network, roles, cards }: ReturnType<type
     }
 
     const gaps = [
-      ...layout.replicas.map(
-        (spot) => distance(label, { ...spot, width: 0, height: 0 }) - layout.timerRadius,
+      ...layout.replicas.map((spot) =>
+        Math.min(
+          distance(label, { ...spot, width: 0, height: 0 }) - layout.timerRadius,
+          layout.trays ? distance(label, trayBox(spot, layout.trays)) : Infinity,
+        ),
       ),
       ...layout.clients.map(({ x, y, halfWidth, halfHeight }) =>
         distance(label, {

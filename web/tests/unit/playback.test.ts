@@ -10,6 +10,7 @@ import { frameAt, stretchOf } from '../../src/engine/playback/views';
 import { KIND, REPLICA } from '../../src/engine/protocol';
 import { programOf, withFiles } from '../../src/share/program-files';
 import { programFile, readProgramFile } from '../../src/share/shared-program';
+import { sceneOf } from '../../src/stage/frame-scene';
 import { randomBelow, seeds } from './random';
 
 const entries = (...terms: number[]) => terms.map((term) => ({ term, text: 'x' }));
@@ -30,6 +31,21 @@ const RUN: Playback = {
 
 const tape = new Tape(RUN.header, RUN.events);
 const WATCH = { logs: { first: 1, count: 2 }, events: { count: 9 }, message: 1 };
+
+test("each tray shows its own replica's entry, even if a bug gave two entries one index and term", () => {
+  const buggy = new Tape(RUN.header, [
+    { at: 1, type: 'log', member: 'a', from: 1, entries: [{ term: 1, text: 'x=1' }] },
+    { at: 1, type: 'log', member: 'b', from: 1, entries: [{ term: 1, text: 'x=2' }] },
+    { at: 2, type: 'state', member: 'b', commitIndex: 1 },
+  ]);
+  const { replicas } = sceneOf(frameAt(buggy, 2, 2, { trays: { count: 2 } }), String);
+
+  expect(replicas.map(({ log }) => log?.tiles)).toEqual([
+    [{ term: 1, command: 'x=1', state: 'pending' }, null],
+    [{ term: 1, command: 'x=2', state: 'committed' }, null],
+  ]);
+  expect(replicas[0]!.term).toBeUndefined();
+});
 
 test('every moment is reproduced, and unreported state is unknown', () => {
   const [late, early] = [frameAt(tape, 60, 25, WATCH), frameAt(tape, 25, 25, WATCH)];

@@ -4,14 +4,13 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';
 import type { Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { directionsOf } from '../../src/stage/directions';
+import { flightShapes } from '../../src/stage/scene/flights';
 import { cardContents } from '../../src/stage/draw/card-contents';
 import { logsOfFrame } from '../../src/stage/draw/frame-logs';
 import { drawLogs } from '../../src/stage/draw/log-rows';
 import { svgFile } from '../../src/stage/draw/svg';
 import { PRINT_THEME } from '../../src/stage/draw/theme';
 import { laneBetween, layOut } from '../../src/stage/geometry';
-import { flightRecords } from './frames';
 import { labelProblems, labelsOf } from './labeled-stage';
 import { realCore } from './real-core';
 import { frameOf } from './replies';
@@ -237,15 +236,14 @@ test('a side that goes by an outdated configuration says whose it is', () => {
   ]);
 });
 
-test('the arrow of a paused message ends at its receiver', () => {
+test('the arrow ahead of a message ends at its receiver', () => {
   const layout = layOut(900, 500, 3, 0);
-  const [arrow] = directionsOf(
-    layout,
-    flightRecords([{ id: 1, kind: 'APPEND', from: 2, to: 0, sent: 0, arrives: 10 }]),
-    5,
-  );
+  const flights = [{ from: 2, to: 0, progress: 0.5, cargo: { kind: 'snapshot' } } as const];
+  const head = flightShapes({ replicas: [], clients: [], first: 1, flights }, layout).find(
+    (shape) => shape.kind === 'group',
+  )!;
   const { b } = laneBetween(layout, 2, 0);
-  expect(arrow?.d).toContain(`L${b.x} ${b.y}L`);
+  expect(Math.hypot(head.x - b.x, head.y - b.y)).toBeLessThan(0.1);
 });
 
 test('in a file, a command stays text', () => {

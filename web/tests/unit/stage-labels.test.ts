@@ -3,8 +3,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';
 import type { Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { between, clientName, layOut, linkCurve, replicaName, type Box } from '../../src/stage/geometry';
+import { clientName, layOut, linkCurve, replicaName, type Box } from '../../src/stage/geometry';
 import { layOutLabels } from '../../src/stage/label-layout';
+import { alongLane } from '../../src/stage/lane-position';
 import { networkOf, networkSentences, singleCuts } from '../../src/stage/network';
 import { frameOf as sketched } from './frames';
 import { distance, labelProblems, labelsOf } from './labeled-stage';
@@ -98,7 +99,7 @@ test('a small cluster has all of its roles, even beside a lesson on a phone', ()
 
 function rolesOnLinks({ layout, roles }: ReturnType<typeof labelsOf>): unknown[] {
   const links = layout.order.flatMap((a) => layout.order.slice(0, a).map((b) => linkCurve(layout, a, b)));
-  const points = links.flatMap(({ a, b }) => Array.from({ length: 21 }, (_, nth) => between(a, b, nth / 20)));
+  const points = links.flatMap((link) => Array.from({ length: 21 }, (_, nth) => alongLane(link, nth / 20)));
   const isOnLink = (role: Box) =>
     points.some(({ x, y }) => distance(role, { x, y, width: 0, height: 0 }) === 0);
 

@@ -73,6 +73,7 @@ test('a variable, a line number, a message and a log cell each lead to the lines
   await reads(she, '.walk .effect', /^sends AppendEntries/);
   await reads(she, '.cm-current', /sendto/);
 
+  await she.picks('View', 'Whole logs');
   await she.logs.locator('canvas').click({ position: { x: 16, y: 35 } });
   await reads(she, '.inspector .origin', /^Written at/);
   await isAccessible(she);

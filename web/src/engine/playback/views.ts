@@ -1,5 +1,5 @@
 /** What the page's panels ask of a run, answered from a tape. A number that the source does not tell is −1. */
-import { firstFollowed } from '../followed-index';
+import { firstFollowed, firstInTrays } from '../followed-index';
 import { OUTCOME } from '../outcomes';
 import { CELLS, SHADE, STATE, type Stretch, type StretchInquiry } from '../diagram-protocol';
 import {
@@ -128,6 +128,8 @@ export function frameAt(
       ),
     }),
     ...(watch.logs && { logs: logsOf(tape.standingsAt(now), glance.replicas, watch.logs) }),
+    ...(watch.trays && { trays: traysOf(tape.standingsAt(now), glance.replicas, watch.trays) }),
+    hasNoLogs: !tape.standings.some((own) => own.findLast(({ length }) => length > 0)),
     ...(watch.events && { eventList: linesAt(tape, now, watch.events) }),
   };
 }
@@ -180,6 +182,22 @@ function logsOf(
     );
   });
   return { first, count, terms };
+}
+
+function traysOf(
+  standings: Standing[],
+  replicas: Float64Array,
+  wanted: NonNullable<Watch['trays']>,
+): NonNullable<Frame['trays']> {
+  const first = wanted.first ?? firstInTrays(replicas, wanted.count);
+  const logs = standings.map(({ log, length }) => {
+    const entries = Array.from({ length: wanted.count }, (_, column): [number, string] => {
+      const entry = first + column <= length ? log[first + column - 1] : undefined;
+      return entry ? [entry.term, entryText(entry.text)] : [0, ''];
+    });
+    return { index: length, term: log[length - 1]?.term || -1, commit: 0, entries };
+  });
+  return { first, logs };
 }
 
 export function linesAt({ lines }: Tape, now: number, filter: NonNullable<Watch['events']>): EventView[] {

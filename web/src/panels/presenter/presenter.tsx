@@ -75,11 +75,11 @@ function toggleClient(): void {
 const faster = (direction: 1 | -1) => () =>
   transport.choose(neighbouringSpeed(transport.speed.value, direction));
 
-export function PresenterBar({ legend }: { legend: ComponentChildren }) {
+export function PresenterBar({ tools }: { tools: ComponentChildren }) {
   useLayoutEffect(followClicker, []);
   return (
     <>
-      <PresenterHead>{legend}</PresenterHead>
+      <PresenterHead>{tools}</PresenterHead>
       <Controls />
     </>
   );

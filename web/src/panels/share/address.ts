@@ -15,6 +15,7 @@ import { FREE_PLAY } from '../../state/scenarios';
 import { selected } from '../../state/selection';
 import { openDialog, type DialogName } from '../../ui/dialogs';
 import { bottomPanels, view, workbench } from '../view';
+import { chosenView } from '../../state/view-choice';
 import { openText } from '../open-text';
 import { isOpeningRunUntouched, noteOpeningRun } from './opening-run';
 import { openShared } from './opening';
@@ -68,7 +69,14 @@ export async function syncAddress(restore?: () => Promise<void>): Promise<void> 
   let later: ReturnType<typeof setTimeout> | undefined;
   effect(() => {
     // Everything that the URL holds, except the settings, which change along with these.
-    const seen = [frame.value, changes.value, selected.value, view.value, bottomPanels.value];
+    const seen = [
+      frame.value,
+      changes.value,
+      selected.value,
+      view.value,
+      bottomPanels.value,
+      chosenView.value,
+    ];
     if (seen[0] === null || goingTo.value !== null) return;
     later ??= setTimeout(
       () => {

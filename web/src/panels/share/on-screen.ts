@@ -14,6 +14,7 @@ import { bundledScenarios } from '../../state/scenarios';
 import { selected } from '../../state/selection';
 import { title } from '../open-text';
 import { bottomPanels, view } from '../view';
+import { chosenView } from '../../state/view-choice';
 import { SECRET_RUN_ERROR, isSecret } from '../../state/export-run';
 
 /** Fields that a later version added to the current run. Sharing it again passes them on. */
@@ -110,5 +111,8 @@ function viewNow(): SharedView {
   const [foot = 'logs', beside] = seen.reverse();
   if (foot !== 'logs' || beside !== undefined) shown.foot = foot;
   if (beside !== undefined) shown.beside = beside;
+
+  const layout = chosenView.peek();
+  if (layout) shown.layout = layout;
   return shown;
 }

@@ -15,6 +15,7 @@ import { GRADER_SPEED } from '../../state/transport';
 import { openText } from '../open-text';
 import { replicaIndex } from '../cluster-status';
 import { areBottomPanelsRestored, bottomPanels, opened, room, view } from '../view';
+import { chosenView } from '../../state/view-choice';
 import { inheritFields } from './on-screen';
 import { isOpenedAnew } from '../../state/storage';
 
@@ -85,6 +86,9 @@ function show(shown: SharedView): void {
   if (name?.startsWith('C')) selected.value = { kind: 'client', name };
   else if (name && replicaIndex(frame.peek(), name) >= 0) selected.value = { kind: 'replica', name };
   if (shown.panel || room.peek() === 'phone') view.value = shown.panel ?? null;
+  if (shown.layout) chosenView.value = shown.layout;
+  else if (shown.panel === 'logs' && !shown.foot && room.peek() !== 'phone') chosenView.value = 'table';
+
   const { foot = 'logs', beside = foot } = shown;
   const linked = beside === foot ? [foot] : [beside, foot];
   // Links cannot name Find or the branches, and a reload must not close them.

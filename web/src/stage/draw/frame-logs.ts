@@ -4,6 +4,7 @@ import type { Repair } from '../../engine/mechanisms';
 import { REPLICA, type Frame, type Violation } from '../../engine/protocol';
 import { isLeader, leaderRow } from '../../state/roles';
 import { ms, withoutMicroseconds } from '../../ui/format';
+import { commandOf, isCommitted } from '../entries';
 import { replicaName } from '../geometry';
 import { hasSymbol, type LegendSymbol } from '../layers';
 import { namerOf, type FactFrame, type FactOptions, type RepairPart } from './facts';
@@ -30,10 +31,7 @@ const MAX_OF_CHANGE = 26;
 
 /** "put color=red" as "color=red", cut to the width of a cell. */
 export const commandText = (text: string, isChange = false): string =>
-  shortened(
-    text.replace(/^configuration |^open a (?=session$)|^put (?=[^=]*=)| \(session \d+, command \d+\)$/g, ''),
-    isChange ? MAX_OF_CHANGE : MAX_LETTERS,
-  );
+  shortened(commandOf(text), isChange ? MAX_OF_CHANGE : MAX_LETTERS);
 
 export function logsOfFrame(
   frame: LogsFrame,
@@ -131,10 +129,4 @@ function repairedCell(
     text: textOf && commandText(old.text),
     style: part === 'match' ? 'dashed' : 'removed',
   };
-}
-
-/** A crash resets commitIndex, but undoes no commit. A replica that is down shows what it knew, and learns nothing. */
-export function isCommitted({ replicas }: Pick<Frame, 'replicas'>, row: number, index: number): boolean {
-  const at = row * REPLICA.STRIDE;
-  return index <= replicas[at + (replicas[at + REPLICA.UP] ? REPLICA.COMMIT : REPLICA.COMMIT_AT_CRASH)]!;
 }

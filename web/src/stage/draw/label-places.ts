@@ -2,6 +2,7 @@
 
 import {
   clamp,
+  linkCurve,
   type Box,
   type Lane,
   type Layout,
@@ -9,7 +10,7 @@ import {
   type ReplicaSpot,
   type Size,
 } from '../geometry';
-import { centerOf, pointBox, SPACING, type Outline } from '../label-layout';
+import { centerOf, pointBox, SPACING, touches, type Outline } from '../label-layout';
 import { alongLane } from '../lane-position';
 
 export const ROLE_HEIGHT = 16;
@@ -90,6 +91,17 @@ export function isInsideRing(box: Box, { replicas, order, regions }: Layout): bo
     ({ y }: Point) => y > box.y + box.height,
   ];
   return !isBeyond.some((test) => replicas.every(test));
+}
+
+/** Whether a box lies on one of the links that a ring shows. */
+export function isOnLink(box: Box, layout: Layout): boolean {
+  if (!isInsideRing(box, layout)) return false;
+
+  const shares = Array.from({ length: 21 }, (_, nth) => nth / 20);
+  const links = layout.replicas.flatMap((_, a) =>
+    layout.replicas.slice(0, a).map((_, b) => linkCurve(layout, a, b)),
+  );
+  return links.some((link) => shares.some((share) => touches(box, pointBox(alongLane(link, share)))));
 }
 
 export const placesAlong = (lane: Lane, shares: number[], size: Size, stage: Size): Box[] =>

@@ -1,10 +1,13 @@
 /** Collects the labels of a moment, with the places that each may take, for `label-layout.ts` to choose from. */
 
 import { between, clamp, type Layout, type Point } from '../geometry';
-import { boxOf, centerOf, layOutLabels, outlinesOf, pointBox } from '../label-layout';
-import type { Network } from '../network';
+import { boxOf, centerOf, layOutLabels, outlinesOf, pointBox, trayOutlines } from '../label-layout';
+import { networkOn, type Network } from '../network';
 import { sidesOf, wallsOf } from '../partition';
 import { roleFontSize, type PlacedRole, type RoleLabel, type RoleParts } from '../role-label';
+import { drawComparison } from '../scene/notes';
+import type { Comparison } from '../scene/scene';
+import { COMPACT, crownReach, isBeside, labelHeight, sizesOf, trayBox } from '../scene/trays';
 import { crosses } from '../stroke';
 import { cardContents, type CardContent, type Room } from './card-contents';
 import { drawNote, drawStore } from './cards';
@@ -16,19 +19,21 @@ import {
   centeredAt,
   cheapestFirst,
   isInsideRing,
+  isOnLink,
   nearestFirst,
   placesAround,
   ROLE_HEIGHT,
 } from './label-places';
 import { cutLabels, linkLabels, regionLabels } from './network-labels';
-import type { Box, Drawing, Placed, Shape } from './shapes';
+import { grouped, type Box, type Drawing, type Placed, type Shape } from './shapes';
 import { textWidth } from './text';
+import { atTray, linesOf } from './tray-labels';
 
 /** What the stage shows below its labels. */
 export interface ShownStage {
   layout: Layout;
   network: Network;
-  replicas: { name: string; label: RoleLabel; hasCrown: boolean }[];
+  replicas: { name: string; label: RoleLabel; hasCrown: boolean; isDeposed?: boolean }[];
 }
 
 /** A card, and a shorter form for when it does not fit. */
@@ -42,6 +47,7 @@ export interface PlacedLabels {
   cards: Card[];
   /** The boxes of all labels, crowns and walls. */
   taken: Box[];
+  madeFor: Layout;
 }
 
 function roomOf({ width, height, radius, replicas, regions }: Layout): Room {
@@ -62,22 +68,27 @@ export function stageCards(frame: FactFrame, layout: Layout, options: FactOption
 
 const idOf = ({ kind, owner }: CardContent): string => `${kind}-${owner}`;
 
-export function stageLabels(stage: ShownStage, contents: StageCard[]): PlacedLabels {
-  const { layout, network, replicas } = stage;
+export function stageLabels(
+  stage: ShownStage,
+  contents: StageCard[],
+  comparison?: Comparison | null,
+): PlacedLabels {
+  const { layout, replicas } = stage;
+  const network = networkOn(layout, stage.network);
   const names = replicas.map(({ name }) => name);
-  const outlines = outlinesOf(layout);
 
   // For a moment after another run opens, the cards may still be those of a larger cluster.
   const seen = contents.filter((card) => !card.isUnseen && hasOwners(card, layout));
 
   // What seldom changes comes first, so that it stays where it is while notes come and go.
   const labels = [
-    ...replicas.map(({ label }, row) => roleOf(label, row, layout)),
+    ...replicas.map(({ label }, row) => roleOf(label, row, stage)),
     ...regionLabels(network, layout),
     ...linkLabels(network, layout),
-    ...seen.map((card) => cardLabel(card, importanceOf(card, seen), layout)),
+    ...seen.map((card) => cardLabel(card, importanceOf(card, seen), stage)),
     ...cutLabels(network, layout, names),
   ];
+  if (comparison && comparison.replica < replicas.length) labels.push(comparisonLabel(comparison, layout));
 
   const walls = wallsOn(layout, network.cuts);
   for (const label of labels) {
@@ -97,21 +108,64 @@ export function stageLabels(stage: ShownStage, contents: StageCard[]): PlacedLab
     const place = places[nth];
     if (!place || nth < replicas.length) return [];
 
-    const pointer = label.hasPointer ? pointerTo(centerOf(outlines[label.owners![0]!]!), place) : [];
+    const pointer =
+      label.hasPointer && place.shapes[0]?.stroke
+        ? pointerTo(nearestPoint(label.owners![0]!, place, layout), place)
+        : [];
     return [{ ...label, ...place, shapes: [...pointer, ...place.shapes] }];
   });
 
   const boxes = places.filter((place) => place !== undefined).map(boxOf);
-  return { roles, cards, taken: [...boxes, ...obstacles] };
+  return { roles, cards, taken: [...boxes, ...obstacles], madeFor: layout };
+}
+
+const leads = ({ replicas }: ShownStage, row: number): boolean =>
+  replicas[row]!.hasCrown && !replicas[row]!.isDeposed;
+
+/** The point on the line through a replica's circle and tray that is nearest to a card. */
+function nearestPoint(slot: number, card: Box, layout: Layout): Point {
+  const center = centerOf(outlinesOf(layout)[slot]!);
+  const tray = trayOutlines(layout)[slot];
+  return tray && isBeside(layout.replicas[slot]!)
+    ? { x: clamp(centerOf(card).x, tray.x, tray.x + tray.width), y: center.y }
+    : center;
+}
+
+/** It names both replicas, so it may stand a little apart. */
+function comparisonLabel(comparison: Comparison, layout: Layout): StageLabel {
+  const outline = trayOutlines(layout)[comparison.replica] ?? outlinesOf(layout)[comparison.replica]!;
+  const own = sizesOf(layout);
+  const smaller = own.font > COMPACT.font ? [{ ...COMPACT, tile: own.tile, font: own.font - 2 }] : [];
+  const drawings = [own, ...smaller].map((sizes) => drawComparison(comparison, sizes));
+
+  const find = ({ width, height }: Drawing): Box[] => {
+    const grid: Box[] = [];
+    for (let x = layout.width - width - 4; x >= 0; x -= 16) {
+      for (let y = 2; y + height <= layout.height; y += 12) grid.push({ x, y, width, height });
+    }
+
+    const isOffLinks = (place: Box) =>
+      layout.trays?.view === 'table' ? place.x > outline.x : !isInsideRing(place, layout);
+    return nearestFirst(grid.filter(isOffLinks), centeredAt(centerOf(outline), { width, height }, layout));
+  };
+  const places = placesOf(drawings, (size) =>
+    cachedPlaces(layout, ['comparison', comparison.replica, size.width].join(), () => find(size)),
+  );
+  return { id: 'comparison', importance: IMPORTANCE.answer, places };
 }
 
 /** A role has no shapes, since its text is part of the replica's button. */
-function roleSize(parts: RoleParts, { radius }: Layout): Drawing {
-  const width = textWidth(parts.join(''), { size: roleFontSize(radius), bold: true });
-  return { width: Math.ceil(width) + 2, height: ROLE_HEIGHT, shapes: [] };
+function roleSize(parts: RoleParts, layout: Layout): Drawing {
+  const width = textWidth(parts.join(''), { size: roleFontSize(layout), bold: true });
+  return {
+    width: Math.ceil(width) + 2,
+    height: layout.trays ? labelHeight(layout.trays) : ROLE_HEIGHT,
+    shapes: [],
+  };
 }
 
-function roleOf({ long, short }: RoleLabel, row: number, layout: Layout): StageLabel {
+function roleOf({ long, short }: RoleLabel, row: number, stage: ShownStage): StageLabel {
+  const { layout } = stage;
   const spot = layout.replicas[row]!;
   const isOrdinary = long.join('') === 'Follower';
   const longSize = roleSize(long, layout);
@@ -119,12 +173,22 @@ function roleOf({ long, short }: RoleLabel, row: number, layout: Layout): StageL
 
   function* places(): Generator<Placed> {
     const usual = byRole(spot, shortSize, layout);
-    if (layout.regions.length === 0) yield placedAt(byRole(spot, longSize, layout), longSize);
-    yield placedAt(usual, shortSize);
+    const reserved = [longSize, shortSize].flatMap((size) =>
+      atTray(layout, row, 'role', size, leads(stage, row)),
+    );
+    yield* reserved.filter((place) => !isOrdinary || !isOnLink(place, layout));
+    if (isOrdinary && layout.trays && (layout.trays.view === 'table' || layout.replicas.length > 9)) return;
 
-    const around = placesAround(outlinesOf(layout)[row]!, shortSize, [4, 11], layout);
+    if (!layout.trays) {
+      if (layout.regions.length === 0) yield placedAt(byRole(spot, longSize, layout), longSize);
+      yield placedAt(usual, shortSize);
+    }
+
+    const around = placesAtReplica(row, shortSize, isOrdinary ? [4, 11] : [4, 11, 2, 16], layout);
     const overLinks: Placed[] = [];
     for (const place of nearestFirst(around, usual)) {
+      // The text and its outline reach a little below their line.
+      if (layout.trays && place.y + place.height > layout.height - 4) continue;
       if (isInsideRing(place, layout)) overLinks.push(placedAt(place, shortSize));
       else yield placedAt(place, shortSize);
     }
@@ -135,6 +199,11 @@ function roleOf({ long, short }: RoleLabel, row: number, layout: Layout): StageL
 
   const importance = isOrdinary ? IMPORTANCE.follower : IMPORTANCE.role;
   return { id: `role-${row}`, importance, owners: [row], places };
+}
+
+function placesAtReplica(row: number, size: Drawing, gaps: number[], layout: Layout): Box[] {
+  const outlines = [outlinesOf(layout)[row], trayOutlines(layout)[row]];
+  return outlines.flatMap((outline) => (outline ? placesAround(outline, size, gaps, layout) : []));
 }
 
 function hasOwners(card: CardContent, { replicas, clients }: Layout): boolean {
@@ -152,7 +221,8 @@ function importanceOf(card: CardContent, all: CardContent[]): number {
   return hasTwin ? IMPORTANCE.store : IMPORTANCE.uniqueStore;
 }
 
-function cardLabel(card: StageCard, importance: number, layout: Layout): StageLabel {
+function cardLabel(card: StageCard, importance: number, stage: ShownStage): StageLabel {
+  const { layout } = stage;
   const slot = card.owner + (card.kind === 'client' ? layout.replicas.length : 0);
   const drawings = drawingsOf(card, layout);
   if (card.shorter) drawings.push(...drawingsOf(card.shorter, layout).slice(-2));
@@ -169,6 +239,15 @@ function cardLabel(card: StageCard, importance: number, layout: Layout): StageLa
 
   // A narrower card outside the ring is better than a wide one that hides messages.
   function* places(): Generator<Placed> {
+    const { trays } = layout;
+    if (trays && (card.kind === 'store' || card.kind === 'note')) {
+      const lines = [card, card.shorter].flatMap((form) => (form ? linesOf(form, trays) : []));
+      for (const line of lines) yield* atTray(layout, slot, card.kind, line, leads(stage, slot));
+
+      // The left of a table is for messages.
+      if (trays.view === 'table' && importance === IMPORTANCE.store) return;
+    }
+
     const inside: Placed[] = [];
     for (const place of everywhere()) {
       if (isInsideRing(pointBox(centerOf(place)), layout)) inside.push(place);
@@ -196,13 +275,29 @@ function drawingsOf(card: CardContent, layout: Layout): Drawing[] {
         )
       : widths.map((widest) => drawNote({ ...card.look, widest }));
 
-  return drawings.filter(({ width }, nth) => width !== drawings[nth - 1]?.width);
+  const distinct = drawings.filter(({ width }, nth) => width !== drawings[nth - 1]?.width);
+  return distinct.map((drawing) => enlarged(drawing, Math.max(1, roleFontSize(layout) / 13)));
+}
+
+/** The group has the frame's stroke, from which the pointer takes its color. */
+function enlarged({ width, height, shapes }: Drawing, scale: number): Drawing {
+  return {
+    width: Math.ceil(width * scale),
+    height: Math.ceil(height * scale),
+    shapes: [{ ...grouped(shapes), scale, stroke: shapes[0]?.stroke }],
+  };
 }
 
 /** A store is below the role and a note above it. At the top and the bottom of a ring, they are at the sides. */
 function replicaPlaces({ kind, owner }: CardContent, size: Drawing, layout: Layout): Box[] {
   const spot = layout.replicas[owner]!;
   const side = kind === 'store' ? 1 : -1;
+  if (layout.trays) {
+    const { x, y } = centerOf(trayBox(spot, layout.trays));
+    const wanted = centeredAt({ x: x + (x - spot.x) / 2, y: y + side * layout.radius }, size, layout);
+    return nearestFirst(placesAtReplica(owner, size, [6, 16, 28, 48, 80], layout), wanted);
+  }
+
   let usual = byRole(spot, size, layout, side);
 
   if (spot.label.anchor === 'middle' && layout.regions.length === 0) {
@@ -237,21 +332,30 @@ function sidePlaces(members: number[], size: Drawing, layout: Layout): Box[] {
       Infinity,
     );
   };
-  const places = own.flatMap((outline) =>
-    placesAround(outline, size, members.length > 2 ? [8, 30] : [8, 30, 52], layout),
+  const gaps = members.length > 2 ? [8, 30] : [8, 30, 52];
+  const places = members.flatMap((row) =>
+    placesAtReplica(row, size, layout.trays ? [...gaps, 90] : gaps, layout),
   );
   return cheapestFirst(places, (place) => 1.3 * distance(place, own) - distance(place, others));
 }
 
-function crownBoxes({ layout, replicas }: ShownStage): Box[] {
-  const size = 14 * Math.max(0.5, layout.radius / 38);
-  const leaders = layout.replicas.filter((_, row) => replicas[row]!.hasCrown);
-  return leaders.map(({ x, y }) => ({
-    x: x - size,
-    y: y - layout.radius - size + 2,
-    width: 2 * size,
-    height: size,
-  }));
+/** What a leader covers beyond a follower: its crown, and its larger circle and tray. */
+function crownBoxes(stage: ShownStage): Box[] {
+  const { layout, replicas } = stage;
+  const sizes = sizesOf(layout);
+  const radius = sizes.leaderRadius;
+
+  return layout.replicas.flatMap((spot, row) => {
+    if (!replicas[row]!.hasCrown) return [];
+
+    const boxes = [
+      { x: spot.x - 0.44 * radius, y: spot.y - crownReach(sizes), width: 0.88 * radius, height: radius / 2 },
+    ];
+    if (layout.trays && leads(stage, row)) boxes.push(trayBox(spot, layout.trays, true));
+    if (radius > sizes.radius)
+      boxes.push({ x: spot.x - radius, y: spot.y - radius, width: 2 * radius, height: 2 * radius });
+    return boxes;
+  });
 }
 
 function wallsOn(layout: Layout, cuts: ArrayLike<number>): Point[][] {

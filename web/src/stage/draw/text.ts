@@ -9,8 +9,11 @@ export const LETTER = 0.605;
 const widths = new Map<string, number>();
 let ruler: OffscreenCanvasRenderingContext2D | null | undefined;
 
+let family = FONT;
+
 /** Call this when a font has loaded. */
-export function forgetWidths(): void {
+export function forgetWidths(font = FONT): void {
+  family = font;
   widths.clear();
   ruler = undefined;
 }
@@ -19,7 +22,7 @@ export function forgetWidths(): void {
 export function textWidth(text: string, { size, bold, mono }: Type): number {
   ruler ??= typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
   if (!ruler || (mono && /^[ -~]*$/.test(text))) return text.length * LETTER * size;
-  const font = `${bold ? 600 : 400} ${size}px ${mono ? 'monospace' : FONT}`;
+  const font = `${bold ? 600 : 400} ${size}px ${mono ? 'monospace' : family}`;
   let width = widths.get(font + text);
   if (width === undefined) {
     ruler.font = font;

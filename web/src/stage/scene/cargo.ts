@@ -14,7 +14,7 @@ import {
 import { textWidth } from '../draw/text';
 import { filled, type Cargo, type Flight, type Words } from './scene';
 import { centered, cornerOf, shadowOf, smallFont, stubShapes, tileShapes } from './tile';
-import type { Sizes } from './trays';
+import { TWO_LINES, type Sizes } from './trays';
 
 /** The origin is the middle of the message, or of its first tile. */
 export interface Body {
@@ -64,20 +64,27 @@ function entriesBody(
   const first = around(sizes.tile.width, sizes.tile.height);
   const pitch = first.width + sizes.gap;
   const radius = cornerOf(first);
+  if (count === 0 && previous) {
+    const box = around(first.width, Math.max(TWO_LINES + 2, first.height));
+    const shapes = [...shadowOf(box, radius, 5), ...stubShapes(previous, box, words)];
+    return { box, shapes, ink: 'ink-3', wake: thinWake('ink-3', sizes) };
+  }
+
   const isStack = count > Math.min(MAX_TILES, Math.max(1, tiles.length));
   const shown = isStack || tiles.length === 0 ? [tiles[0]] : tiles;
 
-  const before = previous && first.height >= 30 ? 1 : 0;
+  const before = previous && first.height >= TWO_LINES ? 1 : 0;
   const box = { ...first, x: first.x - before * pitch, width: (before + shown.length) * pitch - sizes.gap };
   const shapes = shadowOf(box, radius, 5);
+  // The frame sets a row of tiles apart from the logs that it passes.
   if (box.width > pitch)
     shapes.push({
       kind: 'rect',
-      ...grown(box, 3),
-      radius: radius + 3,
+      ...grown(box, 5),
+      radius: radius + 5,
       fill: 'raised',
-      stroke: 'line',
-      line: 1,
+      stroke: 'ink-2',
+      line: 2,
     });
   if (previous && before) shapes.push(...stubShapes(previous, { ...first, x: box.x }, words));
 

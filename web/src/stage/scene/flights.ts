@@ -58,12 +58,16 @@ export function placeFlight(
   const source = slotIn(from, flight, scene, layout);
   const target = slotIn(to, flight, scene, layout);
 
-  /** Moves a point toward a slot, in an arc over the tiles in between. */
+  /** Moves a point toward a slot, in an arc around the tiles in between. */
   const toward = (point: Point, slot: Box | undefined, end: Point, share: number): Point => {
     if (!slot) return point;
     const { x, y } = centerOf(slot);
     const lift = Math.min(1.15 * slot.height, Math.abs(x - end.x) / 3) * Math.sin(Math.PI * share ** 1.5);
-    return { x: point.x + (x - end.x) * share, y: point.y + (y - end.y) * share - lift };
+    const comesFromBelow = layout.trays?.view === 'ring' && end.y > y + slot.height / 2;
+    return {
+      x: point.x + (x - end.x) * share,
+      y: point.y + (y - end.y) * share + (comesFromBelow ? 0.6 * lift : -lift),
+    };
   };
   const landing = (share: number) => (target ? eased(share, ON_LINK.to, 1) : 0);
   const pointAt = (share: number) => toward(alongLane(lane, share), target, lane.b, landing(share));
@@ -110,7 +114,7 @@ function wakePath(points: Point[], width: number): string {
 /** A dotted arrow to the receiver. It starts there, so that its dots stand still. */
 function aheadShapes({ from, to, progress }: Flight, { ink }: Body, layout: Layout): Shape[] {
   const lane = laneBetween(layout, from, to);
-  const points = sampled((share) => alongLane(lane, share), 0.97, Math.min(0.96, progress));
+  const points = sampled((share) => alongLane(lane, share), 1, progress);
   const turn = (Math.atan2(lane.b.y - lane.control.y, lane.b.x - lane.control.x) * 180) / Math.PI;
   return [
     { kind: 'path', d: pathThrough(points), stroke: ink, line: 2, dash: [0.1, 7] },
@@ -129,7 +133,7 @@ function trailShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layout:
 
   const { fill, width, opacity } = body.wake;
   const strength = progress < ON_LINK.from ? height ** 6 : Math.sqrt(height);
-  const tail = target ? 0.9 * eased(progress, ON_LINK.to, 1) : 0;
+  const tail = target ? 0.7 * eased(progress, ON_LINK.to, 1) : 0;
   const d = wakePath(sampled(pointAt, tail, progress), width * Math.min(1, 3 * progress));
   const shapes: Shape[] = [{ kind: 'path', d, fill, opacity: opacity * strength }];
   if (flight.loss !== undefined) return faded(shapes, 1 - flight.loss);
@@ -157,14 +161,23 @@ function messageShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layou
     { ...grouped(body.shapes, place), scale, turn: moves ? tilt * height - 7 * jump : 0, opacity },
   ];
 
+  // Messages that leave together overlap at first, so the title waits until they have spread.
+  const titleOpacity = flight.isPointedAt ? 1 : eased(flight.progress, 0.28, 0.42) * (2 * height - 1);
   if (loss !== undefined) {
     const cross = { kind: 'path', d: crossMark(x, y, body.wake ? 9 : 5.5), opacity: 1 - loss ** 3 } as const;
     shapes.push({ ...cross, stroke: 'bg', line: 6.5 }, { ...cross, stroke: 'bad', line: 3 });
-  } else if (title && height > 0.5) {
+  } else if (title && titleOpacity > 0) {
     const size = sizesOf(layout).font;
     const width = textWidth(title, { size, bold: true }) + 8;
     const middle = clamp(centerOf(box).x, width / 2, layout.width - width / 2);
-    const top = box.y > 2 * size ? box.y - size - 9 : box.y + box.height + 5;
+
+    // Other messages follow close behind, so the title goes ahead of one that flies downward.
+    const { a, b } = laneBetween(layout, flight.from, flight.to);
+    const isAhead =
+      b.y - a.y > Math.abs(b.x - a.x) &&
+      layout.trays?.view !== 'table' &&
+      box.y + box.height + 2 * size < layout.height;
+    const top = box.y > 2 * size && !isAhead ? box.y - size - 9 : box.y + box.height + 5;
     const ground: Shape = {
       kind: 'rect',
       x: middle - width / 2,
@@ -177,7 +190,7 @@ function messageShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layou
     };
     shapes.push({
       ...grouped([ground, centered(title, middle, top + size / 2 + 1, size, body.ink, true)]),
-      opacity: 2 * height - 1,
+      opacity: titleOpacity,
     });
   }
   return shapes;

@@ -33,12 +33,31 @@ export function layOutScene(stage: StageSize, cast: Cast): Layout {
     const table = cast.view === 'table' && tableOf(stage, cast);
     if (table) return table;
 
-    for (const [trays, spots] of rings(roomOn(stage), cast)) {
+    const room = roomOn(stage);
+    const taken = hasClientsAbove(stage, cast) ? CLIENT_ROW : 0;
+    for (const [trays, spots] of rings({ ...room, y: room.y + taken, height: room.height - taken }, cast)) {
       const ring = spots && ringOf(stage, cast, trays, spots);
       if (ring) return ring;
     }
   }
   return layOut(stage.width, stage.height, cast.replicas, cast.clients, cast.order, stage.hasToolbar);
+}
+
+const CLIENT_ROW = 46;
+
+/** The corners of a narrow ring have room for few clients and their cards. */
+function hasClientsAbove({ width, height }: StageSize, { replicas, clients }: Cast): boolean {
+  return clients > (replicas > 5 ? 1 : 2) && height >= 440 && width < 900 && width >= 150 * clients;
+}
+
+function clientsInRow(room: Box, count: number, trays: Trays): ClientSpot[] {
+  const size = clientSize(trays);
+  const pitch = Math.min(260, room.width / count);
+  return Array.from({ length: count }, (_, nth) => ({
+    x: room.x + 2 + size.halfWidth + nth * pitch,
+    y: room.y + 4 + size.halfHeight,
+    ...size,
+  }));
 }
 
 function roomOn(stage: StageSize): Box {
@@ -58,21 +77,23 @@ export function traysOf(
 /** From the most detail to the least. */
 function* rings(room: Box, cast: Cast): Generator<[Trays, ReplicaSpot[] | undefined]> {
   const count = cast.replicas;
-  const levels = [FULL, MEDIUM, COMPACT, SMALL].flatMap((sizes) =>
-    [4, 3].map((columns) => traysOf(sizes, columns, cast)),
+  const large = [4, 3].flatMap((columns) =>
+    [FULL, MEDIUM, COMPACT].map((sizes) => traysOf(sizes, columns, cast)),
   );
+  const small = [4, 3].map((columns) => traysOf(SMALL, columns, cast));
   const narrow = [COMPACT, SMALL].map((sizes) => traysOf(sizes, 2, cast));
 
   if (count <= 9) {
-    for (const trays of [...levels, ...narrow]) yield [trays, withTraysBeside(room, count, trays)];
+    for (const trays of [...large, ...small, ...narrow]) yield [trays, withTraysBeside(room, count, trays)];
     for (const trays of narrow) yield [trays, withTraysBelow(room, count, trays)];
-    for (const trays of levels.slice(-2)) yield [trays, inTwoRows(room, count, trays)];
+    for (const trays of small) yield [trays, inTwoRows(room, count, trays)];
   }
 
   const radii = count > 5 ? [29, 24, 20] : room.width > 400 || room.height > 380 ? [32] : [32, 25];
   for (const radius of radii) {
     const trays: Trays = { ...stubSizes(radius), view: 'ring', columns: 1, hasStubs: true };
     yield [trays, withStubs(room, count, trays)];
+    if (count > 9) yield [trays, inTwoArcs(room, count, trays)];
   }
 }
 
@@ -101,10 +122,10 @@ function withTraysBeside(room: Box, count: number, trays: Trays): ReplicaSpot[] 
 
   const free = room.height - above - below;
   const pitch = Math.min(free / Math.max(1, gaps), (gaps > 1 ? 4.6 : 6) * trays.radius);
-  const leastPitch = heightOf(trays, false) + (trays.foot ? trays.foot / 2 + 2 * line : line);
-  const reach = Math.min(room.width / 2 - trayReach(trays), 6.3 * trays.radius);
-  if (free < gaps * leastPitch || (count > 1 && reach < (trays.columns > 3 ? 4.6 : 3.6) * trays.radius))
-    return undefined;
+  const leastPitch = heightOf(trays, false) + (trays.foot ? 2 * line : line + 4);
+  const reach = Math.min(room.width / 2 - trayReach(trays), 290);
+  const leastReach = (count <= 3 ? 3.2 : trays.columns > 3 ? 4.6 : 3.6) * trays.radius;
+  if (free < gaps * leastPitch || (count > 1 && reach < leastReach)) return undefined;
 
   const middle = room.x + room.width / 2 - (count === 1 ? (trayReach(trays) - trays.radius) / 2 : 0);
   const top = room.y + above + (free - gaps * pitch) / 2;
@@ -130,13 +151,17 @@ function withTraysBelow(room: Box, count: number, trays: Trays): ReplicaSpot[] |
   const spare = Math.min(free / Math.max(1, gaps), 70);
   const top = room.y + above + (free - gaps * spare) / 2;
   const middle = room.x + room.width / 2;
-  const reach = Math.min(180, (room.width - trayBox({ x: 0, y: 0 }, trays).width) / 2);
+  const { width } = trayBox({ x: 0, y: 0 }, trays);
+  const reach = Math.min(180, (room.width - width) / 2);
+  const offsetOf = (across: number) =>
+    Math.abs(across) < 0.01 ? 0 : Math.sign(across) * Math.max(Math.abs(across) * reach, width / 2 + 20);
+
   return places.map(({ row, across }) => {
     if (gaps === 0) return spotAt(middle + across * reach, top, 'below', trays);
     if (row === 0)
       return spotAt(Math.min(middle, room.x + room.width - trayReach(trays)), top, 'right', trays);
     return spotAt(
-      middle + across * reach,
+      middle + offsetOf(across),
       top + firstPitch + (row - 1) * pitch + row * spare,
       'below',
       trays,
@@ -149,7 +174,7 @@ function inTwoRows(room: Box, count: number, trays: Trays): ReplicaSpot[] | unde
   const line = labelHeight(trays) + 5;
   const top = room.y + crownReach(trays);
   const bottom = room.y + room.height - heightOf(trays, true) / 2 - line;
-  const second = bottom - heightOf(trays, true) - line;
+  const second = bottom - heightOf(trays, true) - line - 4;
   const reach = Math.min(room.width / 2 - trayReach(trays), 380);
   if (count !== 5 || second < top) return undefined;
 
@@ -167,7 +192,7 @@ function withStubs(room: Box, count: number, trays: Trays): ReplicaSpot[] | unde
   const above = crownReach(trays) + stub;
   const height = room.height - above - trays.radius - (stub || labelHeight(trays) + 6);
   const reach = Math.min(room.width / 2 - trayReach(trays), Math.max(1.2 * height, 220));
-  if (reach < 2.6 * trays.radius || height < 3 * trays.radius) return undefined;
+  if (reach < 2.6 * trays.radius || height < (count > 5 ? 220 : 3 * trays.radius)) return undefined;
 
   const middle = room.x + room.width / 2;
   if (!isCrowd) {
@@ -182,6 +207,23 @@ function withStubs(room: Box, count: number, trays: Trays): ReplicaSpot[] | unde
     let side: TraySide = down < 0 ? 'above' : 'below';
     if (Math.abs(across) * height > 1.6 * Math.abs(down) * reach) side = across < 0 ? 'left' : 'right';
     return spotAt(middle + across * reach, room.y + above + ((1 + down) * height) / 2, side, trays);
+  });
+}
+
+/** On a low stage, the ends of an ellipse are too tight for a crowd, so they stay open. */
+function inTwoArcs(room: Box, count: number, trays: Trays): ReplicaSpot[] | undefined {
+  const above = crownReach(trays) + heightOf(trays, false);
+  const half = (room.height - above - trays.radius - heightOf(trays, false)) / 2;
+  if (half < 2 * trays.radius) return undefined;
+
+  const upper = Math.ceil(count / 2);
+  const reach = Math.min(room.width / 2 - 90, 55 * upper);
+  return Array.from({ length: count }, (_, nth) => {
+    const isUpper = nth < upper;
+    const across = isUpper ? (2 * nth) / (upper - 1) - 1 : 1 - (2 * (nth - upper)) / (count - upper - 1);
+    const rise = half - (half - 1.6 * trays.radius) * across ** 4;
+    const y = room.y + above + half + (isUpper ? -rise : rise);
+    return spotAt(room.x + room.width / 2 + across * reach, y, isUpper ? 'above' : 'below', trays);
   });
 }
 
@@ -214,8 +256,13 @@ function ringOf(stage: StageSize, cast: Cast, trays: Trays, spots: ReplicaSpot[]
     if (bodyBoxes(leader, trays, true).some(isBlocked)) return undefined;
   }
 
-  const clients = clientsInCorners(roomOn(stage), cast.clients, spots, trays);
-  if (clients.length < cast.clients) return undefined;
+  // If they fit that way, clients are far enough apart for a card of two lines each.
+  const arrangements = [3.6, 2.5].map((lines) =>
+    clientsInCorners(roomOn(stage), cast.clients, spots, trays, lines * trays.font),
+  );
+  if (hasClientsAbove(stage, cast)) arrangements.unshift(clientsInRow(roomOn(stage), cast.clients, trays));
+  const clients = arrangements.find(({ length }) => length === cast.clients);
+  if (!clients) return undefined;
 
   const order = cast.order ?? [...spots.keys()];
   const replicas = order.map((_, row) => spots[order.indexOf(row)]!);
@@ -229,7 +276,7 @@ function ringOf(stage: StageSize, cast: Cast, trays: Trays, spots: ReplicaSpot[]
     if (!one || !other) return undefined;
 
     const passesTray = [one, other].includes(spots[0]!) && [one, other].includes(spots[1]!);
-    return between(between(one, other, 0.5), center, passesTray && !trays.hasStubs ? 0.85 : 0.5);
+    return between(between(one, other, 0.5), center, passesTray && !trays.hasStubs ? 0.55 : 0.34);
   });
   return layout;
 }
@@ -261,18 +308,26 @@ const clientSize = ({ font }: Sizes) => ({
 });
 
 /** As many as fit, from the top left corner on. Each keeps room at its right for what it says, if it can. */
-function clientsInCorners(room: Box, count: number, spots: ReplicaSpot[], trays: Trays): ClientSpot[] {
+function clientsInCorners(
+  room: Box,
+  count: number,
+  spots: ReplicaSpot[],
+  trays: Trays,
+  pitch: number,
+): ClientSpot[] {
   const { halfWidth, halfHeight } = clientSize(trays);
   const line = trays.foot ? labelHeight(trays) + 6 : 0;
   const bodies = spots.flatMap((spot) => bodyBoxes(spot, trays, true));
   const taken = bodies.map((box) => ({ ...box, y: box.y - line, height: box.height + 2 * line }));
 
   const left = Math.max(room.x + 2, Math.min(...bodies.map(({ x }) => x)) - (trays.foot ? 0 : 200));
-  const top = Math.max(
-    room.y + 6,
-    spots[0]!.y - (spots.length > 2 ? 1.1 : 3) * trays.radius - (trays.hasStubs ? 60 : 0),
-  );
-  const pitch = 2 * halfHeight + (trays.foot ? 16 : 6);
+  const top =
+    count > 1
+      ? room.y + 10
+      : Math.max(
+          room.y + 10,
+          spots[0]!.y - (spots.length > 2 ? 1.1 : 3) * trays.radius - (trays.hasStubs ? 60 : 0),
+        );
   const right = room.x + room.width - 2 * halfWidth;
   const bottom = room.y + room.height - 2 * halfHeight - 4;
   const second = left + 15 * trays.font;
@@ -327,12 +382,7 @@ function tableOf(stage: StageSize, cast: Cast): Layout | undefined {
   const rows = [...Array(cast.replicas).keys()];
   const replicas = rows.map((row) => spotAt(x, top + head + (row + 0.5) * pitch, 'right', trays));
 
-  const size = clientSize(trays);
-  const clients = Array.from({ length: cast.clients }, (_, nth) => ({
-    x: room.x + 2 + size.halfWidth + nth * Math.min(260, room.width / cast.clients),
-    y: top + 4 + size.halfHeight,
-    ...size,
-  }));
+  const clients = clientsInRow({ ...room, y: top }, cast.clients, trays);
 
   const layout = layoutOf(stage, trays, replicas, clients, rows);
   const widest = 1.45 * Math.min(x - trays.radius, 240);

@@ -162,6 +162,7 @@ export function trayShapes(
     shapes.push(centered(String(first + column), x + width / 2, y - trays.head / 2 - 3, font + 1, ink, true));
   }
 
+  const tags: Shape[] = [];
   for (const { index, ink: stroke, word } of log.marks ?? []) {
     if (index < first || index >= first + trays.columns) continue;
 
@@ -171,14 +172,27 @@ export function trayShapes(
       ...grown(slot, trays.gap / 2),
       radius: cornerOf(slot) + trays.gap / 2,
     } as const;
+    if (word) {
+      const y = log.tiles[index - first] ? slot.y - 4 : slot.y + slot.height / 2;
+      tags.push(tagShape(word, { x: slot.x + slot.width / 2, y }, font, stroke));
+      continue;
+    }
     if (leads) shapes.push({ ...ring, stroke: 'bg', line: 5 });
     shapes.push({ ...ring, stroke, line: 2.5 });
-    if (word && !log.tiles[index - first])
-      shapes.push(textIn(grown(slot, 3), word, [LEAST_FONT, font], stroke));
   }
 
+  const hidden = (log.last?.index ?? 0) - (first + trays.columns - 1);
+  if (hidden > 0)
+    tags.push(tagShape(`+${hidden}`, { x: boxAt(trays.columns).x - 12, y: boxAt(0).y - 2 }, font, 'ink-3'));
+
   if (leads && trays.foot > 0) shapes.push(...footShapes(log, replica.term, trays, boxAt, words));
-  return shapes;
+  return [grouped(shapes), ...tags];
+}
+
+function tagShape(text: string, at: Point, size: number, fill: Ink): Shape {
+  const [width, height] = [textWidth(text, { size, bold: true }) + 8, size + 3];
+  const ground: Shape = { kind: 'rect', x: -width / 2, y: -height / 2, width, height, radius: 5, fill };
+  return grouped([ground, centered(text, 0, -0.5, size, 'bg', true)], at);
 }
 
 type BoxAt = (column: number) => ReturnType<typeof tileBox>;

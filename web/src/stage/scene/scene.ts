@@ -26,7 +26,7 @@ export interface Tile {
   state: 'committed' | 'pending' | 'unsynced' | 'snapshot' | 'removed';
 }
 
-/** The index and term of an entry, which is all that Raft compares. Term 0 means that there is no such entry. */
+/** The index and term of an entry, which is all that Raft compares. Term 0 means that there is no such entry, and −1 that its term is unknown. */
 export interface Stub {
   index: number;
   term: number;
@@ -39,7 +39,7 @@ export interface SceneLog {
   tiles: (Tile | null)[];
   /** The last entry, even if it is out of view. Null for an empty log. */
   last: Stub | null;
-  /** Rings around entries or empty slots. An empty slot also shows the word, such as "nextIndex". */
+  /** Rings around entries or empty slots. A mark with a word, such as "nextIndex", is a tag instead. */
   marks?: { index: number; ink: Ink; word?: string }[] | undefined;
 }
 
@@ -79,7 +79,7 @@ export interface SceneClient {
 }
 
 export type Cargo =
-  /** `first` is the first tile's index, which chooses its slot. `count` includes entries that are not listed. */
+  /** `first` is the first tile's index, which chooses its slot. `count` includes entries that are not listed; with 0, only the stub flies. */
   | {
       kind: 'entries';
       tiles: Tile[];
@@ -100,6 +100,8 @@ export interface Flight {
   cargo: Cargo;
   /** Above the message: "AppendEntries". */
   title?: string | undefined;
+  /** Its title shows all the way. */
+  isPointedAt?: boolean | undefined;
   /** A vote request that says only "Vote?", because another one shows the same in full. */
   isBrief?: boolean | undefined;
   /** From 0 to 1, after the receiver has rejected the tiles: they jump out of their slots and fade. */

@@ -38,7 +38,7 @@ export function textIn(
   fill: Ink,
   bold = false,
 ): Shape {
-  const room = box.width - 5;
+  const room = box.width - (box.width > 70 ? 12 : 5);
   const fitting = Math.floor((most * room) / Math.max(1, textWidth(text, { size: most, bold })));
   const size = Math.max(least, Math.min(most, fitting));
   return centered(
@@ -97,7 +97,10 @@ export function tileShapes(tile: Tile, box: Box, words: Words = WORDS): Shape[] 
   const ground = { kind: 'rect', ...box, radius: cornerOf(box) } as const;
 
   if (state === 'snapshot') {
-    return [{ ...ground, fill: 'line' }, textIn(box, words.snapshot, [LEAST_FONT, smallFont(box)], 'ink-2')];
+    return [
+      { ...ground, fill: 'line' },
+      textIn(box, words.snapshot, [smallFont(box), smallFont(box)], 'ink-2'),
+    ];
   }
   if (state === 'removed') {
     const d = crossMark(box.x + box.width / 2, box.y + box.height / 2, 0.3 * box.height);
@@ -149,7 +152,7 @@ export function stubShapes({ index, term, isPending }: Stub, box: Box, words: Wo
   const x = box.x + (box.width - wordWidth - numberWidth) / 2;
   const y = box.y + (box.height - bandHeight(box)) / 2 + 0.5;
 
-  const band = term > 0 ? termText(term, small.size, box.width - 4, words) : words.noEntry;
+  const band = term > 0 ? termText(term, small.size, box.width - 4, words) : term < 0 ? '?' : words.noEntry;
   return [
     { kind: 'rect', ...box, radius: cornerOf(box), fill: 'raised' },
     ...bandShapes(box, band, term > 0 ? termFill(term) : 'line'),

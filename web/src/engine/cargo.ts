@@ -1,0 +1,40 @@
+/** Reads what the messages in flight carry, for those that the stage can draw whole. */
+import type { Core } from './core';
+import { FLIGHT, flightOf, KIND, MAX_WHOLE, type Frame } from './protocol';
+
+export class CargoReader {
+  #followed = -1;
+
+  read(
+    core: Core,
+    flights: Float64Array,
+    replicas: number,
+    selected?: number,
+  ): Pick<Frame, 'cargo' | 'followed'> {
+    if (flightOf(flights, this.#followed) < 0) this.#followed = newestAcross(flights, replicas);
+
+    const isFew = flights.length <= MAX_WHOLE * FLIGHT.STRIDE;
+    const cargo: NonNullable<Frame['cargo']> = {};
+    for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
+      const id = flights[at + FLIGHT.ID]!;
+      if (!isFew && id !== this.#followed && id !== selected) continue;
+
+      const tiles = core.message_tiles(flights[at + FLIGHT.SLOT]!);
+      if (tiles) cargo[id] = tiles;
+    }
+    return { cargo, followed: this.#followed };
+  }
+}
+
+/** The newest AppendEntries or RequestVote to the replica opposite its sender, which has the longest way. */
+function newestAcross(flights: Float64Array, replicas: number): number {
+  let newest = -1;
+  for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
+    const kind = flights[at + FLIGHT.KIND];
+    const opposite = (flights[at + FLIGHT.FROM]! + Math.floor(replicas / 2)) % replicas;
+    if ((kind === KIND.APPEND || kind === KIND.REQUEST_VOTE) && flights[at + FLIGHT.TO] === opposite) {
+      newest = Math.max(newest, flights[at + FLIGHT.ID]!);
+    }
+  }
+  return newest;
+}

@@ -1,0 +1,118 @@
+/** The labels that have a place of their own at a tray, and the comparison behind a refusal. */
+
+import type { Denial, Repair } from '../../engine/mechanisms';
+import type { Layout } from '../geometry';
+import { drawSeats, drawStoreLine, drawWords } from '../scene/notes';
+import type { Comparison, Note } from '../scene/scene';
+import { isBeside, labelBox, type LabelKind, type Trays } from '../scene/trays';
+import type { CardContent } from './card-contents';
+import { pairText, type NoteLook, type StoreLook } from './cards';
+import { factsOf, namerOf, reasonText, type FactFrame, type FactOptions, type Namer } from './facts';
+import type { Drawing, Placed } from './shapes';
+
+/** A drawing in its own place at a replica's tray, if the layout has such places. */
+export function atTray(
+  layout: Layout,
+  row: number,
+  kind: LabelKind,
+  drawing: Drawing,
+  leads: boolean,
+): Placed[] {
+  const { trays, replicas } = layout;
+  const spot = replicas[row]!;
+  if (!trays || (trays.hasStubs && (kind !== 'role' || replicas.length > 9))) return [];
+
+  // Between low rows, a note above one tray would seem to belong to the other.
+  if (kind === 'note' && trays.view === 'ring' && (trays.foot === 0 || !isBeside(spot))) return [];
+
+  const place = {
+    ...labelBox(spot, trays, kind, drawing, leads),
+    shapes: drawing.shapes,
+    isReserved: !trays.hasStubs,
+  };
+  return [place];
+}
+
+/** A card as a single line without a frame, from long to short. What is wrong keeps its frame. */
+export function linesOf(card: CardContent, trays: Trays): Drawing[] {
+  if (card.isWrong) return [];
+  if (card.kind === 'store') return [drawStoreLine(storeWords(card.look), trays)];
+  return card.kind === 'note' ? noteLines(card.look, trays) : [];
+}
+
+function storeWords({ pairs, nothing = 'empty', note, letters }: StoreLook): Note[] {
+  const words = pairs.map(({ key, value, state }): Note => {
+    const pair = pairText(key, value, letters);
+    const isAlone = pairs.length === 1 && !key.includes('=');
+    return { text: isAlone ? pair.replace('=', ' is ') : pair, ink: state ? 'ink-3' : 'ink-2' };
+  });
+
+  if (words.length === 0) words.push({ text: nothing, ink: 'ink-3' });
+  if (note) words.push({ text: note, ink: 'warn' });
+  return words;
+}
+
+function noteLines({ lines, counts = [], tone }: NoteLook, trays: Trays): Drawing[] {
+  if (counts.length === 1 && lines.length === 1)
+    return [drawSeats([{ ...counts[0]!, text: lines[0] }], trays)];
+  if (counts.length > 0 || lines.length > (tone === 'bad' ? 2 : 1)) return [];
+
+  const ink = tone === 'vote' ? 'k-vote' : tone === 'bad' || tone === 'warn' ? tone : 'ink-2';
+  const line = drawWords({ text: lines.join(': '), ink }, trays);
+  return line.width < 16 * trays.font ? [line] : [];
+}
+
+/** The consistency check that the reader steps through, or else the first refusal that rests on two entries. */
+export function comparisonOf(frame: FactFrame, options: FactOptions): Comparison | undefined {
+  const name = namerOf(options);
+  const { focus } = options;
+  if (focus) {
+    const repair = frame.mechanisms?.repairs?.find(({ follower }) => follower === focus.follower);
+    return repair && repair.index > 0 && focus.part === 'match' ? checkOf(repair, name) : undefined;
+  }
+
+  const { denials, repairs } = factsOf(frame, options);
+  const denial = denials.findLast(({ candidateLast, voterLast }) => candidateLast && voterLast);
+  if (denial) return voteOf(denial, name);
+
+  const rejected = repairs.find(
+    ({ step, leaderTerm, followerTerm }) => step === 'rejected' && leaderTerm !== followerTerm,
+  );
+  return rejected && checkOf(rejected, name);
+}
+
+function voteOf(denial: Denial, name: Namer): Comparison {
+  const side = (row: number, [index, term]: [number, number]) => ({
+    title: `${name(row)} ends at`,
+    stub: { index, term },
+  });
+  return {
+    replica: denial.voter,
+    left: side(denial.candidate, denial.candidateLast!),
+    right: side(denial.voter, denial.voterLast!),
+    sign: '<',
+    verdict: reasonText(denial, name),
+    ink: 'bad',
+  };
+}
+
+function checkOf(
+  { leader, follower, step, index, leaderTerm, followerTerm }: Repair,
+  name: Namer,
+): Comparison {
+  const sides = {
+    replica: follower,
+    left: { title: `${name(leader)} expects`, stub: { index, term: leaderTerm } },
+    right: { title: `${name(follower)} has`, stub: { index, term: followerTerm } },
+  };
+
+  if (step === 'check' || step === 'retry')
+    return { ...sides, sign: '?', verdict: 'Do they match?', ink: 'accent' };
+  if (leaderTerm === followerTerm) return { ...sides, sign: '=', verdict: 'The entries match', ink: 'ok' };
+  return {
+    ...sides,
+    sign: '≠',
+    verdict: step === 'rejected' ? 'The check fails' : 'The entries differ',
+    ink: 'bad',
+  };
+}

@@ -1,0 +1,18 @@
+/** What a tile says about an entry. */
+
+import { REPLICA, type Frame } from '../engine/protocol';
+
+/** No tile has room for more, and a value may have thousands of characters. */
+const MAX_LETTERS = 60;
+
+/** "put color=red" as "color=red". */
+export const commandOf = (text: string): string =>
+  text
+    .replace(/^configuration |^open a (?=session$)|^put (?=[^=]*=)| \(session \d+, command \d+\)$/g, '')
+    .slice(0, MAX_LETTERS);
+
+/** A crash resets commitIndex, but undoes no commit. A replica that is down shows what it knew, and learns nothing. */
+export function isCommitted({ replicas }: Pick<Frame, 'replicas'>, row: number, index: number): boolean {
+  const at = row * REPLICA.STRIDE;
+  return index <= replicas[at + (replicas[at + REPLICA.UP] ? REPLICA.COMMIT : REPLICA.COMMIT_AT_CRASH)]!;
+}

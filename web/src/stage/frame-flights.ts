@@ -1,0 +1,145 @@
+/** The messages of a frame as a scene's flights. A tile shows only what its message carries. */
+
+import { FLIGHT, isClients, KIND, MAX_NAMED, MAX_WHOLE, REPLICA } from '../engine/protocol';
+import { leaderRow } from '../state/roles';
+import { shortened } from './draw/text';
+import { commandOf } from './entries';
+import { fractionGone, slotOf } from './lane-position';
+import { nameOf } from './message-names';
+import type { Traffic } from './picture';
+import type { Cargo, Flight, Tile } from './scene/scene';
+
+export type FrameFlight = Flight & { id: number; at: number };
+
+/** The offset of each message's record. */
+export const offsetsIn = ({ length }: Float64Array): number[] =>
+  Array.from({ length: length / FLIGHT.STRIDE }, (_, nth) => nth * FLIGHT.STRIDE);
+
+/** Whether there are too many messages to draw them all whole. */
+export function isCrowded(traffic: Traffic): boolean {
+  if (traffic.flights.length > MAX_WHOLE * FLIGHT.STRIDE) return true;
+  return offsetsIn(traffic.flights).filter((at) => !isRoutine(traffic, at)).length > MAX_NAMED;
+}
+
+/** A heartbeat, or a reply that tells the leader nothing new. */
+function isRoutine({ flights, replicas, progress }: Traffic, at: number): boolean {
+  const kind = flights[at + FLIGHT.KIND];
+  if (kind !== KIND.APPEND_ANSWER || !flights[at + FLIGHT.NOTE]) return kind === KIND.HEARTBEAT;
+
+  const to = flights[at + FLIGHT.TO]!;
+  const matched = to === leaderRow(replicas) ? progress[2 * flights[at + FLIGHT.FROM]! + 1] : undefined;
+  return flights[at + FLIGHT.INDEX]! <= (matched ?? replicas[to * REPLICA.STRIDE + REPLICA.COMMIT]!);
+}
+
+/** The messages that are drawn whole: all, or `only` some. A single `marked` one shows its name. */
+export function flightsOf(
+  traffic: Traffic,
+  marked: readonly number[] = [],
+  only = isCrowded(traffic) ? [traffic.followed] : null,
+): FrameFlight[] {
+  const { flights, now } = traffic;
+  const count = traffic.replicas.length / REPLICA.STRIDE;
+  const whole: FrameFlight[] = [];
+
+  for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
+    const id = flights[at + FLIGHT.ID]!;
+    if (only && !only.includes(id)) continue;
+
+    whole.push({
+      id,
+      at,
+      from: slotOf(flights[at + FLIGHT.FROM]!, count),
+      to: slotOf(flights[at + FLIGHT.TO]!, count),
+      progress: fractionGone(flights[at + FLIGHT.SENT]!, flights[at + FLIGHT.ARRIVES]!, now),
+      cargo: cargoOf(traffic, at),
+    });
+  }
+
+  // Of a sender's messages of one kind, the one with the longest way carries the title.
+  const way = ({ from, to }: Flight) => Math.min(Math.abs(from - to), count - Math.abs(from - to));
+  const titles = new Set<string>();
+  for (const flight of whole.sort((a, b) => way(b) - way(a) || a.id - b.id)) {
+    const isMarked = marked.length === 1 && marked[0] === flight.id;
+    const title = titleOf(traffic, flight, isMarked);
+    const key = `${flight.cargo.kind === 'vote-request' && flight.from} ${title}`;
+
+    flight.isPointedAt = isMarked;
+    flight.isBrief = titles.has(key) && !isMarked;
+    if (!flight.isBrief) flight.title = title;
+    titles.add(key);
+  }
+  return whole;
+}
+
+/** A playback's messages have the names that its program gave them. */
+function titleOf(
+  { flights, names }: Traffic,
+  { at, cargo }: FrameFlight,
+  isMarked: boolean,
+): string | undefined {
+  if (cargo.kind === 'pill') return undefined;
+  if ((isMarked && cargo.kind !== 'reply') || names?.[at / FLIGHT.STRIDE])
+    return nameOf(flights, at, [], names).short;
+
+  if (cargo.kind === 'entries') return 'AppendEntries';
+  if (cargo.kind === 'snapshot') return 'InstallSnapshot';
+  if (cargo.kind !== 'vote-request') return undefined;
+  return cargo.isPreVote ? 'PreVote' : `RequestVote for term ${flights[at + FLIGHT.TERM]!}`;
+}
+
+function cargoOf(traffic: Traffic, at: number): Cargo {
+  const { flights, names } = traffic;
+  const kind = flights[at + FLIGHT.KIND]!;
+  const isYes = flights[at + FLIGHT.NOTE] !== 0;
+  const known = traffic.cargo?.[flights[at + FLIGHT.ID]!];
+
+  switch (kind) {
+    case KIND.APPEND:
+      return entriesOf(traffic, at);
+    case KIND.HEARTBEAT: {
+      // During a repair, even an AppendEntries without entries asks for a consistency check.
+      const probe = entriesOf(traffic, at);
+      return probe.previous ? probe : { kind: 'heartbeat' };
+    }
+    case KIND.INSTALL_SNAPSHOT:
+      return { kind: 'snapshot' };
+    case KIND.REQUEST_VOTE:
+    case KIND.PRE_VOTE:
+      return {
+        kind: 'vote-request',
+        last: known && { index: known.index, term: known.term },
+        isPreVote: kind === KIND.PRE_VOTE,
+      };
+    case KIND.VOTE:
+    case KIND.PRE_VOTE_ANSWER:
+      return { kind: 'reply', isYes, word: isYes ? 'granted' : 'denied' };
+    case KIND.SNAPSHOT_ANSWER:
+      return { kind: 'reply', isYes, word: isYes ? 'received' : 'rejected' };
+    case KIND.APPEND_ANSWER:
+      // A playback does not tell what a reply confirms.
+      if (isYes && names?.[at / FLIGHT.STRIDE]) return { kind: 'reply', isYes, word: '' };
+      if (isRoutine(traffic, at)) return { kind: 'heartbeat-reply' };
+      return { kind: 'reply', isYes, word: isYes ? `has ${flights[at + FLIGHT.INDEX]!}` : 'rejected' };
+    default: {
+      const { short, colour } = nameOf(flights, at, [], names);
+      const ink = colour === 'bad' ? 'bad' : isClients(kind) ? 'k-client' : 'k-vote';
+      return { kind: 'pill', text: shortened(short, 28), ink };
+    }
+  }
+}
+
+function entriesOf({ flights, cargo, repaired }: Traffic, at: number): Cargo & { kind: 'entries' } {
+  const count = flights[at + FLIGHT.NOTE]!;
+  const known = cargo?.[flights[at + FLIGHT.ID]!];
+  if (!known) return { kind: 'entries', tiles: [], count };
+
+  const { index, term, commit } = known;
+  const tiles = known.entries.map(([own, text], nth): Tile => ({
+    term: own,
+    command: commandOf(text),
+    state: index + nth < commit ? 'committed' : 'pending',
+  }));
+  const isChecked = index > 0 && repaired?.includes(flights[at + FLIGHT.TO]!);
+  const previous = isChecked ? { index, term, isPending: index > commit } : undefined;
+  return { kind: 'entries', tiles, first: count > 0 ? index + 1 : index, count, previous };
+}

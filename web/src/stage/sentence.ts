@@ -1,0 +1,115 @@
+/** One sentence about what is moving, and why. */
+
+import { FLIGHT, KIND, REPLICA, type Frame } from '../engine/protocol';
+import { entriesText, factsOf, fieldOf, namerOf, type FactOptions } from './draw/facts';
+import { shortened } from './draw/text';
+import { flightsOf, type FrameFlight } from './frame-flights';
+import type { Tile } from './scene/scene';
+
+export interface Sentence {
+  /** "S1 sends", and "S1 sent" for when the sentence outlasts its messages. */
+  present: string;
+  past: string;
+  tile?: Tile | undefined;
+  rest: string;
+  /** Holds only at this moment. */
+  why: string;
+  /** The same for all moments of one exchange. */
+  exchange: string;
+  sent: number;
+}
+
+/** About the newest entries in flight, or the replies to them. Events have their own captions. */
+export function sentenceAt(frame: Frame, options: FactOptions): Sentence | undefined {
+  const flights = flightsOf(frame).sort((a, b) => b.id - a.id);
+  const carrying = flights.filter(({ cargo }) => cargo.kind === 'entries' && cargo.tiles.length > 0);
+  if (carrying.length > 0) return entriesSentence(frame, carrying, options);
+
+  const replies = flights.filter(
+    ({ at, cargo }) =>
+      cargo.kind === 'reply' &&
+      cargo.isYes &&
+      cargo.word &&
+      frame.flights[at + FLIGHT.KIND] === KIND.APPEND_ANSWER,
+  );
+  return replies.length > 0 ? repliesSentence(frame, replies, options) : undefined;
+}
+
+/** The flights that agree with the first one in these fields. */
+const alike = ({ flights }: Frame, all: FrameFlight[], fields: number[]): FrameFlight[] =>
+  all.filter(({ at }) => fields.every((field) => flights[at + field] === flights[all[0]!.at + field]));
+
+function entriesSentence(frame: Frame, all: FrameFlight[], options: FactOptions): Sentence {
+  const { at, from, to, cargo } = all[0]!;
+  const name = namerOf(options);
+  const first = frame.flights[at + FLIGHT.INDEX]!;
+  const last = first + frame.flights[at + FLIGHT.NOTE]! - 1;
+
+  const tile = cargo.kind === 'entries' && first === last ? cargo.tiles[0] : undefined;
+  const receivers = new Set(
+    alike(frame, all, [FLIGHT.FROM, FLIGHT.INDEX, FLIGHT.NOTE]).map((flight) => flight.to),
+  );
+  const whom = receivers.size > 1 ? 'its followers' : name(to);
+  return {
+    present: `${name(from)} sends`,
+    past: `${name(from)} sent`,
+    tile: tile && { ...tile, command: shortened(tile.command ?? '', 20) },
+    rest: tile ? `to ${whom}.` : `${entriesText([first, last])} to ${whom}.`,
+    why: reasonOf(frame, from, last, options),
+    exchange: `${from} ${last}`,
+    sent: frame.flights[at + FLIGHT.SENT]!,
+  };
+}
+
+function repliesSentence(frame: Frame, all: FrameFlight[], options: FactOptions): Sentence {
+  const { at, from, to } = all[0]!;
+  const name = namerOf(options);
+  const index = frame.flights[at + FLIGHT.INDEX]!;
+  const areSeveral = alike(frame, all, [FLIGHT.TO, FLIGHT.INDEX]).some((flight) => flight.from !== from);
+  const who = areSeveral ? 'Followers' : name(from);
+  return {
+    present: `${who} ${areSeveral ? 'confirm' : 'confirms'}`,
+    past: `${who} confirmed`,
+    rest: `entry ${index} to ${name(to)}.`,
+    why: reasonOf(frame, to, index, options),
+    exchange: `${to} ${index}`,
+    sent: frame.flights[at + FLIGHT.SENT]!,
+  };
+}
+
+function reasonOf(frame: Frame, leader: number, index: number, options: FactOptions): string {
+  const commit = factsOf(frame, options).commits.find((one) => one.leader === leader && one.index === index);
+  const name = namerOf(options)(leader);
+  if (!commit) return '';
+  if (index <= fieldOf(frame, leader, REPLICA.COMMIT)) return `${name} has committed entry ${index}.`;
+
+  const [count, joint] = commit.counts;
+  if (commit.state !== 'counting' || !count || joint) return '';
+  return `${name} commits entry ${index} once it knows of ${count.needs} ${count.needs === 1 ? 'copy' : 'copies'}.`;
+}
+
+/** In ms of real time. */
+const TIME_TO_READ = 2000;
+
+/** While the run plays, keeps a sentence long enough to be read. Once its exchange is over, it is in the past tense. */
+export class SentenceHolder {
+  #held: Sentence | undefined;
+  #since = 0;
+
+  forget(): void {
+    this.#held = undefined;
+  }
+
+  next(current: Sentence | undefined, time: number): Sentence | undefined {
+    const held = this.#held;
+    if (!held || time >= this.#since + TIME_TO_READ) {
+      if (current?.present !== held?.present || current?.exchange !== held?.exchange) this.#since = time;
+      this.#held = current;
+      return current;
+    }
+
+    const goesOn = current?.exchange === held.exchange;
+    const isMoving = goesOn && current.present === held.present;
+    return { ...held, present: isMoving ? held.present : held.past, why: goesOn ? current.why : '' };
+  }
+}

@@ -1,0 +1,35 @@
+/** The layout of a stage without regions. */
+
+import { wantedRadius, type Layout, type StageSize } from './geometry';
+import { layOutScene, type Cast } from './scene/layout';
+import type { View } from './scene/trays';
+
+export interface LayoutOptions {
+  view?: View | null;
+  hidesLogs?: boolean;
+  needsLogs?: boolean;
+  hasLongCommands?: boolean;
+}
+
+const MAX_COLUMNS = 16;
+
+/** Smaller circles are hard to press. */
+const LEAST_RADIUS = 19;
+
+export function layOutStage(
+  stage: StageSize,
+  counts: Pick<Cast, 'replicas' | 'clients' | 'order'>,
+  options: LayoutOptions,
+): Layout {
+  const { view, hidesLogs, needsLogs, hasLongCommands } = options;
+  const cast = { ...counts, hasLongCommands, columns: hidesLogs ? 0 : MAX_COLUMNS };
+  const layout = layOutScene(stage, { ...cast, view: view ?? 'ring' });
+  const columns = layout.trays?.columns ?? 0;
+  if (view || !needsLogs || columns > 2) return layout;
+
+  const table = layOutScene(stage, { ...cast, view: 'table' });
+  const isBetter =
+    (table.trays?.columns ?? 0) > columns &&
+    table.radius >= (stage.width > 400 ? wantedRadius(stage) : LEAST_RADIUS);
+  return isBetter ? table : layout;
+}

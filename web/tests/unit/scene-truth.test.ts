@@ -1,0 +1,172 @@
+/** After seeded random actions in every bundled scenario, also with rules off, the scene agrees with the run. */
+import { beforeAll, expect, test } from 'vitest';
+import type { Core, Instance } from '../../src/engine/core';
+import { FLIGHT, KIND, REPLICA, type Frame } from '../../src/engine/protocol';
+import { Session } from '../../src/engine/session';
+import { fieldOf } from '../../src/stage/draw/facts';
+import { flightsOf, offsetsIn } from '../../src/stage/frame-flights';
+import { sceneOf } from '../../src/stage/frame-scene';
+import { replicaName } from '../../src/stage/geometry';
+import { trafficOf } from '../../src/stage/picture';
+import { placeFlight } from '../../src/stage/scene/flights';
+import { layOutScene } from '../../src/stage/scene/layout';
+import { tileBox } from '../../src/stage/scene/trays';
+import { sentenceAt, SentenceHolder } from '../../src/stage/sentence';
+import { scenarios } from '../../src/state/scenario-list';
+import { ORDERLY } from '../clusters';
+import { frameOf as sketched } from './frames';
+import { randomBelow } from './random';
+import { randomAction } from './random-action';
+import { realCore } from './real-core';
+import { frameOf } from './replies';
+
+let instance: Instance;
+beforeAll(async () => void (instance = (await realCore())()));
+
+function opened(text: string) {
+  let core!: Core;
+  const open: Instance['open'] = (scenario, seed) => (core = instance.open(scenario, seed));
+  const session = new Session(
+    () => ({ ...instance, open }),
+    () => 0,
+  );
+  session.answer({ type: 'open', text });
+  session.answer({ type: 'watch', watch: { trays: { count: 4 } } });
+  return { session, core, at: (to: number) => frameOf(session.answer({ type: 'advance', to })) };
+}
+
+function checkTrays(frame: Frame, core: Core): void {
+  const { replicas, first } = sceneOf(frame, replicaName);
+  for (const [row, { name, role, log }] of replicas.entries()) {
+    const known = fieldOf(frame, row, role === 'down' ? REPLICA.COMMIT_AT_CRASH : REPLICA.COMMIT);
+    const last = fieldOf(frame, row, REPLICA.LAST);
+    expect(log!.last && [log!.last.index, log!.last.isPending]).toEqual(
+      last > 0 ? [last, last > known] : null,
+    );
+
+    for (const [column, tile] of log!.tiles.entries()) {
+      const entry = core.entry(name, first + column);
+      expect(tile?.term).toBe(entry?.term);
+      if (!entry) continue;
+
+      expect(entry.short ?? entry.text).toContain(tile!.command);
+      expect(tile!.state === 'committed').toBe(entry.index <= known);
+    }
+  }
+}
+
+/** Compares with the fields that the inspector shows, which other code reads from the message. */
+function checkFlights(frame: Frame, core: Core): void {
+  for (const { at, cargo } of flightsOf(trafficOf(frame))) {
+    const fields = new Map(core.message(frame.flights[at + FLIGHT.SLOT]!).fields);
+    const number = (name: string) => Number(fields.get(name));
+
+    if (cargo.kind === 'vote-request')
+      expect(cargo.last).toEqual({ index: number('lastLogIndex'), term: number('lastLogTerm') });
+    if (cargo.kind === 'reply' && cargo.word.startsWith('has'))
+      expect(cargo.word).toBe(`has ${number('matchIndex')}`);
+    if (cargo.kind !== 'entries') continue;
+
+    if (cargo.previous)
+      expect(cargo.previous).toMatchObject({ index: number('prevLogIndex'), term: number('prevLogTerm') });
+    expect(cargo.tiles).toHaveLength(Math.min(3, cargo.count!));
+
+    for (const [nth, { term, command, state }] of cargo.tiles.entries()) {
+      const listed = fields.get('entries')!;
+      expect(cargo.first).toBe(number('prevLogIndex') + 1);
+      expect(state === 'committed').toBe(cargo.first! + nth <= number('leaderCommit'));
+      expect(listed).toContain(`term ${term}`);
+      if (!listed.includes('configuration')) expect(listed).toContain(command);
+    }
+  }
+}
+
+function checkSentence(frame: Frame): void {
+  const sentence = sentenceAt(frame, {});
+  if (!sentence) return;
+
+  const [leader = 0, index = 0] = sentence.exchange.split(' ').map(Number);
+  const isMeant = (at: number): boolean => {
+    const of = (field: number) => frame.flights[at + field]!;
+    if (sentence.present === `${replicaName(leader)} sends`) {
+      return (
+        of(FLIGHT.KIND) === KIND.APPEND &&
+        of(FLIGHT.FROM) === leader &&
+        of(FLIGHT.INDEX) + of(FLIGHT.NOTE) - 1 === index
+      );
+    }
+    return of(FLIGHT.KIND) === KIND.APPEND_ANSWER && of(FLIGHT.TO) === leader && of(FLIGHT.INDEX) === index;
+  };
+  expect(offsetsIn(frame.flights).some(isMeant)).toBe(true);
+  if (sentence.why)
+    expect(sentence.why.includes('has committed')).toBe(index <= fieldOf(frame, leader, REPLICA.COMMIT));
+}
+
+test.each(scenarios.map((scenario, nth) => ({ ...scenario, seed: 104_729 * (nth + 1) })))(
+  '$id with seed $seed',
+  async ({ load, seed }) => {
+    const { session, core, at } = opened(await load());
+    const below = randomBelow(seed);
+    let frame = at(200_000);
+
+    for (let moment = 0; moment < 30; moment++) {
+      if (below(3) === 0) session.answer({ type: 'act', action: randomAction(frame, below) });
+      frame = at(frame.now + below(40_000));
+      checkTrays(frame, core);
+      checkFlights(frame, core);
+      checkSentence(frame);
+    }
+  },
+);
+
+/** The entry leaves S1 at 220 ms, and arrives at 240 ms. */
+const PUT = JSON.stringify({
+  ...ORDERLY,
+  actions: [
+    ...ORDERLY.actions,
+    { at_ms: 200, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'x', value: '1' },
+  ],
+});
+
+test.each(['ring', 'table'] as const)('in a %s, a tile lands in its slot when the log changes', (view) => {
+  const { at } = opened(PUT);
+  const layout = layOutScene({ width: 1350, height: 508 }, { view, replicas: 5, clients: 1, columns: 4 });
+  const frame = at(239_999);
+  const [before, after] = [sceneOf(frame, replicaName), sceneOf(at(240_000), replicaName)];
+
+  const flights = flightsOf(frame).filter(({ cargo }) => cargo.kind === 'entries');
+  expect(flights).toHaveLength(4);
+  for (const flight of flights) {
+    const { box } = placeFlight(flight, before, layout);
+    const slot = tileBox(layout.replicas[flight.to]!, layout.trays!, 1);
+    expect(Math.hypot(box.x - slot.x, box.y - slot.y, box.width - slot.width)).toBeLessThan(0.5);
+    expect(before.replicas[flight.to]!.log!.tiles[1]).toBeNull();
+    expect(flight.cargo).toMatchObject({ tiles: [after.replicas[flight.to]!.log!.tiles[1]] });
+  }
+});
+
+test('a sentence stays for two seconds, in the past tense once its messages have arrived', () => {
+  const { at } = opened(PUT);
+  const holder = new SentenceHolder();
+  const said = (now: number, time: number) => holder.next(sentenceAt(at(now), {}), time);
+
+  expect(said(230_000, 0)).toMatchObject({
+    present: 'S1 sends',
+    tile: { command: 'x=1' },
+    rest: 'to its followers.',
+  });
+  expect(said(250_000, 400)).toMatchObject({
+    present: 'S1 sent',
+    why: 'S1 commits entry 2 once it knows of 3 copies.',
+  });
+  expect(said(300_000, 1999)).toMatchObject({ present: 'S1 sent', why: '' });
+  expect(said(301_000, 2000)).toBeUndefined();
+});
+
+test('entries that a source does not describe are only counted, and head for no slot', () => {
+  const frame = sketched({
+    flights: [{ id: 1, from: 0, to: 1, kind: 'APPEND', note: 2, sent: 0, arrives: 9 }],
+  });
+  expect(flightsOf(frame)[0]!.cargo).toEqual({ kind: 'entries', tiles: [], count: 2 });
+  expect(sentenceAt(frame, {})).toBeUndefined();
+});
