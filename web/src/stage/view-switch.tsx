@@ -28,7 +28,7 @@ export function tableItem(): Item {
 
 export function ViewSwitch() {
   return (
-    <div class="view-switch" role="group" aria-label="Layout">
+    <div class="view-switch" role="group" aria-label="Ring or table">
       {VIEWS.map(({ view, name, icon }) => (
         <button key={view} aria-label={name} aria-pressed={shownView() === view} onClick={() => choose(view)}>
           <svg width="14" height="14" viewBox="0 0 16 16" aria-hidden="true">

@@ -275,8 +275,9 @@ function ringOf(stage: StageSize, cast: Cast, trays: Trays, spots: ReplicaSpot[]
     const [one, other] = [replicas[a], replicas[b]];
     if (!one || !other) return undefined;
 
+    const aroundTray = stage.height < 340 ? 0.8 : 0.55;
     const passesTray = [one, other].includes(spots[0]!) && [one, other].includes(spots[1]!);
-    return between(between(one, other, 0.5), center, passesTray && !trays.hasStubs ? 0.55 : 0.34);
+    return between(between(one, other, 0.5), center, passesTray && !trays.hasStubs ? aroundTray : 0.34);
   });
   return layout;
 }
