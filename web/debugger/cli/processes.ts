@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
-import { statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { Socket } from 'node:net';
-import { resolve } from 'node:path';
+import { extname, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { killTree, startTree, STOP_SIGNALS } from '../../cli/process-tree';
 import { quoted } from '../../cli/shell';
@@ -39,6 +39,17 @@ function whyNot(program: string, code: string | undefined, cwd: string): string 
     : `name a file in this folder as ${quoted(path)}`;
 }
 
+/** Windows would hand such a file to cmd.exe, whose refusal looks like a replica that exits at once. */
+function lacksWindowsExtension(path: string): boolean {
+  const hasTwin = ['.exe', '.com', '.cmd', '.bat'].some((extension) => existsSync(path + extension));
+  if (extname(path) !== '' || hasTwin || !statSync(path, { throwIfNoEntry: false })?.isFile()) return false;
+
+  return readFileSync(path).toString('latin1', 0, 2) !== '#!';
+}
+
+/** The exit status of cmd.exe for a command that it does not know. */
+const UNKNOWN_COMMAND = 9009;
+
 /** The processes of the program under test, one per replica. None outlives this process, however it ends. */
 export class Processes {
   readonly #listener: Listener;
@@ -56,6 +67,11 @@ export class Processes {
 
   start(id: string, program: string, call: readonly string[], cwd = '.'): void {
     const listener = this.#listener;
+    if (process.platform === 'win32' && lacksWindowsExtension(resolve(cwd, program))) {
+      listener.failed(new Failure(`cannot start ${program}: on Windows, its name must end in .exe`));
+      return;
+    }
+
     const child = startTree(program, call, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
     this.#running.set(id, child);
     this.#gone.push(
@@ -79,6 +95,11 @@ export class Processes {
         listener.ended(id);
       });
     }
+  }
+
+  /** Known after `end`. */
+  get hasUnknownCommand(): boolean {
+    return [...this.#running.values()].some(({ exitCode }) => exitCode === UNKNOWN_COMMAND);
   }
 
   kill(id: string): void {

@@ -8,11 +8,15 @@ import { Exam, type ExamOutput } from '../../../src/engine/pkg/raft_playground.j
 import type { ExamNote } from '../../core/pkg/raft_debugger.js';
 import type { BadInput } from '../../../src/engine/protocol';
 import { reading } from '../../../cli/arguments';
+import { Failure } from '../../../cli/status';
 import { Processes } from '../processes';
 import type { CourseTest } from '../../../cli/course-tests';
 
 /** The longest wait for all replicas' first datagrams, and how many datagrams are kept meanwhile. */
 const STARTUP = { ms: 15_000, datagrams: 1000 };
+
+/** macOS refuses a datagram that is larger than this buffer, which has only 9,216 bytes by default. */
+const SEND_BUFFER_BYTES = 256 * 1024;
 
 const NO_TEXT: BadInput = {
   place: 'datagram',
@@ -54,6 +58,7 @@ export class LiveExam {
   #timer: NodeJS.Timeout | undefined;
   #isOver = false;
   #onOver: (() => void) | undefined;
+  #onFailure: ((why: Failure) => void) | undefined;
 
   constructor({ name, text }: CourseTest, seed: number, options: LiveOptions) {
     this.exam = reading(name, () => new Exam(text, seed));
@@ -79,6 +84,7 @@ export class LiveExam {
 
       await new Promise<void>((over, fail) => {
         this.#onOver = over;
+        this.#onFailure = fail;
         this.#start(program, args, fail);
       });
     } finally {
@@ -86,6 +92,9 @@ export class LiveExam {
       for (const socket of this.#sockets.values()) socket.close();
       this.exits = (await this.#processes?.end()) ?? [];
     }
+
+    if (!this.hasHeardHello && this.#processes?.hasUnknownCommand)
+      throw new Failure(`cannot start ${program}: Windows does not find it, or a command that it runs`);
   }
 
   stop(): void {
@@ -192,12 +201,23 @@ export class LiveExam {
     if (!this.#held) this.#carryOut(output);
   }
 
+  #relay(to: string, text: string): void {
+    const port = this.#ports.get(to);
+    if (port === undefined) return;
+
+    this.#sockets.get(to)?.send(text, port, '127.0.0.1', (error) => {
+      if (!error) return;
+
+      const what = `we could not relay a message of ${Buffer.byteLength(text)} bytes to ${to} (${error.message})`;
+      this.#onFailure?.(
+        new Failure(`${what}. That is our fault, so this run says nothing about your program`),
+      );
+    });
+  }
+
   #carryOut({ letters, kill, deadline }: ExamOutput): void {
     for (const id of kill) this.#processes?.kill(id);
-    for (const { to, text } of letters) {
-      const port = this.#ports.get(to);
-      if (port !== undefined) this.#sockets.get(to)?.send(text, port, '127.0.0.1');
-    }
+    for (const { to, text } of letters) this.#relay(to, text);
 
     clearTimeout(this.#timer);
     this.#due = Math.max(deadline ?? Infinity, this.now());
@@ -215,9 +235,13 @@ function tell(exam: Exam, { ms, replica, datagram, line }: ExamNote): ExamOutput
 
 async function bound(): Promise<Socket> {
   // A DNS lookup takes 0.1 ms, which would count as the replica's latency.
-  const socket = createSocket({ type: 'udp4', lookup: (address, _, found) => found(null, address, 4) });
+  const socket = createSocket({
+    type: 'udp4',
+    sendBufferSize: SEND_BUFFER_BYTES,
+    lookup: (address, _, found) => found(null, address, 4),
+  });
   await new Promise<void>((bound) => socket.bind(0, '127.0.0.1', bound));
-  // A failed send is a lost datagram, as on any network.
+  // Some systems report here that an earlier datagram found its replica gone.
   socket.on('error', () => undefined);
   return socket;
 }

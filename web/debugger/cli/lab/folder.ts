@@ -23,7 +23,7 @@ const hasRaft = (folder: Folder): boolean =>
 
 export function realOrSame(path: string): string {
   try {
-    return realpathSync(path);
+    return realpathSync.native(path);
   } catch {
     return path;
   }
@@ -116,7 +116,7 @@ export function besideLabrpc(path: string): string {
   // Node's working directory has its links resolved, while the shell's has not.
   const { PWD = '.' } = process.env;
   const asNamed = resolve(realOrSame(PWD) === process.cwd() ? PWD : '.', path);
-  const real = realpathSync(path);
+  const real = realpathSync.native(path);
   const places = [real, asNamed].filter((place) => realOrSame(place) === real);
   return places.find((place) => existsSync(join(dirname(place), 'labrpc'))) ?? real;
 }

@@ -20,7 +20,8 @@ const safeName = (name: string): string => name.replace(/[^\p{L}\p{N}_-]/gu, '_'
 
 /** Every student's package is called raft, so the name has a hash of its path. */
 export function nameFor(folder: string): string {
-  const path = existsSync(folder) ? realpathSync(folder) : resolve(folder);
+  // On Windows, only the native call gives `c:\work` and `C:\Work` the same spelling.
+  const path = existsSync(folder) ? realpathSync.native(folder) : resolve(folder);
   return `${safeName(basename(path))}-${shortHash(path, 8)}`;
 }
 

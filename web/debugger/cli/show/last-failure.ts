@@ -21,7 +21,7 @@ const FILE = 'last-failure.json';
 
 /** Ends with a separator, so that one folder contains another if its path begins the other's. */
 const canonical = (folder: string): string =>
-  join(existsSync(folder) ? realpathSync(folder) : resolve(folder), sep);
+  join(existsSync(folder) ? realpathSync.native(folder) : resolve(folder), sep);
 
 /** Returns whether it was stored. */
 export function rememberFailure(folder: string, failure: StoredFailure): boolean {

@@ -115,3 +115,27 @@ test('a program that cannot start, and options that do not apply to programs, ar
     stderr: '--profile and --markdown are for the built-in Raft, not for a program\n',
   });
 });
+
+test('a message that we cannot relay ends the run without a verdict', async () => {
+  const [refuses, patient] = [join(folder, 'refuses.cjs'), join(folder, 'relayed.json')];
+  await writeFile(
+    refuses,
+    `require('node:dgram').Socket.prototype.send = (...args) => args.at(-1)(new Error('EMSGSIZE'));`,
+  );
+  await writeFile(patient, JSON.stringify({ ...TEST, max_packets: 100 }));
+
+  const call = [
+    '--require',
+    refuses,
+    cli,
+    'grade',
+    patient,
+    '--',
+    process.execPath,
+    join(folder, 'program.mjs'),
+    '--own',
+  ];
+  const { status, stderr } = spawnSync(process.execPath, call, { encoding: 'utf8' });
+  expect(stderr).toMatch(/could not relay .*EMSGSIZE.* our fault/);
+  expect(status).toBe(2);
+});
